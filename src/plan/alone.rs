@@ -7,6 +7,7 @@ use super::bounds::PieceBound;
 use super::model::{Cost, Model, NEVER};
 use super::pieces::{Part, Piece, Place, Unit};
 use super::way::Counts;
+use super::work::Work;
 
 /// A piece with one unit, or without any.
 pub(super) struct Alone<'a> {
@@ -14,6 +15,7 @@ pub(super) struct Alone<'a> {
     piece: Piece,
     unit: Option<&'a Unit>,
     bound: &'a PieceBound,
+    work: &'a Work,
 }
 
 /// The first and the last time for the first roll, then for the second, and so on; the same for updates.
@@ -40,18 +42,21 @@ impl<'a> Alone<'a> {
         piece: &'a Piece,
         position: usize,
         bound: &'a PieceBound,
+        work: &'a Work,
     ) -> Self {
+        work.spend(piece.members.len());
         let unit = piece.units.get(position);
         Self {
             model,
-            piece: unit.map_or_else(|| piece.clone(), |&unit| piece.with_unit(unit)),
+            piece: piece.with_unit(unit.copied()),
             unit: unit.map(|&unit| &part.units[unit]),
             bound,
+            work,
         }
     }
 
     /// The spans over all ways within these times and up to this cost; `None` if there is no way. If the number of
-    /// updates is not limited, they are not counted.
+    /// updates is not limited, they are not counted. Without work left, nothing is known and there are no spans.
     pub(super) fn spans(&self, rolls_in: Times, updates_in: Times, at_most: Counts) -> Option<Spans> {
         let start = State {
             unit: self.unit.and_then(Unit::start),
@@ -65,6 +70,10 @@ impl<'a> Alone<'a> {
         for time in 0..=self.model.last {
             let mut next = 0;
             while let Some(&state) = states.get(next) {
+                self.work.spend(self.piece.weight() + states.len() / 16);
+                if self.work.is_spent() {
+                    return Some(Spans::default());
+                }
                 if updates_in >> time & 1 == 1 {
                     self.update(&mut states, time, state, at_most);
                 }

@@ -4,6 +4,7 @@
 use super::model::{Cost, Model, NEVER};
 use super::pieces::{Follows, Piece, Place, Unit};
 use super::violations::Violations;
+use super::work::Work;
 use crate::inventory::version::Minor;
 
 /// A set of times, one bit for each.
@@ -86,18 +87,29 @@ pub(super) fn scaled((least, few): (Cost, Cost), size: Cost) -> (Cost, Cost) {
 /// Makes the tables of a model, for certain times in which nodes are rolled and units updated.
 pub(super) struct Maker<'a> {
     pub(super) model: &'a Model<'a>,
-    pub(super) minors: usize,
     pub(super) rolls_in: Times,
     pub(super) updates_in: Times,
 }
 
 impl Maker<'_> {
-    /// The table of a piece. Values that the table `kind` covers are taken from there.
-    pub(super) fn table(&self, piece: &Piece, unit: Option<&Unit>, kind: Option<&Table>) -> Table {
+    /// The table of a piece. Values that the table `kind` covers are taken from there, and the table ends when
+    /// `kind` covers everything. `None` if too little work is left.
+    pub(super) fn table(
+        &self,
+        piece: &Piece,
+        unit: Option<&Unit>,
+        kind: Option<&Table>,
+        work: &Work,
+    ) -> Option<Table> {
+        let model = self.model;
+        let covered = (1..=model.last).find(|&time| kind.is_some() && self.has_moved(piece, unit, time));
+        let times = covered.unwrap_or(model.last + 1);
+        let top = model.newest.max(model.lo(times - 1));
+        let minors = usize::from(top.number().saturating_sub(model.base.number())) + 1;
         let axis = |has_today: bool, is_there: bool| Axis {
             has_today,
             base: self.model.base.number(),
-            minors: if is_there { self.minors } else { 0 },
+            minors: if is_there { minors } else { 0 },
         };
         let has_kubelet = piece.members.iter().any(|member| member.runs.kubelet.is_some());
         let mut table = Table {
@@ -105,8 +117,12 @@ impl Maker<'_> {
             places: axis(piece.start().is_none() || !has_kubelet, has_kubelet),
             least: Vec::new(),
         };
-        let times = self.model.last + 1;
-        table.least = vec![(NEVER, NEVER); times * table.units.len() * table.places.len()];
+        let states = times * table.units.len() * table.places.len();
+        work.spend(states * piece.weight());
+        if work.is_spent() {
+            return None;
+        }
+        table.least = vec![(NEVER, NEVER); states];
         for time in (0..times).rev() {
             Filler {
                 maker: self,
@@ -118,7 +134,24 @@ impl Maker<'_> {
             }
             .fill(&mut table);
         }
-        table
+        Some(table)
+    }
+
+    /// Whether nothing is behind at that time: a hop that raises the newest apiserver leaves nothing behind, and no move
+    /// breaks a rule. On a long path this excludes most places.
+    fn none_is_behind(&self, piece: &Piece, time: usize) -> bool {
+        let before = time.checked_sub(1).and_then(|time| self.model.hop(time));
+        before.is_some_and(|hop| hop.half.is_some()) && piece.follows == Follows::Nothing
+    }
+
+    /// Whether every member and the unit must have moved by that time.
+    fn has_moved(&self, piece: &Piece, unit: Option<&Unit>, time: usize) -> bool {
+        let skew = self.model.skew;
+        let mut kubelets = piece.members.iter().filter_map(|member| member.runs.kubelet);
+        let span = unit.and_then(|unit| unit.span);
+        self.none_is_behind(piece, time)
+            && kubelets.all(|kubelet| skew.is_kubelet_behind(time, kubelet))
+            && span.is_none_or(|(_, newest)| skew.is_proxy_behind(time, newest))
     }
 
     /// The broken rules at every place at one time, for each member separately.
@@ -162,14 +195,7 @@ struct Filler<'a> {
 impl Filler<'_> {
     fn fill(&self, table: &mut Table) {
         let first = self.time * table.units.len() * table.places.len();
-        // A hop that raises the newest apiserver leaves nothing behind, and no move breaks a rule. On a long path this
-        // excludes most places.
-        let before = self
-            .time
-            .checked_sub(1)
-            .and_then(|time| self.maker.model.hop(time));
-        let none_is_behind =
-            before.is_some_and(|hop| hop.half.is_some()) && self.piece.follows == Follows::Nothing;
+        let none_is_behind = self.maker.none_is_behind(self.piece, self.time);
         let members = self.piece.members.len();
         for unit in (0..table.units.len()).rev() {
             if !self.maker.is_reached(table.units.place(unit), self.time) {
@@ -269,7 +295,8 @@ impl Filler<'_> {
         let Some(moved) = model.pass(self.piece, place, (units, after.as_slice()), self.time) else {
             return (NEVER, NEVER);
         };
-        let next = table.at(self.time + 1, after.flatten(), moved);
+        let at = |table: &Table| table.at(self.time + 1, after.flatten(), moved);
+        let next = at(table).or_else(|| Some(scaled(at(self.kind?)?, Cost::from(self.piece.size()))));
         match next.unwrap_or((0, 0)) {
             (NEVER, _) => (NEVER, NEVER),
             (least, next_few) => (left + least, few + next_few),

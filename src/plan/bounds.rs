@@ -3,11 +3,13 @@
 //! a node whose kubelet and static kube-proxy differ today, a pool with several versions, or a unit whose pods differ.
 
 use std::collections::HashMap;
+use std::collections::hash_map::Entry;
 use std::rc::Rc;
 
 use super::bound_table::{Maker, Table, Times, scaled};
 use super::model::{Cost, Model};
-use super::pieces::{Follows, Member, Part, Piece, Place, Runs, Unit};
+use super::pieces::{Follows, Member, Part, Piece, Place, Runs, Unit, UnitShape};
+use super::work::Work;
 
 /// The properties that decide the table of a piece.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -25,93 +27,131 @@ struct Kind {
     is_partial: bool,
 }
 
+/// The most work for the tables of one set of bounds. It limits their memory to 32 MB.
+const ONE_SET: u64 = 1_000_000;
+
 /// The bounds of all pieces.
 pub(super) struct Bounds {
-    parts: Vec<Vec<PieceBounds>>,
+    /// For each part and piece, one bound for each unit in their order; a single one if it has none.
+    parts: Vec<Vec<Vec<PieceBound>>>,
 }
 
-/// One bound for each unit of the piece, in their order; a single one if it has none.
-type PieceBounds = Vec<PieceBound>;
-
-/// The least cost of a piece with one of its units.
+/// The least cost of a piece with one of its units. Without tables it is 0, which is never too high.
+#[derive(Default)]
 pub(super) struct PieceBound {
-    kind: Option<Rc<Table>>,
-    size: Cost,
-    own: Option<Table>,
+    /// Each table with the number by which its costs are multiplied.
+    own: Option<(Rc<Table>, Cost)>,
+    kind: Option<(Rc<Table>, Cost)>,
 }
 
 impl PieceBound {
     /// The least cost from a time and these places on; and the least cost of what is compared before the updates, with
     /// the number of updates.
     pub(super) fn at(&self, time: usize, unit: Place, place: Place) -> (Cost, Cost) {
-        if let Some(own) = self.own.as_ref().and_then(|own| own.at(time, unit, place)) {
-            return own;
-        }
-        let shared = self.kind.as_ref().and_then(|kind| kind.at(time, unit, place));
-        shared.map_or((0, 0), |shared| scaled(shared, self.size))
+        let of = |(table, size): &(Rc<Table>, Cost)| Some(scaled(table.at(time, unit, place)?, *size));
+        let own = self.own.as_ref().and_then(of);
+        own.or_else(|| self.kind.as_ref().and_then(of))
+            .unwrap_or_default()
     }
 }
 
 impl Bounds {
     /// The bounds if nodes are rolled and units updated only in these times.
     pub(super) fn new(model: &Model<'_>, rolls_in: Times, updates_in: Times) -> Self {
-        let mut kinds: HashMap<Kind, Rc<Table>> = HashMap::new();
-        let maker = Maker {
-            model,
-            minors: usize::from(model.top().number() - model.base.number()) + 1,
-            rolls_in,
-            updates_in,
-        };
-        let parts = model.cluster.parts.iter();
-        Self {
-            parts: parts
-                .map(|part| {
-                    part.pieces
-                        .iter()
-                        .map(|piece| maker.piece(&mut kinds, part, piece))
-                        .collect()
-                })
-                .collect(),
-        }
+        let tables = &model.budget.tables;
+        tables.lend(ONE_SET.min(tables.left() / 2), |work| {
+            let mut tables = Tables {
+                maker: Maker {
+                    model,
+                    rolls_in,
+                    updates_in,
+                },
+                work,
+                kinds: HashMap::new(),
+                own: HashMap::new(),
+            };
+            let of_part = |part: &Part| {
+                part.pieces
+                    .iter()
+                    .map(|piece| tables.piece(part, piece))
+                    .collect()
+            };
+            Self {
+                parts: model.cluster.parts.iter().map(of_part).collect(),
+            }
+        })
     }
 
     /// The bounds of a piece: one for each of its units in their order, or a single one if it has none.
     pub(super) fn of(&self, part: usize, piece: usize) -> &[PieceBound] {
         &self.parts[part][piece]
     }
+
+    /// Whether the work was enough for all tables of a part.
+    pub(super) fn is_complete(&self, part: usize) -> bool {
+        let mut bounds = self.parts[part].iter().flatten();
+        bounds.all(|bound| bound.own.is_some() || bound.kind.is_some())
+    }
 }
 
-impl Maker<'_> {
-    fn piece(&self, kinds: &mut HashMap<Kind, Rc<Table>>, part: &Part, piece: &Piece) -> PieceBounds {
-        if piece.units.is_empty() {
-            return vec![self.bound(kinds, piece, None)];
-        }
-        let units = piece.units.iter();
-        let bounds = units.map(|&index| {
-            let alone = piece.with_unit(index);
-            self.bound(kinds, &alone, Some(&part.units[index]))
+/// Makes each table once.
+struct Tables<'a> {
+    maker: Maker<'a>,
+    work: &'a Work,
+    kinds: HashMap<Kind, Rc<Table>>,
+    own: HashMap<(Piece, Option<UnitShape>), Rc<Table>>,
+}
+
+impl Tables<'_> {
+    fn piece(&mut self, part: &Part, piece: &Piece) -> Vec<PieceBound> {
+        let units = (0..piece.units.len().max(1)).map(|position| piece.units.get(position).copied());
+        let bounds = units.map(|unit| {
+            self.work.spend(piece.members.len());
+            if self.work.is_spent() {
+                return PieceBound::default();
+            }
+            let bound = self.bound(piece.with_unit(unit), unit.map(|unit| &part.units[unit]));
+            bound.unwrap_or_default()
         });
         bounds.collect()
     }
 
-    fn bound(&self, kinds: &mut HashMap<Kind, Rc<Table>>, piece: &Piece, unit: Option<&Unit>) -> PieceBound {
-        let kind = kind(piece, unit).map(|kind| {
-            let shared = kinds.entry(kind).or_insert_with(|| {
-                let (sample, unit) = self.sample(kind);
-                Rc::new(self.table(&sample, unit.as_ref(), None))
-            });
-            Rc::clone(shared)
-        });
+    /// `None` if too little work is left.
+    fn bound(&mut self, mut piece: Piece, unit: Option<&Unit>) -> Option<PieceBound> {
+        let (maker, work) = (&self.maker, self.work);
+        let size = Cost::from(piece.size());
+        let kind = match kind(&piece, unit).map(|kind| self.kinds.entry(kind)) {
+            Some(Entry::Occupied(known)) => Some(Rc::clone(known.get())),
+            Some(Entry::Vacant(new)) => {
+                let (sample, unit) = maker.sample(*new.key());
+                let table = maker.table(&sample, unit.as_ref(), None, work)?;
+                Some(Rc::clone(new.insert(Rc::new(table))))
+            }
+            None => None,
+        };
         let is_covered =
             kind.is_some() && piece.start().is_some() && unit.is_none_or(|unit| unit.start().is_some());
-        let own = (!is_covered).then(|| self.table(piece, unit, kind.as_deref()));
-        PieceBound {
-            kind,
-            size: Cost::from(piece.size()),
-            own,
-        }
+        // Equal nodes cost a multiple of one of them, so pieces of any size share that table.
+        let factor = match &mut piece.members[..] {
+            [member] => Cost::from(std::mem::replace(&mut member.size, 1)),
+            _ => 1,
+        };
+        let own = match (!is_covered).then(|| self.own.entry((piece, unit.map(Unit::shape)))) {
+            Some(Entry::Occupied(known)) => Some(Rc::clone(known.get())),
+            Some(Entry::Vacant(new)) => {
+                let table = maker.table(&new.key().0, unit, kind.as_deref(), work)?;
+                Some(Rc::clone(new.insert(Rc::new(table))))
+            }
+            None => None,
+        };
+        Some(PieceBound {
+            own: own.map(|own| (own, factor)),
+            kind: kind.map(|kind| (kind, size)),
+        })
     }
+}
 
+impl Maker<'_> {
     /// A node that has been moved, and its unit, as an example of a kind.
     fn sample(&self, kind: Kind) -> (Piece, Option<Unit>) {
         let low = self.model.base;
@@ -120,19 +160,12 @@ impl Maker<'_> {
             statics: kind.has_static.then_some(low).into_iter().collect(),
             pods: kind.unit.map(|_| (0, low)).into_iter().collect(),
             in_rollout: kind.in_rollout,
-            ..Runs::nothing()
-        };
-        let piece = Piece {
-            members: vec![Member {
-                runs,
-                nodes: vec![0],
-                stray: Vec::new(),
-            }],
-            units: kind.unit.map(|_| 0).into_iter().collect(),
             is_planned: kind.is_planned,
             follows: kind.follows,
-            is_partial: kind.is_partial,
+            ..Runs::nothing()
         };
+        let mut piece = Piece::new(Member::new(runs, 1));
+        piece.is_partial = kind.is_partial;
         let unit = kind.unit.map(|follows| Unit {
             name: String::new(),
             nodes: Vec::new(),

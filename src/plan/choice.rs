@@ -12,10 +12,10 @@ const MOST_TRADES: usize = 300;
 
 /// Chooses the times for the parts of a solver.
 pub(super) struct Chooser<'a> {
-    solver: &'a Solver<'a>,
+    pub(super) solver: &'a Solver<'a>,
     /// The parts that need to be checked: those that move something, and of equal parts only one.
-    asked: Vec<usize>,
-    parts: &'a [Cheapest],
+    pub(super) asked: Vec<usize>,
+    pub(super) parts: &'a [Cheapest],
     /// The requirements that are known from the beginning.
     first: Vec<Cut>,
 }
@@ -25,7 +25,7 @@ type Trade = (Times, Vec<Counts>);
 
 /// Whether updates are limited to certain times too.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Updates {
+pub(super) enum Updates {
     AtAnyTime,
     Held,
 }
@@ -73,14 +73,8 @@ impl<'a> Chooser<'a> {
 
     /// The fewest windows in which no part costs more than without this limit.
     pub(super) fn fewest_windows(&self) -> Option<Chosen> {
-        let mut cuts: Vec<Cut> = self
-            .first
-            .iter()
-            .copied()
-            .filter(|cut| cut.updates == 0)
-            .collect();
         self.meet(
-            &mut cuts,
+            &mut self.of_rolls(),
             None,
             Updates::AtAnyTime,
             &self.targets(Updates::AtAnyTime),
@@ -174,9 +168,24 @@ impl<'a> Chooser<'a> {
         updates: Updates,
         targets: &[Counts],
     ) -> Option<Chosen> {
-        let times = self.solver.model.last + 1;
+        self.meet_with(cuts, updates, targets, |cuts| self.fewest(cuts, fixed))
+    }
+
+    pub(super) fn fewest(&self, cuts: &[Cut], fixed: Option<Times>) -> Option<Chosen> {
+        let model = self.solver.model;
+        windows::fewest(cuts, model.last + 1, fixed, &model.budget.least)
+    }
+
+    /// Adds cuts until `pick` chooses times in which every part has a way.
+    pub(super) fn meet_with(
+        &self,
+        cuts: &mut Vec<Cut>,
+        updates: Updates,
+        targets: &[Counts],
+        pick: impl Fn(&[Cut]) -> Option<Chosen>,
+    ) -> Option<Chosen> {
         loop {
-            let chosen = windows::fewest(cuts, times, fixed)?;
+            let chosen = pick(cuts)?;
             let updates_in = match updates {
                 Updates::AtAnyTime => self.solver.all,
                 Updates::Held => chosen.updates_in(),
@@ -203,6 +212,7 @@ impl<'a> Chooser<'a> {
         // If a single piece already has no way by itself, its requirement is stricter and found faster.
         let culprit = self
             .alone(part, target)
+            .take_while(|_| !self.solver.model.budget.least.is_spent())
             .find(|(alone, at_most)| alone.spans(chosen.windows, updates_in, *at_most).is_none());
         let Some((alone, at_most)) = culprit else {
             return vec![windows::cut(chosen, times, |rolls_in, updates_in| {
@@ -254,7 +264,14 @@ impl<'a> Chooser<'a> {
             };
             let bound = &solver.bounds().of(part, piece)[position];
             (
-                Alone::new(solver.model, of, &of.pieces[piece], position, bound),
+                Alone::new(
+                    solver.model,
+                    of,
+                    &of.pieces[piece],
+                    position,
+                    bound,
+                    &solver.model.budget.least,
+                ),
                 at_most,
             )
         })

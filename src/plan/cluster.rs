@@ -62,7 +62,7 @@ impl Cluster {
                 unplanned.push(index);
             }
             units.meet(node, index);
-            members.of(runs).nodes.push(index);
+            members.add(runs).nodes.push(index);
         }
         for proxy in &inventory.stray_proxies {
             let unit = units.unit_of(proxy);
@@ -75,7 +75,7 @@ impl Cluster {
                 pods: unit.map(|unit| (unit, minor)).into_iter().collect(),
                 ..Runs::nothing()
             };
-            members.of(runs).stray.push(proxy.pod.clone());
+            members.add(runs).stray.push(proxy.pod.clone());
         }
         let pieces = pieces(members.all);
         let mut units = units.all;
@@ -109,21 +109,13 @@ fn pieces(members: Vec<Member>) -> Vec<Piece> {
     let mut of_pool: HashMap<String, usize> = HashMap::default();
     for member in members {
         let known = member.runs.pool.as_ref().and_then(|pool| of_pool.get(pool));
-        let units = member.runs.pods.iter().map(|(unit, _)| *unit);
         if let Some(&known) = known {
-            pieces[known].units.extend(units);
-            pieces[known].members.push(member);
+            pieces[known].add(member);
         } else {
             if let Some(pool) = &member.runs.pool {
                 of_pool.insert(pool.clone(), pieces.len());
             }
-            pieces.push(Piece {
-                units: units.collect(),
-                is_planned: member.runs.is_planned,
-                follows: member.runs.follows,
-                is_partial: false,
-                members: vec![member],
-            });
+            pieces.push(Piece::new(member));
         }
     }
     for piece in &mut pieces {
@@ -186,14 +178,8 @@ fn parts(pieces: Vec<Piece>, units: Vec<Unit>) -> Vec<Part> {
     for part in &mut parts {
         // Parts that are equal must have their pieces in the same order.
         part.pieces.sort_by(|one, other| {
-            let runs = |piece: &Piece| {
-                piece
-                    .members
-                    .iter()
-                    .map(|member| member.runs.clone())
-                    .collect::<Vec<_>>()
-            };
-            runs(one).cmp(&runs(other))
+            let [one, other] = [one, other].map(|piece| piece.members.iter().map(|member| &member.runs));
+            one.cmp(other)
         });
     }
     parts
@@ -223,16 +209,14 @@ struct Members {
 }
 
 impl Members {
-    fn of(&mut self, runs: Runs) -> &mut Member {
+    /// Counts a node or a pod, and returns its member.
+    fn add(&mut self, runs: Runs) -> &mut Member {
         let all = &mut self.all;
         let index = *self.known.entry(runs).or_insert_with_key(|runs| {
-            all.push(Member {
-                runs: runs.clone(),
-                nodes: Vec::new(),
-                stray: Vec::new(),
-            });
+            all.push(Member::new(runs.clone(), 0));
             all.len() - 1
         });
+        all[index].size += 1;
         &mut all[index]
     }
 }

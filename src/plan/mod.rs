@@ -12,14 +12,14 @@
 //! of one part, with an estimate that is never too high: the cost of each piece if it had its unit to itself
 //! (`bounds`). Units only move up, and of two labels at the same time and place, one that is nowhere cheaper is
 //! dropped. `choice` and `windows` find the fewest and latest times in which every part still has a way as cheap as its
-//! cheapest; `solve` combines both. The fields of [`steps::Plan`] and the type `Cost` in `model` define what is
-//! compared in which order.
+//! cheapest, `lateness` delays the updates, and `solve` combines them. The fields of [`steps::Plan`] and the type
+//! `Cost` in `model` define what is compared in which order.
 //!
 //! **What the search costs.** For a part with one unit, which is the usual case, there are at most as many partial
 //! courses as times and minors, and each has only a few ways for each piece. The number of nodes does not matter,
 //! because equal nodes are one piece. The costs of parts add up. Units on the same nodes multiply; if that becomes too
 //! much, the search stops and takes the first way that it finds. The plan then says that it is not proved to be the
-//! least, and gives a lower bound.
+//! least, and gives a lower bound. `work` has the limits.
 //!
 //! `order` combines the moves of one time into as few steps as possible, `write` makes the steps (`nodes` adds their
 //! nodes and notes, `left` what is unfinished at the end), `reason` gives the reason for each step, [`rollback`] plans
@@ -38,6 +38,7 @@ mod cluster;
 pub mod commands;
 mod hops;
 mod label;
+mod lateness;
 mod left;
 mod model;
 pub mod names;
@@ -64,6 +65,7 @@ pub mod walk;
 mod way;
 mod way_back;
 mod windows;
+mod work;
 mod write;
 
 pub use options::PlanOptions;

@@ -7,6 +7,7 @@ use super::options::Settings;
 use super::pieces::{Follows, Member, Piece, Place, Unit};
 use super::steps::StepKind;
 use super::violations::{Skew, Violations};
+use super::work::Budget;
 use crate::inventory::version::Minor;
 
 /// A cluster, the times of the plan, and its options.
@@ -14,6 +15,7 @@ pub(super) struct Model<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) hops: &'a Hops,
     pub(super) skew: &'a Skew<'a>,
+    pub(super) budget: &'a Budget,
     pub(super) settings: Settings,
     pub(super) target: Minor,
     /// The lowest minor that a roll or an update may reach.
@@ -107,11 +109,6 @@ impl Scale {
 }
 
 impl Model<'_> {
-    /// The newest minor that anything runs at any time.
-    pub(super) fn top(&self) -> Minor {
-        self.newest.max(self.target)
-    }
-
     /// The hop after `time`, if it is made.
     pub(super) fn hop(&self, time: usize) -> Option<&Hop> {
         let hop = self.hops.times.get(time)?.hop.as_ref();
@@ -195,7 +192,7 @@ impl Model<'_> {
                 .members
                 .iter()
                 .filter(|member| Self::moves(member, place, to));
-            let moved = moved.map(Member::size).sum();
+            let moved = moved.map(|member| member.size).sum();
             (moved > 0).then_some((to, moved))
         })
     }
@@ -363,7 +360,7 @@ impl Model<'_> {
         }
         let broken = piece.members.iter().map(|member| {
             let broken = self.judge(member, place, units, time);
-            broken.count() * member.size()
+            broken.count() * member.size
         });
         let mut cost = self.scale.broken(broken.sum());
         if hop.is_none() && self.is_whole && piece.is_planned {
@@ -371,7 +368,7 @@ impl Model<'_> {
                 let ends = self.settings.finish_nodes || member.runs.in_rollout;
                 ends && Self::moves(member, place, self.target)
             });
-            cost += self.scale.unfinished(late.map(Member::size).sum());
+            cost += self.scale.unfinished(late.map(|member| member.size).sum());
         }
         cost
     }

@@ -2,6 +2,8 @@
 //! whole pool. A *unit* is a kube-proxy workload, whose pods are updated together. A *part* is a set of pieces and
 //! units that nothing connects with others.
 
+use std::collections::BTreeMap;
+
 use crate::inventory::version::Minor;
 
 /// The place of a piece or a unit: `None` as today, else all of it at one minor.
@@ -30,7 +32,14 @@ pub(super) struct Unit {
     pub(super) follows: bool,
 }
 
+/// What decides the moves of a unit: its oldest and newest pod, and whether the platform updates it.
+pub(super) type UnitShape = (Option<(Minor, Minor)>, bool);
+
 impl Unit {
+    pub(super) const fn shape(&self) -> UnitShape {
+        (self.span, self.follows)
+    }
+
     /// Its place today.
     pub(super) fn start(&self) -> Place {
         self.span.and_then(|(low, high)| (low == high).then_some(low))
@@ -44,8 +53,9 @@ impl Unit {
 }
 
 /// Nodes that are rolled together, or kube-proxies without a listed node.
-#[derive(Clone)]
+#[derive(Clone, PartialEq, Eq, Hash)]
 pub(super) struct Piece {
+    start: Place,
     /// Its members, by what they run. Only a pool that is rolled as a whole has several.
     pub(super) members: Vec<Member>,
     /// The units of its part that have pods on it, ascending.
@@ -69,9 +79,11 @@ pub(super) enum Follows {
 }
 
 /// Nodes that run the same versions.
-#[derive(Clone)]
+#[derive(Clone, PartialEq, Eq, Hash)]
 pub(super) struct Member {
     pub(super) runs: Runs,
+    /// The number of nodes and pods.
+    pub(super) size: u64,
     /// The indexes of the nodes, ascending.
     pub(super) nodes: Vec<usize>,
     /// Pods of kube-proxies without a listed node.
@@ -79,9 +91,13 @@ pub(super) struct Member {
 }
 
 impl Member {
-    /// The number of nodes and pods.
-    pub(super) fn size(&self) -> u64 {
-        u64::try_from(self.nodes.len() + self.stray.len()).unwrap_or(u64::MAX)
+    pub(super) const fn new(runs: Runs, size: u64) -> Self {
+        Self {
+            runs,
+            size,
+            nodes: Vec::new(),
+            stray: Vec::new(),
+        }
     }
 }
 
@@ -107,37 +123,68 @@ pub(super) struct Runs {
 }
 
 impl Piece {
-    /// Its place today: a minor if everything that a roll moves runs the same one.
-    pub(super) fn start(&self) -> Place {
-        let [member] = &self.members[..] else {
-            return None;
-        };
-        let kubelet = member.runs.kubelet?;
-        let is_there = member.runs.statics.iter().all(|&minor| minor == kubelet);
-        (is_there && !member.runs.is_unsure).then_some(kubelet)
+    /// A piece with its first member.
+    pub(super) fn new(member: Member) -> Self {
+        let runs = &member.runs;
+        let is_there =
+            |&kubelet: &Minor| !runs.is_unsure && runs.statics.iter().all(|&minor| minor == kubelet);
+        Self {
+            start: runs.kubelet.filter(is_there),
+            units: runs.pods.iter().map(|&(unit, _)| unit).collect(),
+            is_planned: runs.is_planned,
+            follows: runs.follows,
+            is_partial: false,
+            members: vec![member],
+        }
     }
 
-    /// The same piece with only the pods of that unit.
-    pub(super) fn with_unit(&self, unit: usize) -> Self {
-        let members = self.members.iter().map(|member| {
-            let mut member = member.clone();
-            member.runs.pods.retain(|&(other, _)| other == unit);
-            for (unit, _) in &mut member.runs.pods {
-                *unit = 0;
-            }
-            member
-        });
+    pub(super) fn add(&mut self, member: Member) {
+        self.start = None;
+        self.units.extend(member.runs.pods.iter().map(|&(unit, _)| unit));
+        self.members.push(member);
+    }
+
+    /// Its place today: a minor if everything that a roll moves runs the same one.
+    pub(super) const fn start(&self) -> Place {
+        self.start
+    }
+
+    /// What decides the cost of the piece if it has only the pods of that unit. Members that then run the same are one,
+    /// and have a size but no names.
+    pub(super) fn with_unit(&self, unit: Option<usize>) -> Self {
+        let mut sizes: BTreeMap<Runs, u64> = BTreeMap::new();
+        for member in &self.members {
+            let pods = &member.runs.pods;
+            let first = pods.partition_point(|&(other, _)| Some(other) < unit);
+            let own = pods[first..]
+                .iter()
+                .take_while(|&&(other, _)| Some(other) == unit);
+            let runs = Runs {
+                pods: own.map(|&(_, minor)| (0, minor)).collect(),
+                statics: member.runs.statics.clone(),
+                pool: None,
+                ..member.runs
+            };
+            *sizes.entry(runs).or_default() += member.size;
+        }
+        let members = sizes.into_iter().map(|(runs, size)| Member::new(runs, size));
         Self {
             members: members.collect(),
-            units: vec![0],
+            units: unit.map(|_| 0).into_iter().collect(),
             is_partial: self.units.len() > 1,
             ..*self
         }
     }
 
+    /// The work of judging the piece, compared with a node that has a kube-proxy or two.
+    pub(super) fn weight(&self) -> usize {
+        let components = |member: &Member| 1 + member.runs.pods.len() + member.runs.statics.len();
+        self.members.iter().map(components).sum::<usize>().div_ceil(3)
+    }
+
     /// The number of nodes and pods.
     pub(super) fn size(&self) -> u64 {
-        self.members.iter().map(Member::size).sum()
+        self.members.iter().map(|member| member.size).sum()
     }
 }
 

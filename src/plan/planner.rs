@@ -11,6 +11,7 @@ use super::options::{PlanOptions, Settings, WholePools};
 use super::solve::Task;
 use super::steps::{Alternative, Cause, NoPlan, Obstacle, Plan, Planned, Way};
 use super::violations::Skew;
+use super::work::Budget;
 use super::write::Writer;
 use crate::inventory::Inventory;
 use crate::inventory::read_gap::Resource;
@@ -94,10 +95,12 @@ fn least(
     let hops = Hops::new(cluster, policy, target);
     let (base, newest) = span(cluster, target);
     let skew = Skew::new(policy, hops.moments(), base, newest.max(target));
+    let budget = Budget::new();
     let task = |settings: Settings| Task {
         cluster,
         hops: &hops,
         skew: &skew,
+        budget: &budget,
         settings,
         target,
         base,
@@ -120,7 +123,7 @@ fn least(
     plan.obstacle = obstacle;
     plan.proved = solution.is_proved;
     plan.lower_bound = (!solution.is_proved).then_some(solution.lower_bound);
-    if plan.obstacle.is_none() {
+    if plan.obstacle.is_none() && plan.proved {
         plan.alternatives = alternatives(task, settings, (plan.windows, plan.node_rolls));
     }
     plan

@@ -9,7 +9,6 @@
 //! Of two labels at the same time with the same places of the units, one that is nowhere cheaper is dropped. For a part
 //! with one unit, the number of labels depends on the times and minors, not on the number of nodes.
 
-use std::cell::Cell;
 use std::collections::{BinaryHeap, HashMap};
 use std::rc::Rc;
 
@@ -21,6 +20,7 @@ use super::piece_ways::{PieceWays, Reached, Ways};
 use super::pieces::{Part, Piece, Place};
 use super::trace::moves;
 use super::way::{Counts, Way};
+use super::work::Work;
 use crate::inventory::version::Minor;
 
 /// The result of a search.
@@ -60,11 +60,11 @@ pub(super) struct Search<'a> {
     /// The index of the part.
     pub(super) part: usize,
     /// The remaining limit on work.
-    pub(super) work: &'a Cell<u64>,
+    pub(super) work: &'a Work,
 }
 
 /// The work for storing the ways of a piece, compared with judging a state once.
-const KEEPING: u64 = 16;
+const KEEPING: usize = 16;
 
 impl Search<'_> {
     /// The least way for this question.
@@ -77,9 +77,11 @@ impl Search<'_> {
             open: BinaryHeap::new(),
             known: HashMap::new(),
         };
-        run.start();
+        if !self.work.is_spent() {
+            run.start();
+        }
         loop {
-            if self.work.get() == 0 {
+            if self.work.is_spent() {
                 return Outcome::Stopped;
             }
             let Some(entry) = run.open.pop() else {
@@ -156,9 +158,7 @@ impl Run<'_> {
         at_most: Cost,
     ) -> Option<Ways> {
         let search = self.search;
-        // A piece has a few units at most, unless the input is hostile.
-        let work = self.piece(position).units.len().saturating_sub(3).max(1);
-        search.work.set(search.work.get().saturating_sub(work as u64));
+        search.work.spend(self.piece(position).weight());
         let ways = PieceWays {
             model: search.model,
             piece: self.piece(position),
@@ -186,7 +186,7 @@ impl Run<'_> {
                 .model
                 .updates(&self.part.units[unit], units[unit], time);
             for to in targets {
-                if self.search.work.get() == 0 {
+                if self.search.work.is_spent() {
                     return;
                 }
                 self.update(index, unit, to);
@@ -215,6 +215,7 @@ impl Run<'_> {
         let label = &self.labels[index];
         let (model, time) = (self.search.model, label.time);
         let slack = self.slack(index);
+        self.search.work.spend((label.ways.len() + label.units.len()) / 8);
         let mut units = label.units.to_vec();
         units[unit] = Some(to);
         let units: Rc<[Place]> = units.into();
@@ -323,6 +324,7 @@ impl Run<'_> {
         label.rank = rank.clone();
         let key = (label.time, Rc::clone(&label.units));
         let known = self.known.entry(key).or_default();
+        self.search.work.spend(known.len() / 4);
         if known.iter().any(|&other| beats(&self.labels[other], &label)) {
             return;
         }
@@ -340,8 +342,7 @@ impl Run<'_> {
             }
             None => label.ways.len(),
         };
-        let work = KEEPING * u64::try_from(new + 1).unwrap_or(u64::MAX);
-        self.search.work.set(self.search.work.get().saturating_sub(work));
+        self.search.work.spend(KEEPING * (new + 1));
         self.open.push(Entry {
             rank,
             time: label.time,

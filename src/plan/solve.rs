@@ -1,17 +1,17 @@
 //! Finds the moves for the whole cluster: how far the control plane gets, the cost of each part by itself, the windows
 //! for all parts, and then the way of each part within them.
 
-use std::cell::Cell;
-
 use super::bounds::Bounds;
 use super::choice::Chooser;
 use super::cluster::Cluster;
 use super::hops::Hops;
+use super::lateness;
 use super::model::{Model, Scale};
 use super::options::Settings;
-use super::solver::{ALL_WORK, DeadEnd, Solver};
+use super::solver::{DeadEnd, Solver};
 use super::violations::Skew;
 use super::way::Way;
+use super::work::Budget;
 use crate::inventory::version::Minor;
 
 /// The input of the planner.
@@ -19,6 +19,7 @@ pub(super) struct Task<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) hops: &'a Hops,
     pub(super) skew: &'a Skew<'a>,
+    pub(super) budget: &'a Budget,
     pub(super) settings: Settings,
     pub(super) target: Minor,
     /// The lowest minor that anything may be moved to, and the newest that anything runs today.
@@ -48,6 +49,7 @@ impl<'a> Task<'a> {
             cluster: self.cluster,
             hops: self.hops,
             skew: self.skew,
+            budget: self.budget,
             settings: self.settings,
             target: self.target,
             base: self.base,
@@ -60,44 +62,48 @@ impl<'a> Task<'a> {
 
     /// The least moves to the target, or to the last minor that can be reached.
     pub(super) fn solve(&self) -> Solution {
-        let work = Cell::new(ALL_WORK);
         let mut last = self.hops.times.len() - 1;
-        let mut dead_end: Option<DeadEnd> = None;
+        // The target is tried first. If it fails, each try halves the times between these two.
+        let mut reached: Option<Solution> = None;
+        let (mut failed, mut dead_end) = (last + 1, None::<DeadEnd>);
         loop {
-            let model = self.model(last);
-            match least(&Solver::new(&model, &work)) {
-                Ok(mut solution) => {
-                    solution.is_proved &= dead_end.is_none_or(|it| it.is_certain);
-                    solution.dead_end = dead_end;
-                    return solution;
-                }
-                Err(part) => {
-                    last = last.saturating_sub(1);
-                    dead_end = Some(part);
-                }
+            match least(&Solver::new(&self.model(last))) {
+                Ok(solution) => reached = Some(solution),
+                Err(part) => (failed, dead_end) = (last, Some(part)),
             }
+            if let Some(mut solution) = reached.take_if(|solution| solution.last + 1 == failed) {
+                solution.is_proved &= dead_end.is_none_or(|it| it.is_certain);
+                solution.dead_end = dead_end;
+                return solution;
+            }
+            last = usize::midpoint(reached.as_ref().map_or(0, |solution| solution.last), failed);
         }
     }
 
-    /// The windows and node rolls of the least moves to the target; `None` if it is not reached.
+    /// The windows and node rolls of the least moves to the target; `None` if it is not reached, or if they are
+    /// not proved to be the least.
     pub(super) fn price(&self) -> Option<(usize, usize)> {
-        let work = Cell::new(ALL_WORK);
         let model = self.model(self.hops.times.len() - 1);
-        let solver = Solver::new(&model, &work);
+        let solver = Solver::new(&model);
         let parts = solver.cheapest_of_all().ok()?;
         let windows = Chooser::new(&solver, &parts)
             .fewest_windows()?
             .windows
             .count_ones();
         let rolls = parts.iter().map(|part| solver.rolls(part.counts)).sum();
-        Some((usize::try_from(windows).unwrap_or(usize::MAX), rolls))
+        solver
+            .is_proved
+            .get()
+            .then_some((usize::try_from(windows).ok()?, rolls))
     }
 }
 
 /// The least ways within the fewest common windows.
 fn least(solver: &Solver<'_>) -> Result<Solution, DeadEnd> {
     let parts = solver.cheapest_of_all()?;
-    let (chosen, targets) = Chooser::new(solver, &parts).choose();
+    let chooser = Chooser::new(solver, &parts);
+    let (chosen, targets) = chooser.choose();
+    let chosen = lateness::latest(&chooser, chosen, &targets);
     let bounds = Bounds::new(solver.model, chosen.windows, chosen.updates_in());
     let mut ways: Vec<Way> = Vec::with_capacity(parts.len());
     for (index, part) in parts.iter().enumerate() {
@@ -106,10 +112,13 @@ fn least(solver: &Solver<'_>) -> Result<Solution, DeadEnd> {
         let shared = ways.get(part.like).filter(|way| {
             part.like != index && way.after_updates == solver.lowest_by(&bounds, part.like).after_updates
         });
+        let stored = || solver.take(part.like, chosen, targets[part.like]);
         ways.push(match shared {
             Some(way) => way.clone(),
-            None if part.is_busy && !part.is_rough => solver.best(&bounds, index, chosen, target),
-            None => solver.take(index, chosen, target),
+            None if part.is_busy && !part.is_rough => {
+                solver.best(&bounds, index, chosen, target).unwrap_or_else(stored)
+            }
+            None => stored(),
         });
     }
     let lower_bound = (0..parts.len())

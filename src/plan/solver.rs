@@ -6,15 +6,14 @@ use std::collections::HashMap;
 use super::bound_table::{Times, updates_of};
 use super::bounds::Bounds;
 use super::model::{Cost, Model, NEVER};
-use super::pieces::{Part, Place, Runs, Unit};
+use super::pieces::{Part, Place, Runs, Unit, UnitShape};
 use super::search::{Objective, Outcome, Question, Search};
 use super::way::{Counts, Move, Way};
 use super::windows::Chosen;
-use crate::inventory::version::Minor;
+use super::work::{ONE_SEARCH, Work};
 
-/// The limits on work for one search, and for all: how many times a state may be judged.
-const WORK: u64 = 300_000;
-pub(super) const ALL_WORK: u64 = 2_500_000;
+/// The most updates in a plan. Each is a step with its own commands.
+const MOST_UPDATES: u32 = 10_000;
 
 /// A part that prevents the next hop.
 #[derive(Clone, Copy)]
@@ -31,7 +30,6 @@ pub(super) struct Solver<'a> {
     /// The bounds if everything may move at any time.
     bounds: Bounds,
     pub(super) all: Times,
-    work: &'a Cell<u64>,
     pub(super) is_proved: Cell<bool>,
     /// The ways that were found for each part.
     found: RefCell<Vec<Vec<Found>>>,
@@ -72,7 +70,7 @@ pub(super) struct Lowest {
 }
 
 impl<'a> Solver<'a> {
-    pub(super) fn new(model: &'a Model<'a>, work: &'a Cell<u64>) -> Self {
+    pub(super) fn new(model: &'a Model<'a>) -> Self {
         let all: Times = (1 << (model.last + 1)) - 1;
         let mut found = Vec::new();
         found.resize_with(model.cluster.parts.len(), Vec::new);
@@ -80,7 +78,6 @@ impl<'a> Solver<'a> {
             bounds: Bounds::new(model, all, all),
             model,
             all,
-            work,
             is_proved: Cell::new(true),
             found: RefCell::new(found),
         }
@@ -97,26 +94,43 @@ impl<'a> Solver<'a> {
 
     /// The cost of every part if it may move at any time.
     pub(super) fn cheapest_of_all(&self) -> Result<Vec<Cheapest>, DeadEnd> {
+        // Half of the work is kept for a shorter plan.
+        let any = &self.model.budget.any;
+        any.lend(any.left() / 2, |any| self.cheapest_with(any))
+    }
+
+    fn cheapest_with(&self, any: &Work) -> Result<Vec<Cheapest>, DeadEnd> {
+        let mut updates = 0;
         let mut known: HashMap<_, usize> = HashMap::new();
         let mut parts: Vec<Cheapest> = Vec::new();
         for index in 0..self.model.cluster.parts.len() {
             let like = *known.entry(shape(self.part(index))).or_insert(index);
             let lowest = self.lowest(index).counts;
             // If each piece has its least cost by itself, this is also true with other numbers of nodes.
-            let is_shared = like != index && parts[like].counts == self.lowest(like).counts;
+            let is_shared = like != index
+                && self.bounds.is_complete(index)
+                && !parts[like].is_rough
+                && parts[like].counts == self.lowest(like).counts;
             parts.push(if is_shared {
                 Cheapest {
                     counts: lowest,
                     ..parts[like]
                 }
             } else {
-                self.cheapest(index, lowest)?
+                self.cheapest(index, lowest, any)?
             });
+            updates += parts[index].counts.updates;
+            if updates > MOST_UPDATES && self.model.last > 0 {
+                return Err(DeadEnd {
+                    part: index,
+                    is_certain: false,
+                });
+            }
         }
         Ok(parts)
     }
 
-    fn cheapest(&self, part: usize, lowest: Counts) -> Result<Cheapest, DeadEnd> {
+    fn cheapest(&self, part: usize, lowest: Counts, any: &Work) -> Result<Cheapest, DeadEnd> {
         let question = |at_most: Option<Counts>, objective: Objective| Question {
             rolls_in: self.all,
             updates_in: self.all,
@@ -132,11 +146,11 @@ impl<'a> Solver<'a> {
         let is_rough = matches!(outcome, Outcome::Stopped);
         if is_rough {
             self.is_proved.set(false);
-            outcome = search(&question(None, Objective::Any));
+            outcome = self.search_with(any, &self.bounds, part, &question(None, Objective::Any));
         }
         // Before the first hop there is no shorter plan to fall back to, so the part stays as it is.
         if matches!(outcome, Outcome::Stopped) && self.model.last == 0 {
-            let (model, bounds, work) = (self.model, &self.bounds, &Cell::new(u64::MAX));
+            let (model, bounds, work) = (self.model, &self.bounds, &Work::new(u64::MAX));
             outcome = Search {
                 model,
                 bounds,
@@ -162,24 +176,25 @@ impl<'a> Solver<'a> {
         }
     }
 
-    fn search(&self, bounds: &Bounds, part: usize, question: &Question) -> Outcome {
-        let is_any = question.objective == Objective::Any;
-        let allowed = if is_any { WORK } else { WORK.min(self.work.get()) };
-        let work = Cell::new(allowed);
-        let outcome = Search {
-            model: self.model,
-            bounds,
-            part,
-            work: &work,
-        }
-        .run(question);
-        let done = allowed - work.get();
-        self.work.set(self.work.get().saturating_sub(done));
-        outcome
+    pub(super) fn search(&self, bounds: &Bounds, part: usize, question: &Question) -> Outcome {
+        self.search_with(&self.model.budget.least, bounds, part, question)
+    }
+
+    fn search_with(&self, work: &Work, bounds: &Bounds, part: usize, question: &Question) -> Outcome {
+        let model = self.model;
+        work.lend(ONE_SEARCH, |work| {
+            Search {
+                model,
+                bounds,
+                part,
+                work,
+            }
+            .run(question)
+        })
     }
 
     /// Stores a way; returns whether it moves anything.
-    fn keep(&self, part: usize, way: Way) -> bool {
+    pub(super) fn keep(&self, part: usize, way: Way) -> bool {
         let (rolls_in, updates_in) = times_of(&way);
         self.found.borrow_mut()[part].push(Found {
             rolls_in,
@@ -284,8 +299,8 @@ impl<'a> Solver<'a> {
         }
     }
 
-    /// The way of a part within the chosen times.
-    pub(super) fn best(&self, bounds: &Bounds, part: usize, chosen: Chosen, at_most: Counts) -> Way {
+    /// The way of a part within the chosen times; `None` if the search was stopped.
+    pub(super) fn best(&self, bounds: &Bounds, part: usize, chosen: Chosen, at_most: Counts) -> Option<Way> {
         let question = Question {
             rolls_in: chosen.windows,
             updates_in: chosen.updates_in(),
@@ -293,10 +308,10 @@ impl<'a> Solver<'a> {
             objective: Objective::Whole,
         };
         match self.search(bounds, part, &question) {
-            Outcome::Found(way) => way,
+            Outcome::Found(way) => Some(way),
             Outcome::NoWay | Outcome::Stopped => {
                 self.is_proved.set(false);
-                self.take(part, chosen, at_most)
+                None
             }
         }
     }
@@ -331,12 +346,12 @@ fn times_of(way: &Way) -> (Times, Times) {
     )
 }
 
-/// For each unit the oldest and newest pod and whether the platform updates it; for each piece what its members run.
-type Shape<'a> = (Vec<(Option<(Minor, Minor)>, bool)>, Vec<Vec<&'a Runs>>);
+/// The units, and for each piece what its members run.
+type Shape<'a> = (Vec<UnitShape>, Vec<Vec<&'a Runs>>);
 
 /// Everything about a part except the number of nodes.
 fn shape(part: &Part) -> Shape<'_> {
-    let units = part.units.iter().map(|unit| (unit.span, unit.follows));
+    let units = part.units.iter().map(Unit::shape);
     let pieces = part
         .pieces
         .iter()

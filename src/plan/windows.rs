@@ -7,6 +7,7 @@
 //! best of those that satisfy only some of the necessary conditions.
 
 use super::bound_table::Times;
+use super::work::Work;
 
 /// A condition for every choice of times.
 #[derive(Clone, Copy, Debug)]
@@ -33,11 +34,13 @@ impl Chosen {
 
 /// The limit for the number of cuts, and for the ways to satisfy some of them.
 const MOST_CUTS: usize = 120;
-const MOST_WAYS: usize = 2_000;
+const MOST_WAYS: usize = 1_000;
+/// The limit for the partial sets of windows that [`choices`] examines.
+const MOST_SETS: usize = 1_000_000;
 
 /// The times that satisfy all cuts: the fewest windows, then the fewest times with updates only, then the latest of
 /// each; `None` if the limit is reached. `fixed` are windows that are already decided.
-pub(super) fn fewest(cuts: &[Cut], times: usize, fixed: Option<Times>) -> Option<Chosen> {
+pub(super) fn fewest(cuts: &[Cut], times: usize, fixed: Option<Times>, work: &Work) -> Option<Chosen> {
     let cuts = needed(cuts);
     let cuts = cuts.as_slice();
     if cuts.len() > MOST_CUTS {
@@ -86,6 +89,7 @@ pub(super) fn fewest(cuts: &[Cut], times: usize, fixed: Option<Times>) -> Option
                 }
             }
         }
+        work.spend(next.len() * next.len() / 32);
         if next.len() > MOST_WAYS {
             return None;
         }
@@ -146,7 +150,8 @@ pub(super) fn choices(cuts: &[Cut], times: usize, windows: u32, at_most: usize) 
     let mut found = Vec::new();
     // The chosen windows, and the first time that is still undecided.
     let mut open: Vec<(Times, usize)> = vec![(0, 0)];
-    while let Some((chosen, first)) = open.pop() {
+    for _ in 0..MOST_SETS {
+        let Some((chosen, first)) = open.pop() else { break };
         if chosen.count_ones() == windows {
             if cuts.iter().all(|cut| cut.rolls & chosen != 0) {
                 found.push(chosen);
@@ -164,7 +169,7 @@ pub(super) fn choices(cuts: &[Cut], times: usize, windows: u32, at_most: usize) 
         // The latest is examined first.
         open.extend((first..times).map(|time| (chosen | 1 << time, time + 1)));
     }
-    (found, true)
+    (found, open.is_empty())
 }
 
 /// The cut for a part that has no way with the current choice; `fails` says whether it has none for another choice,

@@ -55,17 +55,14 @@ impl<'a> Writer<'a> {
     pub(super) fn steps(&mut self, ways: &[Way]) {
         let doings = self.doings(ways);
         let mut window = None;
-        let mut time = 0;
-        for (number, (at, doing)) in (1..).zip(&doings) {
-            if *at != time {
-                (time, window) = (*at, None);
-            }
-            let is_roll = |(other, doing): &(usize, Doing)| {
-                *other == time && matches!(doing, Doing::Moves(Done::Rolled { .. }))
-            };
-            if window.is_none() && doings.iter().any(is_roll) {
-                self.plan.windows += 1;
-                window = Some(self.plan.windows);
+        let mut now = None;
+        for (number, &(time, ref doing)) in (1..).zip(&doings) {
+            if now.replace(time) != Some(time) {
+                let has_rolls = doings.iter().any(|(other, doing)| {
+                    *other == time && matches!(doing, Doing::Moves(Done::Rolled { .. }))
+                });
+                self.plan.windows += usize::from(has_rolls);
+                window = has_rolls.then_some(self.plan.windows);
             }
             let step = match doing {
                 Doing::Managers(step) => step.clone(),

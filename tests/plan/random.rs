@@ -1,8 +1,5 @@
 //! Random larger clusters with mixed kube-proxies, unread versions, servers, pools, platforms and all options of the
 //! planner. `PLAN_CLUSTERS=all` runs more of them, and other ones each time.
-//!
-//! That can find one known difference. The planner takes the latest set of times with updates, and the solver the latest
-//! updates: three updates before the hops 1, 1 and 3 against 1, 2 and 2. Rolls, windows and updates are equally many.
 
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
@@ -110,4 +107,35 @@ fn up_to_five_nodes_over_five_minors() {
 #[test]
 fn up_to_six_nodes_over_eight_hops() {
     verify(4, 1_000, world(6, 4, 8));
+}
+
+/// Updates before the hops 1, 2 and 2 are later than before 1, 1 and 3.
+#[test]
+fn the_latest_updates_are_not_always_in_the_latest_times() {
+    let server = TestNode {
+        server: Some(27),
+        ..TestNode::new(27, vec![(21, Some(1))])
+    };
+    let world = World {
+        lo: 27,
+        hi: 28,
+        target: 30,
+        nodes: vec![TestNode::new(23, vec![(21, Some(0))]), server],
+        managers: Vec::new(),
+        ways: Ways {
+            habit: Some(Habit::MovesNodes),
+            ..Ways::default()
+        },
+    };
+    world.verify();
+}
+
+/// If the platform moves the nodes, most times have updates only.
+#[test]
+fn up_to_three_nodes_that_the_platform_moves() {
+    let moved = world(3, 7, 7).prop_map(|mut world| {
+        world.ways.habit = Some(Habit::MovesNodes);
+        world
+    });
+    verify(200, 30_000, moved);
 }

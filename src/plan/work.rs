@@ -1,0 +1,59 @@
+//! Limits on the work for a plan. They count steps and not time, so the same cluster always gets the same plan.
+
+use std::cell::Cell;
+
+/// For one search. A step is to find the ways of a piece once.
+pub(super) const ONE_SEARCH: u64 = 300_000;
+/// For all searches for the least way.
+const LEAST: u64 = 2_500_000;
+/// For all searches for any way, which follow where the others were stopped.
+const ANY: u64 = 3_000_000;
+/// For all tables that are made for single pieces. A step is one member in one state.
+const TABLES: u64 = 4_000_000;
+
+/// The steps that are left.
+pub(super) struct Work(Cell<u64>);
+
+impl Work {
+    pub(super) const fn new(steps: u64) -> Self {
+        Self(Cell::new(steps))
+    }
+
+    pub(super) const fn left(&self) -> u64 {
+        self.0.get()
+    }
+
+    pub(super) const fn is_spent(&self) -> bool {
+        self.left() == 0
+    }
+
+    pub(super) fn spend(&self, steps: usize) {
+        self.0.set(self.left().saturating_sub(steps as u64));
+    }
+
+    /// Runs `task` with at most this many of the steps.
+    pub(super) fn lend<T>(&self, at_most: u64, task: impl FnOnce(&Self) -> T) -> T {
+        let lent = at_most.min(self.left());
+        let part = Self::new(lent);
+        let result = task(&part);
+        self.0.set(self.left() - (lent - part.left()));
+        result
+    }
+}
+
+/// All limits of a plan.
+pub(super) struct Budget {
+    pub(super) least: Work,
+    pub(super) any: Work,
+    pub(super) tables: Work,
+}
+
+impl Budget {
+    pub(super) const fn new() -> Self {
+        Self {
+            least: Work::new(LEAST),
+            any: Work::new(ANY),
+            tables: Work::new(TABLES),
+        }
+    }
+}
