@@ -173,6 +173,9 @@ pub(super) struct DumpFlags {
     /// A dump: a file, a directory, an archive, or - for standard input; repeatable
     #[arg(short, long, visible_alias = "files", global = true, value_name = "DUMP", action = ArgAction::Append)]
     pub(super) filename: Vec<PathBuf>,
+    /// Stop with an error if one report or save needs more memory, live too; 0 for no limit
+    #[arg(long, global = true, value_name = "MIB", default_value_t = 100)]
+    pub(super) max_memory: usize,
 }
 
 /// Many clusters instead of one.

@@ -20,6 +20,7 @@ mod follow;
 mod help;
 #[cfg(feature = "tui")]
 mod interactive;
+mod memory;
 mod message;
 mod output;
 #[cfg_attr(

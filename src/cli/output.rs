@@ -33,33 +33,54 @@ pub(super) enum Reader {
     Left,
 }
 
+/// Writes a text while it is made.
+pub(super) trait Content: Fn(&mut dyn Write) -> io::Result<()> {}
+
+impl<T: Fn(&mut dyn Write) -> io::Result<()>> Content for T {}
+
+/// Writes through a buffer. The error is that of `out`, even if a serializer has wrapped it in its own.
+fn write(content: &impl Content, out: impl Write) -> io::Result<()> {
+    let mut out = io::BufWriter::with_capacity(64 << 10, out);
+    let written = content(&mut out).or_else(|error| out.write_all(b"\n").and(Err(error)));
+    out.flush().and(written)
+}
+
 pub(super) fn stdout(bytes: &[u8]) -> Result<Reader, OutputError> {
-    let mut out = io::stdout().lock();
-    match out.write_all(bytes).and_then(|()| out.flush()) {
+    stream(&|out: &mut dyn Write| out.write_all(bytes))
+}
+
+pub(super) fn stream(content: &impl Content) -> Result<Reader, OutputError> {
+    match write(content, io::stdout().lock()) {
         Ok(()) => Ok(Reader::Stayed),
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(Reader::Left),
         Err(error) => Err(OutputError::Stdout(error)),
     }
 }
 
+impl From<OutputError> for Failure {
+    fn from(error: OutputError) -> Self {
+        Self::from_error(&error)
+    }
+}
+
 /// Prints the output of a command that has no gate.
 pub(super) fn print(bytes: &[u8]) -> Result<u8, Failure> {
-    match stdout(bytes) {
-        Ok(Reader::Stayed | Reader::Left) => Ok(0),
-        Err(error) => Err(Failure::from_error(&error)),
-    }
+    stdout(bytes)?;
+    Ok(0)
 }
 
 /// Writes a file whole or not at all: to a temporary file in the same directory first, which then replaces it.
 pub(super) fn file(path: &Path, bytes: &[u8]) -> Result<(), OutputError> {
-    files([(path, bytes)])
+    files([(path, |out: &mut dyn Write| out.write_all(bytes))])
 }
 
 /// Writes several files: all of them, or none.
-pub(super) fn files<'a>(wanted: impl IntoIterator<Item = (&'a Path, &'a [u8])>) -> Result<(), OutputError> {
+pub(super) fn files<'a>(
+    wanted: impl IntoIterator<Item = (&'a Path, impl Content)>,
+) -> Result<(), OutputError> {
     let mut made = Vec::new();
-    for (path, bytes) in wanted {
-        made.extend(beside(path, bytes)?);
+    for (path, content) in wanted {
+        made.extend(beside(path, &content)?);
     }
     for Beside { path, file, place } in made {
         file.persist(&place).map_err(|error| OutputError::File {
@@ -93,7 +114,7 @@ struct Beside<'a> {
 
 /// Writes a temporary file. `None` if the path is a pipe or a device, which cannot be replaced: the bytes were written
 /// to it.
-fn beside<'a>(path: &'a Path, bytes: &[u8]) -> Result<Option<Beside<'a>>, OutputError> {
+fn beside<'a>(path: &'a Path, content: &impl Content) -> Result<Option<Beside<'a>>, OutputError> {
     let failed = |source| OutputError::File {
         path: path.to_owned(),
         source: bare(source),
@@ -103,7 +124,8 @@ fn beside<'a>(path: &'a Path, bytes: &[u8]) -> Result<Option<Beside<'a>>, Output
     let found = match std::fs::metadata(&place) {
         Ok(found) if found.is_dir() => return Err(OutputError::Directory(path.to_owned())),
         Ok(found) if !found.is_file() => {
-            return std::fs::write(path, bytes).map(|()| None).map_err(failed);
+            let device = std::fs::File::create(path).map_err(failed)?;
+            return write(content, device).map(|()| None).map_err(failed);
         }
         Ok(found) if found.permissions().readonly() => {
             return Err(failed(io::ErrorKind::PermissionDenied.into()));
@@ -136,7 +158,7 @@ fn beside<'a>(path: &'a Path, bytes: &[u8]) -> Result<Option<Beside<'a>>, Output
         builder.permissions(std::fs::Permissions::from_mode(0o666));
     }
     let mut file = builder.tempfile_in(directory).map_err(failed)?;
-    file.write_all(bytes).map_err(failed)?;
+    write(content, file.as_file_mut()).map_err(failed)?;
     // Some file systems report only here that they are full.
     file.as_file().sync_all().map_err(failed)?;
     if let Some(found) = found {
@@ -204,10 +226,11 @@ mod tests {
         let directory = tempfile::tempdir().unwrap();
         let path = |name: &str| directory.path().join(name);
         let [good, bad] = [path("good.json"), path("no/such/bad.json")];
-        files([(good.as_path(), b"x".as_slice()), (&bad, b"x")]).unwrap_err();
+        let text = |text: &'static str| move |out: &mut dyn Write| out.write_all(text.as_bytes());
+        files([(good.as_path(), text("x")), (&bad, text("x"))]).unwrap_err();
         assert_eq!(std::fs::read_dir(directory.path()).unwrap().count(), 0);
         let other = path("other.json");
-        files([(good.as_path(), b"x".as_slice()), (&other, b"y")]).unwrap();
+        files([(good.as_path(), text("x")), (&other, text("y"))]).unwrap();
         assert_eq!(std::fs::read(&other).unwrap(), b"y");
     }
 

@@ -6,7 +6,7 @@ use super::flags::CommandLine;
 use super::message::{self, Failure};
 use super::sources::{self, Uncollected};
 use super::usage::usage;
-use super::{fleet, output, request, show, stages};
+use super::{fleet, memory, output, request, show, stages};
 
 /// Judges the cluster that the flags name, shows the report and returns the exit code of the gate.
 pub(super) fn judge(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result<u8, Failure> {
@@ -34,6 +34,7 @@ pub(super) fn judge(flags: &CommandLine, matches: &ArgMatches, is_example: bool)
     if watches {
         return super::watch::watch(&reading, judging, &showing, flags.output.until);
     }
+    memory::limit(flags.dumps.max_memory);
     let collected = match sources::collect(&reading) {
         Ok(collected) => collected,
         Err(Uncollected::Unreachable(failure)) if judging.best_effort => {
@@ -48,8 +49,9 @@ pub(super) fn judge(flags: &CommandLine, matches: &ArgMatches, is_example: bool)
     }
     let masker = collected.masker.clone();
     let report = stages::report_of(collected, &reading, &judging)?;
+    show::prepare(&report, &showing, &masker)?;
     // If the reader closed the pipe, the exit code is still that of the gate.
-    output::print(&show::prepare(&report, &showing, &masker)?)?;
+    output::stream(&show::content(&report, showing.format, &showing.style, &masker))?;
     Ok(report.gate.exit_code)
 }
 

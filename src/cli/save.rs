@@ -1,5 +1,6 @@
 //! `save`: writes only what a judgement needs, to the path that the user names.
 
+use std::io::Write;
 use std::path::Path;
 
 use clap::ArgMatches;
@@ -7,7 +8,7 @@ use clap::ArgMatches;
 use super::flags::CommandLine;
 use super::message::{self, Failure};
 use super::{output, request, sources};
-use crate::ci_commands::{Escapes, without_commands};
+use crate::ci_commands::{CommandFree, Escapes};
 use crate::collect::save as snapshot;
 use crate::inventory::gap::GapReason;
 use crate::render::{escape, sentences};
@@ -31,6 +32,7 @@ pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_
         return Err(Failure::new(format!("{} exists already", file.display()))
             .hint("give --force to replace it, or another name"));
     }
+    super::memory::limit(flags.dumps.max_memory);
     let (observed, masker) = match sources::collect(&reading) {
         Ok(collected) => (collected.observed, collected.masker),
         Err(uncollected) => return uncollected.end(),
@@ -39,18 +41,19 @@ pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_
         let reason = sentences::gap_reason(&GapReason::Read(gap));
         message::warn(&format!("the snapshot is incomplete: {reason}"));
     }
-    let mut bytes = Vec::new();
-    snapshot::save(&observed, redact, &mut bytes)
-        .map_err(|error| Failure::new("cannot put the snapshot together").because(error.to_string()))?;
-    // The same values, escaped so that a terminal can show them safely.
-    let text = String::from_utf8(bytes).expect("JSON is UTF-8");
-    let text = escape::json(&text);
-    let text = without_commands(&text, Escapes::JSON);
-    let text = masker.mask_report(text.into_owned().into_bytes());
+    let content = |out: &mut dyn Write| {
+        let mut masked = masker.lines(out);
+        let mut lines = CommandFree::new(&mut masked, Escapes::JSON);
+        // The same values, escaped so that a terminal can show them safely.
+        let mut escaped = escape::escaping(escape::json, &mut lines);
+        snapshot::save(&observed, redact, &mut escaped)?;
+        escaped.flush()
+    };
     if is_stdout {
-        return output::print(&text);
+        output::stream(&content)?;
+        return Ok(0);
     }
-    output::file(file, &text).map_err(|error| Failure::from_error(&error))?;
+    output::files([(file, content)])?;
     let nodes = sentences::count(observed.nodes.items().len(), "node");
     let pods = sentences::count(observed.pods.items().len(), "component pod");
     let share = if redact {

@@ -7,25 +7,30 @@ use crate::collect::masking::Masker;
 use crate::render::{self, Format, sentences};
 use crate::report::Report;
 
-/// Writes the requested files and the notes on standard error, and returns the bytes for standard output.
-pub(super) fn prepare(report: &Report, showing: &Showing, masker: &Masker) -> Result<Vec<u8>, Failure> {
+/// Writes the requested files and the notes on standard error.
+pub(super) fn prepare(report: &Report, showing: &Showing, masker: &Masker) -> Result<(), Failure> {
     for note in sentences::waiver_notes([report]) {
         message::warn(&masker.mask(&note));
     }
-    let mut files = Vec::new();
-    for wanted in &showing.files {
-        let bytes = masker.mask_report(rendered(report, wanted.format, &showing.file_style())?);
-        files.push((wanted.path.as_path(), bytes));
-    }
-    output::files(files.iter().map(|(path, bytes)| (*path, bytes.as_slice())))
-        .map_err(|error| Failure::from_error(&error))?;
-    let bytes = masker.mask_report(rendered(report, showing.format, &showing.style)?);
+    let style = showing.file_style();
+    let files = showing.files.iter();
+    output::files(files.map(|file| (file.path.as_path(), content(report, file.format, &style, masker))))?;
     for line in render::aside(report, showing.format) {
         message::note(&masker.mask(&line), showing.style.utf8);
     }
-    Ok(bytes)
+    Ok(())
 }
 
+pub(super) fn content(
+    report: &Report,
+    format: Format,
+    style: &render::Style,
+    masker: &Masker,
+) -> impl output::Content {
+    move |out: &mut dyn std::io::Write| render::render(report, format, style, &mut masker.lines(out))
+}
+
+#[cfg(any(feature = "live", feature = "tui"))]
 pub(super) fn rendered(report: &Report, format: Format, style: &render::Style) -> Result<Vec<u8>, Failure> {
     let mut bytes = Vec::new();
     render::render(report, format, style, &mut bytes).map_err(|error| {

@@ -84,7 +84,9 @@ impl Printer<'_> {
             Some(Until::Changed) => self.last.is_some(),
             None => false,
         };
-        let text = show::prepare(&report, self.showing, &cluster.masker)?;
+        show::prepare(&report, self.showing, &cluster.masker)?;
+        let text = show::rendered(&report, self.showing.format, &self.showing.style)?;
+        let text = cluster.masker.mask_report(text);
         // With `-q` or `-l`, many changes do not show in the text.
         if ends || self.last.as_ref().is_none_or(|(_, last)| *last != text) {
             let separator = match self.showing.format {
@@ -95,7 +97,7 @@ impl Printer<'_> {
                 _ => "\n",
             };
             let reader = output::stdout(&[separator.as_bytes(), &text].concat());
-            ends |= reader.map_err(|error| Failure::from_error(&error))? == Reader::Left;
+            ends |= reader? == Reader::Left;
         }
         let code = report.gate.exit_code;
         self.last = Some((report, text));

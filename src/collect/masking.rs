@@ -2,6 +2,7 @@
 //! half of a credential remains at a cut.
 
 use std::fmt;
+use std::io::{self, Write};
 
 use serde::Deserialize;
 
@@ -95,11 +96,32 @@ impl Masker {
         }
     }
 
+    /// Masks a report while it is written. Each write must consist of whole lines, as those of the renderers do.
+    pub(crate) fn lines<'a>(&'a self, out: &'a mut dyn Write) -> impl Write + 'a {
+        MaskedLines { masker: self, out }
+    }
+
     fn replace(&self, text: String, mask: &str, shortest: usize) -> String {
         let secrets = self.secrets.iter().map(SecretString::expose);
         secrets
             .filter(|secret| secret.len() >= shortest)
             .fold(text, |text, secret| replaced(text, secret, mask))
+    }
+}
+
+struct MaskedLines<'a> {
+    masker: &'a Masker,
+    out: &'a mut dyn Write,
+}
+
+impl Write for MaskedLines<'_> {
+    fn write(&mut self, lines: &[u8]) -> io::Result<usize> {
+        self.out.write_all(&self.masker.mask_report(lines.to_vec()))?;
+        Ok(lines.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.out.flush()
     }
 }
 

@@ -38,6 +38,12 @@ pub struct Node {
 }
 
 impl Node {
+    /// Whether it has a control-plane role.
+    pub fn is_control_plane(&self) -> bool {
+        let mut roles = self.roles.iter();
+        roles.any(|role| matches!(role.as_str(), "control-plane" | "master"))
+    }
+
     pub fn is_judged(&self) -> bool {
         self.virtual_node.is_none() && !self.excluded
     }

@@ -2,7 +2,7 @@
 //! last time to the first.
 
 use super::model::{Cost, Model, NEVER};
-use super::pieces::{Follows, Piece, Place, Unit};
+use super::pieces::{Follows, Member, Piece, Place, Unit};
 use super::violations::Violations;
 use super::work::Work;
 use crate::inventory::version::Minor;
@@ -102,7 +102,15 @@ impl Maker<'_> {
         work: &Work,
     ) -> Option<Table> {
         let model = self.model;
-        let covered = (1..=model.last).find(|&time| kind.is_some() && self.has_moved(piece, unit, time));
+        // If only some members have a kube-proxy, the kind counts its broken rules too often.
+        let has = |member: &Member| (member.runs.statics.is_empty(), member.runs.pods.is_empty());
+        let is_uniform = piece
+            .members
+            .windows(2)
+            .all(|pair| has(&pair[0]) == has(&pair[1]));
+        let covered = (1..=model.last).find(|&time| {
+            kind.is_some() && self.has_moved(piece, unit, time) && (is_uniform || self.none_is_apart(time))
+        });
         let times = covered.unwrap_or(model.last + 1);
         let top = model.newest.max(model.lo(times - 1));
         let minors = usize::from(top.number().saturating_sub(model.base.number())) + 1;
@@ -129,6 +137,7 @@ impl Maker<'_> {
                 piece,
                 unit,
                 kind,
+                is_uniform,
                 time,
                 broken: self.broken(piece, &table, unit.is_some(), time),
             }
@@ -142,6 +151,15 @@ impl Maker<'_> {
     fn none_is_behind(&self, piece: &Piece, time: usize) -> bool {
         let before = time.checked_sub(1).and_then(|time| self.model.hop(time));
         before.is_some_and(|hop| hop.half.is_some()) && piece.follows == Follows::Nothing
+    }
+
+    /// Whether a kubelet and a kube-proxy that the apiservers allow at that time are never too far apart.
+    fn none_is_apart(&self, time: usize) -> bool {
+        let skew = self.model.skew;
+        let minors = || (self.model.base.number()..=self.model.lo(time).number()).map(Minor::new);
+        let kubelets = || minors().filter(|&minor| !skew.is_kubelet_behind(time, minor));
+        let mut proxies = minors().filter(|&minor| !skew.is_proxy_behind(time, minor));
+        proxies.all(|proxy| kubelets().all(|kubelet| !skew.is_apart(proxy, kubelet)))
     }
 
     /// Whether every member and the unit must have moved by that time.
@@ -188,6 +206,7 @@ struct Filler<'a> {
     piece: &'a Piece,
     unit: Option<&'a Unit>,
     kind: Option<&'a Table>,
+    is_uniform: bool,
     time: usize,
     broken: Vec<Violations>,
 }
@@ -232,7 +251,10 @@ impl Filler<'_> {
         let model = self.maker.model;
         let time = self.time;
         let (unit, place) = (table.units.place(unit_index), table.places.place(place_index));
-        if let Some(kind) = self.kind.filter(|_| self.is_covered(unit, place)) {
+        if let Some(kind) = self
+            .kind
+            .filter(|_| self.is_uniform && self.is_covered(unit, place))
+        {
             let size = Cost::from(self.piece.size());
             return kind
                 .at(time, unit, place)

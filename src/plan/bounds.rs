@@ -178,22 +178,19 @@ impl Maker<'_> {
     }
 }
 
-/// The kind that covers a piece after its first move, if there is one.
+/// The kind that covers a piece after its moves, if there is one.
 fn kind(piece: &Piece, unit: Option<&Unit>) -> Option<Kind> {
-    let first = piece.members.first()?;
-    let of = |member: &Member| Kind {
-        unit: unit.map(|unit| unit.follows),
-        has_static: !member.runs.statics.is_empty(),
-        is_planned: piece.is_planned,
-        in_rollout: member.runs.in_rollout,
-        follows: piece.follows,
-        is_partial: piece.is_partial,
-    };
-    first.runs.kubelet?;
-    let kind = of(first);
-    let is_one = piece
-        .members
-        .iter()
-        .all(|member| of(member) == kind && (unit.is_none() || !member.runs.pods.is_empty()));
-    is_one.then_some(kind)
+    let first = &piece.members.first()?.runs;
+    first.kubelet?;
+    let runs = || piece.members.iter().map(|member| &member.runs);
+    runs()
+        .all(|runs| runs.in_rollout == first.in_rollout)
+        .then(|| Kind {
+            unit: unit.map(|unit| unit.follows),
+            has_static: runs().any(|runs| !runs.statics.is_empty()),
+            is_planned: piece.is_planned,
+            in_rollout: first.in_rollout,
+            follows: piece.follows,
+            is_partial: piece.is_partial,
+        })
 }

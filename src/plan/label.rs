@@ -52,6 +52,8 @@ pub(super) struct Entry {
     /// Of labels with equal rank, the latest is examined first.
     pub(super) time: usize,
     pub(super) label: usize,
+    /// How many of its moves were tried: the hop counts as one, and the updates of each unit.
+    pub(super) tried: usize,
     pub(super) any: bool,
 }
 

@@ -30,6 +30,12 @@ impl From<Vec<String>> for Names {
     }
 }
 
+impl FromIterator<String> for Names {
+    fn from_iter<I: IntoIterator<Item = String>>(names: I) -> Self {
+        Self(names.into_iter().collect())
+    }
+}
+
 impl<'a> IntoIterator for &'a Names {
     type Item = &'a String;
     type IntoIter = std::slice::Iter<'a, String>;

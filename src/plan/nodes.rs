@@ -43,11 +43,10 @@ impl<'a> Nodes<'a> {
         let mut names: Vec<usize> = (0..nodes.len()).collect();
         names.sort_by(|&one, &other| nodes[one].name.cmp(&nodes[other].name));
         let mut turns = names.clone();
-        let pool = |node: usize| (nodes[node].pool.is_none(), &nodes[node].pool);
-        turns.sort_by(|&one, &other| {
-            let workers = (!is_control_plane(&nodes[one])).cmp(&!is_control_plane(&nodes[other]));
-            workers.then_with(|| pool(one).cmp(&pool(other)))
-        });
+        let mut order: Vec<usize> = (0..pools.len()).collect();
+        order.sort_by_key(|&pool| (pools[pool].0.is_none(), pools[pool].0));
+        let of_pools = ranks(&order);
+        turns.sort_by_cached_key(|&node| (!nodes[node].is_control_plane(), of_pools[pool_of[node]]));
         Self {
             inventory,
             options,
@@ -149,7 +148,10 @@ impl<'a> Nodes<'a> {
                 StepNote::NotReady,
                 self.sorted(&unusual, |node| node.ready == Some(false)),
             ),
-            (StepNote::Rejoin, self.sorted(far, |_| is_kubeadm)),
+            (
+                StepNote::Rejoin,
+                self.sorted(if is_kubeadm { far } else { &[] }, |_| true),
+            ),
             (StepNote::KubeProxyOnly, self.sorted(at_to, |_| from.is_some())),
         ];
         let notes = notes.into_iter().filter(|(_, nodes)| !nodes.is_empty());
@@ -198,11 +200,6 @@ fn ranks(order: &[usize]) -> Vec<usize> {
         ranks[node] = rank;
     }
     ranks
-}
-
-fn is_control_plane(node: &Node) -> bool {
-    let mut roles = node.roles.iter();
-    roles.any(|role| matches!(role.as_str(), "control-plane" | "master"))
 }
 
 /// Whether the new kubelet of this node may meet an older apiserver during the hop: a Cluster API machine below 1.33.

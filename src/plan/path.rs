@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use super::names::Names;
 pub use super::path_hop::PathHop;
 use super::rollback;
 use super::steps::Obstacle;
@@ -78,6 +79,31 @@ fn stop(hops: &mut [PathHop], before: Option<Minor>) {
     }
 }
 
+/// The nodes that must move before a hop.
+#[derive(Default, PartialEq)]
+struct MoveFirst {
+    /// For each node of the inventory.
+    is_named: Vec<bool>,
+    /// The nodes of instances, and those that are not listed.
+    others: Vec<String>,
+}
+
+impl MoveFirst {
+    fn names(&self, inventory: &Inventory) -> Names {
+        let marked = inventory
+            .nodes
+            .iter()
+            .zip(&self.is_named)
+            .filter(|(_, is_named)| **is_named);
+        let mut names = self.others.clone();
+        names.extend(marked.map(|(node, _)| node.name.clone()));
+        // The nodes of an inventory are sorted already, so this is fast.
+        names.sort();
+        names.dedup();
+        names.into()
+    }
+}
+
 /// The parts of the cluster that every hop is judged by.
 struct Cluster<'a> {
     inventory: &'a Inventory,
@@ -95,6 +121,7 @@ impl Cluster<'_> {
         let mut before = by_key(self.about_today(&at.0, today));
         before.extend(by_key(self.about_the_move(&at.0, today, None)));
         let mut hops = Vec::with_capacity(columns.len());
+        let mut move_first = (MoveFirst::default(), Names::default());
         for &to in columns {
             // A minor below today's newest apiserver is not a target, so its hop requires nothing that today does not.
             let target = (to >= today.hi).then_some(to);
@@ -113,6 +140,12 @@ impl Cluster<'_> {
             let still = by_key(self.about_today(&at.0, at.1)).into_iter();
             after.extend(still.filter(|(key, _)| before.contains_key(key)));
             let carried = after.iter().filter(|(key, _)| before.contains_key(*key));
+            // On a long path most hops name the same nodes.
+            let named = self.move_first(&as_target);
+            if named != move_first.0 {
+                let names = named.names(self.inventory);
+                move_first = (named, names);
+            }
             hops.push(PathHop {
                 from,
                 to,
@@ -120,7 +153,7 @@ impl Cluster<'_> {
                 added: self.without(&after, &before),
                 resolved: self.without(&before, &after),
                 carried: carried.map(|(key, finding)| self.all(key, finding).count()).sum(),
-                move_first: self.move_first(&as_target),
+                move_first: move_first.1.clone(),
             });
             before = after;
         }
@@ -203,8 +236,8 @@ impl Cluster<'_> {
         moved.collect()
     }
 
-    /// The nodes in the findings that block a move, sorted.
-    fn move_first(&self, findings: &[Finding]) -> Vec<String> {
+    /// The nodes in the findings that block a move.
+    fn move_first(&self, findings: &[Finding]) -> MoveFirst {
         let forbidding = findings
             .iter()
             .filter(|finding| finding.rule.about == About::Target && finding.severity == Severity::Blocker);
@@ -230,12 +263,10 @@ impl Cluster<'_> {
             }
         }
         names.extend(beside);
-        let marked = nodes.iter().zip(is_named).filter(|(_, is_named)| *is_named);
-        names.extend(marked.map(|(node, _)| node.name.clone()));
-        // The nodes of an inventory are sorted already, so this is fast.
-        names.sort();
-        names.dedup();
-        names
+        MoveFirst {
+            is_named,
+            others: names,
+        }
     }
 
     /// The verdict that `--target` with this minor would have, from the findings about the move.
@@ -346,7 +377,7 @@ mod tests {
                     hop.verdict,
                     hop.added.clone(),
                     hop.resolved.clone(),
-                    hop.move_first.clone(),
+                    hop.move_first.to_vec(),
                 )
             })
             .collect();

@@ -1,5 +1,6 @@
 //! A hop of the path with its findings.
 
+use super::names::Names;
 use crate::inventory::version::Minor;
 use crate::policy::verdict::Verdict;
 
@@ -16,5 +17,5 @@ pub struct PathHop {
     pub resolved: Vec<String>,
     /// How many earlier findings still apply.
     pub carried: usize,
-    pub move_first: Vec<String>,
+    pub move_first: Names,
 }

@@ -179,7 +179,11 @@ impl Piece {
     /// The work of judging the piece, compared with a node that has a kube-proxy or two.
     pub(super) fn weight(&self) -> usize {
         let components = |member: &Member| 1 + member.runs.pods.len() + member.runs.statics.len();
-        self.members.iter().map(components).sum::<usize>().div_ceil(3)
+        self.members
+            .iter()
+            .map(|member| components(member).div_ceil(3))
+            .sum::<usize>()
+            + self.units.len() / 2
     }
 
     /// The number of nodes and pods.

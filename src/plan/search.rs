@@ -96,7 +96,7 @@ impl Search<'_> {
                 });
             }
             if !run.labels[label].is_beaten {
-                run.expand(label);
+                run.expand(entry);
             }
         }
     }
@@ -174,23 +174,30 @@ impl Run<'_> {
         ways.find(reached)
     }
 
-    fn expand(&mut self, index: usize) {
-        self.hop(index);
+    /// Tries the hop, then the updates of each unit. As soon as one of them is as promising as the label itself, the
+    /// others are left for later, and usually never tried.
+    fn expand(&mut self, mut entry: Entry) {
+        let index = entry.label;
         let (time, units) = (self.labels[index].time, Rc::clone(&self.labels[index].units));
-        if self.question.updates_in >> time & 1 == 0 {
-            return;
-        }
-        for unit in 0..self.part.units.len() {
-            let targets = self
-                .search
-                .model
-                .updates(&self.part.units[unit], units[unit], time);
-            for to in targets {
-                if self.search.work.is_spent() {
-                    return;
-                }
-                self.update(index, unit, to);
+        let may_update = self.question.updates_in >> time & 1 == 1;
+        let last = if may_update { units.len() } else { 0 };
+        while entry.tried <= last && !self.search.work.is_spent() {
+            if self.question.objective != Objective::Whole && self.open.peek() > Some(&entry) {
+                return self.open.push(entry);
             }
+            match entry.tried.checked_sub(1) {
+                None => self.hop(index),
+                Some(unit) => {
+                    for to in self
+                        .search
+                        .model
+                        .updates(&self.part.units[unit], units[unit], time)
+                    {
+                        self.update(index, unit, to);
+                    }
+                }
+            }
+            entry.tried += 1;
         }
     }
 
@@ -347,6 +354,7 @@ impl Run<'_> {
             rank,
             time: label.time,
             label: index,
+            tried: 0,
             any: self.question.objective == Objective::Any,
         });
         self.labels.push(label);

@@ -13,7 +13,7 @@ use super::windows::Chosen;
 use super::work::{ONE_SEARCH, Work};
 
 /// The most updates in a plan. Each is a step with its own commands.
-const MOST_UPDATES: u32 = 10_000;
+const MOST_UPDATES: u32 = 20_000;
 
 /// A part that prevents the next hop.
 #[derive(Clone, Copy)]

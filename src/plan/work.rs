@@ -3,11 +3,11 @@
 use std::cell::Cell;
 
 /// For one search. A step is to find the ways of a piece once.
-pub(super) const ONE_SEARCH: u64 = 300_000;
+pub(super) const ONE_SEARCH: u64 = 1_000_000;
 /// For all searches for the least way.
 const LEAST: u64 = 2_500_000;
 /// For all searches for any way, which follow where the others were stopped.
-const ANY: u64 = 3_000_000;
+const ANY: u64 = 2_000_000;
 /// For all tables that are made for single pieces. A step is one member in one state.
 const TABLES: u64 = 4_000_000;
 

@@ -32,6 +32,8 @@ pub(super) struct Writer<'a> {
     rolls: HashMap<Vec<usize>, (Vec<usize>, Step)>,
     /// The first step that updates a unit.
     updates: HashMap<(usize, usize), Step>,
+    /// The first hop that upgrades these nodes, and the first step that raises the emulation.
+    hops: HashMap<(Vec<usize>, bool), Step>,
 }
 
 impl<'a> Writer<'a> {
@@ -44,6 +46,7 @@ impl<'a> Writer<'a> {
             plan: Plan::default(),
             rolls: HashMap::default(),
             updates: HashMap::default(),
+            hops: HashMap::default(),
         }
     }
 
@@ -304,36 +307,40 @@ impl<'a> Writer<'a> {
             .collect::<Vec<_>>();
         places::pass(self.model, &mut self.places, time);
         let mut nodes = Vec::new();
-        let mut kube_proxy_of = Vec::new();
-        let mut workloads = Vec::new();
         for ((part, before), after) in self.model.cluster.parts.iter().zip(&before).zip(&self.places) {
             for ((piece, before), after) in part.pieces.iter().zip(before).zip(&after.pieces) {
                 if before != after {
                     nodes.extend(piece.members.iter().flat_map(|member| &member.nodes));
                 }
             }
-            for unit in part
-                .units
-                .iter()
-                .filter(|unit| unit.follows && hop.kind == StepKind::Hop)
-            {
-                workloads.push(unit.name.clone());
+        }
+        let is_hop = hop.kind == StepKind::Hop;
+        let units = self.model.cluster.parts.iter().flat_map(|part| &part.units);
+        let units: Vec<_> = units.filter(|unit| unit.follows && is_hop).collect();
+        let nodes = self.nodes.in_turn(nodes);
+        self.plan.hops += usize::from(is_hop);
+        let notes = self.nodes.notes_on_hop(&nodes, hop.to, !units.is_empty());
+        let first = self.hops.entry((nodes, is_hop)).or_insert_with_key(|(nodes, _)| {
+            let mut kube_proxy_of = self.nodes.with_static(nodes);
+            for unit in &units {
                 kube_proxy_of.extend(self.nodes.names(&unit.nodes));
                 kube_proxy_of.extend(unit.unlisted.iter().cloned());
             }
-        }
-        let nodes = self.nodes.in_turn(nodes);
-        kube_proxy_of.extend(self.nodes.with_static(&nodes));
-        self.plan.hops += usize::from(hop.kind == StepKind::Hop);
+            Step {
+                pools: self.nodes.pools(nodes),
+                nodes: self.nodes.names(nodes).into(),
+                kube_proxy_of: distinct(kube_proxy_of).into(),
+                workload: (units.len() == 1).then(|| units[0].name.clone()),
+                ..Step::new(hop.kind, hop.from, hop.to, Reason::FinishHop)
+            }
+        });
         let target = self.model.target;
-        let reason = hop.half.map_or(Reason::FinishHop, |_| Reason::Target { target });
         Step {
-            pools: self.nodes.pools(&nodes),
-            notes: self.nodes.notes_on_hop(&nodes, hop.to, !workloads.is_empty()),
-            nodes: self.nodes.names(&nodes).into(),
-            kube_proxy_of: distinct(kube_proxy_of).into(),
-            workload: (workloads.len() == 1).then(|| workloads.swap_remove(0)),
-            ..Step::new(hop.kind, hop.from, hop.to, reason)
+            from: hop.from,
+            to: hop.to,
+            reason: hop.half.map_or(Reason::FinishHop, |_| Reason::Target { target }),
+            notes,
+            ..first.clone()
         }
     }
 

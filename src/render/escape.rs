@@ -77,23 +77,27 @@ pub fn json(text: &str) -> Cow<'_, str> {
 
 /// Writes a value as a JSON document without building its text in memory.
 pub fn write_json(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
-    // The serializer writes a few bytes at a time. The buffer never splits one write, so no character is split.
-    let mut out = io::BufWriter::new(EscapedJson(out));
+    let mut out = escaping(json, out);
     serde_json::to_writer_pretty(&mut out, value)?;
     out.write_all(b"\n")?;
     out.flush()
 }
 
-/// Escapes what a JSON serializer writes. Each write is a whole string, or a piece of one between two escapes.
-struct EscapedJson<'a>(&'a mut dyn Write);
+/// Escapes what a serializer writes. Each of its writes is a whole string, or a piece of one between two escapes. The
+/// buffer never splits one write, so no character is split.
+pub fn escaping(escape: fn(&str) -> Cow<'_, str>, out: &mut dyn Write) -> impl Write {
+    io::BufWriter::new(Escaping(out, escape))
+}
 
-impl Write for EscapedJson<'_> {
+struct Escaping<'a>(&'a mut dyn Write, fn(&str) -> Cow<'_, str>);
+
+impl Write for Escaping<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         if bytes.iter().all(|byte| matches!(byte, b' '..=b'~' | b'\n')) {
             return self.0.write(bytes);
         }
         let text = std::str::from_utf8(bytes).map_err(io::Error::other)?;
-        self.0.write_all(json(text).as_bytes())?;
+        self.0.write_all(self.1(text).as_bytes())?;
         Ok(bytes.len())
     }
 

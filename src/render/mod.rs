@@ -12,6 +12,7 @@ mod format;
 mod html;
 pub mod json;
 mod junit;
+mod lazy_list;
 mod locations;
 mod markdown;
 mod name;

@@ -10,7 +10,7 @@ use crate::report::Report;
 pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let nodes = match (&report.target, report.path.last()) {
         (None, _) => report.out_today.nodes.as_slice(),
-        (Some(_), Some(hop)) => hop.move_first.as_slice(),
+        (Some(_), Some(hop)) => &hop.move_first[..],
         (Some(_), None) => &[],
     };
     for node in nodes {

@@ -13,6 +13,7 @@ pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 
 pub(super) fn write_value(value: &impl serde::Serialize, out: &mut dyn Write) -> io::Result<()> {
     let options = ser_options! { prefer_block_scalars: false };
-    let text = serde_saphyr::to_string_with_options(value, options).map_err(io::Error::other)?;
-    out.write_all(escape::yaml(&text).as_bytes())
+    let mut out = escape::escaping(escape::yaml, out);
+    serde_saphyr::to_io_writer_with_options(&mut out, value, options).map_err(io::Error::other)?;
+    out.flush()
 }

@@ -2,7 +2,7 @@
 //! case of a node and the result for a pool are written from this.
 
 use std::cmp::Ordering;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::assemble::limits;
 use super::{FindingRow, InstanceRow, NodeRow};
@@ -66,7 +66,8 @@ impl FindingRow {
             Evidence::Behind(behind) => Evidence::Behind(Behind {
                 groups: some(narrowed(&behind.groups))?,
                 judged: 1,
-                ..behind.clone()
+                fargate: Vec::new(),
+                ..*behind
             }),
             Evidence::Newer(newer) => Evidence::Newer(Newer {
                 groups: some(narrowed(&newer.groups))?,
@@ -208,13 +209,16 @@ impl Part<'_> {
     }
 
     fn groups(&self, component: Component, groups: &[Group]) -> Vec<Group> {
-        let own = groups.iter().filter_map(|group| {
-            let members: Vec<&NodeRow> = self
-                .named
-                .iter()
-                .copied()
-                .filter(|row| holds(group, row))
-                .collect();
+        let mut by_minor: BTreeMap<_, Vec<&NodeRow>> = BTreeMap::new();
+        for row in self.named {
+            let proxies = row.kube_proxy.iter().filter_map(|proxy| proxy.minor);
+            for minor in proxies.chain(row.kubelet.minor).collect::<BTreeSet<_>>() {
+                by_minor.entry(minor).or_default().push(row);
+            }
+        }
+        let own = by_minor.into_iter().filter_map(|(minor, mut members)| {
+            let group = &groups[groups.binary_search_by_key(&minor, |group| group.minor).ok()?];
+            members.retain(|row| holds(group, row));
             let proxies = members.iter().flat_map(|row| &row.kube_proxy);
             let mut subjects: Vec<Subject> = members
                 .iter()
@@ -268,7 +272,7 @@ impl Part<'_> {
     }
 }
 
-/// Those of `versions` that these nodes report for the component.
+/// Those of the sorted `versions` that these nodes report for the component.
 fn versions(component: Component, members: &[&NodeRow], versions: &[String]) -> Vec<String> {
     let reported: BTreeSet<&String> = match component {
         Component::KubeProxy => {
@@ -280,7 +284,9 @@ fn versions(component: Component, members: &[&NodeRow], versions: &[String]) -> 
             .filter_map(|row| row.kubelet.version.as_ref())
             .collect(),
     };
-    let own = versions.iter().filter(|version| reported.contains(version));
+    let own = reported
+        .into_iter()
+        .filter(|version| versions.binary_search(version).is_ok());
     own.cloned().collect()
 }
 

@@ -44,13 +44,19 @@ impl Report {
             let name = row.pool.as_deref();
             by_name.entry((name.is_none(), name)).or_default().push(row);
         }
+        let mut steps: BTreeMap<Option<&str>, Vec<usize>> = BTreeMap::new();
+        for step in self.plan.iter().flat_map(|plan| &plan.steps) {
+            for pool in &step.pools {
+                steps.entry(pool.name.as_deref()).or_default().push(step.number);
+            }
+        }
         by_name
             .into_iter()
-            .map(|((_, name), rows)| self.pool(name, &rows))
+            .map(|((_, name), rows)| self.pool(name, &rows, steps.remove(&name).unwrap_or_default()))
             .collect()
     }
 
-    fn pool(&self, name: Option<&str>, rows: &[&NodeRow]) -> PoolRow {
+    fn pool(&self, name: Option<&str>, rows: &[&NodeRow], steps: Vec<usize>) -> PoolRow {
         let judged: Vec<&NodeRow> = rows.iter().copied().filter(|row| row.is_judged()).collect();
         let worst = |state: &dyn Fn(&NodeRow) -> Option<CellState>| {
             let states = rows.iter().filter_map(|row| state(row));
@@ -64,8 +70,6 @@ impl Report {
                 *kube_proxies.entry(minor).or_default() += 1;
             }
         }
-        let steps = self.plan.iter().flat_map(|plan| &plan.steps);
-        let moves = |pool: &crate::plan::steps::StepPool| pool.name.as_deref() == name;
         PoolRow {
             name: name.map(str::to_owned),
             nodes: rows.len(),
@@ -84,10 +88,7 @@ impl Report {
                 .collect::<Option<Vec<_>>>()
                 .and_then(|minors| minors.into_iter().min()),
             half_unread: judged.iter().any(|row| row.half_unread),
-            steps: steps
-                .filter(|step| step.pools.iter().any(moves))
-                .map(|step| step.number)
-                .collect(),
+            steps,
         }
     }
 }

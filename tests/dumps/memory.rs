@@ -29,18 +29,11 @@ struct Run {
     stderr: String,
 }
 
-fn judge(path: &Path) -> Run {
+fn judge(path: &Path, flags: &[&str]) -> Run {
     let mut child = Command::new(env!("CARGO_BIN_EXE_kubectl-skew"))
-        .args([
-            "--target",
-            "1.37",
-            "--server-version",
-            "v1.36.2",
-            "-o",
-            "name",
-            "-f",
-        ])
+        .args(["--server-version", "v1.36.2", "-f"])
         .arg(path)
+        .args(flags)
         .stdin(Stdio::null())
         .stdout(Stdio::null())
         .stderr(Stdio::piped())
@@ -311,7 +304,8 @@ fn check(files: Vec<(&'static str, Vec<u8>)>) {
     for (name, bytes) in files {
         let path = root.path().join(name);
         fs::write(&path, bytes).unwrap();
-        let run = judge(&path);
+        // The readers must keep the limit by themselves.
+        let run = judge(&path, &["--target=1.37", "-oname", "--max-memory=0"]);
         fs::remove_file(&path).unwrap();
         let first = run.stderr.lines().next().unwrap_or_default();
         let line = format!(
@@ -343,4 +337,41 @@ fn no_yaml_takes_more_than_the_bound() {
 #[test]
 fn no_archive_takes_more_than_the_bound() {
     check(archives());
+}
+
+/// A file with nodes that each have their own pool and version, and with names that end in `suffix`.
+fn cluster(nodes: usize, suffix: &str) -> tempfile::NamedTempFile {
+    let node = |index| {
+        let labels = serde_json::json!({"karpenter.sh/nodepool": format!("p{index}{suffix}")});
+        serde_json::json!({"metadata": {"name": format!("n{index}{suffix}"), "labels": labels},
+            "status": {"nodeInfo": {"kubeletVersion": format!("v1.33.{index}")}}})
+        .to_string()
+    };
+    let file = tempfile::NamedTempFile::new().unwrap();
+    fs::write(&file, list("NodeList", nodes, node) + &list("PodList", 1, pod)).unwrap();
+    file
+}
+
+#[test]
+fn every_format_is_written_while_it_is_made() {
+    let file = cluster(10_000, "");
+    let run = |flag: &str| judge(file.path(), &["--target=1.42", "--max-memory=0", flag]);
+    let report = run("-q").peak;
+    for format in [
+        "table", "json", "yaml", "junit", "sarif", "markdown", "csv", "html", "runbook",
+    ] {
+        let run = run(&format!("-o{format}"));
+        assert_eq!(run.exit, Some(2), "{format}: {run:?}");
+        assert!(run.peak < report + (16 << 10), "{format}: {run:?} after {report}");
+    }
+}
+
+#[test]
+fn a_report_that_outgrows_the_memory_is_an_error_that_says_what_to_type() {
+    let file = cluster(5_000, &"x".repeat(1_000));
+    let stopped = judge(file.path(), &["--target=1.56", "-q"]);
+    assert_eq!(stopped.exit, Some(1), "{stopped:?}");
+    assert!(stopped.stderr.contains("give --max-memory 400"), "{stopped:?}");
+    let allowed = judge(file.path(), &["--target=1.56", "-q", "--max-memory=400"]);
+    assert!(allowed.exit == Some(2) && allowed.peak > MAX_PEAK, "{allowed:?}");
 }

@@ -120,3 +120,15 @@ fn a_node_with_a_thousand_kube_proxies_has_a_plan_that_is_not_proved() {
         Some(Cause::SearchStopped)
     );
 }
+
+/// Each node and DaemonSet used to get a table of its own: 2.5 GiB for 2,000 DaemonSets.
+#[test]
+fn daemon_sets_in_the_middle_of_a_rollout_share_their_tables() {
+    let mut inventory = cluster(3, 5_000, 2_000, 1);
+    let mut numbers = Numbers(4);
+    for proxy in inventory.nodes.iter_mut().flat_map(|node| &mut node.proxies) {
+        proxy.version = format!("v1.{}.0", APISERVER - numbers.below(2)).parse().ok();
+    }
+    let made = planned(&inventory, 20);
+    assert_eq!((made.proved, made.hops), (true, 20));
+}

@@ -30,7 +30,7 @@ fn hops(inventory: &Inventory, target: &str) -> Vec<PathHop> {
 }
 
 fn hop(from: u16, to: u16, verdict: Verdict, lists: [&[&str]; 3], carried: usize) -> PathHop {
-    let [added, resolved, move_first] =
+    let [added, resolved, move_first]: [Vec<String>; 3] =
         lists.map(|list| list.iter().map(|text| (*text).to_owned()).collect());
     PathHop {
         from: m(from),
@@ -39,7 +39,7 @@ fn hop(from: u16, to: u16, verdict: Verdict, lists: [&[&str]; 3], carried: usize
         added,
         resolved,
         carried,
-        move_first,
+        move_first: move_first.into(),
     }
 }
 
@@ -252,7 +252,7 @@ fn a_bound_node_is_never_in_the_way() {
     });
     let first: Vec<Vec<String>> = hops(&inventory, "1.37")
         .into_iter()
-        .map(|hop| hop.move_first)
+        .map(|hop| hop.move_first.to_vec())
         .collect();
     assert_eq!(first, [vec![], vec![], vec![], vec!["agent".to_owned()]]);
     let assessment = evaluate(&inventory, &Policy::upstream(), &question("1.37"));

@@ -242,7 +242,7 @@ fn names_are_those_that_must_move_first_and_without_a_target_those_out_today() {
         text.lines().map(str::to_owned).collect()
     };
     let mut report = samples::blocked();
-    report.path.last_mut().unwrap().move_first = vec!["gpu-a-7".to_owned()];
+    report.path.last_mut().unwrap().move_first = vec!["gpu-a-7".to_owned()].into();
     assert_eq!(names(&report), ["node/gpu-a-7"]);
     report.path.clear();
     assert!(names(&report).is_empty(), "a target that is no hop");

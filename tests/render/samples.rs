@@ -288,7 +288,7 @@ fn hop(from: u16, verdict: Verdict, added: &[&str], move_first: &[&str]) -> Path
         added: texts(added),
         resolved: Vec::new(),
         carried: 0,
-        move_first: texts(move_first),
+        move_first: texts(move_first).into(),
     }
 }
 

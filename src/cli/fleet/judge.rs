@@ -36,24 +36,13 @@ pub(in crate::cli) fn judge(flags: &CommandLine, matches: &ArgMatches) -> Result
     for note in sentences::waiver_notes(fleet.rows.iter().map(|row| &row.report)) {
         message::warn(&masker.mask(&note));
     }
-    let rendered = |format, style: &_| {
-        let mut bytes = Vec::new();
-        fleet::render(&fleet, format, style, &mut bytes).map_err(|error| {
-            Failure::new(format!("cannot write the clusters as {}", format.name())).because(error.to_string())
-        })?;
-        Ok::<_, Failure>(masker.mask_report(bytes))
+    let (fleet, masker, file_style) = (&fleet, &masker, showing.file_style());
+    let content = |format, style| {
+        move |out: &mut dyn std::io::Write| fleet::render(fleet, format, style, &mut masker.lines(out))
     };
-    let mut files = Vec::new();
-    for wanted in &showing.files {
-        files.push((
-            wanted.path.as_path(),
-            rendered(wanted.format, &showing.file_style())?,
-        ));
-    }
-    output::files(files.iter().map(|(path, bytes)| (*path, bytes.as_slice())))
-        .map_err(|error| Failure::from_error(&error))?;
-    output::stdout(&rendered(showing.format, &showing.style)?)
-        .map_err(|error| Failure::from_error(&error))?;
+    let files = showing.files.iter();
+    output::files(files.map(|file| (file.path.as_path(), content(file.format, &file_style))))?;
+    output::stream(&content(showing.format, &showing.style))?;
     Ok(fleet.exit_code)
 }
 

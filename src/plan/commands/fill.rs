@@ -179,7 +179,7 @@ impl<'a> ClusterNames<'a> {
             let is_group = matches!(first.pool_source, Some(PoolSource::NodeGroup | PoolSource::Label));
             match &first.pool {
                 _ if first.fargate => self.rolled(step, &FARGATE, batch),
-                Some(pool) if row.scope == Scope::Pools && is_group && !is_control_plane(first) => {
+                Some(pool) if row.scope == Scope::Pools && is_group && !first.is_control_plane() => {
                     self.command(row, step, &[("{pool}", &quoted(pool, "POOL"))])
                 }
                 _ => self.rolled(step, self.by_node(row), batch),
@@ -191,19 +191,22 @@ impl<'a> ClusterNames<'a> {
     /// Control-plane and Fargate nodes one at a time, then pool by pool.
     fn batches(&self, step: &Step) -> Vec<Batch<'a>> {
         let mut single = Vec::new();
+        let mut known = HashMap::default();
         let mut pools: Vec<Vec<&Node>> = Vec::new();
         for &node in step.nodes.iter().filter_map(|name| self.nodes.get(name.as_str())) {
-            if node.fargate || is_control_plane(node) {
+            if node.fargate || node.is_control_plane() {
                 single.push(vec![node]);
-            } else if let Some(nodes) = pools.iter_mut().rfind(|nodes| nodes[0].pool == node.pool) {
-                nodes.push(node);
             } else {
-                pools.push(vec![node]);
+                let index = *known.entry(&node.pool).or_insert(pools.len());
+                pools.resize_with(known.len(), Vec::new);
+                pools[index].push(node);
             }
         }
+        let whole = step.pools.iter().filter(|pool| pool.nodes == pool.of);
+        let whole: BTreeSet<&Option<String>> = whole.map(|pool| &pool.name).collect();
         let batch = |nodes: Vec<&'a Node>| Batch {
             first: nodes[0],
-            several: (nodes.len() > 1).then(|| Self::which(step, &nodes)),
+            several: (nodes.len() > 1).then(|| Self::which(&nodes, whole.contains(&nodes[0].pool))),
         };
         single.into_iter().chain(pools).map(batch).collect()
     }
@@ -251,12 +254,9 @@ impl<'a> ClusterNames<'a> {
     }
 
     /// The nodes of a loop: by the label of their pool if the step moves all of it, else by name.
-    fn which(step: &Step, nodes: &[&Node]) -> String {
+    fn which(nodes: &[&Node], is_whole: bool) -> String {
         let pool = nodes.first().and_then(|node| node.pool.as_deref());
-        let is_whole = step
-            .pools
-            .iter()
-            .any(|moved| moved.name.as_deref() == pool && moved.nodes == moved.of);
+
         let label = nodes.first().filter(|_| is_whole).and_then(|node| {
             let mut labels = node.labels.iter();
             labels.find(|(key, value)| pool::keys().any(|known| known == key) && Some(value.as_str()) == pool)
@@ -304,12 +304,6 @@ impl<'a> ClusterNames<'a> {
             source: row.source,
         }
     }
-}
-
-fn is_control_plane(node: &Node) -> bool {
-    node.roles
-        .iter()
-        .any(|role| matches!(role.as_str(), "control-plane" | "master"))
 }
 
 /// `daemonset/NAME` for "DaemonSet NAME".

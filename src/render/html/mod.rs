@@ -4,6 +4,7 @@
 //!
 //! [`page`] writes the page, [`tables`] its tables, and [`style`] the colours.
 
+mod lists;
 mod page;
 mod style;
 mod tables;

@@ -5,6 +5,7 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 use sha2::{Digest as _, Sha256};
 
+use super::lists::Lists;
 use super::text::text;
 use super::{style, tables};
 use crate::inventory::gap::Gap;
@@ -19,7 +20,10 @@ const NAMES: usize = 12;
 
 pub(in crate::render) fn write(report: &Report, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let shown = Shown::new(report, style);
-    writeln!(out, "{}", page(report, &shown).into_string())
+    let pools = Pools::new(&report.nodes);
+    let mut lists = Lists::default();
+    let page = page(report, &shown, &pools, &mut lists);
+    lists.write(&page, out)
 }
 
 /// The hash of our own script or style for the content security policy. Nothing else may run, whatever a name contains.
@@ -27,7 +31,7 @@ fn hash_source(text: &str) -> String {
     format!("'sha256-{}'", BASE64_STANDARD.encode(Sha256::digest(text)))
 }
 
-fn page(report: &Report, shown: &Shown<'_>) -> Markup {
+fn page<'a>(report: &'a Report, shown: &'a Shown<'_>, pools: &'a Pools<'_>, lists: &mut Lists<'a>) -> Markup {
     let verdict = text(&sentences::verdict(report));
     let stylesheet = style::stylesheet(report);
     let policy = format!(
@@ -35,7 +39,6 @@ fn page(report: &Report, shown: &Shown<'_>) -> Markup {
         hash_source(&stylesheet),
         hash_source(SCRIPT)
     );
-    let pools = Pools::new(&report.nodes);
     html! {
         (DOCTYPE)
         html lang="en" {
@@ -51,13 +54,13 @@ fn page(report: &Report, shown: &Shown<'_>) -> Markup {
                 main {
                     h1 class=(verdict_class(report)) { (sign_of(report.verdict)) " " (verdict) }
                     (head(report))
-                    (tables::pools(report, shown))
-                    (tables::matrix(report, shown))
-                    (plan(report, &pools))
-                    (findings(report))
+                    (tables::pools(report, shown, lists))
+                    (tables::matrix(report, shown, lists))
+                    (plan(report, pools, lists))
+                    (findings(report, lists))
                     (gaps(report))
-                    (path(report, &pools))
-                    @if let Some(lagging) = sentences::lagging(report, &pools, NAMES) { p { (text(&lagging)) } }
+                    (path(report, pools))
+                    @if let Some(lagging) = sentences::lagging(report, pools, NAMES) { p { (text(&lagging)) } }
                     (tables::control_plane(report))
                     h2 { "Gate" }
                     p { (text(&sentences::gate(report))) }
@@ -138,32 +141,32 @@ const fn state_of(verdict: Verdict) -> &'static str {
     }
 }
 
-fn plan(report: &Report, pools: &Pools<'_>) -> Markup {
+fn plan<'a>(report: &'a Report, pools: &'a Pools<'_>, lists: &mut Lists<'a>) -> Markup {
     let Some(plan) = &report.plan else {
         return html! { @if let Some(why) = report.no_plan { p { (sentences::no_plan(why)) } } };
     };
     html! {
         h2 { "Plan " small { (sentences::plan_counts(plan)) } }
         ol {
-            @for step in &plan.steps {
+            (lists.add(plan.steps.iter().map(|step| html! {
                 li {
                     (text(&sentences::step(step, pools, NAMES)))
                     div class="why" { (sentences::reason(&step.reason)) }
                     @for note in &step.notes { div class="why" { (text(&sentences::note(note, NAMES))) } }
                 }
-            }
+            })))
         }
         @for rest in sentences::plan_rest(plan, pools, NAMES) { p { (text(&rest)) } }
     }
 }
 
-fn findings(report: &Report) -> Markup {
+fn findings<'a>(report: &'a Report, lists: &mut Lists<'a>) -> Markup {
     if report.findings.is_empty() {
         return html! {};
     }
     html! {
         h2 { "Findings " small { (report.findings.len()) } }
-        @for finding in &report.findings { (self::finding(finding)) }
+        (lists.add(report.findings.iter().map(finding)))
     }
 }
 

@@ -2,6 +2,7 @@
 
 use maud::{Markup, html};
 
+use super::lists::Lists;
 use super::text::text;
 use crate::render::node_rows::{self, Shown};
 use crate::render::{pool_rows, sentences};
@@ -69,7 +70,7 @@ fn head(headings: impl Iterator<Item = String>) -> Markup {
     html! { thead { tr { @for heading in headings { th scope="col" { (heading) } } } } }
 }
 
-pub(super) fn pools(report: &Report, shown: &Shown<'_>) -> Markup {
+pub(super) fn pools<'a>(report: &'a Report, shown: &Shown<'_>, lists: &mut Lists<'a>) -> Markup {
     let pools = pool_rows::shown(report, shown);
     html! {
         h2 { "Pools " small { (sentences::count(pools.len(), "pool")) } }
@@ -78,7 +79,7 @@ pub(super) fn pools(report: &Report, shown: &Shown<'_>) -> Markup {
             (scrolling("Pools", &html! {
                 table id="pools" class="cards" {
                     (head(pool_rows::headings(report)))
-                    tbody { @for pool in &pools { (self::pool(report, pool)) } }
+                    tbody { (lists.add(pools.into_iter().map(|pool| self::pool(report, &pool)))) }
                 }
             }))
         }
@@ -100,7 +101,7 @@ fn pool(report: &Report, pool: &PoolRow) -> Markup {
     }
 }
 
-pub(super) fn matrix(report: &Report, shown: &Shown<'_>) -> Markup {
+pub(super) fn matrix<'a>(report: &'a Report, shown: &'a Shown<'_>, lists: &mut Lists<'a>) -> Markup {
     let count = shown
         .partial()
         .unwrap_or_else(|| sentences::count(shown.total, "node"));
@@ -123,7 +124,7 @@ pub(super) fn matrix(report: &Report, shown: &Shown<'_>) -> Markup {
                                     tr { th scope="rowgroup" colspan=(8 + report.columns.len()) { (text(heading)) } }
                                 }
                             }
-                            tbody { @for row in &group.rows { (node(row, report)) } }
+                            tbody { (lists.add(group.rows.iter().map(|row| node(row, report)))) }
                         }
                     }
                 }))

@@ -10,6 +10,7 @@ use super::findings::{AcceptedOut, Assumed, Excluded, FindingOut, LaggingKubelet
 use super::plan::{Hop, PlanOut};
 use super::pools::{Pool, Summary};
 use super::text::{Text, ToText, output, text};
+use crate::render::lazy_list::LazyList;
 use crate::render::{escape, sentences};
 use crate::report::{self, Mode, Report, Severity, Verdict};
 
@@ -28,7 +29,7 @@ pub fn schema() -> schemars::Schema {
 output! {
     /// A judgement of one cluster by the version skew policy of Kubernetes.
     #[schemars(rename = "SkewReport")]
-    struct Document {
+    struct Document<'a> {
         /// `kubectl-skew/v1`.
         #[schemars(extend("const" = "kubectl-skew/v1"))]
         api_version: &'static str,
@@ -57,27 +58,27 @@ output! {
         /// The report in numbers.
         summary: Summary,
         /// The nodes by pool; those without one come last.
-        pools: Vec<Pool>,
+        pools: LazyList<'a, Pool>,
         /// The control plane.
         control_plane: ControlPlane,
         /// The kubectl that ran.
         kubectl: Option<Kubectl>,
         /// A row a node: worst first, then pool, then name.
-        nodes: Vec<Node>,
+        nodes: LazyList<'a, Node>,
         /// kube-proxies on nodes that are not listed, or that name no node.
-        stray_kube_proxies: Vec<StrayKubeProxy>,
+        stray_kube_proxies: LazyList<'a, StrayKubeProxy>,
         /// The upgrade path with the nodes as they are today.
-        path: Vec<Hop>,
+        path: LazyList<'a, Hop>,
         /// The least work that reaches the target; null without a target that moves a minor.
-        plan: Option<PlanOut>,
+        plan: Option<PlanOut<'a>>,
         /// The platform that moves the control plane; null where none is detected.
         platform: Option<Platform>,
         /// The findings: blockers first, then by key.
-        findings: Vec<FindingOut>,
+        findings: LazyList<'a, FindingOut>,
         /// What was not assessed: required first.
-        not_assessed: Vec<NotAssessed>,
+        not_assessed: LazyList<'a, NotAssessed>,
         /// Kubelets below the target minor.
-        lagging_kubelets: Vec<LaggingKubelet>,
+        lagging_kubelets: LazyList<'a, LaggingKubelet>,
         /// What the report assumes to be so.
         assumed: Vec<Assumed>,
         /// Nodes taken out of the judgement.
@@ -151,8 +152,8 @@ output! {
     }
 }
 
-impl From<&Report> for Document {
-    fn from(report: &Report) -> Self {
+impl<'a> From<&'a Report> for Document<'a> {
+    fn from(report: &'a Report) -> Self {
         let Report {
             source,
             policy,
@@ -195,11 +196,7 @@ impl From<&Report> for Document {
             in_policy: *in_policy,
             gate: gate.into(),
             summary: Summary::of(report),
-            pools: report
-                .pools()
-                .iter()
-                .map(|pool| Pool::new(pool, columns))
-                .collect(),
+            pools: LazyList::owning(report.pools(), |pool| Pool::new(pool, columns)),
             control_plane: control_plane.into(),
             kubectl: kubectl
                 .as_ref()
@@ -207,20 +204,17 @@ impl From<&Report> for Document {
                     version: version.to_text(),
                     minor: minor.map(text),
                 }),
-            nodes: nodes.iter().map(|row| Node::new(row, columns)).collect(),
-            stray_kube_proxies: stray_kube_proxies.iter().map(StrayKubeProxy::from).collect(),
-            path: path.iter().map(Hop::from).collect(),
+            nodes: LazyList::of(nodes, |row| Node::new(row, columns)),
+            stray_kube_proxies: LazyList::of(stray_kube_proxies, StrayKubeProxy::from),
+            path: LazyList::of(path, Hop::from),
             plan: plan.as_ref().map(PlanOut::from),
             platform: platform.as_ref().map(|detected| Platform {
                 name: detected.platform.name(),
                 detected_from: sentences::detected_from(&detected.mark).to_text(),
             }),
-            findings: findings.iter().map(FindingOut::from).collect(),
-            not_assessed: not_assessed
-                .iter()
-                .map(|gap| NotAssessed::of(gap, &source.kubectl_flags))
-                .collect(),
-            lagging_kubelets: lagging_kubelets.iter().map(LaggingKubelet::from).collect(),
+            findings: LazyList::of(findings, FindingOut::from),
+            not_assessed: LazyList::of(not_assessed, |gap| NotAssessed::of(gap, &source.kubectl_flags)),
+            lagging_kubelets: LazyList::of(lagging_kubelets, LaggingKubelet::from),
             assumed: assumed.iter().map(Assumed::from).collect(),
             excluded: excluded.iter().map(Excluded::from).collect(),
             accepted: accepted.iter().map(AcceptedOut::from).collect(),

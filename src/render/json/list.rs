@@ -5,13 +5,14 @@ use serde::Serialize;
 
 use super::document::Document;
 use super::text::{Text, ToText as _, output};
+use crate::render::lazy_list::LazyList;
 use crate::report::Verdict;
 use crate::report::fleet::{Fleet, FleetRow};
 
 output! {
     /// Judgements of many clusters.
     #[schemars(rename = "SkewReportList")]
-    struct List {
+    struct List<'a> {
         /// `kubectl-skew/v1`.
         #[schemars(extend("const" = "kubectl-skew/v1"))]
         api_version: &'static str,
@@ -26,7 +27,7 @@ output! {
         clusters: Vec<Member>,
         /// The reports, as each cluster alone gives them.
         #[schemars(schema_with = "reports")]
-        items: Vec<Document>,
+        items: LazyList<'a, Document<'a>>,
     }
 
     /// Clusters by verdict.
@@ -89,7 +90,7 @@ impl From<&FleetRow> for Member {
     }
 }
 
-pub(in crate::render) fn list_document(fleet: &Fleet) -> List {
+pub(in crate::render) fn list_document(fleet: &Fleet) -> List<'_> {
     let Fleet { rows, exit_code } = fleet;
     let count = |is: fn(&FleetRow) -> bool| rows.iter().filter(|row| is(row)).count();
     List {
@@ -105,6 +106,6 @@ pub(in crate::render) fn list_document(fleet: &Fleet) -> List {
             not_judged: count(|row| row.unjudged.is_some()),
         },
         clusters: rows.iter().map(Member::from).collect(),
-        items: rows.iter().map(|row| Document::from(&row.report)).collect(),
+        items: LazyList::of(rows, |row| Document::from(&row.report)),
     }
 }

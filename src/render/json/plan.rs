@@ -9,6 +9,7 @@ use crate::plan::steps::{
     Alternative, Command, GoingBack, Obstacle, Plan, Reason, Remaining, Step, StepPool,
 };
 use crate::policy::rules::Rule;
+use crate::render::lazy_list::LazyList;
 use crate::render::sentences;
 use crate::report;
 
@@ -35,9 +36,9 @@ output! {
     /// The least work that reaches the target. With --rollback the steps go down: what is newer than the target first,
     /// then the managers, then the kube-apiservers in one hop; `from` is then above `to`.
     #[schemars(rename = "Plan")]
-    struct PlanOut {
+    struct PlanOut<'a> {
         /// The steps, in order.
-        steps: Vec<PlanStep>,
+        steps: LazyList<'a, PlanStep>,
         /// How many minors the control plane moves.
         hops: usize,
         /// How many times between two hops there are in which nodes are rolled.
@@ -202,8 +203,8 @@ impl From<&report::PathHop> for Hop {
     }
 }
 
-impl From<&Plan> for PlanOut {
-    fn from(plan: &Plan) -> Self {
+impl<'a> From<&'a Plan> for PlanOut<'a> {
+    fn from(plan: &'a Plan) -> Self {
         let Plan {
             direction: _,
             steps,
@@ -222,7 +223,7 @@ impl From<&Plan> for PlanOut {
             whole_pools,
         } = plan;
         Self {
-            steps: steps.iter().map(PlanStep::from).collect(),
+            steps: LazyList::of(steps, PlanStep::from),
             hops: *hops,
             windows: *windows,
             node_rolls: *node_rolls,

@@ -60,12 +60,12 @@ impl ToText for [String] {
 
 /// Defines the output types, with names in camel case and a schema that allows no other fields.
 macro_rules! output {
-    ($($(#[$meta:meta])* struct $name:ident { $($(#[$field_meta:meta])* $field:ident: $type:ty,)* })*) => {$(
-        #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
+    ($($(#[$meta:meta])* struct $name:ident $(<$life:lifetime>)? { $($(#[$field_meta:meta])* $field:ident: $type:ty,)* })*) => {$(
+        #[derive(Serialize, JsonSchema)]
         $(#[$meta])*
         #[serde(rename_all = "camelCase")]
         #[schemars(deny_unknown_fields)]
-        pub struct $name { $($(#[$field_meta])* pub $field: $type,)* }
+        pub struct $name $(<$life>)? { $($(#[$field_meta])* pub $field: $type,)* }
     )*};
 }
 

@@ -1,7 +1,6 @@
 //! A test case before it is written, and the names of the suites.
 
 pub(super) struct Case {
-    pub(super) suite: &'static str,
     pub(super) name: String,
     pub(super) outcome: Outcome,
     pub(super) output: Vec<String>,

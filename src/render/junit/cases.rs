@@ -6,10 +6,45 @@ use super::case::{Case, GAPS, NAMES, Outcome, PAIRS, PATH, REST, VERDICT};
 use crate::inventory::gap::{Capability, Gap};
 use crate::render::node_rows;
 use crate::render::sentences::{self, Pools};
-use crate::report::{CellState, FindingRow, NodeRow, PathHop, Report, Verdict};
+use crate::report::{CellState, FindingRow, InstanceRow, NodeRow, PathHop, Report, Verdict};
+
+/// The cases of a class: a component of the control plane, or one of the names in [`super::case`].
+pub(super) fn of<'a>(report: &'a Report, class: &'a str) -> Box<dyn Iterator<Item = Case> + 'a> {
+    match class {
+        VERDICT => {
+            let assumed = report
+                .assumed
+                .iter()
+                .map(|it| note_case("assumed", sentences::assumed(it)));
+            let excluded = report
+                .excluded
+                .iter()
+                .map(|it| note_case("excluded", sentences::excluded(it)));
+            let accepted = sentences::acceptances(report).into_iter();
+            let notes = assumed
+                .chain(excluded)
+                .chain(accepted.map(|line| note_case("waiver", line)));
+            Box::new(std::iter::once(verdict(report)).chain(notes))
+        }
+        PAIRS => Box::new(nodes(report)),
+        REST => Box::new(rest(report)),
+        PATH => {
+            let pools = Pools::new(&report.nodes);
+            Box::new(report.path.iter().map(move |hop| hop_case(report, hop, &pools)))
+        }
+        GAPS => Box::new(report.not_assessed.iter().map(|gap| gap_case(report, gap))),
+        component => {
+            let findings: Vec<&FindingRow> =
+                report.findings.iter().filter(|it| !it.is_about_nodes()).collect();
+            let rows = report.control_plane.instances.iter();
+            let rows = rows.filter(move |row| row.component.name() == component);
+            Box::new(rows.map(move |row| instance(report, row, &findings)))
+        }
+    }
+}
 
 /// The gate. The test report has a failure exactly if the pipeline stops.
-pub(super) fn verdict(report: &Report) -> Case {
+fn verdict(report: &Report) -> Case {
     let line = sentences::verdict(report);
     let outcome = if report.gate.passed {
         Outcome::Passed
@@ -24,7 +59,6 @@ pub(super) fn verdict(report: &Report) -> Case {
         }
     };
     Case {
-        suite: VERDICT,
         name: "gate".to_owned(),
         outcome,
         output: vec![line, sentences::gate(report), sentences::SCOPE.to_owned()],
@@ -79,67 +113,47 @@ fn outcome(findings: &[FindingRow]) -> (Outcome, Vec<String>) {
     }
 }
 
-pub(super) fn instances(report: &Report, covered: &mut BTreeSet<usize>) -> Vec<Case> {
-    let mut cases = Vec::new();
-    for row in &report.control_plane.instances {
-        let mut findings = Vec::new();
-        for (index, finding) in report.findings.iter().enumerate() {
-            if let Some(mut own) = finding.of_instance(row) {
-                let node = row.node.as_deref().unwrap_or_default();
-                own.fails_gate &= !report.is_accepted_on(finding, node);
-                covered.insert(index);
-                findings.push(own);
-            }
-        }
-        let (judged, mut output) = outcome(&findings);
-        output.insert(0, format!("version {}", sentences::instance_version(row)));
-        let on = row
-            .node
-            .as_ref()
-            .map_or_else(String::new, |node| format!(" on {node}"));
-        cases.push(Case {
-            suite: row.component.name(),
-            name: format!("{}{on}", row.name),
-            outcome: if row.judged {
-                judged
-            } else {
-                Outcome::Skipped {
-                    message: "not judged".to_owned(),
-                }
-            },
-            output,
-            object: Some(format!("pod/{}", row.name)),
-        });
+fn instance(report: &Report, row: &InstanceRow, findings: &[&FindingRow]) -> Case {
+    let own = findings.iter().filter_map(|finding| {
+        let mut own = finding.of_instance(row)?;
+        own.fails_gate &= !report.is_accepted_on(finding, row.node.as_deref().unwrap_or_default());
+        Some(own)
+    });
+    let (judged, mut output) = outcome(&own.collect::<Vec<_>>());
+    output.insert(0, format!("version {}", sentences::instance_version(row)));
+    let on = row
+        .node
+        .as_ref()
+        .map_or_else(String::new, |node| format!(" on {node}"));
+    let message = "not judged".to_owned();
+    Case {
+        name: format!("{}{on}", row.name),
+        outcome: if row.judged {
+            judged
+        } else {
+            Outcome::Skipped { message }
+        },
+        output,
+        object: Some(format!("pod/{}", row.name)),
     }
-    cases
 }
 
-pub(super) fn nodes(report: &Report, covered: &mut BTreeSet<usize>) -> Vec<Case> {
+fn nodes(report: &Report) -> impl Iterator<Item = Case> {
     let mut by_node: BTreeMap<&str, Vec<&FindingRow>> = BTreeMap::new();
-    let names: BTreeSet<&str> = report.nodes.iter().map(|row| row.name.as_str()).collect();
-    for (index, finding) in report.findings.iter().enumerate() {
-        if !finding.is_about_nodes() {
-            continue;
-        }
-        for node in finding.nodes.iter().filter(|node| names.contains(node.as_str())) {
+    for finding in report.findings.iter().filter(|finding| finding.is_about_nodes()) {
+        for node in &finding.nodes {
             by_node.entry(node).or_default().push(finding);
-            covered.insert(index);
         }
     }
-    let of = |row: &NodeRow| -> Vec<FindingRow> {
+    report.nodes.iter().map(move |row| {
         let findings = by_node.get(row.name.as_str()).into_iter().flatten();
         let own = findings.filter_map(|finding| {
             let mut own = finding.of_nodes(&[row])?;
             own.fails_gate &= !report.is_accepted_on(finding, &row.name);
             Some(own)
         });
-        own.collect()
-    };
-    report
-        .nodes
-        .iter()
-        .map(|row| node(report, row, &of(row)))
-        .collect()
+        node(report, row, &own.collect::<Vec<_>>())
+    })
 }
 
 fn node(report: &Report, row: &NodeRow, findings: &[FindingRow]) -> Case {
@@ -164,7 +178,6 @@ fn node(report: &Report, row: &NodeRow, findings: &[FindingRow]) -> Case {
         judged => judged,
     };
     Case {
-        suite: PAIRS,
         name: format!("node/{}", row.name),
         outcome,
         output,
@@ -174,23 +187,21 @@ fn node(report: &Report, row: &NodeRow, findings: &[FindingRow]) -> Case {
 
 /// Findings that no case of a node or an instance covers, such as those about the whole cluster or about unlisted
 /// nodes.
-pub(super) fn rest(report: &Report, covered: &BTreeSet<usize>) -> Vec<Case> {
+fn rest(report: &Report) -> impl Iterator<Item = Case> {
     let listed: BTreeSet<&str> = report.nodes.iter().map(|row| row.name.as_str()).collect();
-    let findings = report.findings.iter().enumerate();
-    let rest = findings.filter_map(|(index, finding)| {
-        if !covered.contains(&index) {
-            return Some(finding_case(finding));
+    report.findings.iter().filter_map(move |finding| {
+        if finding.is_about_nodes() && finding.nodes.iter().any(|node| listed.contains(node.as_str())) {
+            return finding.of_unlisted(&listed).as_ref().map(finding_case);
         }
-        let unlisted = finding.is_about_nodes().then(|| finding.of_unlisted(&listed));
-        unlisted.flatten().map(|part| finding_case(&part))
-    });
-    rest.collect()
+        let mut instances = report.control_plane.instances.iter();
+        let is_covered = instances.any(|row| finding.of_instance(row).is_some());
+        (!is_covered).then(|| finding_case(finding))
+    })
 }
 
 fn finding_case(finding: &FindingRow) -> Case {
     let (outcome, output) = outcome(std::slice::from_ref(finding));
     Case {
-        suite: REST,
         name: finding.key.clone(),
         outcome,
         output,
@@ -198,7 +209,7 @@ fn finding_case(finding: &FindingRow) -> Case {
     }
 }
 
-pub(super) fn hop_case(report: &Report, hop: &PathHop, pools: &Pools<'_>) -> Case {
+fn hop_case(report: &Report, hop: &PathHop, pools: &Pools<'_>) -> Case {
     let name = format!("{} to {}", hop.from, hop.to);
     let mut output = vec![format!("verdict {}", hop.verdict)];
     if !hop.move_first.is_empty() {
@@ -217,7 +228,6 @@ pub(super) fn hop_case(report: &Report, hop: &PathHop, pools: &Pools<'_>) -> Cas
         Verdict::Blocked | Verdict::Ready => Outcome::Passed,
     };
     Case {
-        suite: PATH,
         name,
         outcome,
         output,
@@ -225,7 +235,7 @@ pub(super) fn hop_case(report: &Report, hop: &PathHop, pools: &Pools<'_>) -> Cas
     }
 }
 
-pub(super) fn gap_case(report: &Report, gap: &Gap) -> Case {
+fn gap_case(report: &Report, gap: &Gap) -> Case {
     let text = sentences::gap(gap, &report.source.kubectl_flags);
     let more = (text.more_objects > 0).then(|| sentences::more(text.more_objects, "object"));
     let objects = (!text.objects.is_empty()).then(|| text.objects.join(", "));
@@ -237,7 +247,6 @@ pub(super) fn gap_case(report: &Report, gap: &Gap) -> Case {
         .collect();
     let message = parts.join("; ");
     Case {
-        suite: GAPS,
         name: format!("{}: {}", text.title, text.reason),
         outcome: if text.required {
             unread(report, text.capability, &message)
@@ -263,9 +272,8 @@ fn unread(report: &Report, capability: Capability, message: &str) -> Outcome {
 }
 
 /// A case for an assumption, an exclusion or a similar note.
-pub(super) fn note_case(name: &str, line: String) -> Case {
+fn note_case(name: &str, line: String) -> Case {
     Case {
-        suite: VERDICT,
         name: format!("{name}: {line}"),
         outcome: Outcome::Passed,
         output: vec![line],

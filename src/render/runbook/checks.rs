@@ -141,20 +141,16 @@ impl<'a> Progress<'a> {
                 .filter(|row| !row.is_virtual && !row.excluded)
         };
         let moved_rows = || rows().filter(|row| moved.contains(row.name.as_str()));
-        let pools: BTreeSet<&str> = moved_rows().filter_map(|row| row.pool.as_deref()).collect();
-        let mut claims: Vec<String> = pools
-            .into_iter()
-            .map(|pool| {
-                let of_pool = rows().filter(|row| row.pool.as_deref() == Some(pool));
-                let is_left = |row: &&NodeRow| {
-                    self.kubelets
-                        .get(row.name.as_str())
-                        .is_some_and(|minor| !self.has_reached(*minor, step.to))
-                };
-                let left = of_pool.filter(is_left).count();
-                self.no_more_than(left, &format!(".pool == {}", json(pool)), step.to)
-            })
-            .collect();
+        let pools = moved_rows().filter_map(|row| row.pool.as_deref());
+        let mut pools: BTreeMap<&str, usize> = pools.map(|pool| (pool, 0)).collect();
+        for row in rows() {
+            if let Some(left) = row.pool.as_deref().and_then(|pool| pools.get_mut(pool)) {
+                let minor = self.kubelets.get(row.name.as_str());
+                *left += usize::from(minor.is_some_and(|minor| !self.has_reached(*minor, step.to)));
+            }
+        }
+        let claim = |(pool, left)| self.no_more_than(left, &format!(".pool == {}", json(pool)), step.to);
+        let mut claims: Vec<String> = pools.into_iter().map(claim).collect();
         let alone = moved_rows()
             .filter(|row| row.pool.is_none())
             .map(|row| json(&row.name));

@@ -16,11 +16,10 @@ use crate::render::sentences;
 use crate::report::{Report, Severity};
 
 pub(in crate::render) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    escape::write_json(&log(report), out)
+    escape::write_json(&log(report, &Locator::new(report)), out)
 }
 
-fn log(report: &Report) -> Log {
-    let locator = Locator::new(report);
+fn log<'a>(report: &'a Report, locator: &'a Locator<'_>) -> Log<'a> {
     Log {
         schema: "https://json.schemastore.org/sarif-2.1.0.json",
         version: "2.1.0",
@@ -42,10 +41,10 @@ fn log(report: &Report) -> Log {
                 tool_execution_notifications: report
                     .not_assessed
                     .iter()
-                    .map(|gap| notification(&locator, gap, &report.source.kubectl_flags))
+                    .map(|gap| notification(locator, gap, &report.source.kubectl_flags))
                     .collect(),
             }],
-            results: results::all(report, &locator),
+            results: results::all(report, locator),
             properties: properties(report),
         }],
     }

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use serde::Serialize;
 
 use crate::render::escape::visible;
+use crate::render::lazy_list::LazyList;
 use crate::report::Severity;
 
 /// How many names a text or a list contains; the others are counted.
@@ -12,26 +13,26 @@ pub(super) const NAMES: usize = 10;
 
 /// Defines the parts of the format that are used.
 macro_rules! sarif {
-    ($($(#[$meta:meta])* struct $name:ident { $($(#[$field_meta:meta])* $field:ident: $type:ty,)* })*) => {$(
+    ($($(#[$meta:meta])* struct $name:ident $(<$life:lifetime>)? { $($(#[$field_meta:meta])* $field:ident: $type:ty,)* })*) => {$(
         $(#[$meta])*
         #[derive(Serialize)]
         #[serde(rename_all = "camelCase")]
-        pub(super) struct $name { $($(#[$field_meta])* pub(super) $field: $type,)* }
+        pub(super) struct $name $(<$life>)? { $($(#[$field_meta])* pub(super) $field: $type,)* }
     )*};
 }
 
 sarif! {
-    struct Log {
+    struct Log<'a> {
         #[serde(rename = "$schema")]
         schema: &'static str,
         version: &'static str,
-        runs: [Run; 1],
+        runs: [Run<'a>; 1],
     }
-    struct Run {
+    struct Run<'a> {
         tool: Tool,
         automation_details: Id,
         invocations: [Invocation; 1],
-        results: Vec<SarifResult>,
+        results: LazyList<'a, SarifResult>,
         properties: serde_json::Value,
     }
     struct Tool {

@@ -1,6 +1,7 @@
 //! The results. All findings of a rule in one pool are one result, with the counts and versions of that pool. Findings
 //! about unlisted nodes or the whole cluster have one result for each component.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::json;
@@ -11,6 +12,7 @@ use crate::inventory::component::Component;
 use crate::policy::evidence::{Evidence, Subject};
 use crate::policy::rules;
 use crate::render::escape::visible;
+use crate::render::lazy_list::LazyList;
 use crate::render::sentences;
 use crate::report::{FindingRow, NodeRow, Report, Severity};
 
@@ -44,52 +46,63 @@ impl Place<'_> {
 }
 
 /// All results, in the order of the findings.
-pub(super) fn all(report: &Report, locator: &Locator<'_>) -> Vec<SarifResult> {
+pub(super) fn all<'a>(report: &'a Report, locator: &'a Locator<'_>) -> LazyList<'a, SarifResult> {
     let mut pools: BTreeMap<Option<&str>, Vec<&NodeRow>> = BTreeMap::new();
+    let mut listed: BTreeMap<&str, &NodeRow> = BTreeMap::new();
     for row in &report.nodes {
         pools.entry(row.pool.as_deref()).or_default().push(row);
+        listed.insert(&row.name, row);
     }
-    let listed: BTreeSet<&str> = report.nodes.iter().map(|row| row.name.as_str()).collect();
-    let mut order = Vec::new();
-    let mut parts: BTreeMap<_, Vec<FindingRow>> = BTreeMap::new();
-    let mut add = |place, part: FindingRow| {
-        let key = (part.rule, place);
-        let found = parts.entry(key).or_insert_with(|| {
-            order.push(key);
-            Vec::new()
-        });
-        found.push(part);
+    let names: BTreeSet<&str> = listed.keys().copied().collect();
+    let whole = move |finding: &FindingRow| {
+        if finding.is_about_nodes() {
+            finding.of_unlisted(&names)
+        } else {
+            Some(finding.clone())
+        }
     };
+    let mut results: Vec<(Place<'_>, Vec<&FindingRow>)> = Vec::new();
+    let mut known = BTreeMap::new();
     for finding in &report.findings {
-        let whole = Place::Whole(finding.rule.component.map_or("cluster", Component::name));
-        if !finding.is_about_nodes() {
-            add(whole, finding.clone());
-            continue;
-        }
-        for (pool, rows) in &pools {
-            if let Some(part) = finding.of_nodes(rows) {
-                add(Place::Pool(*pool), part);
-            }
-        }
-        if let Some(part) = finding.of_unlisted(&listed) {
-            add(whole, part);
+        let rows = finding.nodes.iter().filter_map(|node| listed.get(node.as_str()));
+        let rows = rows.filter(|_| finding.is_about_nodes());
+        let mut places: BTreeSet<Place<'_>> = rows.map(|row| Place::Pool(row.pool.as_deref())).collect();
+        let component = finding.rule.component.map_or("cluster", Component::name);
+        places.extend(whole(finding).map(|_| Place::Whole(component)));
+        for place in places {
+            let index = *known.entry((finding.rule, place)).or_insert_with(|| {
+                results.push((place, Vec::new()));
+                results.len() - 1
+            });
+            results[index].1.push(finding);
         }
     }
-    let results = order.iter().filter_map(|key| {
-        let (_, place) = key;
-        Some(result(locator, *place, parts.get(key)?))
-    });
-    results.collect()
+    LazyList::owning(results, move |(place, findings)| {
+        let parts = findings
+            .iter()
+            .filter_map(|&finding| match (place, &finding.evidence) {
+                // It is about one node, and there may be thousands.
+                (_, Evidence::Pair(_)) => Some(Cow::Borrowed(finding)),
+                (Place::Pool(pool), _) => finding.of_nodes(&pools[pool]).map(Cow::Owned),
+                (Place::Whole(_), _) => whole(finding).map(Cow::Owned),
+            });
+        let parts: Vec<Cow<'_, FindingRow>> = parts.collect();
+        result(
+            locator,
+            *place,
+            &parts.iter().map(AsRef::as_ref).collect::<Vec<_>>(),
+        )
+    })
 }
 
 /// One result for several findings of the same rule.
-fn result(locator: &Locator<'_>, place: Place<'_>, findings: &[FindingRow]) -> SarifResult {
+fn result(locator: &Locator<'_>, place: Place<'_>, findings: &[&FindingRow]) -> SarifResult {
     let first = &findings[0];
     let rule = first.rule;
     let severity = findings.iter().map(|finding| finding.severity).max();
     let severity = severity.unwrap_or(Severity::Info);
     let of = |names: fn(&FindingRow) -> &Vec<String>| -> BTreeSet<&String> {
-        findings.iter().flat_map(names).collect()
+        findings.iter().copied().flat_map(names).collect()
     };
     let nodes = of(|finding| &finding.nodes);
     let object = place.object();
@@ -123,7 +136,7 @@ fn result(locator: &Locator<'_>, place: Place<'_>, findings: &[FindingRow]) -> S
 }
 
 /// The numbers of a single finding, or one sentence for each of several.
-fn message(findings: &[FindingRow]) -> String {
+fn message(findings: &[&FindingRow]) -> String {
     let remedy = sentences::remedy(findings[0].rule, &findings[0].evidence);
     let said = if let [finding] = findings {
         vec![
@@ -146,7 +159,7 @@ fn message(findings: &[FindingRow]) -> String {
 }
 
 /// The objects that may be in a dump: the pods of instances, else the nodes.
-fn objects(findings: &[FindingRow], nodes: &BTreeSet<&String>) -> Vec<String> {
+fn objects(findings: &[&FindingRow], nodes: &BTreeSet<&String>) -> Vec<String> {
     let subjects = findings.iter().flat_map(|finding| match &finding.evidence {
         Evidence::Behind(behind) => behind.groups.iter().flat_map(|group| &group.subjects).collect(),
         Evidence::Newer(newer) => newer.groups.iter().flat_map(|group| &group.subjects).collect(),

@@ -6,40 +6,31 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 use crate::render::terminal_style::{Paint, TerminalStyle};
 
-/// A heading and the cells below it as plain text, with their colours.
-pub(super) struct Column {
-    pub(super) heading: String,
-    pub(super) cells: Vec<(String, Option<Paint>)>,
-}
+/// The plain text of a cell, and its colour.
+pub(super) type Cell = (String, Option<Paint>);
 
-impl Column {
-    pub(super) fn width(&self) -> usize {
-        let cells = self.cells.iter().map(|(text, _)| text.width());
-        cells.max().unwrap_or(0).max(self.heading.width())
-    }
-}
-
-/// The line with the headings, and the lines of the rows.
-pub(super) fn side_by_side(columns: &[Column], gap: usize, theme: TerminalStyle) -> (String, Vec<String>) {
+/// The lines of these rows, in columns of at least these widths. A long table can so be written in parts.
+pub(super) fn aligned(
+    rows: impl Iterator<Item = Vec<Cell>>,
+    widths: &[usize],
+    gap: usize,
+    theme: TerminalStyle,
+) -> Vec<String> {
     let mut builder = Builder::default();
-    builder.push_record(
-        columns
-            .iter()
-            .map(|column| theme.paint(&column.heading, Paint::Strong)),
-    );
-    let count = columns.first().map_or(0, |column| column.cells.len());
-    for row in 0..count {
-        builder.push_record(columns.iter().map(|column| {
-            let (text, paint) = &column.cells[row];
-            paint.map_or_else(|| text.clone(), |paint| theme.paint(text, paint))
+    builder.push_record(widths.iter().map(|&width| "-".repeat(width)));
+    for row in rows {
+        builder.push_record(row.into_iter().map(|(text, paint)| match paint {
+            Some(paint) => theme.paint(&text, paint),
+            None => text,
         }));
     }
     let mut table = builder.build();
     table.with(Lines::empty()).with(Padding::new(0, gap, 0, 0));
     let text = table.to_string();
-    let mut lines = text.lines().map(|line| line.trim_end().to_owned());
-    let heading = lines.next().unwrap_or_default();
-    (heading, lines.collect())
+    text.lines()
+        .skip(1)
+        .map(|line| line.trim_end().to_owned())
+        .collect()
 }
 
 /// `text`, with its middle left out if it is too wide.
@@ -83,16 +74,9 @@ mod tests {
             utf8: true,
             ..Style::default()
         });
-        let column = |heading: &str, cells: &[&str]| Column {
-            heading: heading.to_owned(),
-            cells: cells.iter().map(|cell| ((*cell).to_owned(), None)).collect(),
-        };
-        let columns = [
-            column("NAME", &["節点", "e\u{301}a", "🚀"]),
-            column("X", &["1", "2", "3"]),
-        ];
-        let (heading, rows) = side_by_side(&columns, 3, theme);
-        assert_eq!(heading, "NAME   X");
+        let rows = [["節点", "1"], ["e\u{301}a", "2"], ["🚀", "3"]].into_iter();
+        let rows = rows.map(|row| row.map(|cell| (cell.to_owned(), None)).to_vec());
+        let rows = aligned(rows, &[4, 1], 3, theme);
         assert_eq!(rows, ["節点   1", "e\u{301}a     2", "🚀     3"]);
     }
 

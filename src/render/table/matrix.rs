@@ -5,8 +5,10 @@
 use std::collections::HashMap;
 use std::io;
 
+use unicode_width::UnicodeWidthStr as _;
+
 use super::cells::{Field, Matrix, Row};
-use super::layout::{Breadth, Column, side_by_side};
+use super::layout::{Breadth, aligned};
 use super::page::Page;
 use crate::render::node_rows::{self, Group};
 use crate::render::terminal_style::{Paint, TerminalStyle};
@@ -20,6 +22,9 @@ const GAP: usize = 3;
 const NARROW_GAP: usize = 2;
 /// Names are not shortened below this width.
 const NAME: usize = 20;
+/// How many rows are laid out together.
+const ROWS_AT_ONCE: usize = 200;
+
 /// The rows below one heading.
 struct Rows<'a> {
     heading: Option<&'a str>,
@@ -71,7 +76,9 @@ fn no_match(style: &Style, total: usize) -> String {
 struct Fitted<'a> {
     matrix: Matrix<'a>,
     groups: Vec<Rows<'a>>,
-    columns: Vec<Column>,
+    widths: Vec<usize>,
+    /// The width to which names are shortened.
+    name: usize,
     gap: usize,
 }
 
@@ -120,13 +127,13 @@ impl<'a> Matrix<'a> {
                     group.rows = merged(std::mem::take(&mut group.rows), |row| self.likeness(row));
                 }
             }
-            let columns = self.columns(&groups, usize::MAX);
-            let natural = columns.iter().map(Column::width).sum::<usize>();
-            let gaps = columns.len().saturating_sub(1);
+            let widths = self.widths(&groups, usize::MAX);
+            let natural = widths.iter().sum::<usize>();
+            let gaps = widths.len().saturating_sub(1);
             let Some(width) = width.filter(|width| natural + GAP * gaps > *width) else {
-                return self.whole(groups, columns);
+                return self.whole(groups, widths);
             };
-            let names = columns.first().map_or(0, Column::width);
+            let names = widths.first().copied().unwrap_or_default();
             let rest = natural - names + NARROW_GAP * gaps;
             if names.min(NAME) + rest <= width {
                 return self.shortened(groups, width - rest);
@@ -145,11 +152,12 @@ impl<'a> Matrix<'a> {
     }
 
     /// The matrix without further changes.
-    fn whole(self, groups: Vec<Rows<'a>>, columns: Vec<Column>) -> Fitted<'a> {
+    fn whole(self, groups: Vec<Rows<'a>>, widths: Vec<usize>) -> Fitted<'a> {
         Fitted {
             matrix: self,
             groups,
-            columns,
+            widths,
+            name: usize::MAX,
             gap: GAP,
         }
     }
@@ -163,11 +171,12 @@ impl<'a> Matrix<'a> {
             };
             group.rows = merged(std::mem::take(&mut group.rows), looks);
         }
-        let columns = self.columns(&groups, name);
+        let widths = self.widths(&groups, name);
         Fitted {
             matrix: self,
             groups,
-            columns,
+            widths,
+            name,
             gap: NARROW_GAP,
         }
     }
@@ -216,25 +225,23 @@ impl<'a> Matrix<'a> {
         self.fields.iter().filter(is_hop).count()
     }
 
-    fn columns(&self, groups: &[Rows<'a>], name: usize) -> Vec<Column> {
-        let column = |field: &Field| Column {
-            heading: self.heading(*field),
-            cells: groups
-                .iter()
-                .flat_map(|group| &group.rows)
-                .map(|row| self.text(*field, row, name))
-                .collect(),
+    /// The width of each column if names are at most `name` wide.
+    fn widths(&self, groups: &[Rows<'a>], name: usize) -> Vec<usize> {
+        let width = |&field: &Field| {
+            let rows = groups.iter().flat_map(|group| &group.rows);
+            let cells = rows.map(|row| self.text(field, row, name).0.width());
+            cells.fold(self.heading(field).width(), usize::max)
         };
-        self.fields.iter().map(column).collect()
+        self.fields.iter().map(width).collect()
     }
 }
 
 /// Merges rows with the same key, at the position of the first.
 fn merged<'a>(rows: Vec<Row<'a>>, key: impl Fn(&Row<'a>) -> Vec<String>) -> Vec<Row<'a>> {
-    let mut places: HashMap<Vec<String>, usize> = HashMap::new();
+    let mut places: HashMap<String, usize> = HashMap::new();
     let mut merged: Vec<Row<'a>> = Vec::new();
     for row in rows {
-        let key = key(&row);
+        let key = key(&row).join("\n");
         if let Some(place) = places.get(&key) {
             merged[*place].nodes.extend(row.nodes);
         } else {
@@ -272,22 +279,36 @@ impl Fitted<'_> {
 
     /// Writes the matrix, with at most this many rows of pools. Rows of nodes are never left out.
     fn write(&self, page: &mut Page<'_>, at_most: usize) -> io::Result<()> {
-        let (heading, lines) = side_by_side(&self.columns, self.gap, page.theme);
+        let fields = || self.matrix.fields.iter().copied();
         if !page.style.no_headers {
-            writeln!(page.out, "{heading}")?;
+            let headings = fields().map(|field| (self.matrix.heading(field), Some(Paint::Strong)));
+            let line = aligned(
+                std::iter::once(headings.collect()),
+                &self.widths,
+                self.gap,
+                page.theme,
+            );
+            writeln!(page.out, "{}", line.concat())?;
         }
         let is_cut =
             self.matrix.view == View::Pools && page.style.fold != Some(false) && page.theme.width.is_some();
         let at_most = if is_cut { at_most } else { usize::MAX };
-        let mut lines = lines.iter().take(at_most);
+        let cells = |row| {
+            fields()
+                .map(|field| self.matrix.text(field, row, self.name))
+                .collect()
+        };
+        let mut left = at_most;
         for group in &self.groups {
-            let rows: Vec<&String> = lines.by_ref().take(group.rows.len()).collect();
+            let rows = &group.rows[..left.min(group.rows.len())];
+            left -= rows.len();
             if let Some(heading) = group.heading.filter(|_| !rows.is_empty()) {
                 let heading = page.theme.wrapped(&page.theme.plain(heading), 0, 2);
                 writeln!(page.out, "{}", page.theme.paint(&heading, Paint::Strong))?;
             }
-            for line in rows {
-                writeln!(page.out, "{line}")?;
+            for rows in rows.chunks(ROWS_AT_ONCE) {
+                let lines = aligned(rows.iter().map(cells), &self.widths, self.gap, page.theme);
+                writeln!(page.out, "{}", lines.join("\n"))?;
             }
         }
         let rows = self.groups.iter().flat_map(|group| &group.rows);
