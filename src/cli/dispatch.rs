@@ -12,7 +12,7 @@ use super::flags::{Command, CommandLine};
 use super::message::{self, FAILED, Failure};
 #[cfg(feature = "server")]
 use super::{agent, serve};
-use super::{completion, demo, explain, output, run, save, usage};
+use super::{completion, demo, explain, judge, output, save, usage};
 
 /// Runs the command line and returns the exit code.
 pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
@@ -54,8 +54,8 @@ fn dispatch(arguments: &[OsString]) -> Result<u8, Failure> {
         }
     }
     match &flags.command {
-        None => run::judge(&flags, &matches, false),
-        Some(Command::Demo) => run::judge(&demo::with_defaults(flags), &matches, true),
+        None => judge::run(&flags, &matches, false),
+        Some(Command::Demo) => judge::run(&demo::with_defaults(flags), &matches, true),
         Some(Command::Explain { key }) => explain::explain(&flags, &matches, key.as_deref()),
         Some(Command::Save { file, force, redact }) => {
             let wanted = save::Wanted {

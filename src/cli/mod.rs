@@ -1,7 +1,7 @@
 //! The command line: it parses the flags, runs the stages and returns the exit code.
 //!
 //! [`flags`] defines what can be typed, [`values`] parses single values, [`usage`] explains mistakes, and [`dispatch`]
-//! runs the command. [`request`] combines the flags. [`run`] takes one cluster from its [`sources`] through the
+//! runs the command. [`request`] combines the flags. [`judge`] takes one cluster from its [`sources`] through the
 //! [`stages`], which are the program in short, and [`show`]s the report; `watch` and `interactive` do so after every
 //! change, and [`fleet`] for many clusters. The other commands are [`demo`], [`explain`], [`save`] and [`completion`].
 //! Only the report is written to standard output ([`output`]); warnings and errors go to standard error ([`message`]).
@@ -20,6 +20,7 @@ mod follow;
 mod help;
 #[cfg(feature = "tui")]
 mod interactive;
+mod judge;
 mod memory;
 mod message;
 mod output;
@@ -29,7 +30,6 @@ mod output;
 )]
 mod pattern;
 mod request;
-mod run;
 mod save;
 #[cfg(feature = "server")]
 mod serve;

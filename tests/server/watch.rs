@@ -82,6 +82,18 @@ fn every_change_is_one_document_in_both_encodings() {
 }
 
 #[test]
+fn a_large_workload_without_a_component_is_not_watched() {
+    let mut scenario = SINGLE.scenario(cluster());
+    let dns = |number| pod(&format!("dns-{number}"), "new", "dns", "example.com/dns:1").label("app", "dns");
+    scenario.add((0..10).map(dns));
+    let mut running = watch(&scenario.admin(), &["-w", "-ojson", "--chunk-size=5", "-v=6"]);
+    running.until_stderr("pods?labelSelector=app%21%3Ddns&watch=true");
+    scenario.add([pod("net", "old", "main", "registry.k8s.io/kube-proxy:v1.33.0")]);
+    is_up_to_date(&mut running, &scenario.admin());
+    assert!(running.stdout().contains("v1.33.0"));
+}
+
+#[test]
 fn until_ends_with_the_gate_of_the_last_report() {
     let scenario = SINGLE.scenario(cluster());
     let mut ready = watch(&scenario.admin(), &["--until=ready", "-q"]);

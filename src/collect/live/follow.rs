@@ -123,6 +123,7 @@ impl Follower {
                 State::Watch(Box::new(Watches::new(
                     read.observed.clone(),
                     versions,
+                    read.watched_pods,
                     begun.into(),
                 )))
             }
@@ -147,7 +148,11 @@ impl Follower {
             Ok(false) => Update::Unchanged(as_of),
             Err(error) => return self.failed(&error, watches.rounds == 0),
         };
-        self.state = State::Watch(watches);
+        self.state = if watches.needs_list() {
+            State::List(Duration::ZERO)
+        } else {
+            State::Watch(watches)
+        };
         update
     }
 

@@ -127,6 +127,7 @@ impl Reader<'_> {
                 }
             }
         }
+        self.watched_pods.set(selection.watched());
         let (items, listed) = selection.finish();
         Ok(Collected {
             items,

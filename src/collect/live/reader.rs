@@ -11,6 +11,7 @@ use super::gap::listing;
 use super::kubectl;
 use super::list::Pages;
 use super::request::Requests;
+use super::selection::Query;
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::connect::{ConnectError, Connection};
 use crate::inventory::labels::{OPENSHIFT, Wanted};
@@ -42,6 +43,8 @@ pub(super) struct Read {
     pub(super) nodes_out_of_reach: bool,
     /// The lists, each with its resource version; `None` if one is incomplete or has no version.
     pub(super) versions: Option<Vec<(List, String)>>,
+    /// The pods whose changes matter.
+    pub(super) watched_pods: Query,
 }
 
 /// A list that can be watched.
@@ -67,6 +70,7 @@ pub(super) struct Reader<'a> {
     pub(super) hosted: Option<&'a str>,
     pub(super) nodes_seen: Cell<usize>,
     pub(super) pods_seen: Cell<usize>,
+    pub(super) watched_pods: Cell<Query>,
 }
 
 impl<'a> Reader<'a> {
@@ -79,6 +83,7 @@ impl<'a> Reader<'a> {
             hosted: hosted.filter(|name| *name != COMPONENT_NAMESPACE),
             nodes_seen: Cell::default(),
             pods_seen: Cell::default(),
+            watched_pods: Cell::new(Query::All),
         }
     }
 
@@ -114,6 +119,7 @@ impl<'a> Reader<'a> {
             observed,
             nodes_out_of_reach,
             versions: versions.into_iter().flatten().collect(),
+            watched_pods: self.watched_pods.replace(Query::All),
         })
     }
 

@@ -59,6 +59,8 @@ pub(super) struct Sighting {
     version: Option<u64>,
     /// What is kept of it, where it may be a component's.
     pub(super) component: Option<Box<ObservedPod>>,
+    /// Of another pod: the key of a label whose value its name begins with, and the length of that value.
+    named_after: Option<(&'static str, usize)>,
 }
 
 impl HeapSize for Sighting {
@@ -74,12 +76,19 @@ impl Sighting {
             name: pod.meta.name.as_str().into(),
             version: version(&pod.meta),
             component: Some(Box::new(pod)),
+            named_after: None,
         }
     }
 
     /// A pod that does not belong to a component.
     pub(super) fn other(meta: Meta) -> Self {
+        let named_after = WORKLOAD_LABELS.into_iter().find_map(|key| {
+            let value = meta.label(key)?;
+            let rest = meta.name.strip_prefix(value)?;
+            rest.starts_with('-').then_some((key, value.len()))
+        });
         Self {
+            named_after,
             version: version(&meta),
             name: meta.name.into(),
             component: None,
@@ -158,6 +167,31 @@ impl Selection {
             return Err(TooMany);
         }
         Ok(queries.into_iter().collect())
+    }
+
+    /// The query for a watch. It leaves out the large workloads that run no component, instead of naming those that do:
+    /// a new component's pod may have any label.
+    pub(super) fn watched(&self) -> Query {
+        let large = self.names.chunk_by(|a, b| a.stem() == b.stem());
+        let labels = large
+            .filter(|siblings| siblings.len() > FEW)
+            .filter_map(|siblings| {
+                let pod = siblings.iter().find_map(|name| self.read.get(name.as_str()))?;
+                pod.named_after.map(|(key, length)| (key, &pod.name[..length]))
+            });
+        let mut labels: BTreeSet<(&str, &str)> = labels.take(MOST_STEMS).collect();
+        for pod in self.read.values().filter_map(|pod| pod.component.as_ref()) {
+            labels.retain(|&(key, value)| pod.meta.label(key) != Some(value));
+        }
+        let terms: Vec<String> = labels
+            .iter()
+            .map(|(key, value)| format!("{key}!={value}"))
+            .collect();
+        if terms.is_empty() {
+            Query::All
+        } else {
+            Query::Labelled(terms.join(","))
+        }
     }
 
     /// The pods that may be a component's, and how many pods there are in all.
@@ -409,6 +443,19 @@ mod tests {
             .collect();
         assert_eq!(by_label, ["labelSelector=app%3Dnet"]);
         assert_eq!(asked.len(), 1 + 1 + 1 + 3, "{asked:?}");
+    }
+
+    #[test]
+    fn a_watch_leaves_out_large_workloads_whose_label_no_component_has() {
+        let pods = pods(&[
+            (0, "cilium", Some(("k8s-app", "cilium")), "cilium:1", 20),
+            (0, "small", Some(("app", "small")), "small:1", FEW),
+            (0, "common", Some(("app", "kubernetes")), "common:1", 20),
+            (0, "net", Some(("app", "net")), "net:1", 20),
+            (5, "proxy", Some(("app", "net")), KUBE_PROXY, 1),
+        ]);
+        let (selection, _) = selected(&pods, &pods).unwrap();
+        assert_eq!(selection.watched(), Query::Labelled("k8s-app!=cilium".to_owned()));
     }
 
     #[test]

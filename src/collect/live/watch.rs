@@ -1,7 +1,7 @@
 //! Watches the lists of a cluster, in rounds. A silent watch looks the same as a dead connection, so the server is asked
 //! to end each watch after one round; the next round continues from the last resource version.
 //!
-//! The watch of pods has no selector. It gets only changes, and a new component's pod may have no known label.
+//! The watch of pods leaves out the workloads that the [selection](super::selection) found to run no component.
 
 use std::time::Duration;
 
@@ -14,6 +14,7 @@ use super::lists::{LEASES_PATH, LEASES_QUERY, NODES_PATH};
 use super::pods::pods_of;
 use super::reader::{List, LiveRequest, Reader};
 use super::request::{Requests, Tries, encoded};
+use super::selection::Query;
 use super::store::Store;
 use crate::collect::connect::Connection;
 use crate::collect::connect::request_error::RequestError;
@@ -23,6 +24,8 @@ use crate::inventory::namespace::COMPONENT_NAMESPACE;
 use crate::inventory::observed::Observed;
 
 const ROUND: Duration = Duration::from_secs(10);
+/// For how many rounds a selection of pods is used.
+const SELECTED_ROUNDS: u64 = 30;
 /// Changes within this time are reported together.
 const DEBOUNCE: Duration = Duration::from_millis(200);
 
@@ -56,6 +59,7 @@ pub(super) struct Watches {
     /// The lists whose watch is not running, each with the version to continue from.
     ended: Vec<(List, String)>,
     round: Option<Round>,
+    pods: Query,
 }
 
 struct Round {
@@ -66,14 +70,25 @@ struct Round {
 }
 
 impl Watches {
-    pub(super) fn new(observed: Observed, versions: Vec<(List, String)>, as_of: Instant) -> Self {
+    pub(super) fn new(
+        observed: Observed,
+        versions: Vec<(List, String)>,
+        pods: Query,
+        as_of: Instant,
+    ) -> Self {
         Self {
             store: Store::new(observed),
             as_of,
             rounds: 0,
             ended: versions,
             round: None,
+            pods,
         }
+    }
+
+    /// Whether it is time to list again: a workload that is left out may run a component by now.
+    pub(super) fn needs_list(&self) -> bool {
+        self.pods != Query::All && self.rounds >= SELECTED_ROUNDS
     }
 
     /// Waits for a change or the end of a round, and returns whether anything has changed.
@@ -152,6 +167,9 @@ impl Watches {
         let namespace = self.store.observed.hosted.as_deref();
         match list {
             List::Nodes => format!("{NODES_PATH}?"),
+            List::Pods if self.pods != Query::All => {
+                format!("{}?{}&", pods_of(COMPONENT_NAMESPACE), self.pods.parameters())
+            }
             List::Pods => format!("{}?", pods_of(namespace.unwrap_or(COMPONENT_NAMESPACE))),
             List::Leases => format!("{LEASES_PATH}?{LEASES_QUERY}&"),
         }

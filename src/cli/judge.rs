@@ -9,7 +9,7 @@ use super::usage::usage;
 use super::{fleet, memory, output, request, show, stages};
 
 /// Judges the cluster that the flags name, shows the report and returns the exit code of the gate.
-pub(super) fn judge(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result<u8, Failure> {
+pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result<u8, Failure> {
     if flags.output.interactive {
         #[cfg(feature = "tui")]
         return super::interactive::run(flags, matches, is_example);
