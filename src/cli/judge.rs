@@ -48,7 +48,8 @@ pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -
         return Ok(without_verdict(&reason));
     }
     let masker = collected.masker.clone();
-    let report = stages::report_of(collected, &reading, &judging)?;
+    // The program ends after it, and freeing a large report takes as long as making it.
+    let report = std::mem::ManuallyDrop::new(stages::report_of(collected, &reading, &judging)?);
     show::prepare(&report, &showing, &masker)?;
     // If the reader closed the pipe, the exit code is still that of the gate.
     output::stream(&show::content(&report, showing.format, &showing.style, &masker))?;

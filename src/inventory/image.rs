@@ -1,6 +1,10 @@
 //! Image references: the component that an image runs, by its name, and the version in its tag.
 //! [`component_pod`](super::component_pod) selects the container of a pod.
 
+use std::sync::LazyLock;
+
+use memchr::memmem::Finder;
+
 use super::component::Component;
 use super::version::{Minor, Version};
 
@@ -212,8 +216,12 @@ impl Reference<'_> {
 }
 
 /// Whether an image reference names a component. Only such images of a node are kept.
-pub fn names_component(reference: &str) -> bool {
-    Reference::parse(reference).runs().is_some()
+pub fn names_component(reference: impl AsRef<[u8]>) -> bool {
+    // A cluster has hundreds of thousands of references, and those of components contain one of these words.
+    static WORDS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| ["kube", "cloud"].map(Finder::new));
+    let reference = reference.as_ref();
+    WORDS.iter().any(|word| word.find(reference).is_some())
+        && std::str::from_utf8(reference).is_ok_and(|text| Reference::parse(text).runs().is_some())
 }
 
 fn without_architecture(name: &str) -> &str {
@@ -242,6 +250,20 @@ mod tests {
     fn parts(text: &str) -> (&str, Option<&str>, Option<&str>) {
         let reference = Reference::parse(text);
         (reference.path, reference.tag, reference.digest)
+    }
+
+    #[test]
+    fn every_known_name_passes_the_quick_check() {
+        let names = Component::PODS
+            .map(Component::name)
+            .into_iter()
+            .chain(SHARED)
+            .chain(CLOUD_NAMES);
+        assert!(
+            names
+                .chain(FOLLOWING_CLOUDS.iter().map(|row| row.path))
+                .all(names_component)
+        );
     }
 
     #[test]

@@ -93,7 +93,11 @@ struct Escaping<'a>(&'a mut dyn Write, fn(&str) -> Cow<'_, str>);
 
 impl Write for Escaping<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        if bytes.iter().all(|byte| matches!(byte, b' '..=b'~' | b'\n')) {
+        // Without an early end, the compiler checks many bytes at once.
+        if bytes
+            .iter()
+            .fold(true, |all, byte| all & matches!(byte, b' '..=b'~' | b'\n'))
+        {
             return self.0.write(bytes);
         }
         let text = std::str::from_utf8(bytes).map_err(io::Error::other)?;

@@ -1,7 +1,6 @@
 //! Tests of standard output, standard error and files, and of runs that end early.
 
 use std::io::Read as _;
-use std::net::TcpListener;
 use std::process::Stdio;
 
 use crate::command::{Ran, command, dump, skew};
@@ -119,10 +118,11 @@ fn a_reader_that_leaves_is_no_error() {
 }
 
 #[cfg(unix)]
+#[cfg(feature = "live")]
 #[test]
 fn the_keyboard_stops_it_at_once() {
     use std::time::{Duration, Instant};
-    let server = TcpListener::bind("127.0.0.1:0").unwrap();
+    let server = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("http://{}", server.local_addr().unwrap());
     let mut child = command(["--server", &address])
         .stdout(Stdio::null())

@@ -32,5 +32,21 @@ fn a_page_that_is_too_large_to_come_in_time_is_asked_for_in_smaller_ones() {
     });
     let observed = read_with(&server, None, Console::to(0, Box::new(std::io::sink()))).unwrap();
     assert_eq!(names(&observed.nodes, |node| &node.meta.name), ["n1", "n2", "n3"]);
-    assert_eq!(*limits.lock().unwrap(), [500, 2_500, 500, 500]);
+    assert_eq!(*limits.lock().unwrap(), [10_000, 10_000, 500, 500]);
+}
+
+#[test]
+fn a_page_that_is_too_large_to_hold_as_json_is_asked_for_in_smaller_ones() {
+    let server = Server::start(
+        |target| match (Place::of(target), parameter(target, "limit").as_deref()) {
+            (Some(Place::Nodes(_)), Some("500")) => page("", "small"),
+            (Some(Place::Nodes(_)), _) => Reply::json(
+                200,
+                &format!(r#"{{"kind":"NodeList","items":[{}]}}"#, " ".repeat(5 << 20)),
+            ),
+            _ => cluster(target, Encoding::Protobuf),
+        },
+    );
+    let observed = read_with(&server, None, Console::to(0, Box::new(std::io::sink()))).unwrap();
+    assert_eq!(names(&observed.nodes, |node| &node.meta.name), ["small"]);
 }

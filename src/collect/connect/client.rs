@@ -116,7 +116,10 @@ impl Clients {
     where
         HttpsConnector<C>: Connect + Clone + Send + Sync + 'static,
     {
-        let service = hyper_util::client::legacy::Client::builder(TokioExecutor::new()).build(connector);
+        // The default buffer of each connection grows to 400 KB, and TLS gives 16 KB at a time.
+        let service = hyper_util::client::legacy::Client::builder(TokioExecutor::new())
+            .http1_max_buf_size(64 << 10)
+            .build(connector);
         let headers = self.config.extra_headers_layer();
         let headers = headers.map_err(|_| ConnectError::Header("a header of the client"))?;
         Ok(ClientBuilder::new(service, "default")

@@ -11,7 +11,8 @@ use super::answer::Answer;
 use super::collected::{Collected, MOST_BYTES, MOST_KEPT};
 use super::encoding::Encoding;
 use super::request::{Requests, Tries, encoded};
-use super::{json_head, log, table};
+use super::table::TableReader;
+use super::{json_head, log};
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::size::HeapSize;
 use crate::collect::wire::json;
@@ -22,14 +23,14 @@ use crate::inventory::read_gap::UnreadableObject;
 /// A page in JSON is held in memory. 500 objects are a few megabytes, so a larger page is an error.
 const LARGEST_PAGE: usize = 24 << 20;
 
+/// If a large page in JSON is longer than this, small pages are asked for.
+const SMALL_JSON: usize = 4 << 20;
+
 /// A page in protobuf is not held in memory. All pods of the largest clusters have about this size.
 const LARGEST_ANSWER: usize = 512 << 20;
 
 /// Kubernetes supports 5,000 nodes and 150,000 pods. A list with more objects than this is treated as endless.
 const MOST_LISTED: usize = 1_000_000;
-
-/// 4,000 rows of a table are a megabyte. A larger answer is a full list from a server without tables.
-const LARGEST_TABLE: usize = 8 << 20;
 
 /// How often a list is begun.
 const BEGINNINGS: u32 = 3;
@@ -48,15 +49,13 @@ pub(super) enum JsonPage<'a, T> {
     Table(fn(&str, Option<&str>) -> T),
 }
 
-/// How many objects to ask for at a time; 0 asks for all.
+/// How many objects to ask for at a time; 0 asks for all. Pages are large: a server answers the first from its cache,
+/// but often reads further ones from etcd, which takes ten times as long.
 #[derive(Clone, Copy)]
 pub(super) struct Pages {
-    /// For the first page, and for every page in JSON, which is held in memory.
-    pub(super) first: u32,
-    /// For each further page in protobuf.
-    pub(super) further: u32,
-    /// After a page has timed out.
-    pub(super) least: u32,
+    pub(super) large: u32,
+    /// After a page has timed out, or was too large to hold as JSON.
+    pub(super) small: u32,
 }
 
 /// What to list, and how to decode its items.
@@ -86,16 +85,15 @@ enum NextPage {
     /// It is asked for.
     Ask,
     /// It is not requested; the sender only reports that it exists.
-    Announce(Option<oneshot::Sender<Encoding>>),
+    Announce(Option<oneshot::Sender<()>>),
 }
 
 /// A list that is being read.
 struct Pager<'a, T> {
     requests: &'a Requests,
     spec: &'a Spec<'a, T>,
-    /// How many objects are asked for at a time, and how many from the next page in protobuf on.
+    /// How many objects are asked for at a time.
     limit: u32,
-    further: u32,
     next_page: NextPage,
     seen: &'a Cell<usize>,
     collected: Collected<T>,
@@ -129,13 +127,13 @@ pub(super) async fn list<T: HeapSize>(
     pager.collected
 }
 
-/// Reads the first page of a list, and returns whether there are more. If so, `has_more` gets the encoding as soon as
+/// Reads the first page of a list, and returns whether there are more. If so, `has_more` is notified as soon as
 /// the head of the page has arrived.
 pub(super) async fn first_page<T: HeapSize>(
     requests: &Requests,
     spec: &Spec<'_, T>,
     seen: &Cell<usize>,
-    has_more: oneshot::Sender<Encoding>,
+    has_more: oneshot::Sender<()>,
 ) -> (Collected<T>, bool) {
     let mut pager = Pager::new(requests, spec, seen);
     pager.next_page = NextPage::Announce(Some(has_more));
@@ -150,8 +148,7 @@ impl<'a, T: HeapSize> Pager<'a, T> {
         Self {
             requests,
             spec,
-            limit: spec.pages.first,
-            further: spec.pages.further,
+            limit: spec.pages.large,
             next_page: NextPage::Ask,
             seen,
             collected: Collected::default(),
@@ -189,18 +186,23 @@ impl<'a, T: HeapSize> Pager<'a, T> {
                 },
                 None => self.requests.get(&path, self.spec.accept, &mut tries).await?,
             };
-            let read = match answer.encoding {
-                Encoding::Protobuf => self.protobuf(answer, page.token.as_deref()).await,
-                Encoding::Json => self.json(answer, page.token.as_deref()).await,
+            let token = page.token.as_deref();
+            let is_held = answer.encoding == Encoding::Json && matches!(self.spec.json, JsonPage::List(_));
+            let read = match (answer.encoding, &self.spec.json) {
+                (Encoding::Protobuf, _) => self.protobuf(answer, token).await,
+                (Encoding::Json, JsonPage::List(decode)) => self.json(answer, token, decode).await,
+                (Encoding::Json, JsonPage::Table(row)) => self.table(answer, token, *row).await,
             };
             match read {
                 Ok(next) => return Ok(next),
                 Err(fault) => {
                     self.back_to(mark);
-                    let least = self.spec.pages.least;
-                    if matches!(fault, RequestError::TimedOut(_)) && self.limit > least {
-                        // A smaller page may arrive in time.
-                        (self.limit, self.further) = (least, least);
+                    let is_too_large = match fault {
+                        RequestError::Garbled(_) => is_held,
+                        _ => matches!(fault, RequestError::TimedOut(_)),
+                    };
+                    if is_too_large && self.is_large() {
+                        self.limit = self.spec.pages.small;
                         path = self.path(page.token.as_deref());
                     } else {
                         self.requests.pause(fault, &mut tries).await?;
@@ -218,27 +220,23 @@ impl<'a, T: HeapSize> Pager<'a, T> {
         let mut reader = ListReader::default();
         let mut next = None;
         let (mut bytes, listed) = (0, self.collected.listed);
-        let garbled = |error: &dyn std::fmt::Display| RequestError::Garbled(error.to_string());
         while let Some(chunk) = answer.chunk().await? {
             bytes += chunk.len();
             if bytes > LARGEST_ANSWER {
-                return Err(garbled(&format_args!("it is longer than {LARGEST_ANSWER} bytes")));
+                return Err(garbled(format_args!("it is longer than {LARGEST_ANSWER} bytes")));
             }
             reader.push(&chunk);
-            while let Some(part) = reader.part().map_err(|error| garbled(&error))? {
+            while let Some(part) = reader.part().map_err(garbled)? {
                 match part {
                     Part::Kind(kind) => self.check_kind(Some(&String::from_utf8_lossy(&kind)))?,
                     Part::Meta(meta) => {
-                        let (more, version) = proto::list_meta(meta).map_err(|error| garbled(&error))?;
+                        let (more, version) = proto::list_meta(meta).map_err(garbled)?;
                         self.collected.version = version;
-                        if self.limit > 0 {
-                            self.limit = self.further;
-                        }
-                        next = self.ask_ahead(more, token, Encoding::Protobuf)?;
+
+                        next = self.ask_ahead(more, token)?;
                     }
                     Part::Item(item) => {
-                        self.collected.add((self.spec.protobuf)(item));
-                        self.seen.set(self.seen.get() + 1);
+                        self.add((self.spec.protobuf)(item));
                         self.check_length()?;
                     }
                 }
@@ -250,52 +248,66 @@ impl<'a, T: HeapSize> Pager<'a, T> {
         Ok(next)
     }
 
-    async fn json(&mut self, mut answer: Answer, token: Option<&str>) -> Result<Option<Page>, RequestError> {
-        let largest = match &self.spec.json {
-            JsonPage::List(_) => LARGEST_PAGE,
-            JsonPage::Table(_) => LARGEST_TABLE,
-        };
+    async fn json(
+        &mut self,
+        mut answer: Answer,
+        token: Option<&str>,
+        decode: &DecodeText<'_, T>,
+    ) -> Result<Option<Page>, RequestError> {
         let mut body = Vec::new();
         let mut ahead = None;
+        let largest = if self.is_large() { SMALL_JSON } else { LARGEST_PAGE };
         while answer.more(&mut body, largest).await? {
             // The token is in the head, so the next page can be requested early.
             if ahead.is_none()
                 && let Some(head) = json_head::token(&body)
             {
-                ahead = Some((self.ask_ahead(Some(head.clone()), token, Encoding::Json)?, head));
+                ahead = Some((self.ask_ahead(Some(head.clone()), token)?, head));
             }
         }
         let listed = self.collected.listed;
-        let read = self.json_page(&body);
-        self.seen.set(self.seen.get() + (self.collected.listed - listed));
+        let read = json::list(&body, |text: &str| self.add(decode(text)));
         self.show_page(Encoding::Json, body.len(), listed);
-        let next = read?;
+        let head = read.map_err(garbled)?;
+        self.check_kind(head.kind.as_deref())?;
+        self.collected.version = head.resource_version;
         self.check_length()?;
         match ahead {
-            Some((page, head)) if next.as_deref() == Some(head.as_str()) => Ok(page),
-            _ => self.ask_ahead(next, token, Encoding::Json),
+            Some((page, asked)) if head.next.as_ref() == Some(&asked) => Ok(page),
+            _ => self.ask_ahead(head.next, token),
         }
     }
 
-    /// Reads the items of a page, and returns the token of the next page.
-    fn json_page(&mut self, bytes: &[u8]) -> Result<Option<String>, RequestError> {
-        let collected = &mut self.collected;
-        match &self.spec.json {
-            JsonPage::List(decode) => {
-                let each = |text: &str| collected.add(decode(text));
-                let head =
-                    json::list(bytes, each).map_err(|error| RequestError::Garbled(error.to_string()))?;
-                self.check_kind(head.kind.as_deref())?;
-                self.collected.version = head.resource_version;
-                Ok(head.next)
+    async fn table(
+        &mut self,
+        mut answer: Answer,
+        token: Option<&str>,
+        row: fn(&str, Option<&str>) -> T,
+    ) -> Result<Option<Page>, RequestError> {
+        let mut reader = TableReader::default();
+        let mut next = None;
+        let (mut bytes, listed) = (0, self.collected.listed);
+        while let Some(chunk) = answer.chunk().await? {
+            bytes += chunk.len();
+            if bytes > LARGEST_PAGE {
+                return Err(garbled(format_args!("it is longer than {LARGEST_PAGE} bytes")));
             }
-            JsonPage::Table(row) => {
-                let each = |name: &str, node: Option<&str>| collected.add(Ok(Some(row(name, node))));
-                let next =
-                    table::pods(bytes, each).map_err(|error| RequestError::Garbled(error.to_string()))?;
-                Ok(Some(next))
-            }
+            let more = reader.push(&chunk, |name, node| self.add(Ok(Some(row(name, node)))));
+            next = self.ask_ahead(more.map_err(garbled)?, token)?.or(next);
+            self.check_length()?;
         }
+        reader.finish().map_err(garbled)?;
+        self.show_page(Encoding::Json, bytes, listed);
+        Ok(next)
+    }
+
+    const fn is_large(&self) -> bool {
+        self.limit > self.spec.pages.small
+    }
+
+    fn add(&mut self, item: Result<Option<T>, Box<UnreadableObject>>) {
+        self.collected.add(item);
+        self.seen.set(self.seen.get() + 1);
     }
 
     fn check_length(&self) -> Result<(), RequestError> {
@@ -330,12 +342,7 @@ impl<'a, T: HeapSize> Pager<'a, T> {
     }
 
     /// Requests the next page.
-    fn ask_ahead(
-        &mut self,
-        next: Option<String>,
-        token: Option<&str>,
-        encoding: Encoding,
-    ) -> Result<Option<Page>, RequestError> {
+    fn ask_ahead(&mut self, next: Option<String>, token: Option<&str>) -> Result<Option<Page>, RequestError> {
         let Some(next) = next.filter(|next| !next.is_empty()) else {
             return Ok(None);
         };
@@ -347,7 +354,7 @@ impl<'a, T: HeapSize> Pager<'a, T> {
         if let NextPage::Announce(waiting) = &mut self.next_page {
             if let Some(waiting) = waiting.take() {
                 // The receiver may have been dropped.
-                let _ = waiting.send(encoding);
+                let _ = waiting.send(());
             }
             return Ok(Some(Page::default()));
         }
@@ -378,4 +385,8 @@ impl<'a, T: HeapSize> Pager<'a, T> {
             format!("{}?{}", self.spec.path, query.join("&"))
         }
     }
+}
+
+fn garbled(why: impl std::fmt::Display) -> RequestError {
+    RequestError::Garbled(why.to_string())
 }

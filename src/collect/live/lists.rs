@@ -14,7 +14,7 @@ pub(super) const LEASES_PATH: &str = "/apis/coordination.k8s.io/v1/namespaces/ku
 pub(super) const LEASES_QUERY: &str = "labelSelector=apiserver.kubernetes.io%2Fidentity%3Dkube-apiserver";
 
 /// Nodes in a page. Each has about six kilobytes and is decoded while it arrives.
-const NODES: u32 = 2_500;
+const NODES: u32 = 10_000;
 
 /// Each apiserver has one Lease.
 const LEASES: u32 = 500;

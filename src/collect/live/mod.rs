@@ -26,6 +26,8 @@ mod redirect;
 mod request;
 mod retry_after;
 mod selection;
+#[cfg(test)]
+mod selection_tests;
 mod store;
 mod table;
 mod version;

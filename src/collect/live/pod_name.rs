@@ -5,12 +5,14 @@
 //! name their pods alike whatever the template: while one of them changes between images, the one pod that is looked
 //! at may run the other image.
 
+use compact_str::CompactString;
+
 use crate::collect::size::HeapSize;
 
 #[derive(Clone, Debug)]
 pub(super) struct PodName {
-    name: Box<str>,
-    stem_length: usize,
+    name: CompactString,
+    suffix_length: u32,
     suffix: Suffix,
 }
 
@@ -53,7 +55,7 @@ impl PodName {
         let (stem, suffix) = split(name, node.unwrap_or_default());
         Self {
             name: name.into(),
-            stem_length: stem.len(),
+            suffix_length: u32::try_from(name.len() - stem.len()).unwrap_or(0),
             suffix,
         }
     }
@@ -65,7 +67,7 @@ impl PodName {
     /// What it has in common with its siblings.
     pub(super) fn stem(&self) -> Stem<'_> {
         Stem {
-            text: &self.name[..self.stem_length],
+            text: &self.name[..self.name.len() - self.suffix_length as usize],
             suffix: self.suffix,
         }
     }

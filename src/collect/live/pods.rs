@@ -8,10 +8,10 @@ use futures_util::stream::{StreamExt, TryStreamExt, iter};
 use tokio::sync::oneshot;
 
 use super::collected::Collected;
-use super::encoding::{Encoding, PROTOBUF, TABLE};
+use super::encoding::{PROTOBUF, TABLE};
 use super::list::{JsonPage, Pages, Spec, first_page, list};
 use super::pod_name::PodName;
-use super::reader::Reader;
+use super::reader::{Reader, SMALL_PAGE};
 use super::request::encoded;
 use super::selection::{Query, Selection, Sighting, TooMany};
 use crate::collect::connect::request_error::RequestError;
@@ -20,10 +20,10 @@ use crate::inventory::namespace::COMPONENT_NAMESPACE;
 use crate::inventory::observed::ObservedPod;
 
 /// Complete pods in a page.
-const PODS: u32 = 5_000;
+const PODS: u32 = 10_000;
 
-/// A page of names, some 250 bytes each, which is held whole.
-const NAMES: u32 = 20_000;
+/// Names in a page.
+const NAMES: u32 = 50_000;
 
 /// So many pods are asked for by name at once.
 const AT_ONCE: usize = 8;
@@ -69,12 +69,12 @@ impl Reader<'_> {
     /// A small cluster has only one page. If there are more, the names of all pods and the pods with known labels are
     /// requested while the first page is still read.
     async fn kube_system(&self) -> Collected<ObservedPod> {
-        let spec = self.sightings(&Query::All, self.pages(PODS));
+        let spec = self.sightings(&Query::All, self.pages(SMALL_PAGE));
         let (has_more, told) = oneshot::channel();
         let others = async {
-            let encoding = told.await.ok()?;
+            told.await.ok()?;
             let labelled = Query::of_component_labels();
-            let labelled = labelled.iter().map(|query| self.select(query, encoding));
+            let labelled = labelled.iter().map(|query| self.select(query));
             Some(try_join(self.names(), try_join_all(labelled)).await)
         };
         let first = first_page(&self.requests, &spec, &self.pods_seen, has_more);
@@ -110,22 +110,16 @@ impl Reader<'_> {
         // The first page is the oldest of the reads, so a watch from its version misses no change.
         let version = first.version.clone();
         let mut selection = Selection::new(names);
-        let read = labelled.into_iter().flatten().chain(whole(first)?);
-        for sighting in read {
-            selection.add(sighting);
+        for pods in labelled.into_iter().chain([whole(first)?]) {
+            selection.add(pods);
         }
         loop {
             let queries = selection.next()?;
             if queries.is_empty() {
                 break;
             }
-            let answers = iter(&queries).map(|query| self.select(query, Encoding::Protobuf));
-            let mut answers = answers.buffer_unordered(AT_ONCE);
-            while let Some(read) = answers.try_next().await? {
-                for sighting in read {
-                    selection.add(sighting);
-                }
-            }
+            let answers = iter(&queries).map(|query| self.select(query));
+            selection.add(answers.buffer_unordered(AT_ONCE).try_concat().await?);
         }
         self.watched_pods.set(selection.watched());
         let (items, listed) = selection.finish();
@@ -144,26 +138,15 @@ impl Reader<'_> {
             query: "includeObject=None".to_owned(),
             kind: "Table",
             accept: TABLE,
-            pages: Pages {
-                first: self.page(NAMES),
-                ..self.pages(NAMES)
-            },
+            pages: self.pages(NAMES),
             protobuf: Box::new(|_| Err(undecodable(&"a table has no protobuf"))),
             json: JsonPage::Table(PodName::new),
         };
         whole(list(&self.requests, &spec, &Cell::default()).await)
     }
 
-    /// The pods of a query to a server that answers in that encoding.
-    async fn select(&self, query: &Query, encoding: Encoding) -> Result<Vec<Sighting>, ReadWhole> {
+    async fn select(&self, query: &Query) -> Result<Vec<Sighting>, ReadWhole> {
         let pages = self.pages(PODS);
-        let pages = match encoding {
-            Encoding::Protobuf => Pages {
-                first: pages.further,
-                ..pages
-            },
-            Encoding::Json => pages,
-        };
         whole(list(&self.requests, &self.sightings(query, pages), &self.pods_seen).await)
     }
 
@@ -212,7 +195,7 @@ fn components(collected: Collected<Sighting>) -> Collected<ObservedPod> {
     } = collected;
     let components = items.into_iter().filter_map(|sighting| sighting.component);
     Collected {
-        items: components.map(|pod| *pod).collect(),
+        items: components.collect(),
         listed,
         broken,
         fault,

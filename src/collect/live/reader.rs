@@ -18,8 +18,8 @@ use crate::inventory::labels::{OPENSHIFT, Wanted};
 use crate::inventory::namespace::COMPONENT_NAMESPACE;
 use crate::inventory::observed::{Observed, ObservedLease, ObservedNode, ObservedPod, Origin, VersionAnswer};
 
-/// The size of a first page: enough for a small cluster, and small enough to hold in memory as JSON.
-const FIRST_PAGE: u32 = 500;
+/// Enough for a small cluster, and small enough to hold in memory as JSON.
+pub(super) const SMALL_PAGE: u32 = 500;
 
 /// What to read of the cluster.
 #[derive(Clone, Debug)]
@@ -190,18 +190,10 @@ impl<'a> Reader<'a> {
         asked
     }
 
-    /// The page size: `--chunk-size`, else `own`.
-    pub(super) fn page(&self, own: u32) -> u32 {
-        self.request.chunk_size.unwrap_or(own)
-    }
-
-    /// The pages of a list whose further pages are of `further` objects.
-    pub(super) fn pages(&self, further: u32) -> Pages {
-        Pages {
-            first: self.page(FIRST_PAGE),
-            further: self.page(further),
-            least: self.page(FIRST_PAGE),
-        }
+    /// The pages of a list: `--chunk-size`, else `large`.
+    pub(super) fn pages(&self, large: u32) -> Pages {
+        let [large, small] = [large, SMALL_PAGE].map(|own| self.request.chunk_size.unwrap_or(own));
+        Pages { large, small }
     }
 
     /// Shows the progress after half a second.

@@ -5,8 +5,10 @@
 //! turns out to run a component's image, all others of its stem too. What is found is what the whole list would have
 //! given, but for a pod whose siblings of the same stem run another image ([`super::pod_name`] says when that happens).
 
-use std::collections::btree_map::Entry;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+
+use compact_str::CompactString;
+use foldhash::HashMap;
 
 use super::pod_name::PodName;
 use super::request::encoded;
@@ -15,13 +17,13 @@ use crate::inventory::component_labels::label_selectors;
 use crate::inventory::observed::{Meta, ObservedPod};
 
 /// With more stems than this to ask for, the whole list is quicker.
-const MOST_STEMS: usize = 50;
+pub(super) const MOST_STEMS: usize = 50;
 
 /// No more pods than this are asked for by name.
 const MOST_NAMES: usize = 2 * MOST_STEMS;
 
 /// So many pods of a stem are asked for one by one; more of them by a label that they share.
-const FEW: usize = 8;
+pub(super) const FEW: usize = 8;
 
 /// Labels that the pods of one workload share.
 const WORKLOAD_LABELS: [&str; 4] = ["k8s-app", "app", "app.kubernetes.io/name", "component"];
@@ -54,18 +56,18 @@ impl Query {
 
 /// A pod that was read.
 pub(super) struct Sighting {
-    pub(super) name: Box<str>,
+    pub(super) name: CompactString,
     /// When it was written; versions of one cluster's objects can be compared.
     version: Option<u64>,
     /// What is kept of it, where it may be a component's.
-    pub(super) component: Option<Box<ObservedPod>>,
+    pub(super) component: Option<ObservedPod>,
     /// Of another pod: the key of a label whose value its name begins with, and the length of that value.
     named_after: Option<(&'static str, usize)>,
 }
 
 impl HeapSize for Sighting {
     fn heap_size(&self) -> usize {
-        self.name.len() + self.component.as_ref().map_or(0, |pod| pod.heap_size())
+        self.name.len() + size_of::<Self>() + self.component.heap_size()
     }
 }
 
@@ -75,7 +77,7 @@ impl Sighting {
         Self {
             name: pod.meta.name.as_str().into(),
             version: version(&pod.meta),
-            component: Some(Box::new(pod)),
+            component: Some(pod),
             named_after: None,
         }
     }
@@ -106,8 +108,8 @@ pub(super) struct TooMany;
 pub(super) struct Selection {
     /// All names, sorted by stem.
     names: Vec<PodName>,
-    /// Every pod read, by its name.
-    read: BTreeMap<Box<str>, Sighting>,
+    /// Every pod read, sorted by name.
+    read: Vec<Sighting>,
     asked: BTreeSet<Query>,
 }
 
@@ -122,40 +124,45 @@ impl Selection {
         }
     }
 
-    /// Adds a pod. Of two copies, from lists of two moments, the newer one counts, whatever it runs by now.
-    pub(super) fn add(&mut self, sighting: Sighting) {
-        let name = sighting.name.clone();
-        match self.read.entry(name) {
-            Entry::Vacant(place) => {
-                place.insert(sighting);
-            }
-            Entry::Occupied(mut place) if place.get().version < sighting.version => {
-                place.insert(sighting);
-            }
-            Entry::Occupied(_) => {}
+    /// Adds pods. Of two copies, from lists of two moments, the newer one counts, whatever it runs by now.
+    pub(super) fn add(&mut self, mut pods: Vec<Sighting>) {
+        // The longer list has megabytes, and stays where it is.
+        if pods.len() > self.read.len() {
+            std::mem::swap(&mut pods, &mut self.read);
         }
+        self.read.extend(pods);
+        self.read
+            .sort_unstable_by(|a, b| a.name.cmp(&b.name).then(b.version.cmp(&a.version)));
+        self.read.dedup_by(|a, b| a.name == b.name);
+    }
+
+    fn by_name(&self) -> HashMap<&str, &Sighting> {
+        self.read.iter().map(|pod| (&*pod.name, pod)).collect()
     }
 
     /// What to ask for next; nothing where everything is known.
     pub(super) fn next(&mut self) -> Result<Vec<Query>, TooMany> {
         let mut queries = BTreeSet::new();
         let mut stems = 0;
+        let by_name = self.by_name();
         for siblings in self.names.chunk_by(|a, b| a.stem() == b.stem()) {
-            let read = |name: &PodName| self.read.get(name.as_str());
+            let read = |name: &PodName| by_name.get(name.as_str());
             let unread = siblings
                 .iter()
                 .filter(|name| read(name).is_none())
                 .map(|name| Query::Named(name.as_str().to_owned()))
                 // A pod that was requested and not returned has been deleted.
                 .filter(|query| !self.asked.contains(query));
-            if let Some(component) = siblings.iter().find_map(|name| read(name)?.component.as_deref()) {
+            let mut known = siblings.iter().filter_map(read).peekable();
+            let is_unknown = known.peek().is_none();
+            if let Some(component) = known.find_map(|pod| pod.component.as_ref()) {
                 let unread: Vec<_> = unread.take(MOST_NAMES + 1).collect();
                 let by_label = workload(component).filter(|query| !self.asked.contains(query));
                 match by_label {
                     Some(query) if unread.len() > FEW => queries.extend([query]),
                     _ => queries.extend(unread),
                 }
-            } else if siblings.iter().all(|name| read(name).is_none()) {
+            } else if is_unknown {
                 let first = unread.take(1).next();
                 stems += usize::from(first.is_some());
                 queries.extend(first);
@@ -172,17 +179,17 @@ impl Selection {
     /// The query for a watch. It leaves out the large workloads that run no component, instead of naming those that do:
     /// a new component's pod may have any label.
     pub(super) fn watched(&self) -> Query {
+        let by_name = self.by_name();
         let large = self.names.chunk_by(|a, b| a.stem() == b.stem());
         let labels = large
             .filter(|siblings| siblings.len() > FEW)
             .filter_map(|siblings| {
-                let pod = siblings.iter().find_map(|name| self.read.get(name.as_str()))?;
+                let pod = siblings.iter().find_map(|name| by_name.get(name.as_str()))?;
                 pod.named_after.map(|(key, length)| (key, &pod.name[..length]))
             });
         let mut labels: BTreeSet<(&str, &str)> = labels.take(MOST_STEMS).collect();
-        for pod in self.read.values().filter_map(|pod| pod.component.as_ref()) {
-            labels.retain(|&(key, value)| pod.meta.label(key) != Some(value));
-        }
+        let components = || self.read.iter().filter_map(|pod| pod.component.as_ref());
+        labels.retain(|&(key, value)| components().all(|pod| pod.meta.label(key) != Some(value)));
         let terms: Vec<String> = labels
             .iter()
             .map(|(key, value)| format!("{key}!={value}"))
@@ -196,13 +203,15 @@ impl Selection {
 
     /// The pods that may be a component's, and how many pods there are in all.
     pub(super) fn finish(self) -> (Vec<ObservedPod>, usize) {
-        let known = self
+        let by_name = self.by_name();
+        let unread = self
             .names
             .iter()
-            .filter(|name| self.read.contains_key(name.as_str()));
-        let listed = self.names.len() + self.read.len() - known.count();
-        let components = self.read.into_values().filter_map(|pod| pod.component);
-        (components.map(|pod| *pod).collect(), listed)
+            .filter(|name| !by_name.contains_key(name.as_str()));
+        let listed = self.read.len() + unread.count();
+        let mut components: Vec<_> = self.read.into_iter().filter_map(|pod| pod.component).collect();
+        components.shrink_to_fit();
+        (components, listed)
     }
 }
 
@@ -216,286 +225,4 @@ fn workload(pod: &ObservedPod) -> Option<Query> {
         let value = pod.meta.label(key).filter(|value| !value.is_empty())?;
         Some(Query::Labelled(format!("{key}={value}")))
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-
-    use super::*;
-    use crate::inventory::component_pod::may_be_component;
-    use crate::inventory::observed::ObservedContainer;
-
-    /// A workload: how it names its pods, its name, a label, an image, and how many pods it has.
-    type Workload = (
-        usize,
-        &'static str,
-        Option<(&'static str, &'static str)>,
-        &'static str,
-        usize,
-    );
-
-    const NAMES: [&str; 8] = [
-        "kube-proxy",
-        "kube-scheduler",
-        "ccm",
-        "cilium",
-        "coredns",
-        "cilium-operator",
-        "kube-proxy-windows",
-        "a-name-so-long-that-the-names-of-its-pods-lose-their-last-hyphen",
-    ];
-
-    const IMAGES: [&str; 7] = [
-        "registry.k8s.io/kube-proxy:v1.36.1",
-        "registry.k8s.io/kube-scheduler:v1.36.1",
-        "rancher/hardened-kubernetes:v1.36.1-rke2r1",
-        "registry.k8s.io/cloud-pv-vsphere/cloud-provider-vsphere:v1.36.0",
-        "example.com/oke-public-kube-proxy@sha256:ab",
-        "quay.io/cilium/cilium:v1.19.0",
-        "registry.k8s.io/coredns/coredns:v1.13.1",
-    ];
-
-    const LABELS: [Option<(&str, &str)>; 8] = [
-        None,
-        Some(("component", "kube-scheduler")),
-        Some(("k8s-app", "kube-proxy")),
-        Some(("k8s-app", "kube-proxy-windows")),
-        Some(("k8s-app", "cilium")),
-        Some(("component", "controllermanager")),
-        Some(("role", "proxy")),
-        Some(("app", "ccm")),
-    ];
-
-    /// Names as Kubernetes' controllers give them.
-    fn pod_name(kind: usize, name: &str, index: usize) -> String {
-        let generated: String = (0..5)
-            .map(|at| char::from(b"bcdfghjklmnpqrstvwxz2456789"[(index * 7 + at * (3 + index)) % 27]))
-            .collect();
-        match kind {
-            // A DaemonSet, whose pods' names are cut where they are too long.
-            0 => format!("{}{generated}", &format!("{name}-")[..(name.len() + 1).min(58)]),
-            // Two ReplicaSets of one Deployment.
-            1 => format!("{}-6b8d7c9f5d-{generated}", &name[..name.len().min(40)]),
-            2 => format!("{}-7c5ddbdf54-{generated}", &name[..name.len().min(40)]),
-            3 => format!("{name}-{index}"),
-            4 => format!("{name}-node-{index}"),
-            _ => name.to_owned(),
-        }
-    }
-
-    fn pods(workloads: &[Workload]) -> Vec<ObservedPod> {
-        let mut pods: BTreeMap<String, ObservedPod> = BTreeMap::new();
-        let mut templates = BTreeSet::new();
-        for (kind, name, label, image, count) in workloads {
-            if !templates.insert((kind, name)) {
-                continue;
-            }
-            for index in 0..if *kind > 4 { 1 } else { *count } {
-                let name = pod_name(*kind, name, index);
-                let labels = label
-                    .iter()
-                    .map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
-                let pod = ObservedPod {
-                    meta: Meta {
-                        name: name.clone(),
-                        namespace: Some("kube-system".to_owned()),
-                        resource_version: Some(index.to_string()),
-                        labels: labels.collect(),
-                        ..Meta::default()
-                    },
-                    node: Some(format!("node-{index}")),
-                    containers: vec![ObservedContainer {
-                        name: "main".to_owned(),
-                        image: Some((*image).to_owned()),
-                        arguments: Vec::new(),
-                    }],
-                    ..ObservedPod::default()
-                };
-                pods.insert(name, pod);
-            }
-        }
-        pods.into_values().collect()
-    }
-
-    fn sighting(pod: &ObservedPod) -> Sighting {
-        let images = pod
-            .containers
-            .iter()
-            .filter_map(|container| container.image.as_deref());
-        let namespace = pod.meta.namespace.as_deref();
-        if may_be_component(namespace, &pod.meta.name, &pod.meta.labels, images, None) {
-            Sighting::component(pod.clone())
-        } else {
-            Sighting::other(pod.meta.clone())
-        }
-    }
-
-    fn answer(pods: &[ObservedPod], query: &Query) -> Vec<Sighting> {
-        let selects = |pod: &&ObservedPod| match query {
-            Query::All => true,
-            Query::Named(name) => pod.meta.name == *name,
-            Query::Labelled(selector) => {
-                let (key, values) = selector.split_once(" in ").or(selector.split_once('=')).unwrap();
-                let values = values.trim_matches(['(', ')']);
-                pod.meta
-                    .label(key)
-                    .is_some_and(|value| values.split(',').any(|one| one == value))
-            }
-        };
-        pods.iter().filter(selects).map(sighting).collect()
-    }
-
-    /// The pods that are selected, and what was asked for beside the labels.
-    fn selected(listed: &[ObservedPod], now: &[ObservedPod]) -> Result<(Selection, Vec<Query>), TooMany> {
-        let names = listed
-            .iter()
-            .map(|pod| PodName::new(&pod.meta.name, pod.node.as_deref()));
-        let mut selection = Selection::new(names.collect());
-        for query in Query::of_component_labels() {
-            for pod in answer(now, &query) {
-                selection.add(pod);
-            }
-        }
-        let mut asked = Vec::new();
-        loop {
-            let queries = selection.next()?;
-            if queries.is_empty() {
-                return Ok((selection, asked));
-            }
-            for query in queries {
-                for pod in answer(now, &query) {
-                    selection.add(pod);
-                }
-                asked.push(query);
-            }
-        }
-    }
-
-    fn names(pods: Vec<ObservedPod>) -> BTreeSet<String> {
-        pods.into_iter().map(|pod| pod.meta.name).collect()
-    }
-
-    fn components(pods: &[ObservedPod]) -> BTreeSet<String> {
-        let component = |pod: &&ObservedPod| sighting(pod).component.is_some();
-        names(pods.iter().filter(component).cloned().collect())
-    }
-
-    fn workload() -> impl Strategy<Value = Workload> {
-        use prop::sample::select;
-        (
-            0..6_usize,
-            select(&NAMES),
-            select(&LABELS),
-            select(&IMAGES),
-            0..30_usize,
-        )
-    }
-
-    proptest! {
-        #[test]
-        fn the_selection_finds_what_the_whole_list_gives(workloads in prop::collection::vec(workload(), 0..20)) {
-            let pods = pods(&workloads);
-            if let Ok((selection, _)) = selected(&pods, &pods) {
-                let (found, listed) = selection.finish();
-                prop_assert_eq!(listed, pods.len());
-                prop_assert_eq!(names(found), components(&pods));
-            } else {
-                // Only many pods without a label that they share are too many.
-                prop_assert!(pods.len() > MOST_STEMS);
-            }
-        }
-
-        #[test]
-        fn pods_that_come_and_go_meanwhile_are_no_trouble(
-            before in prop::collection::vec(workload(), 0..6),
-            after in prop::collection::vec(workload(), 0..6),
-        ) {
-            let (before, after) = (pods(&before), pods(&after));
-            if let Ok((selection, _)) = selected(&before, &after) {
-                let found = names(selection.finish().0);
-                prop_assert!(found.is_subset(&components(&after)));
-            }
-        }
-    }
-
-    const KUBE_PROXY: &str = "registry.k8s.io/kube-proxy:v1.36.1";
-
-    #[test]
-    fn one_pod_of_a_stem_is_asked_for_and_the_rest_by_a_label_that_they_share() {
-        let pods = pods(&[
-            (
-                0,
-                "cilium",
-                Some(("k8s-app", "cilium")),
-                "quay.io/cilium/cilium:v1.19.0",
-                20,
-            ),
-            (0, "net", Some(("app", "net")), KUBE_PROXY, 20),
-            (4, "lone", None, KUBE_PROXY, 3),
-        ]);
-        let (selection, asked) = selected(&pods, &pods).unwrap();
-        assert_eq!(names(selection.finish().0).len(), 23);
-        let by_label: Vec<_> = asked
-            .iter()
-            .filter(|query| matches!(query, Query::Labelled(_)))
-            .map(Query::parameters)
-            .collect();
-        assert_eq!(by_label, ["labelSelector=app%3Dnet"]);
-        assert_eq!(asked.len(), 1 + 1 + 1 + 3, "{asked:?}");
-    }
-
-    #[test]
-    fn a_watch_leaves_out_large_workloads_whose_label_no_component_has() {
-        let pods = pods(&[
-            (0, "cilium", Some(("k8s-app", "cilium")), "cilium:1", 20),
-            (0, "small", Some(("app", "small")), "small:1", FEW),
-            (0, "common", Some(("app", "kubernetes")), "common:1", 20),
-            (0, "net", Some(("app", "net")), "net:1", 20),
-            (5, "proxy", Some(("app", "net")), KUBE_PROXY, 1),
-        ]);
-        let (selection, _) = selected(&pods, &pods).unwrap();
-        assert_eq!(selection.watched(), Query::Labelled("k8s-app!=cilium".to_owned()));
-    }
-
-    #[test]
-    fn too_many_stems_are_not_asked_for() {
-        let workloads: Vec<_> = (0..=MOST_STEMS)
-            .map(|index| format!("workload-{}", char::from(b'a' + u8::try_from(index).unwrap())))
-            .collect();
-        let pod = |name: &String| PodName::new(name, None);
-        let ask = |count: usize| Selection::new(workloads[..count].iter().map(pod).collect()).next();
-        assert_eq!(ask(MOST_STEMS).map(|queries| queries.len()), Ok(MOST_STEMS));
-        assert_eq!(ask(MOST_STEMS + 1), Err(TooMany));
-    }
-
-    #[test]
-    fn of_two_copies_the_newer_one_counts() {
-        const OTHER: &str = "quay.io/cilium/cilium:v1.19.0";
-        let pod = |node: &str, image: &'static str, version: &str| {
-            let mut pod = pods(&[(5, "kube-proxy", None, image, 1)]).remove(0);
-            pod.node = Some(node.to_owned());
-            pod.meta.resource_version = Some(version.to_owned());
-            sighting(&pod)
-        };
-        for (old, new, expected) in [
-            (KUBE_PROXY, KUBE_PROXY, vec!["new"]),
-            (KUBE_PROXY, OTHER, vec![]),
-            (OTHER, KUBE_PROXY, vec!["new"]),
-        ] {
-            for new_comes_first in [false, true] {
-                let mut selection = Selection::new(vec![PodName::new("kube-proxy", None)]);
-                let mut copies = [pod("old", old, "9"), pod("new", new, "10")];
-                if new_comes_first {
-                    copies.reverse();
-                }
-                for copy in copies {
-                    selection.add(copy);
-                }
-                let (found, listed) = selection.finish();
-                let nodes: Vec<_> = found.iter().filter_map(|pod| pod.node.as_deref()).collect();
-                assert_eq!((nodes, listed), (expected.clone(), 1), "{old} then {new}");
-            }
-        }
-    }
 }

@@ -1,188 +1,147 @@
-//! Reads a page of pods as a Table: names and nodes, without the objects. Tables exist only in JSON.
+//! Reads a page of pods as a Table while it arrives: names and nodes, without the objects. Tables exist only in JSON. A
+//! kube-apiserver writes the rows last; any other order is an error, and the pods are then read as a list.
 
 use std::borrow::Cow;
-use std::fmt;
 
+use bytes::{Buf as _, BytesMut};
 use serde::Deserialize;
-use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde_json::value::RawValue;
 
-/// A `Table` of `meta.k8s.io`.
+/// The head has three kilobytes, and a row a hundred bytes.
+const LARGEST: usize = 64 << 10;
+
+const ROWS: &[u8] = b"\"rows\":";
+
+/// What a `Table` of `meta.k8s.io` has before its rows.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Table<'a> {
-    #[serde(borrow)]
-    kind: Cow<'a, str>,
-    #[serde(borrow)]
-    metadata: Metadata<'a>,
-    #[serde(borrow, default)]
-    column_definitions: Vec<Column<'a>>,
-    #[serde(borrow)]
-    rows: Option<&'a RawValue>,
+struct Head {
+    kind: String,
+    metadata: Metadata,
+    #[serde(default)]
+    column_definitions: Vec<Column>,
 }
 
 #[derive(Deserialize)]
-struct Metadata<'a> {
-    #[serde(borrow, default, rename = "continue")]
-    next: Cow<'a, str>,
+struct Metadata {
+    r#continue: Option<String>,
 }
 
 #[derive(Deserialize)]
-struct Column<'a> {
+struct Column {
+    name: String,
+}
+
+#[derive(Deserialize)]
+struct Row<'a> {
     #[serde(borrow)]
-    name: Cow<'a, str>,
+    cells: Vec<&'a RawValue>,
 }
 
 #[derive(Deserialize)]
-#[serde(untagged)]
-enum Cell<'a> {
-    Text(#[serde(borrow)] Cow<'a, str>),
-    Other(IgnoredAny),
-}
+struct Text<'a>(#[serde(borrow)] Cow<'a, str>);
 
 /// Why an answer is not a table of pods.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum NoTable {
     #[error(transparent)]
     Json(#[from] serde_json::Error),
-    #[error("it is a {}, not a Table", .0.escape_debug())]
-    Kind(String),
+    #[error("it is not a whole Table")]
+    Incomplete,
     #[error("its table has no column {0}")]
     Column(&'static str),
+    #[error("a row of its table has no name")]
+    Nameless,
 }
 
-/// The columns that are read.
-#[derive(Clone, Copy)]
-struct Columns {
-    name: usize,
-    node: usize,
-}
-
-/// Calls `each` with the name and the node of every pod, one row at a time. Returns the token of the next page, which
-/// is empty on the last.
-pub(super) fn pods(bytes: &[u8], each: impl FnMut(&str, Option<&str>)) -> Result<String, NoTable> {
-    let table: Table<'_> = serde_json::from_slice(bytes)?;
-    if table.kind != "Table" {
-        return Err(NoTable::Kind(table.kind.chars().take(60).collect()));
-    }
-    let column = |name: &'static str| {
-        let at = table
-            .column_definitions
-            .iter()
-            .position(|column| column.name == name);
-        at.ok_or(NoTable::Column(name))
-    };
-    let columns = Columns {
-        name: column("Name")?,
-        node: column("Node")?,
-    };
-    if let Some(rows) = table.rows {
-        serde_json::Deserializer::from_str(rows.get()).deserialize_seq(Rows { columns, each })?;
-    }
-    Ok(table.metadata.next.into_owned())
-}
-
-struct Rows<F> {
-    columns: Columns,
-    each: F,
-}
-
-impl<'de, F: FnMut(&str, Option<&str>)> Visitor<'de> for Rows<F> {
-    type Value = ();
-
-    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("rows")
-    }
-
-    fn visit_seq<A: SeqAccess<'de>>(mut self, mut rows: A) -> Result<(), A::Error> {
-        while let Some(pod) = rows.next_element_seed(Row(self.columns))? {
-            let name = pod.name.filter(|name| !name.is_empty());
-            let name = name.ok_or_else(|| A::Error::custom("a row of its table has no name"))?;
-            let node = pod.node.as_deref().filter(|node| *node != "<none>");
-            (self.each)(&name, node);
-        }
-        Ok(())
-    }
-}
-
-/// What is read of a row.
 #[derive(Default)]
-struct Pod<'a> {
-    name: Option<Cow<'a, str>>,
-    node: Option<Cow<'a, str>>,
+pub(super) struct TableReader {
+    buffer: BytesMut,
+    /// The columns of name and node, once the head is read.
+    columns: Option<(usize, usize)>,
+    has_rows: bool,
 }
 
-struct Row(Columns);
-
-impl<'de> DeserializeSeed<'de> for Row {
-    type Value = Pod<'de>;
-
-    fn deserialize<D: Deserializer<'de>>(self, row: D) -> Result<Pod<'de>, D::Error> {
-        row.deserialize_map(self)
-    }
-}
-
-impl<'de> Visitor<'de> for Row {
-    type Value = Pod<'de>;
-
-    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a row")
-    }
-
-    fn visit_map<A: MapAccess<'de>>(self, mut row: A) -> Result<Pod<'de>, A::Error> {
-        #[derive(Deserialize)]
-        #[serde(field_identifier, rename_all = "camelCase")]
-        enum Key {
-            Cells,
-            #[serde(other)]
-            Other,
+impl TableReader {
+    /// Adds the next bytes, and calls `each` with the name and the node of every whole row. Returns the token of the
+    /// next page when the head has arrived.
+    pub(super) fn push(
+        &mut self,
+        chunk: &[u8],
+        mut each: impl FnMut(&str, Option<&str>),
+    ) -> Result<Option<String>, NoTable> {
+        self.buffer.extend_from_slice(chunk);
+        let token = if self.columns.is_none() {
+            self.head()?
+        } else {
+            None
+        };
+        while let Some(length) = self.row(&mut each)? {
+            self.buffer.advance(length);
+            self.has_rows = true;
         }
-        let mut pod = Pod::default();
-        while let Some(key) = row.next_key()? {
-            match key {
-                Key::Cells => pod = row.next_value_seed(Cells(self.0))?,
-                Key::Other => drop(row.next_value::<IgnoredAny>()?),
-            }
+        (self.buffer.len() <= LARGEST)
+            .then_some(token)
+            .ok_or(NoTable::Incomplete)
+    }
+
+    /// An error unless only the end of the table is left.
+    pub(super) fn finish(self) -> Result<(), NoTable> {
+        let rest: Vec<u8> = self
+            .buffer
+            .into_iter()
+            .filter(|byte| !byte.is_ascii_whitespace())
+            .collect();
+        match (self.columns, self.has_rows, &rest[..]) {
+            (Some(_), true, b"]}") | (Some(_), false, b"[]}" | b"null}") => Ok(()),
+            _ => Err(NoTable::Incomplete),
         }
-        Ok(pod)
-    }
-}
-
-struct Cells(Columns);
-
-impl<'de> DeserializeSeed<'de> for Cells {
-    type Value = Pod<'de>;
-
-    fn deserialize<D: Deserializer<'de>>(self, cells: D) -> Result<Pod<'de>, D::Error> {
-        cells.deserialize_seq(self)
-    }
-}
-
-impl<'de> Visitor<'de> for Cells {
-    type Value = Pod<'de>;
-
-    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("cells")
     }
 
-    fn visit_seq<A: SeqAccess<'de>>(self, mut cells: A) -> Result<Pod<'de>, A::Error> {
-        let Columns { name, node } = self.0;
-        let mut pod = Pod::default();
-        for at in 0.. {
-            if at != name && at != node {
-                if cells.next_element::<IgnoredAny>()?.is_none() {
-                    break;
-                }
-                continue;
-            }
-            let text = match cells.next_element()? {
-                None => break,
-                Some(Cell::Text(text)) => Some(text),
-                Some(Cell::Other(_)) => None,
-            };
-            *(if at == name { &mut pod.name } else { &mut pod.node }) = text;
+    fn head(&mut self) -> Result<Option<String>, NoTable> {
+        let Some(at) = memchr::memmem::find(&self.buffer, ROWS) else {
+            return Ok(None);
+        };
+        let head = self.buffer.split_to(at + ROWS.len());
+        let head: Head = serde_json::from_slice(&[&head[..], b"[]}"].concat())?;
+        if head.kind != "Table" {
+            return Err(NoTable::Incomplete);
         }
-        Ok(pod)
+        let column = |name| {
+            let mut columns = head.column_definitions.iter();
+            columns
+                .position(|column| column.name == name)
+                .ok_or(NoTable::Column(name))
+        };
+        self.columns = Some((column("Name")?, column("Node")?));
+        Ok(head.metadata.r#continue)
+    }
+
+    /// Reads the next row and returns its length; `None` if no whole row follows.
+    fn row(&self, each: &mut impl FnMut(&str, Option<&str>)) -> Result<Option<usize>, NoTable> {
+        let before = if self.has_rows { b"," } else { b"[" };
+        let rest = self.buffer.trim_ascii_start().strip_prefix(before);
+        let rest = rest.filter(|rest| rest.trim_ascii_start().starts_with(b"{"));
+        let (Some((name, node)), Some(rest)) = (self.columns, rest) else {
+            return Ok(None);
+        };
+        let mut rows = serde_json::Deserializer::from_slice(rest).into_iter::<Row<'_>>();
+        // A row that stays unreadable is found by the limit of the buffer, or at the end.
+        let Some(Ok(row)) = rows.next() else {
+            return Ok(None);
+        };
+        let text = |column: usize| {
+            Some(
+                serde_json::from_str::<Text<'_>>(row.cells.get(column)?.get())
+                    .ok()?
+                    .0,
+            )
+        };
+        let name = text(name)
+            .filter(|name| !name.is_empty())
+            .ok_or(NoTable::Nameless)?;
+        each(&name, text(node).as_deref().filter(|node| *node != "<none>"));
+        Ok(Some(self.buffer.len() - rest.len() + rows.byte_offset()))
     }
 }
 
@@ -190,12 +149,18 @@ impl<'de> Visitor<'de> for Cells {
 mod tests {
     use super::*;
 
+    /// Reads the text at once and byte by byte.
     fn read(text: &str) -> Result<(String, Vec<String>), String> {
-        let mut rows = Vec::new();
-        let next = pods(text.as_bytes(), |name, node| {
-            rows.push(format!("{name} on {node:?}"));
-        });
-        next.map(|next| (next, rows)).map_err(|error| error.to_string())
+        let in_chunks = |size| {
+            let (mut reader, mut next, mut rows) = (TableReader::default(), String::new(), Vec::new());
+            for chunk in text.as_bytes().chunks(size) {
+                next.extend(reader.push(chunk, |name, node| rows.push(format!("{name} on {node:?}")))?);
+            }
+            reader.finish().map(|()| (next, rows))
+        };
+        let [whole, bytes] = [usize::MAX, 1].map(|size| in_chunks(size).map_err(|error| error.to_string()));
+        assert_eq!(whole, bytes);
+        whole
     }
 
     const COLUMNS: &str =
@@ -209,6 +174,7 @@ mod tests {
         );
         let rows = [r#"a-1 on Some("n1")"#, "b on None", "c on None"].map(str::to_owned);
         assert_eq!(read(&text), Ok(("x".to_owned(), rows.to_vec())));
+        assert!((0..text.len()).all(|end| read(&text[..end]).is_err()));
         let empty = format!(r#"{{"kind":"Table","metadata":{{}},{COLUMNS},"rows":null}}"#);
         assert_eq!(read(&empty), Ok((String::new(), Vec::new())));
     }
@@ -221,7 +187,7 @@ mod tests {
         for (text, words) in [
             (
                 r#"{"kind":"PodList","metadata":{},"items":[]}"#.to_owned(),
-                "it is a PodList",
+                "not a whole Table",
             ),
             (
                 r#"{"kind":"Table","metadata":{},"rows":[]}"#.to_owned(),
@@ -230,7 +196,7 @@ mod tests {
             (row("[]"), "no name"),
             (row(r#"["",1,"n1"]"#), "no name"),
             (row(r#"[7,1,"n1"]"#), "no name"),
-            ("{".to_owned(), "EOF"),
+            (row("7"), "not a whole Table"),
         ] {
             let error = read(&text).unwrap_err();
             assert!(error.contains(words), "{text}: {error}");

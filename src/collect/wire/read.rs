@@ -312,7 +312,8 @@ pub(super) fn text(bytes: &Bytes) -> Option<String> {
 }
 
 fn lossy(bytes: &Bytes) -> String {
-    String::from_utf8_lossy(bytes).into_owned()
+    // The strict check is several times faster.
+    std::str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes).into_owned(), str::to_owned)
 }
 
 fn condition<'a>(conditions: &'a [Condition], wanted: &str) -> Option<&'a Condition> {
@@ -362,9 +363,7 @@ fn container_status(status: &ContainerStatus) -> observed::ContainerStatus {
 /// The names of an image, if they connect a digest with a tag of a component's image.
 fn component_image(image: &ContainerImage) -> Option<Vec<String>> {
     let is_digest = |name: &Bytes| name.contains(&b'@');
-    if !image.names.iter().any(is_digest) || image.names.iter().all(is_digest) {
-        return None;
-    }
-    let names: Vec<String> = image.names.iter().filter_map(text).collect();
-    names.iter().any(|name| names_component(name)).then_some(names)
+    let names = || image.names.iter();
+    let is_kept = names().any(names_component) && names().any(is_digest) && !names().all(is_digest);
+    is_kept.then(|| names().filter_map(text).collect())
 }

@@ -72,10 +72,9 @@ impl Seen<'_> {
             Some(Mark::ServerVersion(version.to_owned()))
         };
         let by_kubelets = || {
-            let version = |node: &ObservedNode| node.kubelet_version.clone().filter(|it| has_suffix(it));
-            let node = self.first_of_most(|node| version(node).is_some())?;
+            let node = self.first_of_most(|node| node.kubelet_version.as_deref().is_some_and(has_suffix))?;
             Some(Mark::KubeletVersion {
-                version: version(node)?,
+                version: node.kubelet_version.clone()?,
                 node: node.meta.name.clone(),
             })
         };
@@ -119,7 +118,12 @@ impl Seen<'_> {
     /// all.
     fn first_of_most(&self, shows: impl Fn(&ObservedNode) -> bool) -> Option<&ObservedNode> {
         let mut showing = self.nodes.iter().filter(|node| shows(node));
-        let first = showing.next()?;
-        (2 * (1 + showing.count()) >= self.nodes.len()).then_some(*first)
+        let is_most = self
+            .nodes
+            .iter()
+            .filter(|node| !shows(node))
+            .nth(self.nodes.len() / 2)
+            .is_none();
+        is_most.then(|| showing.next().copied())?
     }
 }

@@ -131,11 +131,12 @@ pub(super) fn pods<'a>(
         }
     }
     // A pod that is being deleted counts only until its replacement runs.
-    let replaced: BTreeSet<(Component, &str)> = alive
+    let replaced: foldhash::HashSet<(Component, &str)> = alive
         .iter()
         .filter(|(pod, _, state)| !pod.meta.deleting && *state == RunState::Runs)
         .filter_map(|(pod, claim, _)| Some((claim.component, non_empty(pod.node.as_deref())?)))
         .collect();
+    pods.counting.reserve_exact(alive.len());
     for (pod, claim, state) in alive {
         let is_replaced =
             non_empty(pod.node.as_deref()).is_some_and(|node| replaced.contains(&(claim.component, node)));

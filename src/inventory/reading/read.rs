@@ -29,11 +29,7 @@ pub struct ReadOptions {
 }
 
 /// Makes an inventory. There is one for every input, and it does not depend on the order of the objects.
-#[expect(
-    clippy::needless_pass_by_value,
-    reason = "what was seen of thousands of objects is given back once it is read"
-)]
-pub fn read(observed: Observed, options: &ReadOptions) -> Inventory {
+pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     let hosted = non_empty(observed.hosted.as_deref());
     let mut nodes = match hosted {
         // The listed nodes belong to the hosting cluster.
@@ -45,7 +41,7 @@ pub fn read(observed: Observed, options: &ReadOptions) -> Inventory {
         None => operators::operator_versions(observed.operators.items()),
     };
     let digests = Digests::of(observed.nodes.items());
-    let pods = pods_of(&observed, &digests, &nodes, &operators);
+    let pods = pods_of(observed.pods.items(), hosted, &digests, &nodes, &operators);
     let given = non_empty(observed.told_version.as_deref());
     // With a hosted control plane, `/version` is that of the hosting cluster.
     let versions = match (hosted, given) {
@@ -67,21 +63,24 @@ pub fn read(observed: Observed, options: &ReadOptions) -> Inventory {
 
     let adopted = control_plane::adopted(&pods.counting, &answers, running);
     let mut unread = unread_pods(&pods.counting, &answers, adopted);
-    let stray_proxies = pair(&mut nodes, &pods);
-    let answered = answers.iter().map(Answer::effective).collect();
-    bound_nodes::settle(&mut nodes, &instances, answered);
     let server_version = given
         .map(str::to_owned)
         .or_else(|| answers.first().map(|answer| answer.version.raw().to_owned()))
         .or_else(|| versions.iter().map(|answer| answer.git_version.clone()).min());
     let seen = seen_platforms(&observed, hosted, &nodes, &pods, server_version.as_deref());
     let (distribution, platform) = (platform::distribution(&seen), platform::platform(&seen));
+    let has_component_pod = !pods.counting.is_empty() || !pods.set_aside.is_empty();
+    let gaps = gaps_of_reading(&observed, has_component_pod, &operators);
+    // The kube-proxies can use the memory of the objects that are no longer needed.
+    observed.nodes = Listing::NotAsked;
+    let stray_proxies = pair(&mut nodes, &pods);
+    let answered = answers.iter().map(Answer::effective).collect();
+    bound_nodes::settle(&mut nodes, &instances, answered);
     unread.extend(only_ended(&nodes, pods.ended_proxies));
     unread.sort();
 
     let mut set_aside = pods.set_aside;
     set_aside.sort();
-    let has_component_pod = !pods.counting.is_empty() || !set_aside.is_empty();
     let mut inventory = Inventory {
         origin: observed.origin,
         hosted: hosted.map(str::to_owned),
@@ -89,7 +88,7 @@ pub fn read(observed: Observed, options: &ReadOptions) -> Inventory {
         instances,
         nodes,
         stray_proxies,
-        gaps: Vec::new(),
+        gaps,
         set_aside,
         unread,
         lacks_operators: operators.is_empty() && has_openshift_control_plane(&observed, hosted),
@@ -101,7 +100,6 @@ pub fn read(observed: Observed, options: &ReadOptions) -> Inventory {
         distribution,
         platform,
     };
-    inventory.gaps = gaps_of_reading(&observed, has_component_pod, &operators);
     gaps::add_derived(&mut inventory);
     inventory
 }
@@ -112,7 +110,7 @@ fn sorted_nodes(observed: &Observed, options: &ReadOptions) -> Vec<Node> {
     let mut nodes: Vec<Node> = seen
         .map(|seen| nodes::node(seen, options.pool_label.as_deref()))
         .collect();
-    nodes.sort_by(|a, b| {
+    nodes.sort_unstable_by(|a, b| {
         a.name
             .cmp(&b.name)
             .then_with(|| format!("{a:?}").cmp(&format!("{b:?}")))
@@ -128,14 +126,14 @@ fn seen_platforms<'a>(
     pods: &Pods<'a>,
     server: Option<&'a str>,
 ) -> platform::Seen<'a> {
-    let own: BTreeSet<&str> = nodes
+    let virtual_nodes: BTreeSet<&str> = nodes
         .iter()
-        .filter(|node| node.virtual_node.is_none())
+        .filter(|node| node.virtual_node.is_some())
         .map(|node| node.name.as_str())
         .collect();
     let seen = observed.nodes.items().iter();
     let mut nodes: Vec<_> = seen
-        .filter(|node| hosted.is_none() && own.contains(node.meta.name.as_str()))
+        .filter(|node| hosted.is_none() && !virtual_nodes.contains(node.meta.name.as_str()))
         .collect();
     nodes.sort_by(|a, b| a.meta.name.cmp(&b.meta.name));
     let counting = pods.counting.iter();
@@ -174,7 +172,8 @@ fn has_openshift_control_plane(observed: &Observed, hosted: Option<&str>) -> boo
 }
 
 fn pods_of<'a>(
-    observed: &'a Observed,
+    seen: &'a [ObservedPod],
+    hosted: Option<&str>,
     digests: &Digests<'_>,
     nodes: &[Node],
     operators: &BTreeMap<Component, OperatorVersion>,
@@ -189,31 +188,25 @@ fn pods_of<'a>(
         .filter(|(_, operator)| operator.version.is_some())
         .map(|(component, _)| *component)
         .collect();
-    pods::pods(
-        observed.pods.items(),
-        non_empty(observed.hosted.as_deref()),
-        digests,
-        &virtual_nodes,
-        &reported,
-    )
+    pods::pods(seen, hosted, digests, &virtual_nodes, &reported)
 }
 
 /// Adds each kube-proxy to its node; returns those whose node is not listed.
 fn pair(nodes: &mut [Node], pods: &Pods<'_>) -> Vec<KubeProxy> {
-    let mut place: BTreeMap<String, usize> = BTreeMap::new();
-    for (at, node) in nodes.iter().enumerate() {
-        place.entry(node.name.clone()).or_insert(at);
-    }
     let mut stray = Vec::new();
     for pod in &pods.counting {
         if pod.claim.component != Component::KubeProxy {
             continue;
         }
-        match pod.node().and_then(|node| place.get(node)) {
+        let first_called = |name: &str| {
+            let at = nodes.partition_point(|node| node.name.as_str() < name);
+            (nodes.get(at)?.name == name).then_some(at)
+        };
+        match pod.node().and_then(first_called) {
             Some(at) => {
                 // Nearly every node has exactly one. The default capacity of four would waste megabytes.
-                nodes[*at].proxies.reserve_exact(1);
-                nodes[*at].proxies.push(pod.kube_proxy());
+                nodes[at].proxies.reserve_exact(1);
+                nodes[at].proxies.push(pod.kube_proxy());
             }
             None => stray.push(pod.kube_proxy()),
         }

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use maud::{Markup, PreEscaped};
 
-/// Stands for a list. Escaped text cannot contain it.
+/// Marks the position of a list. Escaped text cannot contain it.
 const MARK: &str = "<!--list-->";
 
 #[derive(Default)]

@@ -105,7 +105,7 @@ fn count_fields(mut bytes: &[u8], depth: u32) -> usize {
             WireType::Varint => decode_varint(&mut bytes).map_or(u64::MAX, |_| 0),
             WireType::SixtyFourBit => 8,
             WireType::ThirtyTwoBit => 4,
-            WireType::StartGroup | WireType::EndGroup => u64::MAX,
+            WireType::StartGroup | WireType::EndGroup => 0,
         };
         let Some(content) = usize::try_from(length)
             .ok()

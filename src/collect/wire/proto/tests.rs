@@ -245,7 +245,8 @@ fn what_does_not_decode_is_an_error_that_names_it_where_it_can() {
 fn an_object_of_tiny_fields_without_end_is_refused() {
     let container = field(2, "");
     let pod = |containers: usize| {
-        let spec = container.repeat(containers);
+        // An empty group, which the decoder skips, must not end the counting.
+        let spec = [vec![15 << 3 | 3, 15 << 3 | 4], container.repeat(containers)].concat();
         message(&[field(1, field(1, "p")), field(2, spec)])
     };
     assert!(super::pod(pod(1000).into(), &Wanted::default(), None).is_ok());
