@@ -4,6 +4,7 @@
 
 use super::bound_table::{Times, updates_of};
 use super::bounds::PieceBound;
+use super::hops::Hop;
 use super::model::{Cost, Model, NEVER};
 use super::pieces::{Part, Piece, Place, Unit};
 use super::way::Counts;
@@ -86,12 +87,10 @@ impl<'a> Alone<'a> {
                 seen.note(self.rolls(state), time, |seen| &mut seen.rolls);
                 seen.note(state.updates, time, |seen| &mut seen.updates);
             }
-            if time == self.model.last {
-                break;
-            }
+            let Some(hop) = self.model.hop(time) else { break };
             let mut after = Vec::new();
             for state in states {
-                self.hop(&mut after, time, state, at_most);
+                self.hop(&mut after, (time, hop), state, at_most);
             }
             states = after;
         }
@@ -194,8 +193,7 @@ impl<'a> Alone<'a> {
                 cost: state.cost + cost - self.model.scale.after_updates(cost),
                 ..state
             };
-            if place > state.place
-                && self.is_cheap(time, &rolled, at_most)
+            if self.is_cheap(time, &rolled, at_most)
                 && self.model.may_change(&self.piece, time, from, (place, &units))
             {
                 self.add(states, time, rolled, at_most);
@@ -208,8 +206,7 @@ impl<'a> Alone<'a> {
         least != NEVER && self.model.scale.before_windows(state.cost + least) <= at_most.before_windows
     }
 
-    fn hop(&self, after: &mut Vec<State>, time: usize, state: State, at_most: Counts) {
-        let Some(hop) = self.model.hop(time) else { return };
+    fn hop(&self, after: &mut Vec<State>, (time, hop): (usize, &Hop), state: State, at_most: Counts) {
         let before = self.units(state.unit);
         let unit = self
             .unit

@@ -271,13 +271,8 @@ impl Filler<'_> {
         if self.maker.updates_in >> time & 1 == 1
             && let Some(of) = self.unit
         {
-            for to in model.updates(of, unit, time) {
-                let Some(index) = table.units.index(Some(to)) else {
-                    continue;
-                };
-                let Some(next) = table.at(time, Some(to), place) else {
-                    continue;
-                };
+            let after = |to| table.units.index(Some(to)).zip(table.at(time, Some(to), place));
+            for (index, next) in model.updates(of, unit, time).filter_map(after) {
                 if next.0 != NEVER && self.may_change(table, here, (index, place_index)) {
                     least = least.min(next.0);
                     few = few.min(next.1 + 1);
@@ -285,13 +280,15 @@ impl Filler<'_> {
             }
         }
         if self.maker.rolls_in >> time & 1 == 1 {
-            for (to, moved) in model.rolls(self.piece, place, time) {
-                let Some(index) = table.places.index(Some(to)).filter(|&index| index > place_index) else {
-                    continue;
-                };
-                let Some(next) = table.at(time, unit, Some(to)) else {
-                    continue;
-                };
+            let after = |(to, moved)| {
+                Some((
+                    to,
+                    moved,
+                    table.places.index(Some(to))?,
+                    table.at(time, unit, Some(to))?,
+                ))
+            };
+            for (to, moved, index, next) in model.rolls(self.piece, place, time).filter_map(after) {
                 if next.0 != NEVER && self.may_change(table, here, (unit_index, index)) {
                     let cost = model.roll_cost(self.piece, time, (place, units), to, moved);
                     least = least.min(cost + next.0);

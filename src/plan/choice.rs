@@ -115,22 +115,14 @@ impl<'a> Chooser<'a> {
     fn trade(&self, first: Chosen, cuts: &[Cut], targets: Vec<Counts>) -> (Chosen, Vec<Counts>) {
         let times = self.solver.model.last + 1;
         let (candidates, are_all) = windows::choices(cuts, times, first.windows.count_ones(), MOST_TRADES);
-        if !are_all {
-            self.solver.is_proved.set(false);
-        }
-        let mut best: Option<(u32, Vec<Trade>)> = None;
-        for windows in candidates {
-            let Some(counts) = self.within(windows, &targets) else {
-                continue;
-            };
-            let updates = counts.iter().map(|counts| counts.updates).sum();
-            match &mut best {
-                Some((fewest, _)) if *fewest < updates => {}
-                Some((fewest, ties)) if *fewest == updates => ties.push((windows, counts)),
-                _ => best = Some((updates, vec![(windows, counts)])),
-            }
-        }
-        let ties = best.into_iter().flat_map(|(_, ties)| ties);
+        self.solver.is_proved.update(|is_proved| is_proved & are_all);
+        let trades = candidates
+            .into_iter()
+            .filter_map(|windows| Some((windows, self.within(windows, &targets)?)));
+        let trades: Vec<Trade> = trades.collect();
+        let updates = |(_, counts): &Trade| counts.iter().map(|counts| counts.updates).sum::<u32>();
+        let fewest = trades.iter().map(updates).min();
+        let ties = trades.into_iter().filter(|trade| Some(updates(trade)) == fewest);
         let chosen = ties.filter_map(|(windows, counts)| {
             let chosen = self.meet(&mut self.first.clone(), Some(windows), Updates::Held, &counts)?;
             Some((chosen, counts))

@@ -150,14 +150,14 @@ fn raise(policy: &Policy, managers: &mut [Manager], at: Moment, hop: Option<&Hop
                     .any(|moment| moment.is_behind(policy, component, manager.minor))
             });
         }
+        let Some(from) = from else { continue };
         let reason = match hop {
             _ if is_broken_today => Reason::MendToday {
                 rule: behind_today(component),
             },
-            Some(hop) if is_stranded => before_hop(policy, component, from.unwrap_or(at.lo), hop.to),
+            Some(hop) if is_stranded => before_hop(policy, component, from, hop.to),
             _ => continue,
         };
-        let Some(from) = from else { continue };
         for manager in managers.iter_mut().filter(lagging) {
             manager.minor = at.lo;
         }

@@ -87,7 +87,6 @@ pub(super) fn beats(one: &Label, other: &Label) -> bool {
                 Ordering::Greater
             });
     by_units != Ordering::Greater
-        && one.unit_cost <= other.unit_cost
         && one
             .ways
             .iter()

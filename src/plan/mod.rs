@@ -58,6 +58,8 @@ mod search;
 mod solve;
 mod solver;
 pub mod steps;
+#[cfg(test)]
+mod tests;
 mod trace;
 mod units;
 mod violations;

@@ -61,26 +61,24 @@ impl Scale {
         let times = u64::try_from(times).unwrap_or(u64::MAX);
         let minors = u64::try_from(minors).unwrap_or(u64::MAX);
         let bits = |most: u64| u64::BITS - most.leading_zeros();
-        let mut most_rolls = MOST_ROLLS;
-        loop {
+        let with = |most_rolls: u64| {
             let rolls = nodes.saturating_add(1).saturating_mul(most_rolls);
             let early = bits(rolls.saturating_mul(minors));
             let rolls_at = early + bits(rolls.saturating_mul(times));
             let needless = rolls_at + bits(rolls);
             let unfinished = needless + if keep_rollback { bits(rolls) } else { 0 };
             let broken = unfinished + bits(nodes.saturating_add(units));
-            let all = broken + bits(nodes.saturating_mul(5).saturating_mul(times));
-            if all < Cost::BITS || most_rolls == 1 {
-                return Self {
-                    early,
-                    rolls: rolls_at,
-                    needless,
-                    unfinished,
-                    broken,
-                };
+            Self {
+                early,
+                rolls: rolls_at,
+                needless,
+                unfinished,
+                broken,
             }
-            most_rolls /= 2;
-        }
+        };
+        let fits =
+            |scale: &Self| scale.broken + bits(nodes.saturating_mul(5).saturating_mul(times)) < Cost::BITS;
+        (1..=MOST_ROLLS).rev().map(with).find(fits).unwrap_or(with(1))
     }
 
     /// The part of a cost that is compared before the number of windows.
@@ -199,12 +197,10 @@ impl Model<'_> {
 
     /// Whether a member moves if its piece is rolled from `place` to `to`.
     pub(super) fn moves(member: &Member, place: Place, to: Minor) -> bool {
-        let Some(kubelet) = Self::kubelet(member, place) else {
-            return false;
-        };
         let moved = Self::is_moved(member, place);
         let mut statics = member.runs.statics.iter().map(|&minor| moved.unwrap_or(minor));
-        kubelet < to || kubelet == to && statics.any(|minor| minor != to)
+        Self::kubelet(member, place)
+            .is_some_and(|kubelet| kubelet < to || kubelet == to && statics.any(|minor| minor != to))
     }
 
     /// The cost of a roll with this many nodes.

@@ -50,52 +50,43 @@ pub(super) fn steps(model: &Model<'_>, time: usize, moves: &[&[Move]], places: &
 /// Adds the next updates of the parts for which `is_due` is true.
 fn update(parts: &mut [Vec<Phase>], steps: &mut Vec<Done>, is_due: impl Fn(&[Phase]) -> bool) {
     for (part, phases) in parts.iter_mut().enumerate() {
-        while let Some(phase) = phases.last() {
-            match phase.update {
-                Some((unit, to)) if is_due(phases) => {
-                    steps.push(Done::Updated {
-                        to,
-                        unit: (part, unit),
-                    });
-                    if let Some(phase) = phases.last_mut() {
-                        phase.update = None;
-                    }
-                }
-                None if phase.rolls.is_empty() => {
-                    phases.pop();
-                }
-                _ => break,
+        while let (is_due, Some(phase)) = (is_due(phases), phases.last_mut()) {
+            if let Some((unit, to)) = phase.update.take_if(|_| is_due) {
+                steps.push(Done::Updated {
+                    to,
+                    unit: (part, unit),
+                });
             }
+            if phase.update.is_some() || !phase.rolls.is_empty() {
+                break;
+            }
+            phases.pop();
         }
     }
 }
 
 fn phases(moves: &[Move]) -> Vec<Phase> {
-    let mut phases = vec![Phase::default()];
+    let mut phases = Vec::new();
+    let mut phase = Phase::default();
     for moved in moves {
         match *moved {
-            Move::Update { unit, to } => phases.push(Phase {
-                update: Some((unit, to)),
-                ..Phase::default()
-            }),
-            Move::Roll { piece, to } => {
-                if let Some(phase) = phases.last_mut() {
-                    phase.rolls.entry(to).or_default().push(piece);
-                }
+            Move::Update { unit, to } => {
+                phases.push(std::mem::take(&mut phase));
+                phase.update = Some((unit, to));
             }
+            Move::Roll { piece, to } => phase.rolls.entry(to).or_default().push(piece),
         }
     }
+    phases.push(phase);
     phases
 }
 
 /// Delays a roll to the phase in which others move to the same minor, if that is allowed.
 fn join(model: &Model<'_>, time: usize, part: usize, places: &Places, phases: &mut [Phase]) {
     let mut units = vec![places.units.clone()];
-    for phase in phases.iter().skip(1) {
+    for (unit, to) in phases.iter().filter_map(|phase| phase.update) {
         let mut next = units.last().cloned().unwrap_or_default();
-        if let Some((unit, to)) = phase.update {
-            next[unit] = Some(to);
-        }
+        next[unit] = Some(to);
         units.push(next);
     }
     for from in (0..phases.len()).rev() {

@@ -61,11 +61,9 @@ pub fn path(
 /// From the obstacle on, no hop is ready.
 fn stop(hops: &mut [PathHop], before: Option<Minor>) {
     let last = hops.last().map(|hop| hop.to);
-    let Some(before) = before.or(last) else {
-        return;
-    };
+
     let mut is_first = true;
-    for hop in hops.iter_mut().filter(|hop| hop.to >= before) {
+    for hop in hops.iter_mut().filter(|hop| Some(hop.to) >= before.or(last)) {
         if hop.verdict != Verdict::Blocked {
             hop.verdict = Verdict::Blocked;
             if is_first {

@@ -71,7 +71,7 @@ impl PieceWays<'_> {
         for reached in reached {
             self.add(reached, || true);
         }
-        if self.may_roll && self.time <= self.model.last && self.piece.is_planned {
+        if self.may_roll && self.piece.is_planned {
             self.roll();
         }
         self.end()
@@ -125,9 +125,7 @@ impl PieceWays<'_> {
         while let Some(&way) = self.found.reached.get(next) {
             for (to, moved) in model.rolls(piece, way.place, time) {
                 let place = Some(to);
-                if place <= way.place {
-                    continue;
-                }
+
                 let mut cost = model.roll_cost(piece, time, (way.place, units), to, moved);
                 if !self.is_whole {
                     cost -= model.scale.after_updates(cost);

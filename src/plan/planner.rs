@@ -26,6 +26,16 @@ const WIDEST: u16 = 63;
 /// There is always a result; if the target cannot be reached, the plan has an obstacle. Every plan was replayed by
 /// [`check::check`].
 pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor, options: &PlanOptions) -> Planned {
+    plan_within(&Budget::new(), inventory, policy, target, options)
+}
+
+pub(super) fn plan_within(
+    budget: &Budget,
+    inventory: &Inventory,
+    policy: &Policy,
+    target: Minor,
+    options: &PlanOptions,
+) -> Planned {
     if let Some(why) = unread(inventory) {
         return Planned::None(why);
     }
@@ -38,7 +48,7 @@ pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor, options: &Pla
             newest: cluster.today.hi,
         })
     } else {
-        let plan = least(inventory, policy, target, options, settings, &cluster);
+        let plan = least(budget, inventory, policy, target, options, settings, &cluster);
         match check::check(inventory, policy, target, options, &plan) {
             Ok(()) => plan,
             Err(broken) => stopped(Cause::Refused { broken }),
@@ -85,6 +95,7 @@ fn rolls_whole_pools(inventory: &Inventory, whole_pools: WholePools) -> bool {
 }
 
 fn least(
+    budget: &Budget,
     inventory: &Inventory,
     policy: &Policy,
     target: Minor,
@@ -95,12 +106,11 @@ fn least(
     let hops = Hops::new(cluster, policy, target);
     let (base, newest) = span(cluster, target);
     let skew = Skew::new(policy, hops.moments(), base, newest.max(target));
-    let budget = Budget::new();
     let task = |settings: Settings| Task {
         cluster,
         hops: &hops,
         skew: &skew,
-        budget: &budget,
+        budget,
         settings,
         target,
         base,
@@ -122,7 +132,8 @@ fn least(
     let mut plan = writer.finish(obstacle.is_some());
     plan.obstacle = obstacle;
     plan.proved = solution.is_proved;
-    plan.lower_bound = (!solution.is_proved).then_some(solution.lower_bound);
+    // A search that was stopped may correct less than the least plan, and then needs fewer rolls.
+    plan.lower_bound = (!solution.is_proved).then_some(solution.lower_bound.min(plan.node_rolls));
     if plan.obstacle.is_none() && plan.proved {
         plan.alternatives = alternatives(task, settings, (plan.windows, plan.node_rolls));
     }

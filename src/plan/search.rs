@@ -324,7 +324,7 @@ impl Run<'_> {
     }
 
     fn push(&mut self, mut label: Label) {
-        let Some(rank) = self.rank(&label) else { return };
+        let rank = self.rank(&label);
         if self.question.at_most.is_some_and(|most| rank.counts > most) {
             return;
         }
@@ -361,21 +361,18 @@ impl Run<'_> {
     }
 
     /// The least cost of a label to the end.
-    fn rank(&self, label: &Label) -> Option<Rank> {
+    fn rank(&self, label: &Label) -> Rank {
         let scale = self.search.model.scale;
         let mut cost = label.unit_cost;
         let mut updates = vec![0u32; self.part.units.len()];
         for (position, ways) in label.ways.iter().enumerate() {
-            if ways.least == NEVER {
-                return None;
-            }
             cost += ways.least;
             for (&unit, &few) in self.piece(position).units.iter().zip(&ways.updates) {
                 updates[unit] = updates[unit].max(few);
             }
         }
         let is_whole = self.question.objective == Objective::Whole;
-        Some(Rank {
+        Rank {
             counts: Counts {
                 before_windows: scale.before_windows(cost),
                 updates: label.updates + updates.iter().sum::<u32>(),
@@ -383,6 +380,6 @@ impl Run<'_> {
             late: label.late,
             after_updates: if is_whole { scale.after_updates(cost) } else { 0 },
             unit_low: label.unit_low,
-        })
+        }
     }
 }

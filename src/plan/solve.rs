@@ -109,9 +109,9 @@ fn least(solver: &Solver<'_>) -> Result<Solution, DeadEnd> {
     for (index, part) in parts.iter().enumerate() {
         let target = targets[index];
         // If a part costs no more than its pieces by themselves, this is also true with other numbers of nodes.
-        let shared = ways.get(part.like).filter(|way| {
-            part.like != index && way.after_updates == solver.lowest_by(&bounds, part.like).after_updates
-        });
+        let shared = ways
+            .get(part.like)
+            .filter(|way| way.after_updates == solver.lowest_by(&bounds, part.like).after_updates);
         let stored = || solver.take(part.like, chosen, targets[part.like]);
         ways.push(match shared {
             Some(way) => way.clone(),

@@ -12,9 +12,6 @@ use super::way::{Counts, Move, Way};
 use super::windows::Chosen;
 use super::work::{ONE_SEARCH, Work};
 
-/// The most updates in a plan. Each is a step with its own commands.
-const MOST_UPDATES: u32 = 20_000;
-
 /// A part that prevents the next hop.
 #[derive(Clone, Copy)]
 pub(super) struct DeadEnd {
@@ -120,7 +117,7 @@ impl<'a> Solver<'a> {
                 self.cheapest(index, lowest, any)?
             });
             updates += parts[index].counts.updates;
-            if updates > MOST_UPDATES && self.model.last > 0 {
+            if updates > self.model.budget.updates && self.model.last > 0 {
                 return Err(DeadEnd {
                     part: index,
                     is_certain: false,

@@ -7,12 +7,9 @@ use super::way::Move;
 
 /// The moves that lead to a label, by time.
 pub(super) fn moves(labels: &[Label], end: usize, last: usize) -> Vec<Vec<Move>> {
-    let mut chain = vec![end];
-    while let Some(&index) = chain.last()
-        && !matches!(labels[index].event, Event::Start)
-    {
-        chain.push(labels[index].parent);
-    }
+    let parent =
+        |&index: &usize| (!matches!(labels[index].event, Event::Start)).then_some(labels[index].parent);
+    let mut chain: Vec<usize> = std::iter::successors(Some(end), parent).collect();
     chain.reverse();
     let rolls = rolls(labels, &chain);
     let mut moves: Vec<Vec<Move>> = vec![Vec::new(); last + 1];
@@ -35,26 +32,16 @@ fn rolls(labels: &[Label], chain: &[usize]) -> Vec<Vec<Move>> {
     let pieces = chain.first().map_or(0, |&first| labels[first].ways.len());
     for position in 0..pieces {
         let of = |at: usize| &labels[chain[at]].ways[position];
-        let mut at = chain.len() - 1;
-        let Some(end) = of(at).reached.iter().min_by_key(|way| way.cost) else {
-            continue;
-        };
-        let mut place = end.place;
-        loop {
-            let ways = of(at);
-            // If an update did not affect a piece, its ways are those of the previous label.
-            let is_old = at > 0 && Rc::ptr_eq(ways, of(at - 1));
-            if !is_old {
-                while let Some(way) = ways.at(place) {
-                    place = way.from;
-                    if !way.is_roll {
-                        break;
-                    }
-                    rolls[at].extend(way.place.map(|to| Move::Roll { piece: position, to }));
-                }
+        let end = of(chain.len() - 1).reached.iter().min_by_key(|way| way.cost);
+        let mut place = end.and_then(|end| end.place);
+        // If an update did not affect a piece, its ways are those of the previous label.
+        let is_new = |&at: &usize| at == 0 || !Rc::ptr_eq(of(at), of(at - 1));
+        for at in (0..chain.len()).rev().filter(is_new) {
+            while let Some(roll) = of(at).at(place).filter(|way| way.is_roll) {
+                rolls[at].extend(place.map(|to| Move::Roll { piece: position, to }));
+                place = roll.from;
             }
-            let Some(before) = at.checked_sub(1) else { break };
-            at = before;
+            place = of(at).at(place).and_then(|way| way.from);
         }
     }
     for rolls in &mut rolls {

@@ -83,10 +83,9 @@ impl<'a> Units<'a> {
     pub(super) fn meet(&mut self, node: &Node, index: usize) {
         for proxy in &node.proxies {
             if let Some(unit) = self.unit_of(proxy)
-                && let Some(unit) = self.all.get_mut(unit)
-                && unit.nodes.last() != Some(&index)
+                && self.all[unit].nodes.last() != Some(&index)
             {
-                unit.nodes.push(index);
+                self.all[unit].nodes.push(index);
             }
         }
     }

@@ -163,14 +163,10 @@ impl Violations {
     }
 
     /// The same without the apiserver rules for the kubelet and the first `proxies` kube-proxies.
-    pub(super) const fn exempt(self, proxies: usize) -> Self {
-        let subjects = if proxies < MOST_PROXIES {
-            1 + proxies
-        } else {
-            1 + MOST_PROXIES
-        };
+    pub(super) fn exempt(self, proxies: usize) -> Self {
+        let subjects = 1 + proxies.min(MOST_PROXIES);
         let all = (1u64 << (WIDTH * subjects)) - 1;
-        let kept = PROXIES * APART as u64;
+        let kept = PROXIES * u64::from(APART);
         Self(self.0 & (!all | kept))
     }
 

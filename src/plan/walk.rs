@@ -6,19 +6,13 @@ use crate::inventory::component::Component;
 use crate::inventory::moved::{Move, moved};
 use crate::inventory::{InstanceSource, Inventory};
 
-const MANAGERS: [Component; 3] = [
-    Component::KubeControllerManager,
-    Component::KubeScheduler,
-    Component::CloudControllerManager,
-];
-
 /// The inventory after these steps, in their order.
 pub fn after(inventory: Inventory, steps: &[Step]) -> Inventory {
     if steps.is_empty() {
         return inventory;
     }
     // A cloud-controller-manager with its own version numbers does not follow the minors of Kubernetes.
-    let managers: Vec<Component> = MANAGERS
+    let managers: Vec<Component> = Component::MANAGERS
         .into_iter()
         .filter(|component| {
             let mut own = inventory.instances.iter().filter(|it| it.component == *component);

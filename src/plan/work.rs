@@ -46,6 +46,8 @@ pub(super) struct Budget {
     pub(super) least: Work,
     pub(super) any: Work,
     pub(super) tables: Work,
+    /// The most updates in a plan. Each is a step with its own commands.
+    pub(super) updates: u32,
 }
 
 impl Budget {
@@ -54,6 +56,7 @@ impl Budget {
             least: Work::new(LEAST),
             any: Work::new(ANY),
             tables: Work::new(TABLES),
+            updates: 20_000,
         }
     }
 }

@@ -111,10 +111,8 @@ impl<'a> Writer<'a> {
                 places::take(&mut places, &done);
                 doings.push((time, Doing::Moves(done)));
             }
-            if hop.is_some() {
-                places::pass(self.model, &mut places, time);
-                doings.push((time, Doing::Hop));
-            }
+            places::pass(self.model, &mut places, time);
+            doings.extend(hop.map(|_| (time, Doing::Hop)));
         }
         doings
     }

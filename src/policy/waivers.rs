@@ -180,7 +180,7 @@ impl Acceptance {
         let Some(Coverage { is_whole, nodes }) = self.covered.get(finding.key().as_ref()) else {
             return false;
         };
-        finding.rule != &no_legal_plan::RULE && (*is_whole || is_all_on(&finding.evidence, nodes))
+        *is_whole || is_all_on(&finding.evidence, nodes)
     }
 
     /// Whether one of these findings is a blocker that is not accepted.
@@ -212,7 +212,7 @@ fn key_of(key: &str) -> Key {
 
 /// Whether the key of a waiver matches the finding or its rule.
 fn is_meant(key: &str, rule: &Rule, finding: &str) -> bool {
-    let is_it = |key: &str| key == finding || key == rule.name || key == rule.key();
+    let is_it = |key: &str| [finding, rule.name, rule.key()].contains(&key);
     is_it(key) || is_it(&format!("version-skew/{key}"))
 }
 
@@ -246,9 +246,6 @@ fn is_all_on(evidence: &Evidence, nodes: &BTreeSet<String>) -> bool {
             .iter()
             .flat_map(|(_, subjects)| subjects)
             .all(is_on),
-        other => {
-            let named = other.nodes();
-            !named.is_empty() && named.iter().all(|node| nodes.contains(node))
-        }
+        other => other.nodes().iter().all(|node| nodes.contains(node)),
     }
 }

@@ -152,6 +152,7 @@ fn flags_are_read_as_kubectl_reads_them() {
     }
 }
 
+#[cfg(feature = "live")]
 #[test]
 fn best_effort_forgives_what_is_out_of_reach_and_nothing_else() {
     // Nothing listens on the port of a listener that is gone.

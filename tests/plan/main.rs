@@ -5,6 +5,8 @@ mod exhaustive;
 mod found;
 mod hard;
 mod random;
+mod rare;
+mod refused;
 mod rollback;
 mod solver;
 mod stories;

@@ -139,3 +139,13 @@ fn up_to_three_nodes_that_the_platform_moves() {
     });
     verify(200, 30_000, moved);
 }
+
+/// With a tight pair rule the updates depend on the rolls, and fewer windows may cost more updates.
+#[test]
+fn up_to_three_nodes_whose_kube_proxies_must_stay_near() {
+    let near = (world(3, 4, 6), 1..=2u8).prop_map(|(mut world, near)| {
+        world.ways.habit = Some(Habit::KeepsPairsNear(near));
+        world
+    });
+    verify(600, 30_000, near);
+}

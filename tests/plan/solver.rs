@@ -45,6 +45,8 @@ pub(crate) enum Habit {
     KeepsKubeletsNear,
     /// DOKS: it upgrades every node at the end of each hop.
     MovesNodes,
+    /// A policy file: a kube-proxy may be only this far from its kubelet.
+    KeepsPairsNear(u8),
 }
 
 /// The options of the planner.
@@ -172,6 +174,13 @@ impl World {
         state
     }
 
+    fn pair_lag(&self, own: u8) -> u8 {
+        match self.ways.habit {
+            Some(Habit::KeepsPairsNear(near)) => near,
+            _ => lag(own),
+        }
+    }
+
     fn kubelet_lag(&self, own: u8) -> u8 {
         match self.ways.habit {
             Some(Habit::KeepsKubeletsNear) => 1,
@@ -196,7 +205,7 @@ impl World {
             }
             for (at, proxy) in node.proxies.iter().enumerate() {
                 let own = state.proxies[index][at];
-                let is_apart = kubelet != 0 && own.abs_diff(kubelet) > lag(own);
+                let is_apart = kubelet != 0 && own.abs_diff(kubelet) > self.pair_lag(own);
                 broken.proxies[index][at] = APART * u8::from(is_apart);
                 if !(is_own && proxy.1.is_none()) {
                     broken.proxies[index][at] |= against(own, lag(own));
@@ -338,7 +347,7 @@ impl World {
             own + lag(own) < state.hi + 1
                 && !saving
                     .into_iter()
-                    .any(|to| to + lag(to) > state.hi && to.abs_diff(kubelet) <= lag(to))
+                    .any(|to| to + lag(to) > state.hi && to.abs_diff(kubelet) <= self.pair_lag(to))
         };
         half.kubelets[node] & BEHIND != 0
             || self.nodes[node]

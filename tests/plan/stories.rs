@@ -14,7 +14,7 @@ use kubectl_skew::policy::skew_policy::Policy;
 
 use super::world::{instance, kube_proxy, node, summary};
 
-fn cluster(apiserver: u16, nodes: Vec<Node>) -> Inventory {
+pub(crate) fn cluster(apiserver: u16, nodes: Vec<Node>) -> Inventory {
     Inventory {
         instances: vec![instance(Component::KubeApiserver, "kube-apiserver-a", apiserver)],
         nodes,
@@ -22,18 +22,18 @@ fn cluster(apiserver: u16, nodes: Vec<Node>) -> Inventory {
     }
 }
 
-fn with_daemon_set(name: &str, kubelet: u16, proxy: u16) -> Node {
+pub(crate) fn with_daemon_set(name: &str, kubelet: u16, proxy: u16) -> Node {
     Node {
         proxies: vec![kube_proxy(&format!("kube-proxy-{name}"), name, proxy, Some(0))],
         ..node(name, kubelet)
     }
 }
 
-fn planned(inventory: &Inventory, target: u16, options: &PlanOptions) -> Plan {
+pub(crate) fn planned(inventory: &Inventory, target: u16, options: &PlanOptions) -> Plan {
     planned_by(&Policy::upstream(), inventory, target, options)
 }
 
-fn planned_by(policy: &Policy, inventory: &Inventory, target: u16, options: &PlanOptions) -> Plan {
+pub(crate) fn planned_by(policy: &Policy, inventory: &Inventory, target: u16, options: &PlanOptions) -> Plan {
     let target = Minor::new(target);
     let made = plan(inventory, policy, target, options)
         .plan()
@@ -42,18 +42,18 @@ fn planned_by(policy: &Policy, inventory: &Inventory, target: u16, options: &Pla
     made
 }
 
-fn upstream(inventory: &Inventory, target: u16) -> Plan {
+pub(crate) fn upstream(inventory: &Inventory, target: u16) -> Plan {
     planned(inventory, target, &PlanOptions::default())
 }
 
-fn remaining(object: &str, rule: &'static Rule) -> Remaining {
+pub(crate) fn remaining(object: &str, rule: &'static Rule) -> Remaining {
     Remaining {
         object: object.to_owned(),
         rule,
     }
 }
 
-fn m(minor: u16) -> Minor {
+pub(crate) fn m(minor: u16) -> Minor {
     Minor::new(minor)
 }
 
@@ -355,7 +355,7 @@ fn what_could_not_be_read_is_not_planned_for() {
     assert_eq!(made.obstacle, None);
 }
 
-fn with_unread_proxy(name: &str, kubelet: u16, unread: Unread) -> Node {
+pub(crate) fn with_unread_proxy(name: &str, kubelet: u16, unread: Unread) -> Node {
     let mut node = with_daemon_set(name, kubelet, 34);
     node.proxies[0].version = None;
     node.proxies[0].unread = Some(unread);

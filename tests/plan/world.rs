@@ -126,6 +126,7 @@ impl World {
     fn policy(&self, inventory: &Inventory) -> Policy {
         match self.ways.habit {
             Some(Habit::KeepsKubeletsNear) => platforms::choose(&PolicyChoice::Named("k0s"), inventory),
+            Some(Habit::KeepsPairsNear(near)) => pairs_within(near),
             _ => Policy::upstream(),
         }
     }
@@ -165,10 +166,11 @@ impl World {
             let name = format!("kcm-{index}");
             instances.push(instance(Component::KubeControllerManager, &name, minor));
         }
-        let platform = self.ways.habit.map(|habit| match habit {
-            Habit::MovesKubeProxy => Platform::Kubeadm,
-            Habit::KeepsKubeletsNear => Platform::K0s,
-            Habit::MovesNodes => Platform::Doks,
+        let platform = self.ways.habit.and_then(|habit| match habit {
+            Habit::MovesKubeProxy => Some(Platform::Kubeadm),
+            Habit::KeepsKubeletsNear => Some(Platform::K0s),
+            Habit::MovesNodes => Some(Platform::Doks),
+            Habit::KeepsPairsNear(_) => None,
         });
         Inventory {
             instances,
@@ -258,6 +260,12 @@ fn renumber(plan: &mut Plan) {
         step.window = window.filter(|_| moves_nodes);
         step.reason = Reason::FinishHop;
     }
+}
+
+/// A policy in which a kube-proxy may be only this far from its kubelet.
+pub(crate) fn pairs_within(minors: u8) -> Policy {
+    let text = format!("name: a\nlimits: [{{component: kube-proxy, reference: kubelet, older: {minors}}}]\n");
+    kubectl_skew::policy::policy_file::from_text("a.yaml", &text).expect("a policy")
 }
 
 pub(crate) fn node(name: &str, kubelet: u16) -> Node {

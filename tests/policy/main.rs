@@ -8,6 +8,7 @@ mod oracle;
 mod path;
 mod platforms;
 mod properties;
+mod rare;
 mod report;
 mod rollback;
 mod rules;

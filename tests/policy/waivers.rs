@@ -263,3 +263,17 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_waiver_for_nodes_does_not_cover_a_finding_without_nodes() {
+    let question = accepting(
+        question("1.38"),
+        vec![waiver(rules::upgrade_path::RULE.name, &["a"], "2026-12-31")],
+    );
+    let judged = evaluate(
+        &cluster("v1.36.0", vec![node("a", "v1.36.0")]),
+        &Policy::upstream(),
+        &question,
+    );
+    assert!(!judged.accepted.covers(&judged.findings[0]));
+}

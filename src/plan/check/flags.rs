@@ -110,14 +110,17 @@ pub(super) fn behind(component: Component) -> &'static Rule {
 
 /// The first newly broken rule of a kubelet or a kube-proxy.
 pub(super) fn rule(component: Component, bits: u8) -> &'static Rule {
-    let is_kubelet = component == Component::Kubelet;
-    match bits {
-        bits if bits & BEHIND != 0 && is_kubelet => &rules::kubelet_post_upgrade::RULE,
-        bits if bits & BEHIND != 0 => &rules::kube_proxy_post_upgrade::RULE,
-        bits if bits & NEWER != 0 && is_kubelet => &rules::kubelet_newer::RULE,
-        bits if bits & NEWER != 0 => &rules::kube_proxy_newer::RULE,
-        _ => &rules::kube_proxy_kubelet::RULE,
+    match (component, is_behind(bits)) {
+        (Component::Kubelet, true) => &rules::kubelet_post_upgrade::RULE,
+        (_, true) => &rules::kube_proxy_post_upgrade::RULE,
+        (_, false) => today(component, bits),
     }
+}
+
+/// The first broken rule about today.
+pub(super) fn today(component: Component, bits: u8) -> &'static Rule {
+    let mut broken = rules(component, bits).into_iter();
+    broken.next().unwrap_or(&rules::kube_proxy_kubelet::RULE)
 }
 
 /// The rules about today for these bits.

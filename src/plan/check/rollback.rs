@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use super::Broken;
 use super::flags::{self, Skew};
 use super::state::{Host, Replay};
-use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Plan, Step, StepKind};
 use crate::policy::apiservers::Apiservers;
@@ -254,7 +253,7 @@ impl<'r, 'a> WayBack<'r, 'a> {
             let host: &mut Host<'_> = &mut self.replay.hosts[index];
             if let Some((component, bits)) = host.judge(&mut skew, true, is_exempt) {
                 let name = host.name;
-                return Err(self.replay.newly_broken(name, today(component, bits)));
+                return Err(self.replay.newly_broken(name, flags::today(component, bits)));
             }
         }
         self.replay.judge_managers(&skew)?;
@@ -265,10 +264,4 @@ impl<'r, 'a> WayBack<'r, 'a> {
         self.replay.are_apart = is_spread;
         Ok(())
     }
-}
-
-/// The first broken rule about today.
-fn today(component: Component, bits: u8) -> &'static Rule {
-    let mut broken = flags::rules(component, bits).into_iter();
-    broken.next().unwrap_or(&rules::kube_proxy_kubelet::RULE)
 }

@@ -213,7 +213,7 @@ impl<'a> ClusterNames<'a> {
 
     /// The row itself if its command is for a single node, else the general one.
     fn by_node(&self, row: &'static CommandRow) -> &'static CommandRow {
-        let is_plain = |row: &&CommandRow| row.platform.is_none() && row.kind == StepKind::Kubelets;
+        let is_plain = |row: &&CommandRow| (row.platform, row.kind) == (None, StepKind::Kubelets);
         if row.scope == Scope::Nodes {
             row
         } else {
@@ -312,9 +312,8 @@ fn workload(step: &Step) -> String {
         .workload
         .as_deref()
         .and_then(|workload| workload.split_once(' '));
-    let (kind, name) = parts.unwrap_or_default();
-    let name = format!("{}/{name}", kind.to_ascii_lowercase());
-    quoted(if parts.is_some() { &name } else { "" }, "WORKLOAD").into_owned()
+    let name = parts.map(|(kind, name)| format!("{}/{name}", kind.to_ascii_lowercase()));
+    quoted(&name.unwrap_or_default(), "WORKLOAD").into_owned()
 }
 
 /// `name` as one word for the shell; the variable if there is no name, or if it could be read as something else.

@@ -73,6 +73,14 @@ fn a_bad_file_names_the_line_and_what_is_wrong() {
             "upstream",
         ),
         ("name: acme\nlimits: []\n", 2, "empty"),
+        ("name: \"\"\n", 1, "1 to 63"),
+        ("name: \"a\\tb\"\n", 1, "1 to 63"),
+        (&format!("name: {}\n", "a".repeat(64)), 1, "1 to 63"),
+        (
+            "name: a\nlimits: [{component: kubelet, older: 1, from: v1.30.1}]\n",
+            2,
+            "not a minor",
+        ),
         ("name: acme\nlimits:\n  - component: [\n", 3, "scalar"),
         (
             "{\"name\": \"acme\",\n \"limits\": [{\"component\": \"kubelet\"}]}",
@@ -162,4 +170,16 @@ fn a_limit_that_no_cluster_could_keep_is_refused_with_the_reason() {
     ] {
         assert!(from_text("mine.yaml", &file(limit)).is_ok(), "{limit}");
     }
+}
+
+#[test]
+fn a_range_may_be_one_minor_but_not_less() {
+    let until = |to| {
+        from_text(
+            FILE,
+            &format!("name: a\nlimits: [{{component: kubelet, older: 1, from: 1.31, to: {to}}}]\n"),
+        )
+    };
+    assert!(until("1.31").is_ok() && until("1.32").is_ok());
+    assert!(until("1.29").unwrap_err().to_string().contains("not a range"));
 }

@@ -147,40 +147,35 @@ pub(super) fn behind_among(
     }
     let is_out = |minor| policy.is_behind_today(component, minor, apiserver, min_compatibility);
     let newest = context.apiservers.map(|apiservers| apiservers.hi);
-    let groups = by_minor(
-        &all,
-        |minor| is_meant(minor) && is_out(minor),
-        |minor| {
-            let limit = if policy.is_behind(component, minor, apiserver) {
-                Limit::of(
-                    policy,
-                    policy.older(component, Component::KubeApiserver, minor, apiserver),
-                )
-            } else {
-                let reported = min_compatibility?;
-                let oldest = limits::floor(component, reported)?;
-                Limit::MinCompatibility { reported, oldest }
-            };
-            let newer = (minor.number()..apiserver.number()).map(|number| Minor::new(number).next());
-            let within = newer
-                .into_iter()
-                .find(|&minor| !is_out(minor))
-                .unwrap_or(apiserver);
-            Some(Measured {
-                distance: minor.distance(apiserver),
-                limit,
-                within,
-                fails_from: Some(policy.good_until(component, minor).next())
-                    .filter(|first| newest < Some(*first)),
-            })
-        },
-    );
+    let is_named = |minor| is_meant(minor) && is_out(minor);
+    let groups = by_minor(&all, is_named, |minor| {
+        let limit = if policy.is_behind(component, minor, apiserver) {
+            Limit::of(
+                policy,
+                policy.older(component, Component::KubeApiserver, minor, apiserver),
+            )
+        } else {
+            let reported = min_compatibility?;
+            let oldest = limits::floor(component, reported)?;
+            Limit::MinCompatibility { reported, oldest }
+        };
+        let newer = (minor.number()..apiserver.number()).map(|number| Minor::new(number).next());
+        let within = newer
+            .into_iter()
+            .find(|&minor| !is_out(minor))
+            .unwrap_or(apiserver);
+        Some(Measured {
+            distance: minor.distance(apiserver),
+            limit,
+            within,
+            fails_from: Some(policy.good_until(component, minor).next())
+                .filter(|first| newest < Some(*first)),
+        })
+    });
     if groups.is_empty() {
         return None;
     }
-    let fargate = all
-        .iter()
-        .filter(|one| one.fargate && is_meant(one.minor) && is_out(one.minor));
+    let fargate = all.iter().filter(|one| one.fargate && is_named(one.minor));
     let fargate: BTreeSet<&str> = fargate.filter_map(|one| one.node).collect();
     Some(Evidence::Behind(Behind {
         component,

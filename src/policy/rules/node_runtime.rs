@@ -39,9 +39,8 @@ fn judge(context: &Context<'_>) -> Vec<Runtime> {
     let mut met: Vec<Vec<&Node>> = vec![Vec::new(); ENDS.len()];
     for node in context.judged_nodes() {
         for end in ends_before(node, target) {
-            if let Some(index) = ENDS.iter().position(|other| other == end) {
-                met[index].push(node);
-            }
+            let index = ENDS.iter().position(|other| other == end);
+            met[index.expect("every end is from that table")].push(node);
         }
     }
     let mut kinds: BTreeMap<&'static str, Runtime> = BTreeMap::new();

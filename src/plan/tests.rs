@@ -1,0 +1,180 @@
+//! Tests of the limits on work: wherever a search is stopped, the plan is legal and claims no more than is known.
+
+use super::PlanOptions;
+use super::planner::plan_within;
+use super::steps::{Cause, Plan};
+use super::windows::{self, Chosen, Cut};
+use super::work::{Budget, Work};
+use crate::inventory::component::Component;
+use crate::inventory::observed::Owner;
+use crate::inventory::version::{Minor, Version};
+use crate::inventory::{Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUnit};
+use crate::policy::policy_file;
+
+/// The minors of a kubelet and its kube-proxy, and the DaemonSet.
+type Runs = (u16, u16, u16);
+
+fn cluster(nodes: &[Runs]) -> Inventory {
+    let version = |minor| Some(Version::of_minor(Minor::new(minor)));
+    let node = |(index, &(kubelet, proxy, owner)): (usize, &Runs)| Node {
+        name: index.to_string(),
+        kubelet: Kubelet {
+            raw: None,
+            version: version(kubelet),
+        },
+        proxies: vec![KubeProxy {
+            pod: index.to_string(),
+            node: None,
+            version: version(proxy),
+            unread: None,
+            image: None,
+            unit: ProxyUnit::Workload(Owner {
+                kind: "DaemonSet".to_owned(),
+                name: owner.to_string(),
+            }),
+        }],
+        ..Node::default()
+    };
+    let apiserver = Instance {
+        component: Component::KubeApiserver,
+        name: "a".to_owned(),
+        node: None,
+        version: version(30),
+        emulated: None,
+        from: InstanceSource::Pod,
+        image: None,
+        judged: true,
+    };
+    Inventory {
+        nodes: nodes.iter().enumerate().map(node).collect(),
+        instances: vec![apiserver],
+        ..Inventory::default()
+    }
+}
+
+fn planned(budget: &Budget, inventory: &Inventory, pair: u16, target: u16) -> Plan {
+    let text = format!("name: a\nlimits: [{{component: kube-proxy, reference: kubelet, older: {pair}}}]\n");
+    let policy = policy_file::from_text("a.yaml", &text).unwrap();
+    let made = plan_within(
+        budget,
+        inventory,
+        &policy,
+        Minor::new(target),
+        &PlanOptions::default(),
+    );
+    made.plan().unwrap()
+}
+
+#[test]
+fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
+    let clusters: [(&[Runs], u16, u16); 3] = [
+        (&[(30, 27, 0), (30, 28, 1), (30, 28, 2)], 3, 35),
+        (&[(26, 26, 0), (29, 28, 0), (26, 26, 1), (29, 28, 1)], 2, 34),
+        (&[(28, 28, 0), (30, 29, 1)], 1, 35),
+    ];
+    for (nodes, pair, target) in clusters {
+        let inventory = cluster(nodes);
+        let least = planned(&Budget::new(), &inventory, pair, target);
+        assert!(least.proved && least.obstacle.is_none());
+        let counts = |plan: &Plan| (plan.hops, plan.node_rolls, plan.windows, plan.kube_proxy_updates);
+        let mut unproved = 0;
+        for steps in (0..90).map(|number| number * number * 3) {
+            let work = || Work::new(steps);
+            for budget in [
+                Budget {
+                    least: work(),
+                    ..Budget::new()
+                },
+                Budget {
+                    least: Work::new(0),
+                    any: work(),
+                    ..Budget::new()
+                },
+                Budget {
+                    tables: work(),
+                    ..Budget::new()
+                },
+            ] {
+                let made = planned(&budget, &inventory, pair, target);
+                let cause = made.obstacle.as_ref().map(|obstacle| &obstacle.cause);
+                assert!(
+                    matches!(cause, None | Some(Cause::SearchStopped)),
+                    "{steps}: {cause:?}"
+                );
+                assert!(
+                    !made.proved || counts(&made) == counts(&least),
+                    "{steps}: {nodes:?}"
+                );
+                assert_eq!(
+                    made.lower_bound.is_some_and(|bound| bound <= least.node_rolls),
+                    !made.proved
+                );
+                unproved += usize::from(!made.proved);
+            }
+        }
+        assert!(unproved > 90, "{nodes:?}");
+    }
+}
+
+#[test]
+fn a_plan_stops_before_it_has_too_many_updates_but_corrects_today() {
+    let inventory = cluster(&[(29, 26, 0)]);
+    for (updates, hops) in [(0, 0), (1, 3), (2, 5)] {
+        let made = planned(
+            &Budget {
+                updates,
+                ..Budget::new()
+            },
+            &inventory,
+            3,
+            35,
+        );
+        assert_eq!(
+            (made.hops, made.proved, made.remaining),
+            (hops, hops == 5, Vec::new())
+        );
+    }
+}
+
+fn either(one: usize, other: usize) -> Cut {
+    Cut {
+        rolls: 1 << one | 1 << other,
+        updates: 0,
+    }
+}
+
+#[test]
+fn windows_are_not_chosen_among_too_many_conditions_or_sets() {
+    let fewest = |cuts: &[Cut]| windows::fewest(cuts, 24, None, &Work::new(0));
+    let pairs: Vec<Cut> = (0..17)
+        .flat_map(|one| (0..one).map(move |other| either(one, other)))
+        .collect();
+    let far: Vec<Cut> = (0..12).map(|time| either(time, time + 12)).collect();
+    assert_eq!((fewest(&pairs), fewest(&far)), (None, None));
+    assert_eq!(
+        fewest(&far[..2]),
+        Some(Chosen {
+            windows: 0b11 << 12,
+            alone: 0
+        })
+    );
+}
+
+#[test]
+fn sets_of_windows_are_listed_latest_first_up_to_a_limit() {
+    let choices = |at_most| windows::choices(&[either(0, 1), either(2, 3)], 4, 2, at_most);
+    assert_eq!(choices(9), (vec![0b1010, 0b0110, 0b1001, 0b0101], true));
+    assert_eq!(choices(1), (vec![0b1010], false));
+}
+
+#[test]
+fn a_part_may_need_either_another_window_or_another_time_for_updates() {
+    let chosen = Chosen {
+        windows: 0b001,
+        alone: 0b010,
+    };
+    let cut = windows::cut(chosen, 3, |rolls, updates| {
+        rolls & 0b010 == 0 && updates & 0b100 == 0
+    });
+    assert_eq!((cut.rolls, cut.updates), (0b110, 0b100));
+}
