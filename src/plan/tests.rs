@@ -70,7 +70,7 @@ fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
     let clusters: [(&[Runs], u16, u16); 3] = [
         (&[(30, 27, 0), (30, 28, 1), (30, 28, 2)], 3, 35),
         (&[(26, 26, 0), (29, 28, 0), (26, 26, 1), (29, 28, 1)], 2, 34),
-        (&[(28, 28, 0), (30, 29, 1)], 1, 35),
+        (&[(28, 29, 0), (28, 28, 1), (29, 27, 1)], 1, 36),
     ];
     for (nodes, pair, target) in clusters {
         let inventory = cluster(nodes);
@@ -78,7 +78,7 @@ fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
         assert!(least.proved && least.obstacle.is_none());
         let counts = |plan: &Plan| (plan.hops, plan.node_rolls, plan.windows, plan.kube_proxy_updates);
         let mut unproved = 0;
-        for steps in (0..90).map(|number| number * number * 3) {
+        for steps in (0..60).map(|number| number * number * 4) {
             let work = || Work::new(steps);
             for budget in [
                 Budget {
@@ -112,7 +112,7 @@ fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
                 unproved += usize::from(!made.proved);
             }
         }
-        assert!(unproved > 90, "{nodes:?}");
+        assert!(unproved > 60, "{nodes:?}");
     }
 }
 

@@ -2,12 +2,14 @@
 //!
 //! ```text
 //! cargo bench --bench live -- [--nodes 1000] [--pods 8000] [--runs 5] [--beside BINARY] [--no-json] [--hold]
+//!                             [--grow-to NODES]
 //! ```
 //!
 //! Starts a real kube-apiserver, fills it, and runs the contestants in turn, so that what slows one slows
 //! the others: `kubectl skew`, another build of it (`--beside`), kubectl's own lists, and a reader that fetches lists
 //! and throws them away: those that `kubectl skew` asks for, and all of them. First on three nodes, then on many, then
 //! over slow lines. 5,000 nodes and 40,000 pods take four minutes to make, and kubectl a minute a run to list as JSON.
+//! `--grow-to` adds nodes afterwards and measures again.
 //! It also measures fleets, watches and, with the feature `server`, the gate and the agent. `--hold` keeps the cluster
 //! running at the end, for measurements by hand.
 
@@ -92,17 +94,26 @@ fn main() {
     fleet::measure(&plane, options.runs);
     watch::replay();
     println!("\nmaking {} nodes and {} pods …", options.nodes, options.pods);
-    let _full = plane.scenario(cluster::objects(options.nodes, options.pods));
+    plane.api().create(&cluster::objects(options.nodes, options.pods));
     large(&plane, &options);
     watch::latency(&plane);
     #[cfg(feature = "server")]
     servers::measure(&plane);
-    for (millis, rate) in [(20, 100), (100, 100), (20, 10), (100, 10)] {
+    for (millis, rate) in [(20, 100), (100, 100), (20, 10)] {
         let speed = Speed {
             round_trip: Duration::from_millis(millis),
             rate: Some(rate * 1_000_000),
         };
         slow(&plane, &options, speed);
+    }
+    if let Some(nodes) = value("--grow-to").map(|nodes| nodes.parse::<usize>().unwrap()) {
+        // Each new node gets only its kube-proxy.
+        plane.api().create(&cluster::objects(nodes, nodes)[2 * options.nodes..]);
+        let options = Options { nodes, pods: options.pods + nodes - options.nodes, json: false, ..options };
+        large(&plane, &options);
+        for millis in [20, 100] {
+            slow(&plane, &options, Speed { round_trip: Duration::from_millis(millis), rate: None });
+        }
     }
     if words.contains(&"--hold".to_owned()) {
         println!("\nKUBECONFIG={} until Ctrl-C", plane.admin().path.display());
@@ -224,9 +235,10 @@ fn slow(plane: &ControlPlane, options: &Options, speed: Speed) {
     // The line decides how long these two take, so one run is enough.
     let plain = Figures::once(run(skew(&admin).arg("--disable-compression")));
     let whole = Figures::once(run(&mut reader(&admin, &[NODES, PODS].map(str::to_owned))));
-    let [skew, beside, nodes] = contest(
+    let needed = needed(&plane.admin());
+    let [least, skew, beside, nodes] = contest(
         options.runs,
-        [
+        [ &mut || run(&mut reader(&admin, &needed)),
             &mut || run(&mut skew(&admin)),
             &mut || run(&mut beside(options, &admin)),
             &mut || run(kubectl(&admin).args(["get", "nodes"])),
@@ -234,6 +246,7 @@ fn slow(plane: &ControlPlane, options: &Options, speed: Speed) {
     );
     println!("\n{speed}, {} runs", options.runs);
     println!("kubectl skew                        {skew}");
+    println!("the same lists, thrown away         {least}");
     println!("without compression, 1 run          {plain}");
     println!("all nodes and pods, 1 run           {whole}");
     println!("ratio to all nodes and pods         {:.3}", ratio(&skew, &whole));
@@ -303,27 +316,17 @@ fn asked(kubeconfig: &Kubeconfig) -> String {
     format!("{} requests", requests(kubeconfig).len())
 }
 
-/// The lists that a run needs, in the largest pages, without the page that only showed that there are more pods.
+/// The lists that a run needs, without the page that only showed that there are more pods.
 fn needed(kubeconfig: &Kubeconfig) -> Vec<String> {
-    let (first, further): (Vec<_>, Vec<_>) = requests(kubeconfig)
-        .into_iter()
-        .filter(|path| path != "/version")
-        .partition(|path| !path.contains("continue="));
+    let mut first = requests(kubeconfig);
+ first.retain(|path| path != "/version" && !path.contains("continue="));
     let is_pods = |path: &str| path.contains("/kube-system/pods");
     let selects = |path: &str| path.contains("Selector=") || path.contains("includeObject=");
     let is_selected = first.iter().any(|path| path.contains("includeObject="));
     let lists = first
         .into_iter()
         .filter(|path| !(is_selected && is_pods(path) && !selects(path)));
-    let limit = |path: &str| Some(path.split_once("limit=")?.1.split('&').next()?.to_owned());
-    let in_larger_pages = |path: String| {
-        let list = path.split("limit=").next().unwrap_or_default();
-        let further = further.iter().find(|further| further.starts_with(list));
-        further
-            .and_then(|further| Some(format!("{list}limit={}", limit(further)?)))
-            .unwrap_or(path)
-    };
-    lists.map(in_larger_pages).collect()
+    lists.collect()
 }
 
 #[expect(clippy::cast_precision_loss, reason = "a size to one decimal")]
