@@ -21,6 +21,8 @@ pub(super) struct Nodes<'a> {
     /// pool.
     by_name: Vec<usize>,
     by_turn: Vec<usize>,
+    /// Whether a roll of each node may need a note. A long plan asks many times.
+    is_unusual: Vec<bool>,
     /// The pool of each node, and the pools with their judged nodes.
     pool_of: Vec<usize>,
     pools: Vec<(&'a Option<String>, usize)>,
@@ -32,7 +34,11 @@ impl<'a> Nodes<'a> {
         let mut known: HashMap<&Option<String>, usize> = HashMap::default();
         let mut pools: Vec<(&Option<String>, usize)> = Vec::new();
         let mut pool_of = Vec::with_capacity(nodes.len());
+        let rollout = options.rollout_names();
+        let mut is_unusual = Vec::with_capacity(nodes.len());
         for node in nodes {
+            is_unusual
+                .push(rollout.leave_out(node) || node.fargate || node.cordoned || node.ready == Some(false));
             let pool = *known.entry(&node.pool).or_insert_with(|| {
                 pools.push((&node.pool, 0));
                 pools.len() - 1
@@ -53,6 +59,7 @@ impl<'a> Nodes<'a> {
             by_name: ranks(&names),
             by_turn: ranks(&turns),
             pool_of,
+            is_unusual,
             pools,
         }
     }
@@ -129,13 +136,10 @@ impl<'a> Nodes<'a> {
     ) -> Vec<StepNote> {
         let rollout = self.options.rollout_names();
         let is_kubeadm = self.is_on(Platform::Kubeadm);
-        let is_unusual = |node: &Node| {
-            rollout.leave_out(node) || node.fargate || node.cordoned || node.ready == Some(false)
-        };
         let unusual: Vec<usize> = nodes
             .iter()
             .copied()
-            .filter(|&node| is_unusual(self.get(node)))
+            .filter(|&node| self.is_unusual[node])
             .collect();
         let notes: [(Note, Vec<String>); 6] = [
             (

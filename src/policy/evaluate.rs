@@ -79,9 +79,8 @@ pub(crate) fn evaluate_by(
 
 fn accepted(inventory: &Inventory, question: &Question, findings: &[Finding]) -> Acceptance {
     let pools = inventory.nodes.iter();
-    let pools: BTreeMap<&str, &str> = pools
-        .filter_map(|node| Some((node.name.as_str(), node.pool.as_deref()?)))
-        .collect();
+    let pools = pools.filter_map(|node| Some((node.name.as_str(), node.pool.as_deref()?)));
+    let pools = std::cell::LazyCell::new(|| pools.collect::<BTreeMap<_, _>>());
     Acceptance::new(&question.waivers, findings, |node| pools.get(node).copied())
 }
 

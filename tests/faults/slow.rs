@@ -42,7 +42,7 @@ fn a_page_that_is_too_large_to_hold_as_json_is_asked_for_in_smaller_ones() {
             (Some(Place::Nodes(_)), Some("500")) => page("", "small"),
             (Some(Place::Nodes(_)), _) => Reply::json(
                 200,
-                &format!(r#"{{"kind":"NodeList","items":[{}]}}"#, " ".repeat(5 << 20)),
+                format!(r#"{{"kind":"NodeList","items":[{}]}}"#, " ".repeat(5 << 20)),
             ),
             _ => cluster(target, Encoding::Protobuf),
         },

@@ -155,7 +155,18 @@ fn of_the_sets_with_the_fewest_windows_the_one_with_the_fewest_updates_is_taken(
     for first in [0, 1] {
         let nodes = [(28, 29, first), (28, 28, 1), (29, 27, 1)];
         let nodes = nodes.map(|(kubelet, proxy, unit)| TestNode::new(kubelet, vec![(proxy, Some(unit))]));
-        let ways = Ways { habit: Some(Habit::KeepsPairsNear(1)), ..Ways::default() };
-        World { lo: 30, hi: 30, target: 36, nodes: nodes.to_vec(), managers: Vec::new(), ways }.verify();
+        let ways = Ways {
+            habit: Some(Habit::KeepsPairsNear(1)),
+            ..Ways::default()
+        };
+        World {
+            lo: 30,
+            hi: 30,
+            target: 36,
+            nodes: nodes.to_vec(),
+            managers: Vec::new(),
+            ways,
+        }
+        .verify();
     }
 }

@@ -112,7 +112,7 @@ fn a_wrong_upgrade_is_refused() {
         ("do not all reach", |plan| plan.steps.truncate(3)),
         ("fewer node rolls", |plan| plan.lower_bound = Some(2)),
         ("remains", |plan| {
-            plan.remaining = vec![remaining("a", &rules::kubelet_current::RULE)]
+            plan.remaining = vec![remaining("a", &rules::kubelet_current::RULE)];
         }),
     ];
     for (text, change) in changes {
@@ -145,7 +145,7 @@ fn a_wrong_rollback_is_refused() {
             plan.steps.push(Step {
                 number: 5,
                 ..plan.steps[3].clone()
-            })
+            });
         }),
     ];
     for (text, change) in changes {

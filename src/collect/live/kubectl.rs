@@ -29,6 +29,8 @@ async fn ask(program: &OsStr) -> Option<String> {
         // Some wrappers of kubectl ask the current context for its version first, which may be another cluster.
         .env("KUBECONFIG", if cfg!(windows) { "NUL" } else { "/dev/null" })
         .env_remove("KUBERNETES_SERVICE_HOST")
+        // A fifth of its time would go to collecting garbage.
+        .env("GOGC", "off")
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .stderr(Stdio::null())

@@ -58,7 +58,7 @@ fn sorted_labels(meta: &Meta) -> Vec<(String, String)> {
 }
 
 /// Why a node is virtual, if it has any of the signs.
-fn virtual_node(seen: &ObservedNode) -> Option<VirtualNode> {
+pub(super) fn virtual_node(seen: &ObservedNode) -> Option<VirtualNode> {
     let meta = &seen.meta;
     let version = seen.kubelet_version.as_deref().unwrap_or_default();
     if meta.has_annotation(labels::KWOK) {

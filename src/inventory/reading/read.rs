@@ -18,7 +18,7 @@ use crate::inventory::kube_proxy::KubeProxy;
 use crate::inventory::leases::live_leases;
 use crate::inventory::namespace::{COMPONENT_NAMESPACE, is_evidence_of_reading, is_openshift_control_plane};
 use crate::inventory::node::Node;
-use crate::inventory::observed::{Listing, Observed, ObservedPod, Origin, non_empty};
+use crate::inventory::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, non_empty};
 use crate::inventory::platform;
 use crate::inventory::unread::UnreadPod;
 
@@ -31,17 +31,21 @@ pub struct ReadOptions {
 /// Makes an inventory. There is one for every input, and it does not depend on the order of the objects.
 pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     let hosted = non_empty(observed.hosted.as_deref());
-    let mut nodes = match hosted {
-        // The listed nodes belong to the hosting cluster.
-        Some(_) => Vec::new(),
-        None => sorted_nodes(&observed, options),
-    };
+    // With a hosted control plane, the listed nodes belong to the hosting cluster.
+    let listed = observed.nodes.items().iter().filter(|_| hosted.is_none());
+    let (own, virtual_nodes): (Vec<_>, Vec<_>) = listed.partition(|node| nodes::virtual_node(node).is_none());
     let operators = match hosted {
         Some(_) => BTreeMap::new(),
         None => operators::operator_versions(observed.operators.items()),
     };
     let digests = Digests::of(observed.nodes.items());
-    let pods = pods_of(observed.pods.items(), hosted, &digests, &nodes, &operators);
+    let pods = pods_of(
+        observed.pods.items(),
+        hosted,
+        &digests,
+        &virtual_nodes,
+        &operators,
+    );
     let given = non_empty(observed.told_version.as_deref());
     // With a hosted control plane, `/version` is that of the hosting cluster.
     let versions = match (hosted, given) {
@@ -53,6 +57,20 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         Some(_) => None,
         None => live_leases(observed.leases.items()),
     };
+    let adopted = control_plane::adopted(&pods.counting, &answers, running);
+    let mut unread = unread_pods(&pods.counting, &answers, adopted);
+    let server_version = given
+        .map(str::to_owned)
+        .or_else(|| answers.first().map(|answer| answer.version.raw().to_owned()))
+        .or_else(|| versions.iter().map(|answer| answer.git_version.clone()).min());
+    let seen = seen_platforms(own, &pods, server_version.as_deref());
+    let (distribution, platform) = (platform::distribution(&seen), platform::platform(&seen));
+    let has_component_pod = !pods.counting.is_empty() || !pods.set_aside.is_empty();
+    let gaps = gaps_of_reading(&observed, has_component_pod, &operators);
+    let mut nodes = match (hosted, std::mem::take(&mut observed.nodes)) {
+        (None, Listing::Read { items, .. }) => sorted_nodes(items, options),
+        _ => Vec::new(),
+    };
     let instances = control_plane::instances(&Sources {
         pods: &pods.counting,
         answers: &answers,
@@ -60,19 +78,6 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         nodes: &nodes,
         operators: &operators,
     });
-
-    let adopted = control_plane::adopted(&pods.counting, &answers, running);
-    let mut unread = unread_pods(&pods.counting, &answers, adopted);
-    let server_version = given
-        .map(str::to_owned)
-        .or_else(|| answers.first().map(|answer| answer.version.raw().to_owned()))
-        .or_else(|| versions.iter().map(|answer| answer.git_version.clone()).min());
-    let seen = seen_platforms(&observed, hosted, &nodes, &pods, server_version.as_deref());
-    let (distribution, platform) = (platform::distribution(&seen), platform::platform(&seen));
-    let has_component_pod = !pods.counting.is_empty() || !pods.set_aside.is_empty();
-    let gaps = gaps_of_reading(&observed, has_component_pod, &operators);
-    // The kube-proxies can use the memory of the objects that are no longer needed.
-    observed.nodes = Listing::NotAsked;
     let stray_proxies = pair(&mut nodes, &pods);
     let answered = answers.iter().map(Answer::effective).collect();
     bound_nodes::settle(&mut nodes, &instances, answered);
@@ -105,10 +110,11 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
 }
 
 /// The nodes sorted by name, and then by all other fields.
-fn sorted_nodes(observed: &Observed, options: &ReadOptions) -> Vec<Node> {
-    let seen = observed.nodes.items().iter();
+fn sorted_nodes(seen: Vec<ObservedNode>, options: &ReadOptions) -> Vec<Node> {
+    // Each node can use the memory of the object before it.
+    let seen = seen.into_iter();
     let mut nodes: Vec<Node> = seen
-        .map(|seen| nodes::node(seen, options.pool_label.as_deref()))
+        .map(|seen| nodes::node(&seen, options.pool_label.as_deref()))
         .collect();
     nodes.sort_unstable_by(|a, b| {
         a.name
@@ -120,21 +126,10 @@ fn sorted_nodes(observed: &Observed, options: &ReadOptions) -> Vec<Node> {
 
 /// The evidence for platforms. For a hosted control plane, only its own pods are used.
 fn seen_platforms<'a>(
-    observed: &'a Observed,
-    hosted: Option<&str>,
-    nodes: &[Node],
+    mut nodes: Vec<&'a ObservedNode>,
     pods: &Pods<'a>,
     server: Option<&'a str>,
 ) -> platform::Seen<'a> {
-    let virtual_nodes: BTreeSet<&str> = nodes
-        .iter()
-        .filter(|node| node.virtual_node.is_some())
-        .map(|node| node.name.as_str())
-        .collect();
-    let seen = observed.nodes.items().iter();
-    let mut nodes: Vec<_> = seen
-        .filter(|node| hosted.is_none() && !virtual_nodes.contains(node.meta.name.as_str()))
-        .collect();
     nodes.sort_by(|a, b| a.meta.name.cmp(&b.meta.name));
     let counting = pods.counting.iter();
     let mut apiservers: Vec<_> = counting
@@ -175,14 +170,10 @@ fn pods_of<'a>(
     seen: &'a [ObservedPod],
     hosted: Option<&str>,
     digests: &Digests<'_>,
-    nodes: &[Node],
+    virtual_nodes: &[&ObservedNode],
     operators: &BTreeMap<Component, OperatorVersion>,
 ) -> Pods<'a> {
-    let virtual_nodes = nodes
-        .iter()
-        .filter(|node| node.virtual_node.is_some())
-        .map(|node| node.name.as_str())
-        .collect();
+    let virtual_nodes = virtual_nodes.iter().map(|node| node.meta.name.as_str()).collect();
     let reported = operators
         .iter()
         .filter(|(_, operator)| operator.version.is_some())

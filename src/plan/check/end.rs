@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use super::Broken;
 use super::flags;
-use super::state::{Host, Replay};
+use super::host::Host;
+use super::state::Replay;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Plan;

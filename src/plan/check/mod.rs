@@ -6,6 +6,7 @@
 
 mod end;
 mod flags;
+mod host;
 mod replay;
 mod rollback;
 mod state;

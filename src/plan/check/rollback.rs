@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 
 use super::Broken;
 use super::flags::{self, Skew};
-use super::state::{Host, Replay};
+use super::host::Host;
+use super::state::Replay;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Plan, Step, StepKind};
 use crate::policy::apiservers::Apiservers;

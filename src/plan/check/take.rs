@@ -4,7 +4,8 @@ use foldhash::HashSet;
 
 use super::Broken;
 use super::flags::{self, Skew};
-use super::state::{Host, Manager, Replay};
+use super::host::Host;
+use super::state::{Manager, Replay};
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Step, StepKind};
 use crate::policy::apiservers::Apiservers;
@@ -204,9 +205,9 @@ impl Replay<'_> {
             let hosts = self.hosts.iter().zip(is_rolled);
             hosts.filter_map(move |(host, &is_rolled)| (is_rolled == rolled).then_some(host))
         };
-        let pools: HashSet<&str> = hosts(true).filter_map(|host| self.whole_pool(host)).collect();
+        let pools: HashSet<&str> = hosts(true).filter_map(|host| host.whole_pool).collect();
         let left_out = hosts(false).find(|host| {
-            let is_in_pool = self.whole_pool(host).is_some_and(|pool| pools.contains(pool));
+            let is_in_pool = host.whole_pool.is_some_and(|pool| pools.contains(pool));
             let is_newer = host.kubelet.is_some_and(|kubelet| kubelet > step.to);
             is_in_pool && !is_newer && host.is_below(step.to, false)
         });

@@ -300,8 +300,10 @@ fn by_minor(
 
 /// Versions as reported, without duplicates.
 pub(super) fn raw<'a>(versions: impl Iterator<Item = &'a Version>) -> Vec<String> {
-    let versions: BTreeSet<&str> = versions.map(Version::raw).collect();
-    versions.into_iter().map(str::to_owned).collect()
+    // Thousands of nodes have a few versions, and `collect` would sort all of them first.
+    let mut distinct = BTreeSet::new();
+    distinct.extend(versions.map(Version::raw));
+    distinct.into_iter().map(str::to_owned).collect()
 }
 
 /// Names, sorted and without duplicates.

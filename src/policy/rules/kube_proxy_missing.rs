@@ -34,7 +34,8 @@ pub static RULE: Rule = Rule {
 };
 
 fn judge(context: &Context<'_>) -> Option<Evidence> {
-    if context.inventory.leaves_out(Resource::Pods) {
+    let all_have_one = context.judged_nodes().all(|node| !node.proxies.is_empty());
+    if all_have_one || context.inventory.leaves_out(Resource::Pods) {
         return None;
     }
     let dead = dead_on(context);

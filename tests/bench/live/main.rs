@@ -94,7 +94,7 @@ fn main() {
     fleet::measure(&plane, options.runs);
     watch::replay();
     println!("\nmaking {} nodes and {} pods …", options.nodes, options.pods);
-    plane.api().create(&cluster::objects(options.nodes, options.pods));
+    let _full = plane.scenario(cluster::objects(options.nodes, options.pods));
     large(&plane, &options);
     watch::latency(&plane);
     #[cfg(feature = "server")]
@@ -108,11 +108,25 @@ fn main() {
     }
     if let Some(nodes) = value("--grow-to").map(|nodes| nodes.parse::<usize>().unwrap()) {
         // Each new node gets only its kube-proxy.
-        plane.api().create(&cluster::objects(nodes, nodes)[2 * options.nodes..]);
-        let options = Options { nodes, pods: options.pods + nodes - options.nodes, json: false, ..options };
+        plane
+            .api()
+            .create(&cluster::objects(nodes, nodes)[2 * options.nodes..]);
+        let options = Options {
+            nodes,
+            pods: options.pods + nodes - options.nodes,
+            json: false,
+            ..options
+        };
         large(&plane, &options);
         for millis in [20, 100] {
-            slow(&plane, &options, Speed { round_trip: Duration::from_millis(millis), rate: None });
+            slow(
+                &plane,
+                &options,
+                Speed {
+                    round_trip: Duration::from_millis(millis),
+                    rate: None,
+                },
+            );
         }
     }
     if words.contains(&"--hold".to_owned()) {
@@ -123,7 +137,7 @@ fn main() {
 
 /// The start of the program: help, and the size of the binary.
 fn start_up() {
-    let binary = env!("CARGO_BIN_EXE_kubectl-skew");
+    let binary = &plugin();
     let [help] = contest(40, [&mut || run(Command::new(binary).arg("--help"))]);
     println!("help        {help}");
     println!(
@@ -238,7 +252,8 @@ fn slow(plane: &ControlPlane, options: &Options, speed: Speed) {
     let needed = needed(&plane.admin());
     let [least, skew, beside, nodes] = contest(
         options.runs,
-        [ &mut || run(&mut reader(&admin, &needed)),
+        [
+            &mut || run(&mut reader(&admin, &needed)),
             &mut || run(&mut skew(&admin)),
             &mut || run(&mut beside(options, &admin)),
             &mut || run(kubectl(&admin).args(["get", "nodes"])),
@@ -258,8 +273,13 @@ fn slow(plane: &ControlPlane, options: &Options, speed: Speed) {
     }
 }
 
+/// `SKEW_PLUGIN`, else the build of this benchmark, which is larger than the released one.
+fn plugin() -> PathBuf {
+    env::var_os("SKEW_PLUGIN").map_or(env!("CARGO_BIN_EXE_kubectl-skew").into(), PathBuf::from)
+}
+
 fn skew(kubeconfig: &Kubeconfig) -> Command {
-    build(Path::new(env!("CARGO_BIN_EXE_kubectl-skew")), kubeconfig)
+    build(&plugin(), kubeconfig)
 }
 
 fn beside(options: &Options, kubeconfig: &Kubeconfig) -> Command {
@@ -319,7 +339,7 @@ fn asked(kubeconfig: &Kubeconfig) -> String {
 /// The lists that a run needs, without the page that only showed that there are more pods.
 fn needed(kubeconfig: &Kubeconfig) -> Vec<String> {
     let mut first = requests(kubeconfig);
- first.retain(|path| path != "/version" && !path.contains("continue="));
+    first.retain(|path| path != "/version" && !path.contains("continue="));
     let is_pods = |path: &str| path.contains("/kube-system/pods");
     let selects = |path: &str| path.contains("Selector=") || path.contains("includeObject=");
     let is_selected = first.iter().any(|path| path.contains("includeObject="));

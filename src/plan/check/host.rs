@@ -1,0 +1,155 @@
+//! A node in a replay, with each of its kube-proxies.
+
+use super::flags::{self, Skew};
+use crate::inventory::Node;
+use crate::inventory::component::Component;
+use crate::inventory::version::Minor;
+
+/// A kube-proxy in the replay.
+pub(super) struct Pod {
+    pub(super) minor: Option<Minor>,
+    /// `None` for a static pod.
+    pub(super) workload: Option<usize>,
+    pub(super) bits: u8,
+    /// The distance from its kubelet if that is too large, else 0.
+    pub(super) distance: u16,
+}
+
+/// A node in the replay, or the place of a kube-proxy whose node is not listed.
+pub(super) struct Host<'a> {
+    pub(super) name: &'a str,
+    /// The node, if it is listed.
+    pub(super) node: Option<&'a Node>,
+    pub(super) kubelet: Option<Minor>,
+    /// The apiserver that the host is upgraded with while both run the same minor.
+    pub(super) own_apiserver: Option<Minor>,
+    /// The rules that the kubelet breaks.
+    pub(super) bits: u8,
+    pub(super) pods: Vec<Pod>,
+    pub(super) is_planned: bool,
+    pub(super) in_rollout: bool,
+    /// Its pool, if that is rolled as a whole.
+    pub(super) whole_pool: Option<&'a str>,
+    /// Whether an unread static kube-proxy makes it unknown if the host runs its apiserver's minor.
+    pub(super) is_unsure: bool,
+}
+
+impl Host<'_> {
+    pub(super) fn statics(&self) -> impl Iterator<Item = Minor> {
+        self.pods
+            .iter()
+            .filter(|pod| pod.workload.is_none())
+            .filter_map(|pod| pod.minor)
+    }
+
+    /// Whether one of its kube-proxies is a static pod.
+    pub(super) fn has_static(&self) -> bool {
+        self.pods.iter().any(|pod| pod.workload.is_none())
+    }
+
+    /// Whether the kubelet and all static kube-proxies are known to run that minor.
+    pub(super) fn runs_all_at(&self, minor: Minor) -> bool {
+        self.kubelet == Some(minor) && !self.is_unsure && self.statics().all(|own| own == minor)
+    }
+
+    /// Whether the kubelet and the static kube-proxies run the minor of the host's own apiserver.
+    pub(super) fn is_bound(&self, lo: Minor) -> bool {
+        let own = self.own_apiserver.map(|own| own.max(lo));
+        own.is_some_and(|own| self.runs_all_at(own))
+    }
+
+    /// Whether a roll to a minor changes anything. A kubelet never goes back; a static kube-proxy gets the minor of the
+    /// roll.
+    pub(super) fn differs_from(&self, minor: Minor) -> bool {
+        self.kubelet.is_some_and(|kubelet| {
+            kubelet < minor || (kubelet == minor && self.statics().any(|own| own != minor))
+        })
+    }
+
+    /// Sets the kubelet and the static kube-proxies to a minor.
+    pub(super) fn bring_to(&mut self, minor: Minor) {
+        self.kubelet = Some(minor);
+        self.is_unsure = false;
+        let statics = self.pods.iter_mut().filter(|pod| pod.workload.is_none());
+        for own in statics.filter_map(|pod| pod.minor.as_mut()) {
+            *own = minor;
+        }
+    }
+
+    /// Judges the host again. Returns the first component that breaks a new rule, with the rule. Pairs are checked only
+    /// if something on the host has moved. A bound host is judged by its own apiserver, so its kubelet and static
+    /// kube-proxies break nothing.
+    pub(super) fn judge(
+        &mut self,
+        skew: &mut Skew<'_>,
+        has_moved: bool,
+        is_exempt: bool,
+    ) -> Option<(Component, u8)> {
+        let mut added = None;
+        if !is_exempt {
+            let now = self.kubelet.map_or(0, |minor| skew.kubelet(minor));
+            if now & !self.bits != 0 {
+                added = Some((Component::Kubelet, now & !self.bits));
+            }
+            self.bits = now;
+        }
+        for pod in &mut self.pods {
+            let Some(minor) = pod.minor else { continue };
+            if is_exempt && pod.workload.is_none() {
+                continue;
+            }
+            let pair = match self.kubelet {
+                Some(kubelet) if has_moved => skew.pair(minor, kubelet),
+                _ => flags::of_pair(pod.bits),
+            };
+            let now = skew.kube_proxy(minor) | pair;
+            if now & !pod.bits != 0 && added.is_none() {
+                added = Some((Component::KubeProxy, now & !pod.bits));
+            }
+            pod.bits = now;
+        }
+        added
+    }
+
+    /// Stores the distance of each kube-proxy that is too far from the kubelet.
+    pub(super) fn note_distances(&mut self) {
+        for pod in &mut self.pods {
+            let is_apart = flags::of_pair(pod.bits) != 0;
+            let pair = pod.minor.zip(self.kubelet).filter(|_| is_apart);
+            pod.distance = pair.map_or(0, |(minor, kubelet)| minor.distance(kubelet));
+        }
+    }
+
+    /// Whether the distance of one of them has increased.
+    pub(super) fn is_pushed_apart(&self) -> bool {
+        let mut pods = self.pods.iter().filter(|pod| pod.distance != 0);
+        pods.any(|pod| {
+            let pair = pod.minor.zip(self.kubelet);
+            pair.is_some_and(|(minor, kubelet)| minor.distance(kubelet) > pod.distance)
+        })
+    }
+
+    /// The first component on it that is too far behind.
+    pub(super) fn behind(&self, is_exempt: bool) -> Option<Component> {
+        if !is_exempt && flags::is_behind(self.bits) {
+            return Some(Component::Kubelet);
+        }
+        let mut judged = self
+            .pods
+            .iter()
+            .filter(|pod| !is_exempt || pod.workload.is_some());
+        judged
+            .any(|pod| flags::is_behind(pod.bits))
+            .then_some(Component::KubeProxy)
+    }
+
+    /// Whether anything that a step may move is below a minor; `with_workloads` includes the kube-proxies of workloads.
+    pub(super) fn is_below(&self, minor: Minor, with_workloads: bool) -> bool {
+        let pods = self
+            .pods
+            .iter()
+            .filter(|pod| with_workloads || pod.workload.is_none());
+        let mut minors = self.kubelet.into_iter().chain(pods.filter_map(|pod| pod.minor));
+        minors.any(|own| own < minor)
+    }
+}
