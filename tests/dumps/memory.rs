@@ -125,7 +125,12 @@ fn json_files() -> Vec<(&'static str, Vec<u8>)> {
     let kinds = list("List", 500_000, |_| "{\"kind\":\"Node\"}".to_owned());
     let unlisted = list("", 300_000, |index| node(index).replace("\"kind\":\"Node\",", ""));
     let keys = numbered(4_000_000, |index| format!("\"k{index}\":1,"));
+    let roles = numbered(500_000, |index| {
+        format!("\"node-role.kubernetes.io/{index}\":\"\",")
+    });
+    let roles = node(0).replace("\"name\"", &format!("\"labels\":{{{roles}\"x\":\"\"}},\"name\""));
     vec![
+        ("roles.json", roles.into_bytes()),
         ("empty-items.json.gz", gzip(empty.as_bytes())),
         ("kinds-alone.json.gz", gzip(kinds.as_bytes())),
         ("nodes.json", list("NodeList", 300_000, node).into_bytes()),

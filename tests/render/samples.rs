@@ -183,14 +183,14 @@ fn limit() -> Limit {
 
 fn finding(rule: &'static Rule, severity: Severity, component: Component, nodes: &[&str]) -> FindingRow {
     let group = Group {
-        minor: minor(31),
-        distance: 5,
+        minor: minor(30),
+        distance: 6,
         limit: limit(),
         within: minor(33),
-        fails_from: Some(minor(35)),
+        fails_from: Some(minor(34)),
         subjects: texts(nodes).into_iter().map(Subject::Node).collect(),
         count: nodes.len(),
-        versions: texts(&["v1.31.6"]),
+        versions: texts(&["v1.30.6"]),
     };
     let evidence = match rule.allows {
         Allows::ByTable(Component::Kubelet, _) => Evidence::Pair(Pair {
@@ -204,8 +204,8 @@ fn finding(rule: &'static Rule, severity: Severity, component: Component, nodes:
         }),
         Allows::ByTable(_, Side::Newer) => Evidence::Newer(Newer {
             component,
-            oldest: minor(36),
-            newest: minor(37),
+            oldest: minor(34),
+            newest: minor(35),
             groups: vec![group],
             judged: 20,
             back_to: None,
@@ -243,6 +243,32 @@ fn finding(rule: &'static Rule, severity: Severity, component: Component, nodes:
         fails_gate: severity == Severity::Blocker,
         evidence,
     }
+}
+
+/// Divides the nodes of each finding by the minors in their rows, as the engine does.
+fn by_minor(mut report: Report) -> Report {
+    for finding in &mut report.findings {
+        let (Evidence::Behind(Behind { groups, .. }) | Evidence::Newer(Newer { groups, .. })) =
+            &mut finding.evidence
+        else {
+            continue;
+        };
+        let first = groups.remove(0);
+        let mut rows: Vec<&NodeRow> = report.nodes.iter().collect();
+        rows.retain(|row| finding.nodes.binary_search(&row.name).is_ok());
+        rows.sort_by_key(|row| row.kubelet.minor);
+        for rows in rows.chunk_by(|one, other| one.kubelet.minor == other.kubelet.minor) {
+            let own = rows[0].kubelet.minor.unwrap();
+            groups.push(Group {
+                minor: own,
+                distance: own.distance(minor(36)),
+                subjects: rows.iter().map(|row| Subject::Node(row.name.clone())).collect(),
+                count: rows.len(),
+                ..first.clone()
+            });
+        }
+    }
+    report
 }
 
 fn step(kind: StepKind, from: u16, to: u16, nodes: &[&str], reason: Reason) -> Step {
@@ -453,7 +479,7 @@ pub(crate) fn blocked() -> Report {
         },
     );
     mend.kube_proxy_of = texts(&["gpu-a-7"]).into();
-    Report {
+    by_minor(Report {
         server_version: Some("v1.34.3".to_owned()),
         target: Some(target(37)),
         verdict: Verdict::Blocked,
@@ -563,7 +589,7 @@ pub(crate) fn blocked() -> Report {
             })
             .collect(),
         ..ready()
-    }
+    })
 }
 
 /// Nodes whose kubelets report an invalid version.
@@ -993,5 +1019,5 @@ pub(crate) fn large(nodes: usize) -> Report {
         &all,
     )];
     report.path.clear();
-    report
+    by_minor(report)
 }
