@@ -107,7 +107,10 @@ fn join(model: &Model<'_>, time: usize, part: usize, places: &Places, phases: &m
                     model.may_change(piece_of, time, (place, &units[phase]), (place, &units[phase + 1]))
                 });
                 let last = &units[later];
+                // With `--keep-rollback`, an update may remove the reason for which the roll was needed.
+                let cost = |units| model.roll_cost(piece_of, time, (place, units), to, 1);
                 !moves_between
+                    && cost(last) <= cost(&units[from])
                     && may_stay
                     && model.may_change(piece_of, time, (place, last), (Some(to), last))
             };

@@ -170,3 +170,25 @@ fn of_the_sets_with_the_fewest_windows_the_one_with_the_fewest_updates_is_taken(
         .verify();
     }
 }
+
+#[test]
+fn a_roll_is_not_delayed_until_it_is_no_longer_needed() {
+    let nodes = vec![
+        TestNode::new(26, vec![(25, Some(1)), (23, Some(0))]),
+        TestNode::new(23, vec![(24, Some(0))]),
+    ];
+    let ways = Ways {
+        finish: true,
+        keep_rollback: true,
+        ..Ways::default()
+    };
+    World {
+        lo: 27,
+        hi: 28,
+        target: 31,
+        nodes,
+        managers: vec![27],
+        ways,
+    }
+    .verify();
+}
