@@ -101,11 +101,11 @@ impl<'a> Alone<'a> {
                     .left(&self.piece, state.place, &self.units(state.unit), self.model.last);
             self.model.scale.before_windows(cost) <= at_most.before_windows
         };
-        let mut spans = states.iter().any(is_reached).then(|| seen.spans())?;
-        // Only rolls and updates that are necessary are of interest, not those that are possible.
-        let (least, few) = self.bound.at(0, start.unit, start.place);
-        let updates = updates_of(few, self.model.scale.before_windows(least));
-        let rolls = self.rolls(&State { cost: least, ..start });
+        // Only the rolls and updates that every way has are necessary.
+        states.retain(is_reached);
+        let rolls = states.iter().map(|state| self.rolls(state)).min()?;
+        let updates = states.iter().map(|state| state.updates).min()?;
+        let mut spans = seen.spans();
         spans.rolls.truncate(usize::try_from(rolls).unwrap_or(usize::MAX));
         spans
             .updates

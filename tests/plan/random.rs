@@ -192,3 +192,21 @@ fn a_roll_is_not_delayed_until_it_is_no_longer_needed() {
     }
     .verify();
 }
+
+#[test]
+fn a_roll_that_would_help_only_one_of_two_daemon_sets_needs_no_window() {
+    let nodes = vec![TestNode::new(24, vec![(29, Some(1)), (28, Some(0))])];
+    let ways = Ways {
+        habit: Some(Habit::MovesNodes),
+        ..Ways::default()
+    };
+    World {
+        lo: 25,
+        hi: 25,
+        target: 32,
+        nodes,
+        managers: Vec::new(),
+        ways,
+    }
+    .verify();
+}

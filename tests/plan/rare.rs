@@ -316,3 +316,25 @@ fn a_limit_that_begins_with_the_hop_needs_an_update_of_several_minors() {
         ["kubeProxy kube-proxy 1.31 → 1.34 [a]", "hop 1.34 → 1.35"]
     );
 }
+
+#[test]
+fn a_manager_that_is_out_of_policy_today_is_upgraded_for_that_reason() {
+    let mut inventory = cluster(34, vec![node("a", 34)]);
+    inventory
+        .instances
+        .push(instance(Component::KubeScheduler, "s", 32));
+    assert_eq!(
+        summary(&upstream(&inventory, 34)),
+        ["controlPlane kube-scheduler 1.32 → 1.34"]
+    );
+}
+
+#[test]
+fn the_obstacle_is_the_node_that_cannot_move_and_not_one_that_could() {
+    let mut stuck = with_daemon_set("b", 31, 34);
+    stuck
+        .proxies
+        .extend(with_unread_proxy("b", 31, Unread::Required).proxies);
+    let made = upstream(&cluster(34, vec![with_daemon_set("a", 31, 34), stuck]), 35);
+    assert_eq!(made.obstacle.unwrap().object.as_deref(), Some("b"));
+}

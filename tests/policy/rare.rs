@@ -132,3 +132,25 @@ fn there_is_no_way_back_without_a_server_version_or_without_pods() {
     inventory.gaps.push(refused(Resource::Pods));
     assert_eq!(planned(&inventory), Planned::None(NoPlan::PodsNotRead));
 }
+
+#[test]
+fn on_the_path_a_manager_keeps_emulating_until_its_binary_is_reached() {
+    let mut inventory = cluster("v1.34.0", vec![node("a", "v1.34.0")]);
+    let scheduler = instance(Component::KubeScheduler, "cp", "v1.36.0");
+    inventory.instances.push(Instance {
+        emulated: Some(m(35)),
+        ..scheduler
+    });
+    let question = question("1.35");
+    let hops = path::path(
+        &inventory,
+        &Policy::upstream(),
+        &question,
+        &judged(&inventory, &question),
+        None,
+    );
+    assert!(
+        matches!(&hops[0].resolved[..], [key] if key.contains("scheduler-newer")),
+        "{hops:?}"
+    );
+}
