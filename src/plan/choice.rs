@@ -251,6 +251,8 @@ impl<'a> Chooser<'a> {
                 before_windows: target.before_windows.saturating_sub(others),
                 updates: match target.updates {
                     u32::MAX => u32::MAX,
+                    // With more rolls than their least, the other units may need fewer updates.
+                    updates if target.before_windows > lowest.counts.before_windows => updates,
                     updates => updates.saturating_sub(lowest.counts.updates - own),
                 },
             };

@@ -210,3 +210,49 @@ fn a_roll_that_would_help_only_one_of_two_daemon_sets_needs_no_window() {
     }
     .verify();
 }
+
+#[test]
+fn another_roll_may_save_updates_of_both_daemon_sets() {
+    let nodes = vec![TestNode {
+        server: Some(27),
+        ..TestNode::new(26, vec![(25, Some(0)), (25, Some(1))])
+    }];
+    let ways = Ways {
+        finish: true,
+        keep_rollback: true,
+        habit: Some(Habit::KeepsPairsNear(1)),
+        ..Ways::default()
+    };
+    World {
+        lo: 26,
+        hi: 27,
+        target: 29,
+        nodes,
+        managers: Vec::new(),
+        ways,
+    }
+    .verify();
+}
+
+#[test]
+fn a_server_under_two_daemon_sets_needs_no_time_of_its_own() {
+    let server = TestNode {
+        server: Some(24),
+        ..TestNode::new(23, vec![(21, Some(1)), (21, Some(0))])
+    };
+    let nodes = vec![TestNode::new(23, vec![(21, Some(0)), (23, None)]), server];
+    let ways = Ways {
+        keep_rollback: true,
+        habit: Some(Habit::KeepsPairsNear(1)),
+        ..Ways::default()
+    };
+    World {
+        lo: 24,
+        hi: 24,
+        target: 30,
+        nodes,
+        managers: Vec::new(),
+        ways,
+    }
+    .verify();
+}
