@@ -86,7 +86,9 @@ pub(super) fn reporting_compatibility(versions: &[VersionAnswer]) -> Vec<Minor> 
         reported.is_some_and(|(major, minor)| emulation::of_numbers(major, minor).is_some())
     });
     let versions = reporting.filter_map(|answer| answer.git_version.parse::<Version>().ok());
-    versions.map(|version| version.minor()).collect()
+    let mut minors: Vec<Minor> = versions.map(|version| version.minor()).collect();
+    minors.sort_unstable();
+    minors
 }
 
 /// The minor that servers with the same binary emulate; if they differ, the oldest.
