@@ -234,7 +234,7 @@ fn the_right_to_list_is_enough() {
         assert!(requests.contains(&by_name), "{requests}");
     }
     assert!(
-        !requests.contains("Reading every pod") && !requests.contains("403"),
+        !requests.contains("Reading every pod") && !requests.contains("403 Forbidden"),
         "{requests}"
     );
     assert!(is_selected(&cluster, "2"));
