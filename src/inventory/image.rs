@@ -217,11 +217,15 @@ impl Reference<'_> {
 
 /// Whether an image reference names a component. Only such images of a node are kept.
 pub fn names_component(reference: impl AsRef<[u8]>) -> bool {
-    // A cluster has hundreds of thousands of references, and those of components contain one of these words.
-    static WORDS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| ["kube", "cloud"].map(Finder::new));
     let reference = reference.as_ref();
-    WORDS.iter().any(|word| word.find(reference).is_some())
+    may_name_component(reference)
         && std::str::from_utf8(reference).is_ok_and(|text| Reference::parse(text).runs().is_some())
+}
+
+/// Whether there may be such a reference in these bytes. A cluster has hundreds of thousands of references.
+pub(crate) fn may_name_component(bytes: &[u8]) -> bool {
+    static WORDS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| ["kube", "cloud"].map(Finder::new));
+    WORDS.iter().any(|word| word.find(bytes).is_some())
 }
 
 fn without_architecture(name: &str) -> &str {
@@ -426,5 +430,13 @@ mod tests {
             assert!(row.source.starts_with("https://"), "{}", row.path);
             assert!(names_component(row.path), "{}", row.path);
         }
+    }
+
+    #[test]
+    fn only_well_known_names_are_known_paths() {
+        let known = Reference::parse("a.example/acme-cloud-controller-manager:v1").known_path();
+        assert_eq!(known.as_deref(), Some("other-cloud-controller-manager"));
+        assert!(names_component("kube-proxy:v1.36.0") && !names_component("kube-dns:v1"));
+        assert!(!may_name_component(b"coredns:v1"));
     }
 }

@@ -11,13 +11,13 @@ use super::answer::Answer;
 use super::collected::{Collected, MOST_BYTES, MOST_KEPT};
 use super::encoding::Encoding;
 use super::request::{Requests, Tries, encoded};
-use super::table::TableReader;
 use super::{json_head, log};
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::size::HeapSize;
 use crate::collect::wire::json;
 use crate::collect::wire::proto;
 use crate::collect::wire::proto::list::{ListReader, Part};
+use crate::collect::wire::table::TableReader;
 use crate::inventory::read_gap::UnreadableObject;
 
 /// A page in JSON is held in memory. 500 objects are a few megabytes, so a larger page is an error.

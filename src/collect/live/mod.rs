@@ -29,7 +29,6 @@ mod selection;
 #[cfg(test)]
 mod selection_tests;
 mod store;
-mod table;
 mod version;
 mod watch;
 

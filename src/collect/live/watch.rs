@@ -209,3 +209,20 @@ async fn watch(
         (false, _) => Err(WatchError::Invalid),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_selection_of_pods_is_made_again_after_five_minutes() {
+        let needs_list = |pods, seconds| {
+            let mut watches = Watches::new(Observed::default(), Vec::new(), pods, Instant::now());
+            watches.rounds = seconds / ROUND.as_secs();
+            watches.needs_list()
+        };
+        let some = || Query::Labelled("app!=net".to_owned());
+        assert!(!needs_list(some(), 299) && needs_list(some(), 300));
+        assert!(!needs_list(Query::All, 300));
+    }
+}

@@ -2,6 +2,7 @@
 
 use bytes::Bytes;
 use jiff::Timestamp;
+use prost::Message as _;
 use serde::Serialize;
 
 use crate::collect::wire::objects::{
@@ -95,7 +96,7 @@ pub(super) fn node(node: &ObservedNode) -> Item {
             kubelet_version: filled(node.kubelet_version.as_ref()),
             operating_system: filled(node.os.as_ref()),
         },
-        images: images.collect(),
+        images: images.map(|image| image.encode_to_vec().into()).collect(),
     };
     let spec = NodeSpec {
         unschedulable: node.cordoned,

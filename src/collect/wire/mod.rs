@@ -10,13 +10,14 @@
 //!
 //! [`objects`] defines each field once, for both encodings, and [`values`] the types of fields. [`proto`] and [`json`]
 //! split an object into its members without decoding them; [`read`] decodes the members that are needed. [`event`] splits
-//! a watch. `live` and `dump` provide the bytes.
+//! a watch, and [`table`] reads the names of pods. `live` and `dump` provide the bytes.
 
 pub mod event;
 pub mod json;
 pub(crate) mod objects;
 pub mod proto;
 mod read;
+pub mod table;
 pub(crate) mod values;
 
 pub use read::{SeenLease, SeenNode, SeenPod, undecodable};

@@ -121,9 +121,27 @@ pub(crate) struct NodeStatus {
     #[prost(message, required, tag = "7")]
     #[serde(deserialize_with = "or_default")]
     pub(crate) node_info: NodeSystemInfo,
-    #[prost(message, repeated, tag = "8")]
-    #[serde(deserialize_with = "list", skip_serializing_if = "Vec::is_empty")]
-    pub(crate) images: Vec<ContainerImage>,
+    /// Each is a [`ContainerImage`] in protobuf. They are most of a Node, and only a few have to be decoded.
+    #[prost(bytes = "bytes", repeated, tag = "8")]
+    #[serde(with = "images", skip_serializing_if = "Vec::is_empty")]
+    pub(crate) images: Vec<Bytes>,
+}
+
+mod images {
+    use serde::{Deserializer, Serializer};
+
+    use super::{Bytes, ContainerImage, Message, list};
+    use crate::inventory::image::names_component;
+
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<Bytes>, D::Error> {
+        let mut images: Vec<ContainerImage> = list(from)?;
+        images.retain(|image| image.names.iter().any(names_component));
+        Ok(images.iter().map(|image| image.encode_to_vec().into()).collect())
+    }
+
+    pub(super) fn serialize<S: Serializer>(images: &[Bytes], into: S) -> Result<S::Ok, S::Error> {
+        into.collect_seq(images.iter().cloned().flat_map(ContainerImage::decode))
+    }
 }
 
 /// A condition of a Node or a ClusterOperator; the numbers are those of a Node's.

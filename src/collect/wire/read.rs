@@ -12,7 +12,7 @@ use super::objects::{
 };
 use super::values::{Entry, Time};
 use crate::inventory::component_pod::may_be_component;
-use crate::inventory::image::names_component;
+use crate::inventory::image::{may_name_component, names_component};
 use crate::inventory::labels::{Wanted, is_virtual_taint};
 use crate::inventory::namespace::is_component_namespace;
 use crate::inventory::observed::{
@@ -131,7 +131,7 @@ impl<E: Encoded> Members<E> {
                 .iter()
                 .find(|address| address.r#type == "Hostname")
                 .and_then(|address| text(&address.address)),
-            images: images.iter().filter_map(component_image).collect(),
+            images: images.into_iter().filter_map(component_image).collect(),
         };
         node.shrink();
         let heartbeats = conditions.iter().filter_map(|it| it.last_heartbeat_time);
@@ -361,7 +361,8 @@ fn container_status(status: &ContainerStatus) -> observed::ContainerStatus {
 }
 
 /// The names of an image, if they connect a digest with a tag of a component's image.
-fn component_image(image: &ContainerImage) -> Option<Vec<String>> {
+fn component_image(encoded: Bytes) -> Option<Vec<String>> {
+    let image = may_name_component(&encoded).then(|| ContainerImage::decode(encoded).ok())??;
     let is_digest = |name: &Bytes| name.contains(&b'@');
     let names = || image.names.iter();
     let is_kept = names().any(names_component) && names().any(is_digest) && !names().all(is_digest);

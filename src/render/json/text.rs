@@ -15,7 +15,9 @@ pub struct Text(pub(super) String);
 
 impl Serialize for Text {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.0.contains(escape::is_hostile) || has_command(&self.0) {
+        // Most texts are names and versions.
+        let is_word = !self.0.starts_with(':') && self.0.bytes().all(|byte| matches!(byte, b'$'..=b'~'));
+        if !is_word && (self.0.contains(escape::is_hostile) || has_command(&self.0)) {
             serde_saphyr::DoubleQuoted(&self.0).serialize(serializer)
         } else {
             serializer.serialize_str(&self.0)

@@ -1,14 +1,16 @@
-//! The live decoder: objects, lists and watches of Nodes, Pods and Leases, in protobuf and JSON.
+//! The live decoder: objects, lists, tables and watches of Nodes, Pods and Leases, in protobuf and JSON.
 
 #![no_main]
 
 use kubectl_skew::collect::wire::event::{Change, EventReader, Object};
 use kubectl_skew::collect::wire::proto::list::{ListReader, Part};
+use kubectl_skew::collect::wire::table::TableReader;
 use kubectl_skew::collect::wire::{SeenPod, json, proto};
 use kubectl_skew::inventory::labels::Wanted;
 use kubectl_skew::inventory::observed::{Listing, Observed};
 
 libfuzzer_sys::fuzz_target!(|body: &[u8]| {
+    assert_eq!(table(body, 61), table(body, usize::MAX));
     let wanted = &Wanted::default();
     let (mut nodes, mut pods, mut leases) = (Vec::new(), Vec::new(), Vec::new());
     for object in objects(body) {
@@ -39,6 +41,15 @@ libfuzzer_sys::fuzz_target!(|body: &[u8]| {
         });
     }
 });
+
+/// The names in the body as a Table, which arrives in pieces of this size.
+fn table(body: &[u8], size: usize) -> Option<Vec<String>> {
+    let (mut reader, mut names) = (TableReader::default(), Vec::new());
+    for chunk in body.chunks(size) {
+        reader.push(chunk, |name, _| names.push(name.to_owned())).ok()?;
+    }
+    reader.finish().ok().map(|()| names)
+}
 
 /// The body as one object, as a list, and as a watch.
 fn objects(body: &[u8]) -> Vec<Object> {

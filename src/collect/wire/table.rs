@@ -5,6 +5,7 @@ use std::borrow::Cow;
 
 use bytes::{Buf as _, BytesMut};
 use serde::Deserialize;
+use serde::de::{Deserializer, SeqAccess, Visitor};
 use serde_json::value::RawValue;
 
 /// The head has three kilobytes, and a row a hundred bytes.
@@ -35,7 +36,35 @@ struct Column {
 #[derive(Deserialize)]
 struct Row<'a> {
     #[serde(borrow)]
-    cells: Vec<&'a RawValue>,
+    cells: Cells<'a>,
+}
+
+/// The first cells of a row, without an allocation. A table of pods has nine columns.
+#[derive(Default)]
+struct Cells<'a>([&'a str; 12]);
+
+impl<'de: 'a, 'a> Deserialize<'de> for Cells<'a> {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        from.deserialize_seq(Self::default())
+    }
+}
+
+impl<'de: 'a, 'a> Visitor<'de> for Cells<'a> {
+    type Value = Self;
+
+    fn expecting(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("a list of cells")
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(mut self, mut list: A) -> Result<Self, A::Error> {
+        let mut places = self.0.iter_mut();
+        while let Some(cell) = list.next_element::<&RawValue>()? {
+            if let Some(place) = places.next() {
+                *place = cell.get();
+            }
+        }
+        Ok(self)
+    }
 }
 
 #[derive(Deserialize)]
@@ -43,7 +72,7 @@ struct Text<'a>(#[serde(borrow)] Cow<'a, str>);
 
 /// Why an answer is not a table of pods.
 #[derive(Debug, thiserror::Error)]
-pub(super) enum NoTable {
+pub enum NoTable {
     #[error(transparent)]
     Json(#[from] serde_json::Error),
     #[error("it is not a whole Table")]
@@ -54,8 +83,9 @@ pub(super) enum NoTable {
     Nameless,
 }
 
+/// Reads one page.
 #[derive(Default)]
-pub(super) struct TableReader {
+pub struct TableReader {
     buffer: BytesMut,
     /// The columns of name and node, once the head is read.
     columns: Option<(usize, usize)>,
@@ -65,7 +95,7 @@ pub(super) struct TableReader {
 impl TableReader {
     /// Adds the next bytes, and calls `each` with the name and the node of every whole row. Returns the token of the
     /// next page when the head has arrived.
-    pub(super) fn push(
+    pub fn push(
         &mut self,
         chunk: &[u8],
         mut each: impl FnMut(&str, Option<&str>),
@@ -76,17 +106,22 @@ impl TableReader {
         } else {
             None
         };
-        while let Some(length) = self.row(&mut each)? {
-            self.buffer.advance(length);
+        // The last character may be incomplete. A text is checked once here, and not again for each cell.
+        let text = std::str::from_utf8(&self.buffer)
+            .unwrap_or_else(|_| self.buffer.utf8_chunks().next().map_or("", |chunk| chunk.valid()));
+        let mut rest = text;
+        while let Some(after) = self.row(rest, &mut each)? {
+            rest = after;
             self.has_rows = true;
         }
+        self.buffer.advance(text.len() - rest.len());
         (self.buffer.len() <= LARGEST)
             .then_some(token)
             .ok_or(NoTable::Incomplete)
     }
 
     /// An error unless only the end of the table is left.
-    pub(super) fn finish(self) -> Result<(), NoTable> {
+    pub fn finish(self) -> Result<(), NoTable> {
         let rest: Vec<u8> = self
             .buffer
             .into_iter()
@@ -117,31 +152,29 @@ impl TableReader {
         Ok(head.metadata.r#continue)
     }
 
-    /// Reads the next row and returns its length; `None` if no whole row follows.
-    fn row(&self, each: &mut impl FnMut(&str, Option<&str>)) -> Result<Option<usize>, NoTable> {
-        let before = if self.has_rows { b"," } else { b"[" };
-        let rest = self.buffer.trim_ascii_start().strip_prefix(before);
-        let rest = rest.filter(|rest| rest.trim_ascii_start().starts_with(b"{"));
+    /// Reads the next row and returns the text after it; `None` if no whole row follows.
+    fn row<'a>(
+        &self,
+        text: &'a str,
+        each: &mut impl FnMut(&str, Option<&str>),
+    ) -> Result<Option<&'a str>, NoTable> {
+        let before = if self.has_rows { ',' } else { '[' };
+        let rest = text.trim_ascii_start().strip_prefix(before);
+        let rest = rest.filter(|rest| rest.trim_ascii_start().starts_with('{'));
         let (Some((name, node)), Some(rest)) = (self.columns, rest) else {
             return Ok(None);
         };
-        let mut rows = serde_json::Deserializer::from_slice(rest).into_iter::<Row<'_>>();
+        let mut rows = serde_json::Deserializer::from_str(rest).into_iter::<Row<'_>>();
         // A row that stays unreadable is found by the limit of the buffer, or at the end.
         let Some(Ok(row)) = rows.next() else {
             return Ok(None);
         };
-        let text = |column: usize| {
-            Some(
-                serde_json::from_str::<Text<'_>>(row.cells.get(column)?.get())
-                    .ok()?
-                    .0,
-            )
-        };
+        let text = |column: usize| Some(serde_json::from_str::<Text<'_>>(row.cells.0.get(column)?).ok()?.0);
         let name = text(name)
             .filter(|name| !name.is_empty())
             .ok_or(NoTable::Nameless)?;
         each(&name, text(node).as_deref().filter(|node| *node != "<none>"));
-        Ok(Some(self.buffer.len() - rest.len() + rows.byte_offset()))
+        Ok(Some(&rest[rows.byte_offset()..]))
     }
 }
 
@@ -170,7 +203,7 @@ mod tests {
     fn names_and_nodes_are_found_by_their_columns() {
         let text = format!(
             r#"{{"kind":"Table","apiVersion":"meta.k8s.io/v1","metadata":{{"resourceVersion":"7","continue":"x","remainingItemCount":3}},
-            {COLUMNS},"rows":[{{"cells":["a-1",3,"n1"],"object":null}},{{"cells":["b",null,"<none>"]}},{{"cells":["c",[1,{{}}]]}}]}}"#
+            {COLUMNS},"rows":[{{"cells":["a-1",3,"n1"],"object":null}},{{"cells":["b","é","<none>"]}},{{"cells":["c",[1,{{}}]]}}]}}"#
         );
         let rows = [r#"a-1 on Some("n1")"#, "b on None", "c on None"].map(str::to_owned);
         assert_eq!(read(&text), Ok(("x".to_owned(), rows.to_vec())));
