@@ -1,6 +1,7 @@
 //! `kubectl skew` without a command: judges one cluster once, or starts the mode that the flags ask for.
 
 use clap::ArgMatches;
+use clap::parser::ValueSource;
 
 use super::flags::CommandLine;
 use super::message::{self, Failure};
@@ -10,6 +11,15 @@ use super::{fleet, memory, output, request, show, stages};
 
 /// Judges the cluster that the flags name, shows the report and returns the exit code of the gate.
 pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result<u8, Failure> {
+    let watches = flags.output.watch || flags.output.until.is_some();
+    let is_single = !(watches || flags.output.interactive || flags.fleet.is_asked_for());
+    // The default is for one report; the other modes keep several.
+    if is_single || matches.value_source("max_memory") == Some(ValueSource::CommandLine) {
+        if flags.output.interactive {
+            return Err(usage("--max-memory cannot be used with -i".to_owned()));
+        }
+        memory::limit(flags.dumps.max_memory);
+    }
     if flags.output.interactive {
         #[cfg(feature = "tui")]
         return super::interactive::run(flags, matches, is_example);
@@ -19,7 +29,6 @@ pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -
                 .hint("leave -i out for the table"),
         );
     }
-    let watches = flags.output.watch || flags.output.until.is_some();
     if watches {
         check_watch(flags, is_example)?;
     }
@@ -34,7 +43,6 @@ pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -
     if watches {
         return super::watch::watch(&reading, judging, &showing, flags.output.until);
     }
-    memory::limit(flags.dumps.max_memory);
     let collected = match sources::collect(&reading) {
         Ok(collected) => collected,
         Err(Uncollected::Unreachable(failure)) if judging.best_effort => {

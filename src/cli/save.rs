@@ -47,7 +47,9 @@ pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_
         // The same values, escaped so that a terminal can show them safely.
         let mut escaped = escape::escaping(escape::json, &mut lines);
         snapshot::save(&observed, redact, &mut escaped)?;
-        escaped.flush()
+        escaped.flush()?;
+        drop(escaped);
+        lines.finish()
     };
     if is_stdout {
         output::stream(&content)?;

@@ -380,3 +380,12 @@ fn a_report_that_outgrows_the_memory_is_an_error_that_says_what_to_type() {
     let allowed = judge(file.path(), &["--target=1.56", "-q", "--max-memory=400"]);
     assert!(allowed.exit == Some(2) && allowed.peak > MAX_PEAK, "{allowed:?}");
 }
+
+#[test]
+fn a_limit_that_was_typed_is_never_ignored() {
+    let file = cluster(5_000, "");
+    for (mode, said) in [("--each", "more than 7 MiB"), ("-i", "cannot be used with -i")] {
+        let run = judge(file.path(), &[mode, "--max-memory=7"]);
+        assert!(run.exit == Some(1) && run.stderr.contains(said), "{run:?}");
+    }
+}
