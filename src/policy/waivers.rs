@@ -241,6 +241,7 @@ fn is_all_on(evidence: &Evidence, nodes: &BTreeSet<String>) -> bool {
     match evidence {
         Evidence::Behind(behind) => all(&behind.groups),
         Evidence::Newer(newer) => all(&newer.groups),
+        Evidence::MustGoFirst(first) => all(&first.newer.groups),
         Evidence::Spread(spread) => spread
             .instances
             .iter()

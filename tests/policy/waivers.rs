@@ -11,7 +11,7 @@ use kubectl_skew::render::{Format, Style, aside, render, sentences};
 use kubectl_skew::report::Report;
 use proptest::prelude::*;
 
-use crate::fixtures::{cluster, node, question};
+use crate::fixtures::{cluster, kube_proxy, node, question, with_proxy};
 use crate::properties::{a_policy, a_question, inventory, report};
 
 const CURRENT: &str = "version-skew/kubelet-current";
@@ -276,4 +276,47 @@ fn a_waiver_for_nodes_does_not_cover_a_finding_without_nodes() {
         &question,
     );
     assert!(!judged.accepted.covers(&judged.findings[0]));
+}
+
+#[test]
+fn a_waiver_for_one_pair_is_about_no_other() {
+    let pair = |node: &str| format!("version-skew/kube-proxy-kubelet/{node}");
+    let nodes = ["a", "b"].map(|name| with_proxy(node(name, "v1.36.0"), "v1.32.0"));
+    let list = ["2026-12-31", "2026-01-01"].map(|until| waiver(&pair("a"), &[], until));
+    let found = evaluate(
+        &cluster("v1.36.0", nodes.into()),
+        &Policy::upstream(),
+        &accepting(question(""), list.into()),
+    );
+    let is_about = |index: usize, node| {
+        found.accepted.waivers[index].is_about(&rules::kube_proxy_kubelet::RULE, &pair(node))
+    };
+    assert!(is_about(0, "a") && !is_about(0, "b") && !is_about(1, "a"));
+    assert_eq!(found.accepted.waivers[0].nodes, ["a"]);
+}
+
+#[test]
+fn a_waiver_for_nodes_does_not_cover_a_pod_without_a_node() {
+    for (key, proxy, rollback) in [
+        ("version-skew/kube-proxy-behind", "v1.32.0", false),
+        ("rollback/kube-proxy-first", "v1.36.0", true),
+    ] {
+        let mut inventory = cluster("v1.36.0", vec![with_proxy(node("a", "v1.35.0"), proxy)]);
+        inventory.stray_proxies.push(kube_proxy(None, proxy));
+        for nodes in [&[][..], &["a"]] {
+            let question = accepting(
+                Question {
+                    rollback,
+                    ..question("")
+                },
+                vec![waiver(key, nodes, "2026-12-31")],
+            );
+            let found = evaluate(&inventory, &Policy::upstream(), &question);
+            assert_eq!(
+                found.accepted.covers(&found.findings[0]),
+                nodes.is_empty(),
+                "{key} {nodes:?}"
+            );
+        }
+    }
 }
