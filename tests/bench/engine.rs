@@ -4,6 +4,7 @@
 #![expect(clippy::print_stderr, reason = "what was measured is for the reader")]
 
 use std::fmt;
+use std::time::Instant;
 
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::observed::Owner;
@@ -71,6 +72,7 @@ impl fmt::Display for Shape {
 
 fn main() {
     divan::main();
+    growth();
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     if let Some(peak) = status.lines().find(|line| line.starts_with("VmHWM")) {
         eprintln!("peak memory, the clusters and all results included: {peak}");
@@ -190,6 +192,32 @@ fn plan_of_all_hops(bencher: divan::Bencher<'_, '_>, shape: &Shape) {
         "{shape}"
     );
     bencher.bench(least);
+}
+
+/// Judging, path and plan for more and more nodes. The sizes take turns: what slows the machine slows all of them, and
+/// no cluster is still in the processor's cache from the round before, as in a real run.
+fn growth() {
+    const ROUNDS: usize = 41;
+    let (policy, question) = (Policy::upstream(), question());
+    let mut sizes = GROWING.map(|shape| (shape, shape.cluster(), Vec::new()));
+    // The allocator cleans up after the largest cluster during the next run, which must not count for the smallest.
+    let mut between = [(ONE, ONE.cluster(), Vec::new())];
+    for _ in 0..ROUNDS {
+        for (_, inventory, times) in between.iter_mut().chain(&mut sizes) {
+            let started = Instant::now();
+            let assessment = policy::evaluate(inventory, &policy, &question);
+            let path = path::path(inventory, &policy, &question, &assessment, None);
+            let plan = plan(inventory, &policy, Minor::new(TARGET), &PlanOptions::default());
+            times.push(started.elapsed());
+            divan::black_box_drop((assessment, path, plan));
+        }
+    }
+    let medians = sizes.map(|(shape, _, mut times)| (shape, *times.select_nth_unstable(ROUNDS / 2).1));
+    eprintln!("judging, path and plan, the sizes in turn, medians of {ROUNDS}");
+    for (shape, time) in medians {
+        let ratio = time.div_duration_f64(medians[0].1);
+        eprintln!("{:>36} {time:>10.1?} {ratio:6.2} x", shape.to_string());
+    }
 }
 
 #[divan::bench(args = GROWING)]

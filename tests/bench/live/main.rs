@@ -56,7 +56,7 @@ struct Options {
     runs: usize,
     /// Another build to compare with.
     beside: Option<PathBuf>,
-    /// Whether kubectl also lists as JSON, which takes a minute and is done once.
+    /// Whether kubectl also lists as JSON, which takes minutes.
     json: bool,
 }
 
@@ -233,8 +233,9 @@ fn large(plane: &ControlPlane, options: &Options) {
     println!("ratio to kubectl get nodes          {:.3}", ratio(&skew, &nodes));
     if options.json {
         let get = |what: &[&str]| run(kubectl(&admin).args(["get", "-o", "json"]).args(what));
-        let json = Figures::once(get(&["nodes"]).then(get(&["pods", "-n", "kube-system"])));
-        println!("kubectl get -o json of both, 1 run  {json}");
+        let both = |_| get(&["nodes"]).then(get(&["pods", "-n", "kube-system"]));
+        let json = Figures((0..options.runs).map(both).collect());
+        println!("kubectl get -o json of both         {json}");
         println!("ratio to that                       {:.3}", ratio(&skew, &json));
     }
     if options.beside.is_some() {

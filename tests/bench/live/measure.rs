@@ -23,7 +23,7 @@ impl Sample {
 }
 
 /// All runs of one program, in order.
-pub(crate) struct Figures(Vec<Sample>);
+pub(crate) struct Figures(pub(crate) Vec<Sample>);
 
 impl Figures {
     pub(crate) fn once(sample: Sample) -> Self {
