@@ -15,6 +15,7 @@ pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -
     let is_single = !(watches || flags.output.interactive || flags.fleet.is_asked_for());
     // The default is for one report; the other modes keep several.
     if is_single || matches.value_source("max_memory") == Some(ValueSource::CommandLine) {
+        // The limit ends the program at once, which would leave the terminal in full-screen mode.
         if flags.output.interactive {
             return Err(usage("--max-memory cannot be used with -i".to_owned()));
         }

@@ -58,9 +58,9 @@ impl Table {
     }
 }
 
-/// Combines the cost that is compared before the updates with their number, so that one comparison is enough.
-pub(super) const fn with_updates(before_updates: Cost, updates: Cost) -> Cost {
-    (before_updates << UPDATES) + updates
+/// Shifts the cost that is compared before the updates above their number, so that one comparison is enough.
+pub(super) const fn above_updates(before_updates: Cost) -> Cost {
+    before_updates << UPDATES
 }
 
 /// The number of updates in such a value. With its unit to itself a piece may be cheaper than with others; then nothing
@@ -292,7 +292,7 @@ impl Filler<'_> {
                 if next.0 != NEVER && self.may_change(table, here, (unit_index, index)) {
                     let cost = model.roll_cost(self.piece, time, (place, units), to, moved);
                     least = least.min(cost + next.0);
-                    few = few.min(with_updates(model.scale.before_windows(cost), 0) + next.1);
+                    few = few.min(above_updates(model.scale.before_windows(cost)) + next.1);
                 }
             }
         }
@@ -303,7 +303,7 @@ impl Filler<'_> {
     fn stay(&self, table: &Table, unit: Place, place: Place, units: &[Place]) -> (Cost, Cost) {
         let model = self.maker.model;
         let left = model.left(self.piece, place, units, self.time);
-        let few = with_updates(model.scale.before_windows(left), 0);
+        let few = above_updates(model.scale.before_windows(left));
         let Some(hop) = model.hop(self.time) else {
             let is_unfinished = self
                 .unit

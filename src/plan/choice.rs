@@ -7,9 +7,6 @@ use super::solver::{Cheapest, Solver};
 use super::way::Counts;
 use super::windows::{self, Chosen, Cut};
 
-/// The number of window sets that are tried if few windows and few updates are conflicting goals.
-const MOST_TRADES: usize = 300;
-
 /// Chooses the times for the parts of a solver.
 pub(super) struct Chooser<'a> {
     pub(super) solver: &'a Solver<'a>,
@@ -114,7 +111,12 @@ impl<'a> Chooser<'a> {
     /// windows, it takes the one with the fewest updates, then the fewest times with updates only, then the latest.
     fn trade(&self, first: Chosen, cuts: &[Cut], targets: Vec<Counts>) -> (Chosen, Vec<Counts>) {
         let times = self.solver.model.last + 1;
-        let (candidates, are_all) = windows::choices(cuts, times, first.windows.count_ones(), MOST_TRADES);
+        let (candidates, are_all) = windows::choices(
+            cuts,
+            times,
+            first.windows.count_ones(),
+            self.solver.model.budget.window_sets,
+        );
         self.solver.is_proved.update(|is_proved| is_proved & are_all);
         let trades = candidates
             .into_iter()

@@ -59,7 +59,7 @@ impl Hops {
             let steps = raise(policy, &mut managers, at, hop.as_ref());
             hops.obstacle = hop
                 .as_ref()
-                .and_then(|hop| manager_in_the_way(policy, &managers, at, hop));
+                .and_then(|hop| manager_in_the_way(policy, &managers, hop));
             let hop = hop.filter(|_| hops.obstacle.is_none());
             let after = hop.as_ref().map(|hop| hop.after(at));
             hops.managers.push(managers.clone());
@@ -99,11 +99,6 @@ impl Hop {
             min_compatibility: None,
         }
     }
-
-    /// The moments that this hop goes through.
-    fn passes(&self, before: Moment) -> impl Iterator<Item = Moment> {
-        self.half.into_iter().chain([self.after(before)])
-    }
 }
 
 /// The hop from `at`; changes `apiservers`.
@@ -138,25 +133,15 @@ fn raise(policy: &Policy, managers: &mut [Manager], at: Moment, hop: Option<&Hop
     }
     for component in Component::MANAGERS {
         let lagging = |manager: &&mut Manager| manager.component == component && manager.minor < at.lo;
-        let mut from: Option<Minor> = None;
-        let mut is_broken_today = false;
-        let mut is_stranded = false;
-        for manager in managers.iter_mut().filter(lagging) {
-            from = Some(from.map_or(manager.minor, |lowest| lowest.min(manager.minor)));
-            is_broken_today |=
-                at.is_behind(policy, component, manager.minor) && !at.is_behind(policy, component, at.lo);
-            is_stranded |= hop.is_some_and(|hop| {
-                hop.passes(at)
-                    .any(|moment| moment.is_behind(policy, component, manager.minor))
-            });
-        }
-        let Some(from) = from else { continue };
-        let reason = match hop {
-            _ if is_broken_today => Reason::MendToday {
+        let minors = managers.iter_mut().filter(lagging).map(|manager| manager.minor);
+        let Some(from) = minors.min() else { continue };
+        let can_be_mended = at.is_behind(policy, component, from) && !at.is_behind(policy, component, at.lo);
+        let reason = match hop.filter(|hop| policy.is_behind(component, from, hop.to)) {
+            _ if can_be_mended => Reason::MendToday {
                 rule: behind_today(component),
             },
-            Some(hop) if is_stranded => before_hop(policy, component, from, hop.to),
-            _ => continue,
+            Some(hop) => before_hop(policy, component, from, hop.to),
+            None => continue,
         };
         for manager in managers.iter_mut().filter(lagging) {
             manager.minor = at.lo;
@@ -170,12 +155,10 @@ fn raise(policy: &Policy, managers: &mut [Manager], at: Moment, hop: Option<&Hop
 }
 
 /// The manager that the hop would put out of policy although it was upgraded as far as possible.
-fn manager_in_the_way(policy: &Policy, managers: &[Manager], at: Moment, hop: &Hop) -> Option<Obstacle> {
+fn manager_in_the_way(policy: &Policy, managers: &[Manager], hop: &Hop) -> Option<Obstacle> {
     let manager = managers.iter().find(|manager| {
-        hop.half.is_some()
-            && hop.passes(at).any(|moment| {
-                moment.is_behind(policy, manager.component, manager.minor) && manager.minor < hop.to
-            })
+        hop.half
+            .is_some_and(|half| half.is_behind(policy, manager.component, manager.minor))
     })?;
     Some(Obstacle {
         hop: Some(hop.to),

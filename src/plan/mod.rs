@@ -71,4 +71,5 @@ mod work;
 mod write;
 
 pub use options::PlanOptions;
-pub use planner::plan;
+pub use planner::{plan, plan_within};
+pub use work::{Budget, Work};

@@ -320,12 +320,10 @@ impl Model<'_> {
         let is_legal = piece.members.iter().all(|member| {
             if hop.half.is_some() {
                 // Bound nodes are judged by their own apiserver.
-                let half = self.judge(member, place, before, self.hops.half(time));
-                let half = if is_bound {
-                    half.exempt(member.runs.statics.len())
-                } else {
-                    half
-                };
+                let kubelet = Self::kubelet(member, place).filter(|_| !is_bound);
+                let exempt = if is_bound { member.runs.statics.len() } else { 0 };
+                let proxies = Self::proxies(member, place, before).skip(exempt);
+                let half = self.skew.judge(kubelet, proxies, self.hops.half(time));
                 if half.has_behind() || self.is_pushed_apart(member, (place, before), (moved, after)) {
                     return false;
                 }

@@ -1,6 +1,6 @@
 //! The ways of one piece at one time of a course: the least cost to reach each place.
 
-use super::bound_table::{updates_of, with_updates};
+use super::bound_table::{above_updates, updates_of};
 use super::bounds::PieceBound;
 use super::model::{Cost, Model, NEVER};
 use super::pieces::{Piece, Place};
@@ -84,7 +84,7 @@ impl PieceWays<'_> {
             return cost;
         }
         let mut least = 0;
-        let before = with_updates(model.scale.before_windows(cost), 0);
+        let before = above_updates(model.scale.before_windows(cost));
         for (position, bound) in self.bounds.iter().enumerate() {
             let unit = self.piece.units.get(position).and_then(|&unit| self.units[unit]);
             let (own, few) = bound.at(self.time, unit, place);

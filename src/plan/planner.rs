@@ -26,10 +26,11 @@ const WIDEST: u16 = 63;
 /// There is always a result; if the target cannot be reached, the plan has an obstacle. Every plan was replayed by
 /// [`check::check`].
 pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor, options: &PlanOptions) -> Planned {
-    plan_within(&Budget::new(), inventory, policy, target, options)
+    plan_within(&Budget::default(), inventory, policy, target, options)
 }
 
-pub(super) fn plan_within(
+/// The same with other limits on the work. Afterwards `budget` has what is left.
+pub fn plan_within(
     budget: &Budget,
     inventory: &Inventory,
     policy: &Policy,

@@ -1,6 +1,7 @@
 //! Tests of the limits on work: wherever a search is stopped, the plan is legal and claims no more than is known.
 
 use super::PlanOptions;
+use super::pieces::{self, Member, Piece};
 use super::planner::plan_within;
 use super::steps::{Cause, Plan};
 use super::windows::{self, Chosen, Cut};
@@ -74,7 +75,7 @@ fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
     ];
     for (nodes, pair, target) in clusters {
         let inventory = cluster(nodes);
-        let least = planned(&Budget::new(), &inventory, pair, target);
+        let least = planned(&Budget::default(), &inventory, pair, target);
         assert!(least.proved && least.obstacle.is_none());
         let counts = |plan: &Plan| (plan.hops, plan.node_rolls, plan.windows, plan.kube_proxy_updates);
         let mut unproved = 0;
@@ -83,16 +84,16 @@ fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
             for budget in [
                 Budget {
                     least: work(),
-                    ..Budget::new()
+                    ..Budget::default()
                 },
                 Budget {
                     least: Work::new(0),
                     any: work(),
-                    ..Budget::new()
+                    ..Budget::default()
                 },
                 Budget {
                     tables: work(),
-                    ..Budget::new()
+                    ..Budget::default()
                 },
             ] {
                 let made = planned(&budget, &inventory, pair, target);
@@ -123,7 +124,7 @@ fn a_plan_stops_before_it_has_too_many_updates_but_corrects_today() {
         let made = planned(
             &Budget {
                 updates,
-                ..Budget::new()
+                ..Budget::default()
             },
             &inventory,
             3,
@@ -150,7 +151,8 @@ fn windows_are_not_chosen_among_too_many_conditions_or_sets() {
         .flat_map(|one| (0..one).map(move |other| either(one, other)))
         .collect();
     let far: Vec<Cut> = (0..12).map(|time| either(time, time + 12)).collect();
-    assert_eq!((fewest(&pairs), fewest(&far)), (None, None));
+    assert_eq!((fewest(&pairs[..121]), fewest(&far)), (None, None));
+    assert!(fewest(&pairs[..120]).is_some());
     assert_eq!(
         fewest(&far[..2]),
         Some(Chosen {
@@ -165,6 +167,9 @@ fn sets_of_windows_are_listed_latest_first_up_to_a_limit() {
     let choices = |at_most| windows::choices(&[either(0, 1), either(2, 3)], 4, 2, at_most);
     assert_eq!(choices(9), (vec![0b1010, 0b0110, 0b1001, 0b0101], true));
     assert_eq!(choices(1), (vec![0b1010], false));
+    // Ten of forty times are found only if a set is given up as soon as it has missed a cut.
+    let first: Vec<Cut> = (0..10).map(|time| either(time, time)).collect();
+    assert_eq!(windows::choices(&first, 40, 10, 9), (vec![0x3ff], true));
 }
 
 #[test]
@@ -177,4 +182,81 @@ fn a_part_may_need_either_another_window_or_another_time_for_updates() {
         rolls & 0b010 == 0 && updates & 0b100 == 0
     });
     assert_eq!((cut.rolls, cut.updates), (0b110, 0b100));
+}
+
+#[test]
+fn every_two_cuts_over_three_times_get_the_best_of_all_choices() {
+    let sets = || (0..8).flat_map(|one| (0..8).map(move |other| (one, other)));
+    let cuts = || sets().skip(1).map(|(rolls, updates)| Cut { rolls, updates });
+    let choices = || sets().map(|(windows, alone)| Chosen { windows, alone });
+    let meets =
+        |it: Chosen, cut: Cut| it.windows & cut.rolls != 0 || (it.windows | it.alone) & cut.updates != 0;
+    let implies = |one, other| choices().all(|it| !meets(it, one) || meets(it, other));
+    let order = |it: &Chosen| {
+        let times = [it.windows, it.alone];
+        (times.map(u64::count_ones), times.map(u64::reverse_bits))
+    };
+    for (one, other) in cuts().flat_map(|one| cuts().map(move |other| (one, other))) {
+        for fixed in [None, Some(0b010)] {
+            let allowed = choices().filter(|it| fixed.is_none_or(|fixed| fixed == it.windows));
+            let best = allowed
+                .filter(|&it| meets(it, one) && meets(it, other))
+                .min_by_key(order);
+            assert_eq!(
+                windows::fewest(&[one, other], 3, fixed, &Work::new(0)),
+                best,
+                "{one:?} {other:?}"
+            );
+        }
+        let is_one_enough = implies(one, other) || implies(other, one);
+        assert_eq!(
+            windows::needed(&[one, other]).len() == 1,
+            is_one_enough,
+            "{one:?} {other:?}"
+        );
+    }
+}
+
+#[test]
+fn a_plan_is_not_proved_if_some_sets_of_windows_were_not_tried() {
+    let inventory = cluster(&[(28, 29, 0), (28, 28, 1), (29, 27, 1)]);
+    let budget = Budget {
+        window_sets: 1,
+        ..Budget::default()
+    };
+    assert!(!planned(&budget, &inventory, 1, 36).proved);
+}
+
+#[test]
+fn equal_parts_get_the_same_plan_wherever_the_tables_end() {
+    let inventory = cluster(&[(27, 27, 0), (27, 27, 1), (27, 27, 2)]);
+    let least = planned(&Budget::default(), &inventory, 3, 31);
+    for steps in 0..200 {
+        let budget = Budget {
+            tables: Work::new(steps),
+            ..Budget::default()
+        };
+        assert_eq!(planned(&budget, &inventory, 3, 31), least, "{steps}");
+    }
+}
+
+#[test]
+fn one_more_equal_node_needs_no_table_of_its_own() {
+    let nodes = [(27, 27, 0), (28, 28, 0), (27, 27, 1), (28, 28, 1), (28, 28, 1)];
+    let [four, five] = [4, 5].map(|number| {
+        let budget = Budget::default();
+        planned(&budget, &cluster(&nodes[..number]), 3, 31);
+        budget.tables.left()
+    });
+    assert_eq!(four, five);
+}
+
+#[test]
+fn a_third_kube_proxy_of_a_node_counts_as_more_work() {
+    let runs = pieces::Runs {
+        statics: vec![Minor::new(29), Minor::new(30)],
+        pods: vec![(0, Minor::new(30))],
+        ..pieces::Runs::nothing()
+    };
+    assert_eq!(Piece::new(Member::new(runs, 1)).weight(), 2);
 }

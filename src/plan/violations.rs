@@ -162,14 +162,6 @@ impl Violations {
         self.0 & ((PROXIES | 1) * BEHIND as u64) != 0
     }
 
-    /// The same without the apiserver rules for the kubelet and the first `proxies` kube-proxies.
-    pub(super) fn exempt(self, proxies: usize) -> Self {
-        let subjects = 1 + proxies.min(MOST_PROXIES);
-        let all = (1u64 << (WIDTH * subjects)) - 1;
-        let kept = PROXIES * u64::from(APART);
-        Self(self.0 & (!all | kept))
-    }
-
     /// The broken rules about today.
     pub(super) fn rules(self) -> impl Iterator<Item = &'static Rule> {
         let proxies = |bit: u8| self.0 & (PROXIES * u64::from(bit)) != 0;

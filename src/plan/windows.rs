@@ -130,7 +130,7 @@ impl Picked {
 }
 
 /// The cuts that do not contain another cut. Whatever satisfies these satisfies all.
-fn needed(cuts: &[Cut]) -> Vec<Cut> {
+pub(super) fn needed(cuts: &[Cut]) -> Vec<Cut> {
     let is_within = |inner: &Cut, outer: &Cut| {
         (inner.rolls | inner.updates) & !(outer.rolls | outer.updates) == 0
             && inner.updates & !outer.updates == 0

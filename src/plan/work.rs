@@ -12,14 +12,15 @@ const ANY: u64 = 2_000_000;
 const TABLES: u64 = 4_000_000;
 
 /// The steps that are left.
-pub(super) struct Work(Cell<u64>);
+#[derive(Debug)]
+pub struct Work(Cell<u64>);
 
 impl Work {
-    pub(super) const fn new(steps: u64) -> Self {
+    pub const fn new(steps: u64) -> Self {
         Self(Cell::new(steps))
     }
 
-    pub(super) const fn left(&self) -> u64 {
+    pub const fn left(&self) -> u64 {
         self.0.get()
     }
 
@@ -42,21 +43,28 @@ impl Work {
 }
 
 /// All limits of a plan.
-pub(super) struct Budget {
-    pub(super) least: Work,
-    pub(super) any: Work,
-    pub(super) tables: Work,
+#[derive(Debug)]
+pub struct Budget {
+    /// For the least plan.
+    pub least: Work,
+    /// For any plan, if the least is not found.
+    pub any: Work,
+    /// For lower bounds.
+    pub tables: Work,
     /// The most updates in a plan. Each is a step with its own commands.
-    pub(super) updates: u32,
+    pub updates: u32,
+    /// The sets of windows that are tried if few windows and few updates are conflicting goals.
+    pub window_sets: usize,
 }
 
-impl Budget {
-    pub(super) const fn new() -> Self {
+impl Default for Budget {
+    fn default() -> Self {
         Self {
             least: Work::new(LEAST),
             any: Work::new(ANY),
             tables: Work::new(TABLES),
             updates: 20_000,
+            window_sets: 300,
         }
     }
 }

@@ -225,7 +225,6 @@ impl<'a> Matrix<'a> {
             };
         };
         let column = Column {
-            at,
             min_compatibility: self.min_compatibility,
             ..Column::today(at)
         };

@@ -6,6 +6,7 @@ mod found;
 mod hard;
 mod random;
 mod rare;
+mod recorded;
 mod refused;
 mod rollback;
 mod solver;

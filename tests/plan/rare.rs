@@ -5,7 +5,7 @@ use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
 use kubectl_skew::inventory::pool::PoolSource;
-use kubectl_skew::inventory::{Instance, Inventory, Node, ProxyUnit, Unread};
+use kubectl_skew::inventory::{Instance, InstanceSource, Inventory, Node, ProxyUnit, Unread};
 use kubectl_skew::plan::steps::{Cause, Direction, GoingBack, Held, Plan, StepKind, StepNote};
 use kubectl_skew::plan::{PlanOptions, commands, rollback, walk};
 use kubectl_skew::policy::rules;
@@ -250,9 +250,9 @@ fn a_role_and_a_control_plane_node_are_not_upgraded_as_a_node_group() {
             roles: vec![role.to_owned()],
             ..node("a", 31)
         };
-        upstream(&on(Platform::Eks, cluster(34, vec![node])), 35).steps[0].commands[0]
-            .run
-            .clone()
+        let mut inventory = on(Platform::Eks, cluster(34, vec![node]));
+        inventory.instances[0].from = InstanceSource::Version;
+        upstream(&inventory, 35).steps[0].commands[0].run.clone()
     };
     assert!(run(PoolSource::NodeGroup, "worker").contains("nodegroup"));
     assert!(run(PoolSource::Role, "worker").contains("drain a "));
@@ -337,4 +337,109 @@ fn the_obstacle_is_the_node_that_cannot_move_and_not_one_that_could() {
         .extend(with_unread_proxy("b", 31, Unread::Required).proxies);
     let made = upstream(&cluster(34, vec![with_daemon_set("a", 31, 34), stuck]), 35);
     assert_eq!(made.obstacle.unwrap().object.as_deref(), Some("b"));
+}
+
+#[test]
+fn eks_anywhere_gets_no_command_of_aws() {
+    for (from, has_aws) in [(InstanceSource::Version, true), (InstanceSource::Pod, false)] {
+        let mut inventory = on(Platform::Eks, cluster(34, vec![node("a", 34)]));
+        inventory.instances[0].from = from;
+        let run = &upstream(&inventory, 35).steps[0].commands[0].run;
+        assert_eq!(run.contains("aws eks"), has_aws, "{run}");
+    }
+}
+
+#[test]
+fn a_manager_cannot_go_back_while_the_apiservers_are_two_minors_apart() {
+    let mut inventory = cluster(34, vec![node("a", 32)]);
+    inventory.instances.extend([
+        instance(Component::KubeScheduler, "s", 34),
+        instance(Component::KubeApiserver, "b", 32),
+    ]);
+    let planned = rollback::plan(&inventory, &Policy::upstream(), m(33));
+    let obstacle = planned.obstacle().unwrap();
+    assert_eq!(obstacle.object.as_deref(), Some("s"));
+    assert!(matches!(
+        obstacle.cause,
+        Cause::TooNew {
+            held: Held::NoStep,
+            ..
+        }
+    ));
+    // One that emulates the older minor is too far behind already, and one at the target stays.
+    inventory.instances[1].emulated = Some(m(32));
+    inventory
+        .instances
+        .push(instance(Component::KubeControllerManager, "c", 33));
+    assert_eq!(back(&Policy::upstream(), &inventory).obstacle, None);
+}
+
+#[test]
+fn a_name_that_looks_like_a_flag_is_not_in_a_command() {
+    let step = &upstream(&cluster(34, vec![node("--all", 31)]), 35).steps[0];
+    assert!(step.commands[0].run.contains("drain \"$NODE\""), "{step:?}");
+    assert!(step.nodes == ["--all"] && step.nodes != ["all"]);
+}
+
+#[test]
+fn a_kubelet_that_may_not_lag_at_all_is_not_called_newer() {
+    let inventory = cluster(34, vec![node("a", 34)]);
+    let made = planned_by(
+        &without_lag(Component::Kubelet),
+        &inventory,
+        35,
+        &PlanOptions::default(),
+    );
+    assert!(matches!(
+        made.obstacle.unwrap().cause,
+        Cause::TooOld {
+            held: Held::NoStep,
+            ..
+        }
+    ));
+}
+
+#[test]
+fn with_keep_rollback_a_node_waits_until_its_kube_proxy_needs_the_roll() {
+    let mut policy = without_lag(Component::KubeProxy);
+    policy.stricter[0].limit.older = 1;
+    policy.stricter.extend(pairs_within(1).stricter);
+    let inventory = cluster(
+        34,
+        vec![with_daemon_set("a", 32, 33), with_daemon_set("b", 33, 33)],
+    );
+    for (keep_rollback, windows) in [(false, 1), (true, 2)] {
+        let options = PlanOptions {
+            keep_rollback,
+            ..PlanOptions::default()
+        };
+        let made = planned_by(&policy, &inventory, 36, &options);
+        assert_eq!((made.node_rolls, made.windows), (2, windows));
+    }
+}
+
+#[test]
+fn the_last_of_many_kube_proxies_on_a_node_is_judged() {
+    let mut crowded = node("a", 34);
+    let proxy = |unit| kube_proxy("p", "a", 34 + u16::from(unit == 40), Some(unit));
+    crowded.proxies = (10..=40).map(proxy).collect();
+    assert_eq!(
+        upstream(&cluster(34, vec![crowded]), 34).remaining,
+        [remaining("a", &rules::kube_proxy_newer::RULE)]
+    );
+}
+
+#[test]
+fn minors_at_the_edge_of_the_tables_are_judged_like_others() {
+    for far in 155..165 {
+        let made = upstream(
+            &cluster(34, vec![node("a", 31), with_static(node("b", far), far)]),
+            35,
+        );
+        assert_eq!(
+            (made.node_rolls, made.remaining.len(), made.obstacle),
+            (1, 2, None),
+            "{far}"
+        );
+    }
 }

@@ -6,7 +6,7 @@ use kubectl_skew::inventory::{Inventory, Unread};
 use kubectl_skew::plan::PlanOptions;
 use kubectl_skew::plan::check::{Broken, check, check_rollback};
 use kubectl_skew::plan::names::Names;
-use kubectl_skew::plan::steps::{Plan, Reason, Step, StepKind};
+use kubectl_skew::plan::steps::{Cause, Direction, Plan, Reason, Step, StepKind};
 use kubectl_skew::policy::rules;
 use kubectl_skew::policy::skew_policy::Policy;
 
@@ -180,6 +180,17 @@ fn a_hop_back_must_not_break_a_limit_of_the_older_minor() {
         down(&policy, &inventory, &back(&Policy::upstream(), &inventory)),
         "kubelet-current",
     );
+    let made = back(&policy, &inventory);
+    assert_eq!((made.direction, made.steps), (Direction::Down, Vec::new()));
+    assert!(matches!(made.obstacle.unwrap().cause, Cause::Refused { .. }));
+}
+
+#[test]
+fn a_kube_proxy_at_the_target_is_not_taken_back() {
+    let at = |minor| cluster(34, vec![with_daemon_set("a", 33, minor)]);
+    let policy = Policy::upstream();
+    let plan = changed(&back(&policy, &at(34)), |plan| plan.steps[0].from = m(33));
+    says(down(&policy, &at(33), &plan), "not what moves");
 }
 
 #[test]

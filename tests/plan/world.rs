@@ -1,6 +1,8 @@
 //! Converts a small test cluster for the product, and compares its plan with the least work found by trying everything,
 //! with an independent replay, and with the product's own check.
 
+use std::sync::OnceLock;
+
 use kubectl_skew::inventory::binding::{Binding, BindingKind};
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::observed::Owner;
@@ -264,8 +266,10 @@ fn renumber(plan: &mut Plan) {
 
 /// A policy in which a kube-proxy may be only this far from its kubelet.
 pub(crate) fn pairs_within(minors: u8) -> Policy {
+    static READ: [OnceLock<Policy>; 4] = [const { OnceLock::new() }; 4];
     let text = format!("name: a\nlimits: [{{component: kube-proxy, reference: kubelet, older: {minors}}}]\n");
-    kubectl_skew::policy::policy_file::from_text("a.yaml", &text).expect("a policy")
+    let read = || kubectl_skew::policy::policy_file::from_text("a.yaml", &text).expect("a policy");
+    READ[usize::from(minors)].get_or_init(read).clone()
 }
 
 pub(crate) fn node(name: &str, kubelet: u16) -> Node {

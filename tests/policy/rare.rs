@@ -2,19 +2,21 @@
 
 use kubectl_skew::inventory::binding::{Binding, BindingKind};
 use kubectl_skew::inventory::component::Component;
+use kubectl_skew::inventory::gap::Gap;
 use kubectl_skew::inventory::read_gap::Resource;
-use kubectl_skew::inventory::{Instance, Inventory, Node, Unread};
+use kubectl_skew::inventory::{Instance, Inventory, Node, SetAside, Unread, WhySetAside};
 use kubectl_skew::plan::steps::{Cause, NoPlan, Obstacle, Planned};
 use kubectl_skew::plan::{path, rollback};
 use kubectl_skew::policy::assessment::Assessment;
-use kubectl_skew::policy::evidence::{Evidence, NoLegalPlan};
-use kubectl_skew::policy::question::Question;
+use kubectl_skew::policy::cell::Half;
+use kubectl_skew::policy::evidence::{Evidence, Limit, NoLegalPlan};
+use kubectl_skew::policy::question::{Question, Target, TargetError};
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::target::TargetKind;
-use kubectl_skew::policy::verdict::Verdict;
-use kubectl_skew::policy::{evaluate, limits};
+use kubectl_skew::policy::verdict::{Severity, Verdict};
+use kubectl_skew::policy::{evaluate, limits, rules, target};
 
-use crate::fixtures::{cluster, instance, m, node, question, refused, unread_proxy};
+use crate::fixtures::{cluster, instance, m, node, question, refused, unread_proxy, with_proxy};
 
 fn judged(inventory: &Inventory, question: &Question) -> Assessment {
     evaluate(inventory, &Policy::upstream(), question)
@@ -152,5 +154,148 @@ fn on_the_path_a_manager_keeps_emulating_until_its_binary_is_reached() {
     assert!(
         matches!(&hops[0].resolved[..], [key] if key.contains("scheduler-newer")),
         "{hops:?}"
+    );
+}
+
+#[test]
+fn each_manager_has_rules_of_its_own() {
+    for manager in Component::MANAGERS {
+        for of in [
+            rules::manager_behind::of,
+            rules::manager_newer::of,
+            rules::rollback_manager_first::of,
+        ] {
+            assert_eq!(of(manager).component, Some(manager));
+        }
+    }
+}
+
+#[test]
+fn an_optional_gap_does_not_excuse_an_unread_version() {
+    let inventory = Inventory {
+        gaps: vec![Gap {
+            required: false,
+            ..refused(Resource::Leases)
+        }],
+        ..Inventory::default()
+    };
+    let found = judged(&inventory, &question(""));
+    assert_eq!(found.verdict.to_string(), "unknown");
+    assert!(found.gaps[0].required && !found.gaps[0].partial);
+}
+
+#[test]
+fn a_finding_has_its_limit_and_only_a_blocker_fails_an_upgrade() {
+    let found = judged(&cluster("v1.36.0", vec![node("a", "v1.33.0")]), &question("1.37"));
+    assert!(matches!(
+        found.findings[0].evidence.limit(),
+        Some(Limit::Minors { allowed: 3, .. })
+    ));
+    assert!(found.gate.fails_on(Severity::Blocker) && !found.gate.fails_on(Severity::Warning));
+}
+
+#[test]
+fn evidence_for_a_rollback_can_be_narrowed() {
+    let question = Question {
+        rollback: true,
+        ..question("")
+    };
+    let found = judged(&cluster("v1.36.0", vec![node("a", "v1.36.0")]), &question);
+    let Evidence::MustGoFirst(first) = &found.findings[0].evidence else {
+        panic!("{found:?}")
+    };
+    let mut fewer = first.newer.clone();
+    fewer.groups.clear();
+    assert_eq!(first.with(fewer.clone()).newer, fewer);
+}
+
+#[test]
+fn a_path_has_at_most_forty_hops() {
+    let kind = |server| {
+        judged(&cluster(server, Vec::new()), &question("1.60"))
+            .target
+            .unwrap()
+            .kind
+    };
+    assert_eq!(
+        ["v1.20.0", "v1.19.0"].map(kind),
+        [TargetKind::Hop(m(60)), TargetKind::Refused]
+    );
+}
+
+#[test]
+fn a_target_is_done_only_if_every_apiserver_has_reached_it() {
+    let mut inventory = cluster("v1.36.2", Vec::new());
+    let is_done = |target: &str, inventory: &Inventory| target::is_done(&target.parse().unwrap(), inventory);
+    assert!(is_done("1.36.2", &inventory) && !is_done("1.36.3", &inventory));
+    inventory
+        .instances
+        .push(instance(Component::KubeApiserver, "old", "v1.34.0"));
+    assert!(!is_done("1.35", &inventory));
+}
+
+#[test]
+fn a_patch_of_an_older_minor_is_refused_like_that_minor() {
+    let why = |target: &str| {
+        let gaps = judged(&cluster("v1.36.2", vec![node("a", "v1.36.2")]), &question(target)).gaps;
+        format!("{gaps:?}").replace(target, "")
+    };
+    assert_eq!(why("1.35.9"), why("1.35"));
+    assert_eq!("1.10".parse::<Target>(), Err(TargetError::TooOld(m(10))));
+}
+
+#[test]
+fn on_the_path_bound_nodes_catch_up_with_their_kube_proxies() {
+    let nodes = ["a", "b"].map(|name| {
+        with_proxy(
+            Node {
+                name: name.to_owned(),
+                ..server("v1.36.0")
+            },
+            "v1.40.0",
+        )
+    });
+    let (inventory, question) = (cluster("v1.36.0", nodes.into()), question("1.37"));
+    let hops = path::path(
+        &inventory,
+        &Policy::upstream(),
+        &question,
+        &judged(&inventory, &question),
+        None,
+    );
+    assert_eq!(
+        hops[0].resolved,
+        ["a", "b"].map(|node| format!("version-skew/kube-proxy-kubelet/{node}"))
+    );
+}
+
+#[test]
+fn a_kube_proxy_is_missing_even_where_all_others_have_failed() {
+    let mut inventory = cluster(
+        "v1.36.0",
+        ["a", "b", "c"].map(|name| node(name, "v1.36.0")).into(),
+    );
+    inventory.set_aside.extend(["a", "b"].map(|node| SetAside {
+        component: Component::KubeProxy,
+        pod: format!("kube-proxy-{node}"),
+        node: Some(node.to_owned()),
+        why: WhySetAside::Ended,
+    }));
+    assert_eq!(
+        judged(&inventory, &question("")).findings[0].evidence.nodes(),
+        ["c"]
+    );
+}
+
+#[test]
+fn of_two_kube_proxies_that_are_equally_wrong_a_cell_shows_the_older() {
+    let both = with_proxy(with_proxy(node("a", "v1.34.0"), "v1.37.0"), "v1.35.0");
+    let mut inventory = cluster("v1.36.0", vec![both]);
+    inventory
+        .instances
+        .push(instance(Component::KubeApiserver, "old", "v1.34.0"));
+    assert_eq!(
+        judged(&inventory, &question("")).rows[0].now.kube_proxy,
+        Half::Behind(1)
     );
 }

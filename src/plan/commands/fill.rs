@@ -13,7 +13,7 @@ use crate::inventory::component::Component;
 use crate::inventory::labels::CLUSTER_NAME;
 use crate::inventory::platform::Platform;
 use crate::inventory::pool::{self, PoolSource};
-use crate::inventory::{Inventory, Node};
+use crate::inventory::{InstanceSource, Inventory, Node};
 use crate::plan::names::ListId;
 use crate::plan::steps::{Command, Direction, Plan, Step, StepKind};
 use crate::policy::rollback::offers::Offer;
@@ -94,8 +94,13 @@ impl<'a> ClusterNames<'a> {
         let mut cluster = labels
             .filter(|(key, _)| key == CLUSTER_NAME)
             .map(|(_, value)| value);
+        // EKS Anywhere has the versions of EKS, but `aws eks` does not know it. Its kube-apiservers are pods.
+        let mut instances = inventory.instances.iter();
+        let is_self_hosted =
+            instances.any(|it| (it.component, it.from) == (Component::KubeApiserver, InstanceSource::Pod));
+        let platform = inventory.platform.as_ref().map(|detected| detected.platform);
         Self {
-            platform: inventory.platform.as_ref().map(|detected| detected.platform),
+            platform: platform.filter(|&platform| platform != Platform::Eks || !is_self_hosted),
             direction,
             table: table(direction),
             batches: RefCell::default(),

@@ -47,7 +47,10 @@ pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor) -> Planned {
     let moves = going.order();
     let writer = Writer::new(inventory, &options, target, newest);
     let plan = match moves {
-        Ok(moves) => writer.plan(&going, &moves),
+        Ok(moves) => match writer.held_manager(&going) {
+            None => writer.plan(&going, &moves),
+            Some(obstacle) => writer.stopped(&going, obstacle),
+        },
         Err(stuck) => writer.stopped(&going, obstacle(inventory, &stuck, target)),
     };
     let mut plan = match check::check_rollback(inventory, policy, target, &plan) {

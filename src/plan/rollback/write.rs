@@ -8,7 +8,9 @@ use crate::inventory::{Instance, Inventory};
 use crate::plan::behind::behind_today;
 use crate::plan::nodes::Nodes;
 use crate::plan::options::PlanOptions;
-use crate::plan::steps::{Direction, Obstacle, Plan, Reason, Remaining, Step, StepKind, StepNote};
+use crate::plan::steps::{
+    Cause, Direction, Held, Obstacle, Plan, Reason, Remaining, Step, StepKind, StepNote,
+};
 use crate::policy::rules::{self, Rule};
 
 /// Writes the plan for a rollback to one minor.
@@ -196,6 +198,27 @@ impl<'a> Writer<'a> {
             component: Some(component),
             ..Step::new(StepKind::ControlPlane, from, going.to, reason)
         })
+    }
+
+    /// A manager that would be too far behind at the minor of the oldest kube-apiserver.
+    pub(super) fn held_manager(&self, going: &Going<'_>) -> Option<Obstacle> {
+        self.instances(|it| it.component.is_manager())
+            .find_map(|manager| {
+                let Instance { component, name, .. } = manager;
+                let minor = manager.binary().filter(|&minor| minor > self.target)?;
+                let is_behind = |minor| going.judge_manager(*component, minor, true).1;
+                (!is_behind(manager.effective()?) && is_behind(going.to)).then(|| Obstacle {
+                    hop: Some(self.target),
+                    object: Some(name.clone()),
+                    rule: Some(rules::rollback_manager_first::of(*component)),
+                    cause: Cause::TooNew {
+                        component: *component,
+                        minor,
+                        target: self.target,
+                        held: Held::NoStep,
+                    },
+                })
+            })
     }
 
     /// The kube-apiservers go back one by one, together with bound nodes.

@@ -183,3 +183,10 @@ fn a_range_may_be_one_minor_but_not_less() {
     assert!(until("1.31").is_ok() && until("1.32").is_ok());
     assert!(until("1.29").unwrap_err().to_string().contains("not a range"));
 }
+
+#[test]
+fn a_name_may_have_63_characters() {
+    let name = "a".repeat(63);
+    let text = format!("name: {name}\nlimits: [{{component: kubelet, older: 1}}]\n");
+    assert_eq!(from_text(FILE, &text).unwrap().name, name);
+}

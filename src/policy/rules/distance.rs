@@ -104,11 +104,13 @@ pub(super) fn instances<'a>(
 
 /// The judged instances of a component.
 pub(super) fn judged<'a>(context: &Context<'a>, component: Component) -> Vec<Judged<'a>> {
+    let mut all = Vec::with_capacity(context.nodes.len());
     match component {
-        Component::Kubelet => kubelets(context).collect(),
-        Component::KubeProxy => kube_proxies(context).collect(),
-        _ => instances(context, component).collect(),
+        Component::Kubelet => all.extend(kubelets(context)),
+        Component::KubeProxy => all.extend(kube_proxies(context)),
+        _ => all.extend(instances(context, component)),
     }
+    all
 }
 
 /// The kube-apiserver minor that a component is compared with.
@@ -308,6 +310,8 @@ pub(super) fn raw<'a>(versions: impl Iterator<Item = &'a Version>) -> Vec<String
 
 /// Names, sorted and without duplicates.
 pub(super) fn sorted<'a>(names: impl Iterator<Item = &'a str>) -> Vec<String> {
-    let names: BTreeSet<&str> = names.collect();
-    names.into_iter().map(str::to_owned).collect()
+    let mut names: Vec<String> = names.map(str::to_owned).collect();
+    names.sort_unstable();
+    names.dedup();
+    names
 }

@@ -27,11 +27,6 @@ pub(crate) fn in_order(findings: &mut [Finding]) {
     findings.sort_by_cached_key(|finding| (std::cmp::Reverse(finding.severity), finding.key()));
 }
 
-/// The position of a rule in the list. Of several broken rules, the first one is named.
-pub fn order(rule: &Rule) -> usize {
-    ALL.iter().position(|listed| *listed == rule).unwrap_or(ALL.len())
-}
-
 /// The rule for a printed key: that of a finding or of a rule, with or without its first part.
 pub fn named(text: &str) -> Option<&'static Rule> {
     let matches = |rule: &Rule, text: &str| {

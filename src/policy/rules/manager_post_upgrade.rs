@@ -53,11 +53,3 @@ fn judge(rule: &Rule, context: &Context<'_>) -> Option<Evidence> {
     // A manager with the minor of the oldest kube-apiserver is upgraded when the running upgrade is completed.
     distance::behind_among(rule, context, next, |minor| minor < apiservers.lo)
 }
-
-pub fn of(manager: Component) -> &'static Rule {
-    match manager {
-        Component::KubeScheduler => &KUBE_SCHEDULER,
-        Component::CloudControllerManager => &CLOUD_CONTROLLER_MANAGER,
-        _ => &KUBE_CONTROLLER_MANAGER,
-    }
-}

@@ -35,8 +35,8 @@ mod rule;
 pub mod upgrade_path;
 pub mod virtual_nodes;
 
+pub use judge::named;
 pub(crate) use judge::{in_order, judge};
-pub use judge::{named, order};
 pub(crate) use rule::Context;
 pub use rule::{About, Allows, Rule, Side};
 

@@ -54,8 +54,9 @@ fn judge(context: &Context<'_>) -> Vec<Runtime> {
         runtime.ends.push((end, names));
         let versions = nodes.iter().filter_map(|node| node.runtime.as_deref());
         let known = runtime.versions.iter().map(String::as_str);
-        let versions: BTreeSet<&str> = versions.chain(known).collect();
-        runtime.versions = versions.into_iter().map(str::to_owned).collect();
+        let mut distinct: BTreeSet<&str> = known.collect();
+        distinct.extend(versions);
+        runtime.versions = distinct.into_iter().map(str::to_owned).collect();
     }
     kinds.into_values().collect()
 }
