@@ -385,7 +385,12 @@ fn a_report_that_outgrows_the_memory_is_an_error_that_says_what_to_type() {
 fn a_limit_that_was_typed_is_never_ignored() {
     let file = cluster(5_000, "");
     for (mode, said) in [("--each", "more than 7 MiB"), ("-i", "cannot be used with -i")] {
-        let run = judge(file.path(), &[mode, "--max-memory=7"]);
-        assert!(run.exit == Some(1) && run.stderr.contains(said), "{run:?}");
+        let run = Command::new(env!("CARGO_BIN_EXE_kubectl-skew"))
+            .args([mode, "--max-memory=7", "-f"])
+            .arg(file.path())
+            .output()
+            .unwrap();
+        let stderr = String::from_utf8_lossy(&run.stderr);
+        assert!(run.status.code() == Some(1) && stderr.contains(said), "{stderr}");
     }
 }

@@ -207,7 +207,7 @@ mod tests {
         );
         let rows = [r#"a-1 on Some("n1")"#, "b on None", "c on None"].map(str::to_owned);
         assert_eq!(read(&text), Ok(("x".to_owned(), rows.to_vec())));
-        assert!((0..text.len()).all(|end| read(&text[..end]).is_err()));
+        assert!(text.char_indices().all(|(end, _)| read(&text[..end]).is_err()));
         let empty = format!(r#"{{"kind":"Table","metadata":{{}},{COLUMNS},"rows":null}}"#);
         assert_eq!(read(&empty), Ok((String::new(), Vec::new())));
     }
