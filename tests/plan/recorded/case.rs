@@ -113,7 +113,7 @@ impl Maker<'_> {
         } else {
             [0, 1, 2, 3, 0]
         };
-        self.top.saturating_sub_signed(self.dice.of(&behind))
+        self.top.saturating_add_signed(-self.dice.of(&behind))
     }
 
     fn inventory(&mut self) -> Inventory {

@@ -18,7 +18,6 @@ use sha2::{Digest, Sha256};
 type Outcome = (String, String);
 
 #[test]
-#[expect(clippy::print_stdout, reason = "the output is compared by hand")]
 fn results_are_as_recorded() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/plan/recorded/results.txt");
     let updates = std::env::var_os("UPDATE_RESULTS").is_some();
