@@ -91,6 +91,9 @@ impl<'a> Units<'a> {
     }
 }
 
+/// Ends the name of a unit whose pods have no owner.
+pub(super) const OWNER_UNKNOWN: &str = "(owner unknown)";
+
 /// Pods without an owner, from a trimmed dump, belong together if their names begin in the same way.
 fn lone_name(proxy: &KubeProxy) -> String {
     let pod = proxy.pod.as_str();
@@ -99,5 +102,5 @@ fn lone_name(proxy: &KubeProxy) -> String {
         .as_ref()
         .and_then(|node| pod.strip_suffix(node.as_str())?.strip_suffix('-'));
     let name = of_node.or_else(|| pod.rsplit_once('-').map(|(name, _)| name));
-    format!("{} (owner unknown)", name.unwrap_or(pod))
+    format!("{} {OWNER_UNKNOWN}", name.unwrap_or(pod))
 }

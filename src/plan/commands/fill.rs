@@ -16,6 +16,7 @@ use crate::inventory::pool::{self, PoolSource};
 use crate::inventory::{InstanceSource, Inventory, Node};
 use crate::plan::names::ListId;
 use crate::plan::steps::{Command, Direction, Plan, Step, StepKind};
+use crate::plan::units::OWNER_UNKNOWN;
 use crate::policy::rollback::offers::Offer;
 
 /// A node of AWS Fargate gets a new kubelet when its pods are created again.
@@ -141,7 +142,10 @@ impl<'a> ClusterNames<'a> {
         let any = [("{node}", "\"$CONTROL_PLANE_NODE\"")];
         match row.scope {
             Scope::Cluster => vec![one(&[])],
-            Scope::Workloads => vec![one(&[("{workload}", &workload(step))])],
+            Scope::Workloads => vec![one(&[
+                ("{workload}", &workload(step)),
+                ("{image}", &self.image(step)),
+            ])],
             Scope::FirstControlPlaneNode | Scope::ControlPlaneNodes if control_plane.is_empty() => {
                 vec![one(&any)]
             }
@@ -149,6 +153,15 @@ impl<'a> ClusterNames<'a> {
             Scope::OtherControlPlaneNodes => each(control_plane.get(1..).unwrap_or_default()),
             Scope::ControlPlaneNodes => each(&control_plane),
             Scope::Pools | Scope::Nodes => Vec::new(),
+        }
+    }
+
+    /// The new image of a kube-proxy workload. Kubernetes' own does not start on Windows.
+    fn image(&self, step: &Step) -> String {
+        let node = step.nodes.iter().find_map(|name| self.nodes.get(name.as_str()));
+        match node.and_then(|node| node.os.as_deref()) {
+            Some("windows") => format!("$WINDOWS_IMAGE:v{}.x$WINDOWS_SUFFIX", step.to),
+            _ => format!("$REGISTRY/kube-proxy:v{}.x", step.to),
         }
     }
 
@@ -311,11 +324,12 @@ impl<'a> ClusterNames<'a> {
     }
 }
 
-/// `daemonset/NAME` for "DaemonSet NAME".
+/// `daemonset/NAME` for "DaemonSet NAME"; a variable if the pods name no owner.
 fn workload(step: &Step) -> String {
     let parts = step
         .workload
         .as_deref()
+        .filter(|workload| !workload.ends_with(OWNER_UNKNOWN))
         .and_then(|workload| workload.split_once(' '));
     let name = parts.map(|(kind, name)| format!("{}/{name}", kind.to_ascii_lowercase()));
     quoted(&name.unwrap_or_default(), "WORKLOAD").into_owned()

@@ -93,6 +93,7 @@ fn a_shell_reads_every_row() {
             "{pool}",
             "{node}",
             "{workload}",
+            "{image}",
             "{component}",
             "{cluster}",
         ];
@@ -225,4 +226,37 @@ fn a_pool_is_one_command_and_a_control_plane_node_one_of_its_own() {
             .run
             .starts_with("for node in web-1 web-2; do\n")
     );
+}
+
+#[test]
+fn an_update_names_a_workload_that_exists_and_an_image_that_starts_on_its_nodes() {
+    let linux = "$REGISTRY/kube-proxy:v1.36.x";
+    let windows = "$WINDOWS_IMAGE:v1.36.x$WINDOWS_SUFFIX";
+    for (workload, os, object, image, unknown) in [
+        ("DaemonSet proxy", "linux", "daemonset/proxy", linux, 1),
+        ("DaemonSet proxy", "windows", "daemonset/proxy", windows, 2),
+        ("proxy (owner unknown)", "linux", "\"$WORKLOAD\"", linux, 2),
+    ] {
+        for direction in [Direction::Up, Direction::Down] {
+            let nodes = vec![Node {
+                os: Some(os.to_owned()),
+                ..node("a")
+            }];
+            let mut plan = rolled(nodes.clone());
+            plan.direction = direction;
+            plan.steps[0].kind = StepKind::KubeProxy;
+            plan.steps[0].workload = Some(workload.to_owned());
+            add_commands(
+                &mut plan,
+                &Inventory {
+                    nodes,
+                    ..Inventory::default()
+                },
+            );
+            let commands = &plan.steps[0].commands;
+            let expected = format!("kubectl -n kube-system set image {object} kube-proxy=\"{image}\"");
+            assert_eq!(commands[0].run.lines().next(), Some(expected.as_str()));
+            assert_eq!(variables(commands).len(), unknown);
+        }
+    }
 }

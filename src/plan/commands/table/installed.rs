@@ -72,7 +72,7 @@ kubectl uncordon {node}"#,
         Some(Platform::Kubeadm),
         StepKind::KubeProxy,
         Scope::Workloads,
-        r#"kubectl -n kube-system set image {workload} kube-proxy="$REGISTRY/kube-proxy:v{to}.x"
+        r#"kubectl -n kube-system set image {workload} kube-proxy="{image}"
 kubectl -n kube-system rollout status {workload}"#,
         "https://kubernetes.io/docs/tasks/manage-daemon/update-daemon-set/",
     ),
@@ -175,7 +175,7 @@ kubectl -n "$CLUSTER_NAMESPACE" patch machinedeployment {pool} --type merge --pa
         Some(Platform::ClusterApi),
         StepKind::KubeProxy,
         Scope::Workloads,
-        r#"kubectl -n kube-system set image {workload} kube-proxy="$REGISTRY/kube-proxy:v{to}.x"
+        r#"kubectl -n kube-system set image {workload} kube-proxy="{image}"
 kubectl -n kube-system rollout status {workload}"#,
         "https://kubernetes.io/docs/tasks/manage-daemon/update-daemon-set/",
     ),

@@ -2,9 +2,9 @@
 //! [`plain`], `managed`, `installed`, `one_binary`; `reasons` explains missing rows. [`super::fill`] replaces the words
 //! in braces.
 //!
-//! `{to}` is the minor, `{pool}` the name of a pool, `{node}` a node, `{workload}` a kube-proxy workload, `{component}`
-//! a control-plane component, `{cluster}` the name of the cluster. The operator sets `$NAMES` in capitals, which are
-//! listed in [`VARIABLES`].
+//! `{to}` is the minor, `{pool}` the name of a pool, `{node}` a node, `{workload}` a kube-proxy workload, `{image}` its
+//! new image, `{component}` a control-plane component, `{cluster}` the name of the cluster. The operator sets `$NAMES`
+//! in capitals, which are listed in [`VARIABLES`].
 
 mod installed;
 mod managed;

@@ -26,7 +26,7 @@ kubectl uncordon {node}",
         None,
         StepKind::KubeProxy,
         Scope::Workloads,
-        r#"kubectl -n kube-system set image {workload} kube-proxy="$REGISTRY/kube-proxy:v{to}.x"
+        r#"kubectl -n kube-system set image {workload} kube-proxy="{image}"
 kubectl -n kube-system rollout status {workload}"#,
         "https://kubernetes.io/docs/tasks/manage-daemon/update-daemon-set/",
     ),

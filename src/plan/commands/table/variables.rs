@@ -67,6 +67,14 @@ pub const VARIABLES: &[(&str, &str)] = &[
         "the place of the pool in spec.provider.workers of the shoot, from 0",
     ),
     (
+        "WINDOWS_IMAGE",
+        "the kube-proxy image of the Windows nodes, without its tag",
+    ),
+    (
+        "WINDOWS_SUFFIX",
+        "what follows the version in that image's tag, such as -calico-hostprocess",
+    ),
+    (
         "WORKLOAD",
         "the workload that owns the kube-proxy pods, such as daemonset/kube-proxy",
     ),
