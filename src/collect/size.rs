@@ -16,6 +16,12 @@ impl HeapSize for String {
     }
 }
 
+impl HeapSize for compact_str::CompactString {
+    fn heap_size(&self) -> usize {
+        self.len()
+    }
+}
+
 impl<T: HeapSize> HeapSize for Option<T> {
     fn heap_size(&self) -> usize {
         self.as_ref().map_or(0, T::heap_size)

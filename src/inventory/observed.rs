@@ -2,6 +2,7 @@
 //! the product uses. Live lists in either encoding, dumps and the demo all produce these values, and [`super::read`]
 //! takes them.
 
+use compact_str::CompactString;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -205,8 +206,17 @@ impl Meta {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Owner {
     /// `kind`: DaemonSet, Node, ReplicaSet …
-    pub kind: String,
-    pub name: String,
+    pub kind: CompactString,
+    pub name: CompactString,
+}
+
+impl Owner {
+    pub fn new(kind: impl AsRef<str>, name: impl AsRef<str>) -> Self {
+        Self {
+            kind: CompactString::new(kind),
+            name: CompactString::new(name),
+        }
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

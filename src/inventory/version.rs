@@ -4,6 +4,8 @@
 use std::fmt;
 use std::str::FromStr;
 
+use compact_str::CompactString;
+
 /// A minor of Kubernetes 1, such as the 37 of 1.37.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Minor(u16);
@@ -73,7 +75,7 @@ pub enum VersionError {
 /// rest is kept only in [`raw`](Self::raw).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Version {
-    raw: String,
+    raw: CompactString,
     release: semver::Version,
 }
 
@@ -90,7 +92,7 @@ impl Version {
     #[must_use]
     pub fn shown_as(&self, raw: &str, patch: u64) -> Self {
         Self {
-            raw: raw.to_owned(),
+            raw: raw.into(),
             release: semver::Version::new(1, self.release.minor, patch),
         }
     }
@@ -98,7 +100,7 @@ impl Version {
     /// The version for a minor alone, such as 1.36.
     pub fn of_minor(minor: Minor) -> Self {
         Self {
-            raw: minor.to_string(),
+            raw: minor.to_string().into(),
             release: semver::Version::new(1, u64::from(minor.number()), 0),
         }
     }
@@ -139,7 +141,7 @@ impl FromStr for Version {
         let patch = patch.map_or(0, |digits| digits.parse::<u64>().unwrap_or(u64::MAX));
         let release = semver::Version::new(1, u64::from(number(minor)?), patch);
         Ok(Self {
-            raw: text.to_owned(),
+            raw: text.into(),
             release,
         })
     }

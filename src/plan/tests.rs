@@ -29,10 +29,7 @@ fn cluster(nodes: &[Runs]) -> Inventory {
             version: version(proxy),
             unread: None,
             image: None,
-            unit: ProxyUnit::Workload(Owner {
-                kind: "DaemonSet".to_owned(),
-                name: owner.to_string(),
-            }),
+            unit: ProxyUnit::Workload(Owner::new("DaemonSet", owner.to_string())),
         }],
         ..Node::default()
     };

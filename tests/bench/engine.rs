@@ -4,6 +4,7 @@
 #![expect(clippy::print_stderr, reason = "what was measured is for the reader")]
 
 use std::fmt;
+use std::process::Command;
 use std::time::Instant;
 
 use kubectl_skew::inventory::component::Component;
@@ -17,6 +18,8 @@ use kubectl_skew::policy::skew_policy::Policy;
 
 const POOLS: usize = 50;
 const TARGET: u16 = 40;
+/// With a number of nodes in this variable, the benchmark prints the milliseconds of one run and ends.
+const ONCE: &str = "SKEW_BENCH_ONCE";
 
 #[derive(Clone, Copy)]
 struct Shape {
@@ -71,6 +74,14 @@ impl fmt::Display for Shape {
 }
 
 fn main() {
+    if let Ok(nodes) = std::env::var(ONCE) {
+        let nodes = nodes.parse().expect("a number of nodes");
+        let inventory = Shape { nodes, ..ONE }.cluster();
+        let started = Instant::now();
+        let _results = divan::black_box(all_stages(&inventory));
+        eprint!("{}", started.elapsed().as_secs_f64() * 1e3);
+        return;
+    }
     divan::main();
     growth();
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
@@ -95,10 +106,7 @@ impl Shape {
             version: raw.parse().ok(),
             unread: None,
             image: Some(format!("registry.example/kube-proxy:{raw}")),
-            unit: ProxyUnit::Workload(Owner {
-                kind: "DaemonSet".to_owned(),
-                name: format!("kube-proxy-{number:02}"),
-            }),
+            unit: ProxyUnit::Workload(Owner::new("DaemonSet", format!("kube-proxy-{number:02}"))),
         }
     }
 
@@ -194,39 +202,57 @@ fn plan_of_all_hops(bencher: divan::Bencher<'_, '_>, shape: &Shape) {
     bencher.bench(least);
 }
 
-/// Judging, path and plan for more and more nodes. The sizes take turns: what slows the machine slows all of them, and
-/// no cluster is still in the processor's cache from the round before, as in a real run.
+/// Judging, path and plan for more and more nodes. The sizes take turns, so what slows the machine slows all of them.
+/// Each time is taken in a new process, as in a real run. In a loop, the allocator keeps the pages of a small cluster
+/// and gives back those of a large one.
 fn growth() {
     const ROUNDS: usize = 41;
-    let (policy, question) = (Policy::upstream(), question());
-    let mut sizes = GROWING.map(|shape| (shape, shape.cluster(), Vec::new()));
-    // The allocator cleans up after the largest cluster during the next run, which must not count for the smallest.
-    let mut between = [(ONE, ONE.cluster(), Vec::new())];
+    let mut sizes = GROWING.map(|shape| (shape, Vec::<f64>::new()));
     for _ in 0..ROUNDS {
-        for (_, inventory, times) in between.iter_mut().chain(&mut sizes) {
-            let started = Instant::now();
-            let assessment = policy::evaluate(inventory, &policy, &question);
-            let path = path::path(inventory, &policy, &question, &assessment, None);
-            let plan = plan(inventory, &policy, Minor::new(TARGET), &PlanOptions::default());
-            times.push(started.elapsed());
-            divan::black_box_drop((assessment, path, plan));
+        for (shape, times) in &mut sizes {
+            let mut child = Command::new(std::env::current_exe().expect("the benchmark is a file"));
+            let output = child
+                .env(ONCE, shape.nodes.to_string())
+                .output()
+                .expect("it starts");
+            times.push(
+                String::from_utf8_lossy(&output.stderr)
+                    .parse()
+                    .expect("it prints a time"),
+            );
         }
     }
-    let medians = sizes.map(|(shape, _, mut times)| (shape, *times.select_nth_unstable(ROUNDS / 2).1));
-    eprintln!("judging, path and plan, the sizes in turn, medians of {ROUNDS}");
-    for (shape, time) in medians {
-        let ratio = time.div_duration_f64(medians[0].1);
-        eprintln!("{:>36} {time:>10.1?} {ratio:6.2} x", shape.to_string());
+    eprintln!(
+        "judging, path and plan, once in a new process: medians of {ROUNDS} times, and of the ratios within a round"
+    );
+    for (shape, times) in &sizes {
+        let ratio = median(
+            times
+                .iter()
+                .zip(&sizes[0].1)
+                .map(|(time, first)| time / first)
+                .collect(),
+        );
+        let time = median(times.clone());
+        eprintln!("{:>36} {time:>7.1} ms {ratio:6.2} x", shape.to_string());
     }
+}
+
+fn median(mut values: Vec<f64>) -> f64 {
+    values.sort_by(f64::total_cmp);
+    values[values.len() / 2]
 }
 
 #[divan::bench(args = GROWING)]
 fn judge_path_and_plan(bencher: divan::Bencher<'_, '_>, shape: &Shape) {
-    let (inventory, policy, question) = (shape.cluster(), Policy::upstream(), question());
-    bencher.bench(|| {
-        let assessment = policy::evaluate(&inventory, &policy, &question);
-        let path = path::path(&inventory, &policy, &question, &assessment, None);
-        let plan = plan(&inventory, &policy, Minor::new(TARGET), &PlanOptions::default());
-        (assessment, path, plan)
-    });
+    let inventory = shape.cluster();
+    bencher.bench(|| all_stages(&inventory));
+}
+
+fn all_stages(inventory: &Inventory) -> impl Sized {
+    let (policy, question) = (Policy::upstream(), question());
+    let assessment = policy::evaluate(inventory, &policy, &question);
+    let path = path::path(inventory, &policy, &question, &assessment, None);
+    let plan = plan(inventory, &policy, Minor::new(TARGET), &PlanOptions::default());
+    (assessment, path, plan)
 }

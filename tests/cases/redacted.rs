@@ -91,7 +91,7 @@ fn names(observed: &Observed) -> BTreeSet<String> {
         names.insert(meta.name.clone());
         names.extend(meta.uid.clone());
         names.extend(meta.namespace.clone());
-        names.extend(meta.owner.iter().map(|owner| owner.name.clone()));
+        names.extend(meta.owner.iter().map(|owner| owner.name.to_string()));
         names.extend(
             meta.labels
                 .iter()

@@ -31,10 +31,7 @@ fn meta(labels: &[&str], annotations: &[&str], owner: &str) -> Meta {
         labels: marked(labels),
         annotations: marked(annotations),
         deleting: true,
-        owner: Some(Owner {
-            kind: owner.to_owned(),
-            name: mark(),
-        }),
+        owner: Some(Owner::new(owner, mark())),
     }
 }
 

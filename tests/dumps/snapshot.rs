@@ -54,10 +54,7 @@ fn cluster() -> Observed {
     );
     mirrored.annotations = vec![("kubernetes.io/config.mirror".to_owned(), "abc".to_owned())];
     mirrored.deleting = true;
-    mirrored.owner = Some(Owner {
-        kind: "Node".to_owned(),
-        name: "acme-1".to_owned(),
-    });
+    mirrored.owner = Some(Owner::new("Node", "acme-1"));
     let apiserver = ObservedPod {
         meta: mirrored,
         node: Some("acme-1".to_owned()),
@@ -81,10 +78,7 @@ fn cluster() -> Observed {
     };
     let proxy = ObservedPod {
         meta: Meta {
-            owner: Some(Owner {
-                kind: "DaemonSet".to_owned(),
-                name: "kube-proxy-acme".to_owned(),
-            }),
+            owner: Some(Owner::new("DaemonSet", "kube-proxy-acme")),
             ..meta(
                 "kube-proxy-acme-x",
                 Some("kube-system"),

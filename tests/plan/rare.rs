@@ -125,10 +125,7 @@ fn a_platform_moves_only_its_daemon_set_and_not_with_the_emulation() {
             .collect()
     };
     assert_eq!(moved(&inventory), [0, 1]);
-    inventory.nodes[0].proxies[0].unit = ProxyUnit::Workload(Owner {
-        kind: "ReplicaSet".to_owned(),
-        name: "kube-proxy".to_owned(),
-    });
+    inventory.nodes[0].proxies[0].unit = ProxyUnit::Workload(Owner::new("ReplicaSet", "kube-proxy"));
     assert_eq!(moved(&inventory), [0, 0]);
 }
 

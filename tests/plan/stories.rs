@@ -673,12 +673,7 @@ fn a_step_that_repeats_an_earlier_one_is_checked_too() {
 
 #[test]
 fn a_daemon_set_of_another_name_is_another_owner() {
-    let owner = |name: &str| {
-        ProxyUnit::Workload(Owner {
-            kind: "DaemonSet".to_owned(),
-            name: name.to_owned(),
-        })
-    };
+    let owner = |name: &str| ProxyUnit::Workload(Owner::new("DaemonSet", name));
     let mut linux = with_daemon_set("linux", 34, 31);
     linux.proxies[0].unit = owner("kube-proxy");
     let mut windows = with_daemon_set("windows", 34, 33);

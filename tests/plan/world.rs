@@ -298,10 +298,7 @@ pub(crate) fn kube_proxy(pod: &str, node: &str, minor: u16, unit: Option<usize>)
         image: None,
         unit: match unit {
             None => ProxyUnit::Static,
-            Some(unit) => ProxyUnit::Workload(Owner {
-                kind: "DaemonSet".to_owned(),
-                name: unit_name(unit),
-            }),
+            Some(unit) => ProxyUnit::Workload(Owner::new("DaemonSet", unit_name(unit))),
         },
     }
 }

@@ -298,10 +298,7 @@ impl<E: Encoded> Reading<E> {
             labels: entries(&metadata.labels, |key| wanted.label(key)),
             annotations: entries(&metadata.annotations, |key| wanted.annotation(key)),
             deleting: metadata.deletion_timestamp.is_some(),
-            owner: owner.map(|owner| Owner {
-                kind: lossy(&owner.kind),
-                name: lossy(&owner.name),
-            }),
+            owner: owner.map(|owner| Owner::new(lossy(&owner.kind), lossy(&owner.name))),
         })
     }
 }

@@ -116,10 +116,7 @@ impl PodWords for ObservedPod {
     }
 
     fn owned_by(mut self, kind: &str, name: &str) -> Self {
-        self.meta.owner = Some(Owner {
-            kind: kind.to_owned(),
-            name: name.to_owned(),
-        });
+        self.meta.owner = Some(Owner::new(kind, name));
         self
     }
 

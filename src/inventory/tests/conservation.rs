@@ -244,10 +244,7 @@ fn any_pod() -> impl Strategy<Value = ObservedPod> {
                     namespace: Some(namespace.to_owned()),
                     labels,
                     deleting,
-                    owner: owner.map(|kind| Owner {
-                        kind: kind.to_owned(),
-                        name: "o".to_owned(),
-                    }),
+                    owner: owner.map(|kind| Owner::new(kind, "o")),
                     ..Meta::default()
                 },
                 node: Some(on.to_owned()),

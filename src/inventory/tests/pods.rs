@@ -322,10 +322,7 @@ fn a_kube_proxy_moves_with_what_owns_it() {
     let image = "x/kube-proxy:v1.36.0";
     assert_eq!(
         unit(proxy("p", "a", image)),
-        ProxyUnit::Workload(Owner {
-            kind: "DaemonSet".to_owned(),
-            name: "kube-proxy".to_owned()
-        })
+        ProxyUnit::Workload(Owner::new("DaemonSet", "kube-proxy"))
     );
     assert_eq!(
         unit(proxy("p", "a", image).owned_by("Node", "a")),

@@ -1,5 +1,7 @@
 //! A node in a replay, with each of its kube-proxies.
 
+use smallvec::SmallVec;
+
 use super::flags::{self, Skew};
 use crate::inventory::Node;
 use crate::inventory::component::Component;
@@ -25,7 +27,7 @@ pub(super) struct Host<'a> {
     pub(super) own_apiserver: Option<Minor>,
     /// The rules that the kubelet breaks.
     pub(super) bits: u8,
-    pub(super) pods: Vec<Pod>,
+    pub(super) pods: SmallVec<[Pod; 1]>,
     pub(super) is_planned: bool,
     pub(super) in_rollout: bool,
     /// Its pool, if that is rolled as a whole.

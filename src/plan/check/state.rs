@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use foldhash::{HashMap, HashSet};
+use smallvec::SmallVec;
 
 use super::flags::Skew;
 use super::host::{Host, Pod};
@@ -139,7 +140,7 @@ impl<'a> Replay<'a> {
                 .proxies
                 .iter()
                 .map(|proxy| self.pod(proxy, host, Some(&node.name)));
-            let pods: Vec<Pod> = pods.collect();
+            let pods: SmallVec<[Pod; 1]> = pods.collect();
             let kubelet = node.kubelet.version.as_ref().map(Version::minor);
             let is_unread =
                 |proxy: &KubeProxy| proxy.version.is_none() && proxy.unread == Some(Unread::Required);
@@ -168,7 +169,7 @@ impl<'a> Replay<'a> {
                 own_apiserver: None,
                 kubelet: None,
                 bits: 0,
-                pods: vec![pod],
+                pods: [pod].into(),
                 is_planned: false,
                 whole_pool: None,
                 in_rollout: false,

@@ -64,10 +64,7 @@ fn cluster(
                     } else {
                         "kube-proxy-windows"
                     };
-                    proxy.unit = ProxyUnit::Workload(Owner {
-                        kind: "DaemonSet".to_owned(),
-                        name: name.to_owned(),
-                    });
+                    proxy.unit = ProxyUnit::Workload(Owner::new("DaemonSet", name));
                 }
                 proxy
             });

@@ -131,11 +131,9 @@ fn bound_nodes_go_back_with_their_apiserver() {
 #[test]
 fn the_kube_proxy_that_the_platform_moved_goes_first_as_an_update() {
     let mut on = with_proxy("a", 36, 37, Some(0));
-    on.proxies[0].unit =
-        kubectl_skew::inventory::ProxyUnit::Workload(kubectl_skew::inventory::observed::Owner {
-            kind: "DaemonSet".to_owned(),
-            name: "kube-proxy".to_owned(),
-        });
+    on.proxies[0].unit = kubectl_skew::inventory::ProxyUnit::Workload(
+        kubectl_skew::inventory::observed::Owner::new("DaemonSet", "kube-proxy"),
+    );
     let inventory = Inventory {
         platform: Some(Detected {
             platform: Platform::Kubeadm,

@@ -445,10 +445,7 @@ fn running(
 fn control_plane_pod(component: &str, node: &str, runs: Reading<Runs>) -> ObservedPod {
     let mut pod = pod(&format!("{component}-{node}"));
     pod.meta.labels = vec![("component".to_owned(), component.to_owned())];
-    pod.meta.owner = Some(Owner {
-        kind: "Node".to_owned(),
-        name: node.to_owned(),
-    });
+    pod.meta.owner = Some(Owner::new("Node", node));
     let mut arguments = vec![component.to_owned()];
     let tag = match runs {
         Reading::Read(runs) => {
@@ -480,10 +477,7 @@ fn proxy_pod(node: &str, index: usize, proxy: Proxy) -> ObservedPod {
     } else {
         ("DaemonSet", "kube-proxy")
     };
-    pod.meta.owner = Some(Owner {
-        kind: kind.to_owned(),
-        name: name.to_owned(),
-    });
+    pod.meta.owner = Some(Owner::new(kind, name));
     pod.phase = proxy.has_failed.then(|| "Failed".to_owned());
     let image = match proxy.runs {
         Reading::Read(minor) => format!("registry.example/kube-proxy:v1.{minor}.2-build.5"),

@@ -184,13 +184,10 @@ impl Names {
     pub(super) fn owner(&self, Owner { kind, name }: &Owner) -> Owner {
         let name = match kind.as_str() {
             "Node" => self.node_name(name),
-            _ if WORKLOADS.contains(&name.as_str()) => name.clone(),
+            _ if WORKLOADS.contains(&name.as_str()) => name.to_string(),
             _ => self.owners.of(component_prefix(name).unwrap_or("owner"), name),
         };
-        Owner {
-            kind: one_of(&OWNERS, kind, "Other"),
-            name,
-        }
+        Owner::new(one_of(&OWNERS, kind, "Other"), name)
     }
 
     pub(super) fn image(&self, image: &str) -> String {

@@ -138,13 +138,7 @@ fn a_component_pod_keeps_what_is_read_of_it() {
     }"#;
     let pod = pod(text, &wanted(), None).unwrap().kept().unwrap();
     assert!(pod.meta.deleting);
-    assert_eq!(
-        pod.meta.owner,
-        Some(Owner {
-            kind: "Node".to_owned(),
-            name: "cp-1".to_owned()
-        })
-    );
+    assert_eq!(pod.meta.owner, Some(Owner::new("Node", "cp-1")));
     assert_eq!(pod.node.as_deref(), Some("cp-1"));
     assert_eq!(pod.containers.len(), 1);
     assert_eq!(

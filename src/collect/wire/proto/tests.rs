@@ -146,13 +146,7 @@ fn a_component_pod_keeps_what_is_read_of_it() {
         .kept()
         .unwrap();
     assert!(pod.meta.deleting && pod.has_status);
-    assert_eq!(
-        pod.meta.owner,
-        Some(Owner {
-            kind: "DaemonSet".to_owned(),
-            name: "kube-proxy".to_owned()
-        })
-    );
+    assert_eq!(pod.meta.owner, Some(Owner::new("DaemonSet", "kube-proxy")));
     assert_eq!(
         (pod.node.as_deref(), pod.phase.as_deref()),
         (Some("n1"), Some("Running"))
