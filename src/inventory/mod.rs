@@ -35,6 +35,6 @@ pub mod version;
 
 pub use cluster::{Inventory, SetAside, WhySetAside};
 pub use instance::{Instance, InstanceSource};
-pub use kube_proxy::{KubeProxy, ProxyUnit, Unread};
+pub use kube_proxy::{KubeProxy, ProxyUnit, Unread, Workload};
 pub use node::{Kubelet, Node, VirtualNode};
 pub use reading::{ReadOptions, read};

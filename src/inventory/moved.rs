@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::assumption::{assume_component, drop_derived, forget_read_proxies, set_kubelet, set_proxy};
 use super::cluster::Inventory;
 use super::component::Component;
-use super::kube_proxy::{KubeProxy, ProxyUnit};
+use super::kube_proxy::{ProxyUnit, Workload};
 use super::version::Minor;
 use super::{gaps, instance};
 
@@ -16,12 +16,8 @@ pub enum Move<'a> {
     Component(Component, Minor),
     /// Nodes, with their kubelets and static kube-proxies.
     Nodes(&'a [String], Minor),
-    /// The kube-proxies of a workload (`DaemonSet kube-proxy`) on these nodes.
-    KubeProxies {
-        of: &'a [String],
-        workload: Option<&'a str>,
-        to: Minor,
-    },
+    /// All pods of kube-proxy workloads.
+    Workloads(&'a [Workload], Minor),
 }
 
 /// Applies the upgrades in their order.
@@ -33,7 +29,7 @@ pub fn moved<'a>(mut inventory: Inventory, moves: impl IntoIterator<Item = Move<
                 assume_component(&mut inventory, component, minor);
             }
             Move::Nodes(names, minor) => nodes(&mut inventory, names, minor),
-            Move::KubeProxies { of, workload, to } => kube_proxies(&mut inventory, of, workload, to),
+            Move::Workloads(moved, minor) => workloads(&mut inventory, moved, minor),
         }
     }
     forget_read_proxies(&mut inventory);
@@ -54,22 +50,12 @@ fn nodes(inventory: &mut Inventory, names: &[String], minor: Minor) {
     }
 }
 
-fn kube_proxies(inventory: &mut Inventory, of: &[String], workload: Option<&str>, to: Minor) {
-    let of: BTreeSet<&String> = of.iter().collect();
-    let is_named = |proxy: &KubeProxy| match &proxy.unit {
-        ProxyUnit::Workload(owner) => workload == Some(format!("{} {}", owner.kind, owner.name).as_str()),
-        ProxyUnit::Static | ProxyUnit::Lone => false,
-    };
-    for node in (inventory.nodes.iter_mut()).filter(|node| of.contains(&node.name)) {
-        // Pods without an owner belong to a workload that the plan has named.
-        let is_any_named = node.proxies.iter().any(is_named);
-        for proxy in &mut node.proxies {
-            if is_named(proxy) || !is_any_named && proxy.unit != ProxyUnit::Static {
-                set_proxy(proxy, to);
-            }
+fn workloads(inventory: &mut Inventory, moved: &[Workload], minor: Minor) {
+    let judged = inventory.nodes.iter_mut().filter(|node| node.is_judged());
+    let proxies = judged.flat_map(|node| &mut node.proxies);
+    for proxy in proxies.chain(&mut inventory.stray_proxies) {
+        if proxy.workload().is_some_and(|own| moved.contains(&own)) {
+            set_proxy(proxy, minor);
         }
-    }
-    for stray in (inventory.stray_proxies.iter_mut()).filter(|stray| is_named(stray)) {
-        set_proxy(stray, to);
     }
 }

@@ -10,6 +10,7 @@ use super::bound_table::{Maker, Table, Times, scaled};
 use super::model::{Cost, Model};
 use super::pieces::{Follows, Member, Part, Piece, Place, Runs, Unit, UnitShape};
 use super::work::Work;
+use crate::inventory::Workload;
 
 /// The properties that decide the table of a piece.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -167,7 +168,7 @@ impl Maker<'_> {
         let mut piece = Piece::new(Member::new(runs, 1));
         piece.is_partial = kind.is_partial;
         let unit = kind.unit.map(|follows| Unit {
-            name: String::new(),
+            workload: Workload::Stem("".into()),
             nodes: Vec::new(),
             unlisted: Vec::new(),
             excluded: Vec::new(),

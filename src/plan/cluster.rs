@@ -221,7 +221,7 @@ impl Members {
     }
 }
 
-fn runs(node: &Node, units: &Units<'_>, moves_nodes: bool) -> Runs {
+fn runs(node: &Node, units: &Units, moves_nodes: bool) -> Runs {
     let kubelet = node.kubelet.version.as_ref().map(Version::minor);
     let mut statics = Vec::new();
     let mut pods = Vec::new();

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::inventory::Workload;
 use crate::inventory::version::Minor;
 
 /// The place of a piece or a unit: `None` as today, else all of it at one minor.
@@ -18,8 +19,7 @@ pub(super) struct Part {
 }
 
 pub(super) struct Unit {
-    /// Its kind and name, such as `DaemonSet kube-proxy`.
-    pub(super) name: String,
+    pub(super) workload: Workload,
     /// The indexes of the judged nodes with its pods, ascending.
     pub(super) nodes: Vec<usize>,
     /// Nodes that its pods name and that are not listed.

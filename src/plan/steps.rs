@@ -3,6 +3,7 @@
 
 use super::broken::Broken;
 use super::names::Names;
+use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::policy::rules::Rule;
@@ -143,8 +144,8 @@ pub struct Step {
     pub kube_proxy_of: Names,
     /// The component, if it is neither the whole control plane nor a kubelet.
     pub component: Option<Component>,
-    /// The workload of a kube-proxy step, such as `DaemonSet kube-proxy`.
-    pub workload: Option<String>,
+    /// The kube-proxy workloads that are updated: one in a kube-proxy step, those of the platform in a hop.
+    pub workloads: Vec<Workload>,
     /// Whether the nodes are drained first.
     pub drain: bool,
     /// Why the step is needed at this point.
@@ -170,13 +171,18 @@ impl Step {
             pools: Vec::new(),
             kube_proxy_of: Names::default(),
             component: None,
-            workload: None,
+            workloads: Vec::new(),
             drain: false,
             reason,
             notes: Vec::new(),
             commands: Vec::new(),
             going_back: None,
         }
+    }
+
+    /// The workload that is updated, if there is exactly one.
+    pub fn workload(&self) -> Option<&Workload> {
+        self.workloads.first().filter(|_| self.workloads.len() == 1)
     }
 }
 

@@ -25,11 +25,7 @@ pub fn after(inventory: Inventory, steps: &[Step]) -> Inventory {
 
 fn moves<'a>(step: &'a Step, managers: &[Component]) -> Vec<Move<'a>> {
     let to = step.to;
-    let proxies = Move::KubeProxies {
-        of: &step.kube_proxy_of,
-        workload: step.workload.as_deref(),
-        to,
-    };
+    let proxies = Move::Workloads(&step.workloads, to);
     let control_plane = managers.iter().map(|component| Move::Component(*component, to));
     match step.kind {
         StepKind::Hop => std::iter::once(Move::Component(Component::KubeApiserver, to))

@@ -234,7 +234,7 @@ impl<'a> Writer<'a> {
                 nodes: nodes.into(),
                 pools: self.nodes.pools(&on),
                 component: Some(Component::KubeProxy),
-                workload: Some(own.name.clone()),
+                workloads: vec![own.workload.clone()],
                 notes: excluded.into_iter().collect(),
                 ..Step::new(StepKind::KubeProxy, from, to, Reason::Rollout)
             }
@@ -328,7 +328,7 @@ impl<'a> Writer<'a> {
                 pools: self.nodes.pools(nodes),
                 nodes: self.nodes.names(nodes).into(),
                 kube_proxy_of: distinct(kube_proxy_of).into(),
-                workload: (units.len() == 1).then(|| units[0].name.clone()),
+                workloads: units.iter().map(|unit| unit.workload.clone()).collect(),
                 ..Step::new(hop.kind, hop.from, hop.to, Reason::FinishHop)
             }
         });

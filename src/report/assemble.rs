@@ -346,5 +346,6 @@ fn proxy(proxy: &KubeProxy) -> ProxyRow {
         version: proxy.version.as_ref().map(|version| version.raw().to_owned()),
         minor: proxy.version.as_ref().map(Version::minor),
         image: proxy.image.clone(),
+        workload: proxy.workload(),
     }
 }

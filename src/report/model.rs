@@ -4,6 +4,7 @@ use super::{
     Accepted, Assumed, Cell, Evidence, Excluded, Gate, LaggingKubelet, Location, PathHop, Severity,
     TargetAsked, Verdict,
 };
+use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::inventory::gap::Gap;
 use crate::inventory::platform::{Detected, Mark};
@@ -230,6 +231,8 @@ pub struct ProxyRow {
     pub version: Option<String>,
     pub minor: Option<Minor>,
     pub image: Option<String>,
+    /// `None` for a static pod.
+    pub workload: Option<Workload>,
 }
 
 /// A kube-proxy without a listed node.

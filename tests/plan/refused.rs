@@ -129,7 +129,7 @@ fn a_wrong_rollback_is_refused() {
     let (policy, mut inventory) = (Policy::upstream(), mixed(34, 34));
     let plan = back(&policy, &inventory);
     let changes: [Change<Plan>; 8] = [
-        ("no workload", |plan| plan.steps[0].workload = None),
+        ("no workload", |plan| plan.steps[0].workloads.clear()),
         ("its window", |plan| plan.steps[0].window = None),
         ("repeated", |plan| plan.steps[1].nodes = names("a a")),
         ("nothing to take back", |plan| plan.steps[1].nodes = names("c")),

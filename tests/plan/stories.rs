@@ -153,7 +153,7 @@ fn each_kube_proxy_workload_is_a_step_of_its_own() {
     let update = &made.steps[0];
     assert_eq!(update.kube_proxy_of, ["m-1", "m-2"]);
     assert!(!update.drain);
-    assert_eq!(update.workload.as_deref(), Some("DaemonSet kube-proxy"));
+    assert_eq!(update.workloads[0].to_string(), "DaemonSet kube-proxy");
     assert_eq!(
         update.reason,
         Reason::BeforeHop {
@@ -610,8 +610,8 @@ fn pods_whose_owner_a_trimmed_dump_leaves_out_belong_together_by_name() {
         ]
     );
     assert_eq!(
-        made.steps[0].workload.as_deref(),
-        Some("kube-proxy (owner unknown)")
+        made.steps[0].workloads[0].to_string(),
+        "kube-proxy (owner unknown)"
     );
 }
 
@@ -649,7 +649,7 @@ fn a_plan_that_lies_is_found_out() {
         &|plan| plan.steps[0].kube_proxy_of = vec!["a".to_owned()].into()
     ));
     assert!(is_refused(&|plan| plan.steps[1].kube_proxy_of = Vec::new().into()));
-    assert!(is_refused(&|plan| plan.steps[1].workload = None));
+    assert!(is_refused(&|plan| plan.steps[1].workloads.clear()));
     assert!(is_refused(&|plan| plan.steps[2].kind = StepKind::Emulation));
     assert!(is_refused(&|plan| plan.steps[2].to = m(36)));
     assert!(is_refused(&|plan| plan.optional.clear()));

@@ -10,7 +10,7 @@ use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
 use kubectl_skew::inventory::pool::PoolSource;
 use kubectl_skew::inventory::version::Minor;
 use kubectl_skew::inventory::{
-    Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUnit, Unread,
+    Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUnit, Unread, Workload,
 };
 use kubectl_skew::plan::steps::{Plan, Reason, Step, StepKind};
 use kubectl_skew::plan::{PlanOptions, check, plan};
@@ -47,7 +47,7 @@ impl World {
             }
             StepKind::KubeProxy => {
                 let is_named = |unit: &usize| {
-                    step.workload.as_deref() == Some(format!("DaemonSet {}", unit_name(*unit)).as_str())
+                    step.workloads == [Workload::Owned(Owner::new("DaemonSet", unit_name(*unit)))]
                 };
                 let unit = (0..self.units()).find(is_named)?;
                 let nodes = (0..self.nodes.len()).filter(|&index| {

@@ -1,8 +1,10 @@
 //! Reports built by hand, one of each kind that a renderer must handle. Cells are written as in the table (`FAIL 4/4`),
 //! so that a row is easy to read.
 
+use kubectl_skew::inventory::Workload;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::gap::{Gap, GapReason, TargetRefusal};
+use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::read_gap::{ReadFault, ReadGap, Resource};
 use kubectl_skew::inventory::unread::{UnreadKind, UnreadPod, WhyUnread};
 use kubectl_skew::inventory::version::{Minor, Version};
@@ -17,6 +19,10 @@ use kubectl_skew::report::{
 };
 
 use crate::hostile;
+
+fn daemon_set() -> Workload {
+    Workload::Owned(Owner::new("DaemonSet", "kube-proxy"))
+}
 
 /// All samples, by name.
 pub(crate) fn all() -> Vec<(&'static str, Report)> {
@@ -99,6 +105,7 @@ pub(crate) fn node(name: &str, pool: &str, kubelet: &str, kube_proxy: &str, cell
             pod: format!("kube-proxy-{name}"),
             version: version.version,
             minor: version.minor,
+            workload: Some(daemon_set()),
             image: Some(match kube_proxy {
                 "?" => "registry.example/kube-proxy@sha256:0123".to_owned(),
                 tag => format!("registry.example/kube-proxy:{tag}"),
@@ -282,7 +289,10 @@ fn step(kind: StepKind, from: u16, to: u16, nodes: &[&str], reason: Reason) -> S
         }
         .into(),
         component: (kind == StepKind::KubeProxy).then_some(Component::KubeProxy),
-        workload: (kind == StepKind::KubeProxy).then(|| "DaemonSet kube-proxy".to_owned()),
+        workloads: (kind == StepKind::KubeProxy)
+            .then(daemon_set)
+            .into_iter()
+            .collect(),
         drain: kind == StepKind::Kubelets,
         ..Step::new(kind, minor(from), minor(to), reason)
     }

@@ -23,17 +23,12 @@ pub(super) fn embedded_apiserver(node: &Node) -> Option<&Version> {
 
 /// Whether it is a server of k3s or RKE2 with a kube-apiserver; a dedicated etcd server has none.
 fn is_server(node: &Node) -> bool {
-    is_control_plane(node) && EMBEDDING.into_iter().any(|suffix| has_suffix(node, suffix))
+    node.is_control_plane() && EMBEDDING.into_iter().any(|suffix| has_suffix(node, suffix))
 }
 
 fn has_suffix(node: &Node, suffix: &str) -> bool {
     let version = node.kubelet.version.as_ref();
     version.is_some_and(|version| version.raw().contains(suffix))
-}
-
-fn is_control_plane(node: &Node) -> bool {
-    let is = |role: &String| matches!(role.as_str(), "control-plane" | "master");
-    node.roles.iter().any(is)
 }
 
 /// Why the kubelet and the kube-apiserver of this node are upgraded together, if they are.
@@ -48,7 +43,7 @@ pub(super) fn kind(node: &Node, seen: &ObservedNode) -> Option<BindingKind> {
         Some(BindingKind::OneBinary)
     } else if seen.meta.annotation(labels::OWNER_KIND) == Some("KubeadmControlPlane") {
         Some(BindingKind::ClusterApiMachine)
-    } else if label(pool::KOPS).is_some() && is_control_plane(node) {
+    } else if label(pool::KOPS).is_some() && node.is_control_plane() {
         Some(BindingKind::KopsMachine)
     } else {
         None

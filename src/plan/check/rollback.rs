@@ -143,7 +143,7 @@ impl<'r, 'a> WayBack<'r, 'a> {
     }
 
     fn update(&mut self, step: &Step) -> Result<(), Broken> {
-        let named = step.workload.as_ref();
+        let named = step.workload();
         let Some(workload) = named.and_then(|name| self.replay.by_workload.get(name).copied()) else {
             return Err(self.impossible("it names no workload that is there"));
         };

@@ -1,18 +1,15 @@
 //! The state of the cluster in a replay, with every node and every kube-proxy separately.
 
-use std::collections::BTreeMap;
-
 use foldhash::{HashMap, HashSet};
 use smallvec::SmallVec;
 
 use super::flags::Skew;
 use super::host::{Host, Pod};
 use crate::inventory::component::Component;
-use crate::inventory::observed::Owner;
 use crate::inventory::platform::Upgrade;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{Inventory, KubeProxy, Node, ProxyUnit, Unread};
+use crate::inventory::{self, Inventory, KubeProxy, Node, Unread};
 use crate::plan::PlanOptions;
 use crate::plan::names::ListId;
 use crate::policy::apiservers::Apiservers;
@@ -54,8 +51,7 @@ pub(super) struct Replay<'a> {
     pub(super) by_name: HashMap<&'a str, usize>,
     /// The hosts of each list of names.
     pub(super) by_list: HashMap<ListId, Vec<Option<usize>>>,
-    pub(super) by_workload: BTreeMap<String, usize>,
-    by_owner: HashMap<&'a Owner, usize>,
+    pub(super) by_workload: HashMap<inventory::Workload, usize>,
     pub(super) workloads: Vec<Workload<'a>>,
     /// Whether the apiservers are too far apart.
     pub(super) are_apart: bool,
@@ -107,8 +103,7 @@ impl<'a> Replay<'a> {
             hosts: Vec::new(),
             by_name: HashMap::default(),
             by_list: HashMap::default(),
-            by_workload: BTreeMap::new(),
-            by_owner: HashMap::default(),
+            by_workload: HashMap::default(),
             workloads: Vec::new(),
             are_apart: false,
             rolls: 0,
@@ -209,32 +204,17 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// The workload of a kube-proxy, by the name that steps use for it.
-    fn workload(&mut self, proxy: &'a KubeProxy) -> Option<usize> {
-        let (name, follows) = match &proxy.unit {
-            ProxyUnit::Static => return None,
-            ProxyUnit::Workload(owner) => {
-                if let Some(&known) = self.by_owner.get(owner) {
-                    return Some(known);
-                }
-                let moved = self.upgrade.map_or(&[][..], |upgrade| upgrade.kube_proxies);
-                let follows = owner.kind == "DaemonSet" && moved.contains(&owner.name.as_str());
-                (format!("{} {}", owner.kind, owner.name), follows)
-            }
-            ProxyUnit::Lone => (name_of_lone(proxy), false),
-        };
-        let workloads = &mut self.workloads;
-        let index = *self.by_workload.entry(name).or_insert_with(|| {
-            workloads.push(Workload {
-                follows,
+    /// The index of a kube-proxy's workload.
+    fn workload(&mut self, proxy: &KubeProxy) -> Option<usize> {
+        let moved = self.upgrade.map_or(&[][..], |upgrade| upgrade.kube_proxies);
+        let known = self.by_workload.entry(proxy.workload()?);
+        Some(*known.or_insert_with_key(|workload| {
+            self.workloads.push(Workload {
+                follows: workload.is_one_of(moved),
                 ..Workload::default()
             });
-            workloads.len() - 1
-        });
-        if let ProxyUnit::Workload(owner) = &proxy.unit {
-            self.by_owner.insert(owner, index);
-        }
-        Some(index)
+            self.workloads.len() - 1
+        }))
     }
 
     pub(super) fn span(&self) -> Apiservers {
@@ -286,16 +266,4 @@ impl<'a> Replay<'a> {
             .as_deref()
             .filter(|_| is_worker && is_rolled_whole && !by_platform)
     }
-}
-
-/// A pod without an owner belongs to the workload that has the beginning of its name.
-fn name_of_lone(proxy: &KubeProxy) -> String {
-    let node = proxy.node.as_deref().unwrap_or_default();
-    let beside_node = proxy
-        .pod
-        .strip_suffix(node)
-        .and_then(|rest| rest.strip_suffix('-'));
-    let beside_hash = || proxy.pod.rsplit_once('-').map(|(front, _)| front);
-    let front = beside_node.or_else(beside_hash).unwrap_or(&proxy.pod);
-    format!("{front} (owner unknown)")
 }

@@ -225,7 +225,7 @@ impl Replay<'_> {
         if step.to > self.span().lo {
             return Err(self.impossible(format!("{} is newer than the oldest kube-apiserver", step.to)));
         }
-        let named = step.workload.as_ref();
+        let named = step.workload();
         let named = named.and_then(|name| self.by_workload.get(name).copied());
         let Some(workload) = named.filter(|&workload| !self.workloads[workload].follows) else {
             return Err(self.impossible("it names no workload that is there and that no hop moves"));

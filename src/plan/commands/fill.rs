@@ -13,10 +13,9 @@ use crate::inventory::component::Component;
 use crate::inventory::labels::CLUSTER_NAME;
 use crate::inventory::platform::Platform;
 use crate::inventory::pool::{self, PoolSource};
-use crate::inventory::{InstanceSource, Inventory, Node};
+use crate::inventory::{InstanceSource, Inventory, Node, Workload};
 use crate::plan::names::ListId;
 use crate::plan::steps::{Command, Direction, Plan, Step, StepKind};
-use crate::plan::units::OWNER_UNKNOWN;
 use crate::policy::rollback::offers::Offer;
 
 /// A node of AWS Fargate gets a new kubelet when its pods are created again.
@@ -324,15 +323,13 @@ impl<'a> ClusterNames<'a> {
     }
 }
 
-/// `daemonset/NAME` for "DaemonSet NAME"; a variable if the pods name no owner.
+/// `daemonset/NAME`; a variable if the pods name no owner.
 fn workload(step: &Step) -> String {
-    let parts = step
-        .workload
-        .as_deref()
-        .filter(|workload| !workload.ends_with(OWNER_UNKNOWN))
-        .and_then(|workload| workload.split_once(' '));
-    let name = parts.map(|(kind, name)| format!("{}/{name}", kind.to_ascii_lowercase()));
-    quoted(&name.unwrap_or_default(), "WORKLOAD").into_owned()
+    let name = match step.workload() {
+        Some(Workload::Owned(owner)) => format!("{}/{}", owner.kind.to_ascii_lowercase(), owner.name),
+        Some(Workload::Stem(_)) | None => String::new(),
+    };
+    quoted(&name, "WORKLOAD").into_owned()
 }
 
 /// `name` as one word for the shell; the variable if there is no name, or if it could be read as something else.

@@ -4,10 +4,11 @@ use std::process::Command as Process;
 
 use super::fill::add_commands;
 use super::*;
+use crate::inventory::observed::Owner;
 use crate::inventory::platform::Platform;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::Minor;
-use crate::inventory::{Inventory, Node};
+use crate::inventory::{Inventory, Node, Workload};
 use crate::plan::steps::StepKind;
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepPool};
 use crate::policy::rollback::offers::{OFFERS, Offered};
@@ -232,10 +233,17 @@ fn a_pool_is_one_command_and_a_control_plane_node_one_of_its_own() {
 fn an_update_names_a_workload_that_exists_and_an_image_that_starts_on_its_nodes() {
     let linux = "$REGISTRY/kube-proxy:v1.36.x";
     let windows = "$WINDOWS_IMAGE:v1.36.x$WINDOWS_SUFFIX";
+    let owned = Workload::Owned(Owner::new("DaemonSet", "proxy"));
     for (workload, os, object, image, unknown) in [
-        ("DaemonSet proxy", "linux", "daemonset/proxy", linux, 1),
-        ("DaemonSet proxy", "windows", "daemonset/proxy", windows, 2),
-        ("proxy (owner unknown)", "linux", "\"$WORKLOAD\"", linux, 2),
+        (&owned, "linux", "daemonset/proxy", linux, 1),
+        (&owned, "windows", "daemonset/proxy", windows, 2),
+        (
+            &Workload::Stem("proxy".into()),
+            "linux",
+            "\"$WORKLOAD\"",
+            linux,
+            2,
+        ),
     ] {
         for direction in [Direction::Up, Direction::Down] {
             let nodes = vec![Node {
@@ -245,7 +253,7 @@ fn an_update_names_a_workload_that_exists_and_an_image_that_starts_on_its_nodes(
             let mut plan = rolled(nodes.clone());
             plan.direction = direction;
             plan.steps[0].kind = StepKind::KubeProxy;
-            plan.steps[0].workload = Some(workload.to_owned());
+            plan.steps[0].workloads = vec![workload.clone()];
             add_commands(
                 &mut plan,
                 &Inventory {

@@ -109,7 +109,7 @@ impl<'a> Going<'a> {
                     .map(|(place, unit)| (part, place, unit)),
             );
         }
-        units.sort_by(|(.., one), (.., other)| one.name.cmp(&other.name));
+        units.sort_by(|(.., one), (.., other)| one.workload.cmp(&other.workload));
         let mut groups = Vec::new();
         for (part, of) in cluster.parts.iter().enumerate() {
             let mut place = vec![0; of.units.len()];

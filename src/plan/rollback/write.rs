@@ -164,7 +164,7 @@ impl<'a> Writer<'a> {
             nodes: nodes.into(),
             pools: self.nodes.pools(&on),
             component: Some(Component::KubeProxy),
-            workload: Some(unit.name.clone()),
+            workloads: vec![unit.workload.clone()],
             notes: excluded.into_iter().collect(),
             ..Step::new(
                 StepKind::KubeProxy,

@@ -291,6 +291,7 @@ impl From<&report::ProxyRow> for KubeProxy {
             version,
             minor,
             image,
+            workload: _,
         } = row;
         Self {
             pod: pod.to_text(),

@@ -253,7 +253,7 @@ impl From<&Step> for PlanStep {
             pools,
             kube_proxy_of,
             component,
-            workload,
+            workloads: _,
             drain,
             reason,
             notes,
@@ -270,7 +270,7 @@ impl From<&Step> for PlanStep {
             pools: pools.iter().map(PlanPool::from).collect(),
             kube_proxy_of: kube_proxy_of.to_text(),
             component: component.map(Component::name),
-            workload: workload.to_text(),
+            workload: step.workload().map(|workload| Text(workload.to_string())),
             drain: *drain,
             reason: reason.into(),
             notes: notes

@@ -22,7 +22,7 @@ pub fn step(step: &Step, pools: &Pools<'_>, at_most: usize) -> String {
         kube_proxy_of,
         component,
         drain,
-        workload,
+        workloads: _,
         number: _,
         window: _,
         pools: _,
@@ -58,7 +58,9 @@ pub fn step(step: &Step, pools: &Pools<'_>, at_most: usize) -> String {
         }
         StepKind::KubeProxy => {
             let who = pools.describe(kube_proxy_of, at_most);
-            let workload = workload.as_deref().unwrap_or("its workload");
+            let workload = step
+                .workload()
+                .map_or_else(|| "its workload".to_owned(), ToString::to_string);
             format!("kube-proxy {moved} on {who}: update {workload}, no drain")
         }
     }

@@ -182,8 +182,8 @@ impl Page<'_> {
                 format!("roll nodes {moved}")
             }
             StepKind::KubeProxy => {
-                rest.push(match (steps.len(), &first.workload) {
-                    (1, Some(workload)) => workload.clone(),
+                rest.push(match (steps.len(), first.workload()) {
+                    (1, Some(workload)) => workload.to_string(),
                     (1, None) => String::new(),
                     (many, _) => sentences::count(many, "DaemonSet"),
                 });

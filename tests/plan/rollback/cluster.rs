@@ -4,9 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kubectl_skew::inventory::component::Component;
-use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::version::{Minor, Version};
-use kubectl_skew::inventory::{Instance, Inventory, ProxyUnit};
+use kubectl_skew::inventory::{Instance, Inventory, ProxyUnit, Workload};
 use kubectl_skew::plan::steps::{Plan, Step, StepKind};
 
 /// The broken rules, each with the object.
@@ -107,11 +106,10 @@ fn roll(inventory: &mut Inventory, nodes: &[String], minor: u16) {
     }
 }
 
-fn update(inventory: &mut Inventory, workload: &str, minor: u16) {
+fn update(inventory: &mut Inventory, workloads: &[Workload], minor: u16) {
     let pods = inventory.nodes.iter_mut().flat_map(|node| &mut node.proxies);
     for pod in pods {
-        let is_of = matches!(&pod.unit, ProxyUnit::Workload(Owner { kind, name }) if format!("{kind} {name}") == workload);
-        if is_of {
+        if pod.workload().is_some_and(|own| workloads.contains(&own)) {
             pod.version = version(minor);
         }
     }
@@ -122,7 +120,7 @@ pub(crate) fn go_up(inventory: &mut Inventory, step: &Step) {
     let to = step.to.number();
     match step.kind {
         StepKind::Kubelets => roll(inventory, &step.nodes, to),
-        StepKind::KubeProxy => update(inventory, step.workload.as_deref().expect("a workload"), to),
+        StepKind::KubeProxy => update(inventory, &step.workloads, to),
         StepKind::ControlPlane | StepKind::Hop | StepKind::Emulation => {
             let is_hop = step.kind != StepKind::ControlPlane;
             for instance in &mut inventory.instances {
@@ -136,9 +134,7 @@ pub(crate) fn go_up(inventory: &mut Inventory, step: &Step) {
             }
             if is_hop {
                 roll(inventory, &step.nodes, to);
-                if let Some(workload) = &step.workload {
-                    update(inventory, workload, to);
-                }
+                update(inventory, &step.workloads, to);
                 for binding in inventory
                     .nodes
                     .iter_mut()
@@ -165,7 +161,7 @@ pub(crate) fn go_back(inventory: &mut Inventory, step: &Step) -> Option<()> {
                 }
             }
         }
-        StepKind::KubeProxy => update(inventory, step.workload.as_deref()?, to),
+        StepKind::KubeProxy => update(inventory, &step.workloads, to),
         StepKind::ControlPlane => {
             if is_anything_newer(inventory, to, false) {
                 return None;
@@ -245,8 +241,8 @@ pub(crate) fn has_an_order(inventory: &Inventory, target: u16) -> bool {
             nodes.push(node.name.clone());
         }
         for proxy in &node.proxies {
-            if let ProxyUnit::Workload(Owner { kind, name }) = &proxy.unit {
-                *workloads.entry(format!("{kind} {name}")).or_default() |= newer(&proxy.version);
+            if let Some(workload) = proxy.workload() {
+                *workloads.entry(workload).or_default() |= newer(&proxy.version);
             }
         }
     }
@@ -256,23 +252,22 @@ pub(crate) fn has_an_order(inventory: &Inventory, target: u16) -> bool {
     search(inventory, to, &nodes, &workloads.collect::<Vec<_>>())
 }
 
-fn search(inventory: &Inventory, to: u16, nodes: &[String], workloads: &[String]) -> bool {
+fn without<T: Clone>(all: &[T], index: usize) -> Vec<T> {
+    [&all[..index], &all[index + 1..]].concat()
+}
+
+fn search(inventory: &Inventory, to: u16, nodes: &[String], workloads: &[Workload]) -> bool {
     if nodes.is_empty() && workloads.is_empty() {
         return true;
     }
     let before = broken_now(inventory);
-    let without = |names: &[String], index: usize| -> Vec<String> {
-        let mut left = names.to_vec();
-        left.remove(index);
-        left
-    };
     (0..nodes.len()).any(|index| {
         let mut next = inventory.clone();
         roll(&mut next, &nodes[index..=index], to);
         broken_now(&next).is_subset(&before) && search(&next, to, &without(nodes, index), workloads)
     }) || (0..workloads.len()).any(|index| {
         let mut next = inventory.clone();
-        update(&mut next, &workloads[index], to);
+        update(&mut next, &workloads[index..=index], to);
         broken_now(&next).is_subset(&before) && search(&next, to, nodes, &without(workloads, index))
     })
 }
