@@ -9,6 +9,7 @@ mod rare;
 mod recorded;
 mod refused;
 mod rollback;
+mod runbook;
 mod solver;
 mod stories;
 mod world;

@@ -3,19 +3,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::kube_proxies::{Group, KubeProxies};
 use crate::inventory::component::Component;
 use crate::inventory::gap::Capability;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
 use crate::report::{NodeRow, Report};
 
-/// The kubelet minor of each node during the steps.
+/// The nodes that are neither virtual nor excluded.
+const JUDGED: &str = ".nodes[] | select((.virtual or .excluded) | not)";
+
+/// The minors of kubelets and kube-proxies during the steps.
 pub(super) struct Progress<'a> {
     report: &'a Report,
     /// [`Style::reading_flags`](crate::render::Style::reading_flags).
     reading_flags: &'a str,
     direction: Direction,
     kubelets: BTreeMap<&'a str, Minor>,
+    kube_proxies: KubeProxies<'a>,
 }
 
 impl<'a> Progress<'a> {
@@ -27,28 +32,21 @@ impl<'a> Progress<'a> {
             reading_flags,
             direction: report.plan.as_ref().map_or(Direction::Up, |plan| plan.direction),
             kubelets: report.nodes.iter().filter_map(minor).collect(),
+            kube_proxies: KubeProxies::of(report),
         }
     }
 
     /// The check for `step`, which then counts as done.
     pub(super) fn check(&mut self, step: &'a Step) -> String {
-        let to = step.to;
-        let claims = match step.kind {
-            StepKind::Hop | StepKind::Emulation => {
-                let mut claims = vec![self.control_plane(step.component, to)];
-                claims.extend(self.kubelets(step));
-                claims.extend(self.kube_proxies(step));
-                claims
-            }
-            StepKind::ControlPlane => vec![self.control_plane(step.component, to)],
-            StepKind::Kubelets => {
-                let proxies = self.static_kube_proxies(step);
-                let mut claims = self.kubelets(step);
-                claims.extend(proxies);
-                claims
-            }
-            StepKind::KubeProxy => self.kube_proxies(step).into_iter().collect(),
-        };
+        let mut claims = Vec::new();
+        if !matches!(step.kind, StepKind::Kubelets | StepKind::KubeProxy) {
+            claims.push(self.control_plane(step.component, step.to));
+        }
+        if step.kind == StepKind::Kubelets || step.kind == StepKind::Hop {
+            claims.extend(self.kubelets(step));
+            claims.extend(self.lowered_kube_proxies(step));
+        }
+        claims.extend(self.kube_proxies(step));
         // Without a report `input` fails, while a plain `jq -e` may exit with 0.
         let program = format!(
             "def n: split(\".\")[1] | tonumber; input | {} and {}",
@@ -84,23 +82,15 @@ impl<'a> Progress<'a> {
         )
     }
 
-    /// If the kubelets already run the minor of the step, only the static kube-proxies show whether it was done.
-    fn static_kube_proxies(&self, step: &Step) -> Option<String> {
-        let is_there = |name: &&String| {
-            let kubelet = self.kubelets.get(name.as_str());
-            kubelet.is_some_and(|minor| self.has_reached(*minor, step.to))
-        };
-        let names: Vec<String> = step
-            .kube_proxy_of
-            .iter()
-            .filter(is_there)
-            .map(|name| json(name))
-            .collect();
+    /// In an upgrade, a static kube-proxy that is too new goes down to the minor of its kubelet.
+    fn lowered_kube_proxies(&self, step: &'a Step) -> Option<String> {
+        let nodes = step.nodes.iter().filter(|_| self.direction == Direction::Up);
+        let nodes = nodes.filter(|node| self.kube_proxies.has_static_above(node, step.to));
+        let names: Vec<String> = nodes.map(|node| json(node)).collect();
         (!names.is_empty()).then(|| {
             format!(
-                "([.nodes[] | select(.name | IN({})) | .kubeProxy[].minor | values | n {}] | all)",
-                names.join(", "),
-                self.there(step.to)
+                "([.nodes[] | select(.name | IN({})) | [.kubelet.minor] - [.kubeProxy[].minor] == []] | all)",
+                names.join(", ")
             )
         })
     }
@@ -163,14 +153,13 @@ impl<'a> Progress<'a> {
 
     /// At most `left` of the nodes that `which` selects have not reached `minor`.
     fn no_more_than(&self, left: usize, which: &str, minor: Minor) -> String {
-        let judged = "(.virtual or .excluded) | not";
         let short = match self.direction {
             Direction::Up => "<",
             Direction::Down => ">",
         };
         let number = minor.number();
         format!(
-            "([.nodes[] | select({judged}) | select({which}) | .kubelet.minor | values | select(n {short} {number})] | \
+            "([{JUDGED} | select({which}) | .kubelet.minor | values | select(n {short} {number})] | \
              length <= {left})"
         )
     }
@@ -191,14 +180,32 @@ impl<'a> Progress<'a> {
         )
     }
 
-    /// All pods of the step's kube-proxy workload ("DaemonSet NAME") have reached its minor.
-    fn kube_proxies(&self, step: &Step) -> Option<String> {
-        let (_, name) = step.workload.as_deref()?.split_once(' ')?;
-        let pattern = json(&format!("^{}-[a-z0-9]{{5}}$", name.replace('.', "\\.")));
-        Some(format!(
-            "([(.nodes[].kubeProxy[], .strayKubeProxies[]) | select(.pod | test({pattern})) | .minor | values | n {}] | all)",
-            self.there(step.to)
-        ))
+    /// The checks for kube-proxies: in each pool no more of them may be unread or short of the minor than the step leaves
+    /// there.
+    fn kube_proxies(&mut self, step: &'a Step) -> Vec<String> {
+        let claim = |pods: &str, left: usize, there: &str| {
+            format!("([{pods} | select((.minor and (.minor | n {there})) | not)] | length <= {left})")
+        };
+        let of_pools = |pools: &str| format!("{JUDGED} | select(.pool | IN({pools})) | .kubeProxy[]");
+        let there = self.there(step.to);
+        let (mut claims, mut complete) = (Vec::new(), Vec::new());
+        for group in self.kube_proxies.take(step) {
+            let left = (self.kube_proxies).left(group, |minor| self.has_reached(minor, step.to));
+            let Group::Pool(pool) = group else {
+                claims.push(claim(".strayKubeProxies[]", left, &there));
+                continue;
+            };
+            let pool = serde_json::json!(pool).to_string();
+            if left == 0 {
+                complete.push(pool);
+            } else {
+                claims.push(claim(&of_pools(&pool), left, &there));
+            }
+        }
+        if !complete.is_empty() {
+            claims.push(claim(&of_pools(&complete.join(", ")), 0, &there));
+        }
+        claims
     }
 }
 

@@ -16,15 +16,15 @@ use crate::stories::m;
 use crate::world::{instance, kube_proxy, node, pairs_within};
 
 /// Pseudo-random numbers, the same in every run.
-pub(super) struct Dice {
+pub(crate) struct Dice {
     state: u64,
-    pub(super) thrown: usize,
+    pub(crate) thrown: usize,
     /// This throw gives another number, which makes a similar case.
     odd: usize,
 }
 
 impl Dice {
-    pub(super) fn new(seed: u64, odd: usize) -> Self {
+    pub(crate) fn new(seed: u64, odd: usize) -> Self {
         Self {
             state: seed.wrapping_mul(0x9e37_79b9_7f4a_7c15),
             thrown: 0,
@@ -32,7 +32,7 @@ impl Dice {
         }
     }
 
-    pub(super) fn below(&mut self, limit: usize) -> usize {
+    pub(crate) fn below(&mut self, limit: usize) -> usize {
         self.state = self.state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         self.thrown += 1;
         let number = usize::try_from(self.state >> 33).expect("31 bits") % limit;
@@ -43,21 +43,21 @@ impl Dice {
         }
     }
 
-    pub(super) fn one_in(&mut self, number: usize) -> bool {
+    pub(crate) fn one_in(&mut self, number: usize) -> bool {
         self.below(number) == 0
     }
 
-    pub(super) fn of<T: Copy>(&mut self, choices: &[T]) -> T {
+    pub(crate) fn of<T: Copy>(&mut self, choices: &[T]) -> T {
         choices[self.below(choices.len())]
     }
 }
 
 #[derive(Debug)]
-pub(super) struct Case {
-    pub(super) inventory: Inventory,
-    pub(super) policy: Policy,
-    pub(super) options: PlanOptions,
-    pub(super) target: Minor,
+pub(crate) struct Case {
+    pub(crate) inventory: Inventory,
+    pub(crate) policy: Policy,
+    pub(crate) options: PlanOptions,
+    pub(crate) target: Minor,
 }
 
 struct Maker<'a> {
@@ -71,7 +71,7 @@ struct Maker<'a> {
 
 impl Case {
     /// A case with one of these numbers of hops; -1 is a rollback.
-    pub(super) fn new(dice: &mut Dice, hops: &[i16]) -> Self {
+    pub(crate) fn new(dice: &mut Dice, hops: &[i16]) -> Self {
         let mut maker = Maker {
             top: dice.of(&[25, 27, 32, 36]),
             rarity: dice.of(&[4, 10, 60]),

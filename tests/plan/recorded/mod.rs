@@ -5,7 +5,7 @@
 //! summary, and a hash of the whole result. `--nocapture` prints the whole results; compare them before and after a
 //! change, then record it with `UPDATE_RESULTS=1`.
 
-mod case;
+pub(crate) mod case;
 
 use case::{Case, Dice};
 use kubectl_skew::plan::steps::{Cause, Plan, Planned, Reason, StepKind};
@@ -56,7 +56,7 @@ pub(crate) fn run(line: &str) -> Outcome {
     (format!("{what} {seed} {summary} #{hash:08x}"), whole)
 }
 
-fn planned(case: &Case, is_back: bool) -> Planned {
+pub(crate) fn planned(case: &Case, is_back: bool) -> Planned {
     if is_back {
         rollback::plan(&case.inventory, &case.policy, case.target)
     } else {
