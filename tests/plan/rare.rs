@@ -440,3 +440,68 @@ fn minors_at_the_edge_of_the_tables_are_judged_like_others() {
         );
     }
 }
+
+/// The commands of the first step of the upgrade to 1.35.
+fn first_commands(platform: Platform, nodes: Vec<Node>) -> Vec<String> {
+    let steps = upstream(&on(platform, cluster(34, nodes)), 35).steps;
+    steps[0].commands.iter().map(|it| it.run.clone()).collect()
+}
+
+#[test]
+fn a_node_that_was_cordoned_stays_cordoned() {
+    let pooled = |name, cordoned| Node {
+        cordoned,
+        pool: Some("p".to_owned()),
+        pool_source: Some(PoolSource::Label),
+        labels: vec![("karpenter.sh/nodepool".to_owned(), "p".to_owned())],
+        ..node(name, 31)
+    };
+    let nodes = vec![pooled("a", false), pooled("b", true), pooled("c", false)];
+    let [open, cordoned] = &first_commands(Platform::Kubeadm, nodes.clone())[..] else {
+        panic!("two commands");
+    };
+    assert!(
+        open.starts_with("for node in a c; do") && open.contains("uncordon"),
+        "{open}"
+    );
+    assert!(
+        cordoned.starts_with("kubectl drain b ") && cordoned.ends_with("restart kubelet'"),
+        "{cordoned}"
+    );
+    assert_eq!(first_commands(Platform::Gke, nodes).len(), 1);
+}
+
+#[test]
+fn a_server_is_not_installed_as_an_agent() {
+    let with_role = |name, role: &str| Node {
+        roles: vec![role.to_owned()],
+        ..node(name, 31)
+    };
+    for platform in [Platform::K3s, Platform::Rke2] {
+        let nodes = vec![
+            with_role("a", "master"),
+            with_role("b", "etcd"),
+            with_role("c", "worker"),
+        ];
+        let commands = first_commands(platform, nodes);
+        let services = commands
+            .iter()
+            .map(|run| (run.contains("server"), run.contains("agent")));
+        assert!(
+            services.eq([(true, false), (true, false), (false, true)]),
+            "{commands:?}"
+        );
+    }
+}
+
+#[test]
+fn every_server_of_a_hop_has_its_command_even_if_it_shows_no_apiserver() {
+    let commands = first_commands(
+        Platform::K3s,
+        vec![machine(34, node("down", 34)), node("agent", 34)],
+    );
+    assert!(
+        matches!(&commands[..], [one] if one.contains("ssh down ")),
+        "{commands:?}"
+    );
+}

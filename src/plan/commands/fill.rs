@@ -28,6 +28,9 @@ const FARGATE: CommandRow = CommandRow {
     date: "2026-11-29",
 };
 
+/// The end of every row that drains a node.
+pub(super) const UNCORDON: &str = "\nkubectl uncordon {node}";
+
 /// Adds the commands to each step of `plan`.
 pub(in crate::plan) fn add_commands(plan: &mut Plan, inventory: &Inventory) {
     let names = ClusterNames::of(inventory, plan.direction);
@@ -77,6 +80,8 @@ struct ClusterNames<'a> {
     table: &'static [&'static [CommandRow]],
     cluster: Cow<'a, str>,
     nodes: HashMap<&'a str, &'a Node>,
+    /// All nodes that the label of a pool selects, excluded ones too.
+    pool_sizes: HashMap<&'a Option<String>, usize>,
     inventory: &'a Inventory,
     batches: RefCell<HashMap<ListId, Vec<Batch<'a>>>>,
 }
@@ -99,7 +104,12 @@ impl<'a> ClusterNames<'a> {
         let is_self_hosted =
             instances.any(|it| (it.component, it.from) == (Component::KubeApiserver, InstanceSource::Pod));
         let platform = inventory.platform.as_ref().map(|detected| detected.platform);
+        let mut pool_sizes = HashMap::default();
+        for node in &inventory.nodes {
+            *pool_sizes.entry(&node.pool).or_default() += 1;
+        }
         Self {
+            pool_sizes,
             platform: platform.filter(|&platform| platform != Platform::Eks || !is_self_hosted),
             direction,
             table: table(direction),
@@ -181,32 +191,37 @@ impl<'a> ClusterNames<'a> {
                 }
                 None => instance.component == Component::KubeApiserver,
             });
-        let nodes: BTreeSet<&str> = instances
+        let mut nodes: BTreeSet<&str> = instances
             .filter_map(|instance| instance.node.as_deref())
             .collect();
+        // A server that is not ready shows no kube-apiserver, but has one.
+        let moved = step.nodes.iter().filter(|_| step.kind == StepKind::Hop);
+        let moved = moved.filter_map(|name| self.nodes.get(name.as_str()));
+        nodes.extend(
+            moved
+                .filter(|node| node.binding.is_some())
+                .map(|node| node.name.as_str()),
+        );
         nodes.into_iter().collect()
     }
 
     /// The commands of a step that rolls nodes, one for each batch.
     fn rolls(&self, step: &Step, row: &'static CommandRow) -> Vec<Command> {
         let mut known = self.batches.borrow_mut();
-        let batches = known.entry(step.nodes.id()).or_insert_with(|| self.batches(step));
-        let command = |batch: &Batch<'_>| {
-            let first = batch.first;
-            let is_group = matches!(first.pool_source, Some(PoolSource::NodeGroup | PoolSource::Label));
-            match &first.pool {
-                _ if first.fargate => self.rolled(step, &FARGATE, batch),
-                Some(pool) if row.scope == Scope::Pools && is_group && !first.is_control_plane() => {
-                    self.command(row, step, &[("{pool}", &quoted(pool, "POOL"))])
-                }
-                _ => self.rolled(step, self.by_node(row), batch),
-            }
+        let batches = known
+            .entry(step.nodes.id())
+            .or_insert_with(|| self.batches(step, row));
+        let command = |batch: &Batch<'_>| match pool_of_platform(batch.first, row) {
+            Some(pool) => self.command(row, step, &[("{pool}", &quoted(pool, "POOL"))]),
+            None if batch.first.fargate => self.rolled(step, &FARGATE, batch),
+            None => self.rolled(step, self.by_node(row), batch),
         };
         batches.iter().map(command).collect()
     }
 
-    /// Control-plane and Fargate nodes one at a time, then pool by pool.
-    fn batches(&self, step: &Step) -> Vec<Batch<'a>> {
+    /// Control-plane and Fargate nodes one at a time, then pool by pool. Nodes of a pool that need other commands are a
+    /// batch of their own.
+    fn batches(&self, step: &Step, row: &CommandRow) -> Vec<Batch<'a>> {
         let mut single = Vec::new();
         let mut known = HashMap::default();
         let mut pools: Vec<Vec<&Node>> = Vec::new();
@@ -214,16 +229,20 @@ impl<'a> ClusterNames<'a> {
             if node.fargate || node.is_control_plane() {
                 single.push(vec![node]);
             } else {
-                let index = *known.entry(&node.pool).or_insert(pools.len());
+                let own = pool_of_platform(node, row)
+                    .is_none()
+                    .then(|| (node.cordoned, service(node)));
+                let index = *known.entry((&node.pool, own)).or_insert(pools.len());
                 pools.resize_with(known.len(), Vec::new);
                 pools[index].push(node);
             }
         }
-        let whole = step.pools.iter().filter(|pool| pool.nodes == pool.of);
-        let whole: BTreeSet<&Option<String>> = whole.map(|pool| &pool.name).collect();
-        let batch = |nodes: Vec<&'a Node>| Batch {
-            first: nodes[0],
-            several: (nodes.len() > 1).then(|| Self::which(&nodes, whole.contains(&nodes[0].pool))),
+        let batch = |nodes: Vec<&'a Node>| {
+            let is_whole = self.pool_sizes.get(&nodes[0].pool) == Some(&nodes.len());
+            Batch {
+                first: nodes[0],
+                several: (nodes.len() > 1).then(|| Self::which(&nodes, is_whole)),
+            }
         };
         single.into_iter().chain(pools).map(batch).collect()
     }
@@ -240,34 +259,32 @@ impl<'a> ClusterNames<'a> {
 
     /// The command for these nodes: by name for a single one, in a loop for several. A failed drain stops both.
     fn rolled(&self, step: &Step, row: &CommandRow, batch: &Batch<'_>) -> Command {
-        let Some(nodes) = &batch.several else {
-            let command = self.command(row, step, &[("{node}", &quoted(&batch.first.name, "NODE"))]);
-            let mut lines: Vec<String> = command.run.lines().map(str::to_owned).collect();
-            for line in lines
-                .iter_mut()
-                .filter(|line| !line.starts_with('#'))
-                .rev()
-                .skip(1)
-            {
-                line.push_str(" &&");
-            }
-            return Command {
-                run: lines.join("\n"),
-                ..command
-            };
+        let node = match batch.several {
+            Some(_) => Cow::Borrowed("\"$node\""),
+            None => quoted(&batch.first.name, "NODE"),
         };
-        let command = self.command(row, step, &[("{node}", "\"$node\"")]);
-        let body = command.run.lines().map(|line| {
-            if line.starts_with('#') {
-                format!("  {line}\n")
-            } else {
-                format!("  {line} || break\n")
-            }
-        });
-        Command {
-            run: format!("for node in {nodes}; do\n{}done", body.collect::<String>()),
-            ..command
+        let mut row = Cow::Borrowed(row);
+        if batch.first.cordoned
+            && let Some(run) = row.run.strip_suffix(UNCORDON)
+        {
+            // Somebody has cordoned the node for another reason, which the upgrade does not end.
+            row.to_mut().run = run;
         }
+        let command = self.command(
+            &row,
+            step,
+            &[("{node}", &node), ("{service}", service(batch.first))],
+        );
+        let mut lines: Vec<String> = command.run.lines().map(str::to_owned).collect();
+        let commands = lines.iter_mut().filter(|line| !line.starts_with('#'));
+        let run = if let Some(nodes) = &batch.several {
+            commands.for_each(|line| line.push_str(" || break"));
+            format!("for node in {nodes}; do\n  {}\ndone", lines.join("\n  "))
+        } else {
+            commands.rev().skip(1).for_each(|line| line.push_str(" &&"));
+            lines.join("\n")
+        };
+        Command { run, ..command }
     }
 
     /// The nodes of a loop: by the label of their pool if the step moves all of it, else by name.
@@ -320,6 +337,24 @@ impl<'a> ClusterNames<'a> {
             run,
             source: row.source,
         }
+    }
+}
+
+/// The pool of a node, if the platform rolls it with one command.
+fn pool_of_platform<'a>(node: &'a Node, row: &CommandRow) -> Option<&'a str> {
+    let is_group = matches!(node.pool_source, Some(PoolSource::NodeGroup | PoolSource::Label));
+    let is_worker = !node.fargate && !node.is_control_plane();
+    node.pool
+        .as_deref()
+        .filter(|_| row.scope == Scope::Pools && is_group && is_worker)
+}
+
+/// What k3s or RKE2 runs on a node. A node with only etcd is a server too.
+fn service(node: &Node) -> &'static str {
+    if node.is_control_plane() || node.roles.iter().any(|role| role == "etcd") {
+        "server"
+    } else {
+        "agent"
     }
 }
 

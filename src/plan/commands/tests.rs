@@ -2,7 +2,7 @@
 
 use std::process::Command as Process;
 
-use super::fill::add_commands;
+use super::fill::{UNCORDON, add_commands};
 use super::*;
 use crate::inventory::observed::Owner;
 use crate::inventory::platform::Platform;
@@ -10,7 +10,7 @@ use crate::inventory::pool::PoolSource;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node, Workload};
 use crate::plan::steps::StepKind;
-use crate::plan::steps::{Direction, Plan, Reason, Step, StepPool};
+use crate::plan::steps::{Direction, Plan, Reason, Step};
 use crate::policy::rollback::offers::{OFFERS, Offered};
 
 const KINDS: [StepKind; 5] = [
@@ -73,6 +73,12 @@ fn every_row_has_its_source_and_every_variable_its_meaning() {
     for row in rows(COMMANDS).chain(rows(ROLLBACK_COMMANDS)) {
         assert!(row.source.starts_with("https://"), "{}", row.run);
         assert!(row.date.starts_with("2026-"), "{}", row.run);
+        assert_eq!(
+            row.run.contains("uncordon"),
+            row.run.ends_with(UNCORDON),
+            "{}",
+            row.run
+        );
         for part in row.run.split('$').skip(1) {
             let end = part.find(|c: char| !c.is_ascii_uppercase() && !c.is_ascii_digit() && c != '_');
             let name = &part[..end.unwrap_or(part.len())];
@@ -97,6 +103,7 @@ fn a_shell_reads_every_row() {
             "{image}",
             "{component}",
             "{cluster}",
+            "{service}",
         ];
         let run = words
             .iter()
@@ -121,12 +128,6 @@ fn rolled(nodes: Vec<Node>) -> Plan {
         .map(|node| node.name.clone())
         .collect::<Vec<_>>()
         .into();
-    let pools = nodes.iter().map(|node| StepPool {
-        name: node.pool.clone(),
-        nodes: 1,
-        of: 1,
-    });
-    step.pools = pools.collect();
     let mut plan = Plan {
         steps: vec![step],
         ..Plan::default()
@@ -213,8 +214,12 @@ fn a_pool_is_one_command_and_a_control_plane_node_one_of_its_own() {
     );
     let whole = "for node in $(kubectl get nodes -l 'cloud.google.com/gke-nodepool=web' -o jsonpath=";
     assert!(commands[1].run.starts_with(whole), "{}", commands[1].run);
-    plan.steps[0].pools.iter_mut().for_each(|pool| pool.of = 3);
-    let nodes = vec![pooled("web-1"), pooled("web-2")];
+    // The label would also select a node that the plan leaves out.
+    let excluded = Node {
+        excluded: true,
+        ..pooled("web-3")
+    };
+    let nodes = vec![pooled("web-1"), pooled("web-2"), excluded];
     add_commands(
         &mut plan,
         &Inventory {

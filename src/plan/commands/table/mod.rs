@@ -3,8 +3,8 @@
 //! in braces.
 //!
 //! `{to}` is the minor, `{pool}` the name of a pool, `{node}` a node, `{workload}` a kube-proxy workload, `{image}` its
-//! new image, `{component}` a control-plane component, `{cluster}` the name of the cluster. The operator sets `$NAMES`
-//! in capitals, which are listed in [`VARIABLES`].
+//! new image, `{component}` a control-plane component, `{cluster}` the name of the cluster, `{service}` the `server` or
+//! `agent` of k3s and RKE2. The operator sets `$NAMES` in capitals, which are listed in [`VARIABLES`].
 
 mod installed;
 mod managed;

@@ -18,8 +18,8 @@ ssh {node} "curl -sfL $K3S_INSTALL_URL | INSTALL_K3S_CHANNEL=v{to} sh -s - serve
         StepKind::Kubelets,
         Scope::Nodes,
         r#"kubectl drain {node} --ignore-daemonsets --delete-emptydir-data
-# With the K3S_URL and K3S_TOKEN of the agent:
-ssh {node} "curl -sfL $K3S_INSTALL_URL | INSTALL_K3S_CHANNEL=v{to} sh -s - agent"
+# With the K3S_URL, K3S_TOKEN and flags of the {service}:
+ssh {node} "curl -sfL $K3S_INSTALL_URL | INSTALL_K3S_CHANNEL=v{to} sh -s - {service}"
 kubectl uncordon {node}"#,
         "https://docs.k3s.io/upgrades/manual",
     ),
@@ -36,7 +36,7 @@ ssh {node} "curl -sfL $RKE2_INSTALL_URL | sudo INSTALL_RKE2_CHANNEL=v{to} sh - &
         StepKind::Kubelets,
         Scope::Nodes,
         r#"kubectl drain {node} --ignore-daemonsets --delete-emptydir-data
-ssh {node} "curl -sfL $RKE2_INSTALL_URL | sudo INSTALL_RKE2_CHANNEL=v{to} INSTALL_RKE2_TYPE=agent sh - && sudo systemctl restart rke2-agent"
+ssh {node} "curl -sfL $RKE2_INSTALL_URL | sudo INSTALL_RKE2_CHANNEL=v{to} INSTALL_RKE2_TYPE={service} sh - && sudo systemctl restart rke2-{service}"
 kubectl uncordon {node}"#,
         "https://docs.rke2.io/upgrades/manual_upgrade",
     ),

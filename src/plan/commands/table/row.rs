@@ -4,7 +4,7 @@ use crate::inventory::platform::Platform;
 use crate::plan::steps::StepKind;
 
 /// A command for a kind of step on one platform.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct CommandRow {
     /// The platform that upgrades the control plane; `None` if it is unknown.
     pub platform: Option<Platform>,
