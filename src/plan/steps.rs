@@ -375,4 +375,6 @@ pub enum Held {
     NoStep,
     /// It already runs the newest minor that the apiservers allow.
     Raised,
+    /// A rollback upgrades nothing.
+    Rollback,
 }

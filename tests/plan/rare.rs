@@ -8,8 +8,8 @@ use kubectl_skew::inventory::pool::PoolSource;
 use kubectl_skew::inventory::{Instance, InstanceSource, Inventory, Node, ProxyUnit, Unread};
 use kubectl_skew::plan::steps::{Cause, Direction, GoingBack, Held, Plan, StepKind, StepNote};
 use kubectl_skew::plan::{PlanOptions, commands, rollback, walk};
-use kubectl_skew::policy::rules;
 use kubectl_skew::policy::skew_policy::Policy;
+use kubectl_skew::policy::{policy_file, rules};
 
 use super::stories::{cluster, m, planned_by, remaining, upstream, with_daemon_set, with_unread_proxy};
 use super::world::{instance, kube_proxy, node, pairs_within, summary};
@@ -504,4 +504,33 @@ fn every_server_of_a_hop_has_its_command_even_if_it_shows_no_apiserver() {
         matches!(&commands[..], [one] if one.contains("ssh down ")),
         "{commands:?}"
     );
+}
+
+#[test]
+fn a_limit_that_is_stricter_at_the_older_minor_holds_a_rollback() {
+    let bound = machine(34, with_daemon_set("a", 34, 31));
+    let too_old = |component| Cause::TooOld {
+        component,
+        minor: m(31),
+        newest: m(33),
+        held: Held::Rollback,
+    };
+    for (limit, node, cause) in [
+        ("kubelet", node("a", 31), too_old(Component::Kubelet)),
+        (
+            "kube-proxy",
+            with_daemon_set("a", 33, 31),
+            too_old(Component::KubeProxy),
+        ),
+        (
+            "kube-proxy, reference: kubelet",
+            bound,
+            Cause::NoOrder { newest: m(33) },
+        ),
+    ] {
+        let file = format!("name: a\nlimits: [{{component: {limit}, older: 1, serverTo: '1.33'}}]\n");
+        let policy = policy_file::from_text("a.yaml", &file).unwrap();
+        let obstacle = back(&policy, &cluster(34, vec![node])).obstacle.unwrap();
+        assert_eq!((obstacle.object.as_deref(), obstacle.cause), (Some("a"), cause));
+    }
 }

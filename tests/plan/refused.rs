@@ -7,10 +7,12 @@ use kubectl_skew::plan::PlanOptions;
 use kubectl_skew::plan::check::{Broken, check, check_rollback};
 use kubectl_skew::plan::names::Names;
 use kubectl_skew::plan::steps::{Cause, Direction, Plan, Reason, Step, StepKind};
-use kubectl_skew::policy::rules;
 use kubectl_skew::policy::skew_policy::Policy;
+use kubectl_skew::policy::{policy_file, rules};
 
 use super::rare::{back, machine, on, with_static, without_lag};
+use super::recorded::case::{Case, Dice};
+use super::recorded::planned;
 use super::stories::{cluster, m, remaining, upstream, with_daemon_set, with_unread_proxy};
 use super::world::{instance, node, pairs_within};
 
@@ -201,4 +203,40 @@ fn binaries_that_are_apart_today_do_not_hold_a_hop() {
         .instances
         .push(instance(Component::KubeApiserver, "b", 34));
     assert_eq!(upstream(&inventory, 35).hops, 1);
+}
+
+/// A policy file with limits that begin or end near the target.
+fn random_policy(dice: &mut Dice, target: u16) -> String {
+    let limits = (0..=dice.below(3)).map(|_| {
+        let (component, least) = dice.of(&[
+            ("kubelet", 0),
+            ("kube-proxy", 0),
+            ("kube-proxy, reference: kubelet", 1),
+            ("kube-scheduler", 1),
+        ]);
+        let (older, end) = (
+            least + dice.below(3),
+            dice.of(&["from", "to", "serverFrom", "serverTo"]),
+        );
+        let minor = target + 1 - dice.of(&[0, 1, 2, 3, 4]);
+        format!("- {{component: {component}, older: {older}, {end}: '1.{minor}'}}\n")
+    });
+    format!("name: a\nlimits:\n{}", limits.collect::<Vec<_>>().concat())
+}
+
+#[test]
+fn no_policy_file_leads_to_a_plan_that_is_refused() {
+    let clusters = std::env::var("SKEW_CLUSTERS").map_or(3_000, |number| number.parse().unwrap());
+    for seed in 0..clusters {
+        let (dice, is_back) = (&mut Dice::new(seed, 0), seed % 2 == 0);
+        let mut case = Case::new(dice, if is_back { &[-1] } else { &[0, 1, 2, 4] });
+        let file = random_policy(dice, case.target.number());
+        case.policy = policy_file::from_text("a.yaml", &file).unwrap();
+        let made = planned(&case, is_back);
+        let cause = made.obstacle().map(|obstacle| &obstacle.cause);
+        assert!(
+            !matches!(cause, Some(Cause::Refused { .. })),
+            "case {seed}: {cause:?}\n{file}{case:?}"
+        );
+    }
 }

@@ -96,7 +96,7 @@ impl<'a> Going<'a> {
             },
             Moment {
                 lo: today.lo.min(target),
-                hi: target,
+                hi: today.hi.min(target),
                 min_compatibility: None,
             },
         ];
@@ -272,6 +272,26 @@ impl<'a> Going<'a> {
         } else {
             self.judge(group, self.end(group), None, BACK)
         }
+    }
+
+    /// The first nodes that the hop itself would put out of policy, which takes a policy that is stricter at the older
+    /// minor. The component is the one that would be too far behind; `None` if a pair would be too far apart.
+    pub(super) fn stranded(&self) -> Option<(&'a Member, Option<(Component, Minor)>)> {
+        let before = |group: &Group<'_>| self.judge(group, group.place, None, TODAY);
+        let mut groups = self.groups.iter();
+        let group = groups.find(|group| self.left(group, false).add_to(before(group)))?;
+        let runs = &group.member.runs;
+        let kubelet = runs.kubelet.map(|minor| (Component::Kubelet, minor));
+        let proxies = runs.statics.iter().copied().chain(self.pods(group, None));
+        let mut all = kubelet
+            .into_iter()
+            .chain(proxies.map(|minor| (Component::KubeProxy, minor)));
+        let behind = all.find(|&(component, minor)| {
+            self.moments
+                .map(|at| at.is_behind(self.skew.policy(), component, minor))
+                == [false, true]
+        });
+        Some((group.member, behind))
     }
 
     /// Whether a manager is too new and whether it is too old at the end, as in [`Self::left`].

@@ -4,10 +4,12 @@ use super::order::{Deadlock, Going};
 use super::write::Writer;
 use crate::inventory::Inventory;
 use crate::inventory::version::Minor;
+use crate::plan::behind::behind_today;
 use crate::plan::check;
 use crate::plan::cluster::Cluster;
 use crate::plan::commands;
 use crate::plan::options::{PlanOptions, Settings, WholePools};
+use crate::plan::pieces::Member;
 use crate::plan::planner::unread;
 use crate::plan::steps::{Cause, Direction, Held, NoPlan, Obstacle, Plan, Planned};
 use crate::policy::apiservers::Apiservers;
@@ -47,7 +49,10 @@ pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor) -> Planned {
     let moves = going.order();
     let writer = Writer::new(inventory, &options, target, newest);
     let plan = match moves {
-        Ok(moves) => match writer.held_manager(&going) {
+        Ok(moves) => match writer
+            .held_manager(&going)
+            .or_else(|| stranded(inventory, &going))
+        {
             None => writer.plan(&going, &moves),
             Some(obstacle) => writer.stopped(&going, obstacle),
         },
@@ -70,17 +75,40 @@ pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor) -> Planned {
     Planned::Plan(Box::new(plan))
 }
 
+/// The first node of a member by name, else its first pod.
+fn object(inventory: &Inventory, member: &Member) -> Option<String> {
+    let node = member.nodes.iter().map(|&node| &inventory.nodes[node].name).min();
+    node.or_else(|| member.stray.iter().min()).cloned()
+}
+
+fn stranded(inventory: &Inventory, going: &Going<'_>) -> Option<Obstacle> {
+    let ((member, behind), newest) = (going.stranded()?, going.target);
+    let too_old = |(component, minor)| Cause::TooOld {
+        component,
+        minor,
+        newest,
+        held: Held::Rollback,
+    };
+    Some(Obstacle {
+        hop: Some(newest),
+        object: object(inventory, member),
+        rule: Some(behind.map_or(&rules::kube_proxy_kubelet::RULE, |(component, _)| {
+            behind_today(component)
+        })),
+        cause: behind.map_or(Cause::NoOrder { newest }, too_old),
+    })
+}
+
 fn obstacle(inventory: &Inventory, stuck: &Deadlock<'_>, target: Minor) -> Obstacle {
     let member = stuck.member;
-    let node = member.nodes.iter().map(|&node| &inventory.nodes[node].name).min();
-    let held = match node {
+    let held = match member.nodes.first() {
         None => Held::NotListed,
         Some(_) if !member.runs.is_planned => Held::Unread,
         Some(_) => Held::NoStep,
     };
     Obstacle {
         hop: Some(target),
-        object: node.or_else(|| member.stray.iter().min()).cloned(),
+        object: object(inventory, member),
         rule: Some(if stuck.is_kubelet() {
             &rules::rollback_kubelet_first::RULE
         } else {

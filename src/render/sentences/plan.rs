@@ -377,6 +377,7 @@ fn held(held: Held) -> String {
             format!("the node cannot be rolled before the kube-apiservers reach its {minor}")
         }
         Held::NoStep => "no step that the kube-apiservers allow makes it new enough".to_owned(),
+        Held::Rollback => "it must be upgraded before the rollback".to_owned(),
         Held::Raised => "it cannot move before the kube-apiservers".to_owned(),
     }
 }
