@@ -16,6 +16,7 @@ pub(super) fn limit(mebibytes: usize) {
     let watch = move || {
         while let Some(used) = memory_stats::memory_stats() {
             let Some(free) = mebibytes.checked_sub((used.physical_mem >> 20) + MARGIN) else {
+                let _no_more_files = super::output::abandon();
                 Failure::new(format!(
                     "this cluster needs more than {mebibytes} MiB of memory, so there is no result"
                 ))

@@ -3,6 +3,7 @@
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use super::message::Failure;
 
@@ -78,17 +79,33 @@ pub(super) fn file(path: &Path, bytes: &[u8]) -> Result<(), OutputError> {
 pub(super) fn files<'a>(
     wanted: impl IntoIterator<Item = (&'a Path, impl Content)>,
 ) -> Result<(), OutputError> {
-    let mut made = Vec::new();
-    for (path, content) in wanted {
-        made.extend(beside(path, &content)?);
-    }
-    for Beside { path, file, place } in made {
+    let made = wanted.into_iter().map(|(path, content)| beside(path, &content));
+    let made: Result<Vec<_>, _> = made.filter_map(Result::transpose).collect();
+    // The lock is held until all files are in their places.
+    let mut unfinished = unfinished();
+    unfinished.clear();
+    for Beside { path, file, place } in made? {
         file.persist(&place).map_err(|error| OutputError::File {
             path: path.to_owned(),
             source: bare(error.error),
         })?;
     }
     Ok(())
+}
+
+/// The temporary files that are being written.
+fn unfinished() -> MutexGuard<'static, Vec<PathBuf>> {
+    static PATHS: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
+    PATHS.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Removes the temporary files before the program is ended from another thread. No file is made while the result exists.
+pub(super) fn abandon() -> impl Sized {
+    let unfinished = unfinished();
+    for path in &*unfinished {
+        let _ = std::fs::remove_file(path);
+    }
+    unfinished
 }
 
 /// Whether two paths name the same file, which may not exist yet.
@@ -157,7 +174,10 @@ fn beside<'a>(path: &'a Path, content: &impl Content) -> Result<Option<Beside<'a
         // The umask applies as for any file that a shell creates; reports contain no secrets.
         builder.permissions(std::fs::Permissions::from_mode(0o666));
     }
+    let mut unfinished = unfinished();
     let mut file = builder.tempfile_in(directory).map_err(failed)?;
+    unfinished.push(file.path().to_owned());
+    drop(unfinished);
     write(content, file.as_file_mut()).map_err(failed)?;
     // Some file systems report only here that they are full.
     file.as_file().sync_all().map_err(failed)?;
