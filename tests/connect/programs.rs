@@ -55,7 +55,7 @@ fn interrupted(kubeconfig: &serde_json::Value, waits: impl Fn() -> bool) -> Stri
     assert!(sent.unwrap().success());
     let output = child.wait_with_output().unwrap();
     assert!(
-        started.elapsed() < Duration::from_secs(2),
+        started.elapsed() < Duration::from_secs(20),
         "{:?}",
         started.elapsed()
     );

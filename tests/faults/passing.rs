@@ -135,10 +135,7 @@ fn a_server_that_asks_to_wait_is_waited_for_but_not_for_long() {
         });
         let started = Instant::now();
         let observed = read(&server).unwrap();
-        assert!(
-            started.elapsed() < Duration::from_secs(5),
-            "{long} is not waited for"
-        );
+        assert!(started.elapsed() < crate::BOUND, "{long} is not waited for");
         assert!(gap_reason(&nodes_gap(&observed).unwrap().reason).contains("429"));
     }
 }

@@ -3,11 +3,12 @@
 use std::fmt::Write as _;
 use std::fs;
 use std::io::{Read as _, Write as _};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpStream;
 use std::ops::Deref;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -296,10 +297,19 @@ fn write_script(path: &Path, command: &[String]) {
     fs::write(path, format!("exec {}\n", words.join(" \\\n  "))).unwrap();
 }
 
-/// Free ports. All are opened at the same time, so that no two are equal.
+/// Ports that nothing uses, each given out once. They are below those that the system chooses, so no other listener or
+/// connection takes one before its server has started, or while it restarts.
 pub(crate) fn free_ports<const N: usize>() -> [u16; N] {
-    let held = [(); N].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
-    held.map(|listener| listener.local_addr().unwrap().port())
+    static TRIED: AtomicU32 = AtomicU32::new(0);
+    // Test programs that run at the same time begin at different ports.
+    let start = std::process::id() % 100 * 200;
+    let next = || {
+        let number = 10_000 + (start + TRIED.fetch_add(1, Ordering::Relaxed)) % 20_000;
+        let port = u16::try_from(number).unwrap();
+        // A listener would be inherited for a moment by programs that other threads start.
+        TcpStream::connect(("127.0.0.1", port)).is_err().then_some(port)
+    };
+    [(); N].map(|()| (0..20_000).find_map(|_| next()).expect("a port is free"))
 }
 
 fn files(directory: &Path) -> Vec<PathBuf> {
