@@ -15,8 +15,10 @@ pub(super) const KOPS: &str = "kops.k8s.io/instancegroup";
 pub enum PoolSource {
     /// The label of a managed node group. All its nodes run the same version.
     NodeGroup,
-    /// Another label, of a platform or of `--pool-label`.
+    /// Another label of a platform.
     Label,
+    /// A label of Karpenter, of eksctl or of `--pool-label`. The platform has no pool of that name.
+    Foreign,
     /// A role. Nodes with the same role may have nothing else in common.
     Role,
 }
@@ -44,6 +46,13 @@ const fn group(key: &'static str) -> PoolKey {
     }
 }
 
+const fn foreign(key: &'static str) -> PoolKey {
+    PoolKey {
+        source: PoolSource::Foreign,
+        ..label(key)
+    }
+}
+
 const fn annotation(key: &'static str) -> PoolKey {
     PoolKey {
         is_annotation: true,
@@ -55,12 +64,12 @@ const fn annotation(key: &'static str) -> PoolKey {
 /// too.
 const POOL_KEYS: &[PoolKey] = &[
     // Karpenter, present and before 0.32: https://karpenter.sh/docs/concepts/nodepools/
-    label("karpenter.sh/nodepool"),
-    label("karpenter.sh/provisioner-name"),
+    foreign("karpenter.sh/nodepool"),
+    foreign("karpenter.sh/provisioner-name"),
     // EKS managed node groups: https://docs.aws.amazon.com/eks/latest/userguide/managed-node-groups.html
     group("eks.amazonaws.com/nodegroup"),
     // eksctl's self-managed groups: https://eksctl.io/usage/nodegroups/
-    label("alpha.eksctl.io/nodegroup-name"),
+    foreign("alpha.eksctl.io/nodegroup-name"),
     // EKS on Fargate: https://docs.aws.amazon.com/eks/latest/userguide/fargate-profile.html
     label("eks.amazonaws.com/fargate-profile"),
     // GKE: https://cloud.google.com/kubernetes-engine/docs/concepts/node-pools
@@ -128,7 +137,7 @@ pub fn pool(meta: &Meta, asked: Option<&str>) -> Option<(String, PoolSource)> {
         && let Some(name) = meta.label(key).filter(|value| !value.is_empty())
     {
         let row = POOL_KEYS.iter().find(|row| row.key == key);
-        return Some((name.to_owned(), row.map_or(PoolSource::Label, |row| row.source)));
+        return Some((name.to_owned(), row.map_or(PoolSource::Foreign, |row| row.source)));
     }
     let value = |row: &PoolKey| {
         let value = if row.is_annotation {
@@ -193,6 +202,18 @@ mod tests {
                 .map(|(k, v)| ((*k).to_owned(), (*v).to_owned()))
                 .collect(),
             ..Meta::default()
+        }
+    }
+
+    #[test]
+    fn a_pool_that_the_platform_does_not_have_is_foreign() {
+        for (key, asked, source) in [
+            ("karpenter.sh/nodepool", None, PoolSource::Foreign),
+            ("alpha.eksctl.io/nodegroup-name", None, PoolSource::Foreign),
+            ("team", Some("team"), PoolSource::Foreign),
+            (KOPS, Some(KOPS), PoolSource::Label),
+        ] {
+            assert_eq!(pool(&meta(&[(key, "a")]), asked), Some(("a".to_owned(), source)));
         }
     }
 

@@ -253,6 +253,7 @@ fn a_role_and_a_control_plane_node_are_not_upgraded_as_a_node_group() {
     };
     assert!(run(PoolSource::NodeGroup, "worker").contains("nodegroup"));
     assert!(run(PoolSource::Role, "worker").contains("drain a "));
+    assert!(run(PoolSource::Foreign, "worker").contains("drain a "));
     assert!(run(PoolSource::NodeGroup, "master").contains("drain a "));
 }
 
@@ -533,4 +534,23 @@ fn a_limit_that_is_stricter_at_the_older_minor_holds_a_rollback() {
         let obstacle = back(&policy, &cluster(34, vec![node])).obstacle.unwrap();
         assert_eq!((obstacle.object.as_deref(), obstacle.cause), (Some("a"), cause));
     }
+}
+
+#[test]
+fn openshift_rolls_its_machine_config_pools() {
+    let with_role = |name, role: &str| Node {
+        roles: vec![role.to_owned()],
+        pool: Some(role.to_owned()),
+        pool_source: Some(PoolSource::Role),
+        ..node(name, 31)
+    };
+    let nodes = [("a", "control-plane"), ("b", "control-plane"), ("c", "gpu")];
+    let commands = first_commands(
+        Platform::OpenShift,
+        nodes.map(|(name, role)| with_role(name, role)).into(),
+    );
+    let [masters, gpu] = &commands[..] else {
+        panic!("{commands:?}");
+    };
+    assert!(masters.contains("machineconfigpool/master ") && gpu.contains("machineconfigpool/gpu "));
 }

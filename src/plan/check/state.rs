@@ -259,7 +259,7 @@ impl<'a> Replay<'a> {
         let is_rolled_whole = match (self.options.whole_pools, node.pool_source?) {
             (Some(false), _) | (_, PoolSource::Role) => false,
             (_, PoolSource::NodeGroup) => true,
-            (asked, PoolSource::Label) => asked.is_some(),
+            (asked, PoolSource::Label | PoolSource::Foreign) => asked.is_some(),
         };
         let by_platform = self.upgrade.is_some_and(|upgrade| upgrade.moves_nodes);
         node.pool

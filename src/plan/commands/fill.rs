@@ -226,12 +226,11 @@ impl<'a> ClusterNames<'a> {
         let mut known = HashMap::default();
         let mut pools: Vec<Vec<&Node>> = Vec::new();
         for &node in step.nodes.iter().filter_map(|name| self.nodes.get(name.as_str())) {
-            if node.fargate || node.is_control_plane() {
+            let is_by_node = pool_of_platform(node, row).is_none();
+            if is_by_node && (node.fargate || node.is_control_plane()) {
                 single.push(vec![node]);
             } else {
-                let own = pool_of_platform(node, row)
-                    .is_none()
-                    .then(|| (node.cordoned, service(node)));
+                let own = is_by_node.then(|| (node.cordoned, service(node)));
                 let index = *known.entry((&node.pool, own)).or_insert(pools.len());
                 pools.resize_with(known.len(), Vec::new);
                 pools[index].push(node);
@@ -342,11 +341,17 @@ impl<'a> ClusterNames<'a> {
 
 /// The pool of a node, if the platform rolls it with one command.
 fn pool_of_platform<'a>(node: &'a Node, row: &CommandRow) -> Option<&'a str> {
-    let is_group = matches!(node.pool_source, Some(PoolSource::NodeGroup | PoolSource::Label));
-    let is_worker = !node.fargate && !node.is_control_plane();
-    node.pool
-        .as_deref()
-        .filter(|_| row.scope == Scope::Pools && is_group && is_worker)
+    let is_openshift = row.platform == Some(Platform::OpenShift);
+    match node
+        .pool_source
+        .filter(|_| row.scope == Scope::Pools && !node.fargate)?
+    {
+        _ if node.is_control_plane() => is_openshift.then_some("master"),
+        // A machine config pool has the name of its role.
+        PoolSource::Role => node.pool.as_deref().filter(|_| is_openshift),
+        PoolSource::NodeGroup | PoolSource::Label => node.pool.as_deref(),
+        PoolSource::Foreign => None,
+    }
 }
 
 /// What k3s or RKE2 runs on a node. A node with only etcd is a server too.
