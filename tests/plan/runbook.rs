@@ -5,6 +5,7 @@ use std::io::{Seek as _, Write as _};
 use std::process::Command;
 
 use kubectl_skew::inventory::Inventory;
+use kubectl_skew::inventory::moved::moved;
 use kubectl_skew::plan::steps::{Plan, Planned};
 use kubectl_skew::plan::walk;
 use kubectl_skew::policy::evaluate;
@@ -75,10 +76,12 @@ fn each_check_fails_before_its_step_and_succeeds_from_then_on() {
     let mut checked = 0;
     for seed in 0..clusters {
         let is_back = seed % 4 == 0;
-        let case = Case::new(
+        let mut case = Case::new(
             &mut Dice::new(seed, 0),
             if is_back { &[-1] } else { &[0, 1, 2, 5] },
         );
+        // This adds the gaps for what is unread.
+        case.inventory = moved(case.inventory, []);
         let Some(plan) = planned(&case, is_back).plan() else {
             continue;
         };

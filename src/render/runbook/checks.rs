@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::kube_proxies::{Group, KubeProxies};
 use crate::inventory::component::Component;
 use crate::inventory::gap::Capability;
+use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
 use crate::report::{NodeRow, Report};
@@ -65,8 +66,14 @@ impl<'a> Progress<'a> {
     fn nothing_more_unread(&self) -> String {
         let gaps = self.report.not_assessed.iter();
         let gaps = gaps.filter(|gap| gap.required && gap.capability() == Capability::Versions);
-        let (skipped, objects): (Vec<_>, Vec<_>) =
-            gaps.map(|gap| (gap.skipped(), gap.objects().len())).unzip();
+        let (skipped, objects): (Vec<_>, Vec<_>) = gaps
+            .map(|gap| {
+                (
+                    Vec::from_iter(gap.skipped().map(Resource::name)),
+                    gap.objects().len(),
+                )
+            })
+            .unzip();
         let now = r#"[.notAssessed[] | select(.required and .capability == "versions")]"#;
         if skipped.is_empty() {
             return format!("{now} == []");
