@@ -206,18 +206,6 @@ mod tests {
     }
 
     #[test]
-    fn a_pool_that_the_platform_does_not_have_is_foreign() {
-        for (key, asked, source) in [
-            ("karpenter.sh/nodepool", None, PoolSource::Foreign),
-            ("alpha.eksctl.io/nodegroup-name", None, PoolSource::Foreign),
-            ("team", Some("team"), PoolSource::Foreign),
-            (KOPS, Some(KOPS), PoolSource::Label),
-        ] {
-            assert_eq!(pool(&meta(&[(key, "a")]), asked), Some(("a".to_owned(), source)));
-        }
-    }
-
-    #[test]
     fn each_platform_names_its_pools_by_its_own_label() {
         for (key, value) in [
             ("karpenter.sh/nodepool", "default"),
@@ -319,15 +307,13 @@ mod tests {
             assert_eq!(source(key, None), Some(PoolSource::NodeGroup), "{key}");
             assert_eq!(source(key, Some(key)), Some(PoolSource::NodeGroup), "{key}");
         }
-        for key in [
-            "karpenter.sh/nodepool",
-            "alpha.eksctl.io/nodegroup-name",
-            "oke.oraclecloud.com/pool.name",
-            "kops.k8s.io/instancegroup",
-        ] {
+        for key in ["karpenter.sh/nodepool", "alpha.eksctl.io/nodegroup-name"] {
+            assert_eq!(source(key, None), Some(PoolSource::Foreign), "{key}");
+        }
+        for key in ["oke.oraclecloud.com/pool.name", "kops.k8s.io/instancegroup"] {
             assert_eq!(source(key, None), Some(PoolSource::Label), "{key}");
         }
-        assert_eq!(source("team", Some("team")), Some(PoolSource::Label));
+        assert_eq!(source("team", Some("team")), Some(PoolSource::Foreign));
         assert_eq!(
             source("node-role.kubernetes.io/worker", None),
             Some(PoolSource::Role)

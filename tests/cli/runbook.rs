@@ -112,7 +112,7 @@ fn a_failed_drain_stops_the_upgrade_of_a_node() {
         .into_iter()
         .filter(|block| block.contains("drain"))
         .collect();
-    assert_eq!(rolls.len(), 5);
+    assert_eq!(rolls.len(), 6);
     for roll in rolls {
         let script = format!("UPGRADE_NODE='exit 1'; kubectl() {{ test $1 = get && echo a; }}\n{roll}true");
         assert!(holds(&script, &[]), "{roll}");

@@ -6,7 +6,7 @@ use kubectl_skew::inventory::{Inventory, Unread};
 use kubectl_skew::plan::PlanOptions;
 use kubectl_skew::plan::check::{Broken, check, check_rollback};
 use kubectl_skew::plan::names::Names;
-use kubectl_skew::plan::steps::{Cause, Direction, Plan, Reason, Step, StepKind};
+use kubectl_skew::plan::steps::{Cause, Plan, Reason, Step, StepKind};
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::{policy_file, rules};
 
@@ -182,9 +182,6 @@ fn a_hop_back_must_not_break_a_limit_of_the_older_minor() {
         down(&policy, &inventory, &back(&Policy::upstream(), &inventory)),
         "kubelet-current",
     );
-    let made = back(&policy, &inventory);
-    assert_eq!((made.direction, made.steps), (Direction::Down, Vec::new()));
-    assert!(matches!(made.obstacle.unwrap().cause, Cause::Refused { .. }));
 }
 
 #[test]

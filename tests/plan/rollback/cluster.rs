@@ -230,7 +230,7 @@ pub(crate) fn gone_back(inventory: &Inventory, plan: &Plan) -> Option<Inventory>
 pub(crate) fn has_an_order(inventory: &Inventory, target: u16) -> bool {
     let to = target.min(span(inventory).0);
     let mut nodes = Vec::new();
-    let mut workloads: BTreeMap<String, bool> = BTreeMap::new();
+    let mut workloads: BTreeMap<Workload, bool> = BTreeMap::new();
     for node in &inventory.nodes {
         let newer = |version: &Option<Version>| number(version.as_ref()).is_some_and(|own| own > target);
         let mut statics = node
