@@ -96,6 +96,37 @@ fn an_archive_is_read_as_the_directory_is() {
 }
 
 #[test]
+fn no_member_of_an_archive_is_left_out_silently() {
+    use tar::EntryType::{Continuous, Link, Regular, Symlink};
+    let archive = |name: &str, kind: tar::EntryType| {
+        let text = yaml_node(name);
+        let text = if kind == Link || kind == Symlink {
+            ""
+        } else {
+            &text
+        };
+        let mut header = tar::Header::new_gnu();
+        header.set_entry_type(kind);
+        header.set_size(text.len() as u64);
+        let mut builder = tar::Builder::new(Vec::new());
+        let path = format!("{name}.yaml");
+        builder.append_data(&mut header, path, text.as_bytes()).unwrap();
+        builder.into_inner().unwrap()
+    };
+    let members = [("a", Regular), ("b", Symlink), ("c", Link), ("d", Continuous)];
+    let joined = members.map(|(name, kind)| archive(name, kind)).concat();
+    let (observed, source) = read(&joined).unwrap();
+    assert_eq!((kubelets(&observed).len(), source.skipped), (2, 2));
+    assert!(
+        source
+            .warnings
+            .concat()
+            .contains("b.yaml was skipped: it is not a regular file")
+    );
+    assert!(read([joined, yaml_node("e").into_bytes()].concat()).is_err());
+}
+
+#[test]
 fn a_packed_list_is_read_and_a_cut_one_refused() {
     let root = tempfile::tempdir().unwrap();
     let path = root.path().join("nodes.json.gz");

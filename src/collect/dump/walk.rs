@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use super::error::DumpError;
 use super::request::Input;
-use super::unpack::{Unpacked, Unpacking};
+use super::unpack::{Unpacked, Unpacking, Unread};
 
 /// A text, and whether `-f` named it directly.
 pub(super) struct FoundFile<'r> {
@@ -132,17 +132,23 @@ impl Walk<'_> {
             } = unpacked;
             let is_named = is_named && !is_member;
             match unread {
-                Some(packing) if is_named => Err(DumpError::Packed { file: name, packing }),
-                Some(packing) => {
+                Some(Unread::Packed(packing)) if is_named => Err(DumpError::Packed { file: name, packing }),
+                Some(Unread::Packed(packing)) => {
                     visitor.passed_over(&name, &format!("it is packed with {packing}, which is not read"));
                     Ok(())
                 }
-                None if is_member && !visitor.wants(&name) => Ok(()),
+                _ if is_member && !visitor.wants(&name) => Ok(()),
+                Some(Unread::NotRegular) => {
+                    visitor.passed_over(&name, NOT_REGULAR);
+                    Ok(())
+                }
                 None => visitor.text(FoundFile { name, text, is_named }),
             }
         })
     }
 }
+
+const NOT_REGULAR: &str = "it is not a regular file";
 
 enum Entry {
     Directory,
@@ -166,7 +172,7 @@ fn file_of(path: &Path, root: &Path) -> io::Result<Entry> {
     } else if target.is_dir() {
         Entry::Other("it is a link to a directory")
     } else {
-        Entry::Other("it is not a regular file")
+        Entry::Other(NOT_REGULAR)
     })
 }
 

@@ -10,22 +10,27 @@ use crate::collect::dump::error::DumpError;
 /// The longest name of an archive's member.
 const MAX_NAME: u64 = 16 << 10;
 
-/// Called with the name and the content of a member.
-type Each<'e> = dyn FnMut(String, Box<dyn Read + '_>) -> Result<(), DumpError> + 'e;
+/// Called with the name and the content of a member; only a regular file has one.
+type Each<'e> = dyn FnMut(String, Option<Box<dyn Read + '_>>) -> Result<(), DumpError> + 'e;
 
-/// Calls `each` for the regular files of a tar archive in their order. Links and devices have no content.
+/// Calls `each` for the members of a tar archive in their order, except for directories.
 pub(super) fn members(name: &str, archive: impl Read, each: &mut Each<'_>) -> Result<(), DumpError> {
     let zeros = Arc::new(AtomicU64::new(0));
     let mut archive = tar::Archive::new(Tail {
         inner: archive,
         zeros: Arc::clone(&zeros),
     });
+    // Another archive may follow the end mark, as after `cat a.tar.gz b.tar.gz`.
+    archive.set_ignore_zeros(true);
     let mut long_name = None;
     // The raw entries are used, because the crate's own reader of long names accepts names of any length.
     let entries = archive.entries().map_err(|error| broken(name, error))?.raw(true);
     for entry in entries {
         let mut entry = entry.map_err(|error| broken(name, error))?;
         let kind = entry.header().entry_type();
+        if kind.is_gnu_longlink() || kind.is_pax_global_extensions() {
+            continue;
+        }
         if kind.is_gnu_longname() || kind.is_pax_local_extensions() {
             let mut text = Vec::new();
             (&mut entry)
@@ -42,14 +47,13 @@ pub(super) fn members(name: &str, archive: impl Read, each: &mut Each<'_>) -> Re
         }
         let short_name = || entry.header().path_bytes().into_owned();
         let path = long_name.take().unwrap_or_else(short_name);
-        if !kind.is_file() {
+        if kind.is_dir() {
             continue;
         }
         let member = format!("{name}:{}", String::from_utf8_lossy(&path));
-        each(member, Box::new(entry))?;
+        let is_regular = kind.is_file() || kind.is_contiguous();
+        each(member, is_regular.then(|| Box::new(entry) as _))?;
     }
-    // Reads the compressed stream to its end, where its checksum is verified.
-    io::copy(&mut archive.into_inner(), &mut io::sink()).map_err(|error| broken(name, error))?;
     if zeros.load(Ordering::Relaxed) < 512 {
         return Err(DumpError::Broken {
             file: name.to_owned(),

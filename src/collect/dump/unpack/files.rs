@@ -21,8 +21,16 @@ pub(in crate::collect::dump) struct Unpacked<'r> {
     pub(in crate::collect::dump) text: Box<dyn Read + 'r>,
     /// Whether it is a member of an archive.
     pub(in crate::collect::dump) is_member: bool,
-    /// The name of a compression that is not supported. In that case there is no text.
-    pub(in crate::collect::dump) unread: Option<&'static str>,
+    /// Why there is no text.
+    pub(in crate::collect::dump) unread: Option<Unread>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub(in crate::collect::dump) enum Unread {
+    /// It has this compression, which is not supported.
+    Packed(&'static str),
+    /// It is a link, a device or a sparse file in an archive.
+    NotRegular,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -79,7 +87,7 @@ impl Unpacking {
             name,
             mut text,
             is_member,
-            unread: _,
+            mut unread,
         } = file;
         let mut start = Vec::with_capacity(LOOK);
         (&mut text)
@@ -88,7 +96,6 @@ impl Unpacking {
             .map_err(|error| broken(&name, error))?;
         let found = packing(&start);
         let whole = Cursor::new(start).chain(text);
-        let mut unread = None;
         let text: Box<dyn Read + '_> = match found {
             Packing::Gzip | Packing::Tar if level >= MAX_LEVELS => {
                 return Err(DumpError::Endless {
@@ -113,15 +120,15 @@ impl Unpacking {
                 return archive::members(&name, whole, &mut |name, text| {
                     let member = Unpacked {
                         name,
-                        text,
+                        unread: text.is_none().then_some(Unread::NotRegular),
+                        text: text.unwrap_or_else(|| Box::new(io::empty())),
                         is_member: true,
-                        unread: None,
                     };
                     self.open(member, level + 1, each)
                 });
             }
             Packing::Unread(packing) => {
-                unread = Some(packing);
+                unread = Some(Unread::Packed(packing));
                 Box::new(io::empty())
             }
             Packing::Utf16 => Box::new(Utf16::new(whole)),
@@ -207,7 +214,7 @@ mod tests {
                 Ok(())
             })
             .unwrap();
-        assert_eq!(unread, Some("zip"));
+        assert_eq!(unread, Some(Unread::Packed("zip")));
     }
 
     #[test]

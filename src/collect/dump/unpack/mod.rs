@@ -9,4 +9,4 @@ mod files;
 mod utf16;
 
 pub(super) use bound::{FREE, Unpacking, failed};
-pub(super) use files::Unpacked;
+pub(super) use files::{Unpacked, Unread};
