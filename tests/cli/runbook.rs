@@ -192,6 +192,15 @@ fn it_holds_what_a_change_ticket_asks_for() {
 }
 
 #[test]
+fn a_page_without_a_plan_says_why() {
+    let page = demo(&["-o", "runbook", "--target", "1.30"]);
+    assert!(
+        page.contains("There is no plan: the target was not assessed"),
+        "{page}"
+    );
+}
+
+#[test]
 fn a_rollback_has_a_page_of_its_own() {
     let page = demo(&["-o", "runbook", "--rollback"]);
     for part in [

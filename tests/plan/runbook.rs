@@ -15,6 +15,7 @@ use kubectl_skew::report::{Mode, ReportParts, Source, assemble};
 
 use crate::recorded::case::{Case, Dice};
 use crate::recorded::planned;
+use crate::world::summary;
 
 fn written(case: &Case, inventory: &Inventory, plan: Option<&Plan>, format: Format) -> String {
     let question = Question::default();
@@ -73,7 +74,7 @@ fn answers(case: &Case, plan: &Plan) -> Vec<Vec<bool>> {
 #[test]
 fn each_check_fails_before_its_step_and_succeeds_from_then_on() {
     let clusters = std::env::var("SKEW_CLUSTERS").map_or(150, |number| number.parse().expect("a number"));
-    let mut checked = 0;
+    let (mut checked, mut wrong) = (0, Vec::new());
     for seed in 0..clusters {
         let is_back = seed % 4 == 0;
         let mut case = Case::new(
@@ -89,12 +90,13 @@ fn each_check_fails_before_its_step_and_succeeds_from_then_on() {
         assert_eq!(answers.len(), plan.steps.len(), "case {seed}");
         for (step, answers) in plan.steps.iter().zip(answers) {
             let (before, after) = answers.split_at(step.number);
-            assert!(
-                !before.contains(&true) && !after.contains(&false),
-                "case {seed}: {answers:?} for {step:?}\n{case:?}"
-            );
+            if before.contains(&true) || after.contains(&false) {
+                let (number, steps) = (step.number, summary(&plan));
+                wrong.push(format!("case {seed}, step {number}: {answers:?} for {steps:?}"));
+            }
             checked += 1;
         }
     }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(checked > clusters, "{checked} checks");
 }

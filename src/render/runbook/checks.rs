@@ -198,16 +198,21 @@ impl<'a> Progress<'a> {
         let (mut claims, mut complete) = (Vec::new(), Vec::new());
         for group in self.kube_proxies.take(step) {
             let left = (self.kube_proxies).left(group, |minor| self.has_reached(minor, step.to));
-            let Group::Pool(pool) = group else {
-                claims.push(claim(".strayKubeProxies[]", left, &there));
-                continue;
+            let uncounted = self.kube_proxies.uncounted(group);
+            let pods = match group {
+                Group::Pool(pool) if left == 0 && uncounted.is_empty() => {
+                    complete.push(serde_json::json!(pool).to_string());
+                    continue;
+                }
+                Group::Pool(pool) => of_pools(&serde_json::json!(pool).to_string()),
+                Group::Stray => ".strayKubeProxies[]".to_owned(),
             };
-            let pool = serde_json::json!(pool).to_string();
-            if left == 0 {
-                complete.push(pool);
-            } else {
-                claims.push(claim(&of_pools(&pool), left, &there));
-            }
+            let others = format!("{pods} | select([.pod] - {} != [])", serde_json::json!(uncounted));
+            claims.push(claim(
+                if uncounted.is_empty() { &pods } else { &others },
+                left,
+                &there,
+            ));
         }
         if !complete.is_empty() {
             claims.push(claim(&of_pools(&complete.join(", ")), 0, &there));

@@ -29,6 +29,8 @@ pub(super) enum Group<'a> {
 pub(super) struct KubeProxies<'a> {
     pods: BTreeMap<Unit<'a>, Vec<(Group<'a>, Option<Minor>)>>,
     counts: BTreeMap<Group<'a>, BTreeMap<Option<Minor>, usize>>,
+    /// Unread static pods are not counted, because a roll may or may not make them readable.
+    uncounted: BTreeMap<Group<'a>, Vec<&'a str>>,
 }
 
 impl<'a> KubeProxies<'a> {
@@ -44,6 +46,10 @@ impl<'a> KubeProxies<'a> {
         let stray = stray.map(|it| (&it.proxy, it.node.as_deref().unwrap_or_default(), Group::Stray));
         let mut all = Self::default();
         for (pod, node, group) in listed.chain(stray) {
+            if pod.workload.is_none() && pod.minor.is_none() {
+                all.uncounted.entry(group).or_default().push(&pod.pod);
+                continue;
+            }
             let unit = pod.workload.as_ref().map_or(Unit::Node(node), Unit::Workload);
             all.pods.entry(unit).or_default().push((group, pod.minor));
             *all.counts.entry(group).or_default().entry(pod.minor).or_default() += 1;
@@ -63,9 +69,7 @@ impl<'a> KubeProxies<'a> {
         let nodes = nodes.map(|node| Unit::Node(node));
         let mut groups = BTreeSet::new();
         for unit in nodes.chain(step.workloads.iter().map(Unit::Workload)) {
-            let pods = self.pods.get_mut(&unit).into_iter().flatten();
-            // An update gives all its pods one image. An unread static pod may stay unread.
-            for (group, minor) in pods.filter(|pod| pod.1.is_some() || matches!(unit, Unit::Workload(_))) {
+            for (group, minor) in self.pods.get_mut(&unit).into_iter().flatten() {
                 let counts = self.counts.entry(*group).or_default();
                 *counts.entry(minor.replace(step.to)).or_default() -= 1;
                 *counts.entry(*minor).or_default() += 1;
@@ -73,6 +77,10 @@ impl<'a> KubeProxies<'a> {
             }
         }
         groups
+    }
+
+    pub(super) fn uncounted(&self, group: Group<'a>) -> &[&'a str] {
+        self.uncounted.get(&group).map_or(&[], Vec::as_slice)
     }
 
     /// How many pods of the group are unread or have not reached a minor.

@@ -11,7 +11,7 @@ use crate::render::Style;
 use crate::render::escape::visible;
 use crate::render::markdown::text::{link, prose};
 use crate::render::sentences::{self, Pools};
-use crate::report::Report;
+use crate::report::{Report, TargetKind};
 
 const NAMES: usize = 20;
 
@@ -52,10 +52,13 @@ pub(in crate::render) fn write(report: &Report, style: &Style, out: &mut dyn Wri
     };
     before(report, not_looked_at, out)?;
     let Some(plan) = &report.plan else {
-        let why = report.no_plan.map_or(
-            "There is no plan: give a target that the control plane does not run yet.",
-            sentences::no_plan,
-        );
+        let why = match (report.no_plan, report.target.as_ref().map(|target| target.kind)) {
+            (Some(why), _) => sentences::no_plan(why),
+            (None, Some(TargetKind::Refused)) => {
+                "There is no plan: the target was not assessed, for the reason above."
+            }
+            (None, _) => "There is no plan: give a target that the control plane does not run yet.",
+        };
         return writeln!(out, "\n## Steps\n\n{}", prose(why));
     };
     variables(plan, out)?;
