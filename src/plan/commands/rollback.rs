@@ -33,7 +33,7 @@ const ROWS: &[CommandRow] = &[
         Scope::Nodes,
         r"kubectl drain {node} --ignore-daemonsets --delete-emptydir-data
 # $REPLACE_NODE replaces a node by a new one of a minor, under the same name.
-$REPLACE_NODE {node} {to}
+${REPLACE_NODE:?} {node} {to}
 kubectl uncordon {node}",
         "https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/",
         "2026-12-01",

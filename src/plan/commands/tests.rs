@@ -175,6 +175,25 @@ fn a_name_is_one_word_whatever_stands_in_it() {
 }
 
 #[test]
+fn a_name_is_not_run_as_a_command_if_a_variable_is_not_set() {
+    let plan = rolled(vec![node("web")]);
+    let script = format!(
+        "kubectl() {{ :; }}; web() {{ echo ran; }}\n{}",
+        plan.steps[0].commands[0].run
+    );
+    let output = Process::new("sh")
+        .args(["-c", &script])
+        .env_remove("UPGRADE_NODE")
+        .output()
+        .unwrap();
+    assert!(output.stdout.is_empty() && !output.status.success(), "{output:?}");
+    for row in rows(COMMANDS).chain(rows(ROLLBACK_COMMANDS)) {
+        let is_safe = |line: &str| !line.starts_with('$') || line.contains(":?} ");
+        assert!(row.run.lines().all(is_safe), "{}", row.run);
+    }
+}
+
+#[test]
 fn a_name_that_could_be_read_as_an_option_or_as_a_line_is_left_to_the_operator() {
     for name in ["-oProxyCommand=x", "a\nrm -rf x", ""] {
         let plan = rolled(vec![node(name)]);

@@ -201,9 +201,9 @@ kubectl -n "$PROJECT_NAMESPACE" patch shoot "$SHOOT" --type json --patch "[{\"op
     row(
         Some(Platform::Gardener),
         StepKind::KubeProxy,
-        Scope::Workloads,
-        r"# Gardener keeps a DaemonSet a pool and version: it moves when the pool does.
-kubectl -n kube-system rollout status {workload}",
+        Scope::Cluster,
+        r"# Gardener replaces the DaemonSet of a pool by one of the new version when it upgrades the pool.
+kubectl -n kube-system get pods -l role=proxy -o wide",
         "https://gardener.cloud/docs/gardener/shoot_updates/",
     ),
 ];

@@ -18,7 +18,7 @@ kubectl get --raw /version",
         Scope::Nodes,
         r"kubectl drain {node} --ignore-daemonsets --delete-emptydir-data
 # $UPGRADE_NODE upgrades the kubelet of a node to a minor, or replaces the node.
-$UPGRADE_NODE {node} {to}
+${UPGRADE_NODE:?} {node} {to}
 kubectl uncordon {node}",
         "https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/",
     ),
