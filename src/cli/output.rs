@@ -222,8 +222,26 @@ fn bare(error: io::Error) -> io::Error {
 mod tests {
     use super::*;
 
+    /// The list of unfinished files is that of the process, so its tests take turns.
+    static TURN: Mutex<()> = Mutex::new(());
+
+    #[test]
+    fn a_run_that_is_ended_while_it_writes_leaves_no_file() {
+        let _turn = TURN.lock();
+        let directory = tempfile::tempdir().unwrap();
+        let count = || std::fs::read_dir(directory.path()).unwrap().count();
+        let ended = |_: &mut dyn Write| {
+            assert_eq!(count(), 1);
+            drop(abandon());
+            assert_eq!(count(), 0);
+            Ok(())
+        };
+        files([(directory.path().join("a").as_path(), ended)]).unwrap_err();
+    }
+
     #[test]
     fn a_file_appears_whole_or_not_at_all() {
+        let _turn = TURN.lock();
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("report.json");
         file(&path, b"first").unwrap();
@@ -243,6 +261,7 @@ mod tests {
 
     #[test]
     fn of_several_files_all_appear_or_none() {
+        let _turn = TURN.lock();
         let directory = tempfile::tempdir().unwrap();
         let path = |name: &str| directory.path().join(name);
         let [good, bad] = [path("good.json"), path("no/such/bad.json")];
@@ -257,6 +276,7 @@ mod tests {
     #[cfg(unix)]
     #[test]
     fn a_link_stays_one_whether_its_end_is_there_or_not() {
+        let _turn = TURN.lock();
         let directory = tempfile::tempdir().unwrap();
         let path = |name: &str| directory.path().join(name);
         std::os::unix::fs::symlink("end.json", path("link")).unwrap();
