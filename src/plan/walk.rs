@@ -26,7 +26,9 @@ pub fn after(inventory: Inventory, steps: &[Step]) -> Inventory {
 fn moves<'a>(step: &'a Step, managers: &[Component]) -> Vec<Move<'a>> {
     let to = step.to;
     let proxies = Move::Workloads(&step.workloads, to);
-    let control_plane = managers.iter().map(|component| Move::Component(*component, to));
+    // In a rollback the hop names the kube-apiserver, because the managers have gone before.
+    let managers = managers.iter().filter(|_| step.component.is_none());
+    let control_plane = managers.map(|component| Move::Component(*component, to));
     match step.kind {
         StepKind::Hop => std::iter::once(Move::Component(Component::KubeApiserver, to))
             .chain(control_plane)

@@ -75,7 +75,8 @@ fn answers(case: &Case, plan: &Plan) -> Vec<Vec<bool>> {
 fn each_check_fails_before_its_step_and_succeeds_from_then_on() {
     let clusters = std::env::var("SKEW_CLUSTERS").map_or(150, |number| number.parse().expect("a number"));
     let (mut checked, mut wrong) = (0, Vec::new());
-    for seed in 0..clusters {
+    // The last two have a static kube-proxy that goes down beside another one, and managers that go back by three minors.
+    for seed in (0..clusters).chain([570, 1_368]) {
         let is_back = seed % 4 == 0;
         let mut case = Case::new(
             &mut Dice::new(seed, 0),

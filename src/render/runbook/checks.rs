@@ -92,11 +92,11 @@ impl<'a> Progress<'a> {
     /// In an upgrade, a static kube-proxy that is too new goes down to the minor of its kubelet.
     fn lowered_kube_proxies(&self, step: &'a Step) -> Option<String> {
         let nodes = step.nodes.iter().filter(|_| self.direction == Direction::Up);
-        let nodes = nodes.filter(|node| self.kube_proxies.has_static_above(node, step.to));
-        let names: Vec<String> = nodes.map(|node| json(node)).collect();
+        let pods = nodes.flat_map(|node| self.kube_proxies.static_above(node, step.to));
+        let names: Vec<String> = pods.map(json).collect();
         (!names.is_empty()).then(|| {
             format!(
-                "([.nodes[] | select(.name | IN({})) | [.kubelet.minor] - [.kubeProxy[].minor] == []] | all)",
+                "([.nodes[] | .kubelet.minor as $own | .kubeProxy[] | select(.pod | IN({})) | .minor == $own] | all)",
                 names.join(", ")
             )
         })

@@ -1,5 +1,5 @@
-//! Counts the kube-proxies of each pool by minor during the steps of a plan. Checks count pods and do not look for their
-//! names, which change with every update.
+//! Counts the kube-proxies of each pool by minor during the steps of a plan. Checks count pods, because the names of a
+//! workload's pods change with every update.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,10 +24,12 @@ pub(super) enum Group<'a> {
     Stray,
 }
 
-/// A minor is `None` if it is unread.
+/// The name, the group and the minor of a pod. The minor is `None` if it is unread.
+type Pod<'a> = (&'a str, Group<'a>, Option<Minor>);
+
 #[derive(Default)]
 pub(super) struct KubeProxies<'a> {
-    pods: BTreeMap<Unit<'a>, Vec<(Group<'a>, Option<Minor>)>>,
+    pods: BTreeMap<Unit<'a>, Vec<Pod<'a>>>,
     counts: BTreeMap<Group<'a>, BTreeMap<Option<Minor>, usize>>,
     /// Unread static pods are not counted, because a roll may or may not make them readable.
     uncounted: BTreeMap<Group<'a>, Vec<&'a str>>,
@@ -51,16 +53,19 @@ impl<'a> KubeProxies<'a> {
                 continue;
             }
             let unit = pod.workload.as_ref().map_or(Unit::Node(node), Unit::Workload);
-            all.pods.entry(unit).or_default().push((group, pod.minor));
+            all.pods
+                .entry(unit)
+                .or_default()
+                .push((&pod.pod, group, pod.minor));
             *all.counts.entry(group).or_default().entry(pod.minor).or_default() += 1;
         }
         all
     }
 
-    /// Whether a static kube-proxy of the node is newer than `minor`.
-    pub(super) fn has_static_above(&self, node: &'a str, minor: Minor) -> bool {
-        let mut pods = self.pods.get(&Unit::Node(node)).into_iter().flatten();
-        pods.any(|&(_, own)| own > Some(minor))
+    /// The static pods of the node that are newer than `minor`.
+    pub(super) fn static_above(&self, node: &'a str, minor: Minor) -> impl Iterator<Item = &'a str> {
+        let pods = self.pods.get(&Unit::Node(node)).into_iter().flatten();
+        pods.filter_map(move |&(name, _, own)| (own > Some(minor)).then_some(name))
     }
 
     /// Applies a step, and returns the groups of the pods that it moves.
@@ -69,7 +74,7 @@ impl<'a> KubeProxies<'a> {
         let nodes = nodes.map(|node| Unit::Node(node));
         let mut groups = BTreeSet::new();
         for unit in nodes.chain(step.workloads.iter().map(Unit::Workload)) {
-            for (group, minor) in self.pods.get_mut(&unit).into_iter().flatten() {
+            for (_, group, minor) in self.pods.get_mut(&unit).into_iter().flatten() {
                 let counts = self.counts.entry(*group).or_default();
                 *counts.entry(minor.replace(step.to)).or_default() -= 1;
                 *counts.entry(*minor).or_default() += 1;
