@@ -38,7 +38,7 @@ fn binary(minor: &str, name: &str) -> String {
     let path = binaries(minor).join(name);
     assert!(
         path.exists(),
-        "the tests need {name} {minor}, and there is none at {}: run tests/run, or tests/control-plane/build",
+        "the tests need {name} {minor}, and there is none at {}: run tests/control-plane/build (for a benchmark with --optimised)",
         path.display()
     );
     path.to_str().unwrap().to_owned()

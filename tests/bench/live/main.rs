@@ -1,6 +1,7 @@
 //! What reading a live cluster costs, beside kubectl and beside the least that the same lists can cost.
 //!
 //! ```text
+//! tests/control-plane/build --optimised
 //! cargo bench --bench live -- [--nodes 1000] [--pods 8000] [--runs 5] [--beside BINARY] [--no-json] [--hold]
 //!                             [--grow-to NODES]
 //! ```
@@ -47,6 +48,8 @@ use measure::{Figures, contest, ratio, run};
 use support::servers::binaries;
 use support::{ControlPlane, Kubeconfig, Server};
 
+/// The build of kube-apiserver and kubectl that is as fast as the released one.
+const OPTIMISED: &str = "1.37-optimised";
 const NODES: &str = "/api/v1/nodes?limit=500";
 const PODS: &str = "/api/v1/namespaces/kube-system/pods?limit=500";
 
@@ -86,7 +89,7 @@ fn main() {
     };
 
     start_up();
-    let plane = ControlPlane::start(&[Server::of("1.37")]);
+    let plane = ControlPlane::start(&[Server::of(OPTIMISED)]);
     {
         let _three = plane.scenario(cluster::objects(3, 12));
         small(&plane, &options);
@@ -296,7 +299,7 @@ fn build(binary: &Path, kubeconfig: &Kubeconfig) -> Command {
     // The plugin reads the version of the same kubectl that it is compared with.
     command.env(
         "PATH",
-        env::join_paths([binaries("1.37"), "/usr/bin".into(), "/bin".into()]).unwrap(),
+        env::join_paths([binaries(OPTIMISED), "/usr/bin".into(), "/bin".into()]).unwrap(),
     );
     command
 }
@@ -308,7 +311,7 @@ fn reader(kubeconfig: &Kubeconfig, paths: &[String]) -> Command {
 }
 
 fn kubectl(kubeconfig: &Kubeconfig) -> Command {
-    let mut command = Command::new(binaries("1.37").join("kubectl"));
+    let mut command = Command::new(binaries(OPTIMISED).join("kubectl"));
     // A separate home directory for the discovery cache, as users have one.
     command
         .env("KUBECONFIG", &kubeconfig.path)
