@@ -48,7 +48,7 @@ use measure::{Figures, contest, ratio, run};
 use support::servers::binaries;
 use support::{ControlPlane, Kubeconfig, Server};
 
-/// The build of kube-apiserver and kubectl that is as fast as the released one.
+/// The build of kube-apiserver and kubectl that is optimised, as the released one is.
 const OPTIMISED: &str = "1.37-optimised";
 const NODES: &str = "/api/v1/nodes?limit=500";
 const PODS: &str = "/api/v1/namespaces/kube-system/pods?limit=500";
