@@ -133,7 +133,10 @@ impl<'a> ClusterNames<'a> {
             let own = rows(self.platform).next().or_else(|| rows(None).next());
             return own.map_or_else(Vec::new, |row| self.rolls(step, row));
         }
-        rows(self.platform)
+        let is_other_workload =
+            matches!(step.workload(), Some(Workload::Owned(owner)) if owner.name != "kube-proxy");
+        let is_general = is_other_workload && rows(self.platform).any(|row| row.scope == Scope::AddOn);
+        rows(self.platform.filter(|_| !is_general))
             .flat_map(|row| self.repeated(step, row))
             .collect()
     }
@@ -150,7 +153,7 @@ impl<'a> ClusterNames<'a> {
         let control_plane = self.control_plane_nodes(step);
         let any = [("{node}", "\"$CONTROL_PLANE_NODE\"")];
         match row.scope {
-            Scope::Cluster => vec![one(&[])],
+            Scope::Cluster | Scope::AddOn => vec![one(&[])],
             Scope::Workloads => vec![one(&[
                 ("{workload}", &workload(step)),
                 ("{image}", &self.image(step)),
@@ -289,7 +292,6 @@ impl<'a> ClusterNames<'a> {
     /// The nodes of a loop: by the label of their pool if the step moves all of it, else by name.
     fn which(nodes: &[&Node], is_whole: bool) -> String {
         let pool = nodes.first().and_then(|node| node.pool.as_deref());
-
         let label = nodes.first().filter(|_| is_whole).and_then(|node| {
             let mut labels = node.labels.iter();
             labels.find(|(key, value)| pool::keys().any(|known| known == key) && Some(value.as_str()) == pool)

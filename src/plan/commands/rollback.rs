@@ -77,7 +77,7 @@ aws eks wait nodegroup-active --cluster-name {cluster} --nodegroup-name {pool}",
     row(
         Some(Platform::Eks),
         StepKind::KubeProxy,
-        Scope::Cluster,
+        Scope::AddOn,
         r#"aws eks update-addon --cluster-name {cluster} --addon-name kube-proxy --addon-version "$KUBE_PROXY_ADDON_VERSION"
 aws eks wait addon-active --cluster-name {cluster} --addon-name kube-proxy"#,
         "https://docs.aws.amazon.com/eks/latest/userguide/managing-kube-proxy.html",

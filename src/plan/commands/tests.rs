@@ -5,7 +5,7 @@ use std::process::Command as Process;
 use super::fill::{UNCORDON, add_commands};
 use super::*;
 use crate::inventory::observed::Owner;
-use crate::inventory::platform::Platform;
+use crate::inventory::platform::{Detected, Mark, Platform};
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node, Workload};
@@ -289,6 +289,45 @@ fn an_update_names_a_workload_that_exists_and_an_image_that_starts_on_its_nodes(
             let expected = format!("kubectl -n kube-system set image {object} kube-proxy=\"{image}\"");
             assert_eq!(commands[0].run.lines().next(), Some(expected.as_str()));
             assert_eq!(variables(commands).len(), unknown);
+        }
+    }
+}
+
+#[test]
+fn the_command_of_an_add_on_is_not_given_for_another_daemon_set() {
+    let owned = |name: &str| Workload::Owned(Owner::new("DaemonSet", name));
+    let general = "kubectl -n kube-system set image daemonset/proxy-gpu ";
+    for (platform, direction, own) in [
+        (Platform::Eks, Direction::Up, "aws eks update-addon "),
+        (Platform::Eks, Direction::Down, "aws eks update-addon "),
+        (Platform::Aks, Direction::Up, "az aks update "),
+        (Platform::Oke, Direction::Up, "oci ce cluster update-addon "),
+        (Platform::Ack, Direction::Up, "aliyun cs UpgradeClusterAddons "),
+    ] {
+        // ACK names its DaemonSets in other ways, and manages all of them.
+        let other = if platform == Platform::Ack { own } else { general };
+        for (workload, expected) in [
+            (owned("kube-proxy"), own),
+            (Workload::Stem("proxy".into()), own),
+            (owned("proxy-gpu"), other),
+        ] {
+            let mut plan = rolled(vec![node("a")]);
+            plan.direction = direction;
+            plan.steps[0].kind = StepKind::KubeProxy;
+            plan.steps[0].workloads = vec![workload];
+            let inventory = Inventory {
+                platform: Some(Detected {
+                    platform,
+                    mark: Mark::ServerVersion(String::new()),
+                }),
+                ..Inventory::default()
+            };
+            add_commands(&mut plan, &inventory);
+            let [command] = &plan.steps[0].commands[..] else {
+                panic!("{:?}", plan.steps[0].commands)
+            };
+            let first = command.run.lines().find(|line| !line.starts_with('#'));
+            assert!(first.unwrap().starts_with(expected), "{}", command.run);
         }
     }
 }

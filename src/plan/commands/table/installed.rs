@@ -167,7 +167,7 @@ kubectl -n "$CLUSTER_NAMESPACE" patch kubeadmcontrolplane "$CONTROL_PLANE" --typ
         Some(Platform::ClusterApi),
         StepKind::Kubelets,
         Scope::Pools,
-        r#"# In the management cluster:
+        r#"# In the management cluster. If {pool} is a MachineSet, put the name of its MachineDeployment in the command.
 kubectl -n "$CLUSTER_NAMESPACE" patch machinedeployment {pool} --type merge --patch "{\"spec\": {\"template\": {\"spec\": {\"version\": \"v{to}.x\"}}}}""#,
         "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters",
     ),

@@ -24,7 +24,7 @@ aws eks wait nodegroup-active --cluster-name {cluster} --nodegroup-name {pool}",
     row(
         Some(Platform::Eks),
         StepKind::KubeProxy,
-        Scope::Cluster,
+        Scope::AddOn,
         r#"# If kube-proxy is not an EKS add-on: kubectl -n kube-system set image daemonset/kube-proxy kube-proxy=IMAGE
 aws eks update-addon --cluster-name {cluster} --addon-name kube-proxy --addon-version "$KUBE_PROXY_ADDON_VERSION"
 aws eks wait addon-active --cluster-name {cluster} --addon-name kube-proxy"#,
@@ -68,7 +68,7 @@ aws eks wait addon-active --cluster-name {cluster} --addon-name kube-proxy"#,
     row(
         Some(Platform::Aks),
         StepKind::KubeProxy,
-        Scope::Cluster,
+        Scope::AddOn,
         r#"# AKS moves its own kube-proxy DaemonSet: reconcile the cluster, and open a support case if it stays behind.
 az aks update --resource-group "$RESOURCE_GROUP" --name {cluster}"#,
         "https://learn.microsoft.com/azure/aks/upgrade-node-pools",
@@ -91,7 +91,7 @@ oci ce node-pool update --node-pool-id "$NODE_POOL_ID" --kubernetes-version v{to
     row(
         Some(Platform::Oke),
         StepKind::KubeProxy,
-        Scope::Cluster,
+        Scope::AddOn,
         r#"oci ce cluster update-addon --cluster-id "$CLUSTER_ID" --addon-name KubeProxy --from-json '{"version": null}'"#,
         "https://docs.oracle.com/en-us/iaas/Content/ContEng/Tasks/contengconfiguringclusteraddons.htm",
     ),

@@ -32,6 +32,8 @@ pub enum Scope {
     Pools,
     Nodes,
     Workloads,
+    /// The workload `kube-proxy`, which the platform manages. Any other workload needs the general command.
+    AddOn,
 }
 
 /// Why a platform has no command for a kind of step.
