@@ -43,7 +43,7 @@ pub(super) fn of(
             let place = places.pieces[index];
             piece.members.iter().filter_map(move |member| {
                 let (component, minor, held) = behind(model, part, (piece, member), (place, &places.units))?;
-                Some((first_name(inventory, member)?, component, minor, held))
+                Some((member.first_name(inventory)?, component, minor, held))
             })
         });
     if let Some((name, component, minor, held)) = behind.min_by(|(one, ..), (other, ..)| one.cmp(other)) {
@@ -58,7 +58,7 @@ pub(super) fn of(
     let names = (0..part.pieces.len())
         .filter(|&index| is_meant(index))
         .flat_map(|index| &part.pieces[index].members);
-    let first = names.filter_map(|member| first_name(inventory, member)).min();
+    let first = names.filter_map(|member| member.first_name(inventory)).min();
     obstacle(
         first,
         Some(&rules::kube_proxy_kubelet::RULE),
@@ -126,12 +126,4 @@ fn behind(
         None => Held::NoStep,
     };
     Some((Component::KubeProxy, own, held))
-}
-
-fn first_name(inventory: &Inventory, member: &Member) -> Option<String> {
-    let nodes = member
-        .nodes
-        .iter()
-        .filter_map(|&node| Some(&inventory.nodes.get(node)?.name));
-    nodes.chain(&member.stray).min().cloned()
 }

@@ -4,8 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::inventory::Workload;
 use crate::inventory::version::Minor;
+use crate::inventory::{Inventory, Workload};
 
 /// The place of a piece or a unit: `None` as today, else all of it at one minor.
 pub(super) type Place = Option<Minor>;
@@ -98,6 +98,12 @@ impl Member {
             nodes: Vec::new(),
             stray: Vec::new(),
         }
+    }
+
+    /// The first node by name, else the first pod.
+    pub(super) fn first_name(&self, inventory: &Inventory) -> Option<String> {
+        let node = self.nodes.iter().map(|&node| &inventory.nodes[node].name).min();
+        node.or_else(|| self.stray.iter().min()).cloned()
     }
 }
 

@@ -9,7 +9,6 @@ use crate::plan::check;
 use crate::plan::cluster::Cluster;
 use crate::plan::commands;
 use crate::plan::options::{PlanOptions, Settings, WholePools};
-use crate::plan::pieces::Member;
 use crate::plan::planner::unread;
 use crate::plan::steps::{Cause, Direction, Held, NoPlan, Obstacle, Plan, Planned};
 use crate::policy::apiservers::Apiservers;
@@ -75,12 +74,6 @@ pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor) -> Planned {
     Planned::Plan(Box::new(plan))
 }
 
-/// The first node of a member by name, else its first pod.
-fn object(inventory: &Inventory, member: &Member) -> Option<String> {
-    let node = member.nodes.iter().map(|&node| &inventory.nodes[node].name).min();
-    node.or_else(|| member.stray.iter().min()).cloned()
-}
-
 fn stranded(inventory: &Inventory, going: &Going<'_>) -> Option<Obstacle> {
     let ((member, behind), newest) = (going.stranded()?, going.target);
     let too_old = |(component, minor)| Cause::TooOld {
@@ -91,7 +84,7 @@ fn stranded(inventory: &Inventory, going: &Going<'_>) -> Option<Obstacle> {
     };
     Some(Obstacle {
         hop: Some(newest),
-        object: object(inventory, member),
+        object: member.first_name(inventory),
         rule: Some(behind.map_or(&rules::kube_proxy_kubelet::RULE, |(component, _)| {
             behind_today(component)
         })),
@@ -108,7 +101,7 @@ fn obstacle(inventory: &Inventory, stuck: &Deadlock<'_>, target: Minor) -> Obsta
     };
     Obstacle {
         hop: Some(target),
-        object: object(inventory, member),
+        object: member.first_name(inventory),
         rule: Some(if stuck.is_kubelet() {
             &rules::rollback_kubelet_first::RULE
         } else {
