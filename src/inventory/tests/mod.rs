@@ -5,6 +5,7 @@ mod assumptions;
 mod binding;
 mod build;
 mod conservation;
+mod counted_pods;
 mod emulation;
 mod gaps;
 mod openshift;

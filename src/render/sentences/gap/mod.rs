@@ -2,6 +2,8 @@
 //! access after a refused read. Commands contain only our own text and quoted names.
 
 mod commands;
+#[cfg(test)]
+mod grant_tests;
 mod read;
 mod reason;
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Tests of the sentence, the command and the grant for every reason.
+//! Tests of the sentence and the command for every reason.
 
 use std::time::Duration;
 
@@ -26,7 +26,12 @@ fn owned(text: &str) -> String {
     text.to_owned()
 }
 
-fn failed(resource: Resource, namespace: Option<&str>, read: usize, fault: ReadFault) -> GapReason {
+pub(super) fn failed(
+    resource: Resource,
+    namespace: Option<&str>,
+    read: usize,
+    fault: ReadFault,
+) -> GapReason {
     GapReason::Read(ReadGap::Failed {
         resource,
         namespace: namespace.map(str::to_owned),
@@ -35,7 +40,7 @@ fn failed(resource: Resource, namespace: Option<&str>, read: usize, fault: ReadF
     })
 }
 
-fn status(code: u16, reason: &str, message: Option<&str>, user: Option<&str>) -> ReadFault {
+pub(super) fn status(code: u16, reason: &str, message: Option<&str>, user: Option<&str>) -> ReadFault {
     ReadFault::Status {
         code,
         reason: Some(owned(reason)),
@@ -385,63 +390,4 @@ fn a_name_stays_one_word_of_the_shell_and_is_never_a_flag() {
         ];
         assert_eq!(words, expected, "{command}");
     }
-}
-
-fn grant_of(resource: Resource, namespace: Option<&str>, user: Option<&str>) -> Option<String> {
-    gap(
-        &Gap::of(failed(
-            resource,
-            namespace,
-            0,
-            status(403, "Forbidden", None, user),
-        )),
-        "",
-    )
-    .grant
-}
-
-#[test]
-fn a_grant_is_two_commands_to_paste() {
-    assert_eq!(
-        grant_of(Resource::Nodes, None, Some("jane")).as_deref(),
-        Some(
-            "kubectl create clusterrole kubectl-skew-nodes:jane --verb=list --resource=nodes && \
-             kubectl create clusterrolebinding kubectl-skew-nodes:jane \
-             --clusterrole=kubectl-skew-nodes:jane --user=jane"
-        )
-    );
-    assert_eq!(
-        grant_of(
-            Resource::Leases,
-            Some("kube-system"),
-            Some("system:serviceaccount:ci:reader")
-        )
-        .as_deref(),
-        Some(
-            "kubectl create role kubectl-skew-leases:ci:reader -n kube-system --verb=list \
-             --resource=leases.coordination.k8s.io && kubectl create rolebinding \
-             kubectl-skew-leases:ci:reader -n kube-system --role=kubectl-skew-leases:ci:reader \
-             --serviceaccount=ci:reader"
-        )
-    );
-    assert!(
-        grant_of(Resource::Pods, Some("x"), None)
-            .unwrap()
-            .ends_with("--user=USER")
-    );
-    assert_eq!(grant_of(Resource::Version, None, Some("jane")), None);
-    let other = failed(Resource::Nodes, None, 0, status(500, "Error", None, Some("jane")));
-    assert_eq!(
-        gap(&Gap::of(other), "").grant,
-        None,
-        "only a refusal can be granted"
-    );
-}
-
-#[test]
-fn a_hostile_user_stays_one_word_of_the_shell() {
-    let user = "a'; rm -rf / #";
-    let command = grant_of(Resource::Nodes, None, Some(user)).unwrap();
-    let words = shlex::split(&command).unwrap();
-    assert_eq!(words.last(), Some(&format!("--user={user}")), "{command}");
 }

@@ -11,6 +11,8 @@
 mod document;
 mod events;
 mod progress;
+#[cfg(test)]
+mod tests;
 mod text;
 
 pub(super) use document::read;
