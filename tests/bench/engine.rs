@@ -18,8 +18,10 @@ use kubectl_skew::policy::skew_policy::Policy;
 
 const POOLS: usize = 50;
 const TARGET: u16 = 40;
-/// With a number of nodes in this variable, the benchmark prints the milliseconds of one run and ends.
+/// With a number of nodes in this variable, the benchmark prints the milliseconds of [`MEASURES`] and ends.
 const ONCE: &str = "SKEW_BENCH_ONCE";
+/// A copy is exactly linear work, so it shows what the caches and the allocator add for a large cluster.
+const MEASURES: [&str; 3] = ["first run", "second run", "copy of the inventory"];
 
 #[derive(Clone, Copy)]
 struct Shape {
@@ -77,9 +79,9 @@ fn main() {
     if let Ok(nodes) = std::env::var(ONCE) {
         let nodes = nodes.parse().expect("a number of nodes");
         let inventory = Shape { nodes, ..ONE }.cluster();
-        let started = Instant::now();
-        let _results = divan::black_box(all_stages(&inventory));
-        eprint!("{}", started.elapsed().as_secs_f64() * 1e3);
+        let first = milliseconds(|| all_stages(&inventory));
+        let second = milliseconds(|| all_stages(&inventory));
+        eprint!("{first} {second} {}", milliseconds(|| inventory.clone()));
         return;
     }
     divan::main();
@@ -151,8 +153,10 @@ impl Shape {
             Component::KubeControllerManager,
             Component::KubeScheduler,
         ];
-        let mut nodes: Vec<Node> = (0..self.nodes).map(|index| self.node(index)).collect();
-        nodes.sort_unstable_by(|a, b| a.name.cmp(&b.name));
+        // Made in the order of their names, as a kube-apiserver lists them. That is also their order in memory.
+        let indexes = (0..POOLS).flat_map(|pool| (pool..self.nodes).step_by(POOLS));
+        let nodes: Vec<Node> = indexes.map(|index| self.node(index)).collect();
+        assert!(nodes.is_sorted_by_key(|node| &node.name));
         Inventory {
             instances: instances
                 .into_iter()
@@ -202,39 +206,36 @@ fn plan_of_all_hops(bencher: divan::Bencher<'_, '_>, shape: &Shape) {
     bencher.bench(least);
 }
 
+fn milliseconds<T>(work: impl FnOnce() -> T) -> f64 {
+    let started = Instant::now();
+    let _result = std::hint::black_box(work());
+    started.elapsed().as_secs_f64() * 1e3
+}
+
 /// Judging, path and plan for more and more nodes. The sizes take turns, so what slows the machine slows all of them.
-/// Each time is taken in a new process, as in a real run. In a loop, the allocator keeps the pages of a small cluster
-/// and gives back those of a large one.
+/// Each starts in a new process, as a real run does. In a loop, the allocator keeps the pages of a small cluster and
+/// gives back those of a large one.
 fn growth() {
     const ROUNDS: usize = 41;
-    let mut sizes = GROWING.map(|shape| (shape, Vec::<f64>::new()));
-    for _ in 0..ROUNDS {
-        for (shape, times) in &mut sizes {
-            let mut child = Command::new(std::env::current_exe().expect("the benchmark is a file"));
-            let output = child
-                .env(ONCE, shape.nodes.to_string())
-                .output()
-                .expect("it starts");
-            times.push(
-                String::from_utf8_lossy(&output.stderr)
-                    .parse()
-                    .expect("it prints a time"),
+    let once = |shape: Shape| -> Vec<f64> {
+        let mut child = Command::new(std::env::current_exe().expect("the benchmark is a file"));
+        let output = child.env(ONCE, shape.nodes.to_string()).output();
+        let times = String::from_utf8(output.expect("it starts").stderr).expect("it prints text");
+        times.split(' ').map(|it| it.parse().expect("a time")).collect()
+    };
+    let rounds: Vec<_> = (0..ROUNDS).map(|_| GROWING.map(once)).collect();
+    eprintln!(
+        "judging, path and plan in a new process: medians of {ROUNDS} times, and of the ratios within a round"
+    );
+    for (at, measure) in MEASURES.iter().enumerate() {
+        for (size, shape) in GROWING.iter().enumerate() {
+            let time = median(rounds.iter().map(|round| round[size][at]).collect());
+            let ratio = median(rounds.iter().map(|it| it[size][at] / it[0][at]).collect());
+            eprintln!(
+                "{measure:<21} {:>5} nodes {time:>7.1} ms {ratio:6.2} x",
+                shape.nodes
             );
         }
-    }
-    eprintln!(
-        "judging, path and plan, once in a new process: medians of {ROUNDS} times, and of the ratios within a round"
-    );
-    for (shape, times) in &sizes {
-        let ratio = median(
-            times
-                .iter()
-                .zip(&sizes[0].1)
-                .map(|(time, first)| time / first)
-                .collect(),
-        );
-        let time = median(times.clone());
-        eprintln!("{:>36} {time:>7.1} ms {ratio:6.2} x", shape.to_string());
     }
 }
 
