@@ -76,7 +76,8 @@ pub enum VersionError {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Version {
     raw: CompactString,
-    release: semver::Version,
+    minor: Minor,
+    patch: u64,
 }
 
 impl Version {
@@ -85,7 +86,7 @@ impl Version {
     }
 
     pub fn minor(&self) -> Minor {
-        Minor::new(u16::try_from(self.release.minor).unwrap_or(u16::MAX))
+        self.minor
     }
 
     /// The same minor with the text and the patch of another project's version.
@@ -93,7 +94,8 @@ impl Version {
     pub fn shown_as(&self, raw: &str, patch: u64) -> Self {
         Self {
             raw: raw.into(),
-            release: semver::Version::new(1, self.release.minor, patch),
+            minor: self.minor,
+            patch,
         }
     }
 
@@ -101,13 +103,14 @@ impl Version {
     pub fn of_minor(minor: Minor) -> Self {
         Self {
             raw: minor.to_string().into(),
-            release: semver::Version::new(1, u64::from(minor.number()), 0),
+            minor,
+            patch: 0,
         }
     }
 
     /// Minor and patch, used only to compare patches. A version without a patch has patch 0.
-    pub fn release(&self) -> &semver::Version {
-        &self.release
+    pub fn release(&self) -> semver::Version {
+        semver::Version::new(1, self.minor.number().into(), self.patch)
     }
 }
 
@@ -139,10 +142,10 @@ impl FromStr for Version {
         };
         // A patch may be a date or a build number. It is compared but never judged, so its size does not matter.
         let patch = patch.map_or(0, |digits| digits.parse::<u64>().unwrap_or(u64::MAX));
-        let release = semver::Version::new(1, u64::from(number(minor)?), patch);
         Ok(Self {
             raw: text.into(),
-            release,
+            minor: Minor::new(number(minor)?),
+            patch,
         })
     }
 }
@@ -248,7 +251,7 @@ mod tests {
 
     #[test]
     fn patches_are_compared_by_number() {
-        let release = |t: &str| t.parse::<Version>().unwrap().release().clone();
+        let release = |t: &str| t.parse::<Version>().unwrap().release();
         assert!(release("1.36.10") > release("v1.36.9-gke.1"));
         assert_eq!(release("v1.36.2+k3s1"), release("1.36.2-eks-1"));
         assert_eq!(release("1.36"), release("1.36.0"));

@@ -320,10 +320,7 @@ impl Evidence {
             | Self::PlatformOffer(_) => Vec::new(),
         };
         versions.sort_by_cached_key(|raw| {
-            let release = raw
-                .parse::<Version>()
-                .ok()
-                .map(|version| version.release().clone());
+            let release = raw.parse::<Version>().ok().map(|version| version.release());
             (release, raw.clone())
         });
         versions.dedup();

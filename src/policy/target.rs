@@ -215,7 +215,7 @@ fn to_patch(
         .iter()
         .filter(|instance| instance.component == Component::KubeApiserver)
         .filter_map(|instance| instance.version.as_ref())
-        .max_by(|a, b| a.release().cmp(b.release()));
+        .max_by(|a, b| a.release().cmp(&b.release()));
     let above = newest.is_none_or(|newest| version.release() > newest.release());
     let level = newest.is_some_and(|newest| version.release() == newest.release());
     let runs = newest.map_or_else(|| apiservers.hi.to_string(), |newest| newest.raw().to_owned());

@@ -52,7 +52,7 @@ impl<'a> Shown<'a> {
             Some(SortBy::Version) => rows.sort_by_cached_key(|row| {
                 let raw = row.kubelet.version.as_deref();
                 let release = raw.and_then(|raw| raw.parse::<Version>().ok());
-                (release.map(|version| version.release().clone()), raw)
+                (release.map(|version| version.release()), raw)
             }),
             Some(SortBy::GoodUntil) => rows.sort_by_key(|row| row.good_until),
         }

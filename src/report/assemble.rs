@@ -248,7 +248,7 @@ fn answers(inventory: &Inventory) -> Option<String> {
         })
         .filter_map(|instance| instance.version.as_ref())
         .collect();
-    versions.sort_unstable_by(|a, b| a.release().cmp(b.release()).then_with(|| a.raw().cmp(b.raw())));
+    versions.sort_unstable_by(|a, b| a.release().cmp(&b.release()).then_with(|| a.raw().cmp(b.raw())));
     versions.dedup();
     let shown: Vec<&str> = versions
         .iter()

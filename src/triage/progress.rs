@@ -84,7 +84,7 @@ impl Progress {
 }
 
 fn release(version: Option<&str>) -> Option<semver::Version> {
-    Some(version?.parse::<Version>().ok()?.release().clone())
+    Some(version?.parse::<Version>().ok()?.release())
 }
 
 impl Roll {

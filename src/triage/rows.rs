@@ -275,7 +275,7 @@ fn text(text: Option<&str>) -> Key {
 
 fn release(raw: &str) -> Key {
     let version = raw.parse::<Version>().ok();
-    Key::Release(version.map(|version| version.release().clone()), raw.to_owned())
+    Key::Release(version.map(|version| version.release()), raw.to_owned())
 }
 
 fn node_key(node: &NodeRow, column: Column) -> Key {

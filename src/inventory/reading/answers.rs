@@ -55,7 +55,7 @@ pub(super) fn answers(versions: &[VersionAnswer], given: Option<&str>) -> Vec<An
     };
     let key = |answer: &Answer| {
         (
-            answer.version.release().clone(),
+            answer.version.release(),
             answer.emulated,
             answer.version.raw().to_owned(),
             answer.reports_emulation,

@@ -53,7 +53,7 @@ pub(super) fn operator_versions(operators: &[ObservedOperator]) -> BTreeMap<Comp
 }
 
 fn by_release(a: &Version, b: &Version) -> Ordering {
-    a.release().cmp(b.release()).then_with(|| a.raw().cmp(b.raw()))
+    a.release().cmp(&b.release()).then_with(|| a.raw().cmp(b.raw()))
 }
 
 #[cfg(test)]

@@ -140,11 +140,7 @@ mod tests {
             ("", UNREADABLE),
         ] {
             assert_eq!(Versions::default().of(raw), kept, "{raw}");
-            let minor = |text: &str| {
-                text.parse::<Version>()
-                    .ok()
-                    .map(|version| version.release().clone())
-            };
+            let minor = |text: &str| text.parse::<Version>().ok().map(|version| version.release());
             assert_eq!(
                 minor(raw).map(|it| (it.minor, it.patch)),
                 minor(kept).map(|it| (it.minor, it.patch))
