@@ -1,5 +1,4 @@
-//! Inserts the names of a cluster into the rows of the table. Names are quoted for the shell. A name that is not safe
-//! even with quotes (a line break, a leading dash) is replaced by a variable that the operator sets.
+//! Inserts the names of a cluster into the rows of the table.
 
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -7,13 +6,14 @@ use std::collections::BTreeSet;
 
 use foldhash::HashMap;
 
+use super::batches::{Batch, Batches, pool_of_platform, service};
 use super::rollback::ROLLBACK_COMMANDS;
+use super::shell::quoted;
 use super::table::{COMMANDS, CommandRow, NO_COMMANDS, Scope, VARIABLES};
 use crate::inventory::component::Component;
 use crate::inventory::labels::CLUSTER_NAME;
 use crate::inventory::platform::Platform;
-use crate::inventory::pool::{self, PoolSource};
-use crate::inventory::{InstanceSource, Inventory, Node, Workload};
+use crate::inventory::{InstanceSource, Inventory, Workload};
 use crate::plan::names::ListId;
 use crate::plan::steps::{Command, Direction, Plan, Step, StepKind};
 use crate::policy::rollback::offers::Offer;
@@ -55,12 +55,18 @@ pub fn variables<'a>(commands: impl IntoIterator<Item = &'a Command>) -> Vec<(&'
         .collect()
 }
 
-/// The tables for this direction.
-const fn table(direction: Direction) -> &'static [&'static [CommandRow]] {
-    match direction {
+/// The rows of a platform for a kind of step.
+fn rows(
+    direction: Direction,
+    platform: Option<Platform>,
+    kind: StepKind,
+) -> impl Iterator<Item = &'static CommandRow> {
+    let tables = match direction {
         Direction::Up => COMMANDS,
         Direction::Down => ROLLBACK_COMMANDS,
-    }
+    };
+    let rows = tables.iter().copied().flatten();
+    rows.filter(move |row| row.platform == platform && row.kind == kind)
 }
 
 /// Why a platform has no command for a kind of step.
@@ -77,20 +83,12 @@ pub fn no_command(platform: Option<Platform>, kind: StepKind, direction: Directi
 struct ClusterNames<'a> {
     platform: Option<Platform>,
     direction: Direction,
-    table: &'static [&'static [CommandRow]],
     cluster: Cow<'a, str>,
-    nodes: HashMap<&'a str, &'a Node>,
-    /// All nodes that the label of a pool selects, excluded ones too.
-    pool_sizes: HashMap<&'a Option<String>, usize>,
+    /// The row that rolls nodes.
+    roll: &'static CommandRow,
+    nodes: Batches<'a>,
     inventory: &'a Inventory,
     batches: RefCell<HashMap<ListId, Vec<Batch<'a>>>>,
-}
-
-/// Nodes that one command rolls.
-struct Batch<'a> {
-    first: &'a Node,
-    /// If there is more than one, the words of a loop over them.
-    several: Option<String>,
 }
 
 impl<'a> ClusterNames<'a> {
@@ -104,35 +102,27 @@ impl<'a> ClusterNames<'a> {
         let is_self_hosted =
             instances.any(|it| (it.component, it.from) == (Component::KubeApiserver, InstanceSource::Pod));
         let platform = inventory.platform.as_ref().map(|detected| detected.platform);
-        let mut pool_sizes = HashMap::default();
-        for node in &inventory.nodes {
-            *pool_sizes.entry(&node.pool).or_default() += 1;
-        }
+        let platform = platform.filter(|&platform| platform != Platform::Eks || !is_self_hosted);
+        let roll = |platform| rows(direction, platform, StepKind::Kubelets).next();
+        let roll = roll(platform)
+            .or_else(|| roll(None))
+            .expect("both tables have a general row for a roll");
         Self {
-            pool_sizes,
-            platform: platform.filter(|&platform| platform != Platform::Eks || !is_self_hosted),
+            platform,
             direction,
-            table: table(direction),
+            roll,
             batches: RefCell::default(),
             cluster: quoted(cluster.next().map_or("", String::as_str), "CLUSTER"),
-            nodes: inventory
-                .nodes
-                .iter()
-                .map(|node| (node.name.as_str(), node))
-                .collect(),
+            nodes: Batches::of(inventory, roll),
             inventory,
         }
     }
 
     fn commands(&self, step: &Step) -> Vec<Command> {
-        let rows = |platform: Option<Platform>| {
-            let rows = self.table.iter().copied().flatten();
-            rows.filter(move |row| row.platform == platform && row.kind == step.kind)
-        };
         if step.kind == StepKind::Kubelets {
-            let own = rows(self.platform).next().or_else(|| rows(None).next());
-            return own.map_or_else(Vec::new, |row| self.rolls(step, row));
+            return self.rolls(step);
         }
+        let rows = |platform| rows(self.direction, platform, step.kind);
         let is_other_workload =
             matches!(step.workload(), Some(Workload::Owned(owner)) if owner.name != "kube-proxy");
         let is_general = is_other_workload && rows(self.platform).any(|row| row.scope == Scope::AddOn);
@@ -170,7 +160,7 @@ impl<'a> ClusterNames<'a> {
 
     /// The new image of a kube-proxy workload. Kubernetes' own does not start on Windows.
     fn image(&self, step: &Step) -> String {
-        let node = step.nodes.iter().find_map(|name| self.nodes.get(name.as_str()));
+        let node = step.nodes.iter().find_map(|name| self.nodes.node(name));
         match node.and_then(|node| node.os.as_deref()) {
             Some("windows") => format!("$WINDOWS_IMAGE:v{}.x$WINDOWS_SUFFIX", step.to),
             _ => format!("$REGISTRY/kube-proxy:v{}.x", step.to),
@@ -199,7 +189,7 @@ impl<'a> ClusterNames<'a> {
             .collect();
         // A server that is not ready shows no kube-apiserver, but has one.
         let moved = step.nodes.iter().filter(|_| step.kind == StepKind::Hop);
-        let moved = moved.filter_map(|name| self.nodes.get(name.as_str()));
+        let moved = moved.filter_map(|name| self.nodes.node(name));
         nodes.extend(
             moved
                 .filter(|node| node.binding.is_some())
@@ -209,11 +199,12 @@ impl<'a> ClusterNames<'a> {
     }
 
     /// The commands of a step that rolls nodes, one for each batch.
-    fn rolls(&self, step: &Step, row: &'static CommandRow) -> Vec<Command> {
+    fn rolls(&self, step: &Step) -> Vec<Command> {
+        let row = self.roll;
         let mut known = self.batches.borrow_mut();
         let batches = known
             .entry(step.nodes.id())
-            .or_insert_with(|| self.batches(step, row));
+            .or_insert_with(|| self.nodes.split(&step.nodes));
         let command = |batch: &Batch<'_>| match pool_of_platform(batch.first, row) {
             Some(pool) => self.command(row, step, &[("{pool}", &quoted(pool, "POOL"))]),
             None if batch.first.fargate => self.rolled(step, &FARGATE, batch),
@@ -222,41 +213,13 @@ impl<'a> ClusterNames<'a> {
         batches.iter().map(command).collect()
     }
 
-    /// Control-plane and Fargate nodes one at a time, then pool by pool. Nodes of a pool that need other commands are a
-    /// batch of their own.
-    fn batches(&self, step: &Step, row: &CommandRow) -> Vec<Batch<'a>> {
-        let mut single = Vec::new();
-        let mut known = HashMap::default();
-        let mut pools: Vec<Vec<&Node>> = Vec::new();
-        for &node in step.nodes.iter().filter_map(|name| self.nodes.get(name.as_str())) {
-            let is_by_node = pool_of_platform(node, row).is_none();
-            if is_by_node && (node.fargate || node.is_control_plane()) {
-                single.push(vec![node]);
-            } else {
-                let own = is_by_node.then(|| (node.cordoned, service(node)));
-                let index = *known.entry((&node.pool, own)).or_insert(pools.len());
-                pools.resize_with(known.len(), Vec::new);
-                pools[index].push(node);
-            }
-        }
-        let batch = |nodes: Vec<&'a Node>| {
-            let is_whole = self.pool_sizes.get(&nodes[0].pool) == Some(&nodes.len());
-            Batch {
-                first: nodes[0],
-                several: (nodes.len() > 1).then(|| Self::which(&nodes, is_whole)),
-            }
-        };
-        single.into_iter().chain(pools).map(batch).collect()
-    }
-
     /// The row itself if its command is for a single node, else the general one.
     fn by_node(&self, row: &'static CommandRow) -> &'static CommandRow {
-        let is_plain = |row: &&CommandRow| (row.platform, row.kind) == (None, StepKind::Kubelets);
-        if row.scope == Scope::Nodes {
-            row
-        } else {
-            self.table.iter().copied().flatten().find(is_plain).unwrap_or(row)
-        }
+        let mut general = rows(self.direction, None, StepKind::Kubelets);
+        general
+            .next()
+            .filter(|_| row.scope != Scope::Nodes)
+            .unwrap_or(row)
     }
 
     /// The command for these nodes: by name for a single one, in a loop for several. A failed drain stops both.
@@ -287,26 +250,6 @@ impl<'a> ClusterNames<'a> {
             lines.join("\n")
         };
         Command { run, ..command }
-    }
-
-    /// The nodes of a loop: by the label of their pool if the step moves all of it, else by name.
-    fn which(nodes: &[&Node], is_whole: bool) -> String {
-        let pool = nodes.first().and_then(|node| node.pool.as_deref());
-        let label = nodes.first().filter(|_| is_whole).and_then(|node| {
-            let mut labels = node.labels.iter();
-            labels.find(|(key, value)| pool::keys().any(|known| known == key) && Some(value.as_str()) == pool)
-        });
-        match label {
-            Some((key, value)) => format!(
-                "$(kubectl get nodes -l {} -o jsonpath='{{.items[*].metadata.name}}')",
-                quoted(&format!("{key}={value}"), "POOL")
-            ),
-            None => nodes
-                .iter()
-                .map(|node| quoted(&node.name, "NODE"))
-                .collect::<Vec<_>>()
-                .join(" "),
-        }
     }
 
     fn command(&self, row: &CommandRow, step: &Step, names: &[(&str, &str)]) -> Command {
@@ -341,30 +284,6 @@ impl<'a> ClusterNames<'a> {
     }
 }
 
-/// The pool of a node, if the platform rolls it with one command.
-fn pool_of_platform<'a>(node: &'a Node, row: &CommandRow) -> Option<&'a str> {
-    let is_openshift = row.platform == Some(Platform::OpenShift);
-    match node
-        .pool_source
-        .filter(|_| row.scope == Scope::Pools && !node.fargate)?
-    {
-        _ if node.is_control_plane() => is_openshift.then_some("master"),
-        // A machine config pool has the name of its role.
-        PoolSource::Role => node.pool.as_deref().filter(|_| is_openshift),
-        PoolSource::NodeGroup | PoolSource::Label => node.pool.as_deref(),
-        PoolSource::Foreign => None,
-    }
-}
-
-/// What k3s or RKE2 runs on a node. A node with only etcd is a server too.
-fn service(node: &Node) -> &'static str {
-    if node.is_control_plane() || node.roles.iter().any(|role| role == "etcd") {
-        "server"
-    } else {
-        "agent"
-    }
-}
-
 /// `daemonset/NAME`; a variable if the pods name no owner.
 fn workload(step: &Step) -> String {
     let name = match step.workload() {
@@ -372,18 +291,4 @@ fn workload(step: &Step) -> String {
         Some(Workload::Stem(_)) | None => String::new(),
     };
     quoted(&name, "WORKLOAD").into_owned()
-}
-
-/// `name` as one word for the shell; the variable if there is no name, or if it could be read as something else.
-fn quoted<'a>(name: &'a str, variable: &str) -> Cow<'a, str> {
-    // Almost every name is a DNS name, and a plan can have tens of thousands.
-    let is_of_dns = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.');
-    if name.bytes().next().is_some_and(|first| first != b'-') && name.bytes().all(is_of_dns) {
-        return Cow::Borrowed(name);
-    }
-    let is_plain = !name.is_empty() && !name.starts_with('-') && !name.chars().any(char::is_control);
-    match shlex::try_quote(name) {
-        Ok(quoted) if is_plain => quoted,
-        _ => Cow::Owned(format!("\"${variable}\"")),
-    }
 }
