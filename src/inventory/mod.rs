@@ -38,3 +38,11 @@ pub use instance::{Instance, InstanceSource};
 pub use kube_proxy::{KubeProxy, ProxyUnit, Unread, Workload};
 pub use node::{Kubelet, Node, VirtualNode};
 pub use reading::{ReadOptions, read};
+
+/// Sorts and removes duplicates. Names from an inventory are in order already, which one look at each shows.
+pub(crate) fn sort_distinct<T: Ord>(items: &mut Vec<T>) {
+    if !items.is_sorted_by(|one, next| one < next) {
+        items.sort();
+        items.dedup();
+    }
+}

@@ -42,10 +42,7 @@ impl Replay<'_> {
             ));
         }
         let named = |holds: &dyn Fn(&Host<'_>) -> bool, said: &[String]| {
-            let hosts = self
-                .hosts
-                .iter()
-                .filter(|host| host.node.is_some() && holds(host));
+            let hosts = self.hosts[..self.listed].iter().filter(|host| holds(host));
             let mut names: Vec<&str> = hosts.map(|host| host.name).collect();
             names.sort_unstable();
             *said == *names
@@ -72,7 +69,8 @@ impl Replay<'_> {
         let mut all = BTreeSet::new();
         for host in &self.hosts {
             let pods = host.pods.iter().map(|pod| (Component::KubeProxy, pod.bits));
-            for (component, bits) in pods.chain([(Component::Kubelet, host.bits)]) {
+            let parts = pods.chain([(Component::Kubelet, host.bits)]);
+            for (component, bits) in parts.filter(|&(_, bits)| bits != 0) {
                 all.extend(
                     flags::rules(component, bits)
                         .into_iter()

@@ -3,7 +3,6 @@
 use smallvec::SmallVec;
 
 use super::flags::{self, Skew};
-use crate::inventory::Node;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 
@@ -11,17 +10,22 @@ use crate::inventory::version::Minor;
 pub(super) struct Pod {
     pub(super) minor: Option<Minor>,
     /// `None` for a static pod.
-    pub(super) workload: Option<usize>,
+    pub(super) workload: Option<u32>,
     pub(super) bits: u8,
     /// The distance from its kubelet if that is too large, else 0.
     pub(super) distance: u16,
 }
 
-/// A node in the replay, or the place of a kube-proxy whose node is not listed.
+impl Pod {
+    pub(super) fn is_of(&self, workload: usize) -> bool {
+        self.workload.is_some_and(|own| own as usize == workload)
+    }
+}
+
+/// A node in the replay, or the place of a kube-proxy whose node is not listed. Every hop reads all hosts, so they are
+/// kept small.
 pub(super) struct Host<'a> {
     pub(super) name: &'a str,
-    /// The node, if it is listed.
-    pub(super) node: Option<&'a Node>,
     pub(super) kubelet: Option<Minor>,
     /// The apiserver that the host is upgraded with while both run the same minor.
     pub(super) own_apiserver: Option<Minor>,
@@ -30,8 +34,6 @@ pub(super) struct Host<'a> {
     pub(super) pods: SmallVec<[Pod; 1]>,
     pub(super) is_planned: bool,
     pub(super) in_rollout: bool,
-    /// Its pool, if that is rolled as a whole.
-    pub(super) whole_pool: Option<&'a str>,
     /// Whether an unread static kube-proxy makes it unknown if the host runs its apiserver's minor.
     pub(super) is_unsure: bool,
 }

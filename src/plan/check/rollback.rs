@@ -149,9 +149,7 @@ impl<'r, 'a> WayBack<'r, 'a> {
         };
         let hosts = self.replay.workloads[workload].hosts.clone();
         let nodes: BTreeSet<&str> = self.replay.workloads[workload].nodes.iter().copied().collect();
-        let pods = hosts.iter().flat_map(|&host| &self.replay.hosts[host].pods);
-        let of_workload = pods.filter(|pod| pod.workload == Some(workload));
-        let newest = of_workload.filter_map(|pod| pod.minor).max();
+        let newest = self.replay.minors_of(workload).map(|(_, high)| high);
         let said: BTreeSet<&str> = step.nodes.iter().map(String::as_str).collect();
         let is_right = step.to == self.to
             && newest.is_some_and(|newest| newest > self.target && newest == step.from)
@@ -190,7 +188,7 @@ impl<'r, 'a> WayBack<'r, 'a> {
         let newer = |minor: Option<Minor>| minor.is_some_and(|minor| minor > self.target);
         let hosts = self.replay.hosts.iter().zip(&self.bound);
         let of_hosts = hosts.filter_map(|(host, &is_bound)| {
-            let goes = |workload: Option<usize>| is_bound && workload.is_none();
+            let goes = |workload: Option<u32>| is_bound && workload.is_none();
             let pods = host.pods.iter().filter(|pod| !goes(pod.workload));
             if !is_bound && newer(host.kubelet) {
                 Some((host.name, &rules::rollback_kubelet_first::RULE))

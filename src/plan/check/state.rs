@@ -1,5 +1,7 @@
 //! The state of the cluster in a replay, with every node and every kube-proxy separately.
 
+use std::collections::BTreeMap;
+
 use foldhash::{HashMap, HashSet};
 use smallvec::SmallVec;
 
@@ -9,7 +11,7 @@ use crate::inventory::component::Component;
 use crate::inventory::platform::Upgrade;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{self, Inventory, KubeProxy, Node, Unread};
+use crate::inventory::{self, Inventory, KubeProxy, Node, Unread, sort_distinct};
 use crate::plan::PlanOptions;
 use crate::plan::names::ListId;
 use crate::policy::apiservers::Apiservers;
@@ -48,7 +50,11 @@ pub(super) struct Replay<'a> {
     pub(super) min_compatibility: Option<Minor>,
     pub(super) managers: Vec<Manager<'a>>,
     pub(super) hosts: Vec<Host<'a>>,
+    /// How many of the hosts are nodes. They come first.
+    pub(super) listed: usize,
     pub(super) by_name: HashMap<&'a str, usize>,
+    /// The hosts of each pool that is rolled as a whole.
+    pub(super) whole_pools: BTreeMap<&'a str, Vec<usize>>,
     /// The hosts of each list of names.
     pub(super) by_list: HashMap<ListId, Vec<Option<usize>>>,
     pub(super) by_workload: HashMap<inventory::Workload, usize>,
@@ -101,7 +107,9 @@ impl<'a> Replay<'a> {
             min_compatibility: inventory.min_compatibility,
             managers: managers.collect(),
             hosts: Vec::new(),
+            listed: 0,
             by_name: HashMap::default(),
+            whole_pools: BTreeMap::new(),
             by_list: HashMap::default(),
             by_workload: HashMap::default(),
             workloads: Vec::new(),
@@ -127,7 +135,6 @@ impl<'a> Replay<'a> {
     /// Adds the nodes, and the kube-proxies without a listed node.
     fn settle(&mut self, inventory: &'a Inventory) {
         self.hosts.reserve(inventory.nodes.len());
-        self.by_name.reserve(inventory.nodes.len());
         let listed: HashSet<&String> = self.options.rollout.iter().flatten().collect();
         for node in inventory.nodes.iter().filter(|node| node.is_judged()) {
             let host = self.hosts.len();
@@ -140,10 +147,11 @@ impl<'a> Replay<'a> {
             let is_unread =
                 |proxy: &KubeProxy| proxy.version.is_none() && proxy.unread == Some(Unread::Required);
             let is_planned = kubelet.is_some() && !node.proxies.iter().any(is_unread);
-            self.by_name.insert(&node.name, host);
+            if let Some(pool) = self.whole_pool(node).filter(|_| is_planned) {
+                self.whole_pools.entry(pool).or_default().push(host);
+            }
             self.hosts.push(Host {
                 name: &node.name,
-                node: Some(node),
                 own_apiserver: node.binding.and_then(|binding| binding.apiserver),
                 kubelet,
                 bits: 0,
@@ -152,39 +160,40 @@ impl<'a> Replay<'a> {
                     .any(|pod| pod.workload.is_none() && pod.minor.is_none()),
                 pods,
                 is_planned,
-                whole_pool: self.whole_pool(node).filter(|_| is_planned),
                 in_rollout: listed.contains(&node.name) || node.aliases.iter().any(|a| listed.contains(a)),
             });
         }
+        self.listed = self.hosts.len();
+        self.by_name = self.hosts.iter().map(|host| host.name).zip(0..).collect();
         for proxy in &inventory.stray_proxies {
             let pod = self.pod(proxy, self.hosts.len(), proxy.node.as_ref());
             self.hosts.push(Host {
                 name: &proxy.pod,
-                node: None,
                 own_apiserver: None,
                 kubelet: None,
                 bits: 0,
                 pods: [pod].into(),
                 is_planned: false,
-                whole_pool: None,
                 in_rollout: false,
                 is_unsure: false,
             });
         }
         let today = self.span().lo;
         for index in 0..self.workloads.len() {
-            let hosts = self.workloads[index].hosts.iter().map(|&host| &self.hosts[host]);
-            let pods = hosts.flat_map(|host| &host.pods);
-            let mut minors = pods
-                .filter(|pod| pod.workload == Some(index))
-                .filter_map(|pod| pod.minor);
-            let first = minors.next();
-            let is_level = first == Some(today) && minors.all(|minor| minor == today);
+            let is_level = self.minors_of(index) == Some((today, today));
             let workload = &mut self.workloads[index];
             workload.follows &= is_level;
-            workload.nodes.sort_unstable();
-            workload.nodes.dedup();
+            sort_distinct(&mut workload.nodes);
         }
+    }
+
+    /// The lowest and the highest minor among the pods of a workload.
+    pub(super) fn minors_of(&self, workload: usize) -> Option<(Minor, Minor)> {
+        let hosts = self.workloads[workload].hosts.iter();
+        let pods = hosts.flat_map(|&host| &self.hosts[host].pods);
+        let minors = pods.filter(|pod| pod.is_of(workload)).filter_map(|pod| pod.minor);
+        let spans = minors.map(|minor| (minor, minor));
+        spans.reduce(|(low, high), (minor, _)| (low.min(minor), high.max(minor)))
     }
 
     fn pod(&mut self, proxy: &'a KubeProxy, host: usize, node: Option<&'a String>) -> Pod {
@@ -198,7 +207,7 @@ impl<'a> Replay<'a> {
         }
         Pod {
             minor: proxy.version.as_ref().map(Version::minor),
-            workload,
+            workload: workload.map(|index| u32::try_from(index).expect("so many do not fit into memory")),
             bits: 0,
             distance: 0,
         }

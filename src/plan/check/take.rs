@@ -11,6 +11,17 @@ use crate::plan::steps::{Step, StepKind};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::rules::{self, Rule};
 
+/// A state in a hop. If the hop raises the newest apiserver, nothing may be too far behind it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Pass {
+    /// The newest is raised, and the oldest still has this minor. Bound hosts are judged by their own apiserver.
+    Half(Minor),
+    /// The end of a hop that has raised the newest.
+    Raised,
+    /// The end of a hop that has only moved older apiservers.
+    Levelled,
+}
+
 impl Replay<'_> {
     pub(super) fn impossible(&self, what: impl Into<String>) -> Broken {
         Broken::Impossible {
@@ -46,7 +57,6 @@ impl Replay<'_> {
         self.hops += usize::from(needs_binary);
         self.in_window = false;
         self.min_compatibility = None;
-        let bound: Vec<bool> = self.hosts.iter().map(|host| host.is_bound(before.lo)).collect();
         let raises_newest = step.to > before.hi;
         if raises_newest {
             // Some of the apiservers have moved. Whichever they are, the oldest minor is unchanged.
@@ -55,7 +65,12 @@ impl Replay<'_> {
                 hi: step.to,
             };
             let is_spread = self.are_apart || self.policy.is_spread(half.lo, half.hi);
-            self.pass(Skew::new(self.policy, half, None), Some(&bound), false, is_spread)?;
+            self.pass(
+                Skew::new(self.policy, half, None),
+                Pass::Half(half.lo),
+                false,
+                is_spread,
+            )?;
         }
         for index in moves {
             let (binary, effective) = &mut self.apiservers[index];
@@ -67,20 +82,19 @@ impl Replay<'_> {
         if has_moved {
             self.hosts.iter_mut().for_each(Host::note_distances);
         }
-        self.follow(step, &bound)?;
+        self.follow(step)?;
         if raises_newest
             && has_moved
             && let Some(host) = self.hosts.iter().find(|host| host.is_pushed_apart())
         {
             return Err(self.newly_broken(host.name, &rules::kube_proxy_kubelet::RULE));
         }
-        let nobody = vec![false; self.hosts.len()];
-        self.pass(
-            self.skew(),
-            raises_newest.then_some(&nobody),
-            has_moved,
-            self.is_spread(),
-        )?;
+        let pass = if raises_newest {
+            Pass::Raised
+        } else {
+            Pass::Levelled
+        };
+        self.pass(self.skew(), pass, has_moved, self.is_spread())?;
         for manager in &mut self.managers {
             manager.minor = manager.minor.max(step.to);
         }
@@ -88,23 +102,18 @@ impl Replay<'_> {
     }
 
     /// Moves everything that is upgraded together with the apiservers in a hop.
-    fn follow(&mut self, step: &Step, bound: &[bool]) -> Result<(), Broken> {
+    fn follow(&mut self, step: &Step) -> Result<(), Broken> {
         let is_hop = step.kind == StepKind::Hop;
         let by_platform = self.upgrade.is_some_and(|upgrade| upgrade.moves_nodes);
         let mut nodes = HashSet::default();
         let mut proxies = HashSet::default();
-        for (host, &is_bound) in self.hosts.iter_mut().zip(bound) {
-            let is_own = host.own_apiserver.is_some();
+        for host in &mut self.hosts {
+            let (is_own, is_bound) = (host.own_apiserver.is_some(), host.is_bound(step.from));
             let moves = is_hop && (is_bound || (by_platform && !is_own)) && host.kubelet.is_some();
             if moves && host.differs_from(step.to) {
                 host.bring_to(step.to);
                 nodes.insert(host.name);
-                proxies.extend(
-                    host.pods
-                        .iter()
-                        .any(|pod| pod.workload.is_none())
-                        .then_some(host.name),
-                );
+                proxies.extend(host.has_static().then_some(host.name));
             }
         }
         for index in 0..self.workloads.len() {
@@ -124,7 +133,7 @@ impl Replay<'_> {
     pub(super) fn bring_workload(&mut self, workload: usize, to: Minor) {
         for &host in &self.workloads[workload].hosts {
             let pods = self.hosts[host].pods.iter_mut();
-            for pod in pods.filter(|pod| pod.workload == Some(workload)) {
+            for pod in pods.filter(|pod| pod.is_of(workload)) {
                 pod.minor = pod.minor.map(|_| to);
             }
         }
@@ -201,15 +210,12 @@ impl Replay<'_> {
 
     /// If one node of a pool that is rolled as a whole moves, all lower nodes of the pool must move.
     fn roll_whole_pools(&self, step: &Step, is_rolled: &[bool]) -> Result<(), Broken> {
-        let hosts = |rolled: bool| {
-            let hosts = self.hosts.iter().zip(is_rolled);
-            hosts.filter_map(move |(host, &is_rolled)| (is_rolled == rolled).then_some(host))
-        };
-        let pools: HashSet<&str> = hosts(true).filter_map(|host| host.whole_pool).collect();
-        let left_out = hosts(false).find(|host| {
-            let is_in_pool = host.whole_pool.is_some_and(|pool| pools.contains(pool));
+        let pools = self.whole_pools.values();
+        let begun = pools.filter(|hosts| hosts.iter().any(|&host| is_rolled[host]));
+        let others = begun.flatten().filter(|&&host| !is_rolled[host]);
+        let left_out = others.map(|&host| &self.hosts[host]).find(|host| {
             let is_newer = host.kubelet.is_some_and(|kubelet| kubelet > step.to);
-            is_in_pool && !is_newer && host.is_below(step.to, false)
+            !is_newer && host.is_below(step.to, false)
         });
         match left_out {
             Some(host) => Err(self.impossible(format!(
@@ -232,21 +238,14 @@ impl Replay<'_> {
         };
         let hosts = self.workloads[workload].hosts.clone();
         let nodes = &self.workloads[workload].nodes[..];
-        let minors: Vec<Minor> = hosts
-            .iter()
-            .flat_map(|&host| &self.hosts[host].pods)
-            .filter(|pod| pod.workload == Some(workload))
-            .filter_map(|pod| pod.minor)
-            .collect();
-        let is_up =
-            minors.iter().all(|&minor| minor <= step.to) && minors.iter().any(|&minor| minor < step.to);
+        let is_up = |(low, high)| low == step.from && low < step.to && high <= step.to;
         let lists = Some([step.nodes.id(), step.kube_proxy_of.id()]);
         let is_named = self.workloads[workload].named_by == lists || {
             let mut said: Vec<&str> = step.nodes.iter().map(String::as_str).collect();
             said.sort_unstable();
             *step.kube_proxy_of == *nodes && said == nodes
         };
-        if !is_up || minors.iter().min() != Some(&step.from) || !is_named {
+        if !self.minors_of(workload).is_some_and(is_up) || !is_named {
             return Err(self.impossible("what it says to move is not what moves"));
         }
         self.workloads[workload].named_by = lists;
@@ -311,20 +310,19 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Changes the apiservers. `raising` is set in a hop that raises the newest: nothing may be too far behind it. The
-    /// marked hosts are judged by their own apiserver.
+    /// Judges everything after a change of the apiservers.
     fn pass(
         &mut self,
         mut skew: Skew<'_>,
-        raising: Option<&Vec<bool>>,
+        pass: Pass,
         has_moved: bool,
         is_spread: bool,
     ) -> Result<(), Broken> {
         for index in 0..self.hosts.len() {
-            let is_exempt = raising.is_some_and(|exempt| exempt[index]);
             let host = &mut self.hosts[index];
+            let is_exempt = matches!(pass, Pass::Half(lo) if host.is_bound(lo));
             let added = host.judge(&mut skew, has_moved, is_exempt);
-            if let Some(component) = host.behind(is_exempt).filter(|_| raising.is_some()) {
+            if let Some(component) = host.behind(is_exempt).filter(|_| pass != Pass::Levelled) {
                 return Err(Broken::Stranded {
                     step: self.step,
                     subject: host.name.to_owned(),
