@@ -9,7 +9,7 @@ use super::rollback;
 use super::steps::Obstacle;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{Instance, Inventory};
+use crate::inventory::{Instance, Inventory, sort_distinct};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::assessment::Assessment;
 use crate::policy::evidence::{Behind, Evidence, Newer, Subject};
@@ -95,9 +95,7 @@ impl MoveFirst {
             .filter(|(_, is_named)| **is_named);
         let mut names = self.others.clone();
         names.extend(marked.map(|(node, _)| node.name.clone()));
-        // The nodes of an inventory are sorted already, so this is fast.
-        names.sort();
-        names.dedup();
+        sort_distinct(&mut names);
         names.into()
     }
 }
@@ -198,6 +196,7 @@ impl Cluster<'_> {
         let context = Context {
             inventory: self.inventory,
             nodes: &self.classes.first,
+            not_judged: &self.classes.not_judged,
             instances,
             policy: self.policy,
             apiservers: Some(apiservers),
@@ -210,6 +209,7 @@ impl Cluster<'_> {
             rollout: self.question.rollout.as_deref(),
             // Bound nodes have moved with the kube-apiservers, except today.
             bound_at: (apiservers != self.today).then_some(apiservers.lo),
+            of_nodes: rules::OfNodes::default(),
         };
         let rules = self.assessment.rules.iter().filter(|rule| is_wanted(rule));
         rules::judge(rules, &context)

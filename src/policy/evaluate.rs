@@ -7,7 +7,7 @@ use super::apiservers::Apiservers;
 use super::assessment::{AssessedNode, Assessment, LaggingKubelet};
 use super::finding::Finding;
 use super::question::Question;
-use super::rules::{self, Context, Rules};
+use super::rules::{self, Context, Rules, rollout_left_behind};
 use super::skew_policy::Policy;
 use super::target::TargetAsked;
 use super::waivers::Acceptance;
@@ -32,11 +32,13 @@ pub(crate) fn evaluate_by(
     let resolved = target::resolve(question, inventory, apiservers);
     let (asked, target_gap) = resolved.map_or((None, None), |r| (Some(r.asked), r.gap));
     let hop = asked.as_ref().and_then(TargetAsked::hop);
-    let nodes: Vec<&Node> = inventory.nodes.iter().filter(|node| node.is_judged()).collect();
+    let (nodes, not_judged): (Vec<&Node>, Vec<&Node>) =
+        inventory.nodes.iter().partition(|node| node.is_judged());
     let back_to = asked.as_ref().and_then(TargetAsked::rollback);
     let context = Context {
         inventory,
         nodes: &nodes,
+        not_judged: &not_judged,
         instances: &inventory.instances,
         policy,
         apiservers,
@@ -45,6 +47,7 @@ pub(crate) fn evaluate_by(
         rollback: back_to,
         rollout: question.rollout.as_deref(),
         bound_at: None,
+        of_nodes: rules::OfNodes::default(),
     };
     let findings = rules::judge(rules, &context);
     let mut gaps = gaps(inventory, target_gap, apiservers);
@@ -58,7 +61,7 @@ pub(crate) fn evaluate_by(
         Some(minor) => apiservers.map(|_| minor).into_iter().collect(),
         None => matrix::columns(apiservers, hop, asked.is_none()),
     };
-    let rows = rows(&context, &columns);
+    let (rows, lagging_kubelets) = rows(&context, &columns);
     let verdict = gate::verdict(&findings, &gaps);
     let accepted = accepted(inventory, question, &findings);
     Assessment {
@@ -68,7 +71,7 @@ pub(crate) fn evaluate_by(
         in_policy,
         gate: gate::gate(question, &findings, &accepted, &gaps, verdict),
         accepted,
-        lagging_kubelets: lagging_kubelets(inventory, &rows),
+        lagging_kubelets,
         columns,
         findings,
         gaps,
@@ -92,7 +95,8 @@ fn gaps(inventory: &Inventory, of_target: Option<Gap>, apiservers: Option<Apiser
     gaps
 }
 
-fn rows(context: &Context<'_>, columns: &[Minor]) -> Vec<AssessedNode> {
+/// The row of each node, and the kubelets below the target.
+fn rows(context: &Context<'_>, columns: &[Minor]) -> (Vec<AssessedNode>, Vec<LaggingKubelet>) {
     let inventory = context.inventory;
     let mut matrix = matrix::Matrix::new(
         context.policy,
@@ -101,28 +105,21 @@ fn rows(context: &Context<'_>, columns: &[Minor]) -> Vec<AssessedNode> {
         columns,
         context.rollback.is_some(),
     );
-    let nodes = inventory.nodes.iter();
-    let mut rows: Vec<AssessedNode> = nodes.map(|node| matrix.row(node, context.target)).collect();
-    if let Some(rollout) = context.rollout {
-        let listed = rules::rollout_left_behind::listed(rollout);
-        for (row, node) in rows.iter_mut().zip(&inventory.nodes) {
-            row.left_behind = row.lagging && !rules::rollout_left_behind::is_listed(node, &listed);
-        }
-    }
-    rows
-}
-
-fn lagging_kubelets(inventory: &Inventory, rows: &[AssessedNode]) -> Vec<LaggingKubelet> {
-    let lagging = inventory.nodes.iter().zip(rows).filter(|(_, row)| row.lagging);
-    let mut lagging: Vec<LaggingKubelet> = lagging
-        .filter_map(|(node, _)| {
-            let version = node.kubelet.version.as_ref()?;
-            Some(LaggingKubelet {
+    let listed = context.rollout.map(rollout_left_behind::listed);
+    let mut rows = Vec::with_capacity(inventory.nodes.len());
+    let mut lagging = Vec::new();
+    for node in &inventory.nodes {
+        let mut row = matrix.row(node, context.target);
+        if let Some(version) = node.kubelet.version.as_ref().filter(|_| row.lagging) {
+            let is_left_out = |listed| !rollout_left_behind::is_listed(node, listed);
+            row.left_behind = listed.as_ref().is_some_and(is_left_out);
+            lagging.push(LaggingKubelet {
                 node: node.name.clone(),
                 version: version.raw().to_owned(),
-            })
-        })
-        .collect();
+            });
+        }
+        rows.push(row);
+    }
     lagging.sort_by(|a, b| a.node.cmp(&b.node));
-    lagging
+    (rows, lagging)
 }

@@ -13,6 +13,7 @@ pub(crate) struct NodeClasses<'a> {
     inventory: &'a Inventory,
     /// The first node of each class.
     pub(crate) first: Vec<&'a Node>,
+    pub(crate) not_judged: Vec<&'a Node>,
     /// The nodes of each class, as indexes in the inventory.
     members: Vec<Vec<usize>>,
     by_name: HashMap<&'a str, usize>,
@@ -39,15 +40,15 @@ impl<'a> NodeClasses<'a> {
         let mut classes = Self {
             inventory,
             first: Vec::new(),
+            not_judged: Vec::new(),
             members: Vec::new(),
             by_name: HashMap::default(),
         };
-        for (index, node) in inventory
-            .nodes
-            .iter()
-            .enumerate()
-            .filter(|(_, node)| node.is_judged())
-        {
+        for (index, node) in inventory.nodes.iter().enumerate() {
+            if !node.is_judged() {
+                classes.not_judged.push(node);
+                continue;
+            }
             let proxies = node.proxies.iter().map(|proxy| {
                 let version = proxy.version.as_ref().map(Version::raw);
                 (version, proxy.unread, proxy.unit == ProxyUnit::Static)

@@ -32,10 +32,12 @@ pub(in crate::plan) fn path(
         .iter()
         .map(|it| gone_back(it, target))
         .collect();
-    let nodes: Vec<&Node> = inventory.nodes.iter().filter(|node| node.is_judged()).collect();
+    let (nodes, not_judged): (Vec<&Node>, Vec<&Node>) =
+        inventory.nodes.iter().partition(|node| node.is_judged());
     let context = Context {
         inventory,
         nodes: &nodes,
+        not_judged: &not_judged,
         instances: &instances,
         policy,
         apiservers: Some(Apiservers {
@@ -47,6 +49,7 @@ pub(in crate::plan) fn path(
         rollback: Some(target),
         rollout: None,
         bound_at: Some(target),
+        of_nodes: rules::OfNodes::default(),
     };
     // A new finding about today is caused by the move, and the rules about the move have already reported it.
     let still = keys(&rules::judge(of_today(), &context));

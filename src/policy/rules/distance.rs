@@ -1,12 +1,14 @@
 //! Shared by the rules about distances: which instances are judged, and the evidence that they are too far behind or
 //! too new.
 
+use std::borrow::Cow;
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::rule::{Context, Rule};
-use crate::inventory::ProxyUnit;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
+use crate::inventory::{ProxyUnit, sort_distinct};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::evidence::MustGoFirst;
 use crate::policy::evidence::{Behind, Evidence, Group, Limit, Newer, SetBy, Subject};
@@ -14,6 +16,7 @@ use crate::policy::limits::{self, UPSTREAM};
 use crate::policy::verdict::Severity;
 
 /// A running component that a rule judges.
+#[derive(Clone, Copy)]
 pub(super) struct Judged<'a> {
     component: Component,
     pub(super) node: Option<&'a str>,
@@ -102,15 +105,24 @@ pub(super) fn instances<'a>(
     })
 }
 
+/// The judged kubelets and kube-proxies of a context. Many rules need them, and the nodes are read for the first.
+#[derive(Default)]
+pub(crate) struct OfNodes<'a> {
+    kubelets: OnceCell<Vec<Judged<'a>>>,
+    kube_proxies: OnceCell<Vec<Judged<'a>>>,
+}
+
 /// The judged instances of a component.
-pub(super) fn judged<'a>(context: &Context<'a>, component: Component) -> Vec<Judged<'a>> {
-    let mut all = Vec::with_capacity(context.nodes.len());
+fn judged<'c, 'a>(context: &'c Context<'a>, component: Component) -> Cow<'c, [Judged<'a>]> {
+    let known = &context.of_nodes;
     match component {
-        Component::Kubelet => all.extend(kubelets(context)),
-        Component::KubeProxy => all.extend(kube_proxies(context)),
-        _ => all.extend(instances(context, component)),
+        Component::Kubelet => known.kubelets.get_or_init(|| kubelets(context).collect()).into(),
+        Component::KubeProxy => known
+            .kube_proxies
+            .get_or_init(|| kube_proxies(context).collect())
+            .into(),
+        _ => instances(context, component).collect(),
     }
-    all
 }
 
 /// The kube-apiserver minor that a component is compared with.
@@ -140,17 +152,13 @@ pub(super) fn behind_among(
         Against::Newest => (context.apiservers?.hi, context.min_compatibility, false),
         Against::Coming(minor) => (minor, None, true),
     };
-    let mut all = judged(context, component);
+    let all = judged(context, component);
     // A component that is upgraded with its kube-apiserver is never behind a future one.
-    if is_ahead {
-        for one in all.iter_mut().filter(|one| one.is_bound) {
-            one.minor = one.minor.max(apiserver);
-        }
-    }
+    let may_lag = || all.iter().filter(|one| !(is_ahead && one.is_bound));
     let is_out = |minor| policy.is_behind_today(component, minor, apiserver, min_compatibility);
     let newest = context.apiservers.map(|apiservers| apiservers.hi);
     let is_named = |minor| is_meant(minor) && is_out(minor);
-    let groups = by_minor(&all, is_named, |minor| {
+    let groups = by_minor(may_lag(), is_named, |minor| {
         let limit = if policy.is_behind(component, minor, apiserver) {
             Limit::of(
                 policy,
@@ -177,7 +185,7 @@ pub(super) fn behind_among(
     if groups.is_empty() {
         return None;
     }
-    let fargate = all.iter().filter(|one| one.fargate && is_named(one.minor));
+    let fargate = may_lag().filter(|one| one.fargate && is_named(one.minor));
     let fargate: BTreeSet<&str> = fargate.filter_map(|one| one.node).collect();
     Some(Evidence::Behind(Behind {
         component,
@@ -192,7 +200,7 @@ pub(super) fn behind_among(
 /// The instances of the rule's component that are newer than the oldest apiserver, with the evidence.
 pub(super) fn newer<'a>(rule: &Rule, context: &Context<'a>) -> Option<(Vec<Judged<'a>>, Evidence)> {
     let all = judged(context, rule.component?);
-    let (newer, evidence) = newer_among(all, context, context.apiservers?)?;
+    let (newer, evidence) = newer_among(&all, context, context.apiservers?)?;
     Some((newer, Evidence::Newer(evidence)))
 }
 
@@ -203,8 +211,8 @@ pub(super) fn must_go_first(rule: &Rule, context: &Context<'_>) -> Vec<(Severity
         let target = context.rollback?;
         let all = judged(context, rule.component?);
         let number = all.len();
-        let on_their_own = all.into_iter().filter(|one| !one.is_bound).collect();
-        let (out, newer) = newer_among(on_their_own, context, Apiservers::all_at(target))?;
+        let on_their_own: Vec<_> = all.iter().filter(|one| !one.is_bound).copied().collect();
+        let (out, newer) = newer_among(&on_their_own, context, Apiservers::all_at(target))?;
         let fargate = out.iter().filter(|one| one.fargate);
         Some(MustGoFirst {
             fargate: sorted(fargate.filter_map(|one| one.node)),
@@ -220,14 +228,14 @@ pub(super) fn must_go_first(rule: &Rule, context: &Context<'_>) -> Vec<(Severity
 
 /// The instances that are newer than the oldest of these apiservers.
 fn newer_among<'a>(
-    mut all: Vec<Judged<'a>>,
+    all: &[Judged<'a>],
     context: &Context<'a>,
     apiservers: Apiservers,
 ) -> Option<(Vec<Judged<'a>>, Newer)> {
     let component = all.first()?.component;
     let lo = apiservers.lo;
     let is_out = |minor| context.policy.is_newer(component, minor, lo);
-    let groups = by_minor(&all, is_out, |minor| {
+    let groups = by_minor(all.iter(), is_out, |minor| {
         let row = limits::limit(UPSTREAM, component, Component::KubeApiserver, minor)?;
         let limit = Limit::Minors {
             allowed: row.newer,
@@ -253,8 +261,8 @@ fn newer_among<'a>(
         judged: all.len(),
         back_to: context.rollback,
     };
-    all.retain(|one| is_out(one.minor));
-    Some((all, evidence))
+    let newer = all.iter().filter(|one| is_out(one.minor));
+    Some((newer.copied().collect(), evidence))
 }
 
 /// The result for one minor.
@@ -266,26 +274,31 @@ struct Measured {
 }
 
 /// The instances that break a limit, grouped by minor, oldest first.
-fn by_minor(
-    all: &[Judged<'_>],
+fn by_minor<'j, 'a: 'j>(
+    all: impl Iterator<Item = &'j Judged<'a>>,
     is_out: impl Fn(Minor) -> bool,
     measure: impl Fn(Minor) -> Option<Measured>,
 ) -> Vec<Group> {
-    let mut by_minor: BTreeMap<Minor, Vec<&Judged<'_>>> = BTreeMap::new();
+    let mut by_minor = BTreeMap::new();
     for one in all {
-        by_minor.entry(one.minor).or_default().push(one);
+        let known = by_minor.entry(one.minor);
+        if let Some((subjects, versions)) =
+            known.or_insert_with(|| is_out(one.minor).then(|| (Vec::new(), BTreeSet::new())))
+        {
+            subjects.push(one.subject());
+            versions.insert(one.version.raw());
+        }
     }
-    let out = by_minor.into_iter().filter(|(minor, _)| is_out(*minor));
-    out.filter_map(|(minor, members)| {
+    let groups = by_minor.into_iter().filter_map(|(minor, members)| {
+        let (mut subjects, versions) = members?;
         let Measured {
             distance,
             limit,
             within,
             fails_from,
         } = measure(minor)?;
-        let mut subjects: Vec<Subject> = members.iter().map(|one| one.subject()).collect();
-        subjects.sort_unstable();
-        subjects.dedup();
+        let count = subjects.len();
+        sort_distinct(&mut subjects);
         Some(Group {
             minor,
             distance,
@@ -293,11 +306,11 @@ fn by_minor(
             within,
             fails_from,
             subjects,
-            count: members.len(),
-            versions: raw(members.iter().map(|one| one.version)),
+            count,
+            versions: versions.into_iter().map(str::to_owned).collect(),
         })
-    })
-    .collect()
+    });
+    groups.collect()
 }
 
 /// Versions as reported, without duplicates.
@@ -311,7 +324,6 @@ pub(super) fn raw<'a>(versions: impl Iterator<Item = &'a Version>) -> Vec<String
 /// Names, sorted and without duplicates.
 pub(super) fn sorted<'a>(names: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut names: Vec<String> = names.map(str::to_owned).collect();
-    names.sort_unstable();
-    names.dedup();
+    sort_distinct(&mut names);
     names
 }

@@ -35,6 +35,7 @@ mod rule;
 pub mod upgrade_path;
 pub mod virtual_nodes;
 
+pub(crate) use distance::OfNodes;
 pub use judge::named;
 pub(crate) use judge::{in_order, judge};
 pub(crate) use rule::Context;

@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 use std::fmt;
 
+use super::distance::OfNodes;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, Node};
@@ -107,6 +108,8 @@ pub(crate) struct Context<'a> {
     /// The nodes to judge: all of them, or on the path one of each class (`node_classes`). A rule that counts nodes or
     /// searches for names uses the inventory.
     pub(crate) nodes: &'a [&'a Node],
+    /// The virtual and the excluded nodes.
+    pub(crate) not_judged: &'a [&'a Node],
     /// The instances of the control plane: those of the inventory, or those after a hop of the path.
     pub(crate) instances: &'a [Instance],
     pub(crate) policy: &'a Policy,
@@ -120,6 +123,7 @@ pub(crate) struct Context<'a> {
     pub(crate) rollout: Option<&'a [String]>,
     /// The minor of bound control-plane nodes after they have moved with their kube-apiservers; `None` for today.
     pub(crate) bound_at: Option<Minor>,
+    pub(crate) of_nodes: OfNodes<'a>,
 }
 
 impl<'a> Context<'a> {

@@ -18,8 +18,10 @@ pub static RULE: Rule = Rule {
     remedy: "Nothing to do for version skew. The provider of these nodes manages their version.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: |_, context| {
-        let all = &context.inventory.nodes;
-        let virtual_nodes = all.iter().filter(|node| node.virtual_node.is_some());
+        let virtual_nodes = context
+            .not_judged
+            .iter()
+            .filter(|node| node.virtual_node.is_some());
         let nodes = distance::sorted(virtual_nodes.map(|node| node.name.as_str()));
         if nodes.is_empty() {
             return Vec::new();
@@ -27,7 +29,7 @@ pub static RULE: Rule = Rule {
         let evidence = Evidence::VirtualNodes(Nodes {
             nodes,
             versions: Vec::new(),
-            of: all.len(),
+            of: context.inventory.nodes.len(),
         });
         vec![(Severity::Info, evidence)]
     },
