@@ -53,7 +53,7 @@ impl Cluster {
         let platform = inventory.platform.as_ref().map(|found| found.platform.upgrade());
         let moves_nodes = platform.is_some_and(|upgrade| upgrade.moves_nodes);
         for (index, node) in inventory.nodes.iter().enumerate().filter(|(_, n)| n.is_judged()) {
-            let mut runs = runs(node, &units, moves_nodes);
+            let mut runs = runs(node, index, &mut units, moves_nodes);
             runs.in_rollout = rollout.names(node);
             if runs.is_planned && runs.follows == Follows::Nothing && settings.whole_pools.holds(node) {
                 runs.pool.clone_from(&node.pool);
@@ -61,7 +61,6 @@ impl Cluster {
             if !runs.is_planned {
                 unplanned.push(index);
             }
-            units.meet(node, index);
             members.add(runs).nodes.push(index);
         }
         for proxy in &inventory.stray_proxies {
@@ -221,12 +220,12 @@ impl Members {
     }
 }
 
-fn runs(node: &Node, units: &Units, moves_nodes: bool) -> Runs {
+fn runs(node: &Node, index: usize, units: &mut Units, moves_nodes: bool) -> Runs {
     let kubelet = node.kubelet.version.as_ref().map(Version::minor);
     let mut statics = Vec::new();
     let mut pods = Vec::new();
     for proxy in &node.proxies {
-        match (read(proxy), units.unit_of(proxy)) {
+        match (read(proxy), units.meet(proxy, index)) {
             (Some(minor), Some(unit)) => pods.push((unit, minor)),
             (Some(minor), None) => statics.push(minor),
             (None, _) => {}

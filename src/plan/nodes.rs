@@ -21,11 +21,20 @@ pub(super) struct Nodes<'a> {
     /// pool.
     by_name: Vec<usize>,
     by_turn: Vec<usize>,
-    /// Whether a roll of each node may need a note. A long plan asks many times.
-    is_unusual: Vec<bool>,
-    /// The pool of each node, and the pools with their judged nodes.
-    pool_of: Vec<usize>,
+    briefs: Vec<Brief<'a>>,
+    /// The pools, each with the number of its judged nodes.
     pools: Vec<(&'a Option<String>, usize)>,
+}
+
+/// What every step needs of a node. A long plan asks many times, and a whole node is too large for the caches.
+struct Brief<'a> {
+    name: &'a str,
+    pool: usize,
+    is_control_plane: bool,
+    /// Whether one of its kube-proxies is a static pod.
+    has_static: bool,
+    /// Whether its roll may need a note.
+    is_unusual: bool,
 }
 
 impl<'a> Nodes<'a> {
@@ -33,33 +42,38 @@ impl<'a> Nodes<'a> {
         let nodes = &inventory.nodes;
         let mut known: HashMap<&Option<String>, usize> = HashMap::default();
         let mut pools: Vec<(&Option<String>, usize)> = Vec::new();
-        let mut pool_of = Vec::with_capacity(nodes.len());
         let rollout = options.rollout_names();
-        let mut is_unusual = Vec::with_capacity(nodes.len());
+        let mut briefs = Vec::with_capacity(nodes.len());
         for node in nodes {
-            is_unusual
-                .push(rollout.leave_out(node) || node.fargate || node.cordoned || node.ready == Some(false));
             let pool = *known.entry(&node.pool).or_insert_with(|| {
                 pools.push((&node.pool, 0));
                 pools.len() - 1
             });
             pools[pool].1 += usize::from(node.is_judged());
-            pool_of.push(pool);
+            briefs.push(Brief {
+                name: &node.name,
+                pool,
+                is_control_plane: node.is_control_plane(),
+                has_static: node.proxies.iter().any(|proxy| proxy.unit == ProxyUnit::Static),
+                is_unusual: rollout.leave_out(node)
+                    || node.fargate
+                    || node.cordoned
+                    || node.ready == Some(false),
+            });
         }
         let mut names: Vec<usize> = (0..nodes.len()).collect();
-        names.sort_by(|&one, &other| nodes[one].name.cmp(&nodes[other].name));
+        names.sort_by_key(|&node| briefs[node].name);
         let mut turns = names.clone();
         let mut order: Vec<usize> = (0..pools.len()).collect();
         order.sort_by_key(|&pool| (pools[pool].0.is_none(), pools[pool].0));
         let of_pools = ranks(&order);
-        turns.sort_by_cached_key(|&node| (!nodes[node].is_control_plane(), of_pools[pool_of[node]]));
+        turns.sort_by_cached_key(|&node| (!briefs[node].is_control_plane, of_pools[briefs[node].pool]));
         Self {
             inventory,
             options,
             by_name: ranks(&names),
             by_turn: ranks(&turns),
-            pool_of,
-            is_unusual,
+            briefs,
             pools,
         }
     }
@@ -77,7 +91,10 @@ impl<'a> Nodes<'a> {
 
     /// Their names, in the same order.
     pub(super) fn names(&self, nodes: &[usize]) -> Vec<String> {
-        nodes.iter().map(|&node| self.get(node).name.clone()).collect()
+        nodes
+            .iter()
+            .map(|&node| self.briefs[node].name.to_owned())
+            .collect()
     }
 
     /// The names of the nodes for which `is_such` is true, sorted.
@@ -93,10 +110,12 @@ impl<'a> Nodes<'a> {
 
     /// The names of the nodes with a static kube-proxy, sorted.
     pub(super) fn with_static(&self, nodes: &[usize]) -> Vec<String> {
-        self.sorted(nodes, |node| {
-            let mut proxies = node.proxies.iter();
-            proxies.any(|proxy| proxy.unit == ProxyUnit::Static)
-        })
+        self.sorted(&self.those(nodes, |brief| brief.has_static), |_| true)
+    }
+
+    fn those(&self, nodes: &[usize], is_such: fn(&Brief<'_>) -> bool) -> Vec<usize> {
+        let nodes = nodes.iter().copied();
+        nodes.filter(|&node| is_such(&self.briefs[node])).collect()
     }
 
     /// Their pools, in the same order.
@@ -104,7 +123,7 @@ impl<'a> Nodes<'a> {
         let mut counts = vec![0; self.pools.len()];
         let mut order = Vec::new();
         for &node in nodes {
-            let pool = self.pool_of[node];
+            let pool = self.briefs[node].pool;
             if counts[pool] == 0 {
                 order.push(pool);
             }
@@ -136,11 +155,7 @@ impl<'a> Nodes<'a> {
     ) -> Vec<StepNote> {
         let rollout = self.options.rollout_names();
         let is_kubeadm = self.is_on(Platform::Kubeadm);
-        let unusual: Vec<usize> = nodes
-            .iter()
-            .copied()
-            .filter(|&node| self.is_unusual[node])
-            .collect();
+        let unusual = self.those(nodes, |brief| brief.is_unusual);
         let notes: [(Note, Vec<String>); 6] = [
             (
                 StepNote::NotInRollout,

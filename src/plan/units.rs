@@ -3,7 +3,7 @@
 use foldhash::HashMap;
 
 use super::pieces::Unit;
-use crate::inventory::{Inventory, KubeProxy, Node, Workload};
+use crate::inventory::{Inventory, KubeProxy, Workload};
 
 /// The workloads, sorted by name.
 pub(super) struct Units {
@@ -53,14 +53,12 @@ impl Units {
         self.by_workload.get(&proxy.workload()?).copied()
     }
 
-    /// Adds a node with the units that have pods on it.
-    pub(super) fn meet(&mut self, node: &Node, index: usize) {
-        for proxy in &node.proxies {
-            if let Some(unit) = self.unit_of(proxy)
-                && self.all[unit].nodes.last() != Some(&index)
-            {
-                self.all[unit].nodes.push(index);
-            }
+    /// The unit of a kube-proxy, which from now on has a pod on this node.
+    pub(super) fn meet(&mut self, proxy: &KubeProxy, node: usize) -> Option<usize> {
+        let unit = self.unit_of(proxy)?;
+        if self.all[unit].nodes.last() != Some(&node) {
+            self.all[unit].nodes.push(node);
         }
+        Some(unit)
     }
 }

@@ -13,6 +13,7 @@ use super::steps::{Plan, Reason, Step, StepKind, StepNote};
 use super::way::Way;
 use super::way_back;
 use crate::inventory::component::Component;
+use crate::inventory::sort_distinct;
 use crate::inventory::version::Minor;
 
 /// The content of a step before it is written.
@@ -381,7 +382,6 @@ impl Rolled {
 
 /// The names, sorted and without duplicates.
 fn distinct(mut names: Vec<String>) -> Vec<String> {
-    names.sort_unstable();
-    names.dedup();
+    sort_distinct(&mut names);
     names
 }
