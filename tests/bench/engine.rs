@@ -244,12 +244,6 @@ fn median(mut values: Vec<f64>) -> f64 {
     values[values.len() / 2]
 }
 
-#[divan::bench(args = GROWING)]
-fn judge_path_and_plan(bencher: divan::Bencher<'_, '_>, shape: &Shape) {
-    let inventory = shape.cluster();
-    bencher.bench(|| all_stages(&inventory));
-}
-
 fn all_stages(inventory: &Inventory) -> impl Sized {
     let (policy, question) = (Policy::upstream(), question());
     let assessment = policy::evaluate(inventory, &policy, &question);
