@@ -88,7 +88,7 @@ fn main() {
     growth();
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     if let Some(peak) = status.lines().find(|line| line.starts_with("VmHWM")) {
-        eprintln!("peak memory, the clusters and all results included: {peak}");
+        eprintln!("peak memory with 5,000 nodes, the clusters and all results included: {peak}");
     }
 }
 
