@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::distance::{self, Judged};
+use super::distance;
 use super::rule::{About, Allows, Context, Rule, Side};
+use super::running::Judged;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::policy::evidence::{Evidence, Limit, Spread, Subject};

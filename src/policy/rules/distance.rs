@@ -2,45 +2,18 @@
 //! too new.
 
 use std::borrow::Cow;
-use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::rule::{Context, Rule};
+use super::running::Judged;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{ProxyUnit, sort_distinct};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::evidence::MustGoFirst;
-use crate::policy::evidence::{Behind, Evidence, Group, Limit, Newer, SetBy, Subject};
+use crate::policy::evidence::{Behind, Evidence, Group, Limit, Newer, SetBy};
 use crate::policy::limits::{self, UPSTREAM};
 use crate::policy::verdict::Severity;
-
-/// A running component that a rule judges.
-#[derive(Clone, Copy)]
-pub(super) struct Judged<'a> {
-    component: Component,
-    pub(super) node: Option<&'a str>,
-    /// Its name, unless it is the kubelet or a kube-proxy of a node.
-    instance: Option<&'a str>,
-    pub(super) version: &'a Version,
-    /// The effective minor.
-    pub(super) minor: Minor,
-    fargate: bool,
-    /// Whether it is upgraded together with its kube-apiserver in the hop.
-    is_bound: bool,
-}
-
-impl Judged<'_> {
-    pub(super) fn subject(&self) -> Subject {
-        match (self.instance, self.node) {
-            (None, Some(node)) => Subject::Node(node.to_owned()),
-            (instance, node) => Subject::Instance {
-                name: instance.or(node).unwrap_or_default().to_owned(),
-                node: node.map(str::to_owned),
-            },
-        }
-    }
-}
 
 /// The judged kubelets with a known version.
 fn kubelets<'a>(context: &Context<'a>) -> impl Iterator<Item = Judged<'a>> {
@@ -103,13 +76,6 @@ pub(super) fn instances<'a>(
             is_bound: false,
         })
     })
-}
-
-/// The judged kubelets and kube-proxies of a context. Many rules need them, and the nodes are read for the first.
-#[derive(Default)]
-pub(crate) struct OfNodes<'a> {
-    kubelets: OnceCell<Vec<Judged<'a>>>,
-    kube_proxies: OnceCell<Vec<Judged<'a>>>,
 }
 
 /// The judged instances of a component.

@@ -53,7 +53,7 @@ mod tests {
             .unwrap()
             .map(|entry| entry.unwrap().file_name().into_string().unwrap())
             .map(|name| name.trim_end_matches(".rs").to_owned())
-            .filter(|name| !["mod", "distance", "judge", "rule"].contains(&name.as_str()))
+            .filter(|name| !["mod", "distance", "judge", "rule", "running"].contains(&name.as_str()))
             .collect();
         let list = include_str!("mod.rs");
         for file in &files {

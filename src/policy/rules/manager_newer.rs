@@ -1,8 +1,9 @@
 //! `version-skew/<manager>-newer`: a controller-manager, scheduler or cloud-controller-manager that is newer than the
 //! oldest kube-apiserver.
 
-use super::distance::{self, Judged};
+use super::distance;
 use super::rule::{About, Allows, Context, Rule, Side};
+use super::running::Judged;
 use crate::inventory::component::Component;
 use crate::policy::verdict::Severity;
 

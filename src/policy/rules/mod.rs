@@ -32,14 +32,15 @@ pub mod rollback_too_far;
 pub mod rollout_left_behind;
 pub mod rollout_unknown_node;
 mod rule;
+mod running;
 pub mod upgrade_path;
 pub mod virtual_nodes;
 
-pub(crate) use distance::OfNodes;
 pub use judge::named;
 pub(crate) use judge::{in_order, judge};
 pub(crate) use rule::Context;
 pub use rule::{About, Allows, Rule, Side};
+pub(crate) use running::OfNodes;
 
 pub type Rules = &'static [&'static Rule];
 

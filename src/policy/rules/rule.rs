@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 use std::fmt;
 
-use super::distance::OfNodes;
+use super::running::OfNodes;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, Node};
