@@ -1,5 +1,7 @@
 //! Combines the flags: which cluster to read, what to judge, the options of the plan, and how to show the report.
 //! Everything that can be rejected without a cluster is rejected here, before the first request.
+//!
+//! The file is long because the checks between flags are kept in one place.
 
 use std::path::{Path, PathBuf};
 

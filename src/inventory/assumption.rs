@@ -1,5 +1,7 @@
 //! `--assume` and `--exclude`: an inventory in which something runs another minor than it really does, or in which some
 //! nodes are not judged. Both change only the inventory; the gaps that depend on it are derived again.
+//!
+//! The file is long because each kind of component needs its own change.
 
 use std::collections::BTreeSet;
 use std::str::FromStr;

@@ -1,5 +1,7 @@
 //! The evidence for findings, as values: which objects, on which nodes, at which minors, how far apart, and which limit
 //! is broken. `render` writes the sentences.
+//!
+//! The file is long because it has one small type for each kind of evidence, and the matches over all of them.
 
 use super::limits::POLICY_URL;
 use super::rollback::offers::Offer;

@@ -2,6 +2,8 @@
 //!
 //! If several rows match, the first one upgrades the control plane. Cluster API upgrades clusters of kubeadm, k0s, k3s,
 //! RKE2, Talos or a cloud; OpenShift's operators and kOps upgrade their own, whatever else the nodes show.
+//!
+//! The file is long because the order of the rows matters, so they stay in one list.
 
 /// A platform that runs Kubernetes clusters, or upgrades them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
