@@ -49,8 +49,8 @@ pub(super) struct Replay<'a> {
     /// How many of the hosts are nodes. They come first.
     pub(super) listed: usize,
     pub(super) by_name: HashMap<&'a str, usize>,
-    /// The hosts of each pool that is rolled as a whole; control-plane machines by the minor of their own apiserver.
-    pub(super) whole_pools: BTreeMap<(&'a str, Option<Minor>), Vec<usize>>,
+    /// The hosts of each pool that is rolled as a whole.
+    pub(super) whole_pools: BTreeMap<&'a str, Vec<usize>>,
     pub(super) by_workload: HashMap<inventory::Workload, usize>,
     pub(super) workloads: Vec<Workload<'a>>,
     /// Whether the apiservers are too far apart.
@@ -140,18 +140,12 @@ impl<'a> Replay<'a> {
             let is_unread =
                 |proxy: &KubeProxy| proxy.version.is_none() && proxy.unread == Some(Unread::Required);
             let is_planned = kubelet.is_some() && !node.proxies.iter().any(is_unread);
-            let own_apiserver = node.binding.and_then(|binding| binding.apiserver);
-            // A control-plane node that is ahead of its apiserver waits for it.
-            let is_ahead = own_apiserver.is_some() && kubelet > own_apiserver;
-            if let Some(pool) = self.whole_pool(node).filter(|_| is_planned && !is_ahead) {
-                self.whole_pools
-                    .entry((pool, own_apiserver))
-                    .or_default()
-                    .push(host);
+            if let Some(pool) = self.whole_pool(node).filter(|_| is_planned) {
+                self.whole_pools.entry(pool).or_default().push(host);
             }
             self.hosts.push(Host {
                 name: &node.name,
-                own_apiserver,
+                own_apiserver: node.binding.and_then(|binding| binding.apiserver),
                 kubelet,
                 bits: 0,
                 is_unsure: pods

@@ -45,8 +45,7 @@ impl Problem {
         let apiservers: Vec<Apiserver> = inventory.instances.iter().filter_map(apiserver).collect();
         let today = Apiservers::span(apiservers.iter().map(|a| a.effective))?;
         // Emulation steps come before all hops: until an apiserver needs a new binary.
-        let mut oldest = apiservers.iter().filter(|a| a.effective == today.lo);
-        let emulates_first = oldest.all(|a| a.binary > today.lo);
+        let before_hops = apiservers.iter().map(|a| a.binary.max(a.effective)).min()?;
         let mut daemon_sets = DaemonSets::of(inventory);
         let mut classes = NodeClasses::default();
         let mut unplanned = Vec::new();
@@ -56,10 +55,7 @@ impl Problem {
         for (index, node) in inventory.nodes.iter().enumerate().filter(|(_, n)| n.is_judged()) {
             let mut profile = profile(node, index, &mut daemon_sets, moves_nodes);
             profile.in_rollout = rollout.names(node);
-            if profile.is_planned
-                && settings.whole_pools.holds(node)
-                && rolls_with_pool(&profile, emulates_first)
-            {
+            if profile.is_planned && settings.whole_pools.holds(node) && !keeps_up(&profile, before_hops) {
                 profile.pool.clone_from(&node.pool);
             }
             if !profile.is_planned {
@@ -95,7 +91,7 @@ impl Problem {
         }
         for daemon_set in &mut daemon_sets {
             // One that lags today, or after an emulation step, is a normal DaemonSet.
-            daemon_set.follows &= daemon_set.start() == Some(today.lo) && !emulates_first;
+            daemon_set.follows &= daemon_set.start() == Some(today.lo) && before_hops == today.lo;
         }
         let subproblems = subproblems(groups, daemon_sets);
         Some(Self {
@@ -109,27 +105,18 @@ impl Problem {
     }
 }
 
-/// Whether a roll of its pool can concern a node. A control-plane node is left out unless it lags behind its own
-/// apiserver, today or after an emulation step: the hops move it.
-fn rolls_with_pool(profile: &Profile, emulates_first: bool) -> bool {
-    let (Follows::Apiserver(own), Some(kubelet)) = (profile.follows, profile.kubelet) else {
-        return true;
-    };
-    let lags = emulates_first || profile.statics.iter().any(|&minor| minor != own);
-    kubelet < own || kubelet == own && lags
+/// Whether a node is a control-plane machine that the hops keep at its apiserver's minor, so that no roll of its pool
+/// concerns it. `before_hops` is the oldest apiserver after the emulation steps, which move no machine.
+fn keeps_up(profile: &Profile, before_hops: Minor) -> bool {
+    matches!(profile.follows, Follows::Apiserver(own) if profile.start() >= Some(own.max(before_hops)))
 }
 
-/// Makes one group of each class. Classes of a pool that is rolled as a whole share a group if the hops move them
-/// alike, so control-plane machines are apart from workers with the same pool label.
+/// Makes one group of each class. The classes of a pool that is rolled as a whole share a group.
 fn groups(classes: Vec<NodeClass>) -> Vec<NodeGroup> {
     let mut groups: Vec<NodeGroup> = Vec::new();
-    let mut of_pool: HashMap<(String, Follows), usize> = HashMap::default();
+    let mut of_pool: HashMap<String, usize> = HashMap::default();
     for class in classes {
-        let pool = class
-            .profile
-            .pool
-            .clone()
-            .map(|pool| (pool, class.profile.follows));
+        let pool = class.profile.pool.clone();
         if let Some(&known) = pool.as_ref().and_then(|pool| of_pool.get(pool)) {
             groups[known].add(class);
         } else {

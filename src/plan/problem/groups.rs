@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use super::group_version::GroupVersion;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Workload};
 
@@ -62,8 +63,8 @@ pub(crate) struct NodeGroup {
     pub(crate) daemon_sets: Vec<usize>,
     /// Whether a step may roll it.
     pub(crate) is_planned: bool,
-    /// What moves it besides a roll.
-    pub(crate) follows: Follows,
+    /// What moves all of it besides a roll; `None` if it is mixed, so that a hop may move only a part of it.
+    pub(crate) follows: Option<Follows>,
     /// Whether it also has pods of DaemonSets that are left out here. They may be the reason for a roll.
     pub(crate) is_partial: bool,
 }
@@ -100,6 +101,17 @@ impl NodeClass {
         }
     }
 
+    /// For control-plane machines, the lowest minor at which a roll can bind them to their apiserver. A roll to the
+    /// kubelet's own minor passes over a node whose only doubt is an unread static kube-proxy.
+    pub(crate) fn binds_at(&self) -> Option<Minor> {
+        let profile = &self.profile;
+        let (Follows::Apiserver(own), Some(kubelet)) = (profile.follows, profile.kubelet) else {
+            return None;
+        };
+        let is_passed_over = profile.is_unsure && profile.statics.iter().all(|&minor| minor == kubelet);
+        Some(own.max(if is_passed_over { kubelet.next() } else { kubelet }))
+    }
+
     /// The first node by name, else the first pod.
     pub(crate) fn first_name(&self, inventory: &Inventory) -> Option<String> {
         let node = self.nodes.iter().map(|&node| &inventory.nodes[node].name).min();
@@ -132,13 +144,11 @@ impl NodeGroup {
     /// A group with its first class.
     pub(crate) fn new(class: NodeClass) -> Self {
         let profile = &class.profile;
-        let is_there =
-            |&kubelet: &Minor| !profile.is_unsure && profile.statics.iter().all(|&minor| minor == kubelet);
         Self {
-            start: profile.kubelet.filter(is_there),
+            start: profile.start(),
             daemon_sets: profile.pods.iter().map(|&(daemon_set, _)| daemon_set).collect(),
             is_planned: profile.is_planned,
-            follows: profile.follows,
+            follows: Some(profile.follows),
             is_partial: false,
             classes: vec![class],
         }
@@ -146,14 +156,19 @@ impl NodeGroup {
 
     pub(crate) fn add(&mut self, class: NodeClass) {
         self.start = None;
+        // Of the machines in a pool, some may be bound to their apiserver while others are not.
+        let is_shared = |&follows: &Follows| {
+            follows == class.profile.follows && !matches!(follows, Follows::Apiserver(_))
+        };
+        self.follows = self.follows.filter(is_shared);
         self.daemon_sets
             .extend(class.profile.pods.iter().map(|&(daemon_set, _)| daemon_set));
         self.classes.push(class);
     }
 
-    /// Its version today: a minor if everything that a roll moves runs the same one.
-    pub(crate) const fn start(&self) -> PlannedVersion {
-        self.start
+    /// Where it stands today.
+    pub(crate) const fn start(&self) -> GroupVersion {
+        GroupVersion::new(self.start)
     }
 
     /// What decides the cost of the group if it has only the pods of that DaemonSet. Classes that then run the same are
@@ -202,6 +217,13 @@ impl NodeGroup {
 }
 
 impl Profile {
+    /// Its version today: a minor if everything that a roll moves is known to run the same one.
+    pub(crate) fn start(&self) -> PlannedVersion {
+        let is_there =
+            |&kubelet: &Minor| !self.is_unsure && self.statics.iter().all(|&minor| minor == kubelet);
+        self.kubelet.filter(is_there)
+    }
+
     pub(crate) fn nothing() -> Self {
         Self {
             kubelet: None,

@@ -3,9 +3,13 @@
 
 use super::budget::Work;
 use super::model::{Cost, Model, NEVER};
+use crate::inventory::sort_distinct;
 use crate::inventory::version::Minor;
+use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{DaemonSet, Follows, NodeClass, NodeGroup, PlannedVersion};
+use crate::plan::problem::hops::Hop;
 use crate::plan::problem::violations::Violations;
+use crate::plan::steps::StepKind;
 
 /// A set of slots, one bit for each.
 pub(crate) type SlotSet = u64;
@@ -42,10 +46,47 @@ impl Axis {
     }
 }
 
+/// The versions of a group along the other side. A mixed group has all minors again for each set of machines that may
+/// be bound.
+struct GroupAxis {
+    minors: Axis,
+    /// The values of [`GroupVersion::bound`], ascending.
+    bounds: Vec<Minor>,
+}
+
+impl GroupAxis {
+    fn new(minors: Axis, group: &NodeGroup) -> Self {
+        let classes = group.classes.iter().filter(|_| group.follows.is_none());
+        let mut bounds: Vec<Minor> = classes.filter_map(NodeClass::binds_at).collect();
+        sort_distinct(&mut bounds);
+        Self { minors, bounds }
+    }
+
+    fn len(&self) -> usize {
+        (1 + self.bounds.len()) * self.minors.len()
+    }
+
+    fn index(&self, version: GroupVersion) -> Option<usize> {
+        let part = self.bounds.partition_point(|&bound| Some(bound) <= version.bound);
+        Some(part * self.minors.len() + self.minors.index(version.minor)?)
+    }
+
+    /// `hop` leads to the slot of the version.
+    fn version(&self, index: usize, hop: Option<&Hop>) -> GroupVersion {
+        let hop = hop.filter(|hop| hop.kind == StepKind::Hop && !self.bounds.is_empty());
+        let part = index / self.minors.len();
+        GroupVersion {
+            minor: self.minors.version(index % self.minors.len()),
+            hopped: hop.map(|hop| hop.to),
+            bound: part.checked_sub(1).map(|part| self.bounds[part]),
+        }
+    }
+}
+
 /// The least costs of one group with one DaemonSet, or without any.
 pub(crate) struct BoundTable {
     daemon_sets: Axis,
-    versions: Axis,
+    versions: GroupAxis,
     /// The least cost; and the least cost of everything that is compared before the updates, with its number of
     /// updates.
     least: Vec<(Cost, Cost)>,
@@ -56,7 +97,7 @@ impl BoundTable {
         &self,
         slot: usize,
         daemon_set: PlannedVersion,
-        version: PlannedVersion,
+        version: GroupVersion,
     ) -> Option<(Cost, Cost)> {
         let index =
             (slot * self.daemon_sets.len() + self.daemon_sets.index(daemon_set)?) * self.versions.len();
@@ -133,7 +174,10 @@ impl TableMaker<'_> {
                 daemon_set.is_none_or(|daemon_set| daemon_set.start().is_none()),
                 daemon_set.is_some(),
             ),
-            versions: axis(group.start().is_none() || !has_kubelet, has_kubelet),
+            versions: GroupAxis::new(
+                axis(group.start().minor.is_none() || !has_kubelet, has_kubelet),
+                group,
+            ),
             least: Vec::new(),
         };
         let states = slots * table.daemon_sets.len() * table.versions.len();
@@ -160,8 +204,8 @@ impl TableMaker<'_> {
     /// Whether nothing is behind in that slot: a hop that raises the newest apiserver leaves nothing behind, and no
     /// move breaks a rule. On a long path this excludes most versions.
     fn none_is_behind(&self, group: &NodeGroup, slot: usize) -> bool {
-        let before = slot.checked_sub(1).and_then(|slot| self.model.hop(slot));
-        before.is_some_and(|hop| hop.half.is_some()) && group.follows == Follows::Nothing
+        let before = self.model.hop_before(slot);
+        before.is_some_and(|hop| hop.half.is_some()) && group.follows == Some(Follows::Nothing)
     }
 
     /// Whether a kubelet and a kube-proxy that the apiservers allow in that slot are never too far apart.
@@ -197,8 +241,8 @@ impl TableMaker<'_> {
             let daemon_set = [table.daemon_sets.version(daemon_set)];
             let daemon_sets = if has_daemon_set { &daemon_set[..] } else { &[] };
             for version in 0..table.versions.len() {
-                let version = table.versions.version(version);
-                let is_reached = self.is_reached(daemon_set[0], slot) && self.is_reached(version, slot);
+                let version = table.versions.version(version, self.model.hop_before(slot));
+                let is_reached = self.is_reached(daemon_set[0], slot) && self.is_reached(version.minor, slot);
                 let judged = group.classes.iter().map(|class| {
                     if is_reached {
                         self.model.judge(class, version, daemon_sets, slot)
@@ -244,7 +288,9 @@ impl RowFiller<'_> {
             for version in (0..table.versions.len()).rev() {
                 let broken =
                     &self.broken[(daemon_set * table.versions.len() + version) * classes..][..classes];
-                if !self.maker.is_reached(table.versions.version(version), self.slot)
+                if !self
+                    .maker
+                    .is_reached(self.version(table, version).minor, self.slot)
                     || none_is_behind && broken.iter().any(|class| class.has_behind())
                 {
                     continue;
@@ -255,11 +301,19 @@ impl RowFiller<'_> {
         }
     }
 
+    fn version(&self, table: &BoundTable, index: usize) -> GroupVersion {
+        table
+            .versions
+            .version(index, self.maker.model.hop_before(self.slot))
+    }
+
     /// Whether the whole group runs one minor there, and its DaemonSet as well. If so, the table of its kind applies.
-    fn is_covered(&self, daemon_set: PlannedVersion, version: PlannedVersion) -> bool {
+    fn is_covered(&self, daemon_set: PlannedVersion, version: GroupVersion) -> bool {
         let newest = self.group.classes.iter().map(|class| class.profile.kubelet).max();
         (self.daemon_set.is_none() || daemon_set.is_some())
-            && newest.flatten().is_some_and(|newest| Some(newest) <= version)
+            && newest
+                .flatten()
+                .is_some_and(|newest| Some(newest) <= version.minor)
     }
 
     fn may_change(&self, table: &BoundTable, from: (usize, usize), to: (usize, usize)) -> bool {
@@ -275,7 +329,7 @@ impl RowFiller<'_> {
         let slot = self.slot;
         let (daemon_set, version) = (
             table.daemon_sets.version(daemon_set_index),
-            table.versions.version(version_index),
+            self.version(table, version_index),
         );
         if let Some(kind) = self
             .kind
@@ -315,8 +369,8 @@ impl RowFiller<'_> {
                 Some((
                     to,
                     moved,
-                    table.versions.index(Some(to))?,
-                    table.at(slot, daemon_set, Some(to))?,
+                    table.versions.index(version.rolled(to))?,
+                    table.at(slot, daemon_set, version.rolled(to))?,
                 ))
             };
             for (to, moved, index, next) in model.rolls(self.group, version, slot).filter_map(after) {
@@ -335,7 +389,7 @@ impl RowFiller<'_> {
         &self,
         table: &BoundTable,
         daemon_set: PlannedVersion,
-        version: PlannedVersion,
+        version: GroupVersion,
         daemon_sets: &[PlannedVersion],
     ) -> (Cost, Cost) {
         let model = self.maker.model;

@@ -11,6 +11,7 @@ use super::bound_table::{BoundTable, SlotSet, TableMaker, scaled};
 use super::budget::Work;
 use super::model::{Cost, Model};
 use crate::inventory::Workload;
+use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{
     DaemonSet, DaemonSetShape, Follows, NodeClass, NodeGroup, PlannedVersion, Profile, Subproblem,
 };
@@ -51,12 +52,7 @@ pub(crate) struct GroupBound {
 impl GroupBound {
     /// The least cost from a slot and these versions on; and the least cost of what is compared before the updates,
     /// with the number of updates.
-    pub(crate) fn at(
-        &self,
-        slot: usize,
-        daemon_set: PlannedVersion,
-        version: PlannedVersion,
-    ) -> (Cost, Cost) {
+    pub(crate) fn at(&self, slot: usize, daemon_set: PlannedVersion, version: GroupVersion) -> (Cost, Cost) {
         let of = |(table, size): &(Rc<BoundTable>, Cost)| {
             Some(scaled(table.at(slot, daemon_set, version)?, *size))
         };
@@ -146,7 +142,7 @@ impl Tables<'_> {
             None => None,
         };
         let is_covered = kind.is_some()
-            && group.start().is_some()
+            && group.start().minor.is_some()
             && daemon_set.is_none_or(|daemon_set| daemon_set.start().is_some());
         // Equal nodes cost a multiple of one of them, so groups of any size share that table.
         let factor = match &mut group.classes[..] {
@@ -199,6 +195,7 @@ impl TableMaker<'_> {
 fn kind(group: &NodeGroup, daemon_set: Option<&DaemonSet>) -> Option<GroupKind> {
     let first = &group.classes.first()?.profile;
     first.kubelet?;
+    let follows = group.follows?;
     let profile = || group.classes.iter().map(|class| &class.profile);
     profile()
         .all(|profile| profile.in_rollout == first.in_rollout)
@@ -207,7 +204,7 @@ fn kind(group: &NodeGroup, daemon_set: Option<&DaemonSet>) -> Option<GroupKind> 
             has_static: profile().any(|profile| !profile.statics.is_empty()),
             is_planned: group.is_planned,
             in_rollout: first.in_rollout,
-            follows: group.follows,
+            follows,
             is_partial: group.is_partial,
         })
 }

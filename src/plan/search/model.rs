@@ -4,7 +4,8 @@ use super::budget::Budget;
 use crate::inventory::version::Minor;
 use crate::plan::options::Settings;
 use crate::plan::problem::build::Problem;
-use crate::plan::problem::groups::{DaemonSet, Follows, NodeClass, NodeGroup, PlannedVersion};
+use crate::plan::problem::group_version::GroupVersion;
+use crate::plan::problem::groups::{DaemonSet, NodeClass, NodeGroup, PlannedVersion};
 use crate::plan::problem::hops::{Hop, Hops};
 use crate::plan::problem::violations::{SkewRules, Violations};
 use crate::plan::steps::StepKind;
@@ -119,24 +120,30 @@ impl Model<'_> {
         hop.filter(|_| slot < self.last)
     }
 
+    pub(crate) fn hop_before(&self, slot: usize) -> Option<&Hop> {
+        self.hop(slot.checked_sub(1)?)
+    }
+
     pub(crate) fn lo(&self, slot: usize) -> Minor {
         self.hops.slots[slot].at.lo
     }
 
     /// The kubelet of a class at `version`. A kubelet that is newer keeps its minor.
-    pub(crate) fn kubelet(class: &NodeClass, version: PlannedVersion) -> Option<Minor> {
+    pub(crate) fn kubelet(class: &NodeClass, version: GroupVersion) -> Option<Minor> {
         let kubelet = class.profile.kubelet?;
-        Some(version.map_or(kubelet, |version| kubelet.max(version)))
+        Some(version.of(class).map_or(kubelet, |version| kubelet.max(version)))
     }
 
-    fn is_moved(class: &NodeClass, version: PlannedVersion) -> PlannedVersion {
-        version.filter(|&version| class.profile.kubelet.is_some_and(|kubelet| kubelet <= version))
+    fn is_moved(class: &NodeClass, version: GroupVersion) -> PlannedVersion {
+        version
+            .of(class)
+            .filter(|&version| class.profile.kubelet.is_some_and(|kubelet| kubelet <= version))
     }
 
     /// The minors of a class's kube-proxies, static ones first.
     pub(crate) fn proxies<'m>(
         class: &'m NodeClass,
-        version: PlannedVersion,
+        version: GroupVersion,
         daemon_sets: &'m [PlannedVersion],
     ) -> impl Iterator<Item = Minor> + 'm {
         let moved = Self::is_moved(class, version);
@@ -153,7 +160,7 @@ impl Model<'_> {
     pub(crate) fn judge(
         &self,
         class: &NodeClass,
-        version: PlannedVersion,
+        version: GroupVersion,
         daemon_sets: &[PlannedVersion],
         moment: usize,
     ) -> Violations {
@@ -167,8 +174,8 @@ impl Model<'_> {
         &self,
         group: &NodeGroup,
         slot: usize,
-        from: (PlannedVersion, &[PlannedVersion]),
-        to: (PlannedVersion, &[PlannedVersion]),
+        from: (GroupVersion, &[PlannedVersion]),
+        to: (GroupVersion, &[PlannedVersion]),
     ) -> bool {
         group.classes.iter().all(|class| {
             let before = self.judge(class, from.0, from.1, slot);
@@ -180,7 +187,7 @@ impl Model<'_> {
     pub(crate) fn rolls(
         &self,
         group: &NodeGroup,
-        version: PlannedVersion,
+        version: GroupVersion,
         slot: usize,
     ) -> impl Iterator<Item = (Minor, u64)> {
         let kubelets = group
@@ -208,7 +215,7 @@ impl Model<'_> {
     }
 
     /// Whether a class moves if its group is rolled from `version` to `to`.
-    pub(crate) fn moves(class: &NodeClass, version: PlannedVersion, to: Minor) -> bool {
+    pub(crate) fn moves(class: &NodeClass, version: GroupVersion, to: Minor) -> bool {
         let moved = Self::is_moved(class, version);
         let mut statics = class.profile.statics.iter().map(|&minor| moved.unwrap_or(minor));
         Self::kubelet(class, version)
@@ -220,7 +227,7 @@ impl Model<'_> {
         &self,
         group: &NodeGroup,
         slot: usize,
-        from: (PlannedVersion, &[PlannedVersion]),
+        from: (GroupVersion, &[PlannedVersion]),
         to: Minor,
         moved: u64,
     ) -> Cost {
@@ -245,7 +252,7 @@ impl Model<'_> {
         &self,
         class: &NodeClass,
         slot: usize,
-        (version, daemon_sets): (PlannedVersion, &[PlannedVersion]),
+        (version, daemon_sets): (GroupVersion, &[PlannedVersion]),
     ) -> bool {
         let Some(hop) = self.hop(slot) else {
             return true;
@@ -299,46 +306,21 @@ impl Model<'_> {
         }
     }
 
-    /// Whether a group runs the minor of its own apiserver, and so is upgraded with it.
-    pub(crate) fn is_bound(&self, group: &NodeGroup, version: PlannedVersion, slot: usize) -> bool {
-        match group.follows {
-            Follows::Apiserver(own) => version == Some(own.max(self.lo(slot))),
-            Follows::Nothing | Follows::Platform => false,
-        }
-    }
-
-    /// The version of a group after the hop.
-    fn after(&self, group: &NodeGroup, version: PlannedVersion, slot: usize, hop: &Hop) -> PlannedVersion {
-        if hop.kind != StepKind::Hop {
-            return version;
-        }
-        match group.follows {
-            Follows::Apiserver(own) if self.is_bound(group, version, slot) => Some(own.max(hop.to)),
-            Follows::Platform => {
-                let mut classes = group.classes.iter();
-                let is_reached =
-                    classes.any(|class| Self::kubelet(class, version).is_some_and(|it| it <= hop.to));
-                if is_reached { Some(hop.to) } else { version }
-            }
-            Follows::Apiserver(_) | Follows::Nothing => version,
-        }
-    }
-
     /// The version of a group after the hop, while the DaemonSets move from `before` to `after`; `None` if the hop
     /// would break a rule for it.
     pub(crate) fn version_after_hop(
         &self,
         group: &NodeGroup,
-        version: PlannedVersion,
+        version: GroupVersion,
         (before, after): (&[PlannedVersion], &[PlannedVersion]),
         slot: usize,
-    ) -> Option<PlannedVersion> {
+    ) -> Option<GroupVersion> {
         let hop = self.hop(slot)?;
-        let moved = self.after(group, version, slot, hop);
-        let is_bound = self.is_bound(group, version, slot);
+        let moved = version.after(group, hop);
         let is_legal = group.classes.iter().all(|class| {
             if hop.half.is_some() {
                 // Bound nodes are judged by their own apiserver.
+                let is_bound = version.is_bound(class, hop.from);
                 let kubelet = Self::kubelet(class, version).filter(|_| !is_bound);
                 let exempt = if is_bound { class.profile.statics.len() } else { 0 };
                 let proxies = Self::proxies(class, version, before).skip(exempt);
@@ -357,8 +339,8 @@ impl Model<'_> {
     fn is_pushed_apart(
         &self,
         class: &NodeClass,
-        from: (PlannedVersion, &[PlannedVersion]),
-        to: (PlannedVersion, &[PlannedVersion]),
+        from: (GroupVersion, &[PlannedVersion]),
+        to: (GroupVersion, &[PlannedVersion]),
     ) -> bool {
         let (Some(kubelet), Some(moved)) = (Self::kubelet(class, from.0), Self::kubelet(class, to.0)) else {
             return false;
@@ -373,7 +355,7 @@ impl Model<'_> {
     pub(crate) fn unfinished_cost(
         &self,
         group: &NodeGroup,
-        version: PlannedVersion,
+        version: GroupVersion,
         daemon_sets: &[PlannedVersion],
         slot: usize,
     ) -> Cost {

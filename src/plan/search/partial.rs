@@ -137,15 +137,17 @@ fn rolls(partials: &[PartialSchedule], chain: &[usize]) -> Vec<Vec<Move>> {
             .reached
             .iter()
             .min_by_key(|schedule| schedule.cost);
-        let mut version = end.and_then(|end| end.version);
+        let Some(mut version) = end.map(|end| end.version) else {
+            continue;
+        };
         // If an update did not affect a group, its schedules are those of the previous partial schedule.
         let is_new = |&at: &usize| at == 0 || !Rc::ptr_eq(of(at), of(at - 1));
         for at in (0..chain.len()).rev().filter(is_new) {
             while let Some(roll) = of(at).at(version).filter(|schedule| schedule.is_roll) {
-                rolls[at].extend(version.map(|to| Move::Roll { group: position, to }));
+                rolls[at].extend(version.minor.map(|to| Move::Roll { group: position, to }));
                 version = roll.from;
             }
-            version = of(at).at(version).and_then(|schedule| schedule.from);
+            version = of(at).at(version).map_or(version, |schedule| schedule.from);
         }
     }
     for rolls in &mut rolls {

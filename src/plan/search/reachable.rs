@@ -3,6 +3,7 @@
 use super::bound_table::{above_updates, updates_of};
 use super::lower_bounds::GroupBound;
 use super::model::{Cost, Model, NEVER};
+use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{NodeGroup, PlannedVersion};
 
 /// The versions that one group can have reached, ascending.
@@ -16,10 +17,10 @@ pub(crate) struct Reachable {
 
 #[derive(Clone, Copy)]
 pub(crate) struct Reached {
-    pub(crate) version: PlannedVersion,
+    pub(crate) version: GroupVersion,
     pub(crate) cost: Cost,
     /// The previous version: in the same partial schedule before a roll, else in the previous partial schedule.
-    pub(crate) from: PlannedVersion,
+    pub(crate) from: GroupVersion,
     pub(crate) is_roll: bool,
 }
 
@@ -32,7 +33,7 @@ impl Reachable {
         }
     }
 
-    pub(crate) fn at(&self, version: PlannedVersion) -> Option<&Reached> {
+    pub(crate) fn at(&self, version: GroupVersion) -> Option<&Reached> {
         let at = self
             .reached
             .binary_search_by_key(&version, |schedule| schedule.version)
@@ -81,7 +82,7 @@ impl ReachableSearch<'_> {
     }
 
     /// The least cost of a schedule to the end. The number of updates is stored too.
-    fn price_to_end(&mut self, version: PlannedVersion, cost: Cost) -> Cost {
+    fn price_to_end(&mut self, version: GroupVersion, cost: Cost) -> Cost {
         let model = self.model;
         if self.slot > model.last {
             return cost;
@@ -131,8 +132,7 @@ impl ReachableSearch<'_> {
         let mut next = 0;
         while let Some(&schedule) = self.found.reached.get(next) {
             for (to, moved) in model.rolls(group, schedule.version, slot) {
-                let version = Some(to);
-
+                let version = schedule.version.rolled(to);
                 let mut cost = model.roll_cost(group, slot, (schedule.version, daemon_sets), to, moved);
                 if !self.is_whole {
                     cost -= model.scale.after_updates(cost);

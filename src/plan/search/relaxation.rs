@@ -5,6 +5,7 @@ use super::bound_table::{SlotSet, updates_of};
 use super::budget::Work;
 use super::lower_bounds::GroupBound;
 use super::model::{Cost, Counts, Model, NEVER};
+use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{DaemonSet, NodeGroup, PlannedVersion, Subproblem};
 use crate::plan::problem::hops::Hop;
 
@@ -28,7 +29,7 @@ pub(crate) struct Spans {
 #[derive(Clone, Copy)]
 struct RelaxedState {
     daemon_set: PlannedVersion,
-    version: PlannedVersion,
+    version: GroupVersion,
     cost: Cost,
     updates: u32,
 }
@@ -193,7 +194,7 @@ impl<'a> Relaxation<'a> {
     fn roll(&self, states: &mut Vec<RelaxedState>, slot: usize, state: RelaxedState, at_most: Counts) {
         let daemon_sets = self.daemon_sets(state.daemon_set);
         for (to, moved) in self.model.rolls(&self.group, state.version, slot) {
-            let version = Some(to);
+            let version = state.version.rolled(to);
             let from = (state.version, daemon_sets.as_slice());
             let cost = self.model.roll_cost(&self.group, slot, from, to, moved);
             let rolled = RelaxedState {

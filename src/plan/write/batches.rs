@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::inventory::version::Minor;
+use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{DaemonSet, NodeGroup, PlannedVersion};
 use crate::plan::search::model::{Model, Move};
 
@@ -25,7 +26,7 @@ pub(crate) enum Batch {
 
 /// The versions of the groups and DaemonSets of a subproblem.
 pub(crate) struct Versions {
-    pub(crate) groups: Vec<PlannedVersion>,
+    pub(crate) groups: Vec<GroupVersion>,
     pub(crate) daemon_sets: Vec<PlannedVersion>,
 }
 
@@ -43,7 +44,8 @@ pub(crate) fn apply(versions: &mut [Versions], batch: &Batch) {
     match batch {
         Batch::Rolled { to, groups } => {
             for &(subproblem, group) in groups {
-                versions[subproblem].groups[group] = Some(*to);
+                let version = &mut versions[subproblem].groups[group];
+                *version = version.rolled(*to);
             }
         }
         Batch::Updated {
@@ -183,7 +185,7 @@ fn join(model: &Model<'_>, slot: usize, subproblem: usize, versions: &Versions, 
                 !moves_between
                     && cost(last) <= cost(&daemon_sets[from])
                     && may_stay
-                    && model.may_change(group_of, slot, (version, last), (Some(to), last))
+                    && model.may_change(group_of, slot, (version, last), (version.rolled(to), last))
             };
             if phases[from].rolls[&to].iter().all(may_wait) {
                 let waiting = phases[from].rolls.remove(&to).unwrap_or_default();
@@ -194,8 +196,11 @@ fn join(model: &Model<'_>, slot: usize, subproblem: usize, versions: &Versions, 
 }
 
 /// The version of a group before it is rolled to `to` in a phase.
-fn before(phases: &[Phase], phase: usize, group: usize, to: Minor, start: PlannedVersion) -> PlannedVersion {
+fn before(phases: &[Phase], phase: usize, group: usize, to: Minor, start: GroupVersion) -> GroupVersion {
     let earlier = phases[..=phase].iter().flat_map(|phase| &phase.rolls);
     let rolls = earlier.filter(|&(&other, groups)| other < to && groups.contains(&group));
-    rolls.map(|(&other, _)| other).max().or(start)
+    rolls
+        .map(|(&other, _)| other)
+        .max()
+        .map_or(start, |last| start.rolled(last))
 }

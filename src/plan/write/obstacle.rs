@@ -5,6 +5,7 @@ use super::batches::Versions;
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
+use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{NodeClass, NodeGroup, PlannedVersion, Subproblem};
 use crate::plan::problem::hops::behind_after_hop;
 use crate::plan::search::lower_bounds::LowerBounds;
@@ -101,12 +102,12 @@ fn behind(
     model: &Model<'_>,
     subproblem: &Subproblem,
     (group, class): (&NodeGroup, &NodeClass),
-    (version, daemon_sets): (PlannedVersion, &[PlannedVersion]),
+    (version, daemon_sets): (GroupVersion, &[PlannedVersion]),
 ) -> Option<(Component, Minor, Held)> {
     let slot = model.last;
     let half = model.hops.half(slot);
     let lo = model.lo(slot);
-    let is_bound = model.is_bound(group, version, slot);
+    let is_bound = version.is_bound(class, lo);
     let held = |kubelet: Option<Minor>| match kubelet {
         _ if !group.is_planned && class.nodes.is_empty() => Held::NotListed,
         _ if !group.is_planned => Held::Unread,

@@ -2,6 +2,7 @@
 
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
+use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{DaemonSet, NodeGroup, PlannedVersion, Subproblem};
 use crate::plan::problem::hops::before_hop;
 use crate::plan::search::model::Model;
@@ -59,7 +60,7 @@ impl LaterSteps<'_> {
 pub(crate) fn of_roll(
     model: &Model<'_>,
     (subproblem, group): (&Subproblem, &NodeGroup),
-    (version, to): (PlannedVersion, Minor),
+    (version, to): (GroupVersion, Minor),
     ahead: &LaterSteps<'_>,
 ) -> Option<Reason> {
     let LaterSteps {
@@ -67,7 +68,7 @@ pub(crate) fn of_roll(
     } = *ahead;
     let mended = group.classes.iter().find_map(|class| {
         let before = model.judge(class, version, daemon_sets, slot);
-        let after = model.judge(class, Some(to), daemon_sets, slot);
+        let after = model.judge(class, version.rolled(to), daemon_sets, slot);
         before.without(after).rules().next()
     });
     let kubelet = group
@@ -108,7 +109,7 @@ pub(crate) fn of_roll(
 fn stranded(
     model: &Model<'_>,
     group: &NodeGroup,
-    (version, daemon_sets): (PlannedVersion, &[PlannedVersion]),
+    (version, daemon_sets): (GroupVersion, &[PlannedVersion]),
     slot: usize,
 ) -> Option<(Component, Minor)> {
     let moment = model.hops.half(slot);
@@ -130,7 +131,7 @@ fn stranded(
 pub(crate) fn of_update(
     model: &Model<'_>,
     daemon_set: &DaemonSet,
-    groups: &[(&NodeGroup, PlannedVersion)],
+    groups: &[(&NodeGroup, GroupVersion)],
     (version, after): (PlannedVersion, &[PlannedVersion]),
     ahead: &LaterSteps<'_>,
 ) -> Option<Reason> {
@@ -153,7 +154,12 @@ pub(crate) fn of_update(
         let is_stranded = model.skew.is_proxy_behind(model.hops.half(slot), lowest);
         is_stranded.then(|| before_hop(policy, Component::KubeProxy, lowest, hop))
     });
-    let is_bound = groups.iter().any(|(group, at)| model.is_bound(group, *at, slot));
+    let is_bound = groups.iter().any(|(group, at)| {
+        group
+            .classes
+            .iter()
+            .any(|class| at.is_bound(class, model.lo(slot)))
+    });
     let apart = || {
         let hop = hops(model, slot).find(|&hop| is_bound && model.skew.is_apart(lowest, hop))?;
         Some(apart_after(

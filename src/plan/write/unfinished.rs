@@ -4,7 +4,8 @@
 use super::batches::Versions;
 use super::step::{StepWriter, remaining_manager};
 use crate::inventory::version::Minor;
-use crate::plan::problem::groups::{Follows, NodeClass, NodeGroup, PlannedVersion};
+use crate::plan::problem::group_version::GroupVersion;
+use crate::plan::problem::groups::{NodeClass, NodeGroup, PlannedVersion};
 use crate::plan::search::model::Model;
 use crate::plan::steps::{GoingBack, Plan, Remaining};
 use crate::policy::rules;
@@ -47,7 +48,7 @@ pub(crate) fn add_unfinished(
 fn lags(
     model: &Model<'_>,
     class: &NodeClass,
-    (version, daemon_sets): (PlannedVersion, &[PlannedVersion]),
+    (version, daemon_sets): (GroupVersion, &[PlannedVersion]),
 ) -> bool {
     let proxies = Model::proxies(class, version, daemon_sets);
     let mut minors = Model::kubelet(class, version).into_iter().chain(proxies);
@@ -59,7 +60,7 @@ fn is_unfinished(
     model: &Model<'_>,
     group: &NodeGroup,
     class: &NodeClass,
-    at: (PlannedVersion, &[PlannedVersion]),
+    at: (GroupVersion, &[PlannedVersion]),
 ) -> bool {
     let finishes = model.settings.finish_nodes;
     let ends = group.is_planned && (finishes || class.profile.in_rollout);
@@ -105,20 +106,17 @@ pub(crate) fn rollback_cost(model: &Model<'_>, versions: &[Versions], from: Mino
 /// How many nodes of a group must be rolled back.
 fn above(
     group: &NodeGroup,
-    version: PlannedVersion,
+    version: GroupVersion,
     daemon_sets: &[PlannedVersion],
     from: Minor,
     to: Minor,
 ) -> usize {
     // Bound nodes go back with their apiserver.
-    if matches!(group.follows, Follows::Apiserver(own) if version == Some(own.max(to))) {
-        return 0;
-    }
+    let unbound = group.classes.iter().filter(|class| !version.is_bound(class, to));
     let is_above = |class: &&NodeClass| {
         let statics = Model::proxies(class, version, daemon_sets).take(class.profile.statics.len());
         let mut minors = Model::kubelet(class, version).into_iter().chain(statics);
         minors.any(|minor| minor > from)
     };
-    let classes = group.classes.iter().filter(is_above);
-    classes.map(|class| class.nodes.len()).sum()
+    unbound.filter(is_above).map(|class| class.nodes.len()).sum()
 }

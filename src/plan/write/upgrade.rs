@@ -5,6 +5,7 @@ use super::reason::{self, LaterStep, LaterSteps};
 use super::step::{Roll, StepWriter};
 use super::unfinished;
 use crate::inventory::version::Minor;
+use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{NodeClass, NodeGroup, PlannedVersion};
 use crate::plan::search::model::{Model, Schedule};
 use crate::plan::steps::{Plan, Reason, Step, StepKind};
@@ -138,7 +139,7 @@ impl<'a> UpgradeWriter<'a> {
                     &self.versions[subproblem].daemon_sets,
                 );
             }
-            self.versions[subproblem].groups[group] = Some(to);
+            self.versions[subproblem].groups[group] = version.rolled(to);
         }
         self.plan.node_rolls += rolled.nodes.len();
         self.writer.roll(&rolled, to, reason.unwrap_or(Reason::Rollout))
@@ -247,7 +248,7 @@ impl<'a> UpgradeWriter<'a> {
             .iter()
             .zip(groups)
             .filter(|(group, _)| group.daemon_sets.contains(&daemon_set));
-        let on: Vec<(&NodeGroup, PlannedVersion)> = on.map(|(group, version)| (group, *version)).collect();
+        let on: Vec<(&NodeGroup, GroupVersion)> = on.map(|(group, version)| (group, *version)).collect();
         let mut after = daemon_sets.clone();
         after[daemon_set] = Some(to);
         let ahead = LaterSteps {
@@ -283,13 +284,10 @@ impl<'a> UpgradeWriter<'a> {
             .zip(&self.versions)
         {
             for ((group, before), after) in subproblem.groups.iter().zip(before).zip(&after.groups) {
-                if before != after {
-                    let moved = group
-                        .classes
-                        .iter()
-                        .filter(|class| Model::moves(class, *before, hop.to));
-                    nodes.extend(moved.flat_map(|class| &class.nodes));
-                }
+                let moved = group.classes.iter().filter(|class| {
+                    before.of(class) != after.of(class) && Model::moves(class, *before, hop.to)
+                });
+                nodes.extend(moved.flat_map(|class| &class.nodes));
             }
         }
         let is_hop = hop.kind == StepKind::Hop;
@@ -329,7 +327,7 @@ impl<'a> UpgradeWriter<'a> {
 fn add_class(
     roll: &mut Roll,
     class: &NodeClass,
-    (version, to): (PlannedVersion, Minor),
+    (version, to): (GroupVersion, Minor),
     daemon_sets: &[PlannedVersion],
 ) {
     let statics = Model::proxies(class, version, daemon_sets).take(class.profile.statics.len());

@@ -2,12 +2,12 @@
 
 use kubectl_skew::inventory::platform::Platform;
 use kubectl_skew::inventory::pool::PoolSource;
-use kubectl_skew::inventory::{Inventory, Node};
+use kubectl_skew::inventory::{Inventory, Node, Unread};
 use kubectl_skew::plan::steps::{GoingBack, Plan};
 use kubectl_skew::plan::{PlanOptions, plan};
 use kubectl_skew::policy::skew_policy::Policy;
 
-use super::rare::{machine, on};
+use super::rare::{machine, on, with_static};
 use crate::support::fixtures::by_minor::{cluster, kube_proxy, node};
 use crate::support::fixtures::m;
 use crate::support::plans::world::summary;
@@ -76,6 +76,74 @@ fn lagging_control_plane_machines_of_a_pool_are_rolled_together() {
     assert_eq!(
         rolls(&planned(&inventory, 35, true)),
         ["kubelets 1.30 → 1.33 [a b]"]
+    );
+}
+
+#[test]
+fn a_lagging_machine_is_rolled_with_the_workers_of_its_pool_and_then_moves_with_the_hops() {
+    let nodes = vec![machine(33, in_pool("a", 32)), in_pool("b", 30)];
+    let inventory = cluster(33, nodes);
+    assert_eq!(
+        summary(&planned(&inventory, 35, false)),
+        ["kubelets 1.30 → 1.33 [b]", "hop 1.33 → 1.34", "hop 1.34 → 1.35"]
+    );
+    assert_eq!(
+        summary(&planned(&inventory, 35, true)),
+        ["kubelets 1.30 → 1.32 [b]", "hop 1.33 → 1.34", "hop 1.34 → 1.35"]
+    );
+    assert_eq!(
+        summary(&planned(&inventory, 36, true)),
+        [
+            "kubelets 1.30 → 1.33 [a b]",
+            "hop 1.33 → 1.34 [a]",
+            "hop 1.34 → 1.35 [a]",
+            "hop 1.35 → 1.36 [a]"
+        ]
+    );
+}
+
+/// The second has an unread static kube-proxy, so a roll to the minor that its kubelet runs does not bind it.
+#[test]
+fn a_machine_that_may_lag_is_rolled_with_its_pool_once_a_hop_has_passed_it() {
+    let mut unsure = with_static(in_pool("b", 33), 33);
+    (unsure.proxies[0].version, unsure.proxies[0].unread) = (None, Some(Unread::Optional));
+    let nodes = vec![
+        machine(33, in_pool("a", 30)),
+        machine(33, unsure),
+        in_pool("c", 33),
+    ];
+    let plan = planned(&cluster(33, nodes), 37, true);
+    assert_eq!(
+        summary(&plan),
+        [
+            "kubelets 1.30 → 1.33 [a]",
+            "hop 1.33 → 1.34 [a]",
+            "hop 1.34 → 1.35 [a]",
+            "hop 1.35 → 1.36 [a]",
+            "kubelets 1.33 → 1.36 [b c]",
+            "hop 1.36 → 1.37 [a b]"
+        ]
+    );
+}
+
+#[test]
+fn an_emulation_step_leaves_behind_only_the_machine_whose_kubelet_is_older_than_the_binary() {
+    let nodes = vec![
+        machine(33, in_pool("a", 33)),
+        machine(34, in_pool("b", 34)),
+        in_pool("c", 31),
+    ];
+    let mut inventory = cluster(34, nodes);
+    inventory.instances[0].emulated = Some(m(33));
+    assert_eq!(
+        summary(&planned(&inventory, 37, true)),
+        [
+            "emulation 1.33 → 1.34",
+            "kubelets 1.31 → 1.34 [a c]",
+            "hop 1.34 → 1.35 [a b]",
+            "hop 1.35 → 1.36 [a b]",
+            "hop 1.36 → 1.37 [a b]"
+        ]
     );
 }
 

@@ -110,6 +110,21 @@ fn whole_pools_of_nodes_that_a_hop_can_move() {
     verify(75, worlds);
 }
 
+/// A machine may lag, keep up or be ahead, and its static kube-proxy may differ from its kubelet.
+#[test]
+fn whole_pools_of_workers_and_machines() {
+    let roles = proptest::collection::vec(0..3u8, 4);
+    let worlds = (world(4, 5, 5), roles).prop_map(|(mut world, roles)| {
+        world.ways.whole_pools = true;
+        for (node, role) in world.nodes.iter_mut().zip(roles) {
+            node.pool = 0;
+            node.server = [None, Some(world.lo), Some(world.hi)][usize::from(role)];
+        }
+        world
+    });
+    verify(75, worlds);
+}
+
 #[test]
 fn up_to_six_nodes_over_eight_hops() {
     verify(1, world(6, 4, 8));

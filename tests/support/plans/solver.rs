@@ -271,15 +271,10 @@ impl World {
 
     /// The nodes that a roll moves: all of a pool that is rolled as a whole.
     pub(crate) fn rolled(&self, state: &State, node: usize, to: u8) -> Vec<usize> {
-        let is_in_pool = |node: usize| {
-            let TestNode { kubelet, server, .. } = self.nodes[node];
-            self.ways.whole_pools && self.nodes[node].is_planned() && (server.is_none() || kubelet <= server)
-        };
-        // Servers are rolled apart from workers, and by the minor of their apiserver.
-        let pool = |node: usize| (self.nodes[node].pool, self.nodes[node].server);
+        let is_in_pool =
+            |other: usize| self.ways.whole_pools && self.nodes[other].pool == self.nodes[node].pool;
         let moves = |&other: &usize| {
-            let is_meant =
-                other == node || (is_in_pool(node) && is_in_pool(other) && pool(other) == pool(node));
+            let is_meant = other == node || (self.nodes[node].is_planned() && is_in_pool(other));
             is_meant && self.differs(state, other, to)
         };
         (0..self.nodes.len()).filter(moves).collect()

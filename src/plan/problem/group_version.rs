@@ -1,0 +1,88 @@
+//! Where a node group stands, and what each of its classes runs there.
+//!
+//! For most groups one minor says it all. A *mixed* group is a whole pool with control-plane machines that lag: a roll
+//! moves all of it, but a hop moves only the machines that an earlier roll has brought to their apiserver's minor.
+
+use super::groups::{Follows, NodeClass, NodeGroup, PlannedVersion};
+use super::hops::Hop;
+use crate::inventory::version::Minor;
+use crate::plan::steps::StepKind;
+
+/// A roll leads to a greater value.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct GroupVersion {
+    /// The minor to which all of the group has moved.
+    pub(crate) minor: PlannedVersion,
+    /// In a mixed group, the minor of the last hop.
+    pub(crate) hopped: Option<Minor>,
+    /// In a mixed group, the highest [`NodeClass::binds_at`] of the machines that have moved with that hop.
+    pub(crate) bound: Option<Minor>,
+}
+
+impl GroupVersion {
+    pub(crate) const fn new(minor: PlannedVersion) -> Self {
+        Self {
+            minor,
+            hopped: None,
+            bound: None,
+        }
+    }
+
+    pub(crate) const fn rolled(self, to: Minor) -> Self {
+        Self {
+            minor: Some(to),
+            ..self
+        }
+    }
+
+    /// The minor to which a class has moved.
+    pub(crate) fn of(self, class: &NodeClass) -> PlannedVersion {
+        let has_hopped = self.hopped.is_some()
+            && match class.profile.follows {
+                Follows::Nothing => false,
+                Follows::Apiserver(_) => class.binds_at() <= self.bound,
+                Follows::Platform => true,
+            };
+        if has_hopped {
+            self.minor.max(self.hopped)
+        } else {
+            self.minor
+        }
+    }
+
+    /// Whether a class runs the minor of its own apiserver, and so is upgraded with it. The oldest apiserver is at `lo`.
+    pub(crate) fn is_bound(self, class: &NodeClass, lo: Minor) -> bool {
+        let Follows::Apiserver(own) = class.profile.follows else {
+            return false;
+        };
+        let own = Some(own.max(lo));
+        self.of(class) == own && class.binds_at() <= own
+    }
+
+    /// Where a group stands after a hop.
+    pub(crate) fn after(self, group: &NodeGroup, hop: &Hop) -> Self {
+        if hop.kind != StepKind::Hop {
+            return self;
+        }
+        let mut classes = group.classes.iter();
+        match group.follows {
+            Some(Follows::Apiserver(own)) if classes.all(|class| self.is_bound(class, hop.from)) => {
+                self.rolled(own.max(hop.to))
+            }
+            Some(Follows::Platform)
+                if classes.any(|class| self.minor.max(class.profile.kubelet) <= Some(hop.to)) =>
+            {
+                self.rolled(hop.to)
+            }
+            Some(_) => self,
+            None => {
+                let bound = classes.filter(|class| self.is_bound(class, hop.from));
+                Self {
+                    minor: self.minor,
+                    hopped: Some(hop.to),
+                    bound: bound.filter_map(NodeClass::binds_at).max(),
+                }
+            }
+        }
+    }
+}
