@@ -1,7 +1,7 @@
 //! Puts a report together from the inventory and its judgement, in the order in which everything is shown. It judges
 //! nothing; if the plan stops before the target, the judgement is updated first.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use foldhash::{HashMap, HashSet};
 
@@ -270,30 +270,25 @@ fn rows(inventory: &Inventory, assessment: &Assessment) -> Vec<NodeRow> {
     let by_gaps = assessment.gaps.iter().flat_map(|gap| gap.reason.nodes());
     let by_gaps = by_gaps.map(str::to_owned);
     let named: HashSet<String> = by_findings.chain(by_gaps).collect();
-    let mut judged: Vec<(&Node, &AssessedNode)> = inventory.nodes.iter().zip(&assessment.rows).collect();
-    judged.sort_by(|(a, a_row), (b, b_row)| {
-        worst(a_row)
-            .cmp(&worst(b_row))
-            .then_with(|| states(a_row).cmp(states(b_row)))
-            .then_with(|| pool(a).cmp(&pool(b)))
-            .then_with(|| a.name.cmp(&b.name))
-    });
-    judged
-        .into_iter()
-        .map(|(node, judgement)| row(node, judgement, named.contains(node.name.as_str())))
-        .collect()
+    // Nodes are many and kinds of rows are few, so names are compared only within a kind.
+    let mut kinds: BTreeMap<_, Vec<(&Node, &AssessedNode)>> = BTreeMap::new();
+    for (node, row) in inventory.nodes.iter().zip(&assessment.rows) {
+        let states: Vec<CellState> = states(row).collect();
+        let worst = states.iter().min().copied();
+        let kind = (worst, states, node.pool.is_none(), node.pool.as_deref());
+        kinds.entry(kind).or_default().push((node, row));
+    }
+    let mut rows = Vec::with_capacity(inventory.nodes.len());
+    for mut judged in kinds.into_values() {
+        judged.sort_by_key(|(node, _)| &node.name);
+        let judged = judged.into_iter();
+        rows.extend(judged.map(|(node, judgement)| row(node, judgement, named.contains(node.name.as_str()))));
+    }
+    rows
 }
 
 fn states(row: &AssessedNode) -> impl Iterator<Item = CellState> {
     std::iter::once(row.now.state).chain(row.hops.iter().map(|cell| cell.state))
-}
-
-fn worst(row: &AssessedNode) -> Option<CellState> {
-    states(row).min()
-}
-
-fn pool(node: &Node) -> (bool, Option<&str>) {
-    (node.pool.is_none(), node.pool.as_deref())
 }
 
 fn row(node: &Node, judgement: &AssessedNode, is_named: bool) -> NodeRow {

@@ -10,6 +10,8 @@ mod pods;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use foldhash::HashMap;
+
 use super::cluster::Inventory;
 use super::component::{COMPONENT_NAMESPACE, Component, is_evidence_of_reading, is_openshift_control_plane};
 use super::extras::Controller;
@@ -196,23 +198,22 @@ fn pods_of<'a>(
 
 /// Adds each kube-proxy to its node; returns those whose node is not listed.
 fn pair(nodes: &mut [Node], pods: &Pods<'_>) -> Vec<KubeProxy> {
+    // Of nodes with one name, the first counts.
+    let names = nodes.iter().enumerate().rev();
+    let places: HashMap<&str, usize> = names.map(|(at, node)| (node.name.as_str(), at)).collect();
+    let proxies = pods.counting.iter();
+    let proxies = proxies.filter(|pod| pod.claim.component == Component::KubeProxy);
+    let mut placed: Vec<(Option<usize>, &Counting<'_>)> = proxies
+        .map(|pod| (pod.node().and_then(|name| places.get(name).copied()), pod))
+        .collect();
+    // Made in the order of the nodes, they lie in memory as every later stage reads them.
+    placed.sort_by_key(|&(at, _)| at);
     let mut stray = Vec::new();
-    for pod in &pods.counting {
-        if pod.claim.component != Component::KubeProxy {
-            continue;
-        }
-        let first_called = |name: &str| {
-            let at = nodes.partition_point(|node| node.name.as_str() < name);
-            (nodes.get(at)?.name == name).then_some(at)
-        };
-        match pod.node().and_then(first_called) {
-            Some(at) => {
-                // Nearly every node has exactly one. The default capacity of four would waste megabytes.
-                nodes[at].proxies.reserve_exact(1);
-                nodes[at].proxies.push(pod.kube_proxy());
-            }
-            None => stray.push(pod.kube_proxy()),
-        }
+    for (at, pod) in placed {
+        let proxies = at.map_or(&mut stray, |at| &mut nodes[at].proxies);
+        // Nearly every node has exactly one. The default capacity of four would waste megabytes.
+        proxies.reserve_exact(usize::from(proxies.is_empty()));
+        proxies.push(pod.kube_proxy());
     }
     let key = |proxy: &KubeProxy| {
         (

@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use foldhash::HashSet;
+
 use super::emulation::{self, EmulationFlag};
 use crate::inventory::cluster::{SetAside, WhySetAside};
 use crate::inventory::component::Component;
@@ -132,11 +134,15 @@ pub(super) fn pods<'a>(
         }
     }
     // A pod that is being deleted counts only until its replacement runs.
-    let replaced: foldhash::HashSet<(Component, &str)> = alive
-        .iter()
-        .filter(|(pod, _, state)| !pod.meta.deleting && *state == RunState::Runs)
-        .filter_map(|(pod, claim, _)| Some((claim.component, non_empty(pod.node.as_deref())?)))
-        .collect();
+    let places = |is_such: fn(&ObservedPod, RunState) -> bool| {
+        let such = alive.iter().filter(move |(pod, _, state)| is_such(pod, *state));
+        such.filter_map(|(pod, claim, _)| Some((claim.component, non_empty(pod.node.as_deref())?)))
+    };
+    let leaving: HashSet<(Component, &str)> = places(|pod, _| pod.meta.deleting).collect();
+    let replaced: HashSet<(Component, &str)> =
+        places(|pod, state| !pod.meta.deleting && state == RunState::Runs)
+            .filter(|place| leaving.contains(place))
+            .collect();
     pods.counting.reserve_exact(alive.len());
     for (pod, claim, state) in alive {
         let is_replaced =
