@@ -67,20 +67,13 @@ mod tests {
             line,
         };
         let source = Source {
-            mode: Mode::Files,
-            context: None,
-            api_server: None,
-            kubectl_flags: String::new(),
-            files: Vec::new(),
-            skipped: 0,
-            captured_at: None,
-            age_seconds: None,
             locations: vec![
                 place("node/a", 1),
                 place("pod/apps/etcd", 2),
                 place("pod/kube-system/etcd", 3),
                 place("pod/bare", 4),
             ],
+            ..Source::of(Mode::Files)
         };
         let locations = Locations::new(&source);
         let line = |object| locations.of(object).map(|place| place.line);

@@ -339,15 +339,9 @@ fn target(to: u16) -> TargetAsked {
 pub(crate) fn ready() -> Report {
     Report {
         source: Source {
-            mode: Mode::Live,
             context: Some("prod-eu-1".to_owned()),
             api_server: Some("https://10.0.0.1:6443".to_owned()),
-            kubectl_flags: String::new(),
-            files: Vec::new(),
-            skipped: 0,
-            captured_at: None,
-            age_seconds: None,
-            locations: Vec::new(),
+            ..Source::of(Mode::Live)
         },
         policy: PolicyInForce {
             name: "upstream".to_owned(),
