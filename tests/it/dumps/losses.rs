@@ -178,6 +178,18 @@ fn without_damage_only_the_old_node_blocks() {
     }
 }
 
+#[test]
+fn a_row_that_was_cut_anywhere_and_joined_to_the_one_above_is_never_ready() {
+    let row = "gpu-1   Ready   worker   2y41d   v1.31.2";
+    for length in 1..=row.len() {
+        let table = format!(
+            "NAME   STATUS   ROLES   AGE   VERSION\ncp-1   Ready   worker   41d   v1.35.2 {}\n",
+            &row[..length]
+        );
+        assert_ne!(verdict(&table, false, false), Some(Verdict::Ready), "{table}");
+    }
+}
+
 fn damages() -> impl Strategy<Value = Damage> {
     prop_oneof![
         Just(Damage::Lose),

@@ -21,10 +21,12 @@ pub(super) fn ready(word: &str) -> Option<&'static str> {
 }
 
 pub(super) fn is_age(word: &str) -> bool {
-    let is_duration = word.starts_with(|c: char| c.is_ascii_digit())
-        && word.ends_with(['s', 'm', 'h', 'd', 'y'])
-        && is_made_of(word, "0123456789smhdy");
+    let is_duration = is_start_of_age(word) && word.ends_with(['s', 'm', 'h', 'd', 'y']);
     is_duration || matches!(word, "<unknown>" | "<invalid>")
+}
+
+fn is_start_of_age(word: &str) -> bool {
+    word.starts_with(|c: char| c.is_ascii_digit()) && is_made_of(word, "0123456789smhdy")
 }
 
 pub(super) fn is_version(word: &str) -> bool {
@@ -66,10 +68,11 @@ pub(super) fn has_start_of_row(words: &[&str]) -> bool {
     let is_column = |word: &&str| word.starts_with('<') || is_age(word);
     (1..words.len()).any(|at| {
         let rest = &words[at + 1..];
+        let is_cut_early = rest.len() < 2 || matches!(rest, [_, age] if is_start_of_age(age));
         let is_status = matches!(ready(words[at]), Some("True" | "False"));
         is_name(words[at - 1])
             && (rest.is_empty() && is_cut_status(words[at])
-                || is_status && (rest.len() < 2 || rest.iter().take(2).any(is_column)))
+                || is_status && (is_cut_early || rest.iter().take(2).any(is_column)))
     })
 }
 
