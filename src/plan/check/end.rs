@@ -51,7 +51,7 @@ impl Replay<'_> {
             *said == *names
         };
         let is_optional =
-            |host: &Host<'_>| plan.obstacle.is_none() && host.is_planned && host.is_below(target, true);
+            |host: &Host<'_>| plan.obstacle.is_none() && host.is_planned && host.is_below(target);
         if !named(&is_optional, &plan.optional) {
             return Err(Broken::End("other nodes are below the target".to_owned()));
         }
@@ -92,7 +92,7 @@ impl Replay<'_> {
     fn unfinished(&self, target: Minor) -> impl Iterator<Item = (&str, &'static Rule)> {
         let late = self.hosts.iter().filter(move |host| {
             let ends = host.is_planned && (self.finishes() || host.in_rollout);
-            let lags = self.finishes() && host.is_below(target, true);
+            let lags = self.finishes() && host.is_below(target);
             ends && (host.differs_from(target) || lags)
         });
         late.map(|host| (host.name, &rules::apart::KUBE_PROXY_KUBELET))

@@ -154,12 +154,9 @@ impl Host<'_> {
             .then_some(Component::KubeProxy)
     }
 
-    /// Whether anything that a step may move is below a minor; `with_workloads` includes the kube-proxies of workloads.
-    pub(super) fn is_below(&self, minor: Minor, with_workloads: bool) -> bool {
-        let pods = self
-            .pods
-            .iter()
-            .filter(|pod| with_workloads || pod.workload.is_none());
+    /// Whether the kubelet or a kube-proxy is below a minor.
+    pub(super) fn is_below(&self, minor: Minor) -> bool {
+        let pods = self.pods.iter();
         let mut minors = self.kubelet.into_iter().chain(pods.filter_map(|pod| pod.minor));
         minors.any(|own| own < minor)
     }

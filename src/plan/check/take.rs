@@ -208,15 +208,14 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// If one node of a pool that is rolled as a whole moves, all lower nodes of the pool must move.
+    /// If one node of a pool that is rolled as a whole moves, all that the roll would change must move.
     fn roll_whole_pools(&self, step: &Step, is_rolled: &[bool]) -> Result<(), Broken> {
         let pools = self.whole_pools.values();
         let begun = pools.filter(|hosts| hosts.iter().any(|&host| is_rolled[host]));
         let others = begun.flatten().filter(|&&host| !is_rolled[host]);
-        let left_out = others.map(|&host| &self.hosts[host]).find(|host| {
-            let is_newer = host.kubelet.is_some_and(|kubelet| kubelet > step.to);
-            !is_newer && host.is_below(step.to, false)
-        });
+        let left_out = others
+            .map(|&host| &self.hosts[host])
+            .find(|host| host.differs_from(step.to));
         match left_out {
             Some(host) => Err(self.impossible(format!(
                 "it leaves out {} of a pool that is rolled whole",

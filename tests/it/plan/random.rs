@@ -126,6 +126,39 @@ fn whole_pools_of_workers_and_machines() {
     verify(75, worlds);
 }
 
+/// A roll of the pool to 1.25 also takes the static kube-proxy of the node that is already there back to 1.25.
+#[test]
+fn a_whole_pool_includes_a_node_whose_static_kube_proxy_is_ahead() {
+    let server = |minor, node| TestNode {
+        server: Some(minor),
+        ..node
+    };
+    let unread = TestNode {
+        proxies: vec![(27, Some(0)), (25, Some(1))],
+        ..TestNode::default()
+    };
+    let world = World {
+        lo: 26,
+        hi: 27,
+        target: 30,
+        nodes: vec![
+            server(27, unread),
+            server(26, TestNode::new(26, vec![(23, Some(0))])),
+            TestNode::new(25, vec![(26, None), (26, None)]),
+            server(27, TestNode::new(24, vec![(27, Some(0))])),
+        ],
+        managers: Vec::new(),
+        ways: Ways {
+            step_one: true,
+            finish: true,
+            whole_pools: true,
+            habit: Some(Habit::MovesNodes),
+            ..Ways::default()
+        },
+    };
+    world.verify();
+}
+
 #[test]
 fn node_groups_whose_nodes_differ() {
     let worlds = (world(4, 5, 4), any::<(bool, bool)>()).prop_map(|(mut world, (whole_pools, step_one))| {
