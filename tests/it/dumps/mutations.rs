@@ -85,6 +85,9 @@ fn cluster(offend: impl FnOnce(&mut Vec<Value>) -> usize) -> (Value, usize) {
             items.len(),
         ));
     }
+    // A single kube-apiserver would have the version of `/version`, so two must be left when one is removed.
+    let third = "registry.k8s.io/kube-apiserver:v1.36.2";
+    items.push(pod("kube-apiserver", "c", third, items.len()));
     let offender = offend(&mut items);
     let list =
         json!({"apiVersion": "v1", "kind": "List", "metadata": {"resourceVersion": ""}, "items": items});
@@ -212,8 +215,9 @@ fn mutate(list: &mut Value, offender: usize, numbers: &mut Numbers) -> Option<St
             ];
             let value = list.pointer_mut(&pointer).unwrap();
             let new = types[numbers.below(types.len())].clone();
-            // An empty list is a valid dump without objects, and a null item is ignored.
-            if pointer == "/items" || (pointer == format!("/items/{offender}") && (new.is_null())) {
+            // An empty list is a valid dump without objects, and an item that is null or has no field is a removed one.
+            let is_nothing = new.is_null() || new == json!({});
+            if pointer == "/items" || (pointer == format!("/items/{offender}") && is_nothing) {
                 return None;
             }
             *value = new;

@@ -133,7 +133,12 @@ proptest! {
         prop_assume!(!bytes.is_empty());
         let at = at.index(bytes.len());
         bytes[at] = byte;
-        if let Ok((observed, _)) = read(&bytes) && !is_json(&bytes) {
+        // A line of its own below the document is skipped, like a prompt.
+        let is_below = [at, at - at % 2].iter().any(|&end| {
+            let above = text_of(&bytes[..end]).filter(|text| text.ends_with(['\r', '\n']));
+            above.is_some() && is_json(&bytes[..end])
+        });
+        if let Ok((observed, _)) = read(&bytes) && !is_json(&bytes) && !is_below {
             prop_assert!(
                 is_incomplete(&observed),
                 "{} with byte {byte} at {at} was read without a word", path.display()
