@@ -57,9 +57,8 @@ const fn manager(component: Component, name: &'static str) -> Rule {
         component: Some(component),
         severities: &[Severity::Blocker, Severity::Warning],
         about: About::Today,
-        what: "Instances newer than the oldest kube-apiserver, whatever the target. A warning where each has a \
-               kube-apiserver at least as new on its own node; a blocker where not, and always for a hosted control \
-               plane.",
+        what: "Instances newer than the oldest kube-apiserver. It is only a warning if each has a new enough \
+               kube-apiserver on its own node, as during an upgrade, and the control plane is not hosted.",
         why: "Installers such as kubeadm and kOps connect these components to the kube-apiserver of their own node. \
               Behind a load balancer they may reach any of them, the oldest too, and request what that one does not \
               serve.",
