@@ -1,13 +1,10 @@
-//! Tests of the files that ship with the plugin: the manifest matches its template, and the RBAC rules are those that a
-//! report asks for.
+//! Tests of the files that ship with the plugin: the manifests match their template and the release.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::Command;
 
 use serde_json::Value;
-
-use crate::support::fake_apiserver::{Encoding, Place, Reply, Server, cluster, json_status};
 
 fn path(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(name)
@@ -60,89 +57,5 @@ fn the_manifests_pull_the_image_that_a_release_pushes() {
     assert_eq!(
         BTreeSet::from_iter(own_images(&path("plugin-manifest"))),
         BTreeSet::from([format!("{name}:v{}", env!("CARGO_PKG_VERSION"))])
-    );
-}
-
-/// A server that answers `/version` and refuses every list.
-fn refusing_server() -> Server {
-    Server::start(|target| match Place::of(target) {
-        Some(Place::Version) => cluster(target, Encoding::Json),
-        _ => Reply::json(
-            403,
-            json_status(403, "Forbidden", "forbidden: User \"reader\" cannot list"),
-        ),
-    })
-}
-
-/// A rule as `NAMESPACE GROUP/RESOURCE VERBS`, with `*` for a cluster-wide one.
-fn asked_for(grant: &str) -> String {
-    let words: Vec<&str> = grant.split(" && ").next().unwrap().split(' ').collect();
-    let value = |flag: &str| words.iter().find_map(|word| word.strip_prefix(flag));
-    let namespace = words
-        .iter()
-        .position(|word| *word == "-n")
-        .map_or("*", |at| words[at + 1]);
-    let resource = value("--resource=").unwrap();
-    let (resource, group) = resource.split_once('.').unwrap_or((resource, ""));
-    format!("{namespace} {group}/{resource} {}", value("--verb=").unwrap())
-}
-
-#[test]
-fn the_rights_are_those_that_a_report_asks_for() {
-    let server = refusing_server();
-    let ran = Command::new(env!("CARGO_BIN_EXE_kubectl-skew"))
-        .args(["--server", &server.address(), "-o", "json"])
-        .env("HOME", env!("CARGO_TARGET_TMPDIR"))
-        .env_remove("KUBECONFIG")
-        .env_remove("HTTP_PROXY")
-        .env_remove("http_proxy")
-        .output()
-        .unwrap();
-    assert_eq!(ran.status.code(), Some(2), "{ran:?}");
-    let report: Value = serde_json::from_slice(&ran.stdout).unwrap();
-    let asked: BTreeSet<String> = report["notAssessed"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .filter_map(|gap| gap["grant"]["command"].as_str())
-        .map(asked_for)
-        .collect();
-    assert_eq!(asked.len(), 3, "{asked:?}");
-
-    let mut given = BTreeSet::new();
-    let mut for_openshift = BTreeSet::new();
-    for document in std::fs::read_to_string(path("plugin-manifest/rbac.yaml"))
-        .unwrap()
-        .split("\n---\n")
-    {
-        let object: Value = serde_saphyr::from_str(document).unwrap();
-        let namespace = object["metadata"]["namespace"].as_str().unwrap_or("*");
-        for rule in object["rules"].as_array().into_iter().flatten() {
-            let list = |field: &str| {
-                let words = rule[field].as_array().unwrap().iter();
-                words
-                    .map(|word| word.as_str().unwrap())
-                    .collect::<Vec<_>>()
-                    .join(",")
-            };
-            let rule = format!(
-                "{namespace} {}/{} {}",
-                list("apiGroups"),
-                list("resources"),
-                list("verbs")
-            );
-            let is_openshifts = object["metadata"]["name"] == "kubectl-skew-openshift";
-            let set = if is_openshifts {
-                &mut for_openshift
-            } else {
-                &mut given
-            };
-            set.insert(rule);
-        }
-    }
-    assert_eq!(given, asked);
-    assert_eq!(
-        for_openshift,
-        BTreeSet::from(["* config.openshift.io/clusteroperators list".to_owned()])
     );
 }

@@ -9,6 +9,7 @@ mod lasting;
 mod openshift;
 mod passing;
 mod redaction;
+mod rights;
 mod selection;
 mod slow;
 
