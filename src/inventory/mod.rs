@@ -29,7 +29,7 @@ mod reading;
 mod rollout_names;
 pub mod selector;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 pub(crate) mod unlisted;
 pub mod version;
 

@@ -7,6 +7,8 @@
 mod condition;
 mod matches;
 mod progress;
+#[cfg(test)]
+mod tests;
 
 pub(crate) use condition::{Condition, Subject};
 pub(crate) use matches::{Down, Match, State};

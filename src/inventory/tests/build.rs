@@ -8,7 +8,7 @@ use crate::inventory::observed::{
 };
 use crate::inventory::{Instance, Inventory, Node, ReadOptions, WhySetAside, read};
 
-pub(super) fn node(name: &str, version: &str) -> ObservedNode {
+pub(crate) fn node(name: &str, version: &str) -> ObservedNode {
     ObservedNode {
         meta: meta(name),
         kubelet_version: Some(version.to_owned()),
@@ -18,7 +18,7 @@ pub(super) fn node(name: &str, version: &str) -> ObservedNode {
     }
 }
 
-pub(super) trait NodeWords {
+pub(crate) trait NodeWords {
     fn labelled(self, key: &str, value: &str) -> Self;
     fn role(self, role: &str) -> Self;
     fn with_image(self, names: &[&str]) -> Self;
@@ -49,7 +49,7 @@ fn meta(name: &str) -> Meta {
 }
 
 /// A running pod of kube-system without labels, containers or node.
-pub(super) fn pod(name: &str) -> ObservedPod {
+pub(crate) fn pod(name: &str) -> ObservedPod {
     ObservedPod {
         meta: Meta {
             namespace: Some("kube-system".to_owned()),
@@ -62,7 +62,7 @@ pub(super) fn pod(name: &str) -> ObservedPod {
 }
 
 /// A kube-proxy as kubeadm runs it.
-pub(super) fn proxy(name: &str, node: &str, image: &str) -> ObservedPod {
+pub(crate) fn proxy(name: &str, node: &str, image: &str) -> ObservedPod {
     pod(name)
         .label("k8s-app", "kube-proxy")
         .on(node)
@@ -72,7 +72,7 @@ pub(super) fn proxy(name: &str, node: &str, image: &str) -> ObservedPod {
 }
 
 /// A control-plane component as kubeadm runs it: a static pod named after its node.
-pub(super) fn static_pod(component: Component, node: &str, tag: &str) -> ObservedPod {
+pub(crate) fn static_pod(component: Component, node: &str, tag: &str) -> ObservedPod {
     let name = component.name();
     pod(&format!("{name}-{node}"))
         .label("component", name)
@@ -84,7 +84,7 @@ pub(super) fn static_pod(component: Component, node: &str, tag: &str) -> Observe
         .ran()
 }
 
-pub(super) trait PodWords {
+pub(crate) trait PodWords {
     fn namespace(self, namespace: &str) -> Self;
     fn label(self, key: &str, value: &str) -> Self;
     fn on(self, node: &str) -> Self;
@@ -186,14 +186,14 @@ impl PodWords for ObservedPod {
     }
 }
 
-pub(super) fn version(git: &str) -> VersionAnswer {
+pub(crate) fn version(git: &str) -> VersionAnswer {
     VersionAnswer {
         git_version: git.to_owned(),
         ..VersionAnswer::default()
     }
 }
 
-pub(super) fn emulating(git: &str, minor: &str, min_compatibility: &str) -> VersionAnswer {
+pub(crate) fn emulating(git: &str, minor: &str, min_compatibility: &str) -> VersionAnswer {
     let one = |minor: &str| Some(("1".to_owned(), minor.to_owned()));
     VersionAnswer {
         git_version: git.to_owned(),
@@ -202,7 +202,7 @@ pub(super) fn emulating(git: &str, minor: &str, min_compatibility: &str) -> Vers
     }
 }
 
-pub(super) fn lease(name: &str, renewed: &str) -> ObservedLease {
+pub(crate) fn lease(name: &str, renewed: &str) -> ObservedLease {
     ObservedLease {
         meta: meta(name),
         renewed: Some(renewed.parse().unwrap()),
@@ -210,7 +210,7 @@ pub(super) fn lease(name: &str, renewed: &str) -> ObservedLease {
 }
 
 /// This many Leases, all renewed at the same time.
-pub(super) fn leases(live: usize) -> Listing<ObservedLease> {
+pub(crate) fn leases(live: usize) -> Listing<ObservedLease> {
     Listing::whole(
         (0..live)
             .map(|n| lease(&format!("apiserver-{n}"), "2026-01-01T00:00:00Z"))
@@ -218,7 +218,7 @@ pub(super) fn leases(live: usize) -> Listing<ObservedLease> {
     )
 }
 
-pub(super) fn operator(name: &str, version: &str) -> ObservedOperator {
+pub(crate) fn operator(name: &str, version: &str) -> ObservedOperator {
     ObservedOperator {
         meta: meta(name),
         versions: vec![
@@ -230,7 +230,7 @@ pub(super) fn operator(name: &str, version: &str) -> ObservedOperator {
 }
 
 /// A live cluster with these nodes and pods, at that version.
-pub(super) fn cluster(git: &str, nodes: Vec<ObservedNode>, pods: Vec<ObservedPod>) -> Observed {
+pub(crate) fn cluster(git: &str, nodes: Vec<ObservedNode>, pods: Vec<ObservedPod>) -> Observed {
     Observed {
         versions: vec![version(git)],
         nodes: Listing::whole(nodes),
@@ -240,16 +240,16 @@ pub(super) fn cluster(git: &str, nodes: Vec<ObservedNode>, pods: Vec<ObservedPod
     }
 }
 
-pub(super) fn inventory(observed: Observed) -> Inventory {
+pub(crate) fn inventory(observed: Observed) -> Inventory {
     read(observed, &ReadOptions::default())
 }
 
-pub(super) fn named<'a>(inventory: &'a Inventory, name: &str) -> &'a Node {
+pub(crate) fn named<'a>(inventory: &'a Inventory, name: &str) -> &'a Node {
     inventory.nodes.iter().find(|node| node.name == name).unwrap()
 }
 
 /// The kube-proxies of a node: pod and version.
-pub(super) fn proxies(inventory: &Inventory, node: &str) -> Vec<(String, Option<String>)> {
+pub(crate) fn proxies(inventory: &Inventory, node: &str) -> Vec<(String, Option<String>)> {
     named(inventory, node)
         .proxies
         .iter()
@@ -257,7 +257,7 @@ pub(super) fn proxies(inventory: &Inventory, node: &str) -> Vec<(String, Option<
         .collect()
 }
 
-pub(super) fn of(inventory: &Inventory, component: Component) -> Vec<&Instance> {
+pub(crate) fn of(inventory: &Inventory, component: Component) -> Vec<&Instance> {
     inventory
         .instances
         .iter()
@@ -266,7 +266,7 @@ pub(super) fn of(inventory: &Inventory, component: Component) -> Vec<&Instance> 
 }
 
 /// `NAME VERSION[~EMULATED] SOURCE` of each apiserver.
-pub(super) fn apiservers(inventory: &Inventory) -> Vec<String> {
+pub(crate) fn apiservers(inventory: &Inventory) -> Vec<String> {
     of(inventory, Component::KubeApiserver)
         .into_iter()
         .map(|instance| {
@@ -280,15 +280,15 @@ pub(super) fn apiservers(inventory: &Inventory) -> Vec<String> {
         .collect()
 }
 
-pub(super) fn required(inventory: &Inventory) -> Vec<&Gap> {
+pub(crate) fn required(inventory: &Inventory) -> Vec<&Gap> {
     inventory.gaps.iter().filter(|gap| gap.required).collect()
 }
 
-pub(super) fn optional(inventory: &Inventory) -> Vec<&Gap> {
+pub(crate) fn optional(inventory: &Inventory) -> Vec<&Gap> {
     inventory.gaps.iter().filter(|gap| !gap.required).collect()
 }
 
-pub(super) fn set_aside(inventory: &Inventory) -> Vec<(&str, WhySetAside)> {
+pub(crate) fn set_aside(inventory: &Inventory) -> Vec<(&str, WhySetAside)> {
     inventory
         .set_aside
         .iter()

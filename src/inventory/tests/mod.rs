@@ -3,7 +3,7 @@
 mod apiservers;
 mod assumptions;
 mod binding;
-mod build;
+pub(crate) mod build;
 mod conservation;
 mod counted_pods;
 mod emulation;

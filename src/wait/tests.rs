@@ -1,0 +1,169 @@
+//! Tests of a wait over several states of a cluster. Those of a single look are in `tests/it/cli/wait.rs`.
+
+use super::{Cluster, Progress, Wait};
+use crate::inventory::component::Component;
+use crate::inventory::details::Details;
+use crate::inventory::observed::{Connections, Listing, Observed, ObservedNode, ObservedPod};
+use crate::inventory::read_gap::ReadFault;
+use crate::inventory::tests::build::{NodeWords, cluster, inventory, leases, node, pod, proxy, static_pod};
+use crate::render;
+
+const OLD: &str = "v1.35.0";
+const NEW: &str = "v1.36.0";
+
+/// The progress at the last of these states.
+fn after(condition: &str, states: impl IntoIterator<Item = Observed>) -> Progress {
+    let mut wait = Wait::new(vec![condition.parse().unwrap()], Vec::new(), false);
+    let mut last = Vec::new();
+    for state in states {
+        last = wait.check(Cluster {
+            details: &Details::of(&state),
+            inventory: &inventory(state),
+            unread_controllers: None,
+        });
+    }
+    last.remove(0)
+}
+
+#[track_caller]
+fn shows(progress: &Progress, holds: bool, line: &str) {
+    assert_eq!(
+        (progress.holds(), render::wait::progress(progress).as_str()),
+        (holds, line)
+    );
+}
+
+/// A managed cluster. One pod shows that kube-system was read.
+fn managed(nodes: impl IntoIterator<Item = ObservedNode>) -> Observed {
+    cluster(NEW, nodes.into_iter().collect(), vec![pod("coredns")])
+}
+
+fn not_ready(mut node: ObservedNode) -> ObservedNode {
+    node.ready = Some("False".to_owned());
+    node
+}
+
+/// Two control-plane hosts and a worker, all upgraded, without the pod of that name.
+fn hosts_without(gone: &str) -> Observed {
+    let hosts = ["cp-1", "cp-2"];
+    let components = [
+        Component::KubeApiserver,
+        Component::KubeControllerManager,
+        Component::KubeScheduler,
+    ];
+    let pods = components.map(|it| hosts.map(|host| static_pod(it, host, NEW)));
+    let pods = pods.into_iter().flatten().filter(|pod| pod.meta.name != gone);
+    let nodes = hosts.map(|host| node(host, NEW).role("control-plane"));
+    cluster(NEW, [&nodes[..], &[node("worker", NEW)]].concat(), pods.collect())
+}
+
+#[test]
+fn a_control_plane_that_has_lost_an_instance_has_not_arrived() {
+    let lost = |condition, pod| after(condition, [hosts_without(""), hosts_without(pod)]);
+    shows(
+        &lost("control-plane=1.36", "kube-scheduler-cp-2"),
+        false,
+        "control plane: 5 of 5 components run 1.36; 1 kube-scheduler now, 2 when the wait began",
+    );
+    for (condition, pod, holds) in [
+        ("control-plane=1.36", "", true),
+        ("control-plane=1.36", "kube-apiserver-cp-2", false),
+        ("kube-apiserver=1.36", "kube-scheduler-cp-2", true),
+        ("kube-scheduler=1.36", "kube-apiserver-cp-2", true),
+        // A new kubelet restarts the pods of its host.
+        ("node/cp-2=1.36", "kube-apiserver-cp-2", false),
+        ("kubelet,node/cp-1=1.36", "kube-apiserver-cp-2", false),
+        ("node/cp-2=1.36", "kube-scheduler-cp-2", true),
+        ("node/worker=1.36", "kube-apiserver-cp-2", true),
+    ] {
+        assert_eq!(lost(condition, pod).holds(), holds, "{condition} without {pod}");
+    }
+}
+
+#[test]
+fn hidden_apiservers_are_counted_by_their_leases() {
+    let running = |count| Observed {
+        leases: leases(count),
+        connections: Some(Connections {
+            tried: count,
+            answered: count,
+        }),
+        ..managed([node("a", NEW)])
+    };
+    shows(
+        &after("control-plane=1.36", [running(3), running(1)]),
+        false,
+        "control plane: 1 of 1 component runs 1.36; 1 kube-apiserver now, 3 when the wait began",
+    );
+    assert!(after("control-plane=1.36", [running(3), running(1), running(3)]).holds());
+    assert!(after("kubelet=1.36", [running(3), running(1)]).holds());
+}
+
+#[test]
+fn only_a_node_of_a_group_that_was_broken_at_an_old_version_may_stay_not_ready() {
+    for (condition, before, holds) in [
+        ("nodes=1.36", not_ready(node("a", OLD)), true),
+        ("node/a*=1.36", not_ready(node("a", OLD)), true),
+        ("node/a=1.36", not_ready(node("a", OLD)), false),
+        // The step broke it.
+        ("nodes=1.36", node("a", OLD), false),
+        ("nodes=1.36", not_ready(node("a", NEW)), false),
+        ("nodes=1.36", not_ready(node("replaced", OLD)), false),
+    ] {
+        let case = format!("{condition} after {before:?}");
+        let states = [managed([before]), managed([not_ready(node("a", NEW))])];
+        assert_eq!(after(condition, states).holds(), holds, "{case}");
+    }
+}
+
+fn proxy_on(node: &str, version: &str) -> ObservedPod {
+    proxy(&format!("proxy-{node}"), node, &format!("x/kube-proxy:{version}"))
+}
+
+#[test]
+fn a_node_between_two_kube_proxy_pods_has_not_arrived() {
+    let with = |more: Option<ObservedPod>| {
+        let pods = [proxy_on("a", NEW)].into_iter().chain(more);
+        cluster(NEW, vec![node("a", NEW), node("b", NEW)], pods.collect())
+    };
+    let (old, new) = (|| with(Some(proxy_on("b", OLD))), with(Some(proxy_on("b", NEW))));
+    shows(
+        &after("ds/kube-proxy=1.36", [old(), with(None)]),
+        false,
+        "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.36; 1 without a kube-proxy pod",
+    );
+    assert!(after("ds/kube-proxy=1.36", [old(), with(None), new]).holds());
+    assert!(after("ds/kube-proxy=1.36", [with(None), with(None)]).holds());
+    // The pod of a DaemonSet is no part of a node's upgrade.
+    assert!(after("nodes=1.36", [old(), with(None)]).holds());
+}
+
+#[test]
+fn a_pool_may_shrink_and_the_line_says_so() {
+    let two = || managed([node("a", NEW), node("b", OLD)]);
+    let one = || managed([node("a", NEW)]);
+    shows(
+        &after("nodes=1.36", [two(), one()]),
+        true,
+        "all nodes: 1 of 1 node runs 1.36; 2 nodes matched when the wait began",
+    );
+    shows(
+        &after("nodes=1.36", [one(), two(), one()]),
+        true,
+        "all nodes: 1 of 1 node runs 1.36",
+    );
+}
+
+#[test]
+fn a_failed_read_is_not_the_start() {
+    let failed = Observed {
+        pods: Listing::Failed(ReadFault::Cut),
+        ..hosts_without("")
+    };
+    let states = [failed, hosts_without(""), hosts_without("kube-apiserver-cp-2")];
+    shows(
+        &after("kube-apiserver=1.36", states),
+        false,
+        "kube-apiserver: 1 of 1 kube-apiserver runs 1.36; 1 kube-apiserver now, 2 when the wait began",
+    );
+}
