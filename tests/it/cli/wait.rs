@@ -4,8 +4,8 @@ use serde_json::json;
 
 use super::command::{on_dump, skew};
 use crate::support::objects::{
-    Object, cluster_operator, control_plane, control_plane_pod, gke_kube_proxy, kube_proxy, kube_proxy_image,
-    node, pod,
+    Object, cluster_operator, control_plane, control_plane_node, control_plane_pod, gke_kube_proxy,
+    kube_proxy, kube_proxy_image, node, pod,
 };
 
 /// Asserts the exit code and the whole standard output, and returns standard error.
@@ -267,6 +267,44 @@ fn the_control_plane_is_its_components_and_not_its_kubelets() {
             lines,
         );
     }
+}
+
+#[test]
+fn a_cloud_controller_manager_counts_if_it_has_the_version_numbers_of_kubernetes() {
+    let follows = "registry.k8s.io/provider-aws/cloud-controller-manager";
+    for (image, code, line) in [
+        (format!("{follows}:v1.36.0"), 0, "4 of 4 components run 1.36"),
+        (format!("{follows}:v1.35.2"), 2, "3 of 4 components run 1.36"),
+        (
+            format!("{follows}:latest"),
+            2,
+            "3 of 4 components run 1.36; 1 with an unknown version",
+        ),
+        (
+            "hetznercloud/hcloud-cloud-controller-manager:v1.20.0".to_owned(),
+            0,
+            "3 of 3 components run 1.36",
+        ),
+    ] {
+        let mut objects = control_plane_node("cp-1", "v1.36.0");
+        let name = "aws-cloud-controller-manager";
+        objects.push(pod(&format!("{name}-x"), "cp-1", name, &image).label("k8s-app", name));
+        wait(
+            &objects,
+            "control-plane=1.36",
+            code,
+            &format!("control plane: {line}"),
+        );
+    }
+}
+
+#[test]
+fn an_unread_pod_holds_only_the_wait_for_its_own_host() {
+    let mut objects = control_plane_node("cp-1", "v1.36.0");
+    objects.push(node("cp-2", "v1.35.0").control_plane());
+    objects.push(control_plane_pod("kube-scheduler", "cp-2", "latest"));
+    on_dump(&objects, "wait control-plane,node/cp-1=1.36").ends(0);
+    on_dump(&objects, "wait control-plane,node/cp-2=1.36").ends(2);
 }
 
 #[test]

@@ -66,6 +66,18 @@ fn talos_chooses_the_kubelet_image_itself() {
 }
 
 #[test]
+fn talos_finishes_with_one_call_also_if_some_kubelets_have_arrived() {
+    let (old, new) = ("v1.34.3", "v1.35.1");
+    let nodes = [
+        node("cp", new).control_plane(),
+        node("w-1", new),
+        node("w-2", old),
+    ];
+    let page = cluster(new, nodes.map(|it| it.system("Talos (v1.14.0)"))).runbook(FINISH);
+    page.step(1).has("upgrade-k8s").lacks("kubectl drain");
+}
+
+#[test]
 fn openshift_pauses_nothing_and_says_what_restarts() {
     let page = of("openshift").runbook("--target 1.35");
     page.has("resume any")

@@ -107,6 +107,13 @@ fn no_command_lowers_a_version() {
 }
 
 #[test]
+fn a_rollback_takes_the_managers_back_by_their_manifests_and_repeats_no_upgrade() {
+    let page = of("kubeadm").runbook("--rollback");
+    assert!(upgrades(&page).is_empty(), "{}", page.0);
+    page.has("set the image of kube-scheduler to a version of 1.33 in its manifest");
+}
+
+#[test]
 fn a_lagging_kube_proxy_alone_raises_the_question_whether_apply_has_ended() {
     interrupted(3).runbook("--target 1.35").has_in_order(&[
         "This must show 1.34",

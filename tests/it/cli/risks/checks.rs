@@ -16,6 +16,10 @@ fn amazon_linux_2_stops_the_step_that_goes_beyond_1_32() {
     assert_eq!(risk["nodes"], json!(["acme-batch-1", "acme-gpu-1"]));
     assert_eq!(risk["pools"], json!(["acme-batch", "acme-gpu"]));
     assert_eq!(risk["steps"], json!([2]));
+    assert_eq!(
+        risk["citations"],
+        json!(["https://github.com/awslabs/amazon-eks-ami/blob/main/README.md"])
+    );
     assert!(
         risk["remediation"]
             .as_str()
