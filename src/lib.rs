@@ -82,3 +82,8 @@ pub use render::{Format, Style};
 pub use report::{Judgement, Report, Severity, Verdict};
 #[doc(inline)]
 pub use risks::Risk;
+
+/// The example of the manual runs as a test.
+#[cfg(doctest)]
+#[doc = include_str!("../docs/library.md")]
+struct Manual;

@@ -11,10 +11,17 @@ use kubectl_skew::cli::flag_tables;
 use kubectl_skew::policy::platforms::table::{PLATFORMS, Platform};
 use kubectl_skew::render::explain::{platform_limit, rule_table};
 
+use crate::cli::command::skew;
 use crate::support::picture;
 
 fn path(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(name)
+}
+
+fn pages() -> impl Iterator<Item = String> {
+    let files = std::fs::read_dir(path("docs")).unwrap();
+    let files = files.map(|file| format!("docs/{}", file.unwrap().file_name().display()));
+    files.filter(|file| path(file).extension().is_some_and(|it| it == "md"))
 }
 
 /// Compares a file with its expected content, or updates it if `UPDATE_README` is set.
@@ -143,14 +150,39 @@ fn sources(platform: &Platform) -> String {
 
 #[test]
 fn the_pages_show_what_is_so() {
-    for page in ["docs/upgrade.md", "docs/report.md"] {
-        let text = std::fs::read_to_string(path(page)).unwrap();
-        hold(page, &with_outputs(&text));
+    // The output in wait.md is of a cluster that changes; tests/cluster checks it.
+    for page in pages().filter(|page| page != "docs/wait.md") {
+        let text = std::fs::read_to_string(path(&page)).unwrap();
+        let made = with_outputs(&text);
+        // Other tests may be writing their sections of a page.
+        if made != text {
+            hold(&page, &made);
+        }
     }
     let rules = std::fs::read_to_string(path("docs/rules.md")).unwrap();
-    let made = with_section(&with_outputs(&rules), "rules", &rule_table());
+    let made = with_section(&rules, "rules", &rule_table());
     let made = with_section(&made, "platforms", &platform_table());
     hold("docs/rules.md", &made);
+}
+
+#[test]
+fn the_waiver_files_of_the_pages_are_read() {
+    for page in ["docs/pipelines.md", "docs/risks.md"] {
+        let text = std::fs::read_to_string(path(page)).unwrap();
+        let (_, block) = text.split_once("```yaml\n").unwrap();
+        let (waivers, _) = block.split_once("```").unwrap();
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, waivers).unwrap();
+        let name = file.path().to_str().unwrap();
+        let ran = skew(["demo", "-o", "json", "--accept", name]);
+        let report: serde_json::Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
+        let accepted = report["accepted"].as_array().unwrap();
+        assert_eq!(accepted.len(), waivers.matches("- key:").count(), "{page}");
+        assert!(
+            accepted.iter().all(|it| it["until"] == "2027-03-31"),
+            "{accepted:?}"
+        );
+    }
 }
 
 #[test]
@@ -204,11 +236,8 @@ fn anchor(line: &str) -> Option<String> {
 
 #[test]
 fn every_link_leads_to_a_file_and_its_heading() {
-    let pages = std::fs::read_dir(path("docs")).unwrap();
-    let pages = pages.map(|page| format!("docs/{}", page.unwrap().file_name().display()));
-    let pages = pages.filter(|page| path(page).extension().is_some_and(|it| it == "md"));
     let others = ["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"].map(str::to_owned);
-    for document in &pages.chain(others).collect::<Vec<_>>() {
+    for document in &pages().chain(others).collect::<Vec<_>>() {
         let text = std::fs::read_to_string(path(document)).unwrap();
         let folder = path(document).parent().unwrap().to_owned();
         for target in text.split("](").skip(1).filter_map(|rest| rest.split(')').next()) {

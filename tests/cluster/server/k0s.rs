@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::server::control_planes::SINGLE;
+use crate::server::manual::commands;
 use crate::support::objects::{Object, bind, cluster_operator_definition, grant, node};
 use crate::support::outcome::Program;
 use crate::support::report::Report;
@@ -80,6 +81,19 @@ fn a_forgotten_controller_is_in_the_spread_and_in_the_path() {
         .arg(&file)
         .report();
     assert_eq!(saved.json["controlPlane"], report.json["controlPlane"]);
+}
+
+#[test]
+fn the_dump_of_the_manual_shows_the_controllers() {
+    let cluster = SINGLE.scenario(k0s("11:59:50"));
+    let folder = tempfile::tempdir().unwrap();
+    let lists = commands(include_str!("../../../docs/rules.md")).join(" && ");
+    let line = format!(
+        "cd '{}' && kubectl get nodes -o json > nodes.json && {lists} && kubectl skew -f . -o json",
+        folder.path().display()
+    );
+    let report = Program::shell(&line, &cluster.admin()).run().report();
+    assert_eq!(controllers(&report), [("new", true), ("old", true)]);
 }
 
 #[test]

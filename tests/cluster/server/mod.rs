@@ -8,6 +8,7 @@ mod hostile;
 mod k0s;
 mod keeping;
 mod large_fleet;
+mod manual;
 mod mixed;
 mod openshift;
 mod permissions;

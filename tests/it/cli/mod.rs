@@ -1,6 +1,6 @@
 //! Tests of the command line: help, exit codes, standard output and standard error, and the message for every mistake.
 
-mod command;
+pub(crate) mod command;
 mod commands;
 mod fleet;
 mod mistakes;
