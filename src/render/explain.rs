@@ -269,21 +269,23 @@ pub(crate) fn risk(
         .try_for_each(|line| labelled(theme, "here", line, out))
 }
 
-/// The table of rules in the documentation.
+/// The table of rules in the documentation. Rules that only differ in their component share a row.
 pub fn rule_table() -> String {
-    let row = |rule: &&Rule| {
-        let words: Vec<&str> = rule.severities.iter().map(|severity| severity.name()).collect();
-        let what = rule.what.replace('|', "\\|");
+    let row = |rules: &[&Rule]| {
+        let links = rules
+            .iter()
+            .map(|rule| format!("[`{}`]({})", rule.name, rule.source));
+        let words: Vec<&str> = rules[0].severities.iter().map(|it| it.name()).collect();
         format!(
-            "| [`{}`]({}) | {} | {what} |\n",
-            rule.name,
-            rule.source,
-            words.join(" or ")
+            "| {} | {} | {} |\n",
+            links.collect::<Vec<_>>().join(", "),
+            words.join(" or "),
+            rules[0].what.replace('|', "\\|")
         )
     };
     let head = "| Rule | Severity | What it checks |\n| --- | --- | --- |\n".to_owned();
-    let rows = rules::ALL.iter().map(row);
-    std::iter::once(head).chain(rows).collect()
+    let rows = rules::ALL.chunk_by(|a, b| (a.what, a.severities) == (b.what, b.severities));
+    std::iter::once(head).chain(rows.map(row)).collect()
 }
 
 fn severities(rule: &Rule, theme: TerminalStyle) -> String {
@@ -365,13 +367,11 @@ mod tests {
         let table = rule_table();
         for rule in rules::ALL {
             assert!(listed.contains(rule.name), "{}", rule.name);
-            assert!(
-                table.contains(&format!("[`{}`]({})", rule.name, rule.source)),
-                "{}",
-                rule.name
-            );
+            let link = format!("[`{}`]({})", rule.name, rule.source);
+            let rows: Vec<&str> = table.lines().filter(|row| row.contains(&link)).collect();
+            assert!(matches!(rows[..], [row] if row.contains(rule.what)), "{rows:?}");
+            assert_eq!(table.matches(rule.what).count(), 1, "{}", rule.name);
         }
-        assert_eq!(table.lines().count(), rules::ALL.len() + 2);
     }
 
     #[test]

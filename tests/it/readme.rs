@@ -117,11 +117,13 @@ fn platform_table() -> String {
         "| Platform | `--policy` | Stricter than upstream | Source |\n| --- | --- | --- | --- |\n",
     );
     for platform in PLATFORMS {
-        let limits: Vec<String> = platform.rows.iter().map(platform_limit).collect();
-        let limits = if limits.is_empty() {
-            "nothing".to_owned()
-        } else {
-            limits.join("; ")
+        let limits = match platform.rows {
+            [] => "nothing".to_owned(),
+            [row] => platform_limit(row),
+            _ => format!(
+                "it depends on the minor: `kubectl skew explain {}`",
+                platform.name
+            ),
         };
         let _ = writeln!(
             table,

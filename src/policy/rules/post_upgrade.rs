@@ -63,7 +63,7 @@ const fn manager(component: Component, name: &'static str) -> Rule {
         component: Some(component),
         severities: &[Severity::Warning],
         about: About::Target,
-        what: "Instances that still lag from the last upgrade, so that the next one would leave them too far behind.",
+        what: "Instances that lag already, and that the next minor of kube-apiserver would leave too far behind.",
         why: "kube-apiserver is upgraded before these components. One that was left behind by the upgrade before is \
               then two minor versions behind, and may use APIs that are removed.",
         allows: Allows::ByTable(Component::KubeApiserver, Side::Older),

@@ -86,7 +86,7 @@ pub static UNKNOWN_NODE: Rule = Rule {
     ),
     remedy: "Correct the names. A controller without a kubelet, as in k0s, registers no Node and is not seen \
              here: such a name can be left as it is.",
-    source: "https://docs.k0sproject.io/head/troubleshooting/FAQ/",
+    source: "https://kubernetes.io/docs/concepts/architecture/nodes/",
     judge: |_, context| found(Severity::Warning, unknown_names(context)),
 };
 

@@ -1,8 +1,6 @@
 //! Compares the engine with a second, very simple implementation of the policy, over random clusters. The two share no
 //! numbers and no rules: [`judged`] is written from the published policy and the product's documentation. [`clusters`]
 //! creates clusters and converts them for the engine.
-//!
-//! `SKEW_RUNS=1000 cargo test --profile fast --test it policy::oracle` is the long run.
 
 mod clusters;
 mod judged;
