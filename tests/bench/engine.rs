@@ -218,7 +218,8 @@ fn milliseconds<T>(work: impl FnOnce() -> T) -> f64 {
 /// Each starts in a new process, as a real run does. In a loop, the allocator keeps the pages of a small cluster and
 /// gives back those of a large one.
 fn growth() {
-    const ROUNDS: usize = 41;
+    // With debug assertions the times mean nothing, and one round shows that the benchmark runs.
+    const ROUNDS: usize = if cfg!(debug_assertions) { 1 } else { 41 };
     let once = |shape: Shape| -> Vec<f64> {
         let mut child = Command::new(std::env::current_exe().expect("the benchmark is a file"));
         let output = child.env(ONCE, shape.nodes.to_string()).output();
