@@ -274,15 +274,6 @@ impl Documents<'_, '_, '_, '_> {
                 if let Some(Ok(version)) = of_bundle.map(serde_json::from_str::<String>) {
                     self.objects.server_version(version, place.clone())?;
                 }
-                // Another document may have been appended to a Node or a Pod in YAML.
-                for (key, range) in &members {
-                    if !(ListSoFar::holds(key) || matches!(key.as_str(), "spec" | "status"))
-                        && (parts.looks_like_node() || parts.looks_like_pod())
-                    {
-                        self.objects
-                            .odd_member(key, &text[range.clone()], place.clone())?;
-                    }
-                }
                 self.objects.alone(&parts, text, place)?;
             }
         }
@@ -362,6 +353,10 @@ impl Documents<'_, '_, '_, '_> {
         }
         list.keys.push(key.to_owned());
         let text = utf8(self.buffer, range)?;
+        if key == "metadata" {
+            // An indented document that was appended to the list in YAML.
+            self.objects.odd_member(key, text, self.buffer.at(start))?;
+        }
         if key == MEMBER {
             list.saved = Some(Saved::parse(text).map_err(|error| DumpError::Syntax {
                 at: self.buffer.at(start),

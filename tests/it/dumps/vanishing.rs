@@ -63,6 +63,84 @@ fn a_wrapped_node_is_a_gap_unless_it_is_also_read() {
     assert_eq!(gaps(&read(format!("{a}{{\"data\":[{a}]}}")).unwrap().0), []);
 }
 
+#[test]
+fn an_object_with_a_damaged_kind_and_a_damaged_key_is_a_gap() {
+    let a = with_kind("Node", &node("a", "v1.36.2"));
+    let gaps_with = |other: String| gaps(&read(format!("{a}{other}")).unwrap().0);
+    let damaged_node = with_kind("N", &node("b", "v1.30.0")).replace("nodeInfo", "node");
+    assert_eq!(gaps_with(damaged_node)[0].objects(), ["node/b"]);
+    let damaged_pod = with_kind("Pdo", &proxy("p", "a", "v1.30.0")).replace("\"spec\"", "\"sp\"");
+    assert_eq!(gaps_with(damaged_pod).len(), 1);
+
+    let named = json!({"name": "c"});
+    let pod = json!({"metadata": named, "spec": {"nodeName": "a", "containers": [{"image": "x"}]}});
+    for other in [
+        json!({"kind": "ConfigMap", "metadata": named, "data": {"kubeletVersion": "v1.30.0"}}),
+        json!({"kind": "Secret", "metadata": named, "data": {"kubeletVersion": "djE="}}),
+        json!({"kind": "PodTemplate", "metadata": named, "template": pod}),
+        json!({"kind": "ReplicationController", "metadata": named, "spec": {"template": pod}}),
+        json!({"kind": "Endpoints", "metadata": named, "subsets": [{"addresses": [{"nodeName": "a"}]}]}),
+    ] {
+        assert_eq!(gaps_with(other.to_string()), [], "{other}");
+    }
+}
+
+#[test]
+fn an_indented_node_that_was_appended_to_yaml_is_a_gap() {
+    let block = |value: &Value| serde_saphyr::to_string(value).unwrap();
+    let a = value("Node", &node("a", "v1.36.2"));
+    let list = json!({"apiVersion": "v1", "items": [a], "kind": "List", "metadata": {"resourceVersion": ""}});
+    let b = block(&value("Node", &node("b", "v1.30.0")));
+    for (first, margin) in [(&a, "  "), (&a, "    "), (&json!([a]), "    "), (&list, "  ")] {
+        let appended: String = b.split_inclusive('\n').flat_map(|line| [margin, line]).collect();
+        let text = block(first) + &appended;
+        let (observed, _) = read(&text).unwrap();
+        assert_eq!(kubelets(&observed).len(), 1, "{text}");
+        assert_eq!(gaps(&observed)[0].objects(), ["node/b"], "{text}");
+    }
+}
+
+#[test]
+fn yaml_does_not_fold_json_or_a_stray_line_into_a_string() {
+    let (a, b) = (
+        value("Node", &node("a", "v1.36.2")),
+        value("Node", &node("b", "v1.30.0")),
+    );
+    let yaml = serde_saphyr::to_string(&json!({"apiVersion": "v1", "items": [a], "kind": "List"})).unwrap();
+    let paged = format!("---\n{b:#}\n").replace("\"labels\"", "--More--\n\"labels\"");
+    for (text, cause) in [
+        (format!("{yaml}  {b}\n"), "put a line --- between them"),
+        (
+            format!("{yaml}  $ kubectl get\n  [{b}]\n"),
+            "put a line --- between them",
+        ),
+        (paged, "other text in the middle of an object"),
+    ] {
+        let error = read(&text).unwrap_err().to_string();
+        assert!(error.contains(cause), "{error}");
+    }
+    let patch = r#"kubectl patch job a -p {"spec":{"template":{"spec":{"containers":[]}}}}"#;
+    let (observed, _) = read(format!("{yaml}---\nkind: Event\nmessage: {patch}\n")).unwrap();
+    assert_eq!(gaps(&observed), []);
+}
+
+#[test]
+fn damage_to_the_name_or_the_list_hides_no_other_damage() {
+    let a = with_kind("Node", &node("a", "v1.36.2"));
+    let nameless = r#""metadata":{},"status":{"nodeInfo":{"kubeletVersion":"v1.30.0"}}"#;
+    let pod = "Spec:\n  containers:\n  - image: a\n  nodeName: a\napiVersion: v1\nmetadata:\n  name: p\n";
+    for other in [
+        format!(r#"{{"kind":"No",{nameless}}}"#),
+        format!(r#"{{"data":{{{nameless}}}}}"#),
+        format!(r#"{{"items":[{{{nameless}}}],"kind":"Lists"}}"#),
+        pod.to_owned(),
+        format!("- {}\n", pod.trim_end().replace('\n', "\n  ")),
+    ] {
+        let (observed, _) = read(format!("{a}\n{other}")).unwrap();
+        assert!(is_incomplete(&observed), "{other}");
+    }
+}
+
 /// Changes how an object says what it is, or wraps it. Its name and its versions stay.
 fn disguise(mut object: Value, numbers: &mut Numbers) -> Value {
     let kind = object["kind"].as_str().unwrap_or("Node").to_owned();
@@ -84,6 +162,7 @@ fn disguise(mut object: Value, numbers: &mut Numbers) -> Value {
                 format!("{kind}s"),
                 format!("{kind} "),
                 format!("{kind}List"),
+                kind.chars().take(2).collect(),
                 "Status".into(),
                 String::new(),
             ];
@@ -142,7 +221,7 @@ fn write(document: &Value, numbers: &mut Numbers) -> String {
         (3, Value::Array(items)) => format!("- {}\n{}", flow(&items[0]), block(&items[1..].into())),
         _ => block(document),
     };
-    let margin = numbers.pick(&["", "", "", "", "", "  ", "\t", "> "]);
+    let margin = numbers.pick(&["", "", "", "", "", "  ", "    ", "\t", "> "]);
     let before = numbers.pick(&[
         "---\n",
         "---\n",

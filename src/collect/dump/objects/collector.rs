@@ -8,7 +8,7 @@ use serde_json::value::RawValue;
 use super::clusters::Clusters;
 use super::kind::{self, Kind, Seen, TypeMeta};
 use super::losses::{Losses, is_about_list};
-use super::misplaced::Misplaced;
+use super::misplaced::{self, Misplaced};
 use super::rows::Row;
 use crate::collect::cap::Cap;
 use crate::collect::dump::DumpRequest;
@@ -214,7 +214,7 @@ impl<'q> ObjectCollector<'q> {
                 ));
             }
         }
-        let seen = self.read(parts, text, &TypeMeta::default());
+        let seen = self.read(parts, text, &TypeMeta::default(), &at)?;
         self.take(seen, at)
     }
 
@@ -226,12 +226,20 @@ impl<'q> ObjectCollector<'q> {
         }
     }
 
-    pub(super) fn read(&self, parts: &Parts<'_>, text: &str, list: &TypeMeta) -> Seen {
+    pub(super) fn read(
+        &mut self,
+        parts: &Parts<'_>,
+        text: &str,
+        list: &TypeMeta,
+        at: &At,
+    ) -> Result<Seen, DumpError> {
         let seen = kind::read(self.request, parts, text, list);
         if matches!(seen, Seen::Node(_) | Seen::Pod(_)) {
             self.unpacking.yielded();
+            let appended = misplaced::appended(self.request, parts, text);
+            self.take(Seen::Misplaced(appended), at.clone())?;
         }
-        seen
+        Ok(seen)
     }
 
     /// Adds the server's version, as `kubectl version` prints it.

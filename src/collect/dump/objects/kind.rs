@@ -202,7 +202,7 @@ pub(super) fn identify(request: &DumpRequest, parts: &Parts<'_>, type_meta: &Typ
         return if is_core && told.is_none_or(|told| told.trim().eq_ignore_ascii_case(kind.name())) {
             seen
         } else {
-            Seen::Misplaced(misnamed(seen, told, api_version))
+            misplaced_or_shapeless(misnamed(seen, told, api_version))
         };
     }
     // Without its fields, only a name shows that a misspelt Node or Pod is one.
@@ -210,12 +210,11 @@ pub(super) fn identify(request: &DumpRequest, parts: &Parts<'_>, type_meta: &Typ
         told.is_some_and(|told| item_kind(told.trim().trim_end_matches(['s', 'S'])) == kind.name())
     };
     if let Some(kind) = [Kind::Node, Kind::Pod].into_iter().find(named) {
-        let found = misnamed(read_as(kind, request, parts, type_meta), told, api_version);
-        return if found.is_empty() {
-            Seen::Shapeless
-        } else {
-            Seen::Misplaced(found)
-        };
+        return misplaced_or_shapeless(misnamed(
+            read_as(kind, request, parts, type_meta),
+            told,
+            api_version,
+        ));
     }
     match told {
         Some("Status") if parts.is_success() => Seen::Other,
@@ -226,7 +225,18 @@ pub(super) fn identify(request: &DumpRequest, parts: &Parts<'_>, type_meta: &Typ
         None | Some("WatchEvent") => Seen::Shapeless,
         // A list without items.
         Some(kind) if item_kind(kind).is_empty() => Seen::Shapeless,
+        // These may have the keys of a Node or a Pod. In any other kind of v1, such keys show that the kind is damaged.
+        Some("ConfigMap" | "Secret" | "PodTemplate" | "ReplicationController") => Seen::Other,
+        Some(_) if is_core => Seen::Shapeless,
         Some(_) => Seen::Other,
+    }
+}
+
+fn misplaced_or_shapeless(found: Misplaced) -> Seen {
+    if found.is_empty() {
+        Seen::Shapeless
+    } else {
+        Seen::Misplaced(found)
     }
 }
 

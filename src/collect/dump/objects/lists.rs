@@ -35,7 +35,7 @@ impl ObjectCollector<'_> {
         undecided: &mut Undecided,
         at: At,
     ) -> Result<(), DumpError> {
-        let seen = self.read(parts, text, type_meta);
+        let seen = self.read(parts, text, type_meta, &at)?;
         match &seen {
             Seen::Node(_) | Seen::Broken(Kind::Node, _) => undecided.nodes += 1,
             Seen::Pod(_) | Seen::Broken(Kind::Pod, _) => undecided.pods += 1,
@@ -91,6 +91,9 @@ impl ObjectCollector<'_> {
                 // The items of a custom resource only looked like Nodes or Pods.
                 None if is_custom(api_version) => return Ok(()),
                 None => {
+                    for (kind, broken) in Kind::ALL.into_iter().zip(undecided.broken) {
+                        self.broken(kind, broken);
+                    }
                     return undecided.seen.into_iter().try_for_each(|(seen, at)| {
                         self.take(Seen::Misplaced(kind::misnamed(seen, Some(kind), api_version)), at)
                     });

@@ -72,17 +72,24 @@ struct Outline {
     name: Option<String>,
     kubelet_version: Option<String>,
     node_info: Option<IgnoredAny>,
+    #[serde(alias = "Status")]
+    status: Option<IgnoredAny>,
 }
 
 /// The gap for an object that has the values of a Node or a Pod, but not under their keys.
-fn misspelt(text: &str, depth: usize) -> Misplaced {
-    let outline: Outline = serde_json::from_str(text).unwrap_or_default();
+fn misspelt(key: &str, text: &str, depth: usize) -> Misplaced {
+    let outline = serde_json::from_str::<Outline>(text).ok();
+    // Its name may be what is damaged.
+    let is_object = outline
+        .as_ref()
+        .is_none_or(|it| it.metadata.is_some() || it.status.is_some());
+    let outline = outline.unwrap_or_default();
     let is_fragment = depth == 0 && (outline.kubelet_version.is_some() || outline.node_info.is_some());
-    let name = outline.metadata.and_then(|metadata| metadata.name);
     // A workload has the keys of a Pod in its template.
-    if !is_fragment && (name.is_none() || has(text, "\"template\"")) {
+    if !is_fragment && (!is_object || key == "template" || has(text, "\"template\"")) {
         return Vec::new();
     }
+    let name = outline.metadata.and_then(|metadata| metadata.name);
     let (kind, detail) = if has_text(text, "\"kubeletVersion\"") {
         (Kind::Node, "kubeletVersion is not under status.nodeInfo")
     } else if has_text(text, "\"nodeName\"") || has_text(text, "\"containerID\"") {
@@ -103,9 +110,20 @@ fn misspelt(text: &str, depth: usize) -> Misplaced {
 pub(super) fn search(request: &DumpRequest, key: &str, text: &str, depth: usize) -> Misplaced {
     let found = inside(request, key, text, depth);
     if found.is_empty() {
-        misspelt(text, depth)
+        misspelt(key, text, depth)
     } else {
         found
+    }
+}
+
+/// The Nodes and Pods inside a Node or a Pod. In YAML, a document that was appended without `---` becomes a part of the
+/// one before it, at the depth of its indentation.
+pub(super) fn appended(request: &DumpRequest, parts: &Parts<'_>, text: &str) -> Misplaced {
+    let names = memchr::memmem::find_iter(text.as_bytes(), b"\"metadata\"");
+    if names.count() > 1 && (parts.looks_like_node() || parts.looks_like_pod()) {
+        inside(request, "", text, 0)
+    } else {
+        Vec::new()
     }
 }
 
@@ -139,11 +157,16 @@ pub(super) fn member(request: &DumpRequest, key: &str, text: &str, depth: usize)
             search(request, key, text, depth)
         }
         Some(Seen::Broken(kind, object)) if has_kind && kind.is_judged() => vec![(kind, *object)],
-        Some(seen) => of(
-            seen,
-            "place",
-            &format!("it is inside \"{key}\"; give it alone, or among the items of a List"),
-        ),
+        Some(seen) => {
+            let is_damaged = matches!(seen, Seen::Broken(kind, _) if kind.is_judged());
+            let detail = format!("it is inside \"{key}\"; give it alone, or among the items of a List");
+            let found = of(seen, "place", &detail);
+            if is_damaged && found.is_empty() {
+                search(request, key, text, depth)
+            } else {
+                found
+            }
+        }
     }
 }
 

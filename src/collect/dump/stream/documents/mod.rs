@@ -8,7 +8,7 @@ use serde::de::IgnoredAny;
 use super::excerpt::Excerpt;
 use super::failed_list;
 use super::line_kind::{Line, Root, is_flow_yaml, is_jira_fence, kind_of, member};
-use super::lines::{blank, is_mark, is_stub, is_unended, line, pass_line};
+use super::lines::{blank, is_mark, is_stub, is_unended, line, opens_spec, pass_line};
 use super::node_table::Table;
 use super::signs::Signs;
 use super::yaml::{self, End};
@@ -113,11 +113,12 @@ impl Stream<'_, '_, '_> {
     /// Reads what starts with the current line.
     fn line(&mut self, indent: usize, behind_separator: bool) -> Result<(), DumpError> {
         let (at, is_unended) = (self.buffer.at(0), is_unended(self.buffer)?);
+        let is_announced = behind_separator || opens_spec(self.buffer)?;
         let raw = line(self.buffer)?;
         let plain = without_colours(raw);
         let is_coloured = plain.len() != raw.len();
         let text = &plain.trim_ascii().to_vec()[..];
-        let kind = kind_of(text, behind_separator);
+        let kind = kind_of(text, is_announced);
         if matches!(kind, Line::Text | Line::Mark | Line::Comment) && failed_list::message(text).is_none() {
             let parts = self.table.line(text, &at, is_unended);
             if self.table_parts(parts, &at)? {
