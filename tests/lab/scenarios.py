@@ -67,12 +67,13 @@ def three_control_planes(cluster: Cluster, processes: Processes, operator: Opera
     expect_done("--target", "1.34", "--finish-nodes")
 
 
-def wait_until_managers_lead() -> None:
-    """The managers restart when their kube-apiserver does, and kubeadm refuses to begin until they lead again."""
-    for name in MANAGERS:
-        query = ("kubectl", "--namespace", "kube-system", "get", "lease", name, "--output=jsonpath={.spec.renewTime}")
-        before = run(*query)
-        until(lambda: run(*query) != before, f"{name} renews its lease")
+def wait_until_pods_start() -> None:
+    """kubeadm refuses to begin unless a Job ends in 15 s. After the only kube-apiserver was away, the managers need
+    longer to lead again, and a kubelet to watch again."""
+    web = ("--filename", str(HERE / "web.yaml"))
+    run("kubectl", "apply", *web)
+    run("kubectl", "rollout", "status", "deployment/web")
+    run("kubectl", "delete", "--cascade=foreground", *web)
 
 
 def interrupted_apply(cluster: Cluster, processes: Processes, operator: Operator) -> None:
@@ -100,7 +101,7 @@ def interrupted_apply(cluster: Cluster, processes: Processes, operator: Operator
         processes.expect_true_report()
         finished = [it for it in processes.now() if it.program in MANAGERS and it.release == release]
         expect(not finished, f"the interruption came too late for {finished}")
-        wait_until_managers_lead()
+        wait_until_pods_start()
 
     follow_and_interrupt("1.33")
     follow_and_interrupt("1.34")
