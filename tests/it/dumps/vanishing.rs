@@ -98,6 +98,16 @@ fn an_indented_node_that_was_appended_to_yaml_is_a_gap() {
         assert_eq!(kubelets(&observed).len(), 1, "{text}");
         assert_eq!(gaps(&observed)[0].objects(), ["node/b"], "{text}");
     }
+    let appended: String = b.split_inclusive('\n').flat_map(|line| ["  ", line]).collect();
+    for (api, kind) in [
+        ("v1", "ConfigMap"),
+        ("apps/v1", "Deployment"),
+        ("coordination.k8s.io/v1", "Lease"),
+    ] {
+        let other = json!({"apiVersion": api, "kind": kind, "metadata": {"name": "x"}, "spec": {"a": "b"}});
+        let (observed, _) = read(format!("{}---\n{}{appended}", block(&a), block(&other))).unwrap();
+        assert_eq!(gaps(&observed)[0].objects(), ["node/b"], "{kind}");
+    }
 }
 
 #[test]

@@ -236,9 +236,9 @@ impl<'q> ObjectCollector<'q> {
         let seen = kind::read(self.request, parts, text, list);
         if matches!(seen, Seen::Node(_) | Seen::Pod(_)) {
             self.unpacking.yielded();
-            let appended = misplaced::appended(self.request, parts, text);
-            self.take(Seen::Misplaced(appended), at.clone())?;
         }
+        let appended = misplaced::appended(self.request, parts, text, &seen);
+        self.take(Seen::Misplaced(appended), at.clone())?;
         Ok(seen)
     }
 

@@ -39,7 +39,7 @@ pub(super) enum Seen {
     Misplaced(Misplaced),
     /// An object of another kind.
     Other,
-    /// An object without a kind whose fields show none, or a wrapper of other objects.
+    /// An object whose kind is missing or may be damaged, and whose fields show none, or a wrapper of other objects.
     Shapeless,
 }
 

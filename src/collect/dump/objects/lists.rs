@@ -62,7 +62,7 @@ impl ObjectCollector<'_> {
         Ok(())
     }
 
-    /// Looks at a member that a list or an object should not have.
+    /// Looks for Nodes and Pods in a member of a list other than its items.
     pub(in crate::collect::dump) fn odd_member(
         &mut self,
         key: &str,

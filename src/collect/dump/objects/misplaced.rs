@@ -64,7 +64,7 @@ pub(super) fn of(seen: Seen, member: &str, detail: &str) -> Misplaced {
     vec![(kind, object)]
 }
 
-/// The keys that name an object, and those that are at its top only in a fragment or an extract of one.
+/// The keys that show and name an object, and those that are at its top only in a fragment or an extract of one.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 struct Outline {
@@ -116,15 +116,22 @@ pub(super) fn search(request: &DumpRequest, key: &str, text: &str, depth: usize)
     }
 }
 
-/// The Nodes and Pods inside a Node or a Pod. In YAML, a document that was appended without `---` becomes a part of the
-/// one before it, at the depth of its indentation.
-pub(super) fn appended(request: &DumpRequest, parts: &Parts<'_>, text: &str) -> Misplaced {
-    let names = memchr::memmem::find_iter(text.as_bytes(), b"\"metadata\"");
-    if names.count() > 1 && (parts.looks_like_node() || parts.looks_like_pod()) {
-        inside(request, "", text, 0)
-    } else {
-        Vec::new()
+/// The Nodes and Pods inside an object that is not searched otherwise. In YAML, a document that was appended without
+/// `---` becomes a part of the one before it, at the depth of its indentation.
+pub(super) fn appended(request: &DumpRequest, parts: &Parts<'_>, text: &str, seen: &Seen) -> Misplaced {
+    let is_judged = match seen {
+        Seen::Node(_) | Seen::Pod(_) if parts.looks_like_node() || parts.looks_like_pod() => true,
+        Seen::Lease(_) | Seen::K0s(_) | Seen::Operator(_) => false,
+        Seen::Other if !kind::is_custom(parts.api_version.as_deref()) => false,
+        _ => return Vec::new(),
+    };
+    if memchr::memmem::find_iter(text.as_bytes(), b"\"metadata\"").count() < 2 {
+        return Vec::new();
     }
+    let mut found = inside(request, "", text, 0);
+    // Other kinds may have a Pod as their template.
+    found.retain(|(kind, _)| is_judged || *kind == Kind::Node);
+    found
 }
 
 /// The Nodes and Pods at any depth inside a value.
