@@ -235,7 +235,7 @@ pub fn remediation(risk: &Risk) -> String {
             before this step. After it, Karpenter neither adds nor replaces a node of that class, spot nodes included. \
             A class that names an AMI by its id, and not by an alias, is not affected."
             .to_owned(),
-        Evidence::EtcdPatch { etcd, needed, chosen_by, .. } => etcd_remedy(etcd, needed, *chosen_by),
+        Evidence::EtcdPatch { etcd, release, needed, chosen_by } => etcd_remedy(etcd, release, needed, *chosen_by),
         Evidence::TalosEnds { talos, last, .. } => {
             let next = talos.minor.unwrap_or_default().saturating_add(1);
             format!(
@@ -303,7 +303,7 @@ pub fn remediation(risk: &Risk) -> String {
     }
 }
 
-fn etcd_remedy(etcd: &EtcdUpgrade, needed: &str, chosen_by: Option<&str>) -> String {
+fn etcd_remedy(etcd: &EtcdUpgrade, release: &str, needed: &str, chosen_by: Option<&str>) -> String {
     let patch = etcd.needs;
     if let Some(platform) = chosen_by {
         return format!(
@@ -314,8 +314,14 @@ fn etcd_remedy(etcd: &EtcdUpgrade, needed: &str, chosen_by: Option<&str>) -> Str
     let trap = etcd.backported.map(|(minor, _)| {
         format!(" Do not take the latest patch of 1.{minor} in its place: that has the next minor version of etcd already.")
     });
+    // A target's suffix is never compared, so a server that lacks only the build would be reported as done.
+    let how = if release.split('+').next() == needed.split('+').next() {
+        format!("install it by hand on those at {release}, because another build of a patch gets no steps")
+    } else {
+        format!("--target {needed} plans that")
+    };
     format!(
-        "First upgrade every server to {needed}, which has etcd {patch} or newer: --target {needed} plans that.{}",
+        "First upgrade every server to {needed}, which has etcd {patch} or newer: {how}.{}",
         trap.unwrap_or_default()
     )
 }
