@@ -11,9 +11,9 @@ use crate::inventory::Node;
 pub(crate) struct Manager {
     /// Unique: equality and hashing use only this.
     pub(crate) name: &'static str,
-    /// Its nodes are those for which all of this holds.
+    /// A node belongs to this manager if all of these conditions hold.
     pub(crate) nodes: &'static [Is],
-    /// The nodes that it can only upgrade together.
+    /// The nodes that the manager can only upgrade together.
     pub(crate) group: Group,
     /// Whether one image is set for a whole pool, although single nodes are replaced.
     pub(crate) has_one_image: bool,
@@ -21,14 +21,14 @@ pub(crate) struct Manager {
     /// Whether an upgraded node gets the control plane's version, whatever the step asks for.
     pub(crate) takes_latest: bool,
     pub(crate) keeps: Keeps,
-    /// Whether it makes and removes pools by itself, so that no wait may name one.
+    /// Whether the manager makes and removes pools by itself, so that no wait may name one.
     pub(crate) makes_pools: bool,
     pub(crate) upgrade: &'static Row,
     /// Another row for a step to the control plane's minor.
     pub(crate) to_control_plane: Option<&'static Row>,
     /// The row for a pool whose image ends, if a pool cannot change its kind of image.
     pub(crate) new_pool: Option<&'static Row>,
-    /// The row for a control-plane node, if that has its own. Such a node is upgraded with the control plane.
+    /// A separate row for a control-plane node. Such a node is upgraded with the control plane.
     pub(crate) server: Option<&'static Row>,
     pub(crate) back: Back,
     /// How long a wait for its nodes lasts at least, if the default is too short.
@@ -41,7 +41,7 @@ pub(crate) struct Manager {
     pub(crate) if_labelled: Option<(&'static str, &'static str)>,
     /// An instruction for each control plane step that concerns its nodes. `{NAME}`, the manager's name, expands to its pools.
     pub(crate) with_control_plane: Option<&'static str>,
-    /// A sentence for the check of the add-ons, if it runs as one.
+    /// A sentence for the check of the add-ons, if the manager is itself an add-on.
     pub(crate) as_add_on: Option<&'static str>,
     /// What the operator makes sure of before an upgrade, if the cluster has such nodes.
     pub(crate) before: &'static [&'static str],
@@ -128,7 +128,7 @@ pub(crate) enum Group {
     None,
     /// In the first of these labels.
     Label(&'static [&'static str]),
-    /// It is the node's [`Owner`], or else its pool.
+    /// The group is the node's [`Owner`], or else its pool.
     Owner,
 }
 
@@ -138,7 +138,8 @@ pub(crate) enum Follows {
     Never,
     /// That depends on settings or on a schedule that the cluster does not show.
     Maybe,
-    /// A pool at the control plane's minor does, unless it has a version of its own. A pool that is behind has one.
+    /// A pool follows unless it has a version of its own. A pool behind the control plane is taken to have one, so
+    /// after the control plane has moved, a pool counts as following only once one of its nodes has moved too.
     IfLevel,
     Always,
 }

@@ -186,7 +186,7 @@ pub(crate) enum Sign {
 /// A value that the operator gives.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Asked {
-    /// Its name in braces in a row.
+    /// A command refers to the value as `{word}`.
     pub(crate) word: &'static str,
     /// The shell variable that takes its place.
     pub(crate) variable: &'static str,
