@@ -23,6 +23,12 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
+//! [`Snapshot::from_paths`] reads saved clusters as `-f` does, and [`Format::Runbook`] writes the checklist. Read a
+//! snapshot with the options that you will judge it with, because it keeps only the labels that they need.
+//!
+//! A refused read is no [`Error`]: it is in [`Report::not_assessed`], and if it was required the verdict is not ready.
+//! A program that compiles with one release compiles with every later one.
+//!
 //! The feature `live` (default) reads live clusters, `tui` (default) is the full screen, and `server` the gate server
 //! and the agent. Without `live` no dependency can open a connection.
 //!
@@ -82,8 +88,3 @@ pub use render::{Format, Style};
 pub use report::{Judgement, Report, Severity, Verdict};
 #[doc(inline)]
 pub use risks::Risk;
-
-/// The example of the manual runs as a test.
-#[cfg(doctest)]
-#[doc = include_str!("../docs/library.md")]
-struct Manual;

@@ -80,8 +80,23 @@ pub(crate) fn platform(name: &str, style: &Style, out: &mut dyn Write) -> io::Re
         labelled(theme, "rollback", &way.to_string(), out)?;
         writeln!(out, "{:LABEL$}{} ({})", "source", way.source, way.date)?;
     }
+    if spec.is_some_and(|spec| spec.has_control_nodes) {
+        labelled(theme, "reads", K0S_CONTROLLERS, out)?;
+        for command in K0S_LISTS {
+            writeln!(out, "{:LABEL$}{command}", "")?;
+        }
+    }
     Ok(())
 }
+
+const K0S_CONTROLLERS: &str = "A controller without a Node or a pod counts as a kube-apiserver if its ControlNode has a \
+    version (from k0s 1.30.11, 1.31.7 and 1.32.3) and its Lease is live. Otherwise the report says that it is not seen, \
+    and the verdict does not change. The rights are in plugin-manifest/rbac-k0s.yaml in the repository. For a dump, add \
+    both lists:";
+const K0S_LISTS: [&str; 2] = [
+    "kubectl get controlnodes -o json > controlnodes.json",
+    "kubectl get leases -n kube-node-lease -o json > k0s-leases.json",
+];
 
 /// A limit of a platform in words.
 pub fn platform_limit(row: &table::Row) -> String {

@@ -16,7 +16,9 @@ pub(super) static CHECK: Check = Check {
            does (by its operating system or kernel). On ACK the label already stops the control plane upgrade to 1.35, and \
            on kubeadm a control-plane host whose kubelet runs 1.34.",
     why: "From 1.35 a kubelet does not start on cgroup v1 unless failCgroupV1 is set to false. A Node does not report \
-          its cgroup version, and a boot option can change the default of any system.",
+          its cgroup version, and a boot option can change the default of any system. The default is v1 on Amazon Linux 2, \
+          Debian up to 10, Fedora up to 30, Ubuntu up to 21.04, Red Hat Enterprise Linux and its rebuilds up to 8, SUSE \
+          Linux Enterprise Server up to 15 SP5, and any kernel below 4.15.",
     remedy: "Run 'stat -fc %T /sys/fs/cgroup/' on the node. If it prints tmpfs, move the node to cgroup v2 first.",
     sources: || {
         let installers = platforms::ALL

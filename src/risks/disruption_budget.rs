@@ -10,12 +10,15 @@ use crate::plan::steps::{Step, StepKind};
 pub(super) static CHECK: Check = Check {
     key: "drain/disruption-budget",
     what: "A pod on a node that the plan drains has a PodDisruptionBudget that allows no disruption, or has two \
-           budgets. Checked on a live cluster with --check-drains, and for -o runbook.",
+           budgets. Checked on a live cluster with --check-drains, and for -o runbook. Pods are listed for at most 50 such \
+           budgets and 50 such namespaces.",
     why: "The API server refuses to evict the pod. kubectl drain then waits until the budget allows a disruption, and \
           fails on a pod with two budgets. Managed pools do not wait for long: GKE deletes the pod by force after 60 \
           minutes, an EKS node group update fails after 15, and an AKS upgrade by default after 30.",
     remedy: "Add replicas or repair the pods that are not ready, and give each pod one budget. Longhorn and \
-             CloudNativePG release their budgets by themselves when that is safe.",
+             CloudNativePG release their budgets by themselves when that is safe, so do not change those. Longhorn holds a \
+             node with an attached volume or the last healthy replica of one, and CloudNativePG a primary without a ready \
+             replica.",
     sources: || vec![SOURCE, EVICTION, LONGHORN, CLOUD_NATIVE_PG, GKE, EKS, AKS],
     find,
 };

@@ -8,8 +8,9 @@ use crate::platforms::{self, EmbeddedEtcd, EtcdUpgrade};
 pub(super) static CHECK: Check = Check {
     key: "control-plane/etcd-patch",
     what: "A step of RKE2 or k3s brings the next minor version of etcd, and a server with the role etcd does not run the \
-           release that must come first. etcd 3.6 comes with 1.34 and with late patches of 1.33, and needs \
-           v1.33.7+rke2r3 or v1.33.7+k3s3, or the same builds of v1.32.11. etcd 3.7 comes with 1.37, and needs v1.36.2.",
+           release that must come first. etcd 3.6 comes with 1.34 and with late patches of 1.33 (reported from \
+           1.33.11), and needs v1.33.7+rke2r3 or v1.33.7+k3s3, or the same builds of v1.32.11. etcd 3.7 comes with 1.37, \
+           and needs v1.36.2.",
     why: "Unless every member has run 3.5.26 before 3.6, members that were removed long ago can come back, and etcd \
           loses its quorum. That happens only where members were ever replaced, which a cluster does not show. Members \
           older than 3.6.11 may not be compatible with a rolling upgrade to 3.7.",

@@ -13,7 +13,7 @@ pub(super) static CHECK: Check = Check {
     key: "node-image/last-minor",
     what: "A step takes a node beyond the last minor version of its image: Amazon Linux 2 on EKS (1.32); on AKS Windows \
            Server 2019 (1.32) and 2022 (1.36), and the OS SKUs Ubuntu2204 and AzureLinux3 (1.36) and Ubuntu2404 \
-           (1.38); Talos 1.N (Kubernetes 1.N+23).",
+           (1.38); Talos 1.N (Kubernetes 1.N+23; certain for Talos 1.2 to 1.15).",
     why: "The platform has no image for that minor version and refuses the node upgrade. Karpenter adds no Amazon \
           Linux 2 node once the control plane runs 1.33. talosctl refuses the control plane upgrade while a \
           control-plane node runs too old a release; it checks the workers only when it upgrades kubelets too.",

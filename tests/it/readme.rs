@@ -150,9 +150,9 @@ fn sources(platform: &Platform) -> String {
 }
 
 #[test]
-fn the_pages_show_what_is_so() {
-    // The output in wait.md is of a cluster that changes; tests/cluster checks it.
-    for page in pages().filter(|page| page != "docs/wait.md") {
+fn the_outputs_and_tables_of_the_pages_are_those_of_the_program() {
+    // The one output in runbook.md is of a cluster that changes; tests/cluster checks it.
+    for page in pages().filter(|page| page != "docs/runbook.md") {
         let text = std::fs::read_to_string(path(&page)).unwrap();
         let made = with_outputs(&text);
         // Other tests may be writing their sections of a page.
@@ -167,23 +167,21 @@ fn the_pages_show_what_is_so() {
 }
 
 #[test]
-fn the_waiver_files_of_the_pages_are_read() {
-    for page in ["docs/pipelines.md", "docs/risks.md"] {
-        let text = std::fs::read_to_string(path(page)).unwrap();
-        let (_, block) = text.split_once("```yaml\n").unwrap();
-        let (waivers, _) = block.split_once("```").unwrap();
-        let file = tempfile::NamedTempFile::new().unwrap();
-        std::fs::write(&file, waivers).unwrap();
-        let name = file.path().to_str().unwrap();
-        let ran = skew(["demo", "-o", "json", "--accept", name]);
-        let report: serde_json::Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
-        let accepted = report["accepted"].as_array().unwrap();
-        assert_eq!(accepted.len(), waivers.matches("- key:").count(), "{page}");
-        assert!(
-            accepted.iter().all(|it| it["until"] == "2027-03-31"),
-            "{accepted:?}"
-        );
-    }
+fn the_waiver_file_of_the_manual_is_read() {
+    let text = std::fs::read_to_string(path("docs/pipelines.md")).unwrap();
+    let (_, block) = text.split_once("```yaml\n").unwrap();
+    let (waivers, _) = block.split_once("```").unwrap();
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, waivers).unwrap();
+    let name = file.path().to_str().unwrap();
+    let ran = skew(["demo", "-o", "json", "--accept", name]);
+    let report: serde_json::Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
+    let accepted = report["accepted"].as_array().unwrap();
+    assert_eq!(accepted.len(), waivers.matches("- key:").count());
+    assert!(
+        accepted.iter().all(|it| it["until"] == "2027-03-31"),
+        "{accepted:?}"
+    );
 }
 
 #[test]
@@ -237,7 +235,14 @@ fn anchor(line: &str) -> Option<String> {
 
 #[test]
 fn every_link_leads_to_a_file_and_its_heading() {
-    let others = ["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"].map(str::to_owned);
+    let others = [
+        "README.md",
+        "CHANGELOG.md",
+        "CONTRIBUTING.md",
+        "SECURITY.md",
+        "krew/README.md",
+    ]
+    .map(str::to_owned);
     for document in &pages().chain(others).collect::<Vec<_>>() {
         let text = std::fs::read_to_string(path(document)).unwrap();
         let folder = path(document).parent().unwrap().to_owned();

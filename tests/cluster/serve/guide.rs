@@ -62,6 +62,8 @@ fn the_commands_of_the_page_lead_to_a_ready_resource_and_a_gate_that_answers() {
     };
 
     let page = fs::read_to_string(repository().join("docs/server.md")).unwrap();
+    // Building the image needs a container engine and a registry.
+    let (page, _) = page.split_once("\n## The image\n").unwrap();
     let blocks = page
         .split("```sh\n")
         .skip(1)

@@ -3,7 +3,6 @@
 use serde_json::{Value, json};
 
 use crate::server::control_planes::SINGLE;
-use crate::server::manual::commands;
 use crate::support::objects::{Object, bind, cluster_operator_definition, grant, node};
 use crate::support::outcome::Program;
 use crate::support::report::Report;
@@ -84,10 +83,14 @@ fn a_forgotten_controller_is_in_the_spread_and_in_the_path() {
 }
 
 #[test]
-fn the_dump_of_the_manual_shows_the_controllers() {
+fn the_dump_that_explain_describes_shows_the_controllers() {
     let cluster = SINGLE.scenario(k0s("11:59:50"));
     let folder = tempfile::tempdir().unwrap();
-    let lists = commands(include_str!("../../../docs/rules.md")).join(" && ");
+    let page = Program::skew_alone().args(["explain", "k0s"]).run().success();
+    let lists = page
+        .lines()
+        .filter(|line| line.trim().starts_with("kubectl get "));
+    let lists = lists.collect::<Vec<_>>().join(" && ");
     let line = format!(
         "cd '{}' && kubectl get nodes -o json > nodes.json && {lists} && kubectl skew -f . -o json",
         folder.path().display()

@@ -11,8 +11,8 @@ use crate::support::servers::repository;
 use crate::support::{ControlPlane, Server};
 
 /// Pages whose commands need more than a cluster, and run elsewhere: `serve/guide.rs` follows the page of the server,
-/// `k0s.rs` has the dump of the rules' page, and `tests/install` and `krew/test` install.
-const ELSEWHERE: [&str; 3] = ["server.md", "rules.md", "install.md"];
+/// and `tests/install` and `krew/test` install.
+const ELSEWHERE: [&str; 2] = ["server.md", "install.md"];
 
 /// Makes the files that the examples name, and stands in for Terraform with a plan that keeps the version.
 const SURROUNDINGS: &str = r#"
@@ -23,7 +23,7 @@ set -o pipefail
 "#;
 
 /// The commands in the `sh` blocks of a page. A block that sets options of the shell is one script.
-pub(super) fn commands(page: &str) -> Vec<String> {
+fn commands(page: &str) -> Vec<String> {
     let mut commands = Vec::new();
     for rest in page.split("\n```sh\n").skip(1) {
         let block = rest.split("```").next().unwrap();
@@ -104,7 +104,7 @@ fn every_command_of_the_manual_runs_as_printed() {
 
 #[test]
 fn the_wait_of_the_manual_prints_what_the_page_shows() {
-    let page = include_str!("../../../docs/wait.md");
+    let page = include_str!("../../../docs/runbook.md");
     let (_, block) = page.split_once("```console\n$ kubectl ").unwrap();
     let (words, shown) = block.split("```").next().unwrap().split_once('\n').unwrap();
     let names = ["gpu-1", "gpu-2"];

@@ -80,6 +80,8 @@ fn t_is_the_target_and_flags_of_other_tools_point_to_ours() {
 fn explain_knows_platforms_and_its_policy_file_can_be_used() {
     let gke = skew(["explain", "gke"]).stdout;
     assert!(gke.contains("kubelet at most 2 behind kube-apiserver"), "{gke}");
+    assert!(!gke.contains("ControlNode"), "{gke}");
+    assert!(skew(["explain", "k0s"]).stdout.contains("ControlNode"));
     assert!(skew(["explain", "EKS"]).stdout.contains("within 7 days"));
     assert!(skew(["explain", "talos"]).stdout.contains("upstream's apply"));
 
