@@ -6,7 +6,9 @@ use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::read_gap::{ReadFault, ReadGap, Resource};
 use kubectl_skew::inventory::version::Minor;
 use kubectl_skew::inventory::{Inventory, KubeProxy, Kubelet, Node, ProxyUnit, Unread, VirtualNode};
-use kubectl_skew::plan::steps::{Cause, Held, NoPlan, Plan, Planned, Reason, Remaining, StepKind, StepNote};
+use kubectl_skew::plan::steps::{
+    Cause, Held, NoPlan, Plan, Planned, Reason, Remaining, StepKind, StepNote, Way,
+};
 use kubectl_skew::plan::{PlanOptions, check, plan};
 use kubectl_skew::policy::platforms::{self, PolicyChoice};
 use kubectl_skew::policy::rules::{self, Rule};
@@ -55,6 +57,26 @@ fn the_yearly_catch_up_is_three_hops_and_no_roll_before_the_target() {
     assert_eq!(made.optional, ["a", "b"]);
     assert_eq!(made.obstacle, None);
     assert_eq!(made.steps[0].reason, Reason::Target { target: m(37) });
+}
+
+#[test]
+fn a_plan_gives_the_windows_and_node_upgrades_of_the_other_plans() {
+    let made = upstream(&cluster(34, vec![node("a", 31), node("b", 34)]), 36);
+    let prices = made
+        .alternatives
+        .iter()
+        .map(|it| (it.way, it.windows, it.node_rolls));
+    assert_eq!(
+        prices.collect::<Vec<_>>(),
+        [
+            // Node a goes to 1.34 before the first hop.
+            (Way::Least, 1, 1),
+            // Node a goes to 1.32 and to 1.33 in that window.
+            (Way::NodeStepOne, 1, 2),
+            // Node a goes to 1.34, and both nodes to 1.36 after the last hop.
+            (Way::FinishNodes, 2, 3),
+        ]
+    );
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! kubeadm's procedure, and the checks before the start that hosts of the operator's own need. `tests/lab` follows
 //! these runbooks on real clusters.
 
-use super::clusters::{Cluster, MANAGED, Node, Page, all_runbooks, cluster, node, of};
+use super::clusters::{Cluster, MANAGED, Node, Page, all_runbooks, cluster, node, of, run};
 
 const OLD: &str = "v1.33.4";
 const NEW: &str = "v1.34.3";
@@ -88,6 +88,21 @@ fn upgrade_node_comes_only_after_an_apply_of_the_same_runbook() {
         wanted.extend(others.iter().map(|host| format!("ssh {host} node")));
         assert_eq!(upgrades(&page), wanted, "{}", page.0);
     }
+}
+
+#[test]
+fn apply_runs_on_a_host_whose_kube_apiserver_was_seen() {
+    let mut dump = hosts(2, &[]).dump();
+    let items = dump["items"].as_array_mut().unwrap();
+    items.retain(|it| it["metadata"]["name"] != "kube-apiserver-cp-1");
+    let ran = run(&dump, OLD, ["--target", "1.34.3", "-o", "runbook"]);
+    let page = Page(String::from_utf8(ran.stdout).unwrap());
+    assert_eq!(
+        upgrades(&page),
+        ["ssh cp-2 apply v1.34.3 --yes", "ssh cp-1 node"],
+        "{}",
+        page.0
+    );
 }
 
 #[test]

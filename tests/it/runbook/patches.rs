@@ -143,6 +143,22 @@ fn a_command_for_the_cluster_or_a_pool_takes_the_highest_patch_that_runs_there()
 }
 
 #[test]
+fn a_newer_node_raises_the_patch_of_the_control_plane_only_if_the_node_follows_it() {
+    for (label, installed) in [
+        ("karpenter.sh/nodepool", "1.34.12"),
+        ("kubernetes.azure.com/agentpool", "1.34.9"),
+    ] {
+        let newer = node("a-1", "v1.34.12")
+            .label("kubernetes.azure.com/cluster", "MC_x")
+            .label(label, "a");
+        cluster("v1.34.3", [newer])
+            .runbook("--target 1.34.9")
+            .step(1)
+            .has(&format!("--kubernetes-version {installed}"));
+    }
+}
+
+#[test]
 fn a_patch_with_a_higher_minor_is_the_version_of_the_steps_to_that_minor() {
     let page = of("gke").runbook("--target 1.36.2-gke.200 --finish-nodes");
     page.has_in_order(&[
