@@ -42,7 +42,7 @@ pub(super) struct Signs {
     /// The last names, and the first with a namespace, since the last `metadata`.
     names: Vec<String>,
     pod: Option<(String, String)>,
-    /// Whether the last line ended with the key `containerStatuses`.
+    /// Whether the last key was `containerStatuses`, and its value has not begun.
     awaits_item: bool,
     versions: VersionTable,
     /// The last `apiVersion` and `kind`, and whether they said that the last `metadata` is a Pod's.
@@ -110,7 +110,8 @@ impl Signs {
             }
             for line in unquoted(raw).split(|byte| *byte == b'\n') {
                 let line = line.trim_ascii();
-                if !line.is_empty() && std::mem::take(&mut self.awaits_item) && is_item(line) {
+                if self.awaits_item && is_item(line) {
+                    self.awaits_item = false;
                     found.push(Sign::Pod(self.pod.take()));
                 }
                 found.extend(members(line).filter_map(|(key, value)| self.member(key, value)));
@@ -123,6 +124,7 @@ impl Signs {
 
     /// Takes a key, and what follows it on its line.
     fn member(&mut self, key: &[u8], value: &[u8]) -> Option<Sign> {
+        self.awaits_item = false;
         match key {
             b"apiVersion" => self.api_version = word(value),
             b"kind" => self.kind = word(value),
@@ -152,6 +154,8 @@ impl Signs {
             }
             b"containerStatuses" => match value {
                 [] => self.awaits_item = true,
+                // YAML that ends after the key.
+                _ if self.pod.is_some() && word(value) == "null" => return Some(Sign::Pod(self.pod.take())),
                 [b'[', items @ ..] if !items.starts_with(b"]") => return Some(Sign::Pod(self.pod.take())),
                 _ => {}
             },
@@ -265,6 +269,8 @@ mod tests {
             r#"{"containerStatuses": {"type": "array"}, "f:containerStatuses": {}}"#,
             r#"Mar 01 10:00:00 a kubelet[7]: failed to patch "{\"containerStatuses\":[{}]}""#,
             r#"{"level":"info","msg":"{\"kubeletVersion\":\"v1.30.1\"}"}"#,
+            "Look at containerStatuses:\n```\nkubectl get pods\n```\nThen:\n- drain",
+            r#"{"show": {"containerStatuses": null}}"#,
             "All nodes are Ready on v1.30.1.",
         ] {
             assert_eq!(of(text.as_bytes()), [], "{text}");

@@ -5,7 +5,7 @@ use std::fmt;
 
 use bytes::Bytes;
 use serde::Deserialize;
-use serde::de::{DeserializeOwned, Deserializer, IgnoredAny, SeqAccess, Visitor};
+use serde::de::{DeserializeOwned, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde_json::value::RawValue;
 
 use super::objects::{ListMeta, Status, VersionInfo};
@@ -72,18 +72,6 @@ pub struct Parts<'a> {
     has_major: bool,
 }
 
-/// The keys of a member that show what an object without a kind is.
-#[derive(Clone, Copy, Debug, Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-struct KindHints {
-    #[serde(deserialize_with = "is_there")]
-    node_info: bool,
-    #[serde(deserialize_with = "is_there")]
-    containers: bool,
-    #[serde(deserialize_with = "is_there")]
-    git_version: bool,
-}
-
 impl<'a> Parts<'a> {
     /// Takes an object apart.
     pub fn of(text: &'a str) -> Result<Self, serde_json::Error> {
@@ -103,7 +91,7 @@ impl<'a> Parts<'a> {
     /// `info`, where it is an answer of `/version`.
     pub fn info_version(&self) -> Option<&'a str> {
         self.info
-            .filter(|info| shape(Some(info)).git_version)
+            .filter(|info| has_key(Some(info), "gitVersion"))
             .map(RawValue::get)
     }
 
@@ -119,12 +107,12 @@ impl<'a> Parts<'a> {
 
     /// Whether its form is a Node's.
     pub fn looks_like_node(&self) -> bool {
-        shape(self.status).node_info
+        has_key(self.status, "nodeInfo")
     }
 
     /// Whether its form is a Pod's.
     pub fn looks_like_pod(&self) -> bool {
-        shape(self.spec).containers
+        has_key(self.spec, "containers")
     }
 
     /// What is read of it, once it is known what it is.
@@ -163,11 +151,27 @@ pub(crate) fn members(text: &str) -> Result<Members<&str>, Box<UnreadableObject>
         .map_err(|error| undecodable(&cause(&error)))
 }
 
-/// What a member's own keys show; a member of another type than an object shows nothing.
-fn shape(member: Option<&RawValue>) -> KindHints {
-    member
-        .and_then(|member| serde_json::from_str(member.get()).ok())
-        .unwrap_or_default()
+/// Whether a member is an object with this key. A derived struct would refuse a key that is there twice.
+fn has_key(member: Option<&RawValue>, key: &str) -> bool {
+    struct Finder<'k>(&'k str);
+
+    impl<'de> Visitor<'de> for Finder<'_> {
+        type Value = bool;
+
+        fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+            formatter.write_str("an object")
+        }
+
+        fn visit_map<A: MapAccess<'de>>(self, mut members: A) -> Result<bool, A::Error> {
+            let mut is_found = false;
+            while let Some((key, IgnoredAny)) = members.next_entry::<String, _>()? {
+                is_found |= key == self.0;
+            }
+            Ok(is_found)
+        }
+    }
+
+    member.is_some_and(|member| member.deserialize_map(Finder(key)).unwrap_or(false))
 }
 
 /// A text that is not empty.

@@ -144,6 +144,40 @@ fn damage_to_the_name_or_the_list_hides_no_other_damage() {
     }
 }
 
+#[test]
+fn no_repeated_or_stray_line_hides_an_object_that_is_misspelt_wrapped_or_quoted() {
+    let a = with_kind("Node", &node("a", "v1.36.2"));
+    let yaml = |value: Value| serde_saphyr::to_string(&value).unwrap();
+    for (kind, object) in [
+        ("Node", node("b", "v1.30.0")),
+        ("Pod", proxy("p", "a", "v1.30.0")),
+    ] {
+        for text in [
+            yaml(value(&format!("{kind}s"), &object)),
+            yaml(json!({"items": [{"data": value(kind, &object)}]})),
+            yaml(value(kind, &object))
+                .split_inclusive('\n')
+                .flat_map(|line| ["> ", line])
+                .collect(),
+        ] {
+            let lines: Vec<&str> = text.split_inclusive('\n').collect();
+            for (at, line) in lines.iter().enumerate() {
+                for added in [line, "```\n", "--More--\n", "E0301 lost\n"] {
+                    let text = format!(
+                        "{a}\n---\n{}{added}{}",
+                        lines[..at].concat(),
+                        lines[at..].concat()
+                    );
+                    let is_lost = read(&text).is_ok_and(|(observed, _)| {
+                        !is_incomplete(&observed) && kubelets(&observed).len() + pods(&observed).len() < 2
+                    });
+                    assert!(!is_lost, "{text}");
+                }
+            }
+        }
+    }
+}
+
 /// Misspells a key, the kind or the API version of an object.
 fn misspell(object: &mut Value, numbers: &mut Numbers) {
     let kind = object["kind"].as_str().unwrap_or("Node").to_owned();
