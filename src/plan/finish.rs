@@ -3,11 +3,15 @@
 //! With kube-apiserver at 1.32 and the platform's kube-proxy at 1.31, the rest of that step takes kube-proxy to 1.32,
 //! and on kubeadm and Talos the managers with it. So the other steps are planned as if kube-proxy ran 1.32 already, and
 //! the rest of the step goes to the first place at which it is legal.
+//!
+//! There may be no such place: with kubelet and kube-proxy at 1.28, neither can go to 1.32 before the other. Then the
+//! other steps are planned for the cluster as it is, which may take more updates of kube-proxy than the least plan.
 
 use super::options::PlanFlags;
 use super::problem::build::Problem;
 use super::problem::groups::DaemonSet;
 use super::steps::{Plan, Reason, Step, StepKind};
+use super::walk;
 use super::write::step::StepWriter;
 use crate::inventory::assumption::{Move, moved};
 use crate::inventory::component::Component;
@@ -15,11 +19,11 @@ use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Workload};
 use crate::platforms::Spec;
 
-/// `None` if there is no such rest, or no legal place for it. `plan_for` plans for the cluster with kube-proxy updated.
+/// `None` if there is no such rest, or no legal place for it.
 pub(super) fn plan(
     (inventory, problem): (&Inventory, &Problem),
     (target, options): (Minor, &PlanFlags),
-    plan_for: impl FnOnce(&Inventory) -> Option<Plan>,
+    plan_for: impl Fn(&Inventory) -> Option<Plan>,
     is_legal: impl Fn(&Plan) -> bool,
 ) -> Option<Plan> {
     let minor = problem.today.hi;
@@ -36,25 +40,43 @@ pub(super) fn plan(
         return None;
     }
     let workloads: Vec<Workload> = lagging.iter().map(|it| it.workload.clone()).collect();
-    let mut plan = plan_for(&moved(inventory.clone(), [Move::Workloads(&workloads, minor)]))?;
+    let updated = |cluster: Inventory| moved(cluster, [Move::Workloads(&workloads, minor)]);
     let writer = StepWriter::new(inventory, options);
-    let leading = plan
-        .steps
-        .iter()
-        .take_while(|it| it.kind == StepKind::ControlPlane);
-    let mut rest: Vec<Step> = plan.steps.drain(..leading.count()).collect();
-    if is_repeated {
-        let first = rest.first_mut()?;
-        *first = writer.carrying(first.clone(), &lagging);
-    } else {
-        plan.kube_proxy_updates += lagging.len();
-        for daemon_set in lagging {
-            rest.push(writer.update(daemon_set, daemon_set.span?.0, minor, Reason::FinishHop));
+    let with_rest = |mut plan: Plan| {
+        let leading = plan
+            .steps
+            .iter()
+            .take_while(|it| it.kind == StepKind::ControlPlane);
+        let mut rest: Vec<Step> = plan.steps.drain(..leading.count()).collect();
+        if is_repeated {
+            let first = rest.first_mut()?;
+            *first = writer.carrying(first.clone(), &lagging);
+        } else {
+            for daemon_set in &lagging {
+                let moves_it = |step: &&Step| step.workloads.contains(&daemon_set.workload);
+                let from = plan
+                    .steps
+                    .iter()
+                    .rfind(moves_it)
+                    .map_or(daemon_set.span?.0, |step| step.to);
+                if from < minor {
+                    plan.kube_proxy_updates += 1;
+                    rest.push(writer.update(daemon_set, from, minor, Reason::FinishHop));
+                }
+            }
         }
-    }
-    let before_hop = plan.steps.iter().take_while(|it| !it.kind.moves_apiservers());
-    let mut candidates = (0..=before_hop.count()).map(|place| inserted(plan.clone(), &rest, place));
-    candidates.find(is_legal)
+        let before_hop = plan.steps.iter().take_while(|it| !it.kind.moves_apiservers());
+        let mut candidates = (0..=before_hop.count()).map(|place| inserted(plan.clone(), &rest, place));
+        candidates.find(&is_legal)
+    };
+    with_rest(plan_for(&updated(inventory.clone()))?).or_else(|| {
+        let mut plan = plan_for(inventory)?;
+        if target == minor {
+            // After the rest, no node is below the target because of this kube-proxy.
+            plan.optional = plan_for(&updated(walk::after(inventory.clone(), &plan.steps)))?.optional;
+        }
+        with_rest(plan)
+    })
 }
 
 /// The plan with `rest` after its first `place` steps, and all steps numbered again.

@@ -174,6 +174,25 @@ fn node_groups_whose_nodes_differ() {
 }
 
 #[test]
+fn an_interrupted_kubeadm_upgrade_with_a_kubelet_that_is_out_of_policy() {
+    let worlds = (world(1, 5, 2), 1..=5u16).prop_map(|(mut world, lag)| {
+        (world.hi, world.managers) = (world.lo, vec![world.lo - 1]);
+        world.ways.habit = Some(Habit::MovesKubeProxy);
+        for node in &mut world.nodes {
+            node.server = None;
+        }
+        world
+            .nodes
+            .push(TestNode::new(world.lo - 4, vec![(world.lo - lag, Some(0))]));
+        world
+    });
+    verify(
+        20,
+        worlds.prop_filter("it can be repeated at once", World::repeats_later),
+    );
+}
+
+#[test]
 fn up_to_six_nodes_over_eight_hops() {
     verify(1, world(6, 4, 8));
 }

@@ -292,3 +292,33 @@ fn the_same_question_leads_on_from_any_point_on_a_managed_platform() {
 fn the_same_question_leads_on_from_any_point_on_a_self_managed_platform() {
     on_each(&SELF_MANAGED);
 }
+
+/// Neither the kubelet nor kube-proxy can go to 1.34 before the other, and the repeated command takes kube-proxy there.
+#[test]
+fn the_rest_of_a_control_plane_step_comes_after_a_node_that_is_four_minors_behind() {
+    for platform in ["kubeadm", "talos"] {
+        for (scheduler, target, last) in [
+            (33, "1.34", "controlPlane"),
+            (33, "1.35", "controlPlane"),
+            (34, "1.34", "kubeProxy"),
+        ] {
+            let mut world = World::of(platform, [4, 0]);
+            for unit in &mut world.0 {
+                match unit.component.as_str() {
+                    "kube-proxy" => unit.set((30, 1)),
+                    "kube-scheduler" => unit.set((scheduler, 1)),
+                    _ => {}
+                }
+            }
+            let words = format!("--target {target} --node-step max");
+            let report = world.report(&words);
+            let all = steps(&report);
+            let kinds: Vec<&Value> = all.iter().take(3).map(|step| &step["kind"]).collect();
+            assert_eq!(kinds, ["kubeProxy", "kubelets", last], "{report}");
+            assert_eq!(all[2]["to"], "1.34");
+            assert!(!names(&all[2]["kubeProxyOf"]).is_empty(), "{report}");
+            let screen = finished(world, &report, &words).ask(&format!("{words} --allow-reached"));
+            assert!(screen.starts_with("DONE: "), "{screen}");
+        }
+    }
+}

@@ -565,13 +565,25 @@ impl World {
         state
     }
 
-    /// The state after an interrupted upgrade of kubeadm was repeated, which comes before anything else.
-    fn repeated(&self) -> Option<State> {
+    /// Whether an upgrade of kubeadm has stopped after the apiservers, and before the managers and the DaemonSet.
+    fn is_interrupted(&self) -> bool {
         let start = self.start();
-        let is_kubeadm = self.ways.habit == Some(Habit::MovesKubeProxy);
-        let lags = self.pods(&start, 0).iter().any(|&pod| pod < start.lo);
-        let after = self.act(&start, &Action::Repeat).map(|(state, _)| state);
-        after.filter(|_| is_kubeadm && lags && self.lo == self.hi)
+        self.ways.habit == Some(Habit::MovesKubeProxy)
+            && self.lo == self.hi
+            && self.managers.iter().any(|&manager| manager < self.lo)
+            && self.pods(&start, 0).iter().any(|&pod| pod < start.lo)
+    }
+
+    /// The state after an interrupted upgrade was repeated, which comes before anything else if it is legal there.
+    fn repeated(&self) -> Option<State> {
+        let after = self.act(&self.start(), &Action::Repeat).map(|(state, _)| state);
+        after.filter(|_| self.is_interrupted())
+    }
+
+    /// Whether a kubelet must move before an interrupted upgrade is repeated. [`Self::least`] then pays for every
+    /// update of the DaemonSet, also for the one that the repetition makes.
+    pub(crate) fn repeats_later(&self) -> bool {
+        self.is_interrupted() && self.repeated().is_none()
     }
 
     /// The least cost of all valid ways to the target; `None` if there is none.

@@ -179,6 +179,18 @@ impl World {
         }
     }
 
+    /// Whether the plan is the least for this cluster with its first DaemonSet at the minor of the apiservers.
+    fn is_least_once_updated(&self, plan: &Plan) -> bool {
+        let mut updated = self.clone();
+        let proxies = updated.nodes.iter_mut().flat_map(|node| &mut node.proxies);
+        for proxy in proxies.filter(|proxy| proxy.1 == Some(0)) {
+            proxy.0 = self.lo;
+        }
+        updated
+            .replay(&plan.steps)
+            .is_some_and(|cost| Some(cost) == updated.least())
+    }
+
     /// Makes the plan and compares it with the least work, the check and the replay.
     pub(crate) fn verify(&self) {
         let inventory = self.inventory();
@@ -204,12 +216,27 @@ impl World {
             assert!(obstacle.object.is_some(), "{}", shown());
             return;
         }
-        assert_eq!(self.replay(&made.steps), least, "{}", shown());
-        for drop in 0..made.steps.len() {
+        let cost = self.replay(&made.steps);
+        let repeats_later = self.repeats_later();
+        if repeats_later {
+            let is_least = |cost| cost <= least.unwrap_or(Cost::MAX) || self.is_least_once_updated(&made);
+            assert!(cost.is_some_and(is_least), "{}", shown());
+            let repeats = |step: &Step| step.kind == StepKind::ControlPlane && !step.workloads.is_empty();
+            assert!(
+                made.steps.iter().any(repeats) || !made.remaining.is_empty(),
+                "{}",
+                shown()
+            );
+        } else {
+            assert_eq!(cost, least, "{}", shown());
+        }
+        // An update before the repetition may be one that the repetition would have made.
+        let is_needed = |&at: &usize| !repeats_later || made.steps[at].kind != StepKind::KubeProxy;
+        for drop in (0..made.steps.len()).filter(is_needed) {
             let kept = made.steps.iter().filter(|step| step.number != drop + 1);
             let without = self.replay(kept);
             assert!(
-                without.is_none_or(|without| Some(without) > least),
+                without.is_none_or(|without| Some(without) > cost),
                 "step {}: {}",
                 drop + 1,
                 shown()
