@@ -355,6 +355,7 @@ fn what_is_unread_and_could_match_never_counts_as_done() {
             "kubelet",
         ),
         (vec![b()], "node/b", "pods", "kubelet"),
+        (vec![b()], "kube-proxy", "pods", "kubelet"),
         (
             with(&[server("s-1"), not_ready(server("s-2"))]),
             "control-plane",
@@ -382,6 +383,17 @@ fn what_is_unread_and_could_match_never_counts_as_done() {
 }
 
 #[test]
+fn unread_nodes_can_hide_an_apiserver_only_if_it_has_no_pod() {
+    let words = "wait kube-apiserver=1.36 --server-version v1.36.0";
+    let mut objects = vec![node("cp-1", "v1.36.0"), dns()];
+    on_dump(&objects, words).ends(0);
+    objects.push(node("b", "v1.36.0").with("/status/nodeInfo", json!(7)));
+    on_dump(&objects, words).ends(2);
+    objects.extend(control_plane("cp-1", "v1.36.0"));
+    on_dump(&objects, words).ends(0);
+}
+
+#[test]
 fn names_from_the_cluster_stay_text() {
     let objects = [node("a\u{1b}[2J\n::error::x", "v1.35.0"), dns()];
     let why = wait(&objects, "nodes=1.36", 2, "all nodes: 0 of 1 node runs 1.36");
@@ -402,6 +414,7 @@ fn a_mistake_is_an_error_that_says_what_to_type() {
         ("wait =1.35", "pool/NAME"),
         ("wait kubectl=1.35", "is not a selector"),
         ("wait controlplane=1.35", "did you mean control-plane?"),
+        ("wait node/=1.35", "use node/NAME"),
         ("wait pool/*gpu=1.35", "not at the end"),
         ("wait node/a,node/b=1.35", "one condition for each"),
         ("wait kubelet,kube-proxy=1.35", "one condition for each"),

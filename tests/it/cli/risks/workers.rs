@@ -127,6 +127,33 @@ fn the_advice_for_a_budget_names_a_cordon_and_only_this_platform() {
     );
 }
 
+#[test]
+fn budgets_that_select_the_same_pod_need_other_selectors() {
+    let budgets = json!([{"namespace": "shop", "name": "all", "nodes": ["w-2"], "overlaps": ["web"]}]);
+    let dump = with_budgets(&cluster(|it| it), &budgets);
+    let risks = &dump.report("--target 1.35 --finish-nodes")["risks"];
+    assert_eq!(
+        texts(risks, "title"),
+        ["PodDisruptionBudgets all, web in shop select the same pod, so it cannot be evicted: node w-2"]
+    );
+    assert!(texts(risks, "remediation")[0].starts_with("Change the selectors"));
+}
+
+#[test]
+fn explain_says_that_budgets_were_not_read_only_for_their_own_key() {
+    let unread = cluster(|it| it);
+    let read = with_budgets(&unread, &json!([]));
+    for (dump, words, is_said) in [
+        (&unread, "drain/disruption-budget", true),
+        (&read, "drain/disruption-budget", false),
+        (&unread, "node/kube-proxy", false),
+    ] {
+        let text = dump.run(&format!("explain {words} --target 1.35")).stdout;
+        assert_eq!(text.contains("read only from a live cluster"), is_said, "{text}");
+        assert_eq!(text.contains("no risk of this kind"), !is_said, "{text}");
+    }
+}
+
 fn on_eks(objects: impl IntoIterator<Item = Object>) -> Dump {
     Dump::of("v1.34.2-eks-1", objects.into_iter().map(|it| it.json))
 }
@@ -179,6 +206,24 @@ fn a_dead_node_of_a_provider_stalls_a_daemon_set_too() {
         ["node dead is NotReady, which stalls the update of DaemonSet kube-proxy"]
     );
     assert_eq!(risks[0]["steps"], json!([1]));
+}
+
+#[test]
+fn a_dead_node_stalls_nothing_if_a_rollback_replaces_its_group() {
+    let risks = |pool: &str| {
+        let dump = on_eks([
+            node("dead", "v1.34.2-eks-1").eks_pool(pool).switched_off(),
+            node("sound", "v1.34.2-eks-1").eks_pool("web"),
+            kube_proxy("dead", "v1.33.0").terminating(),
+            kube_proxy("sound", "v1.33.0"),
+        ]);
+        dump.risks("--rollback --target 1.33 --exclude node/dead")
+    };
+    assert_eq!(risks("web"), [""; 0]);
+    assert_eq!(
+        risks("db"),
+        ["node dead is NotReady, which stalls the update of DaemonSet kube-proxy"]
+    );
 }
 
 #[test]
