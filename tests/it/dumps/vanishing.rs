@@ -178,6 +178,18 @@ fn no_repeated_or_stray_line_hides_an_object_that_is_misspelt_wrapped_or_quoted(
     }
 }
 
+#[test]
+fn a_pod_without_a_node_is_a_manifest_only_if_nothing_shows_that_it_ran() {
+    let a = value("Node", &node("a", "v1.36.2"));
+    let mut pod = value("Pod", &proxy("p", "a", "v1.30.0"));
+    pod["spec"].as_object_mut().unwrap().remove("nodeName");
+    let status = pod.as_object_mut().unwrap().remove("status").unwrap();
+    let has_gap = |pod: &Value| is_incomplete(&read(json!([pod, a]).to_string()).unwrap().0);
+    assert!(!has_gap(&pod));
+    pod["Status"] = status;
+    assert!(has_gap(&pod));
+}
+
 /// Misspells a key, the kind or the API version of an object.
 fn misspell(object: &mut Value, numbers: &mut Numbers) {
     let kind = object["kind"].as_str().unwrap_or("Node").to_owned();

@@ -251,8 +251,8 @@ impl<'q> ObjectCollector<'q> {
         let seen = kind::read(self.request, parts, text, list);
         match seen {
             Seen::Node(_) | Seen::Pod(_) => self.unpacking.yielded(),
-            // A Node whose `status` is misspelt looks like a manifest.
-            Seen::Shapeless | Seen::Manifest(Kind::Node, _) => self.unknown_form(text, at)?,
+            // An object whose `status` is misspelt may look like a manifest.
+            Seen::Shapeless | Seen::Manifest(..) => self.unknown_form(text, at)?,
             _ => {}
         }
         Ok(seen)
