@@ -221,12 +221,11 @@ impl World {
         if repeats_later {
             let is_least = |cost| cost <= least.unwrap_or(Cost::MAX) || self.is_least_once_updated(&made);
             assert!(cost.is_some_and(is_least), "{}", shown());
+            // The repetition may have no legal place beside a violation that only a hop mends, or nothing.
+            let mut proxies = self.nodes.iter().flat_map(|node| &node.proxies);
+            let is_held = !made.remaining.is_empty() || proxies.any(|proxy| proxy.0 > self.lo);
             let repeats = |step: &Step| step.kind == StepKind::ControlPlane && !step.workloads.is_empty();
-            assert!(
-                made.steps.iter().any(repeats) || !made.remaining.is_empty(),
-                "{}",
-                shown()
-            );
+            assert!(made.steps.iter().any(repeats) || is_held, "{}", shown());
         } else {
             assert_eq!(cost, least, "{}", shown());
         }
