@@ -81,7 +81,11 @@ class Operator:
             time.sleep(0.05)
         expect(shell.poll() is None, f"the block ended before it was interrupted:\n{self.output()}")
         say(f"Ctrl-C, because {what}")
-        os.killpg(shell.pid, signal.SIGINT)
+        # bash goes on after a Ctrl-C if the command that it waits for still ends normally.
+        while shell.poll() is None:
+            expect(time.monotonic() < deadline, "Ctrl-C did not end the block")
+            os.killpg(shell.pid, signal.SIGINT)
+            time.sleep(0.1)
         # Without a terminal, a program on a host ends when it next writes to the closed connection.
         for host in filter(block.names, self.cluster.numbers):
             until(lambda: attempt("ssh", host, "pgrep -x 'kubeadm|apt-get'").returncode == 1, f"{host} is idle")
