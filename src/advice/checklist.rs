@@ -49,7 +49,7 @@ const EXCLUDED_OLD: &str = "# `--exclude` hides nodes only from this plan, not f
 
 const EXCLUDED_DEAD: &str = "# `--exclude` hides nodes only from this plan. These are NotReady, and can stall the update of kube-proxy or make kubeadm refuse until they are repaired or removed: {nodes}.";
 
-const SSH: &str = "# `ssh NODE sudo …` works for each node by its name, without a password.";
+const SSH: &str = "# `ssh NODE sudo …` works for each node by its name, without a password. After Ctrl-C, such a command may still run on the node: let it end before you go on.";
 
 const CGROUPS: &str = "# The nodes use cgroup v2: from 1.35 on, Kubernetes refuses cgroup v1 by default. On a node, `stat -fc %T /sys/fs/cgroup` prints `cgroup2fs`.";
 

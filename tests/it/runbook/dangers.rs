@@ -24,6 +24,17 @@ fn a_control_plane_node_of_kubeadm_never_leaves_the_cluster() {
 }
 
 #[test]
+fn only_a_runbook_with_ssh_warns_that_a_command_may_outlast_ctrl_c() {
+    let warning = "After Ctrl-C, such a command may still run on the node";
+    for platform in ["kubeadm", "k3s", "rke2"] {
+        of(platform).runbook(FINISH).has_in_order(&[warning, "## Step 1"]);
+    }
+    for platform in ["eks", "rancher"] {
+        of(platform).runbook(FINISH).lacks(warning);
+    }
+}
+
+#[test]
 fn no_installer_runs_again() {
     of("k3s")
         .runbook(FINISH)
