@@ -10,6 +10,8 @@ mod api {
     mod release_275039e;
     #[rustfmt::skip]
     mod release_325f262;
+#[rustfmt::skip]
+    mod release_5116c160;
     #[cfg(feature = "tui")]
     mod traits;
 }
@@ -19,6 +21,7 @@ mod library;
 mod outputs;
 mod release_00a9beb;
 mod release_275039e;
+mod release_5116c160;
 mod saved_dumps;
 mod small_files;
 
