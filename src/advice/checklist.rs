@@ -4,8 +4,9 @@
 use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
+use super::draft::Draft;
 use super::model::{Part, StepAdvice, Subject, Task};
-use super::script::{Draft, Script};
+use super::script::Script;
 use super::{cordoned, kubeadm, nodes};
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};

@@ -1,67 +1,122 @@
 //! The two commands that ask the question of the runbook again: the one that prints it anew, and the closing check.
 
+use std::collections::BTreeSet;
+
 use super::cluster::Cluster;
-use super::model::{Subject, Task};
-use super::script::{Draft, Script};
-use super::selection::Wait;
-use super::stage::Aim;
+use super::draft::Draft;
+use super::model::{Subject, Task, Variable};
+use super::script::Script;
+use super::wait::Wait;
+use crate::plan::rest::Rest;
+
 use crate::inventory::KubeProxy;
-use crate::plan::steps::{Plan, StepKind};
+use crate::plan::steps::Plan;
 use crate::platforms::{self, Row, general};
+
+/// The question that a plan answers.
+pub(crate) struct Request<'a> {
+    pub(crate) rest: &'a Rest,
+    /// How many steps are between minors. The others change only the patch.
+    pub(crate) planned: usize,
+    /// The flags that ask it again, besides the target and the connection.
+    pub(crate) flags: String,
+}
+
+impl Request<'_> {
+    /// Whether the plan has only the steps of a patch, although something of an older minor is left too.
+    fn goes_on_after(&self, plan: &Plan) -> bool {
+        self.planned == 0
+            && !plan.steps.is_empty()
+            && self.rest.needs_plan()
+            && !self.rest.lets_nodes_follow()
+    }
+}
+
+/// How many nodes get their steps only in the next runbook. `cluster` shows the end of `plan`.
+pub(super) fn postponed(cluster: &Cluster<'_>, request: &Request<'_>, plan: &Plan) -> usize {
+    let rest = request.rest;
+    let left = rest
+        .left
+        .iter()
+        .filter(|(lag, _)| lag.is_of_node && request.goes_on_after(plan));
+    let nodes = left
+        .flat_map(|(_, names)| names)
+        .filter_map(|name| cluster.find(name));
+    let older: BTreeSet<usize> = nodes
+        .filter(|&node| cluster.is_short_of(node, rest.goal.minor()))
+        .collect();
+    older.len()
+}
 
 /// The command that prints the runbook again, and the last task. `cluster` shows the end of `plan`.
 pub(super) fn tasks(
     cluster: &Cluster<'_>,
     script: &mut Script,
-    aim: &Aim<'_>,
+    request: &Request<'_>,
     plan: &Plan,
 ) -> [Option<Task>; 2] {
-    let (rest, to) = (aim.rest, aim.rest.goal.minor);
-    // Where no step can ask for the typed patch, an upgrade to a new minor ends at whichever patch it brings.
-    let has_new_minor = plan
-        .steps
-        .iter()
-        .any(|step| step.kind == StepKind::Hop && step.from < step.to);
-    let target = match cluster.platform.patches_itself {
-        Some(_) if has_new_minor => to.to_string(),
-        _ => script.release(&rest.goal),
+    let (rest, to) = (request.rest, request.rest.goal.minor());
+    if plan.steps.is_empty() && !(rest.has_arrived && rest.left.is_empty()) {
+        return [None, None];
+    }
+    for (flag, name) in Variable::FILES {
+        if request.flags.contains(&format!("\"${name}\"")) {
+            script.variable(
+                name.to_owned(),
+                format!("a file with what `--{flag}` has read from a pipe"),
+            );
+        }
+    }
+    let typed = script.as_typed(&rest.goal);
+    let draft = |row: &'static Row, target: &str| Draft {
+        words: vec![("question", format!("--target {target}{}", request.flags))],
+        ..Draft::new(row, Subject::Cluster, to)
     };
-    let draft = |row: &'static Row| {
-        let mut draft = Draft::new(row, Subject::Cluster, to);
-        draft
-            .words
-            .push(("question", format!("--target {target}{}", aim.flags)));
-        draft
-    };
-    let again = (!plan.steps.is_empty()).then(|| script.task(draft(&general::PRINT_AGAIN)));
-    let is_complete = if plan.steps.is_empty() {
-        rest.has_arrived && rest.left.is_empty()
+    let again = draft(&general::PRINT_AGAIN, &typed);
+    let mut last = if request.goes_on_after(plan) {
+        draft(&general::GO_ON, &typed)
+    } else if depends_on_vendor(cluster, rest) {
+        let mut verify = draft(&general::VERIFY, &to.to_string());
+        verify.note(general::VERIFIES_MINOR, [("typed", typed)]);
+        verify
     } else {
-        plan.obstacle.is_none()
+        draft(&general::VERIFY, &typed)
     };
-    let last = if !is_complete {
-        None
-    } else if aim.planned == 0 && !plan.steps.is_empty() && rest.needs_plan() {
-        Some(draft(&general::GO_ON))
-    } else {
-        let mut verify = draft(&general::VERIFY);
-        verify.wait_for(wait(cluster, script, aim));
-        Some(verify)
-    };
-    [again, last.map(|draft| script.task(draft))]
+    last.wait = wait(cluster, script, rest);
+    [
+        (!plan.steps.is_empty()).then(|| script.task(again)),
+        plan.obstacle.is_none().then(|| script.task(last)),
+    ]
 }
 
-/// The wait for all that the goal includes.
-fn wait(cluster: &Cluster<'_>, script: &mut Script, aim: &Aim<'_>) -> Wait {
-    let (rest, to) = (aim.rest, aim.rest.goal.minor);
+/// Whether something lacks the typed patch that no step can give it.
+fn depends_on_vendor(cluster: &Cluster<'_>, rest: &Rest) -> bool {
+    let of_nodes = rest.left.iter().filter(|(lag, _)| lag.is_of_node);
+    let mut nodes = of_nodes
+        .flat_map(|(_, names)| names)
+        .filter_map(|name| cluster.find(name));
+    cluster.has_typed_patch(rest.goal.minor())
+        && cluster.is_vendors_choice(None)
+        && (!rest.has_arrived || nodes.any(|node| cluster.is_vendors_choice(Some(node))))
+}
+
+/// The wait for all that the goal includes, as far as the plan takes it there.
+fn wait(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
+    let to = rest.goal.minor();
     let mut wait = Wait::default();
-    wait.add("control-plane", to);
-    let included = cluster
-        .judged()
-        .filter(|&node| rest.includes(&cluster.node(node).name));
-    let included: Vec<usize> = included.collect();
-    if !included.is_empty() && included.len() == cluster.judged().count() {
-        wait.add("nodes", to);
+    wait.add("control-plane", cluster.awaited(to));
+    let is_awaited =
+        |&node: &usize| rest.includes(&cluster.node(node).name) && !cluster.is_short_of(node, to);
+    let included: Vec<usize> = cluster.judged().filter(is_awaited).collect();
+    let releases: BTreeSet<_> = included
+        .iter()
+        .map(|&node| cluster.awaited_on(node, to))
+        .collect();
+    if let Some(&release) = releases
+        .first()
+        .filter(|_| releases.len() == 1 && included.len() == cluster.judged().count())
+    {
+        wait.add("nodes", release);
     } else {
         for nodes in cluster.by_pool(&included) {
             wait.add_nodes((cluster, script), &nodes, (to.older_by(1), to));
@@ -73,12 +128,17 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, aim: &Aim<'_>) -> Wait {
         let mut own = proxies.filter(|proxy| is_such(proxy)).peekable();
         own.peek().is_some() && own.all(|proxy| proxy.version.is_some())
     };
-    if rest.includes_all() && are_seen(&|_| true) {
-        wait.add("kube-proxy", to);
+    let has_arrived = |node| {
+        cluster
+            .proxies_run(node)
+            .is_none_or(|own| cluster.has_reached(own, to))
+    };
+    if rest.includes_all() && are_seen(&|_| true) && cluster.judged().all(has_arrived) {
+        wait.add("kube-proxy", cluster.awaited(to).without_build());
     } else {
         for name in platforms::upgrade(cluster.inventory).kube_proxies {
             if are_seen(&|proxy| proxy.workload().is_some_and(|it| it.is_one_of(&[name]))) {
-                wait.add(&format!("daemonset/{name}"), to);
+                wait.add(&format!("daemonset/{name}"), cluster.awaited(to));
             }
         }
     }

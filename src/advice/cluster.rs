@@ -6,17 +6,17 @@ use std::sync::LazyLock;
 
 use foldhash::HashMap;
 
-use super::kubeadm::Packages;
+use super::hosts::{Hosts, Packages};
 use super::model::Patch;
-use super::script::Hosts;
 use crate::inventory::component::Component;
 use crate::inventory::details::{Details, NodeDetails};
+use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, Node, ProxyUnit, Workload};
-use crate::plan::rest::Rest;
+
 use crate::plan::steps::{Direction, StepPool};
 use crate::platforms::{self, Keeps, KubeProxy, Manager, Spec};
-use crate::policy::goal::Running;
+use crate::policy::goal::{Goal, Running};
 
 /// For a node of an inventory that comes without its objects. It gets more instructions and fewer commands.
 static UNSEEN: LazyLock<NodeDetails> = LazyLock::new(NodeDetails::default);
@@ -29,8 +29,8 @@ pub(super) struct Cluster<'a> {
     pub(super) direction: Direction,
     /// The oldest kube-apiserver at this point.
     pub(super) control_plane: Minor,
-    /// What is left of a goal with a patch.
-    patched: Option<&'a Rest>,
+    /// The goal of an upgrade, if it has a patch.
+    patched: Option<&'a Goal>,
     /// Whether the step at this point changes only the patch.
     pub(super) is_patching: bool,
     /// Whether a kube-apiserver or a manager has the minor of the goal and a lower patch, at this point.
@@ -77,9 +77,9 @@ impl<'a> Cluster<'a> {
         inventory: &'a Inventory,
         details: &'a Details,
         direction: Direction,
-        rest: Option<&'a Rest>,
+        goal: Option<&'a Goal>,
     ) -> Self {
-        let patched = rest.filter(|rest| rest.goal.patch.is_some() && !rest.is_rollback);
+        let patched = goal.filter(|goal| goal.release.has_patch() && direction == Direction::Up);
         let apiservers = inventory.instances.iter();
         let apiservers = apiservers.filter(|instance| instance.component == Component::KubeApiserver);
         let oldest = apiservers.filter_map(Instance::effective).min();
@@ -288,11 +288,11 @@ impl<'a> Cluster<'a> {
         }))
     }
 
-    /// Whether `minor` is at `to` or beyond it, in the direction of the plan.
-    pub(super) fn has_reached(&self, minor: Minor, to: Minor) -> bool {
+    /// Whether a minor or a release is at `to` or beyond it, in the direction of the plan.
+    pub(super) fn has_reached<V: Ord + Copy>(&self, own: V, to: V) -> bool {
         match self.direction {
-            Direction::Up => minor >= to,
-            Direction::Down => minor <= to,
+            Direction::Up => own >= to,
+            Direction::Down => own <= to,
         }
     }
 
@@ -300,18 +300,61 @@ impl<'a> Cluster<'a> {
         self.runs(node).is_some_and(|minor| !self.has_reached(minor, to)) || self.is_below_patch(node, to)
     }
 
+    /// The goal, if it is a patch of this minor.
+    pub(super) fn typed(&self, minor: Minor) -> Option<&'a Goal> {
+        self.patched.filter(|goal| goal.minor() == minor)
+    }
+
     pub(super) fn has_typed_patch(&self, minor: Minor) -> bool {
-        self.patched.is_some_and(|rest| rest.goal.minor == minor)
+        self.typed(minor).is_some()
+    }
+
+    /// Whether only the vendor can choose the patch of this node; without a node, that of the control plane.
+    pub(super) fn is_vendors_choice(&self, node: Option<usize>) -> bool {
+        self.platform.patches_itself.is_some() && node.is_none_or(|node| self.manager(node).takes_latest)
+    }
+
+    /// What a wait asks of the control plane, and of all that moves with it, after a step to this minor.
+    pub(super) fn awaited(&self, to: Minor) -> Release {
+        let typed = self.typed(to).filter(|_| !self.is_vendors_choice(None));
+        typed.map_or(to.into(), |goal| goal.release)
+    }
+
+    /// The same for a node.
+    pub(super) fn awaited_on(&self, node: usize, to: Minor) -> Release {
+        let typed = self.typed(to).filter(|_| !self.is_vendors_choice(Some(node)));
+        typed.map_or(to.into(), |goal| goal.release)
+    }
+
+    /// The lowest release of the kube-apiservers once they have met the goal, if that is a patch of their minor.
+    pub(super) fn patched_control_plane(&self, to: Minor) -> Option<Release> {
+        let today = Running::apiservers(self.inventory).map(|it| it.release).min()?;
+        Some(today.max(self.typed(to)?.release))
+    }
+
+    /// Whether this is a lower patch or build of the goal's minor.
+    pub(super) fn is_below_goal(&self, release: Release) -> bool {
+        self.typed(release.minor)
+            .is_some_and(|goal| release.is_below(goal.release))
+    }
+
+    /// What the node [`runs`](Self::runs), with its patch while that is below the goal.
+    pub(super) fn release(&self, node: usize) -> Option<Release> {
+        let minor = self.runs(node)?;
+        let below = self.releases(node).filter(|it| self.is_below_goal(*it)).min();
+        Some(
+            below
+                .filter(|_| self.is_below_patch(node, minor))
+                .unwrap_or(minor.into()),
+        )
     }
 
     /// Whether `to` is the minor of the goal, and the node runs it with a lower patch at this point.
     pub(super) fn is_below_patch(&self, node: usize, to: Minor) -> bool {
-        let Some(rest) = self.patched.filter(|rest| rest.goal.minor == to) else {
-            return false;
-        };
         let Moved { planned, carried } = self.members[node].moved;
-        let is_below = |it: &Version| it.minor() == to && !rest.is_met_by(Running::kubelet(it));
-        planned.max(carried) < Some(to) && self.versions(node).any(is_below)
+        self.has_typed_patch(to)
+            && planned.max(carried) < Some(to)
+            && self.releases(node).any(|it| self.is_below_goal(it))
     }
 
     /// Whether the kubelet reaches `to` by one minor, or by a patch.
@@ -321,45 +364,43 @@ impl<'a> Cluster<'a> {
 
     /// Whether this instance runs the minor of the goal with a lower patch today.
     pub(super) fn lacks_patch(&self, instance: &Instance) -> bool {
-        let running = Running::instance(instance).filter(|_| instance.judged);
-        self.patched.zip(running).is_some_and(|(rest, mut running)| {
-            running.emulated = None;
-            running.binary.minor() == rest.goal.minor && !rest.is_met_by(running)
-        })
+        let is_own = instance.judged && instance.component != Component::CloudControllerManager;
+        is_own && Running::instance(instance, self.inventory).is_some_and(|it| self.is_below_goal(it.release))
     }
 
     /// Today's versions of the node's kubelet and static kube-proxies.
-    pub(super) fn versions(&self, node: usize) -> impl Iterator<Item = &'a Version> + use<'a> {
+    pub(super) fn releases(&self, node: usize) -> impl Iterator<Item = Release> + use<'a> {
         let own = self.node(node);
         let statics = own.proxies.iter().filter(|proxy| proxy.unit == ProxyUnit::Static);
         own.kubelet
             .version
             .iter()
-            .chain(statics.filter_map(|proxy| proxy.version.as_ref()))
+            .map(Release::of)
+            .chain(statics.filter_map(|proxy| proxy.version.as_ref().map(Release::of_image)))
     }
 
     /// Today's versions of all that a command for the control plane sets, apart from nodes.
-    pub(super) fn control_plane_versions(&self) -> impl Iterator<Item = &'a Version> + use<'a> {
-        let instances = self.inventory.instances.iter();
+    pub(super) fn control_plane_releases(&self) -> impl Iterator<Item = Release> + use<'a> {
+        let inventory = self.inventory;
+        let instances = inventory.instances.iter();
         let own = instances.filter(|it| it.component != Component::CloudControllerManager);
         let carried = platforms::upgrade(self.inventory).kube_proxies;
         let proxies = self.inventory.nodes.iter().flat_map(|node| &node.proxies);
         let proxies = proxies.filter(move |proxy| proxy.workload().is_some_and(|it| it.is_one_of(carried)));
-        (own.map(|it| &it.version).chain(proxies.map(|it| &it.version))).flatten()
+        let own = own.filter_map(|it| Some(Running::instance(it, inventory)?.release));
+        own.chain(proxies.filter_map(|it| it.version.as_ref().map(Release::of_image)))
     }
 
-    /// In a step that changes only the patch: from where those of these versions come that lack it.
-    pub(super) fn patch(&self, versions: impl Iterator<Item = &'a Version>) -> Option<Patch> {
-        let rest = self.patched.filter(|_| self.is_patching)?;
-        let minor = rest.goal.minor;
-        let below = versions.filter(|it| it.minor() == minor && !rest.is_met_by(Running::kubelet(it)));
-        let patches: BTreeSet<u64> = below.map(|it| it.release().patch).collect();
-        let text =
-            |patch: Option<&u64>| patch.map_or_else(|| minor.to_string(), |it| format!("{minor}.{it}"));
+    /// In a step that changes only the patch: the range of those of these releases that lack it.
+    pub(super) fn patch(&self, releases: impl Iterator<Item = Release>) -> Option<Patch> {
+        let goal = self.patched.filter(|_| self.is_patching)?;
+        let below = releases.filter(|it| self.is_below_goal(*it));
+        let below: BTreeSet<Release> = below.map(|it| it.up_to_difference(goal.release)).collect();
+        let text = |own: Option<&Release>| own.copied().unwrap_or(goal.minor().into()).to_string();
         Some(Patch {
-            lowest: text(patches.first()),
-            highest: text(patches.last()),
-            to: rest.goal.to_string(),
+            lowest: text(below.first()),
+            highest: text(below.last()),
+            to: goal.to_string(),
         })
     }
 
@@ -378,8 +419,8 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// The minor that has the longest way to go.
-    pub(super) fn last(&self, minors: impl Iterator<Item = Minor>) -> Option<Minor> {
+    /// The minor or release that has the longest way to go.
+    pub(super) fn last<V: Ord>(&self, minors: impl Iterator<Item = V>) -> Option<V> {
         match self.direction {
             Direction::Up => minors.min(),
             Direction::Down => minors.max(),

@@ -3,12 +3,15 @@
 use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
+use super::draft::Draft;
+use super::hosts::Hosts;
 use super::model::{Subject, Task};
-use super::script::{Draft, Hosts, Script};
-use super::selection::Wait;
+use super::script::Script;
+use super::wait::Wait;
 use super::{kubeadm, release, talos};
 use crate::inventory::component::Component;
-use crate::inventory::version::{Minor, Version};
+use crate::inventory::release::Release;
+use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
 use crate::platforms::{self, Back, Follows, Manager, Reach, Row, ack, cluster_api, general, k0s};
 
@@ -37,6 +40,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
         Direction::Down => cluster.platform.control_plane_back,
     };
     let mut draft = Draft::new(row, Subject::ControlPlane, to);
+    draft.is_vendors_choice = cluster.is_vendors_choice(None);
     draft.words.push(("from", step.from.to_string()));
     if is_skipped {
         draft.note(ack::EVEN_MINORS, [("planned", step.to.to_string())]);
@@ -93,21 +97,21 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
 }
 
 /// The highest version of `to` among all that the row for the control plane sets.
-fn newest(cluster: &Cluster<'_>, row: &Row, to: Minor) -> Option<Version> {
+fn newest(cluster: &Cluster<'_>, row: &Row, to: Minor) -> Option<Release> {
     let follows =
         |&node: &usize| row.reach == Reach::AllNodes || cluster.manager(node).follows == Follows::Always;
     let nodes = cluster
         .real()
         .filter(follows)
-        .flat_map(|node| cluster.versions(node));
-    release::newest(cluster.control_plane_versions().chain(nodes), to)
+        .flat_map(|node| cluster.releases(node));
+    release::newest(cluster.control_plane_releases().chain(nodes), to)
 }
 
 /// The task, after the platform's preview if that `applies`.
 fn with_preview(cluster: &Cluster<'_>, script: &mut Script, draft: Draft, applies: bool) -> Vec<Task> {
     let preview = cluster.platform.preview.filter(|_| applies).map(|row| Draft {
         words: draft.words.clone(),
-        newest: draft.newest.clone(),
+        newest: draft.newest,
         ..Draft::new(row, Subject::ControlPlane, draft.to)
     });
     preview
@@ -144,7 +148,7 @@ fn moved_nodes(cluster: &Cluster<'_>, step: &Step, planned: &[usize]) -> Vec<usi
 }
 
 /// The row with which the operator upgrades the servers one by one, as on k3s.
-pub(super) fn server_row(cluster: &Cluster<'_>) -> Option<&'static platforms::Row> {
+fn server_row(cluster: &Cluster<'_>) -> Option<&'static platforms::Row> {
     let mut rows = cluster
         .platform
         .managers
@@ -180,10 +184,12 @@ fn on_servers(
         let name = script.name(&own.name);
         let mut draft = Draft::new(row, Subject::Node(own.name.clone()), step.to);
         let mut wait = Wait::default();
-        wait.add(&format!("node/{name}"), step.to);
+        wait.add(&format!("node/{name}"), cluster.awaited(step.to));
         match whole.take_if(|_| place + 1 == servers.len()) {
             Some(whole) => wait.join(whole),
-            None if own.is_control_plane() => wait.add(&format!("control-plane,node/{name}"), step.to),
+            None if own.is_control_plane() => {
+                wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to))
+            }
             None => {}
         }
         wait.settle();
@@ -197,11 +203,12 @@ fn on_servers(
 /// The wait for all that a hop moves.
 fn wait(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: &[usize]) -> Wait {
     let mut wait = Wait::default();
-    wait.add("control-plane", step.to);
+    wait.add("control-plane", cluster.awaited(step.to));
     wait.add_workloads((cluster, script), step);
     let has_reached = |node: usize| cluster.runs(node).is_some() && !cluster.is_short_of(node, step.to);
     if !nodes.is_empty() && cluster.judged().all(has_reached) {
-        wait.add_all(nodes.len(), step.to);
+        wait.nodes += nodes.len();
+        wait.add("nodes", cluster.awaited(step.to));
     } else {
         for nodes in cluster.by_pool(nodes) {
             wait.add_nodes((cluster, script), &nodes, (step.from, step.to));
@@ -323,14 +330,23 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
         step.to,
     );
     draft.is_by_minor = !is_own;
+    draft.is_vendors_choice = cluster.is_vendors_choice(None);
     let component = name.unwrap_or("kube-controller-manager and kube-scheduler");
     draft.words.push(("component", component.to_owned()));
     let mut wait = Wait::default();
+    cluster.advance_workloads(&step.workloads, step.to);
     if step.kind == StepKind::KubeProxy {
         wait.add_workloads((cluster, script), step);
-    }
-    if wait.is_empty() {
-        wait.add(name.unwrap_or("control-plane"), step.to);
+        if wait.is_empty() {
+            wait.add_kube_proxies((cluster, script), &cluster.find_all(&step.nodes), step.to);
+        }
+    } else {
+        let release = if is_own {
+            cluster.awaited(step.to)
+        } else {
+            step.to.into()
+        };
+        wait.add(name.unwrap_or("control-plane"), release);
     }
     if is_kubeadm && !repairs {
         wait.settle();
@@ -342,7 +358,6 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
     if step.kind == StepKind::Emulation {
         cluster.control_plane = step.to;
     }
-    cluster.advance_workloads(&step.workloads, step.to);
     vec![script.task(draft)]
 }
 
@@ -353,7 +368,7 @@ fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option
     // `control-plane` would also wait for a cloud-controller-manager, which has a step of its own.
     let instances = cluster.inventory.instances.iter();
     for instance in instances.filter(|it| it.judged && it.component != Component::CloudControllerManager) {
-        wait.add(instance.component.name(), step.to);
+        wait.add(instance.component.name(), cluster.awaited(step.to));
     }
     wait.add_workloads((cluster, script), step);
     let tasks = if cluster.is_on(&platforms::kubeadm::SPEC) {

@@ -2,9 +2,12 @@
 //! block uncordons them in passing: each gets a checkbox, which the operator may skip.
 
 use super::cluster::Cluster;
+use super::draft::Draft;
+use super::hosts::Hosts;
 use super::model::{Subject, Task};
-use super::script::{Draft, Hosts, Script};
-use super::selection::{MOST_NAMES, Wait};
+use super::script::Script;
+use super::selection::MOST_NAMES;
+use super::wait::Wait;
 use crate::platforms::general;
 
 /// The cordoned hosts. A provider also cordons nodes, and then removes or uncordons them by itself.

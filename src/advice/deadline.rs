@@ -60,7 +60,8 @@ impl Deadlines<'_> {
             to: step.to,
             reason,
             needed_before,
-            patch: cluster.patch(nodes.iter().flat_map(|&node| cluster.versions(node))),
+            has_servers: nodes.iter().any(|&node| cluster.is_control_plane(node)),
+            patch: cluster.patch(nodes.iter().flat_map(|&node| cluster.releases(node))),
         }
     }
 

@@ -1,9 +1,10 @@
 //! Fargate in a rollback. A new pod gets a node of the control plane's version, so no such node can go back first.
 
 use super::cluster::Cluster;
+use super::draft::Draft;
 use super::model::{Subject, Task};
-use super::script::{Draft, Script};
-use super::selection::Wait;
+use super::script::Script;
+use super::wait::Wait;
 use crate::plan::steps::Step;
 use crate::platforms::eks;
 

@@ -2,13 +2,14 @@
 
 use super::cluster::Cluster;
 use super::deadline::Deadlines;
+use super::draft::Draft;
 use super::model::{Subject, Task};
 use super::release;
-use super::script::{Draft, Script};
-use super::selection::Wait;
+use super::script::Script;
+use super::wait::Wait;
 use crate::inventory::Workload;
 use crate::inventory::image::Reference;
-use crate::inventory::version::Minor;
+
 use crate::plan::steps::{Direction, Step};
 use crate::platforms::{KubeProxy, Reach, Row, general};
 
@@ -25,7 +26,7 @@ pub(super) fn task(
         .map_or_else(|| "kube-proxy".to_owned(), ToString::to_string);
     let mut draft = Draft::new(row(cluster, step, nodes), Subject::Workload(name), to);
     draft.is_by_minor = true;
-    draft.newest = release::newest(cluster.control_plane_versions(), to);
+    draft.newest = release::newest(cluster.control_plane_releases(), to);
     draft.moves = Some(deadlines.of(cluster, nodes));
     draft
         .words
@@ -52,7 +53,7 @@ pub(super) fn task(
         Some(name) if !matches!(cluster.platform.kube_proxy, KubeProxy::WithPool) => {
             wait.add(&format!("daemonset/{}", script.name(name)), to);
         }
-        _ => by_pool(&mut wait, (cluster, script), nodes, to),
+        _ => wait.add_kube_proxies((cluster, script), nodes, to),
     }
     draft.wait_for(wait);
     (script.task(draft), replaced)
@@ -124,27 +125,4 @@ fn repository<'a>(cluster: &Cluster<'a>, step: &Step, nodes: &[usize]) -> Option
     });
     let first = repositories.next()??;
     repositories.all(|other| other == Some(first)).then_some(first)
-}
-
-/// Waits for pods that no DaemonSet names, by the pools of their nodes.
-fn by_pool(wait: &mut Wait, (cluster, script): (&Cluster<'_>, &mut Script), nodes: &[usize], to: Minor) {
-    let lowest = |nodes: &[usize]| {
-        let minors = nodes.iter().filter_map(|&node| cluster.proxies_run(node));
-        cluster.last(minors.chain([to])).unwrap_or(to)
-    };
-    let pools = cluster.by_pool(nodes);
-    let names: Option<Vec<&str>> = pools
-        .iter()
-        .map(|own| cluster.node(own[0]).pool.as_deref())
-        .collect();
-    let everywhere = lowest(&cluster.judged().collect::<Vec<_>>());
-    match names.filter(|names| !names.is_empty() && everywhere != to) {
-        Some(names) => {
-            for name in names {
-                let selector = format!("kube-proxy,pool/{}", script.name(name));
-                wait.add(&selector, lowest(cluster.pool(Some(name))));
-            }
-        }
-        None => wait.add("kube-proxy", everywhere),
-    }
 }

@@ -3,13 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::cluster::Cluster;
+use super::draft::Draft;
+use super::hosts::Hosts;
 use super::model::Subject;
 use super::release;
-use super::script::{Draft, Hosts, Script};
-use super::selection::Wait;
+use super::script::Script;
+use super::wait::Wait;
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
-use crate::inventory::os_image::{OsImage, System};
+
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Step, StepKind};
 use crate::platforms::{Row, general, kubeadm};
@@ -86,7 +88,7 @@ pub(super) fn on_servers(
     whole: Wait,
 ) -> Vec<Draft> {
     // Any lower patch would take a pod back.
-    let newest = release::newest(cluster.control_plane_versions(), step.to);
+    let newest = release::newest(cluster.control_plane_releases(), step.to);
     let has_arrived = |it: &Instance| it.binary() == Some(step.to) && !cluster.lacks_patch(it);
     let has_begun = instances(cluster).any(has_arrived);
     let mut drafts = previews(cluster, script, step, servers);
@@ -102,7 +104,7 @@ pub(super) fn on_servers(
         let own = cluster.node(node);
         let name = script.name(&own.name);
         let mut draft = Draft::new(row, Subject::Node(own.name.clone()), step.to);
-        draft.newest.clone_from(&newest);
+        draft.newest = newest;
         draft.packages = cluster.packages(node);
         if draft.packages.is_none() {
             draft.note(kubeadm::INSTALL_BY_HAND, []);
@@ -120,7 +122,9 @@ pub(super) fn on_servers(
         let mut wait = Wait::default();
         match whole.take_if(|_| place + 1 == servers.len()) {
             Some(whole) => wait.join(whole),
-            None if own.is_control_plane() => wait.add(&format!("control-plane,node/{name}"), step.to),
+            None if own.is_control_plane() => {
+                wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to))
+            }
             None => {}
         }
         wait.settle();
@@ -192,43 +196,5 @@ pub(super) fn node_notes(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[
             draft.note(kubeadm::IN_PLACE, []);
         }
         cluster.replace(nodes);
-    }
-}
-
-/// A package manager for which Kubernetes documents the commands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Packages {
-    Apt,
-    Yum,
-}
-
-impl Packages {
-    /// Fedora has none, because its releases differ in the option for excluded packages.
-    pub(super) fn of(image: OsImage) -> Option<Self> {
-        match image.system {
-            System::Ubuntu | System::Debian => Some(Self::Apt),
-            System::EnterpriseLinux => Some(Self::Yum),
-            _ => None,
-        }
-    }
-
-    /// The command that installs packages of Kubernetes and keeps them held, also if it fails. It is one word for `ssh`.
-    pub(super) fn install(self, packages: &[&str], version: &str) -> String {
-        let wanted = |sign: char| {
-            let each = packages.iter().map(|name| format!("{name}{sign}'{version}-*'"));
-            each.collect::<Vec<_>>().join(" ")
-        };
-        match self {
-            Self::Apt => format!(
-                "\"sudo apt-get update && sudo apt-get install -y --allow-change-held-packages {} && \
-                 sudo apt-mark hold {names}\"",
-                wanted('='),
-                names = packages.join(" ")
-            ),
-            Self::Yum => format!(
-                "\"sudo yum install -y {} --disableexcludes=kubernetes\"",
-                wanted('-')
-            ),
-        }
     }
 }

@@ -4,8 +4,10 @@
 //!
 //! `cluster` follows the versions through the steps. `control_plane`, `nodes` and `kube_proxy` choose among the rows of
 //! `platforms` for a step; `kubeadm`, `talos` and `fargate` have the procedures that need more than a row. `deadline` gives
-//! each pool its own deadline, `selection` names the nodes in waits and loops, and `access`, `script` and `shell` write the
-//! text. `checklist` has the lists before and after the steps, `cordoned` the checkboxes for cordoned hosts, `closing` the last
+//! each pool its own deadline, `selection` names the nodes in a `wait` and the `hosts` of a loop. The result is a `draft`,
+//! whose text `access`, `script` and `shell` write.
+//!
+//! `checklist` has the lists before and after the steps, `cordoned` the checkboxes for cordoned hosts, `closing` the last
 //! check, and `release` the patch that commands name. `stage` puts everything together.
 
 mod access;
@@ -15,7 +17,9 @@ mod cluster;
 mod control_plane;
 mod cordoned;
 mod deadline;
+mod draft;
 mod fargate;
+mod hosts;
 mod kube_proxy;
 mod kubeadm;
 mod model;
@@ -26,9 +30,11 @@ mod selection;
 mod shell;
 mod stage;
 mod talos;
+mod wait;
 
 pub use crate::platforms::Tested;
 pub(crate) use access::Access;
+pub(crate) use closing::Request;
 pub(crate) use model::Patch;
 pub use model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task, Variable};
-pub(crate) use stage::{Aim, advise};
+pub(crate) use stage::advise;

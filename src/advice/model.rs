@@ -9,8 +9,7 @@ use crate::policy::rollback::offers::Offer;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Advice {
     pub(super) platform: Option<&'static str>,
-    /// The address of the procedure for the control plane.
-    pub(super) procedure: &'static str,
+
     pub(super) variables: Vec<Variable>,
     pub(super) before: Vec<Task>,
     /// For the steps of the plan, of which there are `planned`, and then for those of a patch.
@@ -19,6 +18,8 @@ pub struct Advice {
     pub(super) again: Option<Task>,
     pub(super) afterwards: Vec<Task>,
     pub(super) left_behind: Vec<String>,
+    /// How many nodes of older minors get their steps only when the control plane has the patch.
+    pub(crate) postponed: usize,
     pub(super) offer: Option<&'static Offer>,
     pub(super) way_back: Option<WayBack>,
     pub(super) is_refused: bool,
@@ -28,10 +29,6 @@ impl Advice {
     /// The name of what upgrades the control plane, such as `EKS` or `Rancher`.
     pub fn platform(&self) -> Option<&'static str> {
         self.platform
-    }
-
-    pub(crate) fn procedure(&self) -> &'static str {
-        self.procedure
     }
 
     /// The shell variables that the operator sets, sorted by name.
@@ -188,10 +185,23 @@ pub struct PoolMove {
     pub(super) to: Minor,
     pub(super) reason: Reason,
     pub(super) needed_before: Option<Minor>,
+    pub(super) has_servers: bool,
     pub(super) patch: Option<Patch>,
 }
 
 impl PoolMove {
+    /// The order of pools within a step: control-plane nodes, then the earliest deadline, then the oldest.
+    pub(crate) fn urgency(&self) -> impl Ord + Copy + use<> {
+        let is_out_today = matches!(self.reason, Reason::MendToday { .. });
+        (
+            !self.has_servers,
+            !is_out_today,
+            self.needed_before.is_none(),
+            self.needed_before,
+            self.from(),
+        )
+    }
+
     /// `None` for a move between minors.
     pub(crate) fn patch(&self) -> Option<&Patch> {
         self.patch.as_ref()
@@ -367,6 +377,9 @@ pub struct Variable {
 }
 
 impl Variable {
+    /// The flags whose file may have come from a pipe, each with the variable that then takes its place.
+    pub(crate) const FILES: [(&str, &str); 2] = [("accept", "WAIVER_FILE"), ("policy-file", "POLICY_FILE")];
+
     pub(crate) fn context() -> Self {
         Self {
             name: "CONTEXT".to_owned(),

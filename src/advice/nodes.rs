@@ -1,14 +1,18 @@
 //! The tasks of a step that upgrades nodes: one for each pool, and one for each control-plane node.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::cluster::{Cluster, split};
 use super::deadline::Deadlines;
+use super::draft::Draft;
+use super::hosts::Hosts;
 use super::model::{Subject, Task};
-use super::script::{Draft, Hosts, Script};
-use super::selection::{self, Wait};
+use super::script::Script;
+use super::selection;
+use super::wait::Wait;
 use super::{cordoned, kubeadm, release, talos};
-use crate::inventory::version::{Minor, Version};
+use crate::inventory::release::Release;
+use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
 use crate::platforms::{Back, Follows, Reach, Row, general};
 
@@ -52,13 +56,31 @@ pub(super) fn tasks(
             .filter(|_| is_by_host && cluster.is_patching);
         (&own.pool, row, manager, alone, host, packages, patch)
     });
-    // Cordoned hosts go first, so that they can take the pods of the others.
-    parts.sort_by_key(|part| !is_cordoned(cluster, part[0]));
+    // Cordoned hosts go first, so that they can take the pods of the others. Pools have the order of the plan, and the
+    // lowest patch of each goes first, so that its wait can tell it from the others.
+    let pools = cluster.by_pool(nodes).into_iter().enumerate();
+    let pools = pools.map(|(place, own)| {
+        (
+            &cluster.node(own[0]).pool,
+            (deadlines.of(cluster, &own).urgency(), place),
+        )
+    });
+    let pools: BTreeMap<_, _> = pools.collect();
+    parts.sort_by_cached_key(|part| {
+        let node = part[0];
+        let worker = (!cluster.is_control_plane(node)).then(|| {
+            (
+                pools[&cluster.node(node).pool],
+                cluster.release(node).filter(|_| cluster.is_patching),
+            )
+        });
+        (!is_cordoned(cluster, node), worker)
+    });
     let first = parts.partition_point(|part| is_cordoned(cluster, part[0]));
     // An earlier task of this step may have carried the nodes along, so the row is chosen again.
     let (mut tasks, mut others) = (Vec::new(), Vec::new());
     for (place, part) in parts.iter().enumerate() {
-        let row = row_of(cluster, part[0]);
+        let row = unless_above_control_plane(cluster, row_of(cluster, part[0]), part[0], to);
         // On some platforms the command for the control plane also upgrades the nodes.
         let preview = cluster
             .platform
@@ -98,10 +120,31 @@ fn row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
         kubeadm::kubelet_row(cluster, node, to)
     } else {
         let server = manager.server.filter(|_| cluster.is_control_plane(node));
+        // The vendor completes a version with its highest patch or build, which may be above the control plane's.
+        let is_open = cluster.typed(to).is_none_or(|goal| {
+            !goal.release.has_build()
+                && cluster
+                    .patched_control_plane(to)
+                    .is_some_and(|it| it.may_be(goal.release))
+        });
         let level = manager
             .to_control_plane
-            .filter(|_| to == cluster.control_plane && !cluster.has_typed_patch(to));
+            .filter(|_| to == cluster.control_plane && is_open);
         server.or(level).unwrap_or(manager.upgrade)
+    }
+}
+
+/// `row`, unless it sets one version for a pool in which a build is above the control plane's.
+fn unless_above_control_plane(
+    cluster: &Cluster<'_>,
+    row: &'static Row,
+    node: usize,
+    to: Minor,
+) -> &'static Row {
+    let newest = newest(cluster, row, node, to).filter(|it| row.reach == Reach::Subject && it.has_build());
+    match newest.zip(cluster.patched_control_plane(to)) {
+        Some((own, limit)) if own.is_above(limit) => &general::ABOVE_CONTROL_PLANE,
+        _ => row,
     }
 }
 
@@ -145,6 +188,7 @@ fn task(
     };
     let mut draft = Draft::new(row, subject, to);
     draft.newest = newest(cluster, row, first, to);
+    draft.is_vendors_choice = cluster.is_vendors_choice(Some(first));
     draft
         .words
         .push(("control-plane", cluster.control_plane.to_string()));
@@ -185,11 +229,11 @@ fn task(
 }
 
 /// The highest version of `to` among all that the row sets together with this node.
-fn newest(cluster: &Cluster<'_>, row: &Row, node: usize, to: Minor) -> Option<Version> {
-    let of = |nodes: Vec<usize>| nodes.into_iter().flat_map(|node| cluster.versions(node));
+fn newest(cluster: &Cluster<'_>, row: &Row, node: usize, to: Minor) -> Option<Release> {
+    let of = |nodes: Vec<usize>| nodes.into_iter().flat_map(|node| cluster.releases(node));
     match row.reach {
         Reach::AllNodes => release::newest(
-            of(cluster.real().collect()).chain(cluster.control_plane_versions()),
+            of(cluster.real().collect()).chain(cluster.control_plane_releases()),
             to,
         ),
         Reach::Subject if cluster.manager(node).has_one_image => {
@@ -247,6 +291,9 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &
     }
     let is_below = cluster.direction == Direction::Up && draft.to < cluster.control_plane;
     draft.notes.extend(manager.if_below.filter(|_| is_below));
+    draft
+        .notes
+        .extend(manager.if_patch.filter(|_| cluster.has_typed_patch(draft.to)));
     let is_whole = first.pool.is_some() && cluster.pool(first.pool.as_deref()).len() == nodes.len();
     let is_named = draft.subject != Subject::Pool || cluster.group_name(nodes[0]).is_some();
     let is_chosen = !manager.is_automatic() && draft.row.reach != Reach::AllNodes;

@@ -1,73 +1,54 @@
-//! Which release of a minor the commands name. A patch that was typed is installed as typed, unless that would take
+//! Which release of a minor the commands name. One that was typed is installed as typed, unless that would take
 //! something back.
 
-use std::collections::BTreeMap;
-
 use crate::inventory::component::Component;
-use crate::inventory::version::{Minor, Version};
+use crate::inventory::release::Release;
+use crate::inventory::version::Minor;
 use crate::inventory::{InstanceSource, Inventory};
 use crate::policy::goal::Goal;
 
 pub(super) struct Releases {
     /// The goal, if it has a patch.
     typed: Option<Goal>,
-    /// The lowest patch among the kube-apiservers of each minor.
-    running: BTreeMap<Minor, u64>,
+    /// The patches that the cluster itself shows of its kube-apiservers.
+    running: Vec<Release>,
 }
 
 impl Releases {
     pub(super) fn new(inventory: &Inventory, goal: Option<&Goal>) -> Self {
-        let apiservers = inventory.instances.iter().filter(|instance| {
-            instance.component == Component::KubeApiserver
-                && !matches!(instance.from, InstanceSource::Given | InstanceSource::Assumed)
-        });
-        let mut running = BTreeMap::new();
-        for version in apiservers.filter_map(|it| it.version.as_ref()) {
-            let patch = running.entry(version.minor()).or_insert(u64::MAX);
-            *patch = version.release().patch.min(*patch);
-        }
+        let instances = inventory.instances.iter();
+        let shown = instances
+            .filter(|it| it.component == Component::KubeApiserver && it.from != InstanceSource::Given);
+        let running = shown.filter_map(|it| it.version.as_ref().map(Release::of_image));
         Self {
-            typed: goal.filter(|goal| goal.patch.is_some()).cloned(),
-            running,
+            typed: goal.filter(|goal| goal.release.has_patch()).cloned(),
+            running: running.filter(|it| it.has_patch()).collect(),
         }
     }
 
     pub(super) fn typed(&self, minor: Minor) -> Option<&Goal> {
-        self.typed.as_ref().filter(|goal| goal.minor == minor)
+        self.typed.as_ref().filter(|goal| goal.minor() == minor)
     }
 
-    /// The release that the control plane runs today, if it runs this minor.
-    pub(super) fn running(&self, minor: Minor) -> Option<Goal> {
-        self.running.get(&minor).map(|&patch| Goal {
-            patch: Some(patch),
-            ..Goal::of_minor(minor)
-        })
+    /// The lowest patch of this minor that the control plane runs today.
+    pub(super) fn running(&self, minor: Minor) -> Option<Release> {
+        self.running.iter().copied().filter(|it| it.minor == minor).min()
     }
 
     /// The release to install; `None` if the operator chooses it. `newest` is the highest one of that minor among all
     /// that the command sets.
-    pub(super) fn to_install(&self, minor: Minor, newest: Option<&Version>) -> Option<Goal> {
-        let wanted = self.typed(minor).cloned().or_else(|| self.running(minor));
-        let Some(newest) = newest.filter(|it| {
-            wanted
-                .as_ref()
-                .is_none_or(|own| own.patch < Some(it.release().patch))
-        }) else {
-            return wanted;
-        };
-        // Where a suffix was typed, the platform's versions have one.
-        let has_suffix = wanted.is_some_and(|it| !it.suffix.is_empty());
-        let suffix = newest.raw().find(['-', '+']).filter(|_| has_suffix);
-        Some(Goal {
-            minor,
-            patch: Some(newest.release().patch),
-            suffix: suffix.map_or("", |at| &newest.raw()[at..]).to_owned(),
-        })
+    pub(super) fn to_install(&self, minor: Minor, newest: Option<Release>) -> Option<Release> {
+        let wanted = self
+            .typed(minor)
+            .map(|goal| goal.release)
+            .or_else(|| self.running(minor));
+        newest
+            .filter(|it| wanted.is_none_or(|wanted| it.is_above(wanted)))
+            .or(wanted)
     }
 }
 
-/// The highest of these versions that has this minor. One that was assumed has no patch, and does not count.
-pub(super) fn newest<'a>(versions: impl Iterator<Item = &'a Version>, minor: Minor) -> Option<Version> {
-    let own = versions.filter(|it| it.minor() == minor && it.raw().matches('.').count() > 1);
-    own.max_by_key(|it| it.release()).cloned()
+/// The highest of these releases that has this minor and shows a patch.
+pub(super) fn newest(releases: impl Iterator<Item = Release>, minor: Minor) -> Option<Release> {
+    releases.filter(|it| it.minor == minor && it.has_patch()).max()
 }

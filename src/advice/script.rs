@@ -4,77 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::{ASKED_CONTEXT, Access};
 use super::cluster::Cluster;
-use super::kubeadm::Packages;
-use super::model::{Part, PoolMove, Subject, Task, Variable};
+use super::draft::Draft;
+use super::hosts::Hosts;
+use super::wait::Wait;
+use crate::inventory::release::Release;
+
+use super::model::{Part, Subject, Task, Variable};
 use super::release::Releases;
 use super::shell;
-use crate::inventory::version::{Minor, Version};
+use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
-use crate::platforms::{Asked, Purpose, Row, Spec, general};
+use crate::platforms::{Asked, Purpose, Spec, general};
 use crate::policy::goal::Goal;
-
-/// A task before its text is written.
-pub(super) struct Draft {
-    pub(super) row: &'static Row,
-    pub(super) subject: Subject,
-    pub(super) moves: Option<PoolMove>,
-    pub(super) to: Minor,
-    /// More instructions, after those at the beginning of the row.
-    pub(super) notes: Vec<&'static str>,
-    /// More lines after those of the row.
-    pub(super) ending: &'static str,
-    /// The values of the words that only this task has.
-    pub(super) words: Vec<(&'static str, String)>,
-    pub(super) hosts: Option<Hosts>,
-    pub(super) packages: Option<Packages>,
-    pub(super) stays_cordoned: bool,
-    /// The highest version of the minor `to` among all that its command sets, which the command must not lower.
-    pub(super) newest: Option<Version>,
-    /// Whether a typed patch does not concern the task, as with an add-on.
-    pub(super) is_by_minor: bool,
-    /// Whether its wait also matches nodes that do not get the patch yet.
-    pub(super) waits_by_minor: bool,
-    /// The arguments of `kubectl skew wait` for all that the task moves.
-    pub(super) wait: String,
-}
-
-/// The values of `{node}`.
-#[derive(Clone)]
-pub(super) enum Hosts {
-    /// One host, after which the task waits for [`Draft::wait`].
-    One(String),
-    Listed(Vec<String>),
-    /// The arguments of `kubectl get nodes` that print their names.
-    Query(String),
-}
-
-impl Draft {
-    pub(super) fn new(row: &'static Row, subject: Subject, to: Minor) -> Self {
-        Self {
-            row,
-            newest: None,
-            is_by_minor: row.purpose == Purpose::Uncordon
-                || subject == Subject::Cluster && *row != general::VERIFY,
-            waits_by_minor: false,
-            subject,
-            moves: None,
-            to,
-            notes: Vec::new(),
-            ending: "",
-            words: Vec::new(),
-            hosts: None,
-            packages: None,
-            stays_cordoned: false,
-            wait: String::new(),
-        }
-    }
-
-    /// Adds a note and the values of its words.
-    pub(super) fn note<const N: usize>(&mut self, note: &'static str, words: [(&'static str, String); N]) {
-        self.notes.push(note);
-        self.words.extend(words);
-    }
-}
 
 /// The nodes of a query, as words. zsh does not split `$nodes`, but it splits the output of a command.
 const ANSWER: &str = "$(echo \"$nodes\")";
@@ -127,16 +68,9 @@ impl Script {
         format!("${}", self.unsafe_names.entry(name.to_owned()).or_insert(next))
     }
 
-    /// The typed version, if it has this minor and the platform lets the operator choose a patch.
-    pub(super) fn typed(&self, minor: Minor) -> Option<&Goal> {
-        self.releases
-            .typed(minor)
-            .filter(|_| self.platform.patches_itself.is_none())
-    }
-
-    /// A release as a word of a command. A suffix that is not safe there makes it a variable.
-    pub(super) fn release(&mut self, release: &Goal) -> String {
-        let text = release.to_string();
+    /// A goal as a word of a command. A suffix that is not safe there makes it a variable.
+    pub(super) fn as_typed(&mut self, goal: &Goal) -> String {
+        let text = goal.to_string();
         if shell::is_plain(&text.replace('+', "-")) {
             text
         } else {
@@ -144,18 +78,29 @@ impl Script {
         }
     }
 
+    /// The typed patch, if the task installs it.
+    fn typed(&self, draft: &Draft) -> Option<&Goal> {
+        self.releases
+            .typed(draft.to)
+            .filter(|_| !draft.is_by_minor && !draft.is_vendors_choice)
+    }
+
     /// The release of this minor that the control plane runs today, or else the one that an earlier step installs.
     pub(super) fn running(&mut self, minor: Minor) -> String {
         match self.releases.running(minor) {
-            Some(release) => release.release(),
+            Some(release) => release.to_string(),
             None => self.version(minor, None),
         }
     }
 
     /// A minor with the patch to install, which is a variable if neither the target nor the cluster shows it.
-    pub(super) fn version(&mut self, minor: Minor, newest: Option<&Version>) -> String {
+    pub(super) fn version(&mut self, minor: Minor, newest: Option<Release>) -> String {
         if let Some(release) = self.releases.to_install(minor, newest) {
-            return self.release(&release);
+            return match self.releases.typed(minor).cloned() {
+                _ if !self.platform.takes_suffix => release.without_build().to_string(),
+                Some(goal) if goal.release == release && !release.has_build() => self.as_typed(&goal),
+                _ => release.to_string(),
+            };
         }
         let meaning = format!("the patch number of the {minor} release that you install: 2 for {minor}.2");
         format!(
@@ -164,7 +109,7 @@ impl Script {
         )
     }
 
-    fn variable(&mut self, name: String, meaning: String) -> String {
+    pub(super) fn variable(&mut self, name: String, meaning: String) -> String {
         let word = format!("${name}");
         self.variables.entry(name).or_insert_with_key(|name| Variable {
             name: name.clone(),
@@ -185,31 +130,18 @@ impl Script {
         else {
             return;
         };
-        let installed = self.releases.to_install(draft.to, draft.newest.as_ref());
-        let note = match self.platform.patches_itself {
-            Some(_) if self.is_patching => general::PATCH_NOT_AWAITED,
-            Some(_) => general::PATCH_NOT_CHOSEN,
-            None if installed.as_ref() != Some(&typed) => general::HIGHER_PATCH,
-            None => return,
+        let installed = self.releases.to_install(draft.to, draft.newest);
+        let note = if draft.is_vendors_choice {
+            general::PATCH_NOT_CHOSEN
+        } else if installed != Some(typed.release)
+            && *draft.row != general::ABOVE_CONTROL_PLANE
+            && self.platform.patches_itself.is_none()
+        {
+            general::HIGHER_PATCH
+        } else {
+            return;
         };
-        draft.note(note, [("typed", self.release(&typed))]);
-    }
-
-    /// The arguments of a wait, with the typed patch in the conditions for its minor.
-    fn with_patch(&self, wait: &str, draft: &Draft) -> String {
-        let is_by_minor = draft.is_by_minor || draft.waits_by_minor || self.is_rollback;
-        let Some(typed) = self.typed(draft.to).filter(|_| !is_by_minor) else {
-            return wait.to_owned();
-        };
-        let (conditions, flags) = wait.split_at(wait.find(" --").unwrap_or(wait.len()));
-        let ending = format!("={}", typed.minor);
-        let conditions = conditions
-            .split(' ')
-            .map(|condition| match condition.strip_suffix(&ending) {
-                Some(selector) => format!("{selector}={}", typed.release()),
-                None => condition.to_owned(),
-            });
-        conditions.collect::<Vec<_>>().join(" ") + flags
+        draft.note(note, [("typed", self.as_typed(&typed))]);
     }
 
     pub(super) fn task(&mut self, mut draft: Draft) -> Task {
@@ -264,20 +196,26 @@ impl Script {
         let lines: Vec<&str> = lines
             .filter(|line| !(draft.stays_cordoned && line.starts_with("kubectl uncordon")))
             .collect();
-        let each = format!("node/$node={}", draft.to);
+        let typed = self.typed(draft).filter(|_| !self.is_rollback);
+        let release = typed.map_or(draft.to.into(), |goal| goal.release);
+        let on = |node: &str| {
+            let mut wait = Wait::default();
+            wait.add(&format!("node/{node}"), release);
+            wait
+        };
         let commands = match draft.hosts.as_ref().filter(|_| is_per_node) {
             None => self.commands(&lines, draft, ("", &draft.wait), 0),
             Some(Hosts::One(node)) => self.commands(&lines, draft, (node, &draft.wait), 0),
             Some(Hosts::Listed(nodes)) => {
                 if let [node] = nodes.as_slice() {
-                    self.commands(&lines, draft, (node, &format!("node/{node}={}", draft.to)), 0)
+                    self.commands(&lines, draft, (node, &on(node)), 0)
                 } else {
-                    let commands = self.commands(&lines, draft, ("$node", &each), 2);
+                    let commands = self.commands(&lines, draft, ("$node", &on("$node")), 2);
                     vec![shell::each_node(&shell::quoted(&nodes.join(" ")), &commands)]
                 }
             }
             Some(Hosts::Query(query)) => {
-                let commands = self.commands(&lines, draft, ("$node", &each), 2);
+                let commands = self.commands(&lines, draft, ("$node", &on("$node")), 2);
                 let mut all = vec![self.ask(query), shell::each_node(ANSWER, &commands)];
                 // An empty answer would end the loop with success.
                 all.extend(self.commands(&["{wait}"], draft, ("", &draft.wait), 0));
@@ -322,19 +260,19 @@ impl Script {
         shell::block(commands, |name| self.variables.contains_key(name))
     }
 
-    /// The finished commands for one node, with the arguments of its wait.
+    /// The finished commands for one node, with its wait.
     fn commands(
         &mut self,
         lines: &[&str],
         draft: &Draft,
-        (node, wait): (&str, &str),
+        (node, wait): (&str, &Wait),
         indent: usize,
     ) -> Vec<String> {
         let commands = lines.iter().filter_map(|&line| {
             let mut command = match line {
                 "{wait}" => format!(
                     "kubectl skew wait {}{}",
-                    shell::quoted(&self.with_patch(wait, draft)),
+                    shell::quoted(&wait.arguments()),
                     self.wait_flags
                 ),
                 _ => shell::quoted(&self.fill(line, draft, node)?),
@@ -398,11 +336,19 @@ impl Script {
         let to = draft.to;
         Some(match word {
             "node" => node.to_owned(),
-            "to" if draft.is_by_minor || self.typed(to).is_none() => to.to_string(),
-            "to" | "version" => self.version(to, draft.newest.as_ref()),
+            "to" if self.typed(draft).is_none() => to.to_string(),
+            "a-release" | "a-version" => {
+                let is_exact = |goal: &Goal| self.platform.build.is_none() || goal.release.has_build();
+                let any = (!self.typed(draft).is_some_and(is_exact)).then(|| format!("a {} of ", &word[2..]));
+                any.unwrap_or_default() + &self.value("to", draft, node)?
+            }
+            "to" | "version" => self.version(to, draft.newest),
             "minor" => to.to_string(),
             "new-minor" => (!self.is_patching).then(|| to.to_string())?,
-            "tag" => self.version(to, None).split(['-', '+']).next()?.to_owned(),
+            "tag" => match self.releases.to_install(to, None) {
+                Some(release) => release.without_build().to_string(),
+                None => self.version(to, None),
+            },
             "platform" => self.platform.title.to_owned(),
             "region" | "talos-from" => String::new(),
             "install-kubeadm" => (draft.packages?).install(&["kubeadm"], &self.value("version", draft, node)?),

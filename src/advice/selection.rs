@@ -3,21 +3,20 @@
 //! A condition fails before its task and holds after it, also if the task renames the nodes or their pool. Where no
 //! such condition exists, the task says so.
 
+use super::wait::Wait;
+
 use super::cluster::Cluster;
-use super::script::{Draft, Hosts, Script};
+use super::hosts::Hosts;
+use super::script::Script;
 use crate::inventory::Workload;
 use crate::inventory::labels::{COMPUTE_TYPE, ROLE_PREFIX};
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::{Minor, Version};
 use crate::plan::steps::Step;
-use crate::platforms::{KubeProxy, cluster_api, general};
+use crate::platforms::{KubeProxy, cluster_api};
 
 /// The most nodes that a command names one by one.
 pub(super) const MOST_NAMES: usize = 20;
-
-/// A new kubelet recreates the pods of its control plane some seconds after it is Ready. If it reports to its own
-/// kube-apiserver, the cluster shows nothing of that until the node counts as NotReady, after 50 seconds.
-const SETTLE: &str = "--settle 1m";
 
 /// A selector that still matches after its nodes are replaced.
 #[derive(Clone, PartialEq, Eq)]
@@ -90,73 +89,14 @@ impl<'a> Selector<'a> {
     }
 }
 
-/// The arguments of `kubectl skew wait`.
-#[derive(Default)]
-pub(super) struct Wait {
-    conditions: Vec<String>,
-    excluded: Vec<String>,
-    nodes: usize,
-    /// The longest time that a manager of these nodes may take.
-    hours: usize,
-    settles: bool,
-    /// Whether a condition also matches nodes that stay below the patch.
-    is_by_minor: bool,
-    /// Whether the conditions can hold before the task is done: no selector separates its nodes from those that stay.
-    pub(super) may_end_early: bool,
-    /// The minor of a condition, if it is not that of the task but that of nodes that stay.
-    pub(super) other_minor: Option<Minor>,
-}
-
-impl Draft {
-    pub(super) fn wait_for(&mut self, wait: Wait) {
-        if wait.may_end_early {
-            self.notes.push(general::WAIT_MAY_END_EARLY);
-        } else if let Some(minor) = wait.other_minor {
-            self.note(Wait::FOR_OTHER_MINOR, [("awaited", minor.to_string())]);
-        }
-        self.waits_by_minor = wait.is_by_minor;
-        self.wait = wait.arguments();
-    }
-}
-
 impl Wait {
-    /// The note that explains [`Self::other_minor`].
-    pub(super) const FOR_OTHER_MINOR: &str = "# Other nodes stay on {awaited}, so the wait is for {awaited}: it ends when the last of these nodes has moved.";
-
-    pub(super) fn add(&mut self, selector: &str, to: Minor) {
-        let condition = format!("{selector}={to}");
-        if !self.conditions.contains(&condition) {
-            self.conditions.push(condition);
-        }
-    }
-
-    pub(super) fn is_empty(&self) -> bool {
-        self.conditions.is_empty()
-    }
-
-    pub(super) fn join(&mut self, other: Self) {
-        self.conditions.extend(other.conditions);
-        self.excluded.extend(other.excluded);
-        self.nodes += other.nodes;
-        self.hours = self.hours.max(other.hours);
-        self.settles |= other.settles;
-        self.is_by_minor |= other.is_by_minor;
-        self.may_end_early |= other.may_end_early;
-        self.other_minor = self.other_minor.or(other.other_minor);
-    }
-
-    /// Lets the wait outlast the restart of a control-plane host.
-    pub(super) fn settle(&mut self) {
-        self.settles = true;
-    }
-
     /// Waits for one host by its `name`, and for the control plane on it, which a new kubelet restarts.
     pub(super) fn add_host(&mut self, cluster: &Cluster<'_>, (node, name): (usize, &str), to: Minor) {
-        self.add(&format!("node/{name}"), to);
+        self.add(&format!("node/{name}"), cluster.awaited_on(node, to));
         if cluster.is_control_plane(node) {
             let has_role = cluster.node(node).is_control_plane();
             if let Some(minor) = cluster.control_plane_on(node).filter(|_| has_role) {
-                self.add(&format!("control-plane,node/{name}"), minor);
+                self.add(&format!("control-plane,node/{name}"), cluster.awaited(minor));
             }
             self.settle();
         }
@@ -168,15 +108,40 @@ impl Wait {
         let is_of_pool = matches!(cluster.platform.kube_proxy, KubeProxy::WithPool);
         for workload in step.workloads.iter().filter(|_| !is_of_pool) {
             if let Workload::Owned(owner) = workload {
-                self.add(&format!("daemonset/{}", script.name(&owner.name)), step.to);
+                self.add(
+                    &format!("daemonset/{}", script.name(&owner.name)),
+                    cluster.awaited(step.to),
+                );
             }
         }
     }
 
-    /// Waits for every node, of which this many move.
-    pub(super) fn add_all(&mut self, moving: usize, to: Minor) {
-        self.nodes += moving;
-        self.add("nodes", to);
+    /// Waits for pods that no DaemonSet names, by the pools of their nodes.
+    pub(super) fn add_kube_proxies(
+        &mut self,
+        (cluster, script): (&Cluster<'_>, &mut Script),
+        nodes: &[usize],
+        to: Minor,
+    ) {
+        let lowest = |nodes: &[usize]| {
+            let minors = nodes.iter().filter_map(|&node| cluster.proxies_run(node));
+            cluster.last(minors.chain([to])).unwrap_or(to)
+        };
+        let pools = cluster.by_pool(nodes);
+        let names: Option<Vec<&str>> = pools
+            .iter()
+            .map(|own| cluster.node(own[0]).pool.as_deref())
+            .collect();
+        let everywhere = lowest(&cluster.judged().collect::<Vec<_>>());
+        match names.filter(|names| !names.is_empty() && everywhere != to) {
+            Some(names) => {
+                for name in names {
+                    let selector = format!("kube-proxy,pool/{}", script.name(name));
+                    self.add(&selector, lowest(cluster.pool(Some(name))));
+                }
+            }
+            None => self.add("kube-proxy", everywhere),
+        }
     }
 
     /// Waits for these nodes of one pool, which `cluster` already shows at `to`. None of them was beyond `before`.
@@ -187,6 +152,7 @@ impl Wait {
         (before, to): (Minor, Minor),
     ) {
         let Some(&first) = nodes.first() else { return };
+        let release = cluster.awaited_on(first, to);
         self.nodes += nodes.len();
         let selector = Selector::of(cluster, first);
         self.hours = self.hours.max(cluster.manager(first).hours);
@@ -197,30 +163,47 @@ impl Wait {
         let keeps_names = !nodes.iter().any(|&node| cluster.may_be_renamed(node));
         if keeps_names && nodes.len() <= MOST_NAMES && (!short.is_empty() || selector == Selector::All) {
             for &node in nodes {
-                self.add(&format!("node/{}", script.name(&cluster.node(node).name)), to);
+                self.add(
+                    &format!("node/{}", script.name(&cluster.node(node).name)),
+                    release,
+                );
             }
             return;
         }
         let lowest = |nodes: &[usize]| {
-            let minors = nodes.iter().filter_map(|&node| cluster.runs(node));
-            cluster.last(minors).unwrap_or(to)
+            let releases = nodes.iter().filter_map(|&node| cluster.release(node));
+            cluster
+                .last(releases)
+                .map_or(release, |it| it.as_precise_as(release))
         };
+        // The release from which the last of them to move may come.
+        let today = nodes
+            .iter()
+            .filter_map(|&node| cluster.releases(node).find(|it| cluster.is_below_goal(*it)));
+        let before = today.max().filter(|_| before == to).unwrap_or(before.into());
+        let holds_early = |short: &[usize]| cluster.has_reached(before, lowest(short));
         // A pool with nodes at 1.32 and 1.34, of which those at 1.32 go to 1.35, is done when all of it runs 1.34. If the
         // nodes that stay are as old as those that move, such a condition holds from the start, so they are excluded.
         let is_read = short.iter().all(|&node| cluster.runs(node).is_some());
-        if !is_read || cluster.has_reached(before, lowest(&short)) {
+        if !is_read || holds_early(&short) {
             short = self.exclude((cluster, script), &short, to);
-            self.may_end_early |= cluster.has_reached(before, lowest(&short)) && lowest(&short) != to;
-        }
-        if short.iter().any(|&node| cluster.is_below_patch(node, to)) {
-            self.is_by_minor = true;
-            self.may_end_early |= cluster.is_patching;
+            self.may_end_early |= holds_early(&short) && lowest(&short) != release;
         }
         self.exclude_not_ready((cluster, script), &down, first);
-        self.other_minor = self
-            .other_minor
-            .or(Some(lowest(&short)).filter(|minor| *minor != to));
-        self.add(&selector.text(script), lowest(&short));
+        self.of_others = self
+            .of_others
+            .or(Some(lowest(&short)).filter(|it| *it != release));
+        // A selector may also match nodes whose patch only the vendor chooses.
+        let members = selector.members(cluster);
+        let is_mixed = members
+            .into_iter()
+            .any(|node| cluster.awaited_on(node, to) < release);
+        self.may_end_early |= is_mixed && cluster.is_patching;
+        let awaited = lowest(&short);
+        self.add(
+            &selector.text(script),
+            if is_mixed { awaited.minor.into() } else { awaited },
+        );
     }
 
     /// Leaves out NotReady nodes that the task of the node `moving` does not touch: the wait would last until they are back.
@@ -233,13 +216,13 @@ impl Wait {
         for &node in down.iter().take(MOST_NAMES) {
             let own = cluster.node(node);
             if cluster.has_lasting_name(node) {
-                self.excluded.push(format!("node/{}", script.name(&own.name)));
+                self.excluded.insert(format!("node/{}", script.name(&own.name)));
             } else if let Some(pool) = own
                 .pool
                 .as_deref()
                 .filter(|_| own.pool != cluster.node(moving).pool)
             {
-                self.excluded.push(Selector::Pool(pool).text(script));
+                self.excluded.insert(Selector::Pool(pool).text(script));
             }
         }
     }
@@ -267,7 +250,7 @@ impl Wait {
                 cluster.has_lasting_name(node) || cluster.runs(node).is_none()
             };
             if !selector.members(cluster).iter().any(has_reached) {
-                self.excluded.push(selector.text(script));
+                self.excluded.insert(selector.text(script));
             } else if nodes.len() <= MOST_NAMES && nodes.iter().all(can_be_named) {
                 let names = nodes.iter().map(|&node| script.name(&cluster.node(node).name));
                 self.excluded.extend(names.map(|name| format!("node/{name}")));
@@ -283,26 +266,6 @@ impl Wait {
             }
         }
         left
-    }
-
-    pub(super) fn arguments(mut self) -> String {
-        self.excluded.sort();
-        self.excluded.dedup();
-        let excluded = self
-            .excluded
-            .iter()
-            .map(|selector| format!("--exclude {selector}"));
-        // The default of two hours is enough for twenty nodes at six minutes each.
-        let hours = self.nodes.div_ceil(10).max(self.hours);
-        let timeout = (hours > 2).then(|| format!("--timeout {hours}h"));
-        let words: Vec<String> = self
-            .conditions
-            .into_iter()
-            .chain(excluded)
-            .chain(self.settles.then(|| SETTLE.to_owned()))
-            .chain(timeout)
-            .collect();
-        words.join(" ")
     }
 }
 

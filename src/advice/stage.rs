@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::access::Access;
+use super::closing::Request;
 use super::cluster::Cluster;
 use super::deadline::Deadlines;
 use super::model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
@@ -12,20 +13,11 @@ use crate::inventory::component::Component;
 use crate::inventory::details::Details;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, selector};
-use crate::plan::rest::Rest;
+
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
 use crate::platforms::{self, Back, Follows, Keeps, Purpose, Tested, eks};
 use crate::policy::rollback::offers::{Offer, Offered};
 use crate::policy::skew_policy::Policy;
-
-/// The question that a plan answers.
-pub(crate) struct Aim<'a> {
-    pub(crate) rest: &'a Rest,
-    /// How many steps are between minors. The others change only the patch.
-    pub(crate) planned: usize,
-    /// The flags that ask it again, besides the target and the connection.
-    pub(crate) flags: String,
-}
 
 /// The advice for `plan`, which was made for `inventory` under `policy`. Each of `ending_images` has the numbers of steps,
 /// and the nodes whose image is not built for the minor of those steps.
@@ -34,17 +26,22 @@ pub(crate) fn advise(
     details: &Details,
     ending_images: &[(&[usize], &[String])],
     policy: &Policy,
-    (plan, aim): (&Plan, Option<&Aim<'_>>),
+    (plan, request): (&Plan, Option<&Request<'_>>),
     access: &Access,
 ) -> Advice {
     let (rest, planned) = (
-        aim.map(|aim| aim.rest),
-        aim.map_or(plan.steps.len(), |aim| aim.planned),
+        request.map(|request| request.rest),
+        request.map_or(plan.steps.len(), |request| request.planned),
     );
-    let mut cluster = Cluster::new(inventory, details, plan.direction, rest);
+    let mut cluster = Cluster::new(inventory, details, plan.direction, rest.map(|rest| &rest.goal));
     let mut script = Script::new(&cluster, rest.map(|rest| &rest.goal), access);
     let way_back = platforms::way_back(inventory);
-    let goes_back = plan.direction == Direction::Down && rest.is_none_or(|rest| !rest.has_arrived);
+    let goes_back = plan.direction == Direction::Down
+        && rest.is_none_or(|rest| {
+            rest.apiservers
+                .last()
+                .is_none_or(|it| it.minor > rest.goal.minor())
+        });
     let refusal = way_back.filter(|way| goes_back && !way.is_open(inventory));
     let apiservers = inventory
         .instances
@@ -97,9 +94,7 @@ pub(crate) fn advise(
     }
     let mut advice = Advice {
         platform: cluster.platform.known_title(),
-        procedure: control_plane::server_row(&cluster)
-            .unwrap_or(cluster.platform.control_plane)
-            .source,
+        postponed: request.map_or(0, |request| closing::postponed(&cluster, request, plan)),
         left_behind: left_behind(&cluster, plan),
         offer: Offer::for_cluster(inventory),
         way_back,
@@ -109,8 +104,8 @@ pub(crate) fn advise(
     if refusal.is_none() {
         script.is_patching = planned == 0;
         (advice.before, advice.afterwards) = checklist::lists(&cluster, &mut script, policy, plan, &steps);
-        if let Some(aim) = aim {
-            let [again, last] = closing::tasks(&cluster, &mut script, aim, plan);
+        if let Some(request) = request {
+            let [again, last] = closing::tasks(&cluster, &mut script, request, plan);
             advice.again = again;
             advice.afterwards.extend(last);
         }
@@ -140,15 +135,19 @@ fn step_advice(
         pool: pool.clone(),
         ..deadlines.of(cluster, by_pool.get(&pool.name).map_or(&[], Vec::as_slice))
     });
+    let is_vendors_choice = match step.kind {
+        StepKind::Kubelets => own.iter().any(|&node| cluster.is_vendors_choice(Some(node))),
+        _ => cluster.is_vendors_choice(None),
+    };
     let mut advice = StepAdvice {
         pools: pools.collect(),
-        release: script
+        release: cluster
             .typed(step.to)
-            .filter(|_| is_of_cluster(step))
+            .filter(|_| is_of_cluster(step) && !is_vendors_choice)
             .map(ToString::to_string),
         patch: match step.kind {
-            StepKind::Kubelets => cluster.patch(own.iter().flat_map(|&node| cluster.versions(node))),
-            _ if cluster.is_patching => cluster.patch(cluster.control_plane_versions()),
+            StepKind::Kubelets => cluster.patch(own.iter().flat_map(|&node| cluster.releases(node))),
+            _ if cluster.is_patching => cluster.patch(cluster.control_plane_releases()),
             _ => None,
         },
         ..StepAdvice::default()

@@ -1,7 +1,8 @@
 //! What `talosctl upgrade-k8s` does besides the step that it is called for.
 
 use super::cluster::Cluster;
-use super::script::{Draft, Script};
+use super::draft::Draft;
+use super::script::Script;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
 use crate::platforms::talos;

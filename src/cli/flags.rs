@@ -247,6 +247,9 @@ pub(super) struct GateFlags {
     /// If the control plane already runs the target, report that as done and check today's state
     #[arg(long, global = true, switch())]
     pub(super) allow_reached: bool,
+    /// After an upgrade: exit 0 only if nothing is left of it and all runs; implies --allow-reached and --fail-on-risk
+    #[arg(long, global = true, switch())]
+    pub(super) verify: bool,
     /// A cluster that cannot be reached is a warning and exit 0, so that a broken control plane can be upgraded
     #[arg(long, global = true, switch())]
     pub(super) best_effort: bool,
@@ -276,7 +279,7 @@ pub(super) struct OutputFlags {
     /// Show only nodes with these labels or of pool/NAME, and what concerns their pools; all nodes are checked
     #[arg(short = 'l', long, global = true, value_name = "SELECTOR", value_parser = values::selector())]
     pub(super) selector: Option<crate::inventory::selector::Selector>,
-    /// Show only nodes that are out of policy today or on the way, and what concerns their pools; all nodes are checked
+    /// Show only nodes that are out of policy today or on the way, or left of an upgrade, and what concerns their pools; all nodes are checked
     #[arg(long, global = true, value_name = "WHICH", value_parser = ["problems"])]
     pub(super) only: Option<String>,
     /// The order of the nodes [default: the worst signs first, then by pool and name]

@@ -105,6 +105,7 @@ Examples:
   kubectl skew                           # is anything out of policy today?
   kubectl skew --target 1.37             # may the control plane go to 1.37?
   kubectl skew --target 1.37 -o runbook  # the plan with its commands
+  kubectl skew --target 1.37 --verify    # afterwards: is it finished?
   kubectl skew -f dump.json -t next      # the same check for a saved dump
   kubectl skew demo                      # an example, without a cluster
 

@@ -131,6 +131,12 @@ fn many(
         return Ok(End::Interrupted);
     };
     mask(&masker);
+    let fixed = fleet.rows.iter().map(|row| {
+        let mut own = options.clone();
+        row.report.fix_target(&mut own.question.target);
+        own
+    });
+    let options: Vec<Options> = fixed.collect();
     let mut clusters = Clusters::of(fleet, showing.style.only_problems);
     let mut session = session(showing)?;
     loop {
@@ -141,6 +147,7 @@ fn many(
         let (member, Some(snapshot)) = (&members[index], kept[index].take()) else {
             continue;
         };
+        let options = &options[index];
         let mut app = open(snapshot, (options, showing), read_at[index], true)?;
         #[cfg(feature = "live")]
         if let Some(updates) = Updates::of(&member.reading) {
@@ -172,7 +179,7 @@ fn open<'a>(
         is_in_fleet,
         ..Start::default()
     };
-    App::new(Engine::new(snapshot, (options, showing))?, start).map_err(Failure::new)
+    App::new(Engine::new(snapshot, options.clone(), showing)?, start).map_err(Failure::new)
 }
 
 fn session(showing: &Showing) -> Result<Session<Snapshot>, Failure> {
@@ -208,14 +215,16 @@ struct Engine<'a> {
     seen: Arc<Seen>,
     /// The places of the objects in their files, which only a written file needs.
     locations: Vec<Location>,
-    options: &'a Options,
+    options: Options,
     showing: &'a Showing,
 }
 
 impl<'a> Engine<'a> {
-    fn new(snapshot: Snapshot, (options, showing): (&'a Options, &'a Showing)) -> Result<Self, Failure> {
+    fn new(snapshot: Snapshot, mut options: Options, showing: &'a Showing) -> Result<Self, Failure> {
         mask(&snapshot.masker);
-        let mut seen = Seen::of(snapshot.clone(), options)?;
+        let mut seen = Seen::of(snapshot.clone(), &options)?;
+        // The view has no gate. From here on the cluster may reach its target, and an excluded node may go.
+        options.allow_reached = true;
         let locations = std::mem::take(&mut seen.source.locations);
         Ok(Self {
             snapshot,
@@ -267,7 +276,7 @@ impl Host for Engine<'_> {
     }
 
     fn replace(&mut self, fresh: Snapshot) -> Result<(), String> {
-        *self = Self::new(fresh, (self.options, self.showing)).map_err(|failure| failure.line())?;
+        *self = Self::new(fresh, self.options.clone(), self.showing).map_err(|failure| failure.line())?;
         Ok(())
     }
 }
@@ -284,8 +293,7 @@ fn write(showing: &Showing, path: &Path, bytes: &[u8], replace: bool) -> Result<
 fn judgement(seen: &Seen, mut options: Options, ask: &Ask<'_>) -> Result<Judgement, String> {
     options.question.target.clone_from(&ask.target);
     options.question.waivers.today = today();
-    // The view has no gate, and a target that the cluster has reached is the happy end of what it shows.
-    options.allow_reached = true;
+
     options.assume = ask.assume.to_vec();
     (seen.clone().judge(&options, ask.done)).map_err(|failure| failure.line())
 }

@@ -8,11 +8,13 @@ use super::message::{self, Failure};
 use super::sources;
 use super::usage::usage;
 use super::{fleet, memory, output, request, show};
+use crate::inventory::version::Version;
 use crate::judge::Unread;
 
 /// Judges the cluster that the flags name, shows the report and returns the exit code of the gate.
 pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result<u8, Failure> {
     let watches = flags.output.watch || flags.output.until.is_some();
+    warn_of_assumed_patch(matches);
     if flags.output.interactive {
         #[cfg(feature = "tui")]
         return super::interactive::run(flags, matches, is_example);
@@ -66,6 +68,17 @@ pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -
     // If the reader closed the pipe, the exit code is still that of the gate.
     output::stream(&show::content(&report, showing.format, &showing.style))?;
     Ok(report.gate.exit_code)
+}
+
+fn warn_of_assumed_patch(matches: &ArgMatches) {
+    let typed = matches.get_raw("assume").into_iter().flatten();
+    let mut versions = typed.filter_map(|it| it.to_str()?.rsplit_once('=')?.1.parse::<Version>().ok());
+    if let Some(version) = versions.find(|it| it.patch().is_some()) {
+        message::warn(&format!(
+            "--assume keeps only the minor version {}, and not the patch",
+            version.minor()
+        ));
+    }
 }
 
 /// Rejects what cannot be watched.

@@ -8,13 +8,14 @@ use clap::ArgMatches;
 
 use super::definition::{is_common, typed_of};
 use super::demo;
-use super::flags::{CommandLine, TargetFlags, group};
+use super::flags::{Command, CommandLine, TargetFlags, group};
 use super::inputs::{self, Inputs, is_dash};
 use super::message::{self, Failure};
 use super::terminal::{self, Terminal};
 use super::usage::usage;
 use super::values::FileFormat;
 use super::values::NodeStep;
+use crate::advice::Variable;
 use crate::collect::cap::Cap;
 #[cfg(feature = "live")]
 use crate::collect::connect::{ConnectOptions, Shared};
@@ -26,12 +27,13 @@ use crate::judge::{Options, Origin, Reading, Scope, today};
 use crate::plan::PlanFlags;
 use crate::policy::platforms::PolicyChoice;
 use crate::policy::policy_file;
-use crate::policy::question::Question;
+use crate::policy::question::{FailOn, Question, Target};
 use crate::policy::rollout_file;
 use crate::policy::skew_policy::Policy;
 use crate::policy::waiver_file;
 use crate::policy::waivers::Waivers;
 use crate::render::{Format, Style};
+use crate::typed_words::shell_word;
 
 /// The namespace of a cluster's own control plane.
 const KUBE_SYSTEM: &str = "kube-system";
@@ -196,6 +198,21 @@ fn check_lockstep(flags: &TargetFlags) -> Result<(), Failure> {
     )))
 }
 
+/// Rejects what would let `--verify` ask another question after the upgrade than before, or pass without an answer.
+fn check_verify(flags: &CommandLine) -> Result<(), Failure> {
+    let why = match flags.target.target {
+        _ if !flags.gate.verify => return Ok(()),
+        None | Some(Target::Next | Target::Plus(_)) => {
+            "--verify needs the version that the cluster should run now, such as --target 1.37"
+        }
+        _ if flags.gate.best_effort => {
+            "--verify cannot be used with --best-effort, which passes without an answer"
+        }
+        _ => return Ok(()),
+    };
+    Err(usage(why.to_owned()))
+}
+
 /// Warns of a flag that shapes a plan where there is no target. `running` is the control plane's minor, if it is known.
 pub(super) fn warn_without_target(flags: &TargetFlags, running: Option<Minor>) {
     let running = running.map_or_else(|| "1.NN".to_owned(), |minor| minor.to_string());
@@ -222,12 +239,14 @@ pub(super) fn warn_without_target(flags: &TargetFlags, running: Option<Minor>) {
 pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
     check_rollback(&flags.target)?;
     check_lockstep(&flags.target)?;
+    check_verify(flags)?;
     let rollout = rollout(flags)?;
     let policy = match &flags.target.policy_file {
         Some(file) => PolicyChoice::File(policy_file(file)?),
         None => flags.target.policy.clone(),
     };
     Ok(Options {
+        typed_flags: typed_flags(flags, rollout.as_deref()),
         question: Question {
             target: flags.target.target.clone(),
             fail_on: flags.gate.fail_on,
@@ -250,25 +269,44 @@ pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
             ..PlanFlags::default()
         },
         scope: scope(flags),
-        allow_reached: flags.gate.allow_reached,
-        fail_on_risk: flags.gate.fail_on_risk,
+        allow_reached: flags.gate.allow_reached || flags.gate.verify,
+        fail_on_risk: flags.gate.fail_on_risk || flags.gate.verify,
+        verify: flags.gate.verify,
         check_drains: flags.reading.check_drains == Some(true),
         is_one_of_many: flags.fleet.is_asked_for(),
-        file_flags: file_flags(flags),
     })
 }
 
-fn file_flags(flags: &CommandLine) -> String {
+/// What came from a pipe cannot be read again. So the names of a rollout list are written out, and any other file becomes
+/// a variable.
+fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> String {
     let target = &flags.target;
+    let is_pipe = |file: &Path| is_dash(file) || file == Path::new("/dev/stdin") || !file.is_file();
+    let rollout_file = target.rollout_file.as_ref().filter(|file| !is_pipe(file));
     let files = (target.policy_file.iter().map(|file| ("policy-file", file)))
-        .chain(target.rollout_file.iter().map(|file| ("rollout-file", file)))
+        .chain(rollout_file.map(|file| ("rollout-file", file)))
         .chain(flags.gate.accept.iter().map(|file| ("accept", file)));
-    let files = files.map(|(flag, file)| (flag, file.to_string_lossy()));
-    let names = target.rollout.iter().map(|name| ("rollout", name.trim().into()));
-    let words = files
+    let files = files.map(
+        |(flag, file)| match Variable::FILES.iter().find(|it| it.0 == flag) {
+            Some((_, name)) if is_pipe(file) => (flag, format!("\"${name}\"")),
+            _ => (flag, shell_word(&file.to_string_lossy())),
+        },
+    );
+    let names = rollout
+        .filter(|_| rollout_file.is_none())
+        .unwrap_or(&target.rollout);
+    let names = names.iter().map(|name| ("rollout", shell_word(name.trim())));
+    // The threshold of the example is its own.
+    let is_example = matches!(flags.command, Some(Command::Demo));
+    let fail_on = flags.gate.fail_on.filter(|_| !is_example).map(|it| match it {
+        FailOn::Severity(severity) => severity.name(),
+        FailOn::Never => "never",
+    });
+    let all = files
         .chain(names)
-        .flat_map(|(flag, value)| [format!(" --{flag} "), crate::typed_words::shell_word(&value)]);
-    words.collect()
+        .chain(fail_on.map(|it| ("fail-on", it.to_owned())));
+    all.flat_map(|(flag, value)| [format!(" --{flag} "), value])
+        .collect()
 }
 
 fn policy_file(file: &Path) -> Result<Policy, Failure> {

@@ -65,6 +65,7 @@ pub(super) fn program(
 ) -> Result<Program, Failure> {
     let local = [
         ("--best-effort", flags.gate.best_effort),
+        ("--verify", flags.gate.verify),
         ("--output-file", !flags.output.output_file.is_empty()),
         ("-i", flags.output.interactive),
         ("-w", flags.output.watch),

@@ -9,7 +9,10 @@ use crate::report::Judgement;
 
 /// Writes the requested files and the notes on standard error.
 pub(super) fn prepare(judgement: &Judgement, showing: &Showing) -> Result<(), Failure> {
-    for note in sentences::waiver_notes([&judgement.report]) {
+    for note in sentences::waiver_notes([&judgement.report])
+        .into_iter()
+        .chain(unmatched_excludes(judgement))
+    {
         message::warn(&judgement.masker.mask(&note));
     }
     let formats = showing
@@ -33,6 +36,16 @@ pub(super) fn prepare(judgement: &Judgement, showing: &Showing) -> Result<(), Fa
         message::note(&judgement.masker.mask(&line), showing.style.utf8);
     }
     Ok(())
+}
+
+pub(super) fn unmatched_excludes(judgement: &Judgement) -> impl Iterator<Item = String> {
+    let selectors = judgement.unmatched_excludes.iter();
+    selectors.map(|it| {
+        format!(
+            "--exclude {} matches nothing; its nodes may be gone by now",
+            it.escape_debug()
+        )
+    })
 }
 
 /// A warning for a target such as 1.53, if the control plane is just below 1.35.

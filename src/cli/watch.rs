@@ -35,6 +35,7 @@ pub(super) fn watch(
     loop {
         match crate::judge(cluster.clone(), &options) {
             Ok(report) => {
+                report.fix_target(&mut options.question.target);
                 // An upgrade that is followed from before its end finishes on DONE.
                 let target = report.target.as_ref();
                 options.allow_reached |= target.is_some_and(|it| it.kind != TargetKind::Refused);
@@ -80,6 +81,7 @@ impl Printer<'_> {
             return Ok(None);
         }
         let mut ends = match self.until {
+            Some(Until::Ready) if report.verified().is_some() => report.gate.passed,
             Some(Until::Ready) => {
                 report.verdict == Verdict::Ready
                     && (report.target.is_some()

@@ -159,8 +159,17 @@ fn answered(inventory: &Inventory) -> BTreeSet<Minor> {
 
 /// Excludes the nodes that match these selectors, and returns which nodes each of them matched.
 pub fn exclude(
+    inventory: Inventory,
+    selectors: &[NodeSelector],
+) -> Result<(Inventory, Vec<Excluded>), AssumeError> {
+    exclude_or(inventory, selectors, |_| false)
+}
+
+/// The same, where a selector that matches no node is no error if it `is_excused`.
+pub(crate) fn exclude_or(
     mut inventory: Inventory,
     selectors: &[NodeSelector],
+    mut is_excused: impl FnMut(&NodeSelector) -> bool,
 ) -> Result<(Inventory, Vec<Excluded>), AssumeError> {
     if selectors.is_empty() {
         return Ok((inventory, Vec::new()));
@@ -173,6 +182,9 @@ pub fn exclude(
         }
         let nodes = change_nodes(&mut inventory, selector, |node| node.excluded = true)?;
         let nodes = nodes.or_else(|| unlisted::exclude(&mut inventory, selector).map(|name| [name].into()));
+        if nodes.is_none() && is_excused(selector) {
+            continue;
+        }
         let nodes = nodes.ok_or_else(|| no_match(&inventory, selector))?;
         excluded.push(Excluded {
             selector: selector.to_string(),

@@ -9,6 +9,7 @@ use super::component::{Component, Instance, InstanceSource};
 use super::extras::{Controller, ExtraList, Extras};
 use super::node::Node;
 use super::read_gap::ReadFault;
+use super::release::Release;
 use super::version::Version;
 
 pub(crate) const LEASE_NAMESPACE: &str = "kube-node-lease";
@@ -108,32 +109,53 @@ impl Controller {
 
     /// Whether one of these instances is its kube-apiserver.
     pub(crate) fn is_among(&self, instances: &[Instance]) -> bool {
-        let apiservers = instances
-            .iter()
-            .filter(|it| it.component == Component::KubeApiserver);
-        apiservers
-            .filter_map(|it| it.node.as_deref())
-            .any(|node| self.is_on(node))
+        instances.iter().any(|it| self.runs(it))
+    }
+
+    fn runs(&self, instance: &Instance) -> bool {
+        instance.component == Component::KubeApiserver
+            && instance.node.as_ref().is_some_and(|it| self.is_on(it))
     }
 }
 
-/// The kube-apiservers of the running controllers that are not among the `known` instances.
-pub(super) fn apiservers(controllers: &[Controller], nodes: &[Node], known: &[Instance]) -> Vec<Instance> {
-    let running = controllers
-        .iter()
-        .filter(|it| it.is_live == Some(true) && !it.is_among(known));
-    let instance = |controller: &Controller| {
+/// Adds the kube-apiservers of the running controllers. A single controller may have no Lease, and then runs if it can
+/// be the one that `answered`. Only a `ControlNode` shows the build, so it also completes the version of a kubelet.
+pub(super) fn add_apiservers(
+    instances: &mut Vec<Instance>,
+    controllers: &[Controller],
+    nodes: &[Node],
+    answered: Option<Release>,
+) {
+    let known = instances.len();
+    for controller in controllers {
+        let Some(version) = controller.parsed_version() else {
+            continue;
+        };
+        let is_its = |other: Release| other.may_be(Release::of(&version));
+        if !controller
+            .is_live
+            .unwrap_or(controllers.len() == 1 && answered.is_some_and(is_its))
+        {
+            continue;
+        }
+        if let Some(own) = instances[..known].iter_mut().find(|it| controller.runs(it)) {
+            if own.from == InstanceSource::ServerNode
+                && own.version.as_ref().map(Release::of).is_some_and(is_its)
+            {
+                own.version = Some(version);
+            }
+            continue;
+        }
         let node = nodes.iter().find(|node| controller.is_on(&node.name));
-        Some(Instance {
+        instances.push(Instance {
             component: Component::KubeApiserver,
             name: controller.name.clone(),
             node: Some(node.map_or(&controller.name, |node| &node.name).clone()),
-            version: Some(controller.parsed_version()?),
+            version: Some(version),
             emulated: None,
             from: InstanceSource::ServerNode,
             image: None,
             judged: true,
-        })
-    };
-    running.filter_map(instance).collect()
+        });
+    }
 }

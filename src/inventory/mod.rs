@@ -26,6 +26,7 @@ pub mod platform;
 pub mod pool;
 pub mod read_gap;
 mod reading;
+pub(crate) mod release;
 mod rollout_names;
 pub mod selector;
 pub(crate) mod static_pods;

@@ -1,5 +1,5 @@
-//! Parses the versions that components report. Only the [`Minor`] is judged; vendor suffixes are kept for display and
-//! never compared. Targets, which users type, are parsed in `policy::target`.
+//! Parses the versions that components report. Skew goes by the [`Minor`] alone; `release` compares patches and builds.
+//! Targets, which users type, are parsed in `policy::question`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -77,7 +77,7 @@ pub enum VersionError {
 pub struct Version {
     raw: CompactString,
     minor: Minor,
-    patch: u64,
+    patch: Option<u64>,
 }
 
 impl Version {
@@ -95,7 +95,7 @@ impl Version {
         Self {
             raw: raw.into(),
             minor: self.minor,
-            patch,
+            patch: Some(patch),
         }
     }
 
@@ -104,13 +104,22 @@ impl Version {
         Self {
             raw: minor.to_string().into(),
             minor,
-            patch: 0,
+            patch: None,
         }
     }
 
-    /// Minor and patch, used only to compare patches. A version without a patch has patch 0.
+    /// Minor and patch, for sorting. A version without a patch sorts like patch 0.
     pub fn release(&self) -> semver::Version {
-        semver::Version::new(1, self.minor.number().into(), self.patch)
+        semver::Version::new(1, self.minor.number().into(), self.patch.unwrap_or(0))
+    }
+
+    pub(crate) fn patch(&self) -> Option<u64> {
+        self.patch
+    }
+
+    /// What follows the numbers, with its `-` or `+`.
+    pub(crate) fn suffix(&self) -> &str {
+        self.raw.find(['-', '+']).map_or("", |at| &self.raw[at..])
     }
 }
 
@@ -141,7 +150,7 @@ impl FromStr for Version {
                 .map_err(|_| VersionError::TooLarge(text.to_owned()))
         };
         // A patch may be a date or a build number. It is compared but never judged, so its size does not matter.
-        let patch = patch.map_or(0, |digits| digits.parse::<u64>().unwrap_or(u64::MAX));
+        let patch = patch.map(|digits| digits.parse::<u64>().unwrap_or(u64::MAX));
         Ok(Self {
             raw: text.into(),
             minor: Minor::new(number(minor)?),
@@ -157,7 +166,7 @@ impl fmt::Display for Version {
 }
 
 /// The leading digits of `text`, and the rest; `None` without leading digits.
-fn leading_number(text: &str) -> Option<(&str, &str)> {
+pub(super) fn leading_number(text: &str) -> Option<(&str, &str)> {
     let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     (end > 0).then(|| text.split_at(end))
 }

@@ -1,7 +1,7 @@
 //! Adds the advice to a judgement, which already has its plan and its risks.
 
 use super::options::Options;
-use crate::advice::{self, Access, Aim};
+use crate::advice::{self, Access, Request};
 use crate::inventory::Inventory;
 use crate::inventory::details::Details;
 use crate::plan::steps::{Direction, Plan};
@@ -19,7 +19,7 @@ pub(super) fn add(
     };
     let report = &mut judgement.report;
     let reading_flags = Access::reading_flags(options.scope.pool_label.as_deref(), &options.exclude);
-    let aim = Aim {
+    let request = Request {
         rest,
         planned: report.plan.as_ref().map_or(0, |plan| plan.steps.len()),
         flags: options.flags(report.source.mode == Mode::Live) + &reading_flags,
@@ -38,7 +38,7 @@ pub(super) fn add(
         ..Plan::default()
     };
     let whole = judgement.patched.as_ref().or(report.plan.as_ref());
-    let plan = (whole.unwrap_or(&no_steps), Some(&aim));
+    let plan = (whole.unwrap_or(&no_steps), Some(&request));
     judgement.advice = advice::advise(inventory, details, &ending_images, policy, plan, &access);
     for plan in report.plan.iter_mut().chain(&mut judgement.patched) {
         judgement.advice.apply_to(plan);

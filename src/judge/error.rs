@@ -3,6 +3,7 @@
 use std::fmt;
 
 use crate::collect::error_chain::{chain, joined};
+use crate::inventory::assumption::AssumeError;
 use crate::render::escape::visible;
 
 /// Why there is no verdict: a cluster or file that cannot be read at all, or an option that does not fit it.
@@ -27,6 +28,13 @@ impl Error {
     pub(crate) fn from_error(error: &(dyn std::error::Error + 'static)) -> Self {
         let chain = chain(error).map(ToString::to_string).collect();
         Self { chain, hint: None }
+    }
+
+    /// For a selector in this flag that does not fit the cluster.
+    pub(super) fn unmatched(flag: &str, error: &AssumeError) -> Self {
+        Self::new(flag)
+            .because(error.to_string())
+            .hint("a selector is node/NAME, pool/NAME, a label KEY=VALUE, or with --assume a component")
     }
 
     /// Adds a cause.

@@ -7,6 +7,7 @@ mod error;
 mod live;
 mod options;
 mod risks;
+mod seen;
 mod snapshot;
 mod stages;
 
@@ -15,8 +16,8 @@ pub use error::Error;
 pub(crate) use live::Updates;
 pub use options::Options;
 pub(crate) use options::{Scope, today};
+#[cfg(feature = "tui")]
+pub(crate) use seen::Seen;
 pub use snapshot::Snapshot;
 pub(crate) use snapshot::{Origin, Reading, Unread};
-#[cfg(feature = "tui")]
-pub(crate) use stages::Seen;
 pub use stages::{judge, judge_inventory};

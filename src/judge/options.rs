@@ -7,7 +7,7 @@ use jiff::tz::TimeZone;
 use super::error::Error;
 use crate::collect::cap::Cap;
 use crate::inventory::Inventory;
-use crate::inventory::assumption::Assumption;
+use crate::inventory::assumption::{self, Assumption};
 use crate::inventory::labels::Wanted;
 use crate::inventory::selector::NodeSelector;
 use crate::plan::{PlanFlags, PlanOptions};
@@ -15,6 +15,7 @@ use crate::policy::gate::Gate;
 use crate::policy::platforms::{self, PolicyChoice};
 use crate::policy::question::{FailOn, Question, Target};
 use crate::policy::{target, waiver_file};
+use crate::report::Expects;
 use crate::typed_words::shell_word;
 
 /// What to ask about a cluster. Each method is the flag of the same name; without any, today's state is checked.
@@ -30,13 +31,15 @@ pub struct Options {
     pub(crate) plan: PlanFlags,
     pub(crate) allow_reached: bool,
     pub(crate) fail_on_risk: bool,
+    /// `--verify`, which also sets the two before.
+    pub(crate) verify: bool,
     /// Whether the user asked for the check, and must be told if it was not made.
     pub(crate) check_drains: bool,
     /// Of many clusters, one that runs the target or is past it is always done.
     pub(crate) is_one_of_many: bool,
     pub(crate) scope: Scope,
-    /// The flags for the files that these options were read from, and for a rollout list, each after a blank.
-    pub(crate) file_flags: String,
+    /// The flags for the files that these options were read from, for a rollout list and for a typed threshold, each after a blank.
+    pub(crate) typed_flags: String,
 }
 
 /// The options that decide what is read. Snapshots of one cluster with the same scope can replace each other.
@@ -182,15 +185,11 @@ impl Options {
         }
     }
 
-    /// The question for this cluster. A target that counts as done is taken out of it and returned.
-    pub(super) fn question_for(&self, inventory: &Inventory) -> (Question, Option<String>) {
+    /// The question for this cluster. A target that counts as reached is taken out of it and returned.
+    pub(super) fn question_for(&self, inventory: &Inventory) -> Result<(Question, Option<String>), Error> {
         let mut question = self.question.clone();
-        let done = match &question.target {
-            Some(asked) if self.is_one_of_many && !question.rollback => target::done(asked, inventory),
-            Some(_) if self.allow_reached => target::reached(&question, inventory),
-            _ => None,
-        };
-        if done.is_some() {
+        let reached = target::reached(&question, inventory, self.allow_reached, self.is_one_of_many);
+        if reached.is_some() {
             (question.target, question.rollback) = (None, false);
             if self.allow_reached {
                 // A job with a fixed target keeps its threshold after the upgrade.
@@ -199,7 +198,34 @@ impl Options {
                     .get_or_insert(FailOn::Severity(Gate::default_threshold(true)));
             }
         }
-        (question, done)
+        let rollout = question
+            .rollout
+            .take()
+            .map(|names| assumption::rollout(inventory, names));
+        question.rollout = rollout
+            .transpose()
+            .map_err(|error| Error::unmatched("--rollout", &error))?;
+        // The rollback of a patch is no mistake in typing, and becomes a gap.
+        let back = question.target.as_ref().filter(|_| question.rollback);
+        if back
+            .and_then(|it| target::patch_to_go_back_to(it, inventory))
+            .is_none()
+        {
+            question
+                .check_target(inventory)
+                .map_err(|error| Error::from_error(&error))?;
+        }
+        Ok((question, reached))
+    }
+
+    pub(super) fn expects(&self) -> Expects {
+        if self.verify && self.question.target.is_some() {
+            Expects::End
+        } else if self.allow_reached {
+            Expects::Either
+        } else {
+            Expects::Move
+        }
     }
 
     /// The flags that ask this question again, each after a blank. The target, the assumptions and the flags that `wait`
@@ -231,7 +257,7 @@ impl Options {
             .into_iter()
             .flatten()
             .flat_map(|flag| [" ".to_owned(), flag]);
-        flags.chain([self.file_flags.clone()]).collect()
+        flags.chain([self.typed_flags.clone()]).collect()
     }
 
     fn keep_labels(&mut self, selector: &NodeSelector) {

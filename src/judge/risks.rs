@@ -1,22 +1,18 @@
-//! Adds the stage after the plan to a judgement: the risks, what was not checked, and the controllers of k0s that are
-//! only shown.
+//! Adds the stage after the plan to a judgement: the risks, and what was not checked.
 
 use std::cell::OnceCell;
 
 use super::options::Options;
-use crate::inventory::component::Component;
-use crate::inventory::details::Details;
-use crate::inventory::extras::{Controller, Extras};
-use crate::inventory::version::Version;
-use crate::inventory::{InstanceSource, Inventory, Node};
-use crate::platforms::Spec;
-use crate::policy::question::Target;
-use crate::policy::target::{TargetAsked, TargetKind};
-use crate::report::{InstanceRow, Judgement};
-use crate::risks::{self, Context, Unplanned};
 
-/// The source of the version of a k0s controller, in [`InstanceRow::from`].
-const CONTROL_NODE: &str = "controlNode";
+use crate::inventory::details::Details;
+use crate::inventory::extras::Extras;
+
+use crate::inventory::{Inventory, Node};
+use crate::platforms::Spec;
+
+use crate::policy::target::{TargetAsked, TargetKind};
+use crate::report::{Expects, Judgement};
+use crate::risks::{self, Context, Unplanned};
 
 pub(super) fn add(
     judgement: &mut Judgement,
@@ -41,21 +37,22 @@ pub(super) fn add(
         _ => None,
     };
     let rest = judgement.rest.as_ref();
-    let is_in_goal = |node: &Node| rest.is_some_and(|rest| rest.includes(&node.name));
-    let is_done = judgement.outcome.has_nothing_left();
+    let done = rest.filter(|_| judgement.outcome.has_nothing_left());
+    let verifies = judgement.expects == Expects::End;
+    let must_be_ready = |node: &Node| verifies || done.is_some_and(|rest| rest.includes(&node.name));
     let mut found = risks::find(&Context {
         inventory,
         details,
         extras,
         steps,
         target: report.target.as_ref().and_then(TargetAsked::hop),
-        patch: match &options.question.target {
-            Some(Target::Patch(version) | Target::Build { version, .. }) => Some(version),
-            _ => None,
-        },
+        patch: rest
+            .filter(|rest| !rest.is_rollback)
+            .map(|rest| rest.goal.release)
+            .filter(|it| it.has_patch()),
         unplanned,
         upgrader: Spec::of(inventory),
-        done: is_done.then_some(&is_in_goal),
+        must_be_ready: &must_be_ready,
         moves: OnceCell::new(),
     });
     let today = options.question.waivers.today;
@@ -74,41 +71,4 @@ pub(super) fn add(
         .unchecked
         .retain(|it| needs_drains || !it.is_about_drains());
     judgement.lacks_drain_check = extras.budgets.is_none() && steps.iter().any(|step| step.drain);
-    if inventory.hosted.is_none() {
-        show_controllers(
-            &mut report.control_plane.instances,
-            inventory,
-            &extras.controllers,
-        );
-    }
-}
-
-/// Names the source of the controllers that were judged, and lists the others. Those stay out of the inventory, so that
-/// no rule and no step can take a removed controller for a running one.
-fn show_controllers(rows: &mut Vec<InstanceRow>, inventory: &Inventory, controllers: &[Controller]) {
-    for controller in controllers {
-        let version = controller.parsed_version();
-        if controller.is_among(&inventory.instances) {
-            let is_own =
-                |row: &&mut InstanceRow| row.name == controller.name && row.version == controller.version;
-            for row in rows.iter_mut().filter(is_own) {
-                if row.from == InstanceSource::ServerNode.name() {
-                    row.from = CONTROL_NODE;
-                }
-            }
-        } else {
-            rows.push(InstanceRow {
-                component: Component::KubeApiserver,
-                name: controller.name.clone(),
-                node: None,
-                version: controller.version.clone(),
-                minor: version.as_ref().map(Version::minor),
-                emulated_minor: None,
-                from: CONTROL_NODE,
-                image: None,
-                judged: false,
-            });
-        }
-    }
-    rows.sort_by(|a, b| (a.component, &a.name).cmp(&(b.component, &b.name)));
 }

@@ -10,6 +10,7 @@
 //! | [`check`] | replays the steps node by node; it shares no code with the search |
 //! | `node_groups` | gives the lowest version that a managed node group may be set to |
 //! | `rest` | says what a goal includes, and what is left of it |
+//! | `needed` | decides whether a goal gets a plan |
 //! | `finish` | places the rest of an interrupted control plane step |
 //! | `patch` | adds the steps that install a patch, which need no search |
 //! | [`path`] | shows what each hop would mean if no node moved |
@@ -63,6 +64,7 @@ pub(crate) mod facts;
 mod finish;
 mod lockstep;
 pub mod names;
+mod needed;
 mod node_groups;
 mod options;
 pub(crate) mod patch;
@@ -76,10 +78,11 @@ mod upgrade;
 pub mod walk;
 mod write;
 
+pub(crate) use needed::if_needed;
 pub(crate) use options::PlanFlags;
 pub use options::PlanOptions;
 pub use search::budget::{Budget, Work};
-pub(crate) use upgrade::{upgrade, upgrade_within};
+pub(crate) use upgrade::upgrade_within;
 
 pub use crate::compat::commands;
 pub use crate::compat::planners::{plan, plan_within};

@@ -121,7 +121,7 @@ impl PlanFlags {
 
     /// These options for a cluster with this rest. Until all kube-apiservers have arrived, a hop does that work.
     pub(crate) fn finishing(mut self, rest: &Rest) -> Self {
-        if rest.has_arrived {
+        if rest.lets_nodes_follow() {
             self.unfinished.clone_from(&rest.unfinished);
         }
         self

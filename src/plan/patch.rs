@@ -19,12 +19,14 @@ use crate::policy::apiservers::Apiservers;
 
 /// `plan` with the patch steps after its own; `None` if there are none.
 pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory) -> Option<Plan> {
-    let minor = rest.goal.minor;
+    let minor = rest.goal.minor();
     let reaches_minor = plan.map_or_else(
         || Apiservers::of(inventory) == Some(Apiservers::all_at(minor)),
         |plan| plan.obstacle.is_none(),
     );
-    if rest.goal.patch.is_none() || rest.is_rollback || !reaches_minor || unread(inventory).is_some() {
+    // Below a kube-apiserver of an unknown patch, a node could get a higher one.
+    let is_known = rest.goal.release.has_patch() && !rest.unknown.contains(&Component::KubeApiserver);
+    if !is_known || rest.is_rollback || !reaches_minor || unread(inventory).is_some() {
         return None;
     }
     let earlier = plan
@@ -33,7 +35,7 @@ pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory
         .filter(|step| step.to == minor);
     let moved = earlier.clone().filter(|step| step.kind != StepKind::KubeProxy);
     let moved: BTreeSet<&String> = moved.flat_map(|step| step.nodes.iter()).collect();
-    let left = rest.left.iter().filter(|(lag, _)| lag.minor == minor);
+    let left = rest.left.iter().filter(|(lag, _)| lag.release.minor == minor);
     let below = left
         .filter(|(lag, _)| lag.is_of_node)
         .flat_map(|(_, nodes)| nodes);
@@ -116,8 +118,12 @@ fn control_plane(
     writer: &StepWriter<'_>,
     carried: &[usize],
 ) -> Vec<Step> {
-    let minor = rest.goal.minor;
-    let lacks = |is_such: fn(&Lag) -> bool| rest.left.keys().any(|lag| lag.minor == minor && is_such(lag));
+    let minor = rest.goal.minor();
+    let lacks = |is_such: fn(&Lag) -> bool| {
+        rest.left
+            .keys()
+            .any(|lag| lag.release.minor == minor && is_such(lag))
+    };
     let mut daemon_sets = DaemonSets::of(inventory, &Carried::of(inventory));
     for (index, node) in inventory
         .nodes

@@ -7,13 +7,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::options::{PlanFlags, Unfinished};
 use crate::inventory::component::Component;
-use crate::inventory::version::{Minor, Version};
+use crate::inventory::release::Release;
+use crate::inventory::version::Version;
 use crate::inventory::{Inventory, KubeProxy, Node, ProxyUnit};
-use crate::platforms::Carried;
+use crate::platforms::{Carried, Spec};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::goal::{Goal, Running};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub(crate) struct Rest {
     pub(crate) goal: Goal,
     pub(crate) is_rollback: bool,
@@ -21,6 +23,17 @@ pub(crate) struct Rest {
     pub(crate) has_arrived: bool,
     /// Whether the binary of one has the minor of the goal and a lower patch, whatever it emulates.
     pub(crate) lacks_patch_on_apiserver: bool,
+    /// The platform, if the kube-apiservers lack only the patch, and only it can install that.
+    pub(crate) awaited_vendor: Option<&'static str>,
+    /// The components of the goal that have its minor and show no patch. They are neither done nor left.
+    pub(crate) unknown: BTreeSet<Component>,
+    /// The components that meet the goal by their patch, and do not show its build.
+    pub(crate) without_build: BTreeSet<Component>,
+    /// What the kube-apiservers and the judged kubelets run, as precisely as the goal was typed.
+    pub(crate) apiservers: BTreeSet<Release>,
+    pub(crate) kubelets: BTreeSet<Release>,
+    /// Whether a kube-proxy workload that the goal does not include is below it.
+    pub(crate) has_older_add_on: bool,
     /// The names of the nodes, if their version is known, by what they have left.
     pub(crate) left: BTreeMap<Lag, BTreeSet<String>>,
     /// The judged nodes whose kubelet or static kube-proxy has not met the goal, whether it includes them or not.
@@ -36,8 +49,7 @@ pub(crate) struct Rest {
 pub(crate) struct Lag {
     pub(crate) component: Component,
     /// The emulated minor, if that is what lags.
-    pub(crate) minor: Minor,
-    pub(crate) patch: u64,
+    pub(crate) release: Release,
     /// As it was read, or the emulated minor.
     pub(crate) version: String,
     /// Whether it moves with its node: a kubelet or a static kube-proxy.
@@ -45,12 +57,11 @@ pub(crate) struct Lag {
 }
 
 impl Lag {
-    pub(crate) fn of(component: Component, version: &Version, is_of_node: bool) -> Self {
+    pub(crate) fn of(component: Component, running: Running<'_>, is_of_node: bool) -> Self {
         Self {
             component,
-            minor: version.minor(),
-            patch: version.release().patch,
-            version: version.raw().to_owned(),
+            release: running.release,
+            version: running.binary.to_string(),
             is_of_node,
         }
     }
@@ -64,6 +75,12 @@ impl Rest {
             is_rollback,
             has_arrived: false,
             lacks_patch_on_apiserver: false,
+            awaited_vendor: None,
+            unknown: BTreeSet::new(),
+            without_build: BTreeSet::new(),
+            apiservers: BTreeSet::new(),
+            kubelets: BTreeSet::new(),
+            has_older_add_on: false,
             left: BTreeMap::new(),
             short: BTreeSet::new(),
             nodes: (!includes_all).then(BTreeSet::new),
@@ -86,13 +103,38 @@ impl Rest {
         rest
     }
 
-    /// Whether this version meets the goal. A rollback is about the minor alone: no step could lower a patch.
-    pub(crate) fn is_met_by(&self, running: Running<'_>) -> bool {
-        if self.is_rollback {
-            Goal::of_minor(self.goal.minor).is_met_by(running, true)
-        } else {
-            self.goal.is_met_by(running, false)
+    /// Whether an instance is known not to have met the goal. If the goal includes it, what it does not show is recorded.
+    fn is_short(&mut self, component: Component, running: Running<'_>, is_included: bool) -> bool {
+        let meets = running.meets(self.goal.release, self.is_rollback);
+        if is_included && meets.is_none() {
+            self.unknown.insert(component);
         }
+        let seen = match component {
+            Component::KubeApiserver => Some(&mut self.apiservers),
+            Component::Kubelet => Some(&mut self.kubelets),
+            _ => None,
+        };
+        if let Some(seen) = seen {
+            seen.insert(running.release.as_precise_as(self.goal.release));
+            self.without_build
+                .extend(self.goal.is_build_unseen(running).then_some(component));
+        }
+        meets == Some(false)
+    }
+
+    /// Whether only its patch is too new for a rollback. It may have run that before the upgrade, and no step lowers it.
+    fn may_stay(&self, running: Running<'_>) -> bool {
+        self.is_rollback && running.release.minor == self.goal.minor()
+    }
+
+    /// Whether nodes may get their steps to the goal. A patch that only the vendor can install holds nothing up.
+    pub(crate) fn lets_nodes_follow(&self) -> bool {
+        self.has_arrived || self.awaited_vendor.is_some()
+    }
+
+    /// Whether something on this node is left.
+    pub(crate) fn is_left(&self, node: &str) -> bool {
+        self.left.values().any(|nodes| nodes.contains(node))
     }
 
     pub(crate) fn includes(&self, node: &str) -> bool {
@@ -105,7 +147,7 @@ impl Rest {
 
     /// Whether something has another minor than the goal. Otherwise only patches are left, which a plan does not hold.
     pub(crate) fn needs_plan(&self) -> bool {
-        self.left.keys().any(|lag| lag.minor != self.goal.minor)
+        self.left.keys().any(|lag| lag.release.minor != self.goal.minor())
     }
 
     pub(crate) fn add(&mut self, lag: Lag, node: Option<&String>) {
@@ -113,20 +155,22 @@ impl Rest {
     }
 
     fn add_control_plane(&mut self, inventory: &Inventory) {
+        let goal = self.goal.release;
         for instance in inventory.instances.iter().filter(|it| it.judged) {
-            let Some(running) = Running::instance(instance).filter(|it| !self.is_met_by(*it)) else {
+            let running = Running::instance(instance, inventory);
+            let Some(running) = running.filter(|it| self.is_short(instance.component, *it, true)) else {
                 continue;
             };
             self.lacks_patch_on_apiserver |= instance.component == Component::KubeApiserver
-                && running.binary.minor() == self.goal.minor
-                && !self.is_met_by(Running::kubelet(running.binary));
+                && running.release.minor == goal.minor
+                && running.release.is_below(goal);
             let emulated = running
                 .emulated
-                .filter(|it| !self.is_rollback && *it < self.goal.minor);
+                .filter(|it| !self.is_rollback && *it < goal.minor);
             let emulated = emulated.map(Version::of_minor);
-            let version = emulated.as_ref().unwrap_or(running.binary);
+            let running = emulated.as_ref().map_or(running, Running::kubelet);
             self.add(
-                Lag::of(instance.component, version, false),
+                Lag::of(instance.component, running, false),
                 instance.node.as_ref(),
             );
         }
@@ -135,11 +179,18 @@ impl Rest {
         } else {
             Apiservers::of(inventory)
         };
-        self.has_arrived = minors == Some(Apiservers::all_at(self.goal.minor))
+        if minors != Some(Apiservers::all_at(goal.minor)) {
+            return;
+        }
+        self.has_arrived = !self.unknown.contains(&Component::KubeApiserver)
             && self
                 .left
                 .keys()
                 .all(|lag| lag.component != Component::KubeApiserver);
+        if self.lacks_patch_on_apiserver {
+            let platform = Spec::of(inventory);
+            self.awaited_vendor = platform.patches_itself.map(|_| platform.title);
+        }
     }
 
     fn add_node(&mut self, node: &Node, is_carried: bool, carried: &Carried<'_>) {
@@ -150,12 +201,13 @@ impl Rest {
         let own =
             (kubelet.map(|it| (Component::Kubelet, it))).chain(statics.map(|it| (Component::KubeProxy, it)));
         for (component, running) in own {
-            if self.is_met_by(running) {
+            let is_included = self.includes(&node.name) && !self.may_stay(running);
+            if !self.is_short(component, running, is_included) {
                 continue;
             }
             self.short.insert(node.name.clone());
-            if self.includes(&node.name) {
-                self.add(Lag::of(component, running.binary, true), Some(&node.name));
+            if is_included {
+                self.add(Lag::of(component, running, true), Some(&node.name));
             }
             if is_carried {
                 self.unfinished.nodes.insert(node.name.clone());
@@ -168,16 +220,18 @@ impl Rest {
 
     fn add_workload_pod(&mut self, proxy: &KubeProxy, node: Option<&Node>, carried: &Carried<'_>) {
         let running = Running::kube_proxy(proxy, carried.daemon_sets);
-        let Some(running) = running.filter(|it| !self.is_met_by(*it)) else {
+        let Some(running) = running.filter(|it| !self.may_stay(*it)) else {
             return;
         };
         let is_carried = carried.moves_pod(proxy, node);
+        let is_included = is_carried || self.includes_all();
+        if !self.is_short(Component::KubeProxy, running, is_included) {
+            return;
+        }
         self.unfinished.has_kube_proxy |= is_carried;
-        if is_carried || self.includes_all() {
-            self.add(
-                Lag::of(Component::KubeProxy, running.binary, false),
-                proxy.node.as_ref(),
-            );
+        self.has_older_add_on |= !is_included;
+        if is_included {
+            self.add(Lag::of(Component::KubeProxy, running, false), proxy.node.as_ref());
         }
     }
 }

@@ -60,7 +60,7 @@ const UPGRADES: &str =
 
 pub(crate) static UPGRADE: Row = instruction(
     UPGRADES,
-    "# Upgrade only the control plane, to a version of {to} in the form `{minor}.PATCH-aliyun.N`, and wait until its task has succeeded.
+    "# Upgrade only the control plane, to {a-version} in the form `{minor}.PATCH-aliyun.N`, and wait until its task has succeeded.
 {wait}",
 );
 

@@ -19,6 +19,7 @@ pub(crate) static SPEC: Spec = Spec {
     name: "aks",
     title: "AKS",
     released: Some(Platform::Aks),
+    takes_suffix: false,
     signs: &[
         Sign::Version("-akslts"),
         Sign::Labels(&[POOL[0]]),

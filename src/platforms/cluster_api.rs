@@ -80,7 +80,7 @@ const UPGRADES: &str = "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters
 
 pub(crate) static UPGRADE: Row = instruction(
     UPGRADES,
-    "# In the management cluster, give {control-plane-object} a version of {to}.
+    "# In the management cluster, give {control-plane-object} {a-version}.
 # If its machine template names an image, switch to a new template with an image of that version in the same edit.
 # With a ClusterClass, set `spec.topology.version` of the Cluster instead: that also replaces every worker after the control plane. Let them finish, or the next edit is refused.
 {wait}",
@@ -90,14 +90,14 @@ pub(crate) const NO_SCALE_UP: &str = "# Until the workers run {to} too, a Machin
 
 pub(crate) static UPGRADE_DEPLOYMENT: Row = instruction(
     UPGRADES,
-    "# In the management cluster, set `spec.template.spec.version` to a version of {to} in the MachineDeployment that owns `{group}`.
+    "# In the management cluster, set `spec.template.spec.version` to {a-version} in the MachineDeployment that owns `{group}`.
 # If its machine template names an image, switch to a new template in the same edit. With a ClusterClass, only wait.
 {wait}",
 );
 
 pub(crate) static UPGRADE_POOL: Row = instruction(
     UPGRADES,
-    "# In the management cluster, set `spec.template.spec.version` of MachinePool `{group}` to a version of {to}.
+    "# In the management cluster, set `spec.template.spec.version` of MachinePool `{group}` to {a-version}.
 # If its infrastructure object names an image, change that too. With a ClusterClass, only wait.
 {wait}",
 );

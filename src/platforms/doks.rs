@@ -33,7 +33,7 @@ static NODES: Manager = Manager {
 
 pub(crate) static UPGRADE: Row = instruction(
     "https://docs.digitalocean.com/products/kubernetes/how-to/upgrade-cluster/",
-    "# Upgrade the cluster to a version of {to} that `doctl kubernetes cluster get-upgrades` lists; it has the form `{minor}.PATCH-do.N`.
+    "# Upgrade the cluster to {a-version}, as `doctl kubernetes cluster get-upgrades` lists it, in the form `{minor}.PATCH-do.N`.
 # DOKS offers {new-minor} only from the latest patch of {from}, so that upgrade may have to come first.
 # Each upgrade replaces every node.
 {wait}",

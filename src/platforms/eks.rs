@@ -41,6 +41,7 @@ const PLAIN: Spec = Spec {
     name: "eks",
     title: "EKS",
     released: Some(Platform::Eks),
+    takes_suffix: false,
     signs: &[
         Sign::Version("-eks-"),
         Sign::Labels(&[NODE_GROUP]),
@@ -146,6 +147,9 @@ pub(crate) static NODE_GROUPS: Manager = Manager {
     with_control_plane: Some(
         "#! If EKS refuses because a node group is older than the control plane, plan again with `--lockstep`.",
     ),
+    if_patch: Some(
+        "#! A node group gets the newest AMI for {minor}. First check that [an AMI](https://docs.aws.amazon.com/eks/latest/userguide/eks-linux-ami-versions.html) has kubelet {to}. If none has, plan again with the patch that is offered.",
+    ),
     if_labelled: Some(("eks.amazonaws.com/sourceLaunchTemplateId", LAUNCH_TEMPLATE)),
     ..BY_HAND
 };
@@ -186,7 +190,7 @@ const ROLLBACK: &str = "https://docs.aws.amazon.com/eks/latest/userguide/rollbac
 pub(crate) static UPGRADE: Row = command(
     Rehearsal,
     "https://docs.aws.amazon.com/eks/latest/userguide/update-cluster.html",
-    "aws eks update-cluster-version --name {cluster} --kubernetes-version {to}{region}
+    "aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait cluster-active --name {cluster}{region}",
 );
@@ -201,7 +205,7 @@ static PATCH: Row = instruction(
 pub(crate) static UPDATE_NODE_GROUP: Row = command(
     Rehearsal,
     NODE_GROUP_UPDATES,
-    "aws eks update-nodegroup-version --cluster-name {cluster} --nodegroup-name {group} --kubernetes-version {to}{region}
+    "aws eks update-nodegroup-version --cluster-name {cluster} --nodegroup-name {group} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait nodegroup-active --cluster-name {cluster} --nodegroup-name {group}{region}",
 );
@@ -249,7 +253,7 @@ pub(crate) static ROLL_BACK: Row = command(
     "# Read the insights again: one with the status ERROR or UNKNOWN blocks the rollback.
 aws eks list-insights --cluster-name {cluster} --filter categories=ROLLBACK_READINESS{region}
 # Then take the control plane back.
-aws eks update-cluster-version --name {cluster} --kubernetes-version {to}{region}
+aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait cluster-active --name {cluster}{region}",
 );

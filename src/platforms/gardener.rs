@@ -53,7 +53,7 @@ static WORKER_POOLS: Manager = Manager {
 
 pub(crate) static UPGRADE: Row = instruction(
     "https://gardener.cloud/docs/gardener/shoot-operations/shoot_updates/",
-    "# In the garden cluster, set `spec.kubernetes.version` of the Shoot to a version of {to}, and wait until its last operation has succeeded.
+    "# In the garden cluster, set `spec.kubernetes.version` of the Shoot to {a-version}, and wait until its last operation has succeeded.
 {wait}",
 );
 
@@ -61,7 +61,7 @@ pub(crate) const POOLS_FOLLOW: &str = "# A worker pool without a version of its 
 
 pub(crate) static UPGRADE_POOL: Row = instruction(
     "https://gardener.cloud/docs/gardener/shoot-operations/worker_pool_k8s_versions/",
-    "# In the Shoot, set `kubernetes.version` of worker pool `{group}` to a version of {to}. Change only that field: the pool's kubelet settings are beside it.
+    "# In the Shoot, set `kubernetes.version` of worker pool `{group}` to {a-version}. Change only that field: the pool's kubelet settings are beside it.
 # Gardener replaces the pool's nodes and its kube-proxy together.
 {wait}",
 );

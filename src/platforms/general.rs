@@ -152,6 +152,9 @@ pub(crate) const THESE_NODES: &str = "# The nodes are {nodes}.";
 
 pub(crate) const WAIT_MAY_END_EARLY: &str = "# The wait cannot tell these nodes from older ones that stay, so it may end too early. Before you go on, check with `kubectl get nodes` that all of them run {to}.";
 
+pub(crate) const WAIT_OF_OTHERS: &str =
+    "# The wait ends when none of its nodes is short of {awaited}, which the other nodes there keep.";
+
 pub(crate) const STAYS_CORDONED: &str =
     "# The block does not uncordon a node that is cordoned today: a checkbox below does.";
 
@@ -223,31 +226,38 @@ pub(crate) static OLDER_SERVERS: Row = instruction(
 {wait}",
 );
 
-pub(crate) const PATCH_NOT_CHOSEN: &str =
-    "# {platform} chooses the patch, so this cannot ask for {typed}, and waits for {minor}.";
+pub(crate) const PATCH_NOT_CHOSEN: &str = "# {platform} decides when this gets {typed}, so the wait is only for {minor}. The report shows which patch runs.";
 
-pub(crate) const PATCH_NOT_AWAITED: &str = "# {platform} chooses the patch and its time, so {typed} cannot be asked for or waited for. The wait shows only that everything runs; print the report again to see the patch.";
+pub(crate) const VERIFIES_MINOR: &str = "# The check is for {minor}, because {platform} decides when its own parts get {typed}. The wait asks for that patch on the nodes that you upgrade.";
+
+/// In place of a command that would lower the build of one node, or take the others above the control plane's.
+pub(crate) static ABOVE_CONTROL_PLANE: Row = instruction(
+    SKEW_POLICY,
+    "# A node of this pool is newer than the control plane, and a pool has only one version. Plan again with `--target {version}`, which upgrades the control plane first.
+{wait}",
+);
 
 pub(crate) const HIGHER_PATCH: &str = "# This installs {version} and not {typed}, because it would otherwise take back what runs {version} already.";
 
 pub(crate) static PRINT_AGAIN: Row = command(
     Shell,
     CLUSTER_UPGRADE,
-    "# If a block stops or is interrupted, repair the cause and print this runbook again. It leads on from any point:
+    "# If a block stops or is interrupted, repair the cause and print this runbook again. It lists what is left.
 kubectl skew {question} --allow-reached -o runbook",
 );
 
 pub(crate) static GO_ON: Row = command(
     Shell,
     CLUSTER_UPGRADE,
-    "# Nodes of older minor versions get their steps once the control plane has the patch. Print the runbook again for them.
+    "# **Verify the patch, and go on.** Nodes of older minor versions are not in this plan. The block waits for all that was patched, and then prints the runbook again for them.
+{wait}
 kubectl skew {question} --allow-reached -o runbook",
 );
 
 pub(crate) static VERIFY: Row = command(
     Shell,
     CLUSTER_UPGRADE,
-    "# **Verify the whole cluster.** The block fails if something does not run. The first line of its report says whether anything is left.
+    "# **Verify the whole cluster.** The block fails while anything is left or does not run.
 {wait}
-kubectl skew {question} --allow-reached --fail-on-risk",
+kubectl skew {question} --verify",
 );

@@ -15,6 +15,7 @@ pub(crate) static SPEC: Spec = Spec {
     name: "gke",
     title: "GKE",
     released: Some(Platform::Gke),
+    build: Some("-gke."),
     signs: &[Sign::Version("-gke."), Sign::Labels(&[POOL])],
     pools: &[PoolLabel::Group(POOL)],
     control_plane: &UPGRADE,

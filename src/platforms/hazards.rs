@@ -49,54 +49,46 @@ pub(crate) struct SystemSupport {
     pub(crate) source: Source,
 }
 
-/// A distribution whose releases contain etcd, and go through [`ETCD_UPGRADES`].
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct EmbeddedEtcd {
-    /// The text between the patch and the build number of a version.
-    pub(crate) build: &'static str,
-    /// For each of these upgrades, what shows the etcd of its releases.
-    pub(crate) releases: [Source; ETCD_UPGRADES_KNOWN],
-}
-
-/// A minor of etcd that needs a patch of the previous one first. RKE2 and k3s have both in releases of the same numbers.
+/// A minor of etcd that needs a patch of the previous one first.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct EtcdUpgrade {
     /// The first minor of Kubernetes of which every release has it.
     pub(crate) from: u16,
-    /// An earlier minor, and the patch from which that may have it too.
-    pub(crate) backported: Option<(u16, u64)>,
     /// The patch of etcd that must come first.
-    pub(crate) needs: &'static str,
-    /// For each minor its first release with that patch, as minor, patch and build. The newest is last.
-    pub(crate) first: &'static [(u16, u64, u64)],
+    pub(crate) needs: semver::Version,
     /// What happens otherwise.
     pub(crate) harm: &'static str,
     pub(crate) source: Source,
 }
 
-const ETCD_UPGRADES_KNOWN: usize = 2;
+/// How the releases of a distribution that contains etcd go through such an upgrade.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct EmbeddedEtcd {
+    pub(crate) upgrade: &'static EtcdUpgrade,
+    /// The patch of the minor before from which that may have the new etcd too.
+    pub(crate) backported: Option<&'static str>,
+    /// For each minor its first release with the patch of etcd that must come first. The newest is last.
+    pub(crate) first: &'static [&'static str],
+    /// What shows the etcd of its releases.
+    pub(crate) source: Source,
+}
 
-pub(crate) static ETCD_UPGRADES: [EtcdUpgrade; ETCD_UPGRADES_KNOWN] = [
-    EtcdUpgrade {
-        from: 34,
-        backported: Some((33, 11)),
-        needs: "3.5.26",
-        first: &[(32, 11, 3), (33, 7, 3)],
-        harm: "etcd may lose its quorum",
-        source: Source {
-            url: "https://etcd.io/blog/2025/zombie_members_upgrade/",
-            date: "2026-12-26",
-        },
+pub(super) static ETCD_3_6: EtcdUpgrade = EtcdUpgrade {
+    from: 34,
+    needs: semver::Version::new(3, 5, 26),
+    harm: "etcd may lose its quorum",
+    source: Source {
+        url: "https://etcd.io/blog/2025/zombie_members_upgrade/",
+        date: "2026-12-26",
     },
-    EtcdUpgrade {
-        from: 37,
-        backported: None,
-        needs: "3.6.11",
-        first: &[(36, 2, 1)],
-        harm: "the upgrade to etcd 3.7 may fail",
-        source: Source {
-            url: "https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/",
-            date: "2026-12-27",
-        },
+};
+
+pub(super) static ETCD_3_7: EtcdUpgrade = EtcdUpgrade {
+    from: 37,
+    needs: semver::Version::new(3, 6, 11),
+    harm: "the upgrade to etcd 3.7 may fail",
+    source: Source {
+        url: "https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/",
+        date: "2026-12-27",
     },
-];
+};

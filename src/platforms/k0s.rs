@@ -13,6 +13,7 @@ pub(crate) static SPEC: Spec = Spec {
     name: "k0s",
     title: "k0s",
     released: Some(Platform::K0s),
+    build: Some("+k0s."),
     signs: &[Sign::Version("+k0s"), Sign::Version("-k0s")],
     control_plane: &APPLY,
     preview: Some(&DRY_RUN),
@@ -69,7 +70,7 @@ const UPGRADES: &str = "https://docs.k0sproject.io/stable/upgrade/";
 static DRY_RUN: Row = command(
     Shell,
     UPGRADES,
-    "# In your k0sctl configuration, set `spec.k0s.version` to a release of {to}.
+    "# In your k0sctl configuration, set `spec.k0s.version` to {a-release}.
 #! `k0sctl apply` also overwrites the controllers' configuration with `spec.k0s.config`, reinstalls hosts whose flags differ, installs hosts without k0s, and resets those marked `reset`.
 # Look for changes other than the version, and bring the configuration up to date first.
 k0sctl apply --config {k0sctl-config} --dry-run",
@@ -79,7 +80,7 @@ k0sctl apply --config {k0sctl-config} --dry-run",
 pub(crate) static APPLY: Row = command(
     Shell,
     UPGRADES,
-    "# With `spec.k0s.version` at a release of {to}, k0sctl upgrades the controllers, then drains and upgrades every worker.
+    "# With `spec.k0s.version` at {a-release}, k0sctl upgrades the controllers, then drains and upgrades every worker.
 #! Its drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain`.
 # Without k0sctl, do the same on each host (drain, `k0s stop`, replace the binary, `k0s start`, uncordon), and run only the wait.
 k0sctl apply --config {k0sctl-config}

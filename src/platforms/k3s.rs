@@ -1,6 +1,6 @@
 //! k3s, whose servers run the control plane and a kubelet from one release.
 
-use super::hazards::{EmbeddedEtcd, Source};
+use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
 use super::rancher;
@@ -33,25 +33,14 @@ const PLAIN: Spec = Spec {
     name: "k3s",
     title: "k3s",
     released: Some(Platform::K3s),
+    build: Some("+k3s"),
     signs: &[Sign::Version("+k3s")],
     managers: &[&NODES],
     release_notes: Some(ReleaseNotes {
-        url: "https://docs.k3s.io/release-notes/v{to}.X",
-        from: 33,
+        url: RELEASES,
+        from: 0,
     }),
-    embedded_etcd: Some(EmbeddedEtcd {
-        build: "+k3s",
-        releases: [
-            Source {
-                url: "https://github.com/k3s-io/k3s/pull/13493",
-                date: "2026-12-26",
-            },
-            Source {
-                url: "https://docs.k3s.io/release-notes/v1.36.X",
-                date: "2026-12-27",
-            },
-        ],
-    }),
+    embedded_etcd: &ETCD,
     way_back: Some(WayBack {
         name: "k3s",
         offered: Offered::No,
@@ -62,6 +51,30 @@ const PLAIN: Spec = Spec {
     }),
     ..SELF_MANAGED
 };
+
+/// The pages of the manual move when their minor gets old.
+const RELEASES: &str = "https://github.com/k3s-io/k3s/releases";
+
+static ETCD: [EmbeddedEtcd; 2] = [
+    EmbeddedEtcd {
+        upgrade: &ETCD_3_6,
+        backported: Some("v1.33.11"),
+        first: &["v1.32.11+k3s3", "v1.33.7+k3s3"],
+        source: Source {
+            url: "https://github.com/k3s-io/k3s/pull/13493",
+            date: "2026-12-26",
+        },
+    },
+    EmbeddedEtcd {
+        upgrade: &ETCD_3_7,
+        backported: None,
+        first: &["v1.36.2+k3s1"],
+        source: Source {
+            url: RELEASES,
+            date: "2026-12-27",
+        },
+    },
+];
 
 pub(super) const LIMITS: Limits = Limits {
     name: "k3s",
@@ -86,7 +99,7 @@ const UPGRADES: &str = "https://docs.k3s.io/upgrades/manual";
 pub(crate) static SERVER: Row = command(
     Shell,
     UPGRADES,
-    "# On this node, replace the k3s binary by a release of {to}. Do not run the installer again: it drops the options that it is not given.
+    "# On this node, replace the k3s binary by {a-release}. Do not run the installer again: it drops the options that it is not given.
 ssh {node} sudo systemctl restart k3s
 {wait}",
 )

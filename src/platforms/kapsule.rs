@@ -11,6 +11,7 @@ const POOL: &str = "k8s.scaleway.com/pool-name";
 pub(super) static SPEC: Spec = Spec {
     name: "kapsule",
     title: "Kapsule",
+    takes_suffix: false,
     signs: &[Sign::Labels(&[POOL])],
     pools: &[PoolLabel::Group(POOL)],
     control_plane: &UPGRADE,

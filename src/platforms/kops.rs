@@ -104,13 +104,13 @@ kops update cluster {cluster} --yes
 static UPGRADE_WITH_KARPENTER: Row = instruction(
     UPGRADES,
     "# Do not use kOps 1.36 for this step. Its update of only the control plane, also within `kops reconcile cluster`, deletes the NodePools that kOps made, and Karpenter then terminates their nodes.
-# With kOps 1.37 or newer, set `spec.kubernetesVersion` to a version of {to}. Then update and roll the control plane, and run `kops update cluster --yes`, as in the first three commands of the procedure.
+# With kOps 1.37 or newer, set `spec.kubernetesVersion` to {a-version}. Then update and roll the control plane, and run `kops update cluster --yes`, as in the first three commands of the procedure.
 {wait}",
 );
 
 static UPGRADE_BEFORE_1_31: Row = instruction(
     UPGRADES,
-    "# Set `spec.kubernetesVersion` to a version of {to} with `kops edit cluster`, and run `kops update cluster --yes`. From then on new nodes of every instance group start at {to}.
+    "# Set `spec.kubernetesVersion` to {a-version} with `kops edit cluster`, and run `kops update cluster --yes`. From then on new nodes of every instance group start at {to}.
 # At once roll the groups of the control plane, and only those, with `kops rolling-update cluster --instance-group NAME --yes`.
 {wait}",
 );

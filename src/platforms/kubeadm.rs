@@ -13,6 +13,7 @@ pub(crate) static SPEC: Spec = Spec {
     name: "kubeadm",
     title: "kubeadm",
     released: Some(Platform::Kubeadm),
+    takes_suffix: false,
     signs: &[Sign::ApiserverAnnotation(
         "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint",
     )],
@@ -236,7 +237,7 @@ static APPLY_BACK: Row = instruction(
 
 pub(crate) static COMPONENT_BACK: Row = instruction(
     "https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/",
-    "# On each control-plane node, one at a time, set the image of {component} to a version of {to} in its manifest in `/etc/kubernetes/manifests`.
+    "# On each control-plane node, one at a time, set the image of {component} to {a-version} in its manifest in `/etc/kubernetes/manifests`.
 {wait}",
 );
 

@@ -56,6 +56,6 @@ static PATCH: Row = instruction(
 
 pub(crate) static RECYCLE: Row = instruction(
     VERSIONS,
-    "# Recycle the nodes of pool `{group}`. On LKE Enterprise, first set the pool's own `k8s_version` to a version of {to}.
+    "# Recycle the nodes of pool `{group}`. On LKE Enterprise, first set the pool's own `k8s_version` to {a-version}.
 {wait}",
 );

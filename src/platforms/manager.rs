@@ -37,6 +37,8 @@ pub(crate) struct Manager {
     pub(crate) if_skipping: Option<&'static str>,
     /// An instruction for a step to a minor below the control plane's.
     pub(crate) if_below: Option<&'static str>,
+    /// An instruction for a step to a typed patch.
+    pub(crate) if_patch: Option<&'static str>,
     /// An instruction for nodes with this label, whose value is `{label}`.
     pub(crate) if_labelled: Option<(&'static str, &'static str)>,
     /// An instruction for each control plane step that concerns its nodes. `{NAME}`, the manager's name, expands to its pools.
@@ -82,6 +84,7 @@ pub(super) const BY_HAND: Manager = Manager {
     hours: 0,
     if_skipping: None,
     if_below: None,
+    if_patch: None,
     if_labelled: None,
     with_control_plane: None,
     as_add_on: None,

@@ -42,7 +42,7 @@ pub(crate) mod talos;
 pub(crate) use carried::Carried;
 pub(crate) use find::upgrade;
 pub(crate) use find::{Labelled, Shown, supports_downgrade, way_back};
-pub(crate) use hazards::{ETCD_UPGRADES, EmbeddedEtcd, EtcdUpgrade, Image, ImageEnd, Source};
+pub(crate) use hazards::{EmbeddedEtcd, Image, ImageEnd, Source};
 pub(crate) use kept::{is_kept_value, is_kept_workload, kept_name_prefix, kept_owner_kind};
 pub(crate) use manager::{Back, Follows, Keeps, Manager, Owner};
 pub(crate) use released::offer;

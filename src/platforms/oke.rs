@@ -71,14 +71,14 @@ static NODE_POOLS: Manager = Manager {
 
 pub(crate) static UPGRADE: Row = instruction(
     "https://docs.oracle.com/en-us/iaas/Content/ContEng/Tasks/contengupgradingk8smasternode.htm",
-    "# Upgrade the OKE cluster to a version of {to}, in the console or with `oci ce cluster update`. Wait until its work request has succeeded.
+    "# Upgrade the OKE cluster to {a-version}, in the console or with `oci ce cluster update`. Wait until its work request has succeeded.
 # If the cluster has virtual nodes, this upgrades them too, and evicts each of their pods.
 {wait}",
 );
 
 pub(crate) static UPGRADE_POOL: Row = instruction(
     "https://docs.oracle.com/en-us/iaas/Content/ContEng/Tasks/contengupgradingk8sworkernode.htm",
-    "# Give node pool `{group}` a version of {to} and, in the same edit, an OKE image of that version.
+    "# Give node pool `{group}` {a-version} and, in the same edit, an OKE image of that version.
 # Then cycle its nodes. Only enhanced clusters can cycle; on a basic one, drain and replace each node.
 {wait}",
 );

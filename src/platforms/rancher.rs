@@ -47,7 +47,7 @@ pub(super) const UPGRADE_CONTROLLER: &str = "the system-upgrade-controller";
 
 pub(crate) static UPGRADE: Row = instruction(
     "https://ranchermanager.docs.rancher.com/getting-started/installation-and-upgrade/upgrade-and-roll-back-kubernetes",
-    "# Rancher manages this cluster, so change nothing on the hosts. In Rancher, set the cluster's Kubernetes version to a release of {to}.
+    "# Rancher manages this cluster, so change nothing on the hosts. In Rancher, set the cluster's Kubernetes version to {a-release}.
 # Rancher upgrades the servers and then every worker. Check the drain options of its upgrade strategy first.
 {wait}",
 );

@@ -1,6 +1,6 @@
 //! RKE2, whose servers run the control plane and a kubelet from one release.
 
-use super::hazards::{EmbeddedEtcd, Source};
+use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
 use super::rancher;
@@ -35,6 +35,7 @@ const PLAIN: Spec = Spec {
     name: "rke2",
     title: "RKE2",
     released: Some(Platform::Rke2),
+    build: Some("+rke2r"),
     signs: &[Sign::Version("+rke2r")],
     managers: &[&NODES],
     before_minor: &[(
@@ -43,10 +44,10 @@ const PLAIN: Spec = Spec {
 # Set `traefik`, `none`, or both controllers while you [migrate](https://docs.rke2.io/reference/ingress_migration).",
     )],
     release_notes: Some(ReleaseNotes {
-        url: "https://docs.rke2.io/release-notes/v{to}.X",
-        from: 33,
+        url: RELEASES,
+        from: 0,
     }),
-    embedded_etcd: Some(EmbeddedEtcd { build: "+rke2r", releases: [Source { url: "https://docs.rke2.io/release-notes/v1.33.X", date: "2026-12-26" }, Source { url: "https://docs.rke2.io/release-notes/v1.36.X", date: "2026-12-27" }] }),
+    embedded_etcd: &ETCD,
     way_back: Some(WayBack {
         name: "RKE2",
         offered: Offered::No,
@@ -57,6 +58,30 @@ const PLAIN: Spec = Spec {
     }),
     ..SELF_MANAGED
 };
+
+/// The pages of the manual move when their minor gets old.
+const RELEASES: &str = "https://github.com/rancher/rke2/releases";
+
+static ETCD: [EmbeddedEtcd; 2] = [
+    EmbeddedEtcd {
+        upgrade: &ETCD_3_6,
+        backported: Some("v1.33.11"),
+        first: &["v1.32.11+rke2r3", "v1.33.7+rke2r3"],
+        source: Source {
+            url: RELEASES,
+            date: "2026-12-26",
+        },
+    },
+    EmbeddedEtcd {
+        upgrade: &ETCD_3_7,
+        backported: None,
+        first: &["v1.36.2+rke2r1"],
+        source: Source {
+            url: RELEASES,
+            date: "2026-12-27",
+        },
+    },
+];
 
 pub(super) const LIMITS: Limits = Limits {
     name: "rke2",
@@ -81,7 +106,7 @@ const UPGRADES: &str = "https://docs.rke2.io/upgrades/manual";
 pub(crate) static SERVER: Row = command(
     Rehearsal,
     UPGRADES,
-    "# On this node only, install a release of RKE2 {to} in the way that it was installed (script, binary or RPM).
+    "# On this node only, install RKE2 {to} in the way that it was installed (script, binary or RPM).
 #! Never install ahead on other nodes: the RPM restarts RKE2 by itself, and the script uses the RPM wherever there is `yum`.
 ssh {node} sudo systemctl restart rke2-server
 {wait}",

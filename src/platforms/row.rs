@@ -9,6 +9,7 @@
 //! | `{from}`, `{minor}`, `{control-plane}` | minors: before the step, after it, and of the control plane |
 //! | `{to}` | `{minor}`, with the patch and the suffix if they were typed |
 //! | `{version}`, `{tag}` | `{minor}` with a patch in any case; `{tag}` has no suffix |
+//! | `{a-release}`, `{a-version}` | "a release of `{to}`", or only `{to}` where that is exact |
 //! | `{new-minor}` | `{minor}`; a line with it is left out where only the patch changes |
 //! | `{node}` | a host; a block with this word is repeated for each |
 //! | `{group}` | the name that the manager has for the pool |

@@ -40,11 +40,16 @@ pub(crate) struct Spec {
     /// The tool that owns the versions, in a variant that its labels show.
     pub(crate) owner: Option<&'static str>,
 
+    /// The text between the patch and the number of a build, if its builds can be ordered.
+    pub(crate) build: Option<&'static str>,
+    /// Whether its commands take the suffix of a typed version.
+    pub(crate) takes_suffix: bool,
+
     /// How the control plane goes up by one minor.
     pub(crate) control_plane: &'static Row,
     /// The platform's own preview of that step.
     pub(crate) preview: Option<&'static Row>,
-    /// The step for a patch, if the provider installs patches by itself and none of its commands takes one.
+    /// The step for a patch, if only the provider can install one on the control plane.
     pub(crate) patches_itself: Option<&'static Row>,
     /// Another row for the steps to minors below this one.
     pub(crate) control_plane_below: Option<(u16, &'static Row)>,
@@ -75,7 +80,7 @@ pub(crate) struct Spec {
     /// Whether it chooses the image of an upgraded node itself, so that today's says nothing about it.
     pub(crate) picks_image: bool,
     pub(crate) image_ends: &'static [ImageEnd],
-    pub(crate) embedded_etcd: Option<EmbeddedEtcd>,
+    pub(crate) embedded_etcd: &'static [EmbeddedEtcd],
     /// Whether each of its own releases has one release of the distribution, so that the operator chooses no patch.
     pub(crate) picks_release: bool,
     /// Whether objects of the kind `ControlNode` show its controllers.
@@ -122,6 +127,8 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     may_be_managed: false,
     workers_have_master_role: false,
     owner: None,
+    build: None,
+    takes_suffix: true,
     control_plane: &general::CONTROL_PLANE,
     preview: None,
     patches_itself: None,
@@ -140,7 +147,7 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     ending: None,
     picks_image: false,
     image_ends: &[],
-    embedded_etcd: None,
+    embedded_etcd: &[],
     picks_release: false,
     has_control_nodes: false,
     static_pods: None,

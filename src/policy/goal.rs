@@ -1,26 +1,27 @@
-//! The version that an upgrade or a rollback must reach, and the one comparison with it that reports and `wait` share.
+//! The release that an upgrade or a rollback must reach, and whether an instance has. Reports and `wait` share this.
 
 use std::fmt;
 
 use super::apiservers::Apiservers;
 use super::question::{Question, Target};
 use crate::inventory::component::Component;
+use crate::inventory::release::{Order, Release};
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, KubeProxy, ProxyUnit};
 
-/// A target as it was typed, with `next` and `+N` resolved.
+/// A target with `next` and `+N` resolved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Goal {
-    pub(crate) minor: Minor,
-    pub(crate) patch: Option<u64>,
-    /// What follows the patch, such as `-gke.200`. Commands use it; it is never compared.
-    pub(crate) suffix: String,
+    pub(crate) release: Release,
+    /// It also has a suffix that cannot be compared, such as `-do.2`.
+    typed: Version,
 }
 
 /// The version of one instance.
 #[derive(Clone, Copy)]
 pub(crate) struct Running<'a> {
     pub(crate) binary: &'a Version,
+    pub(crate) release: Release,
     pub(crate) emulated: Option<Minor>,
     /// Whether its patches are not those of the cluster, so that only its minor counts.
     has_own_patches: bool,
@@ -30,29 +31,62 @@ impl<'a> Running<'a> {
     pub(crate) fn kubelet(binary: &'a Version) -> Self {
         Self {
             binary,
+            release: Release::of(binary),
             emulated: None,
             has_own_patches: false,
         }
     }
 
     /// A cloud-controller-manager numbers its patches by itself.
-    pub(crate) fn instance(instance: &'a Instance) -> Option<Self> {
+    pub(crate) fn instance(instance: &'a Instance, inventory: &Inventory) -> Option<Self> {
+        let host = instance.node.as_ref().and_then(|name| inventory.node(name));
         Some(Self {
             binary: instance.version.as_ref()?,
+            release: Release::of_instance(instance, host)?,
             emulated: instance.emulated,
             has_own_patches: instance.component == Component::CloudControllerManager,
         })
+    }
+
+    /// The kube-apiservers whose version was read.
+    pub(crate) fn apiservers(inventory: &'a Inventory) -> impl Iterator<Item = Self> {
+        let own = inventory
+            .instances
+            .iter()
+            .filter(|it| it.component == Component::KubeApiserver);
+        own.filter_map(|it| Self::instance(it, inventory))
     }
 
     /// `carried` are the DaemonSets that the platform updates with the control plane. Any other is an add-on, which
     /// providers do not build for every patch.
     pub(crate) fn kube_proxy(proxy: &'a KubeProxy, carried: &[&str]) -> Option<Self> {
         let is_carried = || proxy.workload().is_some_and(|it| it.is_one_of(carried));
+        let binary = proxy.version.as_ref()?;
         Some(Self {
-            binary: proxy.version.as_ref()?,
+            binary,
+            release: Release::of_image(binary),
             emulated: None,
             has_own_patches: proxy.unit != ProxyUnit::Static && !is_carried(),
         })
+    }
+
+    /// A newer version meets the goal of an upgrade, and an older one that of a rollback. An upgrade is done when the
+    /// emulated minor has moved too, and a rollback when the binary has. `None` if its patch is needed and unknown.
+    pub(crate) fn meets(self, goal: Release, is_rollback: bool) -> Option<bool> {
+        if !is_rollback && self.emulated.is_some_and(|emulated| emulated < goal.minor) {
+            return Some(false);
+        }
+        let wanted = if self.has_own_patches {
+            goal.minor.into()
+        } else {
+            goal
+        };
+        match self.release.compare(wanted) {
+            Order::Below => Some(is_rollback),
+            Order::Same => Some(true),
+            Order::Above => Some(!is_rollback),
+            Order::Unknown => None,
+        }
     }
 }
 
@@ -62,56 +96,47 @@ impl Goal {
         let apiservers = Apiservers::of(inventory);
         let goal = match (&question.target, question.rollback) {
             (None, false) => return None,
-            (None, true) => Self::of_minor(Apiservers::newest_binary(inventory)?.older_by(1)),
-            (Some(Target::Patch(version)), _) => Self::of_release(version, ""),
-            (Some(Target::Build { version, suffix }), _) => Self::of_release(version, suffix),
-            (Some(target), _) => Self::of_minor(target.resolved(apiservers)?),
+            (None, true) => Self::new(Version::of_minor(
+                Apiservers::newest_binary(inventory)?.older_by(1),
+            )),
+            (Some(target), _) => Self::of_target(target, apiservers)?,
         };
-        (question.rollback || apiservers.is_none_or(|it| it.hi <= goal.minor)).then_some(goal)
+        (question.rollback || apiservers.is_none_or(|it| it.hi <= goal.minor())).then_some(goal)
     }
 
-    pub(crate) fn of_minor(minor: Minor) -> Self {
+    /// `None` if the target counts from kube-apiservers that are not known.
+    pub(super) fn of_target(target: &Target, apiservers: Option<Apiservers>) -> Option<Self> {
+        Some(Self::new(match target {
+            Target::Patch(version) => version.clone(),
+            Target::Build { version, suffix } => format!("{version}{suffix}").parse().ok()?,
+            _ => Version::of_minor(target.resolved(apiservers)?),
+        }))
+    }
+
+    fn new(typed: Version) -> Self {
         Self {
-            minor,
-            patch: None,
-            suffix: String::new(),
+            release: Release::of(&typed),
+            typed,
         }
     }
 
-    fn of_release(version: &Version, suffix: &str) -> Self {
-        // Some vendors have a fourth number.
-        let fourth = version.raw().splitn(4, '.').nth(3);
-        Self {
-            minor: version.minor(),
-            patch: Some(version.release().patch),
-            suffix: fourth.map_or_else(|| suffix.to_owned(), |it| format!(".{it}{suffix}")),
-        }
+    pub(crate) fn minor(&self) -> Minor {
+        self.release.minor
     }
 
-    /// A newer version meets the goal of an upgrade, and an older one that of a rollback. An upgrade is done when the
-    /// emulated minor has moved too, and a rollback when the binary has.
-    pub(crate) fn is_met_by(&self, running: Running<'_>, is_rollback: bool) -> bool {
-        let wanted = self.patch.filter(|_| !running.has_own_patches);
-        let patch = wanted.map(|_| running.binary.release().patch);
-        let order = (running.binary.minor(), patch).cmp(&(self.minor, wanted));
-        if is_rollback {
-            order.is_le()
-        } else {
-            order.is_ge() && running.emulated.is_none_or(|emulated| emulated >= self.minor)
-        }
+    pub(crate) fn suffix(&self) -> &str {
+        self.typed.suffix()
     }
 
-    /// The minor and the patch, without the suffix: what is compared.
-    pub(crate) fn release(&self) -> String {
-        match self.patch {
-            Some(patch) => format!("{}.{patch}", self.minor),
-            None => self.minor.to_string(),
-        }
+    /// Whether a suffix was typed, and this instance meets the goal by its patch alone.
+    pub(crate) fn is_build_unseen(&self, running: Running<'_>) -> bool {
+        !["", running.binary.suffix()].contains(&self.suffix())
+            && running.release.as_precise_as(self.release) == self.release.without_build()
     }
 }
 
 impl fmt::Display for Goal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{}", self.release(), self.suffix)
+        f.write_str(self.typed.raw().trim_start_matches('v'))
     }
 }

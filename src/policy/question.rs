@@ -130,7 +130,7 @@ pub enum TargetError {
 fn not_below(target: Minor, newest: Minor, back: Minor) -> String {
     if target == newest {
         format!(
-            "kube-apiserver already runs {target}: to check that the rollback to it has ended, add --allow-reached"
+            "kube-apiserver already runs {target}: to check that the rollback to it has ended, add --verify"
         )
     } else {
         format!(

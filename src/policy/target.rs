@@ -2,9 +2,11 @@
 //! `question` parses targets.
 
 use super::apiservers::Apiservers;
+use super::goal::{Goal, Running};
 use super::question::{FURTHEST_TARGET, Question, Target};
 use crate::inventory::Inventory;
-use crate::inventory::component::Component;
+use crate::inventory::release::{Order, Release};
+
 use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
 use crate::inventory::version::{Minor, Version};
 
@@ -67,7 +69,7 @@ pub(super) fn resolve(
 ) -> Option<Resolved> {
     let target = question.target.as_ref();
     if question.rollback {
-        return Some(rollback(target, Apiservers::newest_binary(inventory)));
+        return Some(rollback(target, inventory));
     }
     let target = target?;
     let resolved = upgrade(target, inventory, apiservers);
@@ -80,7 +82,8 @@ pub(super) fn resolve(
 }
 
 /// A rollback to `target`, or to the minor before that of the newest kube-apiserver.
-fn rollback(target: Option<&Target>, newest: Option<Minor>) -> Resolved {
+fn rollback(target: Option<&Target>, inventory: &Inventory) -> Resolved {
+    let newest = Apiservers::newest_binary(inventory);
     let one_back = || newest.map(|newest| newest.older_by(1));
     let Some(minor) = target.map_or_else(one_back, Target::minor) else {
         return refused("one minor back".to_owned(), TargetRefusal::NoServerVersion);
@@ -89,9 +92,19 @@ fn rollback(target: Option<&Target>, newest: Option<Minor>) -> Resolved {
         .filter(|&newest| minor >= newest)
         .map(|newest| TargetRefusal::NotBelow { newest });
     match why {
-        Some(why) => refused(minor.to_string(), why),
+        Some(why) => {
+            let patch = target.and_then(|it| patch_to_go_back_to(it, inventory));
+            refused(patch.unwrap_or(minor.into()).to_string(), why)
+        }
         None => asked(minor.to_string(), TargetKind::Rollback(minor)),
     }
+}
+
+/// The target of a rollback, if a kube-apiserver runs a later patch or build of it, and none a later minor.
+pub(crate) fn patch_to_go_back_to(target: &Target, inventory: &Inventory) -> Option<Release> {
+    let goal = Goal::of_target(target, None)?.release;
+    let is_ahead = Running::apiservers(inventory).any(|it| it.release.is_above(goal));
+    (is_ahead && Apiservers::newest_binary(inventory) == Some(goal.minor)).then_some(goal)
 }
 
 fn upgrade(target: &Target, inventory: &Inventory, apiservers: Option<Apiservers>) -> Resolved {
@@ -101,8 +114,9 @@ fn upgrade(target: &Target, inventory: &Inventory, apiservers: Option<Apiservers
     let resolved = match target {
         Target::Next | Target::Plus(_) => hop(target.resolved(Some(apiservers)).unwrap_or(apiservers.hi)),
         Target::Minor(minor) => to_minor(*minor, minor.to_string(), apiservers),
-        Target::Patch(version) => to_patch(version, None, inventory, apiservers),
-        Target::Build { version, suffix } => to_patch(version, Some(suffix), inventory, apiservers),
+        Target::Patch(version) | Target::Build { version, .. } => {
+            to_patch(target, version, inventory, apiservers)
+        }
     };
     match resolved.asked.kind {
         TargetKind::Hop(minor) if apiservers.lo.distance(minor) > LONGEST_PATH => {
@@ -118,48 +132,53 @@ fn upgrade(target: &Target, inventory: &Inventory, apiservers: Option<Apiservers
 
 /// Whether every apiserver of this cluster already runs a fixed target or a newer version.
 pub fn is_done(target: &Target, inventory: &Inventory) -> bool {
-    done(target, inventory).is_some()
+    is_met(target, inventory) && !is_another_suffix(target, inventory)
 }
 
-/// The text of the target, if it [is done](is_done).
-pub(crate) fn done(target: &Target, inventory: &Inventory) -> Option<String> {
-    let apiservers = Apiservers::of(inventory)?;
-    let asked = upgrade(target, inventory, Some(apiservers)).asked;
-    let lacks_patch = matches!(target, Target::Patch(version) | Target::Build { version, .. }
-        if is_any_below(version, inventory));
-    (apiservers.lo >= target.minor()? && asked.kind == TargetKind::Refused && !lacks_patch)
-        .then_some(asked.text)
+/// The same by the release alone, whatever suffix `/version` has.
+fn is_met(target: &Target, inventory: &Inventory) -> bool {
+    let both = Goal::of_target(target, None).zip(Apiservers::of(inventory));
+    both.is_some_and(|(goal, apiservers)| {
+        // Where only an emulation flag was read, nothing shows the patch.
+        let is_shown = !goal.release.has_patch()
+            || apiservers.lo > goal.minor()
+            || Running::apiservers(inventory).next().is_some();
+        is_shown
+            && apiservers.lo >= goal.minor()
+            && Running::apiservers(inventory).all(|it| it.meets(goal.release, false) == Some(true))
+    })
 }
 
-/// Whether the target [is done](is_done), and is the minor of every apiserver.
+/// Whether the target [is met](is_met), and is the minor of every apiserver.
 fn is_reached(target: &Target, inventory: &Inventory) -> bool {
-    Apiservers::of(inventory) == target.minor().map(Apiservers::all_at) && is_done(target, inventory)
+    Apiservers::of(inventory) == target.minor().map(Apiservers::all_at) && is_met(target, inventory)
 }
 
-/// The text of the target, if `--allow-reached` takes it out of the question. A minor with `--finish-nodes` stays in it,
-/// as the target of the nodes.
-pub(crate) fn reached(question: &Question, inventory: &Inventory) -> Option<String> {
+/// The text of the target, if it is taken out of the question: by `--allow-reached`, or because this is one of many
+/// clusters, which may also be past it. For a single cluster, a minor with `--finish-nodes` stays as the target of the nodes.
+pub(crate) fn reached(
+    question: &Question,
+    inventory: &Inventory,
+    allow_reached: bool,
+    is_one_of_many: bool,
+) -> Option<String> {
     let target = question.target.as_ref()?;
-    if question.rollback {
-        let minor = target
-            .minor()
-            .filter(|it| Some(*it) == Apiservers::newest_binary(inventory));
-        return minor.map(|minor| minor.to_string());
-    }
+    let minor = target.minor()?;
     let is_for_nodes = question.finish_nodes && matches!(target, Target::Minor(_));
-    done(target, inventory).filter(|_| !is_for_nodes && is_reached(target, inventory))
-}
-
-fn binaries(inventory: &Inventory) -> impl Iterator<Item = &Version> {
-    let instances = inventory.instances.iter();
-    instances
-        .filter(|instance| instance.component == Component::KubeApiserver)
-        .filter_map(|instance| instance.version.as_ref())
-}
-
-/// Whether the binary of some apiserver is older than this patch.
-fn is_any_below(patch: &Version, inventory: &Inventory) -> bool {
-    binaries(inventory).any(|running| running.release() < patch.release())
+    let is_out = match (question.rollback, allow_reached, is_one_of_many) {
+        (true, true, _) => {
+            Apiservers::newest_binary(inventory) == Some(minor)
+                && patch_to_go_back_to(target, inventory).is_none()
+        }
+        (false, true, true) => is_met(target, inventory),
+        (false, false, true) => is_done(target, inventory),
+        (false, true, false) => !is_for_nodes && is_reached(target, inventory),
+        (_, false, _) => false,
+    };
+    is_out.then(|| match target {
+        Target::Patch(version) | Target::Build { version, .. } if !question.rollback => version.to_string(),
+        _ => minor.to_string(),
+    })
 }
 
 /// Whether the control plane can be upgraded to `minor`: it must be above the oldest apiserver and not below the
@@ -225,46 +244,39 @@ fn to_minor(minor: Minor, text: String, apiservers: Apiservers) -> Resolved {
     refused(text, why)
 }
 
-/// Whether `/version` reports the same release with another suffix.
-fn is_another_build(version: &Version, suffix: &str, inventory: &Inventory) -> bool {
-    let running = inventory.server_version.as_deref();
-    let running = running.and_then(|raw| Some((raw, raw.parse::<Version>().ok()?)));
-    running.is_some_and(|(raw, running)| {
-        let own = raw.find(['-', '+']).map_or("", |at| &raw[at..]);
-        running.release() == version.release() && own != suffix
-    })
+/// Whether `/version` reports the typed patch with another suffix. A gate without `--allow-reached` passes for that.
+fn is_another_suffix(target: &Target, inventory: &Inventory) -> bool {
+    let Target::Build { version, suffix } = target else {
+        return false;
+    };
+    let server = inventory
+        .server_version
+        .as_ref()
+        .and_then(|raw| raw.parse::<Version>().ok());
+    let patch = Release::of(version);
+    server.is_some_and(|it| Release::of(&it).compare(patch) == Order::Same && it.suffix() != suffix)
+        && !Running::apiservers(inventory).any(|it| it.release.is_above(patch))
 }
 
-fn to_patch(
-    version: &Version,
-    suffix: Option<&String>,
-    inventory: &Inventory,
-    apiservers: Apiservers,
-) -> Resolved {
-    let minor = version.minor();
-    let text = version.raw().to_owned();
-    let newest = binaries(inventory).max_by(|a, b| a.release().cmp(&b.release()));
-    let above = newest.is_none_or(|newest| version.release() > newest.release());
-    let level = newest.is_some_and(|newest| version.release() == newest.release());
-    let runs = newest.map_or_else(|| apiservers.hi.to_string(), |newest| newest.raw().to_owned());
-    if is_hop(minor, apiservers) {
-        // During an upgrade, a patch below that of the newest apiserver would take that apiserver back.
-        let takes_back = minor == apiservers.hi && !above && !level;
-        return if takes_back {
-            refused(text, TargetRefusal::BelowNewest { newest: runs })
-        } else {
-            to_minor(minor, minor.to_string(), apiservers)
-        };
-    }
-    if apiservers.lo != apiservers.hi || minor != apiservers.hi {
+/// `version` is the target without its suffix.
+fn to_patch(target: &Target, version: &Version, inventory: &Inventory, apiservers: Apiservers) -> Resolved {
+    let (minor, text) = (version.minor(), version.to_string());
+    if minor != apiservers.hi {
         return to_minor(minor, text, apiservers);
     }
-    let is_another_build = level && suffix.is_some_and(|suffix| is_another_build(version, suffix, inventory));
-    let is_under_way = level && is_any_below(version, inventory);
-    if above || is_another_build || is_under_way {
-        let build = suffix.filter(|_| is_another_build);
-        let text = build.map_or_else(|| text.clone(), |suffix| format!("{text}{suffix}"));
-        return asked(text, TargetKind::Patch);
+    let newest = Running::apiservers(inventory).max_by_key(|it| it.release);
+    let runs = newest.map_or_else(|| minor.to_string(), |it| it.binary.to_string());
+    if is_done(target, inventory) {
+        return refused(text, TargetRefusal::NotAbove { running: runs });
     }
-    refused(text, TargetRefusal::NotAbove { running: runs })
+    if newest.is_some_and(|it| it.release.is_above(Release::of(version))) {
+        return refused(text, TargetRefusal::BelowNewest { newest: runs });
+    }
+    match target {
+        _ if is_hop(minor, apiservers) => hop(minor),
+        Target::Build { suffix, .. } if is_another_suffix(target, inventory) => {
+            asked(text + suffix, TargetKind::Patch)
+        }
+        _ => asked(text, TargetKind::Patch),
+    }
 }

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::node_rows::{self, Shown};
 use super::patch::{self, Patch};
 use super::sentences::thousands;
-use crate::inventory::version::Minor;
+
 use crate::report::{Cell, CellState, Judgement, NodeRow, PoolRow, Report};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -134,7 +134,12 @@ impl Column {
             Self::Pool => read(pool.name.as_deref()),
             Self::Nodes => Value::Words(thousands(pool.nodes)),
             Self::Ready => Value::Words(ready(pool)),
-            Self::Kubelet => versions(&pool.kubelets),
+            Self::Kubelet => match Patch::of(report) {
+                Some(patch) => {
+                    versions(&patch.kubelets(report.nodes.iter().filter(|row| row.pool == pool.name)))
+                }
+                None => versions(&pool.kubelets),
+            },
             Self::KubeProxy => versions(&pool.kube_proxies),
             Self::Now => Value::State(pool.now, None),
             Self::Patch => of_patch(report, report.nodes.iter().filter(|row| row.pool == pool.name)),
@@ -183,7 +188,7 @@ fn ready(pool: &PoolRow) -> String {
 }
 
 /// "1.31 ×2, 1.32 ×1", with `?` for unread versions.
-fn versions(by_minor: &BTreeMap<Option<Minor>, usize>) -> Value<'static> {
+fn versions<V: ToString + Copy>(by_minor: &BTreeMap<Option<V>, usize>) -> Value<'static> {
     if by_minor.is_empty() {
         return Value::Absent;
     }

@@ -34,7 +34,7 @@ pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> i
     if !style.no_headers {
         sheet.row(header(report))?;
     }
-    sheet.record("verdict", report.verdict.name(), &sentences::verdict(report))?;
+    sheet.record("verdict", report.verdict.name(), &sentences::verdict_line(report))?;
     sheet.record(
         "gate",
         if report.gate.passed { "passed" } else { "failed" },

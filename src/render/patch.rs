@@ -1,6 +1,9 @@
 //! Which nodes are below the patch of a target, for the column that every matrix for people has then.
 
+use std::collections::BTreeMap;
+
 use super::sentences::thousands;
+use crate::inventory::release::{Order, Release};
 use crate::plan::rest::Rest;
 use crate::report::{Judgement, NodeRow, PoolRow};
 
@@ -13,18 +16,38 @@ impl<'a> Patch<'a> {
         let rest = report
             .rest
             .as_ref()
-            .filter(|rest| rest.goal.patch.is_some() && !rest.is_rollback)?;
-        (report.control_plane.newest == Some(rest.goal.minor)).then_some(Self(rest))
+            .filter(|rest| rest.goal.release.has_patch() && !rest.is_rollback)?;
+        (report.control_plane.newest == Some(rest.goal.minor())).then_some(Self(rest))
     }
 
     pub(crate) fn release(self) -> String {
-        self.0.goal.release()
+        self.0.goal.release.to_string()
     }
 
     /// Whether its kubelet is below the patch, or a component on it that must get the patch.
     pub(crate) fn is_below(self, node: &NodeRow) -> bool {
-        let mut lists = self.0.left.values().chain([&self.0.short]);
-        node.is_judged() && lists.any(|names| names.contains(&node.name))
+        node.is_judged() && (self.0.short.contains(&node.name) || self.0.is_left(&node.name))
+    }
+
+    pub(crate) fn has_build(self) -> bool {
+        self.0.goal.release.has_build()
+    }
+
+    fn kubelet(self, node: &NodeRow) -> Option<Release> {
+        let version = node.kubelet.version.as_ref()?.parse().ok()?;
+        Some(Release::of(&version).as_precise_as(self.0.goal.release))
+    }
+
+    /// How many of these nodes run each release; `None` for an unread one.
+    pub(crate) fn kubelets<'n>(
+        self,
+        nodes: impl Iterator<Item = &'n NodeRow>,
+    ) -> BTreeMap<Option<Release>, usize> {
+        let mut counts = BTreeMap::new();
+        for node in nodes.filter(|node| node.is_judged()) {
+            *counts.entry(self.kubelet(node)).or_default() += 1;
+        }
+        counts
     }
 
     /// The cell of some nodes, and whether one is below: "below", "2 below", "done", "?" or "-".
@@ -33,7 +56,15 @@ impl<'a> Patch<'a> {
         let below = judged.iter().filter(|node| self.is_below(node)).count();
         let text = match below {
             0 if judged.is_empty() => "-".to_owned(),
-            0 if judged.iter().any(|node| node.half_unread) => "?".to_owned(),
+            0 if judged.iter().any(|node| {
+                node.half_unread
+                    || self
+                        .kubelet(node)
+                        .is_some_and(|it| it.compare(self.0.goal.release) == Order::Unknown)
+            }) =>
+            {
+                "?".to_owned()
+            }
             0 => "done".to_owned(),
             _ if below == judged.len() => "below".to_owned(),
             _ => format!("{} below", thousands(below)),

@@ -7,7 +7,7 @@
 use owo_colors::{OwoColorize, Style as Ink, XtermColors};
 
 use crate::render::{Style, escape, node_rows, sign_of};
-use crate::report::{CellState, Report, Severity, Verdict};
+use crate::report::{CellState, Judgement, Severity, Verdict, Verified};
 
 /// The meaning of a text, which decides its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +65,13 @@ impl Paint {
     }
 
     /// The colour of the first line. Without a target it is about today.
-    pub(crate) const fn of_headline(report: &Report) -> Self {
+    pub(crate) fn of_headline(report: &Judgement) -> Self {
+        match report.verified() {
+            Some(Verified::NotDone) => return Self::Bad,
+            Some(Verified::Unknown) => return Self::Newer,
+            Some(Verified::Done) if report.in_policy != Some(true) => return Self::Limit,
+            Some(Verified::Done) | None => {}
+        }
         match (report.verdict, &report.target, report.in_policy) {
             (_, None, Some(false)) => Self::Bad,
             (Verdict::Ready, _, Some(false)) => Self::Limit,

@@ -29,7 +29,7 @@ pub(crate) fn progress(progress: &Progress) -> String {
         .iter()
         .filter(|it| it.state == State::Reached && !it.has_arrived())
         .count();
-    let mut parts = vec![match matches.len() {
+    let mut parts = vec![match number(|state| *state != State::Etcd) {
         0 => format!("no {noun} matches"),
         all => format!(
             "{} of {} {} {}",
@@ -42,6 +42,7 @@ pub(crate) fn progress(progress: &Progress) -> String {
     let others = [
         (number(|state| *state == State::NotReady), "not Ready"),
         (not_running, "not running"),
+        (number(|state| *state == State::Etcd), "etcd not running"),
         (number(|state| *state == State::Missing), "missing"),
         (
             number(|state| matches!(state, State::Unread(_))),
@@ -99,7 +100,9 @@ fn title(condition: &Condition) -> String {
 pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String {
     let pending = progress.pending().map(|it| {
         let name = &it.name;
-        if let (Some(down), State::Reached | State::Unread(_) | State::Missing) = (&it.down, &it.state) {
+        if let (Some(down), State::Reached | State::Unread(_) | State::Missing | State::Etcd) =
+            (&it.down, &it.state)
+        {
             return not_running(it, down);
         }
         match &it.state {
@@ -120,7 +123,7 @@ pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String 
             State::Unread(component) => format!("{name} shows no {component} version"),
             State::LacksProxy => format!("{name} has no kube-proxy pod"),
             State::Missing => format!("{name} is missing"),
-            State::NotReady | State::Reached => format!("{name} is not Ready"),
+            State::NotReady | State::Reached | State::Etcd => format!("{name} is not Ready"),
         }
     });
     let pending: Vec<String> = pending.collect();

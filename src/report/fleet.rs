@@ -24,10 +24,11 @@ pub(crate) struct JudgedCluster {
 }
 
 impl JudgedFleet {
-    /// Decides the exit code. A cluster that could not be judged fails; with `--fail-on never` only risks do.
+    /// Decides the exit code. A cluster that could not be judged fails; with `--fail-on never` only under `--verify`.
     pub(crate) fn new(rows: Vec<JudgedCluster>, never_fails: bool) -> Self {
         let fails = |row: &JudgedCluster| {
-            row.report.fails_on_risk() || !never_fails && (row.unjudged.is_some() || !row.report.gate.passed)
+            !row.report.gate.passed
+                || row.unjudged.is_some() && (!never_fails || row.report.verified().is_some())
         };
         let exit_code = if rows.iter().any(fails) { 2 } else { 0 };
         Self { rows, exit_code }

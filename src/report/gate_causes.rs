@@ -1,8 +1,11 @@
 //! Why the gate fails. The gate of a judgement is settled here, from these causes alone, and every format names them.
 
-use super::judgement::Judgement;
+use super::judgement::{Expects, Judgement, Outcome};
 use super::model::FindingRow;
 use crate::inventory::gap::Gap;
+use crate::plan::rest::Rest;
+use crate::policy::gate::Gate;
+use crate::policy::verdict::Severity;
 use crate::risks::Risk;
 
 #[derive(Clone, Copy)]
@@ -10,6 +13,18 @@ pub(crate) enum GateCause<'a> {
     Finding(&'a FindingRow),
     Gap(&'a Gap),
     Risk(&'a Risk),
+    /// With `--verify`: something is left.
+    Left(&'a Rest),
+    /// With `--verify`: the patch of something is unknown.
+    UnknownPatch(&'a Rest),
+}
+
+/// The answer of `--verify`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Verified {
+    NotDone,
+    Unknown,
+    Done,
 }
 
 impl<'a> GateCause<'a> {
@@ -17,21 +32,50 @@ impl<'a> GateCause<'a> {
     pub(crate) fn key(self) -> &'a str {
         match self {
             Self::Finding(finding) => &finding.key,
-            Self::Gap(_) => "not-assessed",
+            Self::Left(_) => "not-done",
+            Self::Gap(_) | Self::UnknownPatch(_) => "not-assessed",
             Self::Risk(risk) => risk.key(),
         }
     }
 }
 
 impl Judgement {
-    /// Why the gate fails: findings, then gaps, then risks. Empty if it passes.
+    /// Why the gate fails: what is left, then findings, gaps and risks. Empty if it passes.
     pub(crate) fn gate_causes(&self) -> impl Iterator<Item = GateCause<'_>> {
+        let verifies = self.expects == Expects::End;
+        let rest = self.rest.as_ref().filter(|_| verifies);
+        let left = rest.filter(|_| self.outcome == Outcome::Unfinished);
+        let unknown = rest.filter(|it| !it.unknown.is_empty() && !self.gate.allow_incomplete);
+        // What was not read is not verified, even with `--fail-on never`.
+        let of_gaps = Gate {
+            fail_on: self.gate.fail_on.or(verifies.then_some(Severity::Blocker)),
+            ..self.gate
+        };
         let findings = self.findings.iter().filter(|finding| finding.fails_gate);
-        let gaps = self.not_assessed.iter().filter(|gap| self.gate.fails_on_gap(gap));
+        let gaps = self
+            .not_assessed
+            .iter()
+            .filter(move |gap| of_gaps.fails_on_gap(gap));
         let risks = self.risks.iter().filter(|risk| risk.fails_gate());
-        (findings.map(GateCause::Finding))
+        (left.map(GateCause::Left).into_iter())
+            .chain(findings.map(GateCause::Finding))
             .chain(gaps.map(GateCause::Gap))
+            .chain(unknown.map(GateCause::UnknownPatch))
             .chain(risks.map(GateCause::Risk))
+    }
+
+    /// `None` without `--verify`.
+    pub(crate) fn verified(&self) -> Option<Verified> {
+        let is_seen = |cause| !matches!(cause, GateCause::Gap(_) | GateCause::UnknownPatch(_));
+        (self.expects == Expects::End).then(|| {
+            if self.gate_causes().any(is_seen) {
+                Verified::NotDone
+            } else if self.outcome.has_nothing_left() && self.gate.passed {
+                Verified::Done
+            } else {
+                Verified::Unknown
+            }
+        })
     }
 
     /// Whether `--fail-on-risk` is among the reasons.

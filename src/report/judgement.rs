@@ -5,13 +5,45 @@ use std::ops::Deref;
 
 use super::as_read::AsRead;
 use super::model::Report;
-use super::progress::Outcome;
+use crate::policy::question::Target;
+
 use crate::advice::Advice;
 use crate::collect::masking::Masker;
 use crate::plan::facts::PlanFacts;
 use crate::plan::rest::Rest;
 use crate::plan::steps::Plan;
 use crate::risks::{Risk, Unchecked};
+
+/// How far the cluster is from the goal, by its versions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Outcome {
+    /// There is no target, or it is below the control plane.
+    NoGoal,
+    /// One of many clusters, which is past the target.
+    Beyond,
+    /// Something is left.
+    Unfinished,
+    /// Nothing that was read is left, but a required version or a patch is unknown.
+    Unconfirmed,
+    Done,
+}
+
+impl Outcome {
+    pub(crate) const fn has_nothing_left(self) -> bool {
+        matches!(self, Self::Done | Self::Beyond)
+    }
+}
+
+/// Where the question takes the cluster to be.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Expects {
+    /// Before the target.
+    Move,
+    /// Before it or at it: `--allow-reached`.
+    Either,
+    /// At it: `--verify`.
+    End,
+}
 
 /// The answer about one cluster. It dereferences to its [`Report`]: `verdict`, `gate`, `nodes`, `findings`, `plan` …
 #[derive(Clone, Debug, PartialEq)]
@@ -31,6 +63,9 @@ pub struct Judgement {
     /// The goal and what is left of it; `None` if there is no goal.
     pub(crate) rest: Option<Rest>,
     pub(crate) outcome: Outcome,
+    pub(crate) expects: Expects,
+    /// The selectors of `--exclude` whose nodes may be gone by now.
+    pub(crate) unmatched_excludes: Vec<String>,
     pub(crate) cordoned_hosts: Vec<String>,
     pub(crate) as_read: Option<AsRead>,
 }
@@ -50,8 +85,21 @@ impl Judgement {
             reached: None,
             rest: None,
             outcome: Outcome::NoGoal,
+            expects: Expects::Move,
+            unmatched_excludes: Vec::new(),
             cordoned_hosts: Vec::new(),
             as_read: None,
+        }
+    }
+
+    /// Replaces `next` or `+N` by what it means now, so that a target does not move with the cluster.
+    #[cfg_attr(
+        not(any(feature = "live", feature = "tui")),
+        expect(dead_code, reason = "nothing follows a cluster")
+    )]
+    pub(crate) fn fix_target(&self, target: &mut Option<Target>) {
+        if let (None | Some(Target::Next | Target::Plus(_)), Some(rest)) = (&target, &self.rest) {
+            *target = Some(Target::Minor(rest.goal.minor()));
         }
     }
 

@@ -3,6 +3,7 @@
 
 mod as_read;
 mod assemble;
+mod controllers;
 #[doc(hidden)]
 pub mod fleet;
 mod gate_causes;
@@ -25,10 +26,10 @@ pub use crate::policy::waivers::{Accepted, WaiverState};
 #[doc(hidden)]
 pub use as_read::AsRead;
 pub use assemble::{ReportParts, assemble};
-pub(crate) use gate_causes::GateCause;
+pub(crate) use gate_causes::{GateCause, Verified};
 pub use judgement::Judgement;
+pub(crate) use judgement::{Expects, Outcome};
 pub use model::{
     ControlPlane, FindingRow, InstanceRow, Mode, NodeRow, OutToday, PolicyInForce, PoolRow, ProxyRow,
     ReadVersion, Report, Source, StrayProxy, Summary,
 };
-pub(crate) use progress::Outcome;

@@ -1,75 +1,55 @@
 //! Where an upgrade stands. It is settled here, once, and the renderers only word it.
 
-use super::judgement::Judgement;
+use super::judgement::{Judgement, Outcome};
 use super::{Evidence, Severity, TargetKind};
 use crate::inventory::component::Component;
+use crate::inventory::details::Details;
 use crate::inventory::gap::Capability;
 use crate::inventory::{Inventory, ProxyUnit};
 use crate::plan::rest::{Lag, Rest};
+use crate::platforms::{Owner, Spec};
+use crate::policy::goal::Running;
 use crate::policy::rules::About;
 
-/// How far the cluster is from the goal. It is about versions, and changes neither the verdict nor the gate.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Outcome {
-    /// There is no target, or it is below the control plane.
-    #[default]
-    NoGoal,
-    /// One of many clusters, which is past the target.
-    Beyond,
-    /// A kube-apiserver has not met the goal.
-    Ahead,
-    /// All kube-apiservers have met it, and something else is left.
-    Unfinished,
-    /// Nothing that was read is left, but something required was not read.
-    Unconfirmed,
-    /// Nothing is left by minor and patch, but the target names another build of that patch.
-    OtherBuild,
-    /// Nothing is left, and the question takes the target for one that is still ahead.
-    Finished,
-    /// Nothing is left, and the question allows for that.
-    Done,
-}
-
-impl Outcome {
-    pub(crate) const fn has_nothing_left(self) -> bool {
-        matches!(self, Self::Finished | Self::Done | Self::Beyond)
-    }
-}
-
 impl Judgement {
-    /// Adds to what is left the nodes that the plan brings back within the policy, and decides the outcome.
-    pub(crate) fn settle_progress(
-        &mut self,
-        rest: Option<Rest>,
-        inventory: &Inventory,
-        allows_reached: bool,
-    ) {
+    /// Adds to what is left the nodes that a plan brings back within the policy, and decides the outcome.
+    pub(crate) fn settle_progress(&mut self, rest: Option<Rest>, inventory: &Inventory, details: &Details) {
         let mut gaps = self.not_assessed.iter();
         let is_unread = gaps.any(|gap| gap.required && gap.capability() == Capability::Versions);
-        let is_patch = self
-            .target
-            .as_ref()
-            .is_some_and(|it| it.kind == TargetKind::Patch);
-        self.rest = rest.map(|rest| self.with_mended(rest, inventory));
+        self.cordoned_hosts = cordoned_hosts(inventory, details);
+        self.rest = rest.map(|rest| self.with_mended(rest, inventory, is_unread));
         self.outcome = match &self.rest {
             None if self.reached.is_some() && !is_unread => Outcome::Beyond,
             None => Outcome::NoGoal,
-            Some(rest) if !rest.has_arrived => Outcome::Ahead,
             Some(rest) if !rest.left.is_empty() => Outcome::Unfinished,
-            Some(_) if is_unread => Outcome::Unconfirmed,
-            Some(_) if is_patch => Outcome::OtherBuild,
-            Some(_) if allows_reached || self.reached.is_some() => Outcome::Done,
-            Some(_) => Outcome::Finished,
+            Some(rest) if is_unread || !rest.has_arrived || !rest.unknown.is_empty() => Outcome::Unconfirmed,
+            Some(_) => Outcome::Done,
         };
+        let report = &mut self.report;
+        if let Some(patched) = self.patched.as_mut().filter(|_| report.plan.is_none()) {
+            patched
+                .optional
+                .retain(|node| report.out_today.nodes.binary_search(node).is_err());
+        }
+        // Before a move between minors the problems are what blocks it. After that, and for a patch, they are what is left.
+        let kind = report.target.as_ref().map(|it| it.kind);
+        let is_ahead = matches!(kind, Some(TargetKind::Hop(_) | TargetKind::Rollback(_)));
+        if let Some(rest) = self.rest.as_ref().filter(|_| !is_ahead) {
+            for row in &mut report.nodes {
+                row.is_problem |= rest.is_left(&row.name);
+            }
+        }
     }
 
-    fn with_mended(&self, mut rest: Rest, inventory: &Inventory) -> Rest {
+    fn with_mended(&self, mut rest: Rest, inventory: &Inventory, is_unread: bool) -> Rest {
+        // Without a try, nothing shows that a node cannot be mended.
+        let is_untried = self.plan.is_none() && !rest.is_rollback && (is_unread || !rest.lets_nodes_follow());
         let mended = self.findings.iter().filter(|it| {
             let is_too_old = matches!(it.evidence, Evidence::Behind(_) | Evidence::Pair(_));
             is_too_old
                 && it.rule.about == About::Today
                 && it.severity > Severity::Info
-                && !it.steps.is_empty()
+                && (is_untried || !it.steps.is_empty())
         });
         for finding in mended {
             let is_pair = matches!(finding.evidence, Evidence::Pair(_));
@@ -78,21 +58,35 @@ impl Judgement {
                     .kubelet
                     .version
                     .iter()
-                    .map(|it| Lag::of(Component::Kubelet, it, true));
+                    .map(|it| Lag::of(Component::Kubelet, Running::kubelet(it), true));
                 let proxies = node.proxies.iter().filter_map(|it| {
                     Some(Lag::of(
                         Component::KubeProxy,
-                        it.version.as_ref()?,
+                        Running::kube_proxy(it, &[])?,
                         it.unit == ProxyUnit::Static,
                     ))
                 });
                 let named = (kubelet.chain(proxies))
                     .filter(|it| is_pair || Some(it.component) == finding.rule.component);
-                if let Some(oldest) = named.min_by_key(|it| it.minor) {
+                if let Some(oldest) = named.min_by_key(|it| it.release.minor) {
                     rest.add(oldest, Some(&node.name));
                 }
             }
         }
         rest
     }
+}
+
+/// The judged nodes that are cordoned, and that no provider is about to replace.
+fn cordoned_hosts(inventory: &Inventory, details: &Details) -> Vec<String> {
+    let (platform, unknown) = (Spec::of(inventory), Owner::default());
+    let cordoned = inventory
+        .nodes
+        .iter()
+        .filter(|node| node.cordoned && node.is_judged());
+    let hosts = cordoned.filter(|node| {
+        let owner = details.node(&node.name).map_or(&unknown, |it| &it.owner);
+        !platform.manager(node, owner).replaces_nodes()
+    });
+    hosts.map(|node| node.name.clone()).collect()
 }

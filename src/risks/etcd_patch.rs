@@ -1,9 +1,12 @@
 //! `control-plane/etcd-patch`: a step takes the etcd of RKE2 or k3s to its next minor before it has run the patch that
 //! must come first.
 
+use std::collections::BTreeSet;
+
 use super::risk::{Check, Context, Evidence, Found};
-use crate::inventory::version::{Minor, Version};
-use crate::platforms::{self, EmbeddedEtcd, EtcdUpgrade};
+use crate::inventory::release::Release;
+use crate::inventory::version::Minor;
+use crate::platforms::{self, EmbeddedEtcd};
 
 pub(super) static CHECK: Check = Check {
     key: "control-plane/etcd-patch",
@@ -16,74 +19,74 @@ pub(super) static CHECK: Check = Check {
           older than 3.6.11 may not be compatible with a rolling upgrade to 3.7.",
     remedy: "Upgrade every server to that release first.",
     sources: || {
-        let embedded = platforms::ALL.iter().filter_map(|spec| spec.embedded_etcd);
-        let own = embedded.flat_map(|it| it.releases);
-        let of_etcd = platforms::ETCD_UPGRADES.iter().map(|it| it.source);
-        of_etcd.chain(own).collect()
+        let embedded = platforms::ALL.iter().flat_map(|spec| spec.embedded_etcd);
+        let sources: BTreeSet<_> = embedded.flat_map(|it| [it.upgrade.source, it.source]).collect();
+        sources.into_iter().collect()
     },
     find,
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let Some(embedded) = context
+    let Some(distribution) = context
         .platforms()
         .into_iter()
-        .find_map(|spec| spec.embedded_etcd)
+        .find(|it| !it.embedded_etcd.is_empty())
     else {
         return;
     };
     let chosen_by = context.upgrader.picks_release.then_some(context.upgrader.title);
-    for (etcd, source) in platforms::ETCD_UPGRADES.iter().zip(embedded.releases) {
-        let (Some(steps), Some((minor, patch, build))) = (steps(context, etcd), etcd.first.last()) else {
+    for etcd in distribution.embedded_etcd {
+        let (Some(steps), Some(&needed)) = (steps(context, etcd), etcd.first.last()) else {
             continue;
         };
         for (node, _) in context.machines().filter(|(node, _)| node.has_etcd_role()) {
+            let is_such = |own: Release| own.has_build() && lacks(etcd, own);
             if let Some(version) = node
                 .kubelet
                 .version
                 .as_ref()
-                .filter(|it| lacks(embedded, etcd, it))
+                .filter(|it| is_such(Release::of(it)))
             {
+                let release = version.raw().to_owned();
                 let evidence = Evidence::EtcdPatch {
                     etcd,
-                    release: version.raw().to_owned(),
-                    needed: format!("v1.{minor}.{patch}{}{build}", embedded.build),
+                    release,
+                    needed,
                     chosen_by,
                 };
-                found.add(evidence, source, Some(node), steps.iter().copied());
+                found.add(evidence, etcd.source, Some(node), steps.iter().copied());
             }
         }
     }
 }
 
+fn release(name: &str) -> Release {
+    Release::of(&name.parse().expect("the file of a platform names a release"))
+}
+
 /// The steps that may bring the new etcd, if the upgrade does.
-fn steps(context: &Context<'_>, etcd: &EtcdUpgrade) -> Option<Vec<usize>> {
-    let certain = context.hop_to(Minor::new(etcd.from));
-    let Some((minor, first_patch)) = etcd.backported else {
+fn steps(context: &Context<'_>, etcd: &EmbeddedEtcd) -> Option<Vec<usize>> {
+    let certain = context.hop_to(Minor::new(etcd.upgrade.from));
+    let Some(backported) = etcd.backported.map(release) else {
         return certain;
     };
     // The step to the minor before must already choose the right patch.
-    let earlier = context.hop_to(Minor::new(minor));
-    let typed = context.patch.filter(|it| it.minor() == Minor::new(minor));
+    let earlier = context.hop_to(backported.minor);
+    let typed = context.patch.filter(|it| it.minor == backported.minor);
     match (certain, typed) {
         (Some(steps), _) => Some([earlier.unwrap_or_default(), steps].concat()),
-        (None, Some(typed)) => (typed.release().patch >= first_patch)
+        (None, Some(typed)) => (!typed.is_below(backported))
             .then(|| earlier.unwrap_or_else(|| context.hops_up().map(|step| step.number).collect())),
         // Whoever types no patch will take the latest.
         (None, None) => earlier.filter(|_| !context.upgrader.picks_release),
     }
 }
 
-/// Whether this is a release of the distribution from before the fix.
-fn lacks(embedded: EmbeddedEtcd, etcd: &EtcdUpgrade, version: &Version) -> bool {
-    let Some((_, rest)) = version.raw().split_once(embedded.build) else {
-        return false;
-    };
-    let digits = rest.split(|c: char| !c.is_ascii_digit()).next();
-    let build: u64 = digits.and_then(|digits| digits.parse().ok()).unwrap_or(0);
-    let own = (version.minor().number(), version.release().patch, build);
+/// Whether this release is from before the fix.
+fn lacks(etcd: &EmbeddedEtcd, own: Release) -> bool {
     // From an older minor, the latest patch of the next one has the fix, unless it has the new etcd already.
-    let is_on_the_way = |minor: u16| minor == own.0 || minor > own.0 && etcd.backported.is_some();
-    let first = etcd.first.iter().find(|(minor, ..)| is_on_the_way(*minor));
-    first.is_some_and(|first| own < *first)
+    let is_on_the_way =
+        |it: &Release| it.minor == own.minor || it.minor > own.minor && etcd.backported.is_some();
+    let first = etcd.first.iter().copied().map(release).find(is_on_the_way);
+    first.is_some_and(|first| own.is_below(first))
 }

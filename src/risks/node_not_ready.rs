@@ -14,7 +14,7 @@ pub(super) static CHECK: Check = Check {
     key: "node/not-ready",
     what: "A node is NotReady, and a step upgrades it in place, updates a kube-proxy DaemonSet with a pod on it, or waits \
            for its pool without replacing it. Also reported if such an update is under way, if an upgrade that included \
-           the node is done, if no node is Ready, and before a control plane step of OKE, which refuses it.",
+           the node is done, with --verify, if no node is Ready, and before a control plane step of OKE, which refuses it.",
     why: "The pods of such a node cannot end, so its drain does not finish. A DaemonSet counts its pod there as \
           unavailable, and by default updates no other pod while one is unavailable. A wait for a pool needs its nodes \
           to be Ready.",
@@ -72,10 +72,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         }
         if is_all {
             reasons = vec![(NotReady::All, context.first_steps().next())];
-        } else if reasons.is_empty()
-            && node.is_judged()
-            && context.done.is_some_and(|includes| includes(node))
-        {
+        } else if reasons.is_empty() && node.is_judged() && (context.must_be_ready)(node) {
             reasons.push((NotReady::AfterUpgrade, None));
         }
         for (reason, step) in reasons {

@@ -9,14 +9,15 @@ use crate::inventory::component::Component;
 use crate::inventory::details::{Details, NodeDetails};
 use crate::inventory::extras::{BudgetOperator, Extras};
 use crate::inventory::health::{Unwell, UnwellOperator};
-use crate::inventory::os_image::{OsImage, Release};
+use crate::inventory::os_image::{self, OsImage};
 use crate::inventory::platform::Platform;
+use crate::inventory::release::Release;
 use crate::inventory::static_pods::Missing;
-use crate::inventory::version::{Minor, Version};
+use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node};
 use crate::plan::steps::{Step, StepKind};
 pub(super) use crate::platforms::Source;
-use crate::platforms::{EtcdUpgrade, Manager, Spec};
+use crate::platforms::{EmbeddedEtcd, Manager, Spec};
 
 /// One kind of risk, with the texts of `explain`.
 #[derive(Debug)]
@@ -53,14 +54,14 @@ pub(crate) enum Evidence {
     },
     /// Servers with etcd run `release`, which is older than `needed`.
     EtcdPatch {
-        etcd: &'static EtcdUpgrade,
+        etcd: &'static EmbeddedEtcd,
         release: String,
-        needed: String,
+        needed: &'static str,
         /// The platform that chooses the release, if the operator cannot.
         chosen_by: Option<&'static str>,
     },
     TalosEnds {
-        talos: Release,
+        talos: os_image::Release,
         last: Minor,
         /// Whether the release is newer than the known ones.
         is_guess: bool,
@@ -136,7 +137,7 @@ pub(crate) enum NotReady {
     RefusedBy(&'static str),
     /// A step waits for its pool, and does not replace it.
     HoldsWait,
-    /// The upgrade is done, and included it.
+    /// The upgrade is done and included it, or `--verify` asks for all nodes.
     AfterUpgrade,
 }
 
@@ -145,7 +146,7 @@ pub(crate) enum NotReady {
 pub(crate) enum CgroupSign {
     Label,
     System(OsImage),
-    Kernel(Release),
+    Kernel(os_image::Release),
 }
 
 /// How cluster-autoscaler differs from a minor of the control plane.
@@ -232,12 +233,12 @@ pub(crate) struct Context<'a> {
     /// The minor that the control plane is upgraded to.
     pub(crate) target: Option<Minor>,
     /// The target, if it was typed with a patch.
-    pub(crate) patch: Option<&'a Version>,
+    pub(crate) patch: Option<Release>,
     pub(crate) unplanned: Option<Unplanned<'a>>,
     /// What upgrades the control plane.
     pub(crate) upgrader: &'static Spec,
-    /// If nothing is left of the upgrade: whether its goal includes a node.
-    pub(crate) done: Option<&'a dyn Fn(&Node) -> bool>,
+    /// Whether a node must be Ready by now, although no step needs it.
+    pub(crate) must_be_ready: &'a dyn Fn(&Node) -> bool,
     /// The steps that move the kubelet of each node. Most clusters have no risk, so it is made on first use.
     pub(crate) moves: OnceCell<HashMap<&'a str, Vec<&'a Step>>>,
 }

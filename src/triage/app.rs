@@ -40,8 +40,12 @@ impl<H: Host> App<H> {
     /// Requests the first report.
     pub fn new(host: H, start: Start) -> Result<Self, String> {
         let as_of = start.as_of.unwrap_or_else(Instant::now);
-        let state = State::new(start);
+        let mut state = State::new(start);
         let mut reports = Reports::new(host.judging());
+        reports
+            .get(wanted(&state, 0))?
+            .report
+            .fix_target(&mut state.target);
         let base = reports.get(wanted(&state, 0))?;
         let real = reports.get(unimagined(&state))?;
         let rows = Rows::new(&state, &base, &base);

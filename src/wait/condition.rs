@@ -5,9 +5,10 @@ use std::str::FromStr;
 
 use crate::inventory::Node;
 use crate::inventory::component::Component;
+use crate::inventory::release::Release;
 use crate::inventory::selector::{NodeSelector, SelectorError};
 use crate::inventory::version::{Minor, Version};
-use crate::policy::goal::Goal;
+
 use crate::typed_words::nearest;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,7 +17,7 @@ pub(crate) struct Condition {
     pub(crate) subject: Subject,
     /// A node must match all of these. None of them is a component.
     pub(crate) nodes: Vec<NodeSelector>,
-    pub(crate) goal: Goal,
+    pub(crate) goal: Release,
 }
 
 /// The kind of objects that a condition is about.
@@ -91,7 +92,7 @@ impl FromStr for Condition {
             .and_then(|(selector, version)| Some((selector, goal(version)?)))
             .ok_or_else(|| ConditionError::Version(text.to_owned()))?;
         // YAML turns an unquoted 1.40 into 1.4, which every cluster has passed.
-        if goal.patch.is_none() && goal.minor < Minor::new(5) {
+        if !goal.has_patch() && goal.minor < Minor::new(5) {
             return Err(ConditionError::LostZero(goal.minor));
         }
         let (mut subjects, mut nodes) = (Vec::new(), Vec::new());
@@ -174,14 +175,14 @@ pub(super) fn selects(selector: &NodeSelector, node: &Node, unpooled: &str) -> b
     }
 }
 
-/// A vendor's suffix is dropped, because it is not compared.
-fn goal(text: &str) -> Option<Goal> {
+/// Before its suffix a version has only numbers: `1.36.x` is none.
+fn goal(text: &str) -> Option<Release> {
     let version: Version = text.parse().ok()?;
-    let release = text.trim_start_matches('v').split(['-', '+']).next()?;
-    let numbers = release.split('.').map(|part| part.parse().ok());
-    let numbers: Vec<u64> = numbers.collect::<Option<_>>()?;
-    Some(Goal {
-        patch: numbers.get(2).copied(),
-        ..Goal::of_minor(version.minor())
-    })
+    let mut numbers = text
+        .trim_start_matches('v')
+        .strip_suffix(version.suffix())?
+        .split('.');
+    numbers
+        .all(|it| it.parse::<u64>().is_ok())
+        .then(|| Release::of(&version))
 }

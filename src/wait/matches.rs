@@ -52,6 +52,8 @@ pub(crate) enum State {
     LacksProxy,
     /// A control-plane node has no pod of the component.
     Missing,
+    /// A member of etcd that does not run. It is not counted, so that the whole stays the same.
+    Etcd,
 }
 
 /// A condition, applied to one state of a cluster.
@@ -99,7 +101,9 @@ impl Matcher<'_> {
     fn state(&self, component: Component, running: Option<Running<'_>>) -> State {
         match running {
             None => State::Unread(component),
-            Some(running) if self.condition.goal.is_met_by(running, self.rollback) => State::Reached,
+            Some(running) if running.meets(self.condition.goal, self.rollback) == Some(true) => {
+                State::Reached
+            }
             Some(running) => State::Runs {
                 component,
                 version: running.binary.clone(),
@@ -264,7 +268,7 @@ impl Matcher<'_> {
         Some(Match {
             name: member.pod.clone(),
             node: member.node.clone(),
-            state: State::Reached,
+            state: State::Etcd,
             down: Some(self.down_on(member.node.as_deref(), member.unwell.as_ref())?),
         })
     }
@@ -291,7 +295,7 @@ impl Matcher<'_> {
         if instance.component == Component::CloudControllerManager && !instance.judged && !is_unread {
             return None;
         }
-        let running = Running::instance(instance).filter(|_| !is_unread);
+        let running = Running::instance(instance, self.now).filter(|_| !is_unread);
         Some(Match {
             name: instance.name.clone(),
             node: instance.node.clone(),

@@ -44,6 +44,11 @@ pub(in crate::cli) fn judge(flags: &CommandLine, matches: &ArgMatches) -> Result
     for note in sentences::waiver_notes(fleet.rows.iter().map(|row| &*row.report)) {
         message::warn(&masker.mask(&note));
     }
+    for row in &fleet.rows {
+        for note in crate::cli::show::unmatched_excludes(&row.report) {
+            message::warn(&masker.mask(&format!("{}: {note}", row.names[0])));
+        }
+    }
     let (fleet, masker, file_style) = (&fleet, &masker, showing.file_style());
     let content = |format, style| {
         move |out: &mut dyn std::io::Write| fleet::write(fleet, format, style, &mut masker.lines(out))
@@ -145,7 +150,7 @@ pub(in crate::cli) fn row(
     let report = crate::judge(snapshot, options)?;
     Ok(JudgedCluster {
         names: member.names.clone(),
-        is_done: report.outcome.has_nothing_left(),
+        is_done: report.outcome.has_nothing_left() && report.reached().is_some(),
         unjudged: None,
         report,
     })

@@ -13,6 +13,7 @@ use crate::inventory::extras::Controller;
 use crate::inventory::k0s;
 use crate::inventory::node::Node;
 use crate::inventory::observed::{ObservedOperator, VersionAnswer, non_empty};
+use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 
 /// The sources of instances.
@@ -49,7 +50,8 @@ pub(super) fn instances(sources: &Sources<'_>) -> Vec<Instance> {
         })
     }));
     instances.extend(server_nodes(sources));
-    instances.extend(k0s::apiservers(sources.controllers, sources.nodes, &instances));
+    let answered = sources.answers.first().map(|answer| Release::of(&answer.version));
+    k0s::add_apiservers(&mut instances, sources.controllers, sources.nodes, answered);
     for instance in &mut instances {
         // Neither source shows arguments. Each apiserver emulates the minor that a server of its version reports.
         if instance.component == Component::KubeApiserver
@@ -64,7 +66,11 @@ pub(super) fn instances(sources: &Sources<'_>) -> Vec<Instance> {
     let unseen: Vec<_> = sources
         .answers
         .iter()
-        .filter(|answer| !instances.iter().any(|instance| gives_answer(instance, answer)))
+        .filter(|answer| {
+            !instances
+                .iter()
+                .any(|instance| gives_answer(instance, answer, sources.nodes))
+        })
         .map(of_answer)
         .collect();
     instances.extend(unseen);
@@ -188,12 +194,10 @@ fn of_answer(answer: &DistinctAnswer) -> Instance {
 }
 
 /// Whether an instance from another source may have given this answer.
-fn gives_answer(instance: &Instance, answer: &DistinctAnswer) -> bool {
+fn gives_answer(instance: &Instance, answer: &DistinctAnswer, nodes: &[Node]) -> bool {
+    let host = || nodes.iter().find(|it| Some(&it.name) == instance.node.as_ref());
     instance.component == Component::KubeApiserver
-        && instance
-            .version
-            .as_ref()
-            .is_some_and(|version| is_same_binary(version, &answer.version))
+        && Release::of_instance(instance, host()).is_some_and(|own| own.may_be(Release::of(&answer.version)))
         && (!answer.reports_emulation || instance.effective() == Some(answer.effective()))
 }
 
@@ -293,14 +297,9 @@ fn emulation_of(version: Option<&Version>, answers: &[DistinctAnswer]) -> Option
         .min()
 }
 
-/// Whether two texts name the same release. A version without a patch matches every patch of its minor.
+/// A version without a patch matches every patch of its minor.
 fn is_same_binary(a: &Version, b: &Version) -> bool {
-    let has_patch = |version: &Version| version.raw().split('.').count() > 2;
-    if has_patch(a) && has_patch(b) {
-        a.release() == b.release()
-    } else {
-        a.minor() == b.minor()
-    }
+    Release::of_image(a).may_be(Release::of_image(b))
 }
 
 /// The components whose version a ClusterOperator of the same name reports.

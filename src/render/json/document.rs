@@ -43,7 +43,8 @@ output! {
         risks: Vec<Risk>,
         /// Drains and k0s controllers that could not be checked.
         not_checked: Vec<NotChecked>,
-        /// Why the gate fails: the keys of findings and risks, and `not-assessed` for required gaps. Empty if it passes.
+        /// Why the gate fails: the keys of findings and risks, `not-assessed` for required gaps, and with `--verify`
+        /// `not-done` while something is left. Empty if it passes.
         gate_causes: Vec<Text>,
         /// What is left on the way to the target; null without a target, and for one below the control plane.
         progress: Option<Progress>,

@@ -81,7 +81,7 @@ pub(super) fn of<'a>(report: &'a Judgement, class: &'a str) -> Box<dyn Iterator<
 
 /// The gate. The test report has a failure exactly if the pipeline stops.
 fn verdict(report: &Judgement) -> Case {
-    let line = sentences::verdict(report);
+    let line = sentences::verdict_line(report);
     let message = [vec![line.clone()], sentences::gate_causes_beside_verdict(report)]
         .concat()
         .join("; ");
@@ -92,13 +92,13 @@ fn verdict(report: &Judgement) -> Case {
             kind: report.verdict.name().to_owned(),
             message,
         },
-        Some(GateCause::Gap(_)) => Outcome::NotAssessed { message },
+        Some(GateCause::Gap(_) | GateCause::UnknownPatch(_)) => Outcome::NotAssessed { message },
         Some(GateCause::Finding(_)) if report.verdict == Verdict::Unknown => Outcome::NotAssessed { message },
         Some(GateCause::Finding(_)) if report.verdict == Verdict::Blocked => Outcome::Failed {
             kind: report.verdict.name().to_owned(),
             message,
         },
-        Some(cause @ (GateCause::Finding(_) | GateCause::Risk(_))) => Outcome::Failed {
+        Some(cause @ (GateCause::Finding(_) | GateCause::Risk(_) | GateCause::Left(_))) => Outcome::Failed {
             kind: cause.key().to_owned(),
             message,
         },

@@ -38,7 +38,7 @@ pub(in crate::render) fn write(report: &Judgement, out: &mut dyn Write) -> io::R
             Vec::new()
         },
     });
-    document(&sentences::verdict(report), &suites, out)
+    document(&sentences::verdict_line(report), &suites, out)
 }
 
 /// All cases of a cluster in one suite.

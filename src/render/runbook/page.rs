@@ -26,14 +26,7 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
     };
     paragraph(&head, out)?;
     let causes = sentences::gate_causes_beside_verdict(judgement);
-    // The verdict line does not say how far an upgrade is.
-    let is_begun = has_arrived(judgement) || judgement.patched.is_some();
-    let progress = is_begun.then(|| sentences::headline(judgement));
-    for line in progress
-        .into_iter()
-        .chain(sentences::summary(judgement))
-        .chain(causes)
-    {
+    for line in standing(judgement).into_iter().chain(causes) {
         paragraph(&text(&line), out)?;
     }
     if refusal.is_some() {
@@ -80,6 +73,26 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
     Ok(())
 }
 
+/// Where the cluster stands. The gaps have checkboxes of their own.
+fn standing(judgement: &Judgement) -> Vec<String> {
+    // The verdict line counts the nodes that must go first, and does not say how far an upgrade is.
+    let is_begun = judgement.rest.is_some() && judgement.path.is_empty() || judgement.verified().is_some();
+    let mut lines = if is_begun {
+        [
+            vec![sentences::headline(judgement)],
+            sentences::below_headline(judgement),
+        ]
+        .concat()
+    } else {
+        vec![sentences::verdict(judgement)]
+    };
+    lines.extend(sentences::postponed(judgement));
+    lines.extend(judgement.assumed.iter().map(sentences::assumed));
+    lines.extend(judgement.excluded.iter().map(sentences::excluded));
+    lines.extend(sentences::acceptances(judgement));
+    lines
+}
+
 fn has_arrived(judgement: &Judgement) -> bool {
     judgement.rest.as_ref().is_some_and(|rest| rest.has_arrived)
 }
@@ -91,7 +104,7 @@ fn title(judgement: &Judgement) -> String {
         |minor: Option<_>| minor.map_or_else(String::new, |minor: crate::Minor| format!(" from {minor}"));
     let goal = judgement.rest.as_ref().map(|rest| (rest, rest.goal.to_string()));
     match &goal {
-        Some((rest, goal)) if rest.has_arrived && judgement.outcome != Outcome::OtherBuild => {
+        Some((rest, goal)) if rest.has_arrived => {
             let change = if rest.is_rollback { "rollback" } else { "upgrade" };
             let verb = if rest.left.is_empty() { "Check" } else { "Finish" };
             return format!("{verb} the {change} of {name} to {goal}");
@@ -103,6 +116,9 @@ fn title(judgement: &Judgement) -> String {
     };
     let goal = goal.map_or_else(|| target.text.clone(), |(_, goal)| goal);
     match target.kind {
+        TargetKind::Refused if judgement.rest.as_ref().is_some_and(|it| it.is_rollback) => {
+            format!("Roll back {name} to {goal}")
+        }
         TargetKind::Rollback(to) => {
             let newest = control_plane.newest.filter(|&newest| newest != to);
             format!("Roll back {name}{} to {goal}", from(newest))
@@ -189,16 +205,18 @@ fn capitalized_offer(offer: &WayBack) -> String {
 fn without_steps(judgement: &Judgement) -> String {
     match (judgement.no_plan, judgement.outcome) {
         (Some(why), _) => format!("{}.", capitalized(sentences::no_plan(why))),
-        (None, Outcome::OtherBuild) => format!(
-            "There are no steps for another build of a patch that runs. Follow the {}.",
-            linked("procedure", judgement.advice().procedure())
-        ),
+
         (None, Outcome::NoGoal) if judgement.target.is_none() => {
             "There is no plan without a version to go to. For the next minor version, add --target next."
                 .to_owned()
         }
         (None, Outcome::NoGoal) => "There is no plan: the target was not assessed.".to_owned(),
-        (None, Outcome::Ahead | Outcome::Unfinished) if judgement.plan.is_none() => {
+        (None, Outcome::Unfinished)
+            if judgement.plan.is_none() && judgement.rest.as_ref().is_some_and(|it| it.is_rollback) =>
+        {
+            "There is no plan for the rollback of a patch.".to_owned()
+        }
+        (None, Outcome::Unfinished | Outcome::Unconfirmed) if judgement.plan.is_none() => {
             "There is no plan, because a part of the cluster was not assessed.".to_owned()
         }
         (None, _) => "There are no steps.".to_owned(),

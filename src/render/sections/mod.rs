@@ -12,7 +12,7 @@ use super::node_rows::Shown;
 use super::sentences::{self, Pools, StepLine};
 use super::sign_of;
 use super::terminal_style::Paint;
-use crate::report::{Judgement, Report, Severity, Verdict};
+use crate::report::{Judgement, Severity, Verdict};
 
 pub(super) const PATH: &str = "Path";
 /// The title of the checklist that comes before the first step.
@@ -177,17 +177,19 @@ pub(super) fn all<'a>(report: &'a Judgement, shown: &Shown<'_>, depth: Depth) ->
 }
 
 /// The sign before the first line of a document.
-pub(crate) const fn sign(report: &Report) -> &'static str {
+pub(crate) fn sign(report: &Judgement) -> &'static str {
     match Paint::of_headline(report) {
         Paint::Bad => sign_of(Verdict::Blocked),
         Paint::Limit => "!",
+        Paint::Newer => sign_of(Verdict::Unknown),
         _ => sign_of(report.verdict),
     }
 }
 
 /// What a document says below its first line: that the cluster is not the real one, and what decided the gate.
 pub(super) fn notices(report: &Judgement) -> Vec<String> {
-    let mut notices = sentences::impossible_assumptions(report);
+    let mut notices = sentences::below_headline(report);
+    notices.extend(sentences::impossible_assumptions(report));
     notices.extend(report.assumed.iter().map(sentences::assumed));
     notices.extend(report.excluded.iter().map(sentences::excluded));
     notices.extend(sentences::gate_outcome(report));

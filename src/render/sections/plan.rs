@@ -267,6 +267,7 @@ impl<'a> Context<'a, '_> {
         let remaining = sentences::remaining(&plan.remaining, NAMES).into_iter();
         notes.extend(remaining.map(|text| bad(format!("Still out of policy afterwards: {text}"))));
         notes.extend(sentences::outrun(&self.report.plan_facts, &self.pools).map(Note::from));
+        notes.extend(sentences::postponed(self.report).map(Note::from));
         let unplanned = self.shown.covered(&plan.unplanned);
         if !unplanned.is_empty() {
             notes.push(

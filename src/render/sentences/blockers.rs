@@ -155,6 +155,16 @@ impl<'a> Blockers<'a> {
         )
     }
 
+    /// "52 nodes and kube-proxy"
+    pub(super) fn counted(&self) -> String {
+        let nodes = self.nodes.len() + self.static_pods.len();
+        let parts = [
+            (nodes > 0).then(|| count(nodes, "node")),
+            (!self.workloads.is_empty()).then(|| "kube-proxy".to_owned()),
+        ];
+        and(&parts.into_iter().flatten().collect::<Vec<_>>())
+    }
+
     /// "gpu, kafka, kube-proxy"
     pub(super) fn names(&self, pools: &Pools<'_>) -> String {
         self.names_besides(&Self::default(), pools).join(", ")

@@ -1,10 +1,12 @@
 //! Texts for the source of a report, versions and instances.
 
 use super::numbers::{age, count, names};
+use crate::inventory::component::Component;
 use crate::inventory::platform::Mark;
+use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::policy::platforms::PolicyChoice;
-use crate::render::node_rows::release;
+
 use crate::report::{InstanceRow, Mode, Report, Source};
 
 pub const fn mode(mode: Mode) -> &'static str {
@@ -40,10 +42,7 @@ pub(crate) fn cluster_parts(report: &Report) -> Vec<String> {
         (Some(oldest), Some(newest)) if oldest < newest => {
             Some(format!("{oldest}–{newest}, upgrade under way"))
         }
-        // `/version` shows neither an emulated nor an assumed minor.
-        (_, Some(minor)) => Some(release(&server(report)).to_owned())
-            .filter(|release| release.starts_with(&format!("{minor}.")))
-            .or(Some(minor.to_string())),
+        (_, Some(minor)) => Some(patches(report, minor).unwrap_or_else(|| minor.to_string())),
         (_, None) => None,
     };
     let policy = match PolicyChoice::named(&report.policy.name) {
@@ -65,6 +64,21 @@ pub(crate) fn cluster_parts(report: &Report) -> Vec<String> {
             .map(|seconds| format!("taken {}", age(seconds))),
     ];
     parts.into_iter().flatten().collect()
+}
+
+/// "1.34.3", or "1.34.0–1.34.3" while the kube-apiservers differ; `None` if they only emulate `minor`.
+fn patches(report: &Report, minor: Minor) -> Option<String> {
+    let instances = report.control_plane.instances.iter();
+    let own = instances.filter(|it| it.component == Component::KubeApiserver && it.judged);
+    let releases = own.filter_map(|it| Some(Release::of_image(&it.version.as_ref()?.parse().ok()?)));
+    let (oldest, newest) = (releases.clone().min()?, releases.max()?);
+    (newest.minor == minor).then(|| {
+        if oldest == newest {
+            newest.to_string()
+        } else {
+            format!("{oldest}–{newest}")
+        }
+    })
 }
 
 /// The name for people. A cluster of several files is named after the one with its nodes.

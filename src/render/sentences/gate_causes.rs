@@ -2,7 +2,10 @@
 
 use super::finding::title;
 use super::gap::gap_reason;
+use super::line::Line;
 use super::numbers::more;
+use super::pools::Pools;
+use super::rest::{left, unknown_patch};
 use super::risk;
 use crate::report::{GateCause, Judgement, Severity, Verdict};
 
@@ -10,34 +13,46 @@ use crate::report::{GateCause, Judgement, Severity, Verdict};
 const LINES: usize = 5;
 
 /// The key of a cause, and what was seen.
-fn gate_cause(cause: GateCause<'_>) -> String {
+fn gate_cause(cause: GateCause<'_>, report: &Judgement) -> String {
     let seen = match cause {
         GateCause::Finding(finding) => title(&finding.evidence),
         GateCause::Gap(gap) => gap_reason(&gap.reason),
         GateCause::Risk(risk) => risk::title(risk),
+        GateCause::Left(rest) => Line::new(String::new())
+            .with(left(rest, &Pools::new(&report.nodes)))
+            .whole(),
+        GateCause::UnknownPatch(rest) => unknown_patch(report, rest).unwrap_or_default(),
     };
     format!("{}: {seen}", cause.key())
 }
 
 /// A line for each cause; none if the gate passes.
 pub(in crate::render) fn gate_causes(report: &Judgement) -> Vec<String> {
-    lines(report.gate_causes())
+    lines(report, report.gate_causes())
 }
 
-/// The same without the causes that the first words of the verdict stand for: BLOCKED, UNKNOWN or OUT OF POLICY.
+/// The same without the causes that the first words of the verdict stand for: BLOCKED, UNKNOWN, OUT OF POLICY or NOT DONE.
 pub(in crate::render) fn gate_causes_beside_verdict(report: &Judgement) -> Vec<String> {
-    lines(report.gate_causes().filter(|cause| match cause {
-        GateCause::Finding(finding) if report.target.is_some() => finding.severity != Severity::Blocker,
-        GateCause::Finding(_) => report.in_policy != Some(false),
-        GateCause::Gap(_) => {
-            report.verdict != Verdict::Unknown || report.target.is_none() && report.in_policy.is_some()
-        }
-        GateCause::Risk(_) => true,
-    }))
+    lines(
+        report,
+        report.gate_causes().filter(|cause| match cause {
+            GateCause::Finding(finding) if report.target.is_some() => finding.severity != Severity::Blocker,
+            GateCause::Finding(_) => report.in_policy != Some(false),
+            GateCause::Gap(_) => {
+                report.verdict != Verdict::Unknown || report.target.is_none() && report.in_policy.is_some()
+            }
+            GateCause::Risk(_) => true,
+            GateCause::Left(_) | GateCause::UnknownPatch(_) => false,
+        }),
+    )
 }
 
-fn lines<'a>(mut causes: impl Iterator<Item = GateCause<'a>>) -> Vec<String> {
-    let mut lines: Vec<String> = causes.by_ref().take(LINES).map(gate_cause).collect();
+fn lines<'a>(report: &Judgement, mut causes: impl Iterator<Item = GateCause<'a>>) -> Vec<String> {
+    let mut lines: Vec<String> = causes
+        .by_ref()
+        .take(LINES)
+        .map(|cause| gate_cause(cause, report))
+        .collect();
     let rest = causes.count();
     lines.extend((rest > 0).then(|| more(rest, "cause")));
     lines.iter().map(|line| format!("Gate fails: {line}")).collect()

@@ -5,10 +5,11 @@ use super::blockers::Blockers;
 use super::cluster::span;
 use super::finding::title;
 use super::gap::gap_headline;
+use super::line::{Clause, Line};
 use super::numbers::{and, count, grouped, thousands};
 use super::plan::platform_moves;
 use super::pools::{Pools, few};
-use super::progress::{after_arrival, before_patch};
+use super::rest::{before_patch, nodes_below_patch};
 use super::rollback::offer_title;
 use super::under_way::UnderWay;
 use crate::inventory::component::Component;
@@ -20,60 +21,16 @@ use crate::report::{
     AsRead, Assumed, Evidence, FindingRow, Judgement, Report, Severity, TargetAsked, TargetKind, Verdict,
 };
 
-/// "BLOCKED for 1.37: upgrade pools gpu (2 nodes) and kafka (3 nodes) first"
-pub fn headline(report: &Judgement) -> String {
-    let pools = Pools::new(&report.nodes);
-    let arrived = report.rest.as_ref().filter(|rest| rest.has_arrived);
-    let answer = arrived.and_then(|rest| after_arrival(report, rest, &pools));
-    let answer = answer.unwrap_or_else(|| match (&report.target, report.reached()) {
-        (Some(target), _) => for_target(report, target, &pools),
-        (None, Some(_)) => with_unwell(beyond(report, &pools), report),
-        (None, None) => with_unwell(for_today(report, &pools), report),
-    });
-    let risks = report.risks();
-    if risks
-        .iter()
-        .all(|risk| answer.contains(&super::risk::title(risk)))
-    {
-        answer
-    } else {
-        format!(
-            "{} · {}",
-            answer.trim_end_matches('.'),
-            count(risks.len(), "risk")
-        )
-    }
+/// What is wrong with the control plane. The verdict is only about versions, and must not hide it.
+pub(super) fn unwell(report: &Judgement) -> Option<Clause> {
+    let first = report.risks().iter().find_map(super::risk::control_plane)?;
+    Some(Clause::or_counted(
+        first,
+        "a part of the control plane does not run".to_owned(),
+    ))
 }
 
-/// The first thing that is wrong with the control plane. The verdict is only about versions, and must not hide it.
-fn unwell(report: &Judgement) -> Option<String> {
-    report.risks().iter().find_map(super::risk::control_plane)
-}
-
-pub(super) fn with_unwell(line: String, report: &Judgement) -> String {
-    match unwell(report) {
-        Some(unwell) if !line.contains(&unwell) => format!("{line}; {unwell}"),
-        _ => line,
-    }
-}
-
-/// For one of many clusters, which is past the target.
-fn beyond(report: &Judgement, pools: &Pools<'_>) -> String {
-    let runs = span(report.control_plane.oldest, report.control_plane.newest).unwrap_or_default();
-    if report.in_policy == Some(true) {
-        format!(
-            "DONE{}: the control plane already runs {runs}",
-            conditions(report, "")
-        )
-    } else {
-        format!(
-            "{}; the control plane already runs {runs}",
-            for_today(report, pools)
-        )
-    }
-}
-
-fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> String {
+pub(super) fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> Line {
     let word = report.verdict.name().to_uppercase();
     let rollback = if target.rollback().is_some() {
         "a rollback to "
@@ -89,42 +46,70 @@ fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> St
     if let Some((free, _)) = free_up_to(report).filter(|_| report.assumed.is_empty()) {
         head = format!("{head}, free up to {free}");
     }
-    let buts: Vec<String> = out_today(report, pools)
+    let buts: Vec<Clause> = out_today(report, pools)
         .into_iter()
-        .chain(not_offered(report))
-        .chain(unwell(report))
+        .chain(not_offered(report).map(Clause::from))
         .collect();
-    let answer = match report.verdict {
-        Verdict::Ready if unwell(report).is_some() => {
-            return format!("{head} by version skew, but {}", buts.join("; "));
+    let (joint, answer) = match report.verdict {
+        Verdict::Ready if unwell(report).is_some() => (" by version skew, but ", Vec::new()),
+        Verdict::Ready if !buts.is_empty() => (", but ", Vec::new()),
+        Verdict::Ready => (
+            ": ",
+            vec![
+                difference(report, pools)
+                    .unwrap_or_else(|| ready(report, target, pools))
+                    .into(),
+            ],
+        ),
+        Verdict::Blocked => (
+            ": ",
+            difference(report, pools).map_or_else(|| blocked(report, pools), |it| vec![it.into()]),
+        ),
+        Verdict::Unknown => {
+            let clauses = nodes_below_patch(report).into_iter().chain([unknown(report)]);
+            (": ", clauses.map(Clause::from).collect())
         }
-        Verdict::Ready if !buts.is_empty() => return format!("{head}, but {}", buts.join("; ")),
-        Verdict::Ready => difference(report, pools).unwrap_or_else(|| ready(report, target, pools)),
-        Verdict::Blocked => difference(report, pools).unwrap_or_else(|| blocked(report, pools)),
-        Verdict::Unknown => unknown(report),
     };
-    let rest: String = buts.iter().flat_map(|but| ["; ", but]).collect();
-    format!("{head}: {answer}{rest}")
+    Line::new(head + joint)
+        .with(unwell(report))
+        .with(answer)
+        .with(buts)
+        .with(distance(report))
 }
 
-pub(super) fn for_today(report: &Judgement, pools: &Pools<'_>) -> String {
+/// That the target is not one upgrade away. A line that is blocked at once says so only from three on.
+fn distance(report: &Report) -> Option<String> {
+    let upgrades = report.path.iter().filter(|hop| hop.to > hop.from).count();
+    let is_blocked_at_once = report.verdict == Verdict::Blocked && free_up_to(report).is_none();
+    (upgrades > 1 + usize::from(is_blocked_at_once))
+        .then(|| format!("it takes {}", count(upgrades, "control plane upgrade")))
+}
+
+pub(super) fn for_today(report: &Judgement, pools: &Pools<'_>) -> Line {
     let today = if report.assumed.is_empty() { " today" } else { "" };
     let when = format!("{today}{}", conditions(report, ""));
     match report.in_policy {
-        None => format!("UNKNOWN{}: {}", conditions(report, ""), unknown(report)),
+        None => Line::new(format!("UNKNOWN{}: ", conditions(report, "")))
+            .with(unwell(report))
+            .with([unknown(report)]),
         Some(true) => {
             let instead = match report.as_read().map(AsRead::out_of_policy) {
                 Some(nodes @ 1..) => format!(" ({} out of policy today)", are(nodes)),
                 _ => String::new(),
             };
-            let but = unwell(report)
-                .map(|unwell| format!(", but {unwell}"))
-                .unwrap_or_default();
-            format!("IN POLICY{when}{instead}{but}.{}", outlook(report, pools))
+            let but = if unwell(report).is_some() { ", but " } else { "" };
+            let line = Line::new(format!("IN POLICY{when}{instead}{but}")).with(unwell(report));
+            line.ending(&format!(".{}", outlook(report, pools)))
         }
         Some(false) => {
             if let Some(under_way) = UnderWay::explaining(report) {
-                return format!("OUT OF POLICY{when}, {}", until_finished(&under_way, report));
+                let head = format!(
+                    "OUT OF POLICY{when}, until the upgrade to {} is finished: ",
+                    under_way.to
+                );
+                return Line::new(head)
+                    .with(unwell(report))
+                    .with([under_way.progress(report)]);
             }
             let out = &report.out_today;
             let nodes = (!out.nodes.is_empty()).then(|| pools.phrase(&out.nodes));
@@ -142,18 +127,12 @@ pub(super) fn for_today(report: &Judgement, pools: &Pools<'_>) -> String {
                 }
                 _ => String::new(),
             };
-            format!("OUT OF POLICY{when}: {}{instead}", and(&who))
+            let who = Clause::or_counted(and(&who) + &instead, and(&counted_out_today(report)) + &instead);
+            Line::new(format!("OUT OF POLICY{when}: "))
+                .with(unwell(report))
+                .with([who])
         }
     }
-}
-
-/// "until the upgrade to 1.34 is finished: cp-1 is done, cp-2 and cp-3 remain"
-fn until_finished(under_way: &UnderWay<'_>, report: &Judgement) -> String {
-    format!(
-        "until the upgrade to {} is finished: {}",
-        under_way.to,
-        under_way.progress(report)
-    )
 }
 
 /// For a blocked target: the last minor that the control plane may reach as the nodes are, and the one after it.
@@ -214,7 +193,7 @@ pub(super) fn conditions(report: &Report, even: &str) -> String {
         .map(|(minor, who)| format!("{} ran {minor}", few(who)));
     let assumed: Vec<String> = assumed.collect();
     let excluded: Vec<&str> = report.excluded.iter().map(|it| it.selector.as_str()).collect();
-    let without = (!excluded.is_empty()).then(|| format!(" without {}", and(&excluded)));
+    let without = (!excluded.is_empty()).then(|| format!(" without {}", few(&excluded)));
     let what_if = (!assumed.is_empty()).then(|| format!("{even} if {}", and(&assumed)));
     without.into_iter().chain(what_if).collect()
 }
@@ -312,7 +291,7 @@ fn ready(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> String 
     }
 }
 
-fn blocked(report: &Judgement, pools: &Pools<'_>) -> String {
+fn blocked(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
     let mut blockers = Blockers::of(report, None, |_| true);
     let is_described = !blockers.is_empty();
     let (nodes, workloads) = blockers.without_followers(report);
@@ -324,29 +303,35 @@ fn blocked(report: &Judgement, pools: &Pools<'_>) -> String {
         let moved =
             followers.map(|it| format!("{} the {} in each step", platform_moves(it), count(nodes, "node")));
         let kube_proxy = "kube-proxy would be too old; the plan updates it with the control plane";
-        moved.or_else(|| (workloads > 0).then(|| kube_proxy.to_owned()))
+        moved
+            .or_else(|| (workloads > 0).then(|| kube_proxy.to_owned()))
+            .map(Clause::from)
     } else {
         let (who, _) = blockers.phrase(pools);
         let finishing = steps
             .iter()
             .take_while(|step| step.reason == Reason::FinishHop)
             .last();
-        Some(match (finishing, far(report, &blockers, pools)) {
+        let whole = match (finishing, far(report, &blockers, pools)) {
             (_, Some(far)) => far,
             (Some(step), None) => format!("finish the upgrade to {}, then {verb} {who}", step.to),
+            (None, None) if who.ends_with(" more") => format!("first {verb} {who}"),
             (None, None) => format!("{verb} {who} first"),
-        })
+        };
+        Some(Clause::or_counted(
+            whole,
+            format!("{verb} {} on the way", blockers.counted()),
+        ))
     };
     let mut others = report
         .findings
         .iter()
         .filter(|finding| finding.severity == Severity::Blocker);
     let other = others.find(|finding| !is_described || !Blockers::describes(finding));
-    let parts: Vec<String> = first
+    first
         .into_iter()
-        .chain(other.map(|finding| title(&finding.evidence)))
-        .collect();
-    parts.join("; ")
+        .chain(other.map(|finding| title(&finding.evidence).into()))
+        .collect()
 }
 
 /// If the next minors are free: "before 1.39, upgrade gpu and kube-proxy; later also web".
@@ -391,7 +376,7 @@ pub(in crate::render) fn headline_gap(report: &Report) -> Option<&Gap> {
     })
 }
 
-fn unknown(report: &Report) -> String {
+pub(super) fn unknown(report: &Report) -> String {
     headline_gap(report).map_or_else(|| "not assessed".to_owned(), |gap| unknown_because(gap, report))
 }
 
@@ -413,29 +398,46 @@ pub(super) fn unknown_because(gap: &Gap, report: &Report) -> String {
 }
 
 /// "1 node is out of policy today: pool gpu"
-pub(super) fn out_today(report: &Judgement, pools: &Pools<'_>) -> Option<String> {
+pub(super) fn out_today(report: &Judgement, pools: &Pools<'_>) -> Option<Clause> {
     if report.in_policy != Some(false) {
         return None;
     }
     if let Some(under_way) = UnderWay::explaining(report) {
-        return Some(format!("out of policy {}", until_finished(&under_way, report)));
+        let (to, progress) = (under_way.to, under_way.progress(report));
+        let until = if report.target.as_ref().and_then(TargetAsked::hop) == Some(to) {
+            "it".to_owned()
+        } else {
+            to.to_string()
+        };
+        let state = format!("out of policy until all hosts run {until}");
+        return Some(Clause::or_counted(format!("{state}: {progress}"), state));
     }
-    let out = &report.out_today;
-    let nodes = (!out.nodes.is_empty()).then(|| count(out.nodes.len(), "node"));
-    let who: Vec<String> = nodes
-        .into_iter()
-        .chain(out.components.iter().map(ToString::to_string))
-        .collect();
+    let (out, who) = (&report.out_today, counted_out_today(report));
     let state = match (report.assumed.is_empty(), out.nodes.len() + out.components.len()) {
         (false, _) => "would be out of policy",
         (true, 0 | 1) => "is out of policy today",
         (true, _) => "are out of policy today",
     };
-    Some(match (who.is_empty(), out.nodes.is_empty()) {
-        (true, _) => format!("the cluster {state}"),
-        (false, true) => format!("{} {state}", and(&who)),
-        (false, false) => format!("{} {state}: {}", and(&who), pools.labelled(&out.nodes)),
+    let who = if who.is_empty() {
+        "the cluster".to_owned()
+    } else {
+        and(&who)
+    };
+    let counted = format!("{who} {state}");
+    Some(if out.nodes.is_empty() {
+        counted.into()
+    } else {
+        Clause::or_counted(format!("{counted}: {}", pools.labelled(&out.nodes)), counted)
     })
+}
+
+fn counted_out_today(report: &Report) -> Vec<String> {
+    let out = &report.out_today;
+    let nodes = (!out.nodes.is_empty()).then(|| count(out.nodes.len(), "node"));
+    nodes
+        .into_iter()
+        .chain(out.components.iter().map(ToString::to_string))
+        .collect()
 }
 
 /// "1 node is", "2 nodes are"

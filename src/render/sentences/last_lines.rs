@@ -6,7 +6,7 @@ use super::headline::{is_next_blocked, next_minor};
 use super::numbers::{and, count};
 use super::pools::Pools;
 use super::waivers::in_force;
-use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, Verdict};
+use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, TargetKind, Verdict};
 
 /// For each list that a dump lacks: a sentence, a command that writes the list, and the flag that reads it.
 pub(in crate::render) fn dump_advice(report: &Report) -> Vec<[String; 3]> {
@@ -45,6 +45,9 @@ pub fn gate_outcome(report: &Judgement) -> Option<String> {
             "Gate passes: {} {are} accepted until {until}",
             by_severity(&accepted)
         ));
+    }
+    if report.verified().is_some() {
+        return None;
     }
     let risks = report.risks().iter().filter(|risk| risk.fails_gate()).count();
     if failing.is_empty() && risks > 0 {
@@ -98,6 +101,12 @@ pub(in crate::render) fn next(report: &Judgement, is_brief: bool) -> Vec<String>
     let typed = match (&report.target, report.in_policy, next_minor(report)) {
         _ if has_steps => Some("Commands: -o runbook".to_owned()),
         _ if report.reached().is_some() => None,
+        (Some(target), ..)
+            if target.kind == TargetKind::Refused
+                && report.rest.as_ref().is_some_and(|rest| rest.has_arrived) =>
+        {
+            Some("After an upgrade: --verify · In a pipeline: --allow-reached".to_owned())
+        }
         // The first line has the command already.
         (None, Some(true), _) if is_next_blocked(report) => None,
         (None, Some(_), Some((_, minor))) => Some(format!("Plan: --target {minor}")),

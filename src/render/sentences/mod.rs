@@ -6,16 +6,19 @@
 mod blockers;
 mod cluster;
 mod finding;
+mod first_line;
 mod gap;
 mod gate_causes;
 mod headline;
 pub(super) mod health;
 mod last_lines;
 mod limit;
+mod line;
 mod numbers;
 mod plan;
 mod pools;
 mod progress;
+mod rest;
 pub mod risk;
 mod rollback;
 mod step_lines;
@@ -28,8 +31,9 @@ pub use cluster::{
     cluster, detected_from, instance_source, instance_version, mode, origin, server, span, version,
 };
 pub use finding::{detail, pairs_title, remedy, title};
+pub use first_line::headline;
 pub use gap::{GRANTED_VERBS, GapText, gap, gap_brief, gap_reason, grant};
-pub use headline::{headline, impossible_assumptions};
+pub use headline::impossible_assumptions;
 pub use last_lines::gate_outcome;
 pub use limit::allowed;
 pub use numbers::{age, count, list, more, names, numbers, of, thousands};
@@ -47,6 +51,7 @@ pub(super) use blockers::Blockers;
 pub(crate) use cluster::cluster_parts;
 #[cfg(feature = "tui")]
 pub(crate) use finding::reasons;
+pub(crate) use first_line::{below_headline, summary_lines, verdict_line};
 pub(super) use gap::{command_for_dump, is_said_elsewhere};
 pub(super) use gate_causes::{gate_causes, gate_causes_beside_verdict};
 pub(super) use headline::{headline_gap, is_in_headline};
@@ -56,6 +61,7 @@ pub(super) use numbers::grouped;
 pub(crate) use numbers::named;
 pub(super) use plan::{afterwards, followers, other_plans};
 pub(crate) use plan::{outrun, plan_heading};
+pub(super) use rest::{outside_goal, postponed};
 pub(super) use step_lines::{hop_warnings, lines_of, runs, step_reasons};
 pub(crate) use verdict::{exit_code_of, gate_of};
 

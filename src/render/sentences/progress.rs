@@ -1,170 +1,209 @@
-//! Where an upgrade stands, for the first line: whether it is done, or what is left of it.
+//! The first line once the control plane has met its goal, and that of `--verify`: whether it is done, or what is left.
 
 use std::collections::BTreeSet;
 
-use super::headline::{are, conditions, for_today, out_today, unknown_because, with_unwell};
-use super::numbers::{and, count, grouped, of};
+use super::cluster::span;
+use super::finding::title;
+use super::headline::{are, conditions, for_today, out_today, unknown, unknown_because, unwell};
+use super::line::{Clause, Line};
 use super::pools::{Pools, few};
-use super::under_way::UnderWay;
+use super::rest::{left, nodes_below_patch, outside_goal, range, share, unknown_patch, unseen_build};
+use super::risk;
+use crate::inventory::component::Component;
 use crate::inventory::gap::Capability;
-use crate::plan::rest::{Lag, Rest};
-use crate::report::{Judgement, Outcome, TargetKind, Verdict};
+use crate::plan::rest::Rest;
+use crate::report::{Expects, GateCause, Judgement, Outcome, Verdict, Verified};
 use crate::risks::Risk;
 
-const LET_PASS: &str = ". To let a gate pass: --allow-reached";
-
-/// The line when all kube-apiservers have met the goal; `None` if it is that of any other target.
-pub(super) fn after_arrival(report: &Judgement, rest: &Rest, pools: &Pools<'_>) -> Option<String> {
-    let goal = &rest.goal;
-    let kind = report.target.as_ref().map(|target| target.kind);
-    let change = if rest.is_rollback { "rollback" } else { "upgrade" };
-    let runs = if rest.is_rollback {
-        format!("the control plane is back at {goal}")
-    } else {
-        format!("the control plane already runs {goal}")
-    };
-    let left = || left(rest, pools);
-    if kind.is_none() && report.in_policy != Some(true) {
-        let line = match report.outcome {
-            Outcome::Unfinished => format!(
-                "{}; the {change} to {goal} is not finished: {}",
-                for_today(report, pools),
-                left()
-            ),
-            _ => format!("{}; {runs}", for_today(report, pools)),
-        };
-        return Some(with_unwell(line, report));
+/// `None` if the line is that of a target that is still ahead, or of today.
+pub(super) fn line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
+    match report.verified() {
+        Some(Verified::Done) => return Some(done(report, pools)),
+        Some(Verified::NotDone) => return Some(not_done(report, pools)),
+        Some(Verified::Unknown) => return Some(unconfirmed(&head("UNKNOWN", report), report, pools)),
+        None => {}
     }
-    if report.verdict == Verdict::Blocked {
-        return None;
+    let rest = report.rest.as_ref();
+    let is_unfinished = report.outcome == Outcome::Unfinished;
+    if report.reached().is_some() && report.in_policy != Some(true) {
+        let line = for_today(report, pools);
+        return Some(match rest.filter(|_| is_unfinished) {
+            Some(rest) => line
+                .with([format!("{} is not finished", rest.goal)])
+                .with(left(rest, pools)),
+            None => line
+                .with([format!("the control plane {}", runs(report))])
+                .with(outside_goal(report)),
+        });
     }
-    let (word, conditions) = (report.verdict.name().to_uppercase(), conditions(report, ""));
-    let rollback = if rest.is_rollback { "a rollback to " } else { "" };
-    let head = format!("{word} for {rollback}{goal}{conditions}");
-    let hint = if kind == Some(TargetKind::Refused) {
-        LET_PASS
-    } else {
-        ""
+    let is_expected = report.expects != Expects::Move || report.reached().is_some();
+    if is_expected && report.outcome.has_nothing_left() && report.in_policy == Some(true) {
+        return Some(done(report, pools));
+    }
+    let is_here = |rest: &&Rest| {
+        rest.has_arrived || rest.unknown.contains(&Component::KubeApiserver) && report.path.is_empty()
     };
-    let mut gaps = report.not_assessed.iter();
-    let unread = gaps.find(|gap| gap.required && gap.capability() == Capability::Versions);
-    let buts = unread
-        .map(|gap| unknown_because(gap, report))
-        .into_iter()
-        .chain(out_today(report, pools));
-    let buts: Vec<String> = buts.chain(troubles(report)).collect();
+    let rest = rest
+        .filter(is_here)
+        .filter(|_| report.verdict != Verdict::Blocked)?;
+    let head = head(&report.verdict.name().to_uppercase(), report);
     Some(match report.outcome {
-        Outcome::Unfinished => {
-            let all: Vec<String> = [left()].into_iter().chain(buts).collect();
-            format!("{head}, which is not finished: {}{hint}", all.join("; "))
+        Outcome::Unfinished if rest.has_arrived => {
+            unfinished(format!("{head}, which is not finished: "), report, pools)
         }
-        Outcome::Unconfirmed => format!("{head}: the control plane runs it, but {}", buts.join("; ")),
-        Outcome::Done if report.in_policy == Some(true) && buts.is_empty() => {
-            let nodes = match report.summary().judged {
-                1 => "its node is".to_owned(),
-                nodes => format!("all {}", are(nodes)),
+        Outcome::Done => {
+            let state = match outside_goal(report) {
+                Some(_) => format!("the control plane already {}", runs(report)),
+                None if report.verdict == Verdict::Ready => {
+                    format!("nothing is left, {}", all_run(report, rest))
+                }
+                None => format!("not an upgrade, {}", all_run(report, rest)),
             };
-            format!("DONE{conditions}: {runs}; {nodes} within policy")
+            let line = Line::new(format!("{head}: "))
+                .with(not_running(report))
+                .with([state]);
+            line.with(out_today(report, pools))
+                .with(cordoned(report))
+                .ending(&left_out(report))
         }
-        Outcome::Done if report.in_policy == Some(true) => {
-            format!("DONE{conditions} by version, but {}", buts.join("; "))
-        }
-        Outcome::Done | Outcome::Finished if !buts.is_empty() => {
-            format!(
-                "{head}: the upgrade is done by version, but {}{hint}",
-                buts.join("; ")
-            )
-        }
-        Outcome::Done | Outcome::Finished => match (rest.short.len(), report.summary().judged) {
-            (0, 1) => format!("{head}: the upgrade is done, on its node too{hint}"),
-            (0, nodes) => format!(
-                "{head}: the upgrade is done, on all {} too{hint}",
-                count(nodes, "node")
-            ),
-            (older, _) => {
-                let their = if older == 1 { "Its" } else { "Their" };
-                format!(
-                    "{head}: the control plane already runs it; {} older. {their} plan: --finish-nodes",
-                    are(older)
-                )
-            }
-        },
-        Outcome::NoGoal | Outcome::Beyond | Outcome::Ahead | Outcome::OtherBuild => return None,
+        _ => unconfirmed(&head, report, pools),
     })
 }
 
-/// For a patch that a kube-apiserver lacks: "cp-1 is done, cp-2 and cp-3 remain".
-pub(super) fn before_patch(report: &Judgement) -> String {
-    let Some(rest) = &report.rest else {
-        return "a patch upgrade does not change the version skew".to_owned();
+/// "READY for a rollback to 1.35 without node/a"
+fn head(word: &str, report: &Judgement) -> String {
+    let goal = match (&report.rest, &report.target) {
+        (Some(rest), _) if rest.is_rollback => format!("a rollback to {}", rest.goal),
+        (Some(rest), _) => rest.goal.to_string(),
+        (None, Some(target)) => target.text.clone(),
+        (None, None) => report.reached().unwrap_or_default().to_owned(),
     };
-    if report.outcome == Outcome::OtherBuild {
-        return format!(
-            "the control plane runs another build of {}, and a build gets no steps",
-            rest.goal.release()
-        );
-    }
-    match (UnderWay::of_patch(report, rest), rest.short.len()) {
-        (Some(under_way), _) => under_way.progress(report),
-        (None, 0) => "the control plane is below it".to_owned(),
-        (None, nodes) => format!(
-            "the control plane and {} are below it",
-            of(nodes, report.summary().judged, "node")
-        ),
+    format!("{word} for {goal}{}", conditions(report, ""))
+}
+
+/// What the control plane really runs: "runs 1.35.5", "is back at 1.34".
+fn runs(report: &Judgement) -> String {
+    let minors = span(report.control_plane.oldest, report.control_plane.newest).unwrap_or_default();
+    match &report.rest {
+        Some(rest) if rest.is_rollback => format!("is back at {}", range(&rest.apiservers)),
+        Some(rest) if rest.goal.release.has_patch() => format!("runs {}", range(&rest.apiservers)),
+        _ => format!("runs {minors}"),
     }
 }
 
-/// What a version does not show: what does not run, NotReady nodes, and cordoned hosts.
-fn troubles(report: &Judgement) -> Vec<String> {
-    let of_kind = |key| report.risks().iter().filter(move |risk| risk.key() == key);
-    let not_running = ["control-plane/not-ready", "node/kube-proxy"].map(|key| of_kind(key).next());
-    let not_running = not_running.into_iter().flatten();
-    let named: BTreeSet<&String> = not_running.clone().flat_map(Risk::nodes).collect();
+/// "the control plane and all 3 nodes run 1.36"
+fn all_run(report: &Judgement, rest: &Rest) -> String {
+    let all = report.summary().judged;
+    let (nodes, versions) = (share(all, report), range(&rest.kubelets));
+    if rest.kubelets == rest.apiservers && !rest.is_rollback {
+        return format!("the control plane and {nodes} run {versions}");
+    }
+    let run = if all == 1 { "runs" } else { "run" };
+    format!("the control plane {}, and {nodes} {run} {versions}", runs(report))
+}
+
+/// What no line may lose when nothing is left.
+fn left_out(report: &Judgement) -> String {
+    let parts = report
+        .rest
+        .as_ref()
+        .and_then(unseen_build)
+        .into_iter()
+        .chain(outside_goal(report));
+    parts.flat_map(|part| ["; ".to_owned(), part]).collect()
+}
+
+fn done(report: &Judgement, pools: &Pools<'_>) -> Line {
+    let (conditions, runs) = (conditions(report, ""), runs(report));
+    let mut buts = not_running(report);
+    buts.extend(out_today(report, pools).into_iter().chain(cordoned(report)));
+    let line = match (&report.rest, outside_goal(report)) {
+        _ if !buts.is_empty() => Line::new(format!("DONE{conditions} by version, but "))
+            .with(buts)
+            .ending(&format!("; the control plane {runs}")),
+        (_, Some(_)) => Line::new(format!("DONE{conditions} for the control plane, which {runs}")),
+        (Some(rest), None) => Line::new(format!("DONE{conditions}: {}", all_run(report, rest))),
+        (None, None) => Line::new(format!("DONE{conditions}: the control plane already {runs}")),
+    };
+    line.ending(&left_out(report))
+}
+
+fn unfinished(head: String, report: &Judgement, pools: &Pools<'_>) -> Line {
+    Line::new(head)
+        .with(not_running(report))
+        .with(report.rest.iter().flat_map(|rest| left(rest, pools)))
+        .with(unread(report))
+        .with(out_today(report, pools))
+        .with(cordoned(report))
+}
+
+/// If nothing is left and all runs, the line names the finding or the risk that fails the gate.
+fn not_done(report: &Judgement, pools: &Pools<'_>) -> Line {
+    let is_explained = report.outcome == Outcome::Unfinished || !not_running(report).is_empty();
+    let cause = report
+        .gate_causes()
+        .filter(|_| !is_explained)
+        .find_map(|cause| match cause {
+            GateCause::Finding(finding) => Some(title(&finding.evidence)),
+            GateCause::Risk(own) => Some(risk::title(own)),
+            _ => None,
+        });
+    let head = head("NOT DONE", report) + ": ";
+    match cause {
+        Some(cause) => Line::new(head).with([cause]),
+        None => unfinished(head, report, pools),
+    }
+}
+
+fn unconfirmed(head: &str, report: &Judgement, pools: &Pools<'_>) -> Line {
+    let arrived = report.rest.as_ref().filter(|rest| rest.has_arrived);
+    Line::new(format!("{head}: "))
+        .with(not_running(report))
+        .with(arrived.map(|_| format!("the control plane {}", runs(report))))
+        .with(nodes_below_patch(report))
+        .with(unread(report))
+        .with(out_today(report, pools))
+}
+
+/// What keeps the report from knowing what is left.
+fn unread(report: &Judgement) -> Vec<String> {
+    let rest = report.rest.as_ref();
+    let mut gaps = report.not_assessed.iter();
+    let gap = if report.verdict == Verdict::Unknown && !rest.is_some_and(|rest| rest.has_arrived) {
+        Some(unknown(report))
+    } else {
+        let gap = gaps.find(|gap| gap.required && gap.capability() == Capability::Versions);
+        gap.map(|gap| unknown_because(gap, report))
+    };
+    gap.into_iter()
+        .chain(rest.and_then(|rest| unknown_patch(report, rest)))
+        .collect()
+}
+
+/// What a version does not show: components that do not run, and NotReady nodes.
+fn not_running(report: &Judgement) -> Vec<Clause> {
+    let first = |key| report.risks().iter().find(|risk| risk.key() == key);
+    let risks = ["control-plane/not-ready", "node/kube-proxy"].map(first);
+    let named: BTreeSet<&String> = risks.into_iter().flatten().flat_map(Risk::nodes).collect();
     let judged = report.nodes.iter().filter(|row| row.is_judged());
     let down = judged.filter(|row| row.ready == Some(false) && !named.contains(&row.name));
-    let down: Vec<&str> = down.map(|row| row.name.as_str()).collect();
-    let cordoned: Vec<&str> = report.cordoned_hosts.iter().map(String::as_str).collect();
-    let states = [(down, "NotReady"), (cordoned, "cordoned")].into_iter();
-    let states = states
-        .filter(|(nodes, _)| !nodes.is_empty())
-        .map(|(mut nodes, state)| {
-            nodes.sort_unstable();
-            format!(
-                "{} {} {state}",
-                few(&nodes),
-                if nodes.len() == 1 { "is" } else { "are" }
-            )
-        });
-    not_running.map(super::risk::title).chain(states).collect()
+    let kube_proxy = risks[1].map(|it| Clause::or_counted(risk::title(it), risk::seen(it)));
+    let down = in_state(down.map(|row| &row.name), "NotReady");
+    [unwell(report), kube_proxy, down].into_iter().flatten().collect()
 }
 
-/// "kube-controller-manager and kube-scheduler run 1.31; pool web (3 nodes) runs 1.31 to 1.32.1"
-fn left(rest: &Rest, pools: &Pools<'_>) -> String {
-    let runs = |are_several| if are_several { "run" } else { "runs" };
-    let version = |lag: &Lag| {
-        if lag.minor == rest.goal.minor {
-            format!("{}.{}", lag.minor, lag.patch)
-        } else {
-            lag.minor.to_string()
-        }
-    };
-    let (of_nodes, mut others): (Vec<_>, Vec<_>) = rest.left.iter().partition(|(lag, _)| lag.is_of_node);
-    // Each component is named once, with its oldest version.
-    others.dedup_by_key(|(lag, _)| lag.component);
-    let by_version = grouped(others.iter().map(|(lag, _)| (version(lag), lag.component.name())));
-    let mut parts: Vec<String> = by_version
-        .into_iter()
-        .map(|(version, names)| format!("{} {} {version}", and(&names), runs(names.len() > 1)))
-        .collect();
-    let lags = || of_nodes.iter().map(|(lag, _)| *lag);
-    let age = |lag: &&Lag| (lag.minor, lag.patch);
-    if let (Some(oldest), Some(newest)) = (lags().min_by_key(age), lags().max_by_key(age)) {
-        let mut versions = vec![version(oldest), version(newest)];
-        versions.dedup();
-        let nodes: BTreeSet<&String> = of_nodes.iter().flat_map(|(_, nodes)| *nodes).collect();
-        let nodes = Vec::from_iter(nodes);
-        let (who, runs) = (pools.phrase(&nodes), runs(pools.are_several(&nodes)));
-        parts.push(format!("{who} {runs} {}", versions.join(" to ")));
-    }
-    parts.join("; ")
+fn cordoned(report: &Judgement) -> Option<Clause> {
+    in_state(report.cordoned_hosts.iter(), "cordoned")
+}
+
+fn in_state<'a>(nodes: impl Iterator<Item = &'a String>, state: &str) -> Option<Clause> {
+    let mut nodes: Vec<&String> = nodes.collect();
+    nodes.sort_unstable();
+    let is = if nodes.len() == 1 { "is" } else { "are" };
+    (!nodes.is_empty()).then(|| {
+        Clause::or_counted(
+            format!("{} {is} {state}", few(&nodes)),
+            format!("{} {state}", are(nodes.len())),
+        )
+    })
 }

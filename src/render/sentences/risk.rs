@@ -9,7 +9,7 @@ use crate::inventory::gap::Grant;
 use crate::inventory::health::{OperatorState, UnwellOperator};
 use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
-use crate::platforms::EtcdUpgrade;
+use crate::platforms::EmbeddedEtcd;
 use crate::risks::{CgroupSign, Evidence, Mismatch, NotReady, Risk, Unchecked, Why};
 use crate::typed_words::shell_word;
 
@@ -99,7 +99,7 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             needed,
             ..
         } => {
-            format!("{} unless {release} goes to {needed} first", etcd.harm)
+            format!("{} unless {release} goes to {needed} first", etcd.upgrade.harm)
         }
         Evidence::TalosEnds {
             talos,
@@ -235,7 +235,7 @@ pub fn remediation(risk: &Risk) -> String {
             before this step. After it, Karpenter neither adds nor replaces a node of that class, spot nodes included. \
             A class that names an AMI by its id, and not by an alias, is not affected."
             .to_owned(),
-        Evidence::EtcdPatch { etcd, release, needed, chosen_by } => etcd_remedy(etcd, release, needed, *chosen_by),
+        Evidence::EtcdPatch { etcd, needed, chosen_by, .. } => etcd_remedy(etcd, needed, *chosen_by),
         Evidence::TalosEnds { talos, last, .. } => {
             let next = talos.minor.unwrap_or_default().saturating_add(1);
             format!(
@@ -303,25 +303,19 @@ pub fn remediation(risk: &Risk) -> String {
     }
 }
 
-fn etcd_remedy(etcd: &EtcdUpgrade, release: &str, needed: &str, chosen_by: Option<&str>) -> String {
-    let patch = etcd.needs;
+fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>) -> String {
+    let patch = &etcd.upgrade.needs;
     if let Some(platform) = chosen_by {
         return format!(
             "{platform} chooses this release, so change nothing on the hosts. Take a snapshot of etcd, and ask \
              {platform}'s makers which of their releases brings etcd {patch} before this upgrade."
         );
     }
-    let trap = etcd.backported.map(|(minor, _)| {
-        format!(" Do not take the latest patch of 1.{minor} in its place: that has the next minor version of etcd already.")
+    let trap = etcd.backported.map(|first| {
+        format!(" Do not take the latest patch in its place: from {first} on, they have the next minor version of etcd already.")
     });
-    // A target's suffix is never compared, so a server that lacks only the build would be reported as done.
-    let how = if release.split('+').next() == needed.split('+').next() {
-        format!("install it by hand on those at {release}, because another build of a patch gets no steps")
-    } else {
-        format!("--target {needed} plans that")
-    };
     format!(
-        "First upgrade every server to {needed}, which has etcd {patch} or newer: {how}.{}",
+        "First upgrade every server to {needed}, which has etcd {patch} or newer: --target {needed} plans that.{}",
         trap.unwrap_or_default()
     )
 }

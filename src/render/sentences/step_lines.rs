@@ -130,8 +130,11 @@ fn hop_remarks(report: &Judgement, step: &Step) -> Vec<String> {
     let kube_proxy = (!step.workloads.is_empty()).then(|| "kube-proxy".to_owned());
     let moved: Vec<String> = nodes.into_iter().chain(kube_proxy).collect();
     let with = (!moved.is_empty()).then(|| format!("with {}", and(&moved)));
+    let vendor = report.rest.as_ref().and_then(|rest| rest.awaited_vendor);
+    let vendor = vendor.map(|name| format!("{name} chooses the time"));
     finishes
         .into_iter()
+        .chain(vendor)
         .chain(with)
         .chain(hop_warnings(report, step))
         .collect()
@@ -149,15 +152,7 @@ pub(in crate::render) fn hop_warnings(report: &Judgement, step: &Step) -> Vec<St
 
 fn of_pools(mut pools: Vec<&PoolMove>, unpooled: &str) -> Vec<StepLine> {
     let shares_lines = pools.len() > OWN_LINES;
-    // The earliest deadline is listed first.
-    pools.sort_by_key(|pool| {
-        (
-            !matches!(pool.reason(), Reason::MendToday { .. }),
-            pool.needed_before().is_none(),
-            pool.needed_before(),
-            pool.from(),
-        )
-    });
+    pools.sort_by_key(|pool| pool.urgency());
     let keyed = pools.into_iter().map(|pool| {
         let own = (!shares_lines || pool.name().is_none()).then_some(pool.name());
         ((pool_versions(pool), pool_need(pool), own), pool)

@@ -6,11 +6,12 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::plan::rest::Rest;
 use crate::policy::rules::About;
-use crate::report::{Evidence, FindingRow, InstanceRow, Judgement, Report, Severity};
+use crate::report::{Evidence, FindingRow, InstanceRow, Judgement, Report, Severity, Verdict};
 use crate::risks::Risk;
 
-/// Beyond this many hosts, they are counted.
+/// Beyond this many hosts, or letters in their names, they are counted.
 const HOSTS: usize = 4;
+const LETTERS: usize = 60;
 
 pub(in crate::render) struct UnderWay<'a> {
     pub(super) to: Minor,
@@ -35,10 +36,12 @@ impl<'a> UnderWay<'a> {
 
     /// `None` unless some hosts have the patch of the goal, and others lack it.
     pub(super) fn of_patch(report: &'a Report, rest: &Rest) -> Option<Self> {
-        Self::by(report, rest.goal.minor, |it| {
-            let mut left = rest.left.keys();
+        Self::by(report, rest.goal.minor(), |it| {
+            let mut left = rest.left.iter();
             it.judged
-                && !left.any(|lag| lag.component == it.component && Some(&lag.version) == it.version.as_ref())
+                && !left.any(|(lag, hosts)| {
+                    lag.component == it.component && it.node.as_ref().is_some_and(|own| hosts.contains(own))
+                })
         })
     }
 
@@ -92,7 +95,8 @@ impl<'a> UnderWay<'a> {
             self.done.iter().partition(|it| unwell.contains(it));
         remaining.extend(&self.remaining);
         remaining.sort_unstable();
-        let is_many = self.done.len() + self.remaining.len() > HOSTS;
+        let hosts = [&self.done[..], &self.remaining].concat();
+        let is_many = hosts.len() > HOSTS || hosts.concat().len() > LETTERS;
         let said = |hosts: &[&str], one: &str, several: &str| {
             let who = if is_many {
                 count(hosts.len(), "host")
@@ -102,7 +106,11 @@ impl<'a> UnderWay<'a> {
             (!hosts.is_empty()).then(|| format!("{who} {}", if hosts.len() == 1 { one } else { several }))
         };
         let parts = [
-            said(&done, "is done", "are done"),
+            if report.verdict == Verdict::Unknown {
+                said(&done, "is upgraded", "are upgraded")
+            } else {
+                said(&done, "is done", "are done")
+            },
             said(&remaining, "remains", "remain"),
         ];
         parts.into_iter().flatten().collect::<Vec<_>>().join(", ")

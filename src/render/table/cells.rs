@@ -7,6 +7,7 @@ use unicode_width::UnicodeWidthStr;
 use super::layout::shortened;
 use crate::inventory::version::Minor;
 use crate::render::columns::{Column, Value};
+use crate::render::patch::Patch;
 use crate::render::terminal_style::{Paint, TerminalStyle};
 use crate::render::{View, node_rows, sentences};
 use crate::report::{CellState, Judgement, NodeRow};
@@ -93,7 +94,10 @@ impl<'a> Cells<'a> {
                 }
             }
             Column::Status => status(row, by_pool),
-            Column::Kubelet if self.minors_only || self.short_versions[0] => {
+            Column::Kubelet
+                if (self.minors_only || self.short_versions[0])
+                    && !Patch::of(self.report).is_some_and(Patch::has_build) =>
+            {
                 plain(&self.version(first.kubelet.version.as_deref(), first.kubelet.minor))
             }
             Column::KubeProxy
@@ -126,7 +130,7 @@ impl<'a> Cells<'a> {
     /// The minor or the release.
     fn version(&self, raw: Option<&str>, minor: Option<Minor>) -> String {
         match (raw, minor) {
-            (_, Some(minor)) if self.minors_only => minor.to_string(),
+            (_, Some(minor)) if self.minors_only && Patch::of(self.report).is_none() => minor.to_string(),
             (Some(raw), Some(_)) => node_rows::release(sentences::version(raw)).to_owned(),
             (Some(raw), None) => sentences::version(raw).to_owned(),
             (None, _) => "?".to_owned(),

@@ -313,7 +313,12 @@ impl<'a> Matrix<'a> {
         let are_pairs_even = self
             .rows()
             .all(|row| row[0].pair_distance.unwrap_or(0) == 0 && !row[0].half_unread);
+        let is_patch = self.columns.contains(&Column::Patch);
         let order = |column: Column| match column {
+            // A patch is about the running patches, and changes no skew.
+            Column::Kubelet if is_patch => Some((10, 0)),
+            Column::Minor(index) if is_patch && is_preview => Some((1, minors - index)),
+            Column::Now if is_patch => Some((5, 0)),
             Column::Pair => Some((0, 0)),
             Column::KubeProxy if !has_proxies || (is_overview && are_pairs_even) => Some((0, 1)),
             // A preview is cut at its end, so that it has no hole.

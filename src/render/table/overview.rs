@@ -14,7 +14,8 @@ pub(super) fn has_problem(report: &Judgement) -> impl Fn(&NodeRow) -> bool {
     let named: HashSet<&str> = serious.flat_map(|it| &it.nodes).map(String::as_str).collect();
     let patch = Patch::of(report);
     move |row| {
-        if patch.is_some_and(|patch| patch.is_below(row)) {
+        let is_left = row.is_problem && report.rest.as_ref().is_some_and(|rest| rest.is_left(&row.name));
+        if is_left || patch.is_some_and(|patch| patch.is_below(row)) {
             return true;
         }
         let mut near = std::iter::once(&row.now).chain(row.hops.first());

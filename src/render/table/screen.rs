@@ -25,7 +25,7 @@ pub(in crate::render) fn write(
                 "EXAMPLE: no cluster was contacted. A real run would exit {code}."
             ))?;
         }
-        return page.painted(0, &sentences::verdict(report), paint);
+        return page.painted(0, &sentences::verdict_line(report), paint);
     }
     let depth = if style.details {
         Depth::Details
@@ -35,6 +35,9 @@ pub(in crate::render) fn write(
     let shown = Shown::new(report, style);
     let headline = sentences::headline(report);
     page.painted(0, &headline, paint)?;
+    for line in sentences::below_headline(report) {
+        page.line(2, 2, &line)?;
+    }
     for warning in sentences::impossible_assumptions(report) {
         page.painted(0, &warning, Paint::Newer)?;
     }

@@ -7,6 +7,7 @@ use super::read::{NAMED, of_resource, read_gap};
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Capability, Gap, GapReason, TargetRefusal, UnreadKind, UnreadPod, WhyUnread};
 use crate::inventory::read_gap::{ReadFault, ReadGap, Resource};
+use crate::inventory::version::Version;
 use crate::render::sentences::{count, names};
 
 /// The texts of a gap.
@@ -258,6 +259,9 @@ fn target_refused(target: &str, why: &TargetRefusal) -> String {
         TargetRefusal::AlreadyThere => {
             format!("kube-apiserver already runs the target {target}; to let a gate pass: --allow-reached")
         }
+        TargetRefusal::NotBelow { .. } if has_patch(target) => format!(
+            "a kube-apiserver runs a release above {target}, and the rollback of a patch is not planned"
+        ),
         TargetRefusal::NotBelow { newest } => {
             format!(
                 "the target {target} is not below kube-apiserver {newest}: a rollback goes to an older minor"
@@ -274,4 +278,8 @@ fn target_refused(target: &str, why: &TargetRefusal) -> String {
             )
         }
     }
+}
+
+pub(super) fn has_patch(version: &str) -> bool {
+    version.parse::<Version>().is_ok_and(|it| it.patch().is_some())
 }

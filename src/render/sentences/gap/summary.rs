@@ -1,7 +1,7 @@
 //! A gap in the first and the last lines of a report: why there is no verdict, and what to add to a dump.
 
 use super::commands::component_namespaces;
-use super::reason::gap_brief;
+use super::reason::{gap_brief, has_patch};
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
 use crate::inventory::read_gap::{ReadGap, Resource};
@@ -57,7 +57,16 @@ fn with_remedy(gap: &Gap, report: &Report) -> Option<String> {
             };
             format!("{lack}. Add --server-version 1.NN")
         }
-        GapReason::TargetRefused { why, .. } => match why {
+        GapReason::TargetRefused { why, target } => match why {
+            TargetRefusal::NotBelow { .. } if has_patch(target) => {
+                "a kube-apiserver runs a later release, and the rollback of a patch is not planned".to_owned()
+            }
+            TargetRefusal::BelowOldest { oldest } if has_patch(target) => format!(
+                "that is below the control plane, {oldest}, and only patches of its minor version are planned"
+            ),
+            TargetRefusal::BelowNewest { newest } if has_patch(newest) => format!(
+                "that is below the newest kube-apiserver, {newest}. To finish its upgrade, give that as the target"
+            ),
             TargetRefusal::AlreadyThere => format!("the control plane already runs it. {REACHED}"),
             TargetRefusal::NotAbove { running } => {
                 format!("the control plane already runs {running}. {REACHED}")

@@ -1,0 +1,69 @@
+//! A task as values: its row, its notes, its hosts and its wait. `script` writes its text.
+
+use super::hosts::{Hosts, Packages};
+use super::model::{PoolMove, Subject};
+use super::wait::Wait;
+use crate::inventory::release::Release;
+use crate::inventory::version::Minor;
+use crate::platforms::{Purpose, Row, general};
+
+/// A task before its text is written.
+pub(super) struct Draft {
+    pub(super) row: &'static Row,
+    pub(super) subject: Subject,
+    pub(super) moves: Option<PoolMove>,
+    pub(super) to: Minor,
+    /// More instructions, after those at the beginning of the row.
+    pub(super) notes: Vec<&'static str>,
+    /// More lines after those of the row.
+    pub(super) ending: &'static str,
+    /// The values of the words that only this task has.
+    pub(super) words: Vec<(&'static str, String)>,
+    pub(super) hosts: Option<Hosts>,
+    pub(super) packages: Option<Packages>,
+    pub(super) stays_cordoned: bool,
+    /// The highest version of the minor `to` among all that its command sets, which the command must not lower.
+    pub(super) newest: Option<Release>,
+    /// Whether a typed patch does not concern the task, as with an add-on.
+    pub(super) is_by_minor: bool,
+    /// Whether only the vendor can choose the patch of its subject.
+    pub(super) is_vendors_choice: bool,
+    /// For all that the task moves.
+    pub(super) wait: Wait,
+}
+
+impl Draft {
+    pub(super) fn new(row: &'static Row, subject: Subject, to: Minor) -> Self {
+        Self {
+            row,
+            newest: None,
+            is_by_minor: row.purpose == Purpose::Uncordon || subject == Subject::Cluster,
+            is_vendors_choice: false,
+            subject,
+            moves: None,
+            to,
+            notes: Vec::new(),
+            ending: "",
+            words: Vec::new(),
+            hosts: None,
+            packages: None,
+            stays_cordoned: false,
+            wait: Wait::default(),
+        }
+    }
+
+    pub(super) fn wait_for(&mut self, wait: Wait) {
+        if wait.may_end_early {
+            self.notes.push(general::WAIT_MAY_END_EARLY);
+        } else if let Some(release) = wait.of_others {
+            self.note(general::WAIT_OF_OTHERS, [("awaited", release.to_string())]);
+        }
+        self.wait = wait;
+    }
+
+    /// Adds a note and the values of its words.
+    pub(super) fn note<const N: usize>(&mut self, note: &'static str, words: [(&'static str, String); N]) {
+        self.notes.push(note);
+        self.words.extend(words);
+    }
+}

@@ -1,0 +1,51 @@
+//! The hosts that a block is repeated for, and how packages are installed on them.
+
+use crate::inventory::os_image::{OsImage, System};
+
+/// The values of `{node}`.
+#[derive(Clone)]
+pub(super) enum Hosts {
+    /// One host, which the wait of the whole task follows.
+    One(String),
+    Listed(Vec<String>),
+    /// The arguments of `kubectl get nodes` that print their names.
+    Query(String),
+}
+
+/// A package manager for which Kubernetes documents the commands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Packages {
+    Apt,
+    Yum,
+}
+
+impl Packages {
+    /// Fedora has none, because its releases differ in the option for excluded packages.
+    pub(super) fn of(image: OsImage) -> Option<Self> {
+        match image.system {
+            System::Ubuntu | System::Debian => Some(Self::Apt),
+            System::EnterpriseLinux => Some(Self::Yum),
+            _ => None,
+        }
+    }
+
+    /// The command that installs packages of Kubernetes and keeps them held, also if it fails. It is one word for `ssh`.
+    pub(super) fn install(self, packages: &[&str], version: &str) -> String {
+        let wanted = |sign: char| {
+            let each = packages.iter().map(|name| format!("{name}{sign}'{version}-*'"));
+            each.collect::<Vec<_>>().join(" ")
+        };
+        match self {
+            Self::Apt => format!(
+                "\"sudo apt-get update && sudo apt-get install -y --allow-change-held-packages {} && \
+                 sudo apt-mark hold {names}\"",
+                wanted('='),
+                names = packages.join(" ")
+            ),
+            Self::Yum => format!(
+                "\"sudo yum install -y {} --disableexcludes=kubernetes\"",
+                wanted('-')
+            ),
+        }
+    }
+}

@@ -1,0 +1,70 @@
+//! A call of `kubectl skew wait`, as selectors and releases until it is printed. `selection` chooses the selectors.
+
+use std::collections::BTreeSet;
+
+use crate::inventory::release::Release;
+
+/// A new kubelet recreates the pods of its control plane some seconds after it is Ready. If it reports to its own
+/// kube-apiserver, the cluster shows nothing of that until the node counts as NotReady, after 50 seconds.
+const SETTLE: &str = "--settle 1m";
+
+#[derive(Default)]
+pub(super) struct Wait {
+    conditions: Vec<(String, Release)>,
+    pub(super) excluded: BTreeSet<String>,
+    /// How many nodes move meanwhile.
+    pub(super) nodes: usize,
+    /// The longest time that a manager of these nodes may take.
+    pub(super) hours: usize,
+    settles: bool,
+    /// Whether the conditions can hold before the task is done: no selector separates its nodes from those that stay.
+    pub(super) may_end_early: bool,
+    /// The release of a condition, if it is not that of the task but that of nodes that stay.
+    pub(super) of_others: Option<Release>,
+}
+
+impl Wait {
+    pub(super) fn add(&mut self, selector: &str, to: impl Into<Release>) {
+        let condition = (selector.to_owned(), to.into());
+        if !self.conditions.contains(&condition) {
+            self.conditions.push(condition);
+        }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.conditions.is_empty()
+    }
+
+    pub(super) fn join(&mut self, other: Self) {
+        self.conditions.extend(other.conditions);
+        self.excluded.extend(other.excluded);
+        self.nodes += other.nodes;
+        self.hours = self.hours.max(other.hours);
+        self.settles |= other.settles;
+        self.may_end_early |= other.may_end_early;
+        self.of_others = self.of_others.or(other.of_others);
+    }
+
+    /// Lets the wait outlast the restart of a control-plane host.
+    pub(super) fn settle(&mut self) {
+        self.settles = true;
+    }
+
+    pub(super) fn arguments(&self) -> String {
+        let conditions = self
+            .conditions
+            .iter()
+            .map(|(selector, to)| format!("{selector}={to}"));
+        let excluded = self
+            .excluded
+            .iter()
+            .map(|selector| format!("--exclude {selector}"));
+        // The default of two hours is enough for twenty nodes at six minutes each.
+        let hours = self.nodes.div_ceil(10).max(self.hours);
+        let timeout = (hours > 2).then(|| format!("--timeout {hours}h"));
+        let words = conditions
+            .chain(excluded)
+            .chain(self.settles.then(|| SETTLE.to_owned()));
+        words.chain(timeout).collect::<Vec<_>>().join(" ")
+    }
+}

@@ -1,0 +1,190 @@
+//! A release: a minor, perhaps a patch, perhaps a vendor's build. Goals, waits, commands and the etcd risk all use its one
+//! comparison.
+
+use std::cmp::Ordering;
+use std::fmt;
+
+use super::component::{Component, Instance, InstanceSource};
+use super::node::Node;
+use super::version::{Minor, Version, leading_number};
+use crate::platforms;
+
+/// `Ord` only sorts, with what is not shown first. [`Release::compare`] decides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct Release {
+    pub(crate) minor: Minor,
+    patch: Option<u64>,
+    /// The form that a platform's file names, such as `-gke.`, and the number after it.
+    build: Option<(&'static str, u64)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Order {
+    Below,
+    Same,
+    Above,
+    /// A patch is asked for, and none is shown.
+    Unknown,
+}
+
+impl Release {
+    /// For a target, a kubelet, `/version` or a `ControlNode`.
+    pub(crate) fn of(version: &Version) -> Self {
+        let name = version.suffix().get(1..).filter(|_| version.patch().is_some());
+        let mut forms = platforms::ALL.iter().filter_map(|spec| spec.build);
+        let build = forms.find_map(|form| {
+            let (number, _) = leading_number(name?.strip_prefix(&form[1..])?)?;
+            Some((form, number.parse().ok()?))
+        });
+        Self {
+            build,
+            ..Self::of_image(version)
+        }
+    }
+
+    /// Vendors number their images apart from their releases, so a tag shows no build.
+    pub(crate) fn of_image(tag: &Version) -> Self {
+        Self {
+            patch: tag.patch(),
+            ..tag.minor().into()
+        }
+    }
+
+    /// A kube-apiserver pod has the build of the kubelet beside it, if both have one patch: RKE2 installs them together.
+    pub(crate) fn of_instance(instance: &Instance, host: Option<&Node>) -> Option<Self> {
+        let version = instance.version.as_ref()?;
+        if instance.from != InstanceSource::Pod {
+            return Some(Self::of(version));
+        }
+        let own = Self::of_image(version);
+        let server = host.filter(|it| it.binding.is_some() && instance.component == Component::KubeApiserver);
+        let kubelet = server.and_then(|it| it.kubelet.version.as_ref()).map(Self::of);
+        Some(kubelet.filter(|it| it.without_build() == own).unwrap_or(own))
+    }
+
+    /// Only what `wanted` has is asked for. Builds count only if both have one of the same form.
+    pub(crate) fn compare(self, wanted: Self) -> Order {
+        let builds = match (self.build, wanted.build) {
+            (Some(own), Some(other)) if own.0 == other.0 => own.1.cmp(&other.1),
+            _ => Ordering::Equal,
+        };
+        let order = match (self.minor.cmp(&wanted.minor), self.patch, wanted.patch) {
+            (Ordering::Equal, None, Some(_)) => return Order::Unknown,
+            (Ordering::Equal, Some(own), Some(other)) => own.cmp(&other).then(builds),
+            (minors, ..) => minors,
+        };
+        match order {
+            Ordering::Less => Order::Below,
+            Ordering::Equal => Order::Same,
+            Ordering::Greater => Order::Above,
+        }
+    }
+
+    pub(crate) fn is_below(self, other: Self) -> bool {
+        self.compare(other) == Order::Below
+    }
+
+    pub(crate) fn is_above(self, other: Self) -> bool {
+        self.compare(other) == Order::Above
+    }
+
+    /// Whether nothing shows that the two differ.
+    pub(crate) fn may_be(self, other: Self) -> bool {
+        matches!(self.compare(other), Order::Same | Order::Unknown)
+    }
+
+    pub(crate) const fn has_patch(self) -> bool {
+        self.patch.is_some()
+    }
+
+    pub(crate) const fn has_build(self) -> bool {
+        self.build.is_some()
+    }
+
+    pub(crate) const fn without_build(self) -> Self {
+        Self { build: None, ..self }
+    }
+
+    /// As much of it as a reader needs to tell it from `other`.
+    pub(crate) fn up_to_difference(self, other: Self) -> Self {
+        if self.minor != other.minor {
+            self.minor.into()
+        } else if self.patch != other.patch {
+            self.without_build()
+        } else {
+            self
+        }
+    }
+
+    /// Without the parts that a comparison with `wanted` does not ask for.
+    pub(crate) fn as_precise_as(self, wanted: Self) -> Self {
+        Self {
+            minor: self.minor,
+            patch: self.patch.filter(|_| wanted.has_patch()),
+            build: self
+                .build
+                .filter(|own| wanted.build.is_some_and(|it| it.0 == own.0)),
+        }
+    }
+}
+
+impl From<Minor> for Release {
+    fn from(minor: Minor) -> Self {
+        Self {
+            minor,
+            patch: None,
+            build: None,
+        }
+    }
+}
+
+/// It has only numbers and text of ours, so it is safe in a command.
+impl fmt::Display for Release {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}", self.minor)?;
+        self.patch.map_or(Ok(()), |patch| write!(f, ".{patch}"))?;
+        self.build
+            .map_or(Ok(()), |(form, number)| write!(f, "{form}{number}"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn release(text: &str) -> Release {
+        Release::of(&text.parse().unwrap())
+    }
+
+    #[test]
+    fn only_what_was_typed_and_is_shown_is_compared() {
+        for (runs, wanted, order) in [
+            ("1.35.3-gke.100", "1.35", Order::Same),
+            ("1.35.3-gke.100", "1.35.3", Order::Same),
+            ("1.35.3-gke.900", "1.35.3-gke.1000", Order::Below),
+            ("1.35.10-gke.1", "1.35.9-gke.1000", Order::Above),
+            ("1.33.7+rke2r1", "1.33.7+rke2r3", Order::Below),
+            ("1.33.7+k3s2", "1.33.7-k3s1", Order::Above),
+            ("1.33.8+k0s.0", "1.33.8+k0s.1", Order::Below),
+            ("1.33.8+k0s", "1.33.8+k0s.1", Order::Same),
+            ("1.33.7+k3s1", "1.33.7+rke2r3", Order::Same),
+            ("1.33.7-eks-1", "1.33.7-eks-2", Order::Same),
+            ("1.35", "1.35.0", Order::Unknown),
+            ("1.34", "1.35.2", Order::Below),
+            ("1.36", "1.35.2", Order::Above),
+        ] {
+            assert_eq!(
+                release(runs).compare(release(wanted)),
+                order,
+                "{runs} for {wanted}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_build_is_written_in_the_vendors_form_and_an_image_has_none() {
+        assert_eq!(release("v1.33.7-k3s1").to_string(), "1.33.7+k3s1");
+        let tag = "v1.35.3-gke.1000".parse().unwrap();
+        assert_eq!(Release::of_image(&tag).to_string(), "1.35.3");
+    }
+}

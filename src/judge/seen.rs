@@ -1,0 +1,79 @@
+//! The first stage: the objects of a snapshot become an inventory, and `--exclude` is applied.
+
+use std::sync::Arc;
+
+use super::error::Error;
+use super::options::Options;
+use super::snapshot::Snapshot;
+use crate::collect::masking::Masker;
+use crate::inventory::details::Details;
+use crate::inventory::extras::Extras;
+use crate::inventory::{self, Inventory, ReadOptions, assumption};
+use crate::report::{Excluded, Source};
+
+/// A cluster as it was read, without the nodes that `--exclude` names. The full screen asks it many questions.
+#[derive(Clone)]
+pub(crate) struct Seen {
+    pub(super) inventory: Inventory,
+    pub(super) details: Arc<Details>,
+    pub(super) extras: Arc<Extras>,
+    pub(crate) source: Source,
+    pub(super) excluded: Vec<Excluded>,
+    pub(super) unmatched_excludes: Vec<String>,
+    pub(super) masker: Masker,
+}
+
+impl Seen {
+    pub(crate) fn of(snapshot: Snapshot, options: &Options) -> Result<Self, Error> {
+        check_scope(&snapshot, options)?;
+        let pool_label = options.scope.pool_label.clone();
+        let details = Arc::new(Details::of(&snapshot.observed));
+        let controllers = &snapshot.extras.controllers;
+        let inventory = inventory::read_with(snapshot.observed, controllers, &ReadOptions { pool_label });
+        Ok(Self {
+            details,
+
+            masker: snapshot.masker,
+            ..Self::without_excluded(inventory, Arc::new(snapshot.extras), snapshot.source, options)?
+        })
+    }
+
+    pub(super) fn without_excluded(
+        inventory: Inventory,
+        extras: Arc<Extras>,
+        source: Source,
+        options: &Options,
+    ) -> Result<Self, Error> {
+        let mut unmatched_excludes = Vec::new();
+        let result = assumption::exclude_or(inventory, &options.exclude, |selector| {
+            unmatched_excludes.push(selector.to_string());
+            // The same command is typed during and after an upgrade, which may remove the node.
+            options.allow_reached
+        });
+        let (inventory, excluded) = result.map_err(|error| Error::unmatched("--exclude", &error))?;
+        Ok(Self {
+            inventory,
+            details: Arc::default(),
+            extras,
+            source,
+            excluded,
+            unmatched_excludes,
+            masker: Masker::default(),
+        })
+    }
+}
+
+/// Rejects options that need something that the snapshot has not kept, because the result would be wrong in silence.
+fn check_scope(snapshot: &Snapshot, options: &Options) -> Result<(), Error> {
+    let (read, asked) = (&snapshot.scope, &options.scope);
+    let kept = read.wanted();
+    let mut needed = asked.labels.iter().chain(&asked.pool_label);
+    let missing = match needed.find(|key| !kept.label(key)) {
+        Some(key) => format!("the label {key}"),
+        None if asked.server_version.is_some() && asked.server_version != read.server_version => {
+            "this server version".to_owned()
+        }
+        None => return Ok(()),
+    };
+    Err(Error::new(format!("the snapshot was read without {missing}")).hint("read it with the same options"))
+}

@@ -1,0 +1,45 @@
+//! Whether a goal gets a plan, and of which kind.
+
+use super::facts::PlanFacts;
+use super::options::PlanFlags;
+use super::rest::Rest;
+use super::rollback;
+use super::steps::Planned;
+use super::upgrade::upgrade;
+use crate::inventory::Inventory;
+use crate::policy::assessment::Assessment;
+use crate::policy::skew_policy::Policy;
+use crate::policy::target::TargetKind;
+
+/// The plan for a target that is a move, and for any other goal while a step can do something that is left.
+pub(crate) fn if_needed(
+    rest: &Rest,
+    inventory: &Inventory,
+    policy: &Policy,
+    assessment: &Assessment,
+    flags: PlanFlags,
+) -> Option<(Planned, PlanFacts)> {
+    let is_asked = match assessment.target.as_ref().map(|asked| asked.kind) {
+        Some(TargetKind::Hop(_) | TargetKind::Nodes(_) | TargetKind::Rollback(_)) => true,
+        // Until all kube-apiservers run a patch, no node may get it.
+        Some(TargetKind::Patch) if !rest.lets_nodes_follow() => return None,
+        _ => false,
+    };
+    let goal = rest.goal.minor();
+    // A patch below that of the newest kube-apiserver is refused, but the upgrade that is under way must go on.
+    let is_under_way = assessment
+        .apiservers
+        .is_some_and(|it| !rest.is_rollback && it.hi == goal && it.lo.next() == goal);
+    let is_needed = is_asked || rest.needs_plan() && (rest.lets_nodes_follow() || is_under_way);
+    let may_mend = rest.lets_nodes_follow() && !rest.is_rollback && assessment.in_policy == Some(false);
+    if !is_needed && !may_mend {
+        return None;
+    }
+    let planned = if rest.is_rollback {
+        (rollback::steps(inventory, policy, goal), PlanFacts::default())
+    } else {
+        upgrade(inventory, policy, goal, &flags.finishing(rest))
+    };
+    let has_steps = matches!(&planned.0, Planned::Plan(plan) if !plan.steps.is_empty());
+    (is_needed || has_steps).then_some(planned)
+}

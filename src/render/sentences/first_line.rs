@@ -1,0 +1,49 @@
+//! Chooses the first line: that of `progress` once there is progress to tell, else that of `headline`.
+
+use super::cluster::cluster;
+use super::headline::{for_target, for_today};
+use super::line::Line;
+use super::numbers::count;
+use super::pools::Pools;
+use super::{progress, risk, verdict};
+use crate::render::escape::visible;
+use crate::report::Judgement;
+
+/// "BLOCKED for 1.37: upgrade pools gpu (2 nodes) and kafka (3 nodes) first"
+pub fn headline(report: &Judgement) -> String {
+    line(report).fitted().0
+}
+
+/// What the first line only counts.
+pub(crate) fn below_headline(report: &Judgement) -> Vec<String> {
+    line(report).fitted().1
+}
+
+fn line(report: &Judgement) -> Line {
+    let pools = Pools::new(&report.nodes);
+    let line = progress::line(report, &pools).unwrap_or_else(|| match &report.target {
+        Some(target) => for_target(report, target, &pools),
+        None => for_today(report, &pools),
+    });
+    let risks = report.risks();
+    if risks.iter().all(|it| line.has(&risk::title(it))) {
+        line
+    } else {
+        line.ending(&format!(" · {}", count(risks.len(), "risk")))
+    }
+}
+
+/// The line of `-q`. With `--verify` it answers that question.
+pub(crate) fn verdict_line(report: &Judgement) -> String {
+    match report.verified() {
+        Some(_) => format!("{} · {}", line(report).whole(), cluster(&report.source)),
+        None => verdict::verdict(report),
+    }
+}
+
+/// That line, the assumptions and all gaps, each escaped.
+pub(crate) fn summary_lines(report: &Judgement) -> Vec<String> {
+    let mut lines = verdict::summary(report);
+    lines[0] = visible(&verdict_line(report)).into_owned();
+    lines
+}

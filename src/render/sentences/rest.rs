@@ -1,0 +1,168 @@
+//! Phrases for what has met a goal, what is left of it, and what it leaves out.
+
+use std::collections::BTreeSet;
+
+use super::line::Clause;
+use super::numbers::{and, count, grouped, of};
+use super::pools::Pools;
+use super::under_way::UnderWay;
+use crate::inventory::component::Component;
+use crate::inventory::release::Release;
+use crate::plan::rest::{Lag, Rest};
+use crate::report::Judgement;
+
+const fn runs(are_several: bool) -> &'static str {
+    if are_several { "run" } else { "runs" }
+}
+
+/// "1.34.3", "1.34.3 to 1.34.5"
+pub(super) fn range(releases: &BTreeSet<Release>) -> String {
+    let mut ends: Vec<String> = releases
+        .first()
+        .into_iter()
+        .chain(releases.last())
+        .map(Release::to_string)
+        .collect();
+    ends.dedup();
+    ends.join(" to ")
+}
+
+/// "its node", "all 3 nodes", "2 of 3 nodes"
+pub(super) fn share(nodes: usize, report: &Judgement) -> String {
+    match report.summary().judged {
+        1 => "its node".to_owned(),
+        all if all == nodes => format!("all {}", count(all, "node")),
+        all => of(nodes, all, "node"),
+    }
+}
+
+/// "268 of 603 nodes are older. Their plan: --finish-nodes"
+pub(in crate::render) fn outside_goal(report: &Judgement) -> Option<String> {
+    let rest = report.rest.as_ref()?;
+    let nodes = rest.short.len();
+    let (are, their) = if nodes > 1 {
+        ("are", "Their")
+    } else {
+        ("is", "Its")
+    };
+    let who = match nodes {
+        0 => rest.has_older_add_on.then(|| "kube-proxy".to_owned())?,
+        _ => of(nodes, report.summary().judged, "node"),
+    };
+    Some(if rest.is_rollback {
+        format!("{who} {are} at a later patch")
+    } else {
+        format!("{who} {are} older. {their} plan: --finish-nodes")
+    })
+}
+
+/// For the plan of a patch: the nodes that get their steps later.
+pub(in crate::render) fn postponed(report: &Judgement) -> Option<String> {
+    let nodes = report.advice().postponed;
+    (nodes > 0).then(|| {
+        format!(
+            "Not in this plan: {} of older minor versions. Ask again once the control plane has the patch.",
+            count(nodes, "node")
+        )
+    })
+}
+
+/// "the build was not seen on kubelets"
+pub(super) fn unseen_build(rest: &Rest) -> Option<String> {
+    let names: Vec<String> = rest.without_build.iter().map(|it| format!("{it}s")).collect();
+    (!names.is_empty()).then(|| format!("build {} was not seen on {}", rest.goal.suffix(), and(&names)))
+}
+
+/// "the patch of kube-apiserver is unknown: give the full server version"
+pub(super) fn unknown_patch(report: &Judgement, rest: &Rest) -> Option<String> {
+    let names: Vec<&str> = rest.unknown.iter().map(|it| it.name()).collect();
+    let why = if !report.assumed.is_empty() {
+        ", because a what-if has only a minor version"
+    } else if rest.unknown.contains(&Component::KubeApiserver) {
+        ". Give the full server version, as kubectl version prints it"
+    } else {
+        ""
+    };
+    (!names.is_empty()).then(|| format!("the patch of {} is unknown{why}", and(&names)))
+}
+
+/// For a patch that a kube-apiserver lacks: "cp-1 is done, cp-2 and cp-3 remain".
+pub(super) fn before_patch(report: &Judgement) -> String {
+    let Some(rest) = &report.rest else {
+        return "a patch upgrade does not change the version skew".to_owned();
+    };
+    let nodes = rest.short.len();
+    if let Some(vendor) = vendors_turn(rest) {
+        return [vendor]
+            .into_iter()
+            .chain(nodes_below_patch(report))
+            .collect::<Vec<_>>()
+            .join("; ");
+    }
+    match UnderWay::of_patch(report, rest) {
+        Some(under_way) => under_way.progress(report),
+        None if nodes == 0 => "the control plane needs it".to_owned(),
+        None => format!("the control plane and {} need it", share(nodes, report)),
+    }
+}
+
+fn vendors_turn(rest: &Rest) -> Option<String> {
+    let (vendor, runs) = (rest.awaited_vendor?, range(&rest.apiservers));
+    Some(format!(
+        "the control plane runs {runs}, and {vendor} chooses when to patch it"
+    ))
+}
+
+/// "2 of 3 nodes are below 1.34.5", for a patch of a minor that something runs already.
+pub(super) fn nodes_below_patch(report: &Judgement) -> Option<String> {
+    let rest = report
+        .rest
+        .as_ref()
+        .filter(|it| it.goal.release.has_patch() && !it.is_rollback)?;
+    let is_running = rest
+        .kubelets
+        .iter()
+        .chain(&rest.apiservers)
+        .any(|it| it.minor == rest.goal.minor());
+    let (nodes, all) = (rest.short.len(), report.summary().judged);
+    let are = if nodes == 1 { "is" } else { "are" };
+    (is_running && nodes > 0).then(|| format!("{} {are} below {}", of(nodes, all, "node"), rest.goal.release))
+}
+
+/// "kube-controller-manager and kube-scheduler run 1.31", "pool web (3 nodes) runs 1.31 to 1.32.1"
+pub(super) fn left(rest: &Rest, pools: &Pools<'_>) -> Vec<Clause> {
+    let version = |lag: &Lag| lag.release.up_to_difference(rest.goal.release);
+    let (of_nodes, mut others): (Vec<_>, Vec<_>) = rest.left.iter().partition(|(lag, _)| lag.is_of_node);
+    let vendor = vendors_turn(rest);
+    others.retain(|(lag, _)| vendor.is_none() || lag.component != Component::KubeApiserver);
+    // Each component is named once, with its oldest version.
+    others.dedup_by_key(|(lag, _)| lag.component);
+    let by_version = grouped(others.iter().map(|(lag, _)| (version(lag), lag.component.name())));
+    let components = by_version.into_iter().map(|(version, names)| {
+        let said = |who: String| format!("{who} {} {version}", runs(names.len() > 1));
+        Clause::or_counted(said(and(&names)), said(count(names.len(), "component")))
+    });
+    let mut clauses: Vec<Clause> = vendor.map(Clause::from).into_iter().chain(components).collect();
+    let mut named = BTreeSet::new();
+    for component in [Component::Kubelet, Component::KubeProxy] {
+        let (mut nodes, mut versions) = (Vec::new(), BTreeSet::new());
+        for (lag, own) in of_nodes.iter().filter(|(lag, _)| lag.component == component) {
+            for node in own.iter().filter(|node| named.insert(*node)) {
+                nodes.push(node);
+                versions.insert(version(lag));
+            }
+        }
+        nodes.sort_unstable();
+        let said = |who: String, are_several| match component {
+            Component::Kubelet => format!("{who} {} {}", runs(are_several), range(&versions)),
+            _ => format!("kube-proxy on {who} runs {}", range(&versions)),
+        };
+        clauses.extend((!nodes.is_empty()).then(|| {
+            Clause::or_counted(
+                said(pools.phrase(&nodes), pools.are_several(&nodes)),
+                said(count(nodes.len(), "node"), nodes.len() > 1),
+            )
+        }));
+    }
+    clauses
+}
