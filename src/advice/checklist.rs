@@ -38,7 +38,7 @@ const ADD_ONS: &str =
 
 const RELEASE_NOTES: &str = "# Read the release notes of {release-notes}.";
 
-const BUDGETS: &str = "# No PodDisruptionBudget allows 0 disruptions, and there is room for the pods and the new nodes (quota, addresses).
+const BUDGETS: &str = "# Every PodDisruptionBudget allows a disruption, and there is room for the pods and the new nodes (quota, addresses).
 kubectl get poddisruptionbudgets --all-namespaces";
 
 const DRAINS: &str = "# This dry run of the drains cordons nothing. A drain stops at a pod with an `emptyDir` volume or without a controller. Add `--delete-emptydir-data` or `--force` to the drains only if that data or that pod may be lost.";
@@ -60,16 +60,16 @@ const PAUSE_CREATORS: &str = "# Everything that creates nodes of the newer minor
 
 const RESUME_CREATORS: &str = "# Point the autoscalers' templates at {to}, then resume them. Resume automatic upgrades only when the cause of the rollback is fixed.";
 
-/// The lists before and after the steps, whose tasks are already written. `cluster` shows the end of the plan.
-pub(super) fn lists(
+/// The list before the steps, whose tasks are already written. `cluster` shows the end of the plan.
+pub(super) fn before(
     cluster: &Cluster<'_>,
     script: &mut Script,
     policy: &Policy,
     plan: &Plan,
     steps: &[StepAdvice],
-) -> (Vec<Task>, Vec<Task>) {
+) -> Vec<Task> {
     if steps.is_empty() {
-        return (cordoned::before_steps(cluster, script), Vec::new());
+        return cordoned::before_steps(cluster, script);
     }
     let hops = plan.steps.iter().filter(|step| step.kind.moves_apiservers());
     let hops: BTreeSet<Minor> = hops.map(|step| step.to).collect();
@@ -78,7 +78,9 @@ pub(super) fn lists(
     before.extend(of_platform(cluster, script, &hops));
     before.extend(of_versions(cluster, script, &hops));
     before.extend(of_nodes(cluster, script, steps, &before));
-    (before, afterwards(cluster, script, plan))
+    // An item for a new minor has no text in the runbook of a patch.
+    before.retain(|task| !task.parts.is_empty());
+    before
 }
 
 fn owner(cluster: &Cluster<'_>, script: &mut Script) -> Task {
@@ -137,31 +139,34 @@ fn of_versions(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
     let (is_up, has_hop) = (cluster.direction == Direction::Up, !hops.is_empty());
     let has_servers = cluster.real().any(|node| cluster.is_control_plane(node));
     let is_managed = cluster.platform.is_managed || cluster.platform.may_be_managed && !has_servers;
-    if script.is_patching {
-        let mut notes = check(cluster);
-        let minor = BTreeSet::from([cluster.control_plane]);
-        notes.note(RELEASE_NOTES, [("release-notes", release_notes(cluster, &minor))]);
-        let backup = (has_hop && !is_managed).then(|| item(script, BACKUP, cluster.control_plane));
-        return [script.task(notes)].into_iter().chain(backup).collect();
-    }
-    let mut add_ons = check(cluster);
-    add_ons.note(ADD_ONS, []);
-    if is_up {
-        let managers = cluster.managers().into_iter();
+    let is_minor = !script.is_patching;
+    let mut tasks = Vec::new();
+    if is_minor {
+        let mut add_ons = check(cluster);
+        add_ons.note(ADD_ONS, []);
+        let managers = cluster.managers().into_iter().filter(|_| is_up);
         add_ons
             .notes
             .extend(managers.filter_map(|manager| manager.as_add_on));
+        tasks.push(script.task(add_ons));
     }
-    if is_up && has_hop {
-        add_ons.note(RELEASE_NOTES, [("release-notes", release_notes(cluster, hops))]);
+    if !is_minor || is_up && has_hop {
+        let (mut notes, patched) = (check(cluster), BTreeSet::from([cluster.control_plane]));
+        notes.note(
+            RELEASE_NOTES,
+            [(
+                "release-notes",
+                release_notes(cluster, if is_minor { hops } else { &patched }),
+            )],
+        );
+        tasks.push(script.task(notes));
     }
     let others = [
-        (has_hop && is_up, REMOVED_APIS),
+        (is_minor && has_hop && is_up, REMOVED_APIS),
         (!is_up, NEWER_APIS),
-        (is_up && !is_managed, REMOVED_FLAGS),
-        (has_hop && !is_managed, BACKUP),
+        (is_minor && is_up && !is_managed, REMOVED_FLAGS),
+        (script.needs_backup || has_hop && !is_managed, BACKUP),
     ];
-    let mut tasks = vec![script.task(add_ons)];
     let others = others.into_iter().filter(|(applies, _)| *applies);
     tasks.extend(others.map(|(_, text)| item(script, text, cluster.control_plane)));
     tasks
@@ -193,7 +198,7 @@ fn release_notes(cluster: &Cluster<'_>, minors: &BTreeSet<Minor>) -> String {
     links.collect::<Vec<_>>().join(", ")
 }
 
-/// One check of the nodes themselves, and one of their drains. `earlier` are the checks before these.
+/// The checks of the nodes themselves, and of their drains. `earlier` are the checks before these.
 fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], earlier: &[Task]) -> Vec<Task> {
     let mut blocks = (steps.iter().flat_map(StepAdvice::tasks).chain(earlier)).flat_map(Task::blocks);
     let uses_ssh = blocks.any(|block| block.lines().any(|line| line.trim_start().starts_with("ssh ")));
@@ -215,28 +220,25 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
             && cluster.direction == Direction::Up
             && cluster.control_plane >= NO_CGROUP_V1
             && cluster.real().any(is_refused);
-    let mut nodes = check(cluster);
-    let texts = [(uses_ssh, SSH), (meets_cgroups, CGROUPS), (true, EMPTY_POOLS)];
-    nodes.notes.extend(
-        texts
-            .into_iter()
-            .filter_map(|(applies, text)| applies.then_some(text)),
-    );
-    let mut tasks = vec![script.task(nodes)];
-    if !moved.is_empty() {
-        let mut drains = check(cluster);
-        drains.note(BUDGETS, []);
-        let has_drains = !cluster.drained.is_empty();
-        drains.notes.extend(has_drains.then_some(DRAINS));
-        let mut task = script.task(drains);
-        task.parts
-            .extend(has_drains.then(|| Part::Block(script.dry_run(&cluster.drained))));
+    let texts = [
+        (uses_ssh, SSH),
+        (meets_cgroups, CGROUPS),
+        (true, EMPTY_POOLS),
+        (!moved.is_empty(), BUDGETS),
+    ];
+    let texts = texts.into_iter().filter(|(applies, _)| *applies);
+    let mut tasks: Vec<Task> = texts
+        .map(|(_, text)| item(script, text, cluster.control_plane))
+        .collect();
+    if !cluster.drained.is_empty() {
+        let mut task = item(script, DRAINS, cluster.control_plane);
+        task.parts.push(Part::Block(script.dry_run(&cluster.drained)));
         tasks.push(task);
     }
     tasks
 }
 
-fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {
+pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {
     let to = cluster.control_plane;
     if cluster.direction == Direction::Down {
         return vec![item(script, RESUME_CREATORS, to)];

@@ -72,7 +72,8 @@ pub(super) fn tasks(
         words: vec![("question", format!("--target {target}{}", request.flags))],
         ..Draft::new(row, Subject::Cluster, to)
     };
-    let again = draft(&general::PRINT_AGAIN, &typed);
+    let mut again = draft(&general::PRINT_AGAIN, &typed);
+    again.notes.extend(cluster.platform.if_interrupted);
     let mut last = if request.goes_on_after(plan) {
         draft(&general::GO_ON, &typed)
     } else if depends_on_vendor(cluster, rest) {

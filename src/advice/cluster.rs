@@ -41,6 +41,10 @@ pub(super) struct Cluster<'a> {
     pub(super) drained: Vec<Hosts>,
     /// How many steps for nodes have begun.
     pub(super) node_steps: usize,
+    /// The control-plane hosts that have had a block.
+    pub(super) restarted: BTreeSet<usize>,
+    /// How many other nodes the tasks of this step may replace, because they act on whole pools.
+    pub(super) rest_of_pools: usize,
     members: Vec<Member<'a>>,
     by_name: HashMap<&'a str, usize>,
     /// The judged nodes of each pool.
@@ -95,6 +99,8 @@ impl<'a> Cluster<'a> {
             repaired: None,
             drained: Vec::new(),
             node_steps: 0,
+            restarted: BTreeSet::new(),
+            rest_of_pools: 0,
             members: Vec::with_capacity(inventory.nodes.len()),
             by_name: HashMap::default(),
             pools: HashMap::default(),

@@ -8,7 +8,7 @@ use super::hosts::Hosts;
 use super::model::{Subject, Task};
 use super::script::Script;
 use super::wait::Wait;
-use super::{kubeadm, release, talos};
+use super::{kubeadm, quorum, release, talos};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
@@ -78,7 +78,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     }
     let tasks = if servers.is_empty() {
         draft.wait_for(wait);
-        with_preview(cluster, script, draft, is_own_row)
+        vec![script.task(draft)]
     } else {
         let mut drafts = if is_kubeadm {
             kubeadm::on_servers(cluster, script, step, &servers, wait)
@@ -86,7 +86,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
             on_servers(cluster, script, step, &servers, wait)
         };
         // What is said of the whole step is said once, before its first command.
-        if let Some(first) = drafts.iter_mut().find(|own| !own.row.is_preview()) {
+        if let Some(first) = drafts.first_mut() {
             first.notes.extend(draft.notes);
             first.words.extend(draft.words);
         }
@@ -105,20 +105,6 @@ fn newest(cluster: &Cluster<'_>, row: &Row, to: Minor) -> Option<Release> {
         .filter(follows)
         .flat_map(|node| cluster.releases(node));
     release::newest(cluster.control_plane_releases().chain(nodes), to)
-}
-
-/// The task, after the platform's preview if that `applies`.
-fn with_preview(cluster: &Cluster<'_>, script: &mut Script, draft: Draft, applies: bool) -> Vec<Task> {
-    let preview = cluster.platform.preview.filter(|_| applies).map(|row| Draft {
-        words: draft.words.clone(),
-        newest: draft.newest,
-        ..Draft::new(row, Subject::ControlPlane, draft.to)
-    });
-    preview
-        .into_iter()
-        .chain([draft])
-        .map(|draft| script.task(draft))
-        .collect()
 }
 
 /// The nodes that move in the hop: those of the plan, and those that the platform takes along.
@@ -165,13 +151,19 @@ fn servers(cluster: &Cluster<'_>, moved: &[usize]) -> Vec<usize> {
     }
     // The kubelet of a server with only etcd may not be newer than any kube-apiserver, so it goes last.
     let mut servers = moved.to_vec();
-    servers.sort_by_key(|&node| (!cluster.node(node).is_control_plane(), node));
+    servers.sort_by_key(|&node| {
+        (
+            !cluster.node(node).is_control_plane(),
+            !quorum::needs_repair(cluster, node),
+            node,
+        )
+    });
     servers
 }
 
 /// One task for each server. The last one also waits for the `whole` step.
 fn on_servers(
-    cluster: &Cluster<'_>,
+    cluster: &mut Cluster<'_>,
     script: &mut Script,
     step: &Step,
     servers: &[usize],
@@ -195,6 +187,7 @@ fn on_servers(
         wait.settle();
         draft.wait_for(wait);
         draft.hosts = Some(Hosts::One(name));
+        quorum::protect(&mut draft, cluster, script, node);
         draft
     });
     drafts.collect()
@@ -384,7 +377,7 @@ fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option
         }
         cluster.carry(&moved_nodes(cluster, step, &[]), step.to);
         draft.wait_for(wait);
-        with_preview(cluster, script, draft, true)
+        vec![script.task(draft)]
     } else {
         return None;
     };

@@ -30,6 +30,10 @@ pub(super) struct Draft {
     pub(super) is_vendors_choice: bool,
     /// For all that the task moves.
     pub(super) wait: Wait,
+    /// What must hold before a block touches its host.
+    pub(super) others_run: Wait,
+    /// The hosts of a preview that goes by host; `None` if none of them can show it.
+    pub(super) previewed: Option<Hosts>,
 }
 
 impl Draft {
@@ -49,6 +53,8 @@ impl Draft {
             packages: None,
             stays_cordoned: false,
             wait: Wait::default(),
+            others_run: Wait::default(),
+            previewed: None,
         }
     }
 

@@ -11,7 +11,7 @@ use crate::inventory::Workload;
 use crate::inventory::image::Reference;
 
 use crate::plan::steps::{Direction, Step};
-use crate::platforms::{KubeProxy, Reach, Row, general};
+use crate::platforms::{KubeProxy, Reach, Row, general, talos};
 
 /// The task for the workload with pods on `nodes`, which then counts as updated, and the nodes that it also replaces.
 pub(super) fn task(
@@ -31,6 +31,12 @@ pub(super) fn task(
     draft
         .words
         .push(("control-plane", cluster.control_plane.to_string()));
+    if *draft.row == talos::UPDATE_KUBE_PROXY {
+        draft.words.push((
+            "talos-from",
+            format!(" --from {}", script.version(to, draft.newest)),
+        ));
+    }
     let mut replaced = Vec::new();
     let is_up = cluster.direction == Direction::Up;
     if is_up && draft.row.reach != Reach::Nothing && is_of_pool(cluster, nodes) {

@@ -6,9 +6,9 @@ use super::cluster::Cluster;
 use super::draft::Draft;
 use super::hosts::Hosts;
 use super::model::Subject;
-use super::release;
 use super::script::Script;
 use super::wait::Wait;
+use super::{quorum, release};
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
 
@@ -24,7 +24,7 @@ pub(super) fn manages(cluster: &Cluster<'_>, node: usize) -> bool {
 }
 
 /// The pods that kubeadm writes the manifests of.
-fn instances<'a>(cluster: &Cluster<'a>) -> impl Iterator<Item = &'a Instance> + Clone {
+fn instances<'a>(cluster: &Cluster<'a>) -> impl Iterator<Item = &'a Instance> + Clone + use<'a> {
     let instances = cluster.inventory.instances.iter();
     instances.filter(|it| it.component != Component::CloudControllerManager)
 }
@@ -65,6 +65,7 @@ pub(super) fn servers(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
     servers.sort_by_key(|node| {
         (
             !apiservers.contains_key(node),
+            !quorum::needs_repair(cluster, *node),
             apiservers.get(node) < Some(&Some(step.to)),
         )
     });
@@ -79,9 +80,9 @@ fn apiservers(cluster: &Cluster<'_>) -> BTreeMap<usize, Option<Minor>> {
         .collect()
 }
 
-/// The previews, and one task for each server. The last one also waits for the `whole` step.
+/// One task for each server. The last one also waits for the `whole` step.
 pub(super) fn on_servers(
-    cluster: &Cluster<'_>,
+    cluster: &mut Cluster<'_>,
     script: &mut Script,
     step: &Step,
     servers: &[usize],
@@ -91,7 +92,7 @@ pub(super) fn on_servers(
     let newest = release::newest(cluster.control_plane_releases(), step.to);
     let has_arrived = |it: &Instance| it.binary() == Some(step.to) && !cluster.lacks_patch(it);
     let has_begun = instances(cluster).any(has_arrived);
-    let mut drafts = previews(cluster, script, step, servers);
+    let mut drafts = Vec::new();
     let mut whole = Some(whole);
     for (place, &node) in servers.iter().enumerate() {
         // The pods do not show whether an earlier `apply` has ended, so every list of servers begins with one.
@@ -130,32 +131,32 @@ pub(super) fn on_servers(
         wait.settle();
         draft.wait_for(wait);
         draft.hosts = Some(Hosts::One(name));
+        quorum::protect(&mut draft, cluster, script, node);
+        compare_manifests(&mut draft, cluster, script, step, servers);
         drafts.push(draft);
     }
     drafts
 }
 
-fn previews(cluster: &Cluster<'_>, script: &mut Script, step: &Step, servers: &[usize]) -> Vec<Draft> {
-    let preview = |row| Draft::new(row, Subject::ControlPlane, step.to);
-    // Every host has the new kubeadm by now, and no manifest can be compared with its old configuration.
-    if step.kind != StepKind::Hop {
-        return Vec::new();
-    }
-    let mut diff = preview(&kubeadm::DIFF);
-    diff.words.extend([
-        ("from", step.from.to_string()),
-        ("running", script.running(step.from)),
-    ]);
+/// Gives `kubeadm upgrade diff` its hosts, and the version that they run. Where a manager of an older minor is left, the
+/// host has the new kubeadm, which would show its own defaults as if they were edits.
+fn compare_manifests(
+    draft: &mut Draft,
+    cluster: &Cluster<'_>,
+    script: &mut Script,
+    step: &Step,
+    servers: &[usize],
+) {
+    let from = match step.kind {
+        StepKind::Hop => step.from,
+        _ if instances(cluster).all(|it| it.binary() == Some(step.to)) => step.to,
+        _ => return,
+    };
+    draft
+        .words
+        .extend([("from", from.to_string()), ("running", script.running(from))]);
     let names = servers.iter().map(|&node| script.name(&cluster.node(node).name));
-    diff.hosts = Some(Hosts::Listed(names.collect()));
-    let etcd = kubeadm::ETCD
-        .iter()
-        .find(|(minor, _)| *minor == step.to.number() && !cluster.is_patching);
-    let etcd = etcd.map(|(_, row)| Draft {
-        ending: kubeadm::ETCD_MEMBERS,
-        ..preview(row)
-    });
-    etcd.into_iter().chain([diff]).collect()
+    draft.previewed = Some(Hosts::Listed(names.collect()));
 }
 
 /// The control plane's minor of today, if only kube-proxy shows that `apply` may have stopped before its end.
@@ -188,9 +189,7 @@ pub(super) fn kubelet_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'st
 
 /// Adds the notes for the row of these nodes, and records what it does to them.
 pub(super) fn node_notes(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
-    if [&kubeadm::WORKER, &kubeadm::WORKER_BY_HAND].contains(&draft.row) {
-        draft.note(kubeadm::REWRITES_KUBELET, []);
-    } else if *draft.row == kubeadm::JOIN {
+    if *draft.row == kubeadm::JOIN {
         // `--lockstep` helps only nodes at the minor of the control plane.
         if cluster.is_level_today(nodes) && !nodes.iter().any(|&node| cluster.is_replaced(node)) {
             draft.note(kubeadm::IN_PLACE, []);

@@ -8,7 +8,8 @@
 //! whose text `access`, `script` and `shell` write.
 //!
 //! `checklist` has the lists before and after the steps, `cordoned` the checkboxes for cordoned hosts, `closing` the last
-//! check, and `release` the patch that commands name. `stage` puts everything together.
+//! check, `quorum` the check of the other control-plane hosts, and `release` the patch that commands name. `stage` puts
+//! everything together.
 
 mod access;
 mod checklist;
@@ -24,6 +25,7 @@ mod kube_proxy;
 mod kubeadm;
 mod model;
 mod nodes;
+mod quorum;
 mod release;
 mod script;
 mod selection;

@@ -2,7 +2,7 @@
 
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Command, Plan, Reason, StepPool};
-use crate::platforms::{Purpose, Tested, WayBack};
+use crate::platforms::{Keeps, Purpose, Tested, WayBack};
 use crate::policy::rollback::offers::Offer;
 
 /// How to carry out a plan on one cluster. Without steps it has only the tasks for cordoned hosts and the closing check.
@@ -109,7 +109,10 @@ pub struct StepAdvice {
     pub(super) replaced: Option<Replaced>,
     pub(super) is_final: bool,
     pub(super) without_downgrade: Option<&'static str>,
-    pub(super) may_replace: bool,
+    /// How many nodes may follow this upgrade of the control plane by themselves, as those of Karpenter do.
+    pub(crate) may_follow: usize,
+    /// How many other nodes its commands may replace, because they act on whole pools.
+    pub(crate) rest_of_pools: usize,
     pub(super) part_of: Option<usize>,
     /// The typed version, if the step goes to its minor and can ask for its patch.
     pub(super) release: Option<String>,
@@ -153,11 +156,6 @@ impl StepAdvice {
     /// The name of the platform, if it accepts a rollback of this step but does not support one.
     pub(crate) fn without_downgrade(&self) -> Option<&'static str> {
         self.without_downgrade
-    }
-
-    /// Whether nodes may follow this upgrade of the control plane by themselves, as those of Karpenter do.
-    pub(crate) fn may_replace_nodes(&self) -> bool {
-        self.may_replace
     }
 
     /// The number of a later step, if the platform can do this one only as a part of that.
@@ -259,7 +257,7 @@ pub struct Replaced {
     pub(super) pools: Vec<StepPool>,
     /// The name for the nodes without a pool.
     pub(crate) unpooled: &'static str,
-    pub(super) is_in_place: bool,
+    pub(super) keeps: Keeps,
 }
 
 impl Replaced {
@@ -273,7 +271,12 @@ impl Replaced {
 
     /// Whether the machines stay, and only Kubernetes on them is replaced.
     pub fn is_in_place(&self) -> bool {
-        self.is_in_place
+        self.keeps == Keeps::Node
+    }
+
+    /// Whether the machines stay, and start again with a new operating system.
+    pub(crate) fn is_restart(&self) -> bool {
+        self.keeps == Keeps::Name
     }
 }
 
@@ -286,6 +289,8 @@ pub struct Task {
     pub(super) source: &'static str,
     pub(super) tested: Tested,
     pub(super) purpose: Purpose,
+    /// The checkboxes that its command needs first, until its step lists them.
+    pub(super) previews: Vec<Task>,
 }
 
 impl Task {
@@ -305,6 +310,10 @@ impl Task {
 
     pub fn parts(&self) -> &[Part] {
         &self.parts
+    }
+
+    pub(super) fn after_previews(mut self) -> impl Iterator<Item = Self> {
+        std::mem::take(&mut self.previews).into_iter().chain([self])
     }
 
     pub(super) fn blocks(&self) -> impl Iterator<Item = &str> {

@@ -10,7 +10,7 @@ use super::model::{Subject, Task};
 use super::script::Script;
 use super::selection;
 use super::wait::Wait;
-use super::{cordoned, kubeadm, release, talos};
+use super::{cordoned, kubeadm, quorum, release, talos};
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
@@ -74,25 +74,18 @@ pub(super) fn tasks(
                 cluster.release(node).filter(|_| cluster.is_patching),
             )
         });
-        (!is_cordoned(cluster, node), worker)
+        (
+            !is_cordoned(cluster, node),
+            worker,
+            !quorum::needs_repair(cluster, node),
+        )
     });
     let first = parts.partition_point(|part| is_cordoned(cluster, part[0]));
     // An earlier task of this step may have carried the nodes along, so the row is chosen again.
     let (mut tasks, mut others) = (Vec::new(), Vec::new());
     for (place, part) in parts.iter().enumerate() {
         let row = unless_above_control_plane(cluster, row_of(cluster, part[0]), part[0], to);
-        // On some platforms the command for the control plane also upgrades the nodes.
-        let preview = cluster
-            .platform
-            .preview
-            .filter(|_| row == cluster.platform.control_plane);
-        tasks.extend(preview.map(|preview| {
-            let latest = cluster.control_plane;
-            script.task(Draft {
-                newest: newest(cluster, row, part[0], latest),
-                ..Draft::new(preview, Subject::ControlPlane, latest)
-            })
-        }));
+
         let (task, carried) = task(cluster, script, deadlines, row, part);
         tasks.push(task);
         others.extend(carried);
@@ -211,8 +204,8 @@ fn task(
     } else {
         carry_along(&mut draft, cluster, script, nodes)
     };
-    if others.is_empty() && draft.subject == Subject::Pool {
-        rest_of_pool(&mut draft, cluster, nodes);
+    if draft.subject == Subject::Pool {
+        rest_of_pool(&mut draft, cluster, &[nodes, &others].concat());
     }
     let mut wait = Wait::default();
     // A replacement has a new name, so the ending for a worker that may be replaced waits for the pool.
@@ -265,6 +258,17 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
     }
     if draft.row.reach == Reach::DrainedHosts {
         draft.note(general::DRAIN_MAY_HANG, []);
+        let takes_pods = |&node: &usize| {
+            cluster
+                .platform
+                .takes_pods(cluster.node(node), cluster.machine(node))
+        };
+        if cluster.real().filter(takes_pods).eq([nodes[0]]) || cluster.real().eq([nodes[0]]) {
+            draft.note(general::ONLY_WORKER, []);
+        }
+    }
+    if cluster.is_control_plane(nodes[0]) {
+        quorum::protect(draft, cluster, script, nodes[0]);
     }
     if first.ready == Some(false) {
         draft.note(general::NOT_READY, []);
@@ -303,7 +307,7 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &
 }
 
 /// Says what the task does to the other nodes of the pool, if it names only some.
-fn rest_of_pool(draft: &mut Draft, cluster: &Cluster<'_>, nodes: &[usize]) {
+fn rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
     let (own, group) = (cluster.node(nodes[0]), cluster.group(nodes[0]));
     let manager = cluster.manager(nodes[0]);
     let is_left_to_platform =
@@ -316,7 +320,11 @@ fn rest_of_pool(draft: &mut Draft, cluster: &Cluster<'_>, nodes: &[usize]) {
         ([], _) => (cluster.pool(own.pool.as_deref()), general::REST_MAY_MOVE),
         _ => (group, general::REST_MAY_MOVE),
     };
-    match all.len().saturating_sub(nodes.len()) {
+    let rest = all.len().saturating_sub(nodes.len());
+    if note == general::REST_MAY_MOVE {
+        cluster.rest_of_pools += rest;
+    }
+    match rest {
         0 => {}
         1 => draft.note(note, [("rest", "other node".to_owned())]),
         rest => draft.note(note, [("rest", format!("other {rest} nodes"))]),

@@ -14,11 +14,13 @@ use super::release::Releases;
 use super::shell;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
-use crate::platforms::{Asked, Purpose, Spec, general};
+use crate::platforms::{Asked, Purpose, Spec, general, kubeadm};
 use crate::policy::goal::Goal;
 
 /// The nodes of a query, as words. zsh does not split `$nodes`, but it splits the output of a command.
 const ANSWER: &str = "$(echo \"$nodes\")";
+
+const OTHERS_RUN: &str = "{others-run}";
 
 pub(super) struct Script {
     platform: &'static Spec,
@@ -35,6 +37,11 @@ pub(super) struct Script {
     unsafe_names: BTreeMap<String, String>,
     /// The caveats that earlier tasks have.
     said: BTreeSet<String>,
+    /// The previews that they have, each with the minor that it is for.
+    previewed: BTreeSet<(&'static str, Minor)>,
+    oldest_etcd: Option<semver::Version>,
+    /// Whether one of their commands needs a backup of etcd.
+    pub(super) needs_backup: bool,
 }
 
 impl Script {
@@ -52,6 +59,9 @@ impl Script {
             variables: BTreeMap::new(),
             unsafe_names: BTreeMap::new(),
             said: BTreeSet::new(),
+            previewed: BTreeSet::new(),
+            oldest_etcd: cluster.details.static_pods.oldest_etcd(),
+            needs_backup: false,
         }
     }
 
@@ -144,13 +154,62 @@ impl Script {
         draft.note(note, [("typed", self.as_typed(&typed))]);
     }
 
+    /// The task with the precautions of its command. There is no other way to write one.
     pub(super) fn task(&mut self, mut draft: Draft) -> Task {
+        let precautions = draft.row.precautions;
+        self.needs_backup |= precautions.needs_backup;
+        let previews = self.previews(&draft);
         self.note_other_patch(&mut draft);
+        Task {
+            previews,
+            ..self.write(precautions.warning, draft)
+        }
+    }
+
+    /// Those of its previews that no earlier task has.
+    fn previews(&mut self, draft: &Draft) -> Vec<Task> {
+        let precautions = draft.row.precautions;
+        let preview = |row| Draft {
+            words: draft.words.clone(),
+            newest: draft.newest,
+            hosts: draft.previewed.clone(),
+            ..Draft::new(row, Subject::ControlPlane, draft.to)
+        };
+        let mut tasks = Vec::new();
+        for &(upgrade, row) in precautions.etcd {
+            let is_past = self.oldest_etcd.as_ref().is_some_and(|it| *it >= upgrade.needs);
+            if draft.to.number() >= upgrade.from
+                && !is_past
+                && self.previewed.insert((row.text, Minor::new(upgrade.from)))
+            {
+                tasks.push(self.write(
+                    "",
+                    Draft {
+                        ending: kubeadm::ETCD_MEMBERS,
+                        ..preview(row)
+                    },
+                ));
+            }
+        }
+        if let Some(row) = precautions.preview
+            && (!row.is_by_host() || draft.previewed.is_some())
+            && self.previewed.insert((row.text, draft.to))
+        {
+            tasks.push(self.write(precautions.warning, preview(row)));
+        }
+        tasks
+    }
+
+    fn write(&mut self, warning: &'static str, draft: Draft) -> Task {
         debug_assert_eq!(draft.row.is_by_host(), draft.row.text.contains("{node}"));
-        let own = draft.row.text.lines();
+        let own = draft
+            .row
+            .text
+            .lines()
+            .filter(|line| *line != OTHERS_RUN || !draft.others_run.is_empty());
         let leading = own.clone().take_while(|line| line.starts_with('#')).count();
         let notes = draft.notes.iter().flat_map(|note| note.lines());
-        let lines = own.clone().take(leading).chain(notes);
+        let lines = warning.lines().chain(own.clone().take(leading)).chain(notes);
         let lines: Vec<&str> = lines
             .chain(own.skip(leading))
             .chain(draft.ending.lines())
@@ -163,6 +222,7 @@ impl Script {
             source: draft.row.source,
             tested: draft.row.tested,
             purpose: draft.row.purpose,
+            previews: Vec::new(),
         }
     }
 
@@ -192,7 +252,8 @@ impl Script {
 
     fn block(&mut self, lines: &[&str], draft: &Draft) -> String {
         let is_per_node = lines.iter().any(|line| line.contains("{node}"));
-        let lines = lines.iter().copied();
+        let check = (is_per_node && !draft.others_run.is_empty()).then_some(OTHERS_RUN);
+        let lines = check.into_iter().chain(lines.iter().copied());
         let lines: Vec<&str> = lines
             .filter(|line| !(draft.stays_cordoned && line.starts_with("kubectl uncordon")))
             .collect();
@@ -270,11 +331,8 @@ impl Script {
     ) -> Vec<String> {
         let commands = lines.iter().filter_map(|&line| {
             let mut command = match line {
-                "{wait}" => format!(
-                    "kubectl skew wait {}{}",
-                    shell::quoted(&wait.arguments()),
-                    self.wait_flags
-                ),
+                "{wait}" => self.wait(wait),
+                OTHERS_RUN => self.wait(&draft.others_run),
                 _ => shell::quoted(&self.fill(line, draft, node)?),
             };
             if command.starts_with("kubectl ") {
@@ -284,6 +342,14 @@ impl Script {
             Some(shell::wrapped(&command, indent))
         });
         commands.collect()
+    }
+
+    fn wait(&self, wait: &Wait) -> String {
+        format!(
+            "kubectl skew wait {}{}",
+            shell::quoted(&wait.arguments()),
+            self.wait_flags
+        )
     }
 
     /// Lists the variables for unsafe names that a text uses.

@@ -15,7 +15,7 @@ use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, selector};
 
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Keeps, Purpose, Tested, eks};
+use crate::platforms::{self, Back, Follows, Purpose, Tested, eks};
 use crate::policy::rollback::offers::{Offer, Offered};
 use crate::policy::skew_policy::Policy;
 
@@ -75,9 +75,10 @@ pub(crate) fn advise(
             advice.is_final = way_back.is_some_and(|way| way.offered != Offered::Yes);
             let unsupported = way_back.filter(|way| !platforms::supports_downgrade(way.name));
             advice.without_downgrade = unsupported.map(|way| way.name);
-            let may_follow =
-                |node| cluster.manager(node).follows == Follows::Maybe && cluster.is_short_of(node, step.to);
-            advice.may_replace = cluster.real().any(may_follow);
+            let may_follow = |&node: &usize| {
+                cluster.manager(node).follows == Follows::Maybe && cluster.is_short_of(node, step.to)
+            };
+            advice.may_follow = cluster.real().filter(may_follow).count();
         }
         if let Some(way) = refusal {
             let text = format!(
@@ -103,7 +104,11 @@ pub(crate) fn advise(
     };
     if refusal.is_none() {
         script.is_patching = planned == 0;
-        (advice.before, advice.afterwards) = checklist::lists(&cluster, &mut script, policy, plan, &steps);
+        advice.before = checklist::before(&cluster, &mut script, policy, plan, &steps);
+        // What an earlier runbook has paused is resumed, also if no step is left.
+        if !steps.is_empty() || rest.is_some_and(|rest| rest.has_arrived) {
+            advice.afterwards = checklist::afterwards(&cluster, &mut script, plan);
+        }
         if let Some(request) = request {
             let [again, last] = closing::tasks(&cluster, &mut script, request, plan);
             advice.again = again;
@@ -186,16 +191,17 @@ fn step_advice(
             advice.tasks = control_plane::component(cluster, script, step);
         }
     }
-    advice.replaced = (!replaced.is_empty()).then(|| Replaced {
+    advice.tasks = advice.tasks.into_iter().flat_map(Task::after_previews).collect();
+    advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
+    let keeps = replaced.iter().map(|&node| cluster.manager(node).keeps).max();
+    advice.replaced = keeps.map(|keeps| Replaced {
         pools: cluster
             .by_pool(&replaced)
             .iter()
             .map(|nodes| cluster.counted(nodes))
             .collect(),
         unpooled: selector::unpooled(&cluster.inventory.nodes),
-        is_in_place: replaced
-            .iter()
-            .all(|&node| cluster.manager(node).keeps == Keeps::Node),
+        keeps,
     });
     advice
 }
@@ -219,6 +225,7 @@ fn remark(text: String, source: &'static str) -> Task {
         source,
         tested: Tested::Text,
         purpose: Purpose::Change,
+        previews: Vec::new(),
     }
 }
 

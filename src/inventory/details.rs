@@ -8,7 +8,7 @@ use super::component::Component;
 use super::component_pod::{Claim, claims};
 use super::health::{OperatorState, Trouble, Unwell, UnwellOperator};
 use super::image;
-use super::labels::OWNER_KIND;
+use super::labels::{OWNER_KIND, is_server_taint};
 use super::observed::{Observed, ObservedNode, ObservedOperator, ObservedPod, non_empty};
 use super::os_image::{OsImage, Release};
 use super::static_pods::StaticPods;
@@ -50,6 +50,7 @@ pub(crate) struct NodeDetails {
     /// The minor that its kubelet reports, which `--assume` does not change.
     pub(crate) kubelet: Option<Minor>,
     pub(crate) owner: Owner,
+    pub(crate) has_server_taint: bool,
 }
 
 impl Details {
@@ -112,6 +113,7 @@ impl NodeDetails {
                 && [key::OS_IMAGE, key::KERNEL]
                     .into_iter()
                     .any(|key| node.meta.has_annotation(key)),
+            has_server_taint: node.taints.iter().any(|key| is_server_taint(key)),
             kubelet: kubelet.as_ref().map(Version::minor),
         }
     }

@@ -122,7 +122,20 @@ impl Wanted {
     }
 }
 
-/// Whether a taint with that key shows a virtual node. Only such taints are kept.
+/// Whether a taint with that key is one of those with which servers usually keep workloads away.
+pub(crate) fn is_server_taint(key: &str) -> bool {
+    key == "CriticalAddonsOnly"
+        || matches!(
+            key.strip_prefix(ROLE_PREFIX),
+            Some("control-plane" | "master" | "etcd")
+        )
+}
+
+pub(crate) fn is_kept_taint(key: &str) -> bool {
+    is_virtual_taint(key) || is_server_taint(key)
+}
+
+/// Whether a taint with that key shows a virtual node.
 pub fn is_virtual_taint(key: &str) -> bool {
     key == VIRTUAL_KUBELET_TAINT
 }

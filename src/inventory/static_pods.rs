@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use super::component::Component;
 use super::component_pod::{claims, is_etcd};
 use super::health::Unwell;
+use super::image::Reference;
 use super::observed::{ObservedPod, non_empty};
 use super::read_gap::Resource;
 use super::{Inventory, Node};
@@ -18,7 +19,7 @@ const ON_EVERY_HOST: [Component; 3] = [
     Component::KubeScheduler,
 ];
 
-/// As they were read: `--assume` neither adds a pod nor removes one.
+/// The pods that the cluster shows. `--assume` does not change them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct StaticPods {
     /// The components with their nodes. A trimmed dump may not name the node.
@@ -33,6 +34,8 @@ pub(crate) struct EtcdMember {
     pub(crate) node: Option<String>,
     /// Its container, if that does not run.
     pub(crate) unwell: Option<Unwell>,
+    /// The numbers in the tag of its image.
+    version: Option<semver::Version>,
 }
 
 /// The components that a control-plane host has no pod of.
@@ -53,6 +56,7 @@ impl StaticPods {
                 found.etcd.push(EtcdMember {
                     pod: pod.meta.name.clone(),
                     node: node(),
+                    version: own.and_then(|it| etcd_version(it.image.as_deref()?)),
                     unwell: own.and_then(|container| Unwell::of(pod, container)),
                 });
             } else if !pod.has_ended() {
@@ -63,6 +67,20 @@ impl StaticPods {
         }
         found.etcd.sort();
         found
+    }
+
+    /// The oldest etcd; `None` unless every host with a kube-apiserver shows the version of its member.
+    pub(crate) fn oldest_etcd(&self) -> Option<semver::Version> {
+        let mut hosts = self
+            .present
+            .iter()
+            .filter(|(it, _)| *it == Component::KubeApiserver);
+        let are_all = hosts.all(|(_, host)| self.etcd.iter().any(|it| it.node == *host));
+        self.etcd
+            .iter()
+            .map(|it| it.version.clone())
+            .min()?
+            .filter(|_| are_all)
     }
 
     /// The Ready control-plane hosts that lack a component, although another host has it or they have the other two.
@@ -90,4 +108,14 @@ impl StaticPods {
         let ready = hosts.iter().filter(|host| !host.is_not_ready());
         ready.filter_map(of_host).collect()
     }
+}
+
+/// The `-0` of `3.6.4-0` numbers the image, and is no pre-release.
+fn etcd_version(image: &str) -> Option<semver::Version> {
+    let tag: semver::Version = Reference::parse(image)
+        .tag?
+        .trim_start_matches('v')
+        .parse()
+        .ok()?;
+    Some(semver::Version::new(tag.major, tag.minor, tag.patch))
 }

@@ -22,8 +22,8 @@ pub(crate) struct PlanFacts {
 pub(crate) struct Followers {
     /// The title of the platform, if it is known.
     pub(crate) platform: Option<&'static str>,
-    /// Whether all of them keep their machines.
-    pub(crate) is_in_place: bool,
+    /// What all of them keep.
+    pub(crate) keeps: Keeps,
     /// Sorted by name.
     pub(crate) nodes: Vec<String>,
 }
@@ -37,10 +37,11 @@ impl Followers {
         let followers = || inventory.nodes.iter().filter(follows);
         let mut nodes: Vec<String> = followers().map(|node| node.name.clone()).collect();
         nodes.sort_unstable();
-        (!nodes.is_empty()).then(|| Self {
+        Some(Self {
             platform: platform.known_title(),
-            is_in_place: followers()
-                .all(|node| platform.manager(node, &Owner::default()).keeps == Keeps::Node),
+            keeps: followers()
+                .map(|node| platform.manager(node, &Owner::default()).keeps)
+                .max()?,
             nodes,
         })
     }

@@ -5,7 +5,7 @@ use super::hazards::{Image, ImageEnd, Source};
 use super::limits::Limits;
 use super::manager::{AUTOMATIC, BY_HAND, Back, Group, Is, Keeps, Manager};
 use super::row::Tested::{Rehearsal, Shell};
-use super::row::{Reach, Row, command, instruction};
+use super::row::{NO_PRECAUTIONS, Precautions, Reach, Row, command, instruction};
 use super::spec::{
     Asked, EVERY_MINOR, KubeProxy, MANAGED, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant,
     WayBack, undocumented,
@@ -67,7 +67,7 @@ const PLAIN: Spec = Spec {
         "# `aws` uses the account and the region of this cluster, and its upgrade insights show no error.",
     ],
     release_notes: Some(ReleaseNotes {
-        url: "https://docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions-standard.html",
+        url: "https://docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions.html",
         from: 0,
     }),
     image_ends: &[AMAZON_LINUX_2],
@@ -202,13 +202,19 @@ static PATCH: Row = instruction(
 )
 .on(Reach::Nothing);
 
+static WAITER_GIVES_UP: Precautions = Precautions {
+    warning: "#! `aws eks wait nodegroup-active` gives up after 40 minutes, while the update goes on. Then repeat only that line.",
+    ..NO_PRECAUTIONS
+};
+
 pub(crate) static UPDATE_NODE_GROUP: Row = command(
     Rehearsal,
     NODE_GROUP_UPDATES,
     "aws eks update-nodegroup-version --cluster-name {cluster} --nodegroup-name {group} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait nodegroup-active --cluster-name {cluster} --nodegroup-name {group}{region}",
-);
+)
+.with(&WAITER_GIVES_UP);
 
 static NEW_NODE_GROUP: Row = instruction(
     "https://docs.aws.amazon.com/eks/latest/userguide/al2023.html",

@@ -110,6 +110,12 @@ impl Spec {
         (node.is_control_plane() || node.has_etcd_role()) && !self.workers_have_master_role
     }
 
+    /// Whether the pods of a drained node can go to this one while it is well.
+    pub(crate) fn takes_pods(&self, node: &Node, machine: &NodeDetails) -> bool {
+        let is_open = !self.has_server_role(node) || self.servers_take_pods && !machine.has_server_taint;
+        is_open && node.virtual_node.is_none() && !node.fargate
+    }
+
     /// The group that the platform sets to one version with this node, whatever `--pool-label` says.
     pub(crate) fn group<'a>(&self, node: &'a Node) -> Option<&'a str> {
         let (_, name) = self.manager(node, &Owner::default()).group_label(node)?;

@@ -148,6 +148,10 @@ pub(crate) const REST_STAYS: &str = "# This checkbox does not touch the pool's {
 
 pub(crate) const DRAIN_MAY_HANG: &str = "#! If a drain repeats `Cannot evict pod`, a PodDisruptionBudget holds it: look for Pending pods and cordoned nodes. A block that you stop leaves its node cordoned, so print the runbook again.";
 
+pub(crate) const ONLY_WORKER: &str = "#! No other node takes the pods of this one: they stop until it is uncordoned, and a PodDisruptionBudget on them holds the drain.";
+
+pub(crate) const OTHERS_RUN: &str = "#! A block for a control-plane host first waits until the other hosts run, whatever their version is. It changes nothing while one is down.";
+
 pub(crate) const THESE_NODES: &str = "# The nodes are {nodes}.";
 
 pub(crate) const WAIT_MAY_END_EARLY: &str = "# The wait cannot tell these nodes from older ones that stay, so it may end too early. Before you go on, check with `kubectl get nodes` that all of them run {to}.";

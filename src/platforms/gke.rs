@@ -74,7 +74,7 @@ static NODE_POOLS: Manager = Manager {
         "# No workload counts on a disruption budget to hold an upgrade: GKE waits 60 minutes for it, and then deletes the pods.",
     ],
     afterwards: &[
-        "# Remove the maintenance exclusion. GKE then upgrades the older node pools by itself, unless their auto-upgrade is off.",
+        "# If you added a maintenance exclusion for this upgrade, remove it. Keep a standing one: without it GKE may upgrade the node pools, and take the control plane to the next minor version.",
     ],
     ..BY_HAND
 };

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use crate::inventory::os_image::System;
 
 /// Where a fact is published, and the day on which that was read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Source {
     pub(crate) url: &'static str,
     pub(crate) date: &'static str,
@@ -50,7 +50,7 @@ pub(crate) struct SystemSupport {
 }
 
 /// A minor of etcd that needs a patch of the previous one first.
-#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct EtcdUpgrade {
     /// The first minor of Kubernetes of which every release has it.
     pub(crate) from: u16,

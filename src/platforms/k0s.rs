@@ -4,7 +4,7 @@ use super::general;
 use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
-use super::row::{Reach, Row, command};
+use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command};
 use super::spec::{Asked, Habits, NO_HABITS, SELF_MANAGED, Sign, Spec, WayBack};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
@@ -16,7 +16,6 @@ pub(crate) static SPEC: Spec = Spec {
     build: Some("+k0s."),
     signs: &[Sign::Version("+k0s"), Sign::Version("-k0s")],
     control_plane: &APPLY,
-    preview: Some(&DRY_RUN),
     notes: &[general::ETCD_3_6],
     habits: Habits {
         kube_proxies: &["kube-proxy", "kube-proxy-windows"],
@@ -67,11 +66,16 @@ static NODES: Manager = Manager {
 // What `apply` does is that of github.com/k0sproject/k0sctl: action/apply.go, and `spec.options.drain` in its README.
 const UPGRADES: &str = "https://docs.k0sproject.io/stable/upgrade/";
 
+static APPLIES_CONFIGURATION: Precautions = Precautions {
+    warning: "#! `k0sctl apply` also overwrites the controllers' configuration with `spec.k0s.config`, reinstalls hosts whose flags differ, installs hosts without k0s, and resets those marked `reset`.",
+    preview: Some(&DRY_RUN),
+    ..AFTER_BACKUP
+};
+
 static DRY_RUN: Row = command(
     Shell,
     UPGRADES,
     "# In your k0sctl configuration, set `spec.k0s.version` to {a-release}.
-#! `k0sctl apply` also overwrites the controllers' configuration with `spec.k0s.config`, reinstalls hosts whose flags differ, installs hosts without k0s, and resets those marked `reset`.
 # Look for changes other than the version, and bring the configuration up to date first.
 k0sctl apply --config {k0sctl-config} --dry-run",
 )
@@ -86,6 +90,7 @@ pub(crate) static APPLY: Row = command(
 k0sctl apply --config {k0sctl-config}
 {wait}",
 )
-.on(Reach::AllNodes);
+.on(Reach::AllNodes)
+.with(&APPLIES_CONFIGURATION);
 
 pub(crate) const LEFT_OUT: &str = "# An earlier upgrade has left out {controllers}. Make sure that your k0sctl configuration lists every controller.";

@@ -5,7 +5,7 @@ use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
 use super::rancher;
 use super::row::Tested::Shell;
-use super::row::{Reach, Row, command};
+use super::row::{AFTER_BACKUP, Reach, Row, command};
 use super::spec::{ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
@@ -21,6 +21,7 @@ pub(crate) static SPEC: Spec = Spec {
 
 static UNDER_RANCHER: Spec = Spec {
     release_notes: PLAIN.release_notes,
+    servers_take_pods: true,
     ..rancher::SPEC
 };
 
@@ -35,6 +36,7 @@ const PLAIN: Spec = Spec {
     released: Some(Platform::K3s),
     build: Some("+k3s"),
     signs: &[Sign::Version("+k3s")],
+    servers_take_pods: true,
     managers: &[&NODES],
     release_notes: Some(ReleaseNotes {
         url: RELEASES,
@@ -103,7 +105,8 @@ pub(crate) static SERVER: Row = command(
 ssh {node} sudo systemctl restart k3s
 {wait}",
 )
-.on(Reach::Hosts);
+.on(Reach::Hosts)
+.with(&AFTER_BACKUP);
 
 pub(crate) static AGENT: Row = command(
     Shell,

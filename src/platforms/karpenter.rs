@@ -29,6 +29,12 @@ pub(crate) static NODES: Manager = Manager {
     as_add_on: Some(
         "# So does [your release of Karpenter](https://karpenter.sh/docs/upgrading/compatibility/).",
     ),
+    if_patch: Some(
+        "#! A patch of the control plane changes no image. Raise a pinned alias to a release that has kubelet {to}; `@latest` takes that when it appears.",
+    ),
+    before: &[
+        "# Each [pinned alias](https://karpenter.sh/docs/tasks/managing-amis/) in Karpenter's node classes names a release that is built for every minor version on the way to {new-minor}. Otherwise Karpenter finds no image, and adds no node.",
+    ],
     before_back: &[
         "# Karpenter itself keeps running, because it replaces its nodes in the steps below. Only the other creators of nodes are paused.",
     ],
@@ -37,8 +43,8 @@ pub(crate) static NODES: Manager = Manager {
 
 pub(crate) static DRIFT: Row = instruction(
     "https://karpenter.sh/docs/concepts/disruption/#drift",
-    "# Karpenter manages this pool. If its node class selects the image by an alias, the nodes follow the control plane by themselves, so only wait.
-# If it names a fixed image, point it at one for {to}; Karpenter then replaces the nodes.
+    "# Karpenter manages this pool. It replaces the nodes by itself when their node class selects another image.
+# An alias selects an image for the control plane's minor version. If the class names a fixed image, point it at one for {to}.
 #! If they stay, look for a disruption budget or a `karpenter.sh/do-not-disrupt` annotation that holds them.
 {wait}",
 );

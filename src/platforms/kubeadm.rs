@@ -1,10 +1,10 @@
 //! Clusters that kubeadm installed. `advice::kubeadm` orders the hosts and chooses between these rows.
 
-use super::hazards::{Hint, Source};
+use super::hazards::{ETCD_3_6, ETCD_3_7, Hint, Source};
 use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Back, Is, LINUX, Manager};
 use super::row::Tested::{Rehearsal, Shell};
-use super::row::{Reach, Row, command, instruction};
+use super::row::{NO_PRECAUTIONS, Precautions, Reach, Row, command, instruction};
 use super::spec::{Habits, KubeProxy, Loss, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
@@ -18,6 +18,9 @@ pub(crate) static SPEC: Spec = Spec {
         "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint",
     )],
     only_upgrades: true,
+    if_interrupted: Some(
+        "# If `kubeadm upgrade` itself was interrupted, first run it again on that host: the pods do not show whether it has ended.",
+    ),
     habits: Habits {
         lagging_workers: Some(Loss::InPlaceUpgrade),
         is_finished_by_repeating: true,
@@ -83,34 +86,48 @@ const NODE_UPGRADES: &str =
 
 /// With the version that runs, kubeadm shows only what is not in its configuration. A newer kubeadm, which an interrupted
 /// block leaves behind, would show its own defaults as if they were edits.
-pub(crate) static DIFF: Row = command(
+static DIFF: Row = command(
     Rehearsal,
     "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/",
-    "#! kubeadm writes the static pod manifests and `/var/lib/kubelet/config.yaml` anew from its ConfigMaps. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.
-# Below, a flag or a volume in a line with `-` would be lost: move it into the ConfigMap `kubeadm-config` first.
-#! If `--encryption-provider-config` is lost, encrypted Secrets cannot be read. The manifest of etcd and the kubelet's configuration are not compared.
+    "# Below, a flag or a volume in a line with `-` would be lost: move it into the ConfigMap `kubeadm-config` first.
+#! The kubelet's configuration is not compared, and neither is the manifest of etcd before 1.38.
 echo Manifests of {node}
 ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgrade diff v{running} ;; *) echo Not compared: kubeadm is not {from} ;; esac\"",
 )
 .on(Reach::Hosts)
 .preview();
 
-/// The previews for the minors whose kubeadm brings a new minor of etcd.
-pub(crate) static ETCD: [(u16, Row); 2] = [
-    (34, command(
-        Rehearsal,
-        "https://etcd.io/blog/2025/zombie_members_upgrade/",
-        "# kubeadm {minor} takes its etcd to 3.6. Members that were once removed can then come back and cost the quorum, unless every member has run 3.5.26 or newer before.",
-    ).preview()),
-    (37, command(
-        Rehearsal,
-        "https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/",
-        "# kubeadm {minor} takes its etcd to 3.7, which needs 3.6.11 or newer on every member first. A patch of Kubernetes 1.36 may not bring that.",
-    ).preview()),
-];
+/// For every `kubeadm upgrade` on a control-plane host, also at the version that it runs already.
+static REWRITES_MANIFESTS: Precautions = Precautions {
+    warning: "#! kubeadm writes the static pod manifests and `/var/lib/kubelet/config.yaml` anew from its ConfigMaps. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.
+#! If `--encryption-provider-config` is lost, encrypted Secrets cannot be read.",
+    preview: Some(&DIFF),
+    etcd: &[(&ETCD_3_6, &BEFORE_ETCD_3_6), (&ETCD_3_7, &BEFORE_ETCD_3_7)],
+    needs_backup: true,
+};
 
-/// Follows each of [`ETCD`].
-pub(crate) const ETCD_MEMBERS: &str = "# If one below is older, update etcd first, or add `--etcd-upgrade=false` to `kubeadm upgrade apply` and `kubeadm upgrade node` until you have. An external etcd is not listed, and stays as it is.
+static REWRITES_KUBELET: Precautions = Precautions {
+    warning: "#! kubeadm writes `/var/lib/kubelet/config.yaml` anew from the ConfigMap `kubelet-config`. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.",
+    ..NO_PRECAUTIONS
+};
+
+static BEFORE_ETCD_3_6: Row = command(
+    Rehearsal,
+    ETCD_3_6.source.url,
+    "# From 1.34 on, every `kubeadm upgrade` takes its etcd to 3.6 or newer. Members that were once removed can then come back and cost the quorum, unless every member has run 3.5.26 or newer before.",
+)
+.preview();
+
+static BEFORE_ETCD_3_7: Row = command(
+    Rehearsal,
+    ETCD_3_7.source.url,
+    "# From 1.37 on, every `kubeadm upgrade` takes its etcd to 3.7, which needs 3.6.11 or newer on every member first. A patch of Kubernetes 1.36 may not bring that.",
+)
+.preview();
+
+/// Follows each of these two. What the tag does is in `GetEtcdImageTag` and `performEtcdStaticPodUpgrade` of kubeadm.
+pub(crate) const ETCD_MEMBERS: &str = "# If one below is older, first set `etcd.local.imageTag` in the ConfigMap `kubeadm-config` to an image of that patch. kubeadm then installs that, until you remove the tag when all members run it.
+#! To leave etcd as it is instead, add `--etcd-upgrade=false` to every `kubeadm upgrade` below: it holds for one call only. An external etcd is not listed, and stays as it is.
 kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image'";
 
 /// It may be repeated, also on another host.
@@ -123,7 +140,8 @@ ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade apply v{version} --yes
 {wait}",
 )
-.on(Reach::Hosts);
+.on(Reach::Hosts)
+.with(&REWRITES_MANIFESTS);
 
 /// It takes the version from the ConfigMap `kubeadm-config`, which [`APPLY`] changes only near its end.
 pub(crate) static FOLLOW: Row = command(
@@ -135,11 +153,12 @@ ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade node
 {wait}",
 )
-.on(Reach::Hosts);
+.on(Reach::Hosts)
+.with(&REWRITES_MANIFESTS);
 
 pub(crate) const INSTALL_BY_HAND: &str = "# Install kubeadm `{version}` on this node.";
 
-pub(crate) const UNDER_WAY: &str = "# `apply` finishes an upgrade that has begun, and may be repeated. Do not use `kubeadm upgrade node` here: until an `apply` has ended, it installs the old version again.";
+pub(crate) const UNDER_WAY: &str = "# `apply` finishes an upgrade that has begun, and may be repeated with the flags of the first one. Do not use `kubeadm upgrade node` here: until an `apply` has ended, it installs the old version again.";
 
 pub(crate) const VENDORS_BUILD: &str = "# These nodes run a vendor's build, so use that vendor's kubeadm and versions: `kubeadm upgrade apply` on one node, also after an interruption, and then `kubeadm upgrade node` on the others.
 # Both write the manifests and the kubelet's configuration anew: look at `kubeadm upgrade diff` first, and give patches again.";
@@ -148,8 +167,6 @@ pub(crate) const WOULD_GO_BACK: &str = "# A part of the control plane is newer t
 
 pub(crate) const MAYBE_UNFINISHED: &str = "# kube-proxy is older than the control plane, as after an interrupted `kubeadm upgrade apply`. This must show {to}; if not, run `apply` for {to} again before anything else.
 kubectl -n kube-system get configmap kubeadm-config -o yaml | sed -n '/kubernetesVersion/p'";
-
-pub(crate) const REWRITES_KUBELET: &str = "#! kubeadm writes `/var/lib/kubelet/config.yaml` anew from the ConfigMap `kubelet-config`. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.";
 
 pub(crate) const REFUSES_OLD_KUBELETS: &str = "# kubeadm {minor} refuses kubelets older than {from}, and this cluster has some by then. Plan again with `--policy kubeadm`, which upgrades them first.";
 
@@ -165,7 +182,8 @@ ssh {node} 'sudo systemctl daemon-reload && sudo systemctl restart kubelet'
 {wait}
 kubectl uncordon {node}",
 )
-.on(Reach::DrainedHosts);
+.on(Reach::DrainedHosts)
+.with(&REWRITES_KUBELET);
 
 /// kubeadm has already run on a control-plane node.
 pub(crate) static KUBELET: Row = command(
@@ -193,7 +211,8 @@ echo Upgrade {node} now.
 {wait}
 kubectl uncordon {node}",
 )
-.on(Reach::DrainedHosts);
+.on(Reach::DrainedHosts)
+.with(&REWRITES_KUBELET);
 
 pub(crate) static JOIN: Row = instruction(
     "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/#version-skew-policy",

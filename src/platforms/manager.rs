@@ -147,8 +147,8 @@ pub(crate) enum Follows {
     Always,
 }
 
-/// Which names outlast an upgrade.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Which names outlast an upgrade, from the most to the fewest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Keeps {
     /// The machine stays, and only Kubernetes on it changes.
     Node,

@@ -19,7 +19,8 @@ pub(crate) static SPEC: Spec = Spec {
     managers: &[&MACHINE_CONFIG_POOLS],
     before: &[
         "# `oc adm upgrade` shows no `Upgradeable=False`. If it does, do what its message says: a missing acknowledgement by an administrator also blocks a minor update.",
-        "# No machine config pool is paused: resume any that is. The steps below pause none, so each one restarts all nodes.",
+        "# No machine config pool is paused: resume any that is. The steps below pause none, so each one restarts all nodes.
+# The exception is a Control Plane Only update between two even releases: keep its worker pools paused until the second release. Until then skip their steps, and wait only for `control-plane`.",
     ],
     picks_image: true,
     way_back: Some(WayBack {
@@ -81,5 +82,6 @@ pub(crate) static UPGRADE: Row = instruction(
 pub(crate) static RESUME_POOL: Row = instruction(
     UPDATES,
     "# These nodes have not followed the control plane, and `oc get machineconfigpools` shows why. Resume or repair their pool; the operator then updates them.
+# Half-way through a Control Plane Only update, leave them paused and skip this.
 {wait}",
 );

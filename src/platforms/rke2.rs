@@ -5,7 +5,7 @@ use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
 use super::rancher;
 use super::row::Tested::Rehearsal;
-use super::row::{Reach, Row, command};
+use super::row::{AFTER_BACKUP, Reach, Row, command};
 use super::spec::{ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
@@ -23,6 +23,7 @@ pub(crate) static SPEC: Spec = Spec {
 static UNDER_RANCHER: Spec = Spec {
     before_minor: PLAIN.before_minor,
     release_notes: PLAIN.release_notes,
+    servers_take_pods: true,
     ..rancher::SPEC
 };
 
@@ -37,6 +38,7 @@ const PLAIN: Spec = Spec {
     released: Some(Platform::Rke2),
     build: Some("+rke2r"),
     signs: &[Sign::Version("+rke2r")],
+    servers_take_pods: true,
     managers: &[&NODES],
     before_minor: &[(
         37,
@@ -103,15 +105,18 @@ static NODES: Manager = Manager {
 
 const UPGRADES: &str = "https://docs.rke2.io/upgrades/manual";
 
+/// The RPM restarts the server, so the others are checked before the installation too.
 pub(crate) static SERVER: Row = command(
     Rehearsal,
     UPGRADES,
-    "# On this node only, install RKE2 {to} in the way that it was installed (script, binary or RPM).
+    "{others-run}
+# On this node only, install RKE2 {to} in the way that it was installed (script, binary or RPM).
 #! Never install ahead on other nodes: the RPM restarts RKE2 by itself, and the script uses the RPM wherever there is `yum`.
 ssh {node} sudo systemctl restart rke2-server
 {wait}",
 )
-.on(Reach::Hosts);
+.on(Reach::Hosts)
+.with(&AFTER_BACKUP);
 
 pub(crate) static AGENT: Row = command(
     Rehearsal,

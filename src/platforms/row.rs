@@ -13,10 +13,13 @@
 //! | `{new-minor}` | `{minor}`; a line with it is left out where only the patch changes |
 //! | `{node}` | a host; a block with this word is repeated for each |
 //! | `{group}` | the name that the manager has for the pool |
+//! | `{others-run}` | the check of the other control-plane hosts, with which every block for one of several begins anyway |
 //! | `{wait}` | `kubectl skew wait` for the node, or else for all that the row moves |
 //!
 //! A row has commands only if they were compared with its source. Nothing in a row deletes, resets or edits a file on a
 //! host: where the vendor's procedure does, the row is an instruction.
+
+use super::hazards::EtcdUpgrade;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Row {
@@ -26,7 +29,33 @@ pub(crate) struct Row {
     pub(crate) tested: Tested,
     pub(crate) reach: Reach,
     pub(crate) purpose: Purpose,
+    pub(crate) precautions: &'static Precautions,
 }
+
+/// What belongs to a command wherever it is printed. The writer of a task adds it, and a runbook has each part once.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Precautions {
+    /// Caveats, above the preview and the command.
+    pub(crate) warning: &'static str,
+    /// It has the words of the command's task.
+    pub(crate) preview: Option<&'static Row>,
+    /// The upgrades of etcd that the command makes from their minor on, each with a preview for members that may not be ready.
+    pub(crate) etcd: &'static [(&'static EtcdUpgrade, &'static Row)],
+    pub(crate) needs_backup: bool,
+}
+
+pub(super) const NO_PRECAUTIONS: Precautions = Precautions {
+    warning: "",
+    preview: None,
+    etcd: &[],
+    needs_backup: false,
+};
+
+/// For a command that can restart or upgrade etcd.
+pub(super) const AFTER_BACKUP: Precautions = Precautions {
+    needs_backup: true,
+    ..NO_PRECAUTIONS
+};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Purpose {
@@ -72,6 +101,7 @@ pub(super) const fn command(tested: Tested, source: &'static str, text: &'static
         tested,
         reach: Reach::Subject,
         purpose: Purpose::Change,
+        precautions: &NO_PRECAUTIONS,
     }
 }
 
@@ -84,16 +114,16 @@ impl Row {
         Self { reach, ..self }
     }
 
+    pub(super) const fn with(self, precautions: &'static Precautions) -> Self {
+        Self { precautions, ..self }
+    }
+
     pub(super) const fn preview(self) -> Self {
         self.to(Purpose::Preview)
     }
 
     pub(super) const fn to(self, purpose: Purpose) -> Self {
         Self { purpose, ..self }
-    }
-
-    pub(crate) fn is_preview(&self) -> bool {
-        self.purpose == Purpose::Preview
     }
 
     pub(crate) const fn is_by_host(&self) -> bool {

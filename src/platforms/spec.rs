@@ -37,6 +37,8 @@ pub(crate) struct Spec {
     pub(crate) may_be_managed: bool,
     /// Whether its workers have the role of control-plane nodes.
     pub(crate) workers_have_master_role: bool,
+    /// Whether its servers run workloads, unless they have a taint.
+    pub(crate) servers_take_pods: bool,
     /// The tool that owns the versions, in a variant that its labels show.
     pub(crate) owner: Option<&'static str>,
 
@@ -47,8 +49,8 @@ pub(crate) struct Spec {
 
     /// How the control plane goes up by one minor.
     pub(crate) control_plane: &'static Row,
-    /// The platform's own preview of that step.
-    pub(crate) preview: Option<&'static Row>,
+    /// What to do about an interrupted command that the cluster does not show.
+    pub(crate) if_interrupted: Option<&'static str>,
     /// The step for a patch, if only the provider can install one on the control plane.
     pub(crate) patches_itself: Option<&'static Row>,
     /// Another row for the steps to minors below this one.
@@ -126,11 +128,12 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     is_managed: false,
     may_be_managed: false,
     workers_have_master_role: false,
+    servers_take_pods: false,
     owner: None,
     build: None,
     takes_suffix: true,
     control_plane: &general::CONTROL_PLANE,
-    preview: None,
+    if_interrupted: None,
     patches_itself: None,
     control_plane_below: None,
     notes: &[],

@@ -3,7 +3,7 @@
 use super::hazards::{Hint, Source, SystemSupport};
 use super::manager::{BY_HAND, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
-use super::row::{Reach, Row, command};
+use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command};
 use super::spec::{Asked, Habits, KubeProxy, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
@@ -15,7 +15,6 @@ pub(crate) static SPEC: Spec = Spec {
     signs: &[Sign::OsImage("Talos")],
     only_upgrades: true,
     control_plane: &UPGRADE,
-    preview: Some(&DRY_RUN),
     habits: Habits {
         one_minor_a_roll: true,
         is_finished_by_repeating: true,
@@ -82,11 +81,16 @@ pub(crate) static NODES: Manager = Manager {
 // The flags of `talosctl` are those of its source, cmd/talosctl/cmd/talos/upgrade-k8s.go.
 const UPGRADES: &str = "https://docs.siderolabs.com/kubernetes-guides/advanced-guides/upgrading-kubernetes";
 
+static APPLIES_MANIFESTS: Precautions = Precautions {
+    warning: "#! talosctl applies all bootstrap, inline and extra manifests again. From Talos 1.13 it also takes over fields that other tools own, and deletes what has left the machine configuration.",
+    preview: Some(&DRY_RUN),
+    ..AFTER_BACKUP
+};
+
 static DRY_RUN: Row = command(
     Shell,
     UPGRADES,
-    "# talosctl applies all bootstrap, inline and extra manifests again. From Talos 1.13 it also takes over fields that other tools own, and deletes what has left the machine configuration.
-# Look for changes other than versions, such as a CNI that Helm has upgraded since, and bring the configuration up to date first.
+    "# Look for changes other than versions, such as a CNI that Helm has upgraded since, and bring the configuration up to date first.
 talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false --dry-run",
 )
 .preview();
@@ -96,7 +100,8 @@ pub(crate) static UPGRADE: Row = command(
     UPGRADES,
     "talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false
 {wait}",
-);
+)
+.with(&APPLIES_MANIFESTS);
 
 pub(crate) const FROM: &str = "# kube-proxy is behind, and talosctl would start from its version. `--from` prevents that; kube-proxy then goes to {to} too.";
 
@@ -105,11 +110,11 @@ pub(crate) static ALL_KUBELETS: Row = command(
     Shell,
     UPGRADES,
     "# This restarts the kubelet of every node in the cluster at {to}, one node at a time and without a drain.
-# It also applies the manifests of the machine configuration again, and may delete what has left them. Run it with `--dry-run` first.
 talosctl --nodes {address} upgrade-k8s{talos-from} --to {version}
 {wait}",
 )
-.on(Reach::AllNodes);
+.on(Reach::AllNodes)
+.with(&APPLIES_MANIFESTS);
 
 pub(crate) static EACH_KUBELET: Row = command(
     Shell,
@@ -130,7 +135,7 @@ pub(crate) const BY_ITSELF: &str =
 pub(crate) static UPDATE_KUBE_PROXY: Row = command(
     Shell,
     UPGRADES,
-    "# This also applies the manifests of the machine configuration again, and may delete what has left them. Run it with `--dry-run` first.
-talosctl --nodes {address} upgrade-k8s --from {version} --to {version} --upgrade-kubelet=false
+    "talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false
 {wait}",
-);
+)
+.with(&APPLIES_MANIFESTS);

@@ -71,7 +71,13 @@ pub fn ends_before(node: &Node, target: Minor) -> impl Iterator<Item = &'static 
     let kubelet = node.kubelet.version.as_ref().map(Version::minor);
 
     ENDS.iter().filter(move |end| {
-        let on_the_way = kubelet.is_some_and(|kubelet| kubelet < end.kubelet && end.kubelet <= target);
+        // An end that is only announced may come with any later minor.
+        let latest = if end.is_only_announced() {
+            target
+        } else {
+            end.kubelet
+        };
+        let on_the_way = kubelet.is_some_and(|kubelet| kubelet < latest && end.kubelet <= target);
         let version = || {
             node.runtime
                 .as_deref()?

@@ -64,14 +64,13 @@ fn most_urgent_need(pool: &PoolMove) -> String {
 /// `This step also replaces 5 nodes: pools a (2 nodes), b (3 nodes)`, with at most this many pools.
 pub(crate) fn replaced(replaced: &Replaced, at_most: usize) -> String {
     let what = if replaced.is_in_place() {
-        "the kubelet of "
+        "replaces the kubelet of"
+    } else if replaced.is_restart() {
+        "restarts"
     } else {
-        ""
+        "replaces"
     };
-    let all = format!(
-        "This step also replaces {what}{}",
-        count(replaced.nodes(), "node")
-    );
+    let all = format!("This step also {what} {}", count(replaced.nodes(), "node"));
     let pools = replaced.pools();
     if let [only] = pools {
         return match &only.name {
@@ -115,7 +114,7 @@ pub(crate) fn rollback_cost(step: &Step, advice: &StepAdvice) -> Option<String> 
         count(updates, "kube-proxy downgrade"),
     );
     Some(match (nodes, updates) {
-        (0, 0) if advice.may_replace_nodes() => {
+        (0, 0) if advice.may_follow > 0 => {
             "can be rolled back, but nodes that were replaced since must go back first".to_owned()
         }
         (_, 0)

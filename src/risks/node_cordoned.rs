@@ -7,7 +7,8 @@ use crate::plan::steps::StepKind;
 pub(super) static CHECK: Check = Check {
     key: "node/cordoned",
     what: "Every worker is cordoned, or a step drains a worker by hand while no other worker takes pods and at least one \
-           of them is cordoned.",
+           of them is cordoned. A server of k3s or RKE2 counts as a worker, unless it has the taint of its role or \
+           CriticalAddonsOnly.",
     why: "A cordoned node takes no new pods. Evicted pods then stay pending, and a drain that a disruption budget holds \
           does not finish. An interrupted drain leaves such a cordon behind.",
     remedy: "Uncordon these nodes, unless they were cordoned for another reason; in that case add a worker.",

@@ -267,8 +267,8 @@ impl<'a> Context<'a> {
     /// The nodes that take the pods of a drained node, excluded ones too.
     pub(super) fn workers(&self) -> impl Iterator<Item = &'a Node> {
         let nodes = self.inventory.nodes.iter();
-        let spec = self.upgrader;
-        nodes.filter(move |node| node.virtual_node.is_none() && !node.fargate && !spec.has_server_role(node))
+        let (spec, details, unseen) = (self.upgrader, self.details, NodeDetails::default());
+        nodes.filter(move |node| spec.takes_pods(node, details.node(&node.name).unwrap_or(&unseen)))
     }
 
     pub(super) fn manager(&self, node: &Node) -> &'static Manager {

@@ -17,7 +17,7 @@ use crate::inventory::component_pod::{is_etcd, may_be_component};
 use crate::inventory::extras::Controller;
 use crate::inventory::image::{Reference, may_name_component, names_component};
 use crate::inventory::k0s::{K0sObject, LEASE_NAMESPACE, LEASE_PREFIX};
-use crate::inventory::labels::{HOSTNAME, Wanted, is_virtual_taint};
+use crate::inventory::labels::{HOSTNAME, Wanted, is_kept_taint};
 use crate::inventory::observed::{
     self, Meta, ObservedContainer, ObservedLease, ObservedNode, ObservedOperator, ObservedPod, Owner,
 };
@@ -122,7 +122,7 @@ impl<E: Encoded> Members<E> {
             taints: taints
                 .iter()
                 .filter_map(|taint| text(&taint.key))
-                .filter(|key| is_virtual_taint(key))
+                .filter(|key| is_kept_taint(key))
                 .collect(),
             ready: condition(&conditions, "Ready").and_then(|ready| text(&ready.status)),
             kubelet_version: text(&info.kubelet_version),

@@ -156,14 +156,35 @@ fn facts(judgement: &Judgement) -> String {
         .followers
         .as_ref()
         .map_or(0, |it| it.nodes.len());
-    let replaces_more = |(step, advice): (&Step, &StepAdvice)| {
+    let besides = |(step, advice): (&Step, &StepAdvice)| {
         let counted = if step.kind == StepKind::Hop { counted } else { 0 };
         advice
             .replaced()
-            .is_some_and(|replaced| replaced.nodes() > counted)
+            .map_or(0, |it| it.nodes().saturating_sub(counted))
     };
-    if plan.steps.iter().zip(advice.all_steps()).any(replaces_more) {
-        facts.push("some steps replace more nodes".to_owned());
+    let steps = advice.all_steps();
+    let more = [
+        (
+            plan.steps.iter().zip(steps).map(besides).sum(),
+            "",
+            "by the platform",
+        ),
+        (
+            steps.iter().map(|it| it.rest_of_pools).sum(),
+            "up to ",
+            "in the same pools",
+        ),
+        (
+            steps.iter().map(|it| it.may_follow).sum(),
+            "up to ",
+            "where nodes follow the control plane",
+        ),
+    ];
+    for (number, bound, place) in more.into_iter().filter(|it| it.0 > 0) {
+        facts.push(format!(
+            "{bound}{} {place}",
+            sentences::more(number, &format!("node {noun}"))
+        ));
     }
     if let Some(least) = plan.lower_bound.filter(|_| !plan.proved) {
         facts.push(format!(

@@ -10,6 +10,7 @@ use crate::plan::steps::{
     Alternative, Cause, Direction, Held, NoPlan, Obstacle, Plan, Reason, Remaining, Step, StepKind, StepNote,
     Way,
 };
+use crate::platforms::Keeps;
 use crate::policy::rules::{Allows, Rule, Side};
 use crate::report::Report;
 
@@ -216,7 +217,7 @@ pub(crate) fn plan_heading(plan: &Plan, facts: &PlanFacts) -> String {
 /// "EKS replaces 3 nodes in each", to follow the number of control plane upgrades.
 pub(in crate::render) fn followers(plan: &Plan, facts: &PlanFacts) -> Option<String> {
     let followers = facts.followers.as_ref()?;
-    let each = if plan.hops == 1 { "it" } else { "each" };
+    let each = if plan.hops == 1 { "that step" } else { "each" };
     Some(format!(
         "{} {} in {each}",
         platform_moves(followers),
@@ -226,10 +227,10 @@ pub(in crate::render) fn followers(plan: &Plan, facts: &PlanFacts) -> Option<Str
 
 /// "EKS replaces", "k0s upgrades"
 pub(super) fn platform_moves(followers: &Followers) -> String {
-    let verb = if followers.is_in_place {
-        "upgrades"
-    } else {
-        "replaces"
+    let verb = match followers.keeps {
+        Keeps::Node => "upgrades",
+        Keeps::Name => "restarts",
+        Keeps::Pool | Keeps::Nothing => "replaces",
     };
     format!("{} {verb}", followers.platform.unwrap_or("the platform"))
 }

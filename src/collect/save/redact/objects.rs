@@ -148,7 +148,7 @@ impl RedactedNames {
             cordoned: *cordoned,
             taints: taints
                 .iter()
-                .filter(|key| crate::inventory::labels::is_virtual_taint(key))
+                .filter(|key| crate::inventory::labels::is_kept_taint(key))
                 .cloned()
                 .collect(),
             ready: ready
