@@ -8,12 +8,12 @@ use super::hosts::Hosts;
 use super::model::{Subject, Task};
 use super::script::Script;
 use super::wait::Wait;
-use super::{kubeadm, quorum, release, talos};
+use super::{k0s, kubeadm, quorum, release, talos};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Manager, Reach, Row, ack, cluster_api, general, k0s};
+use crate::platforms::{self, Back, Follows, Manager, Reach, Row, ack, cluster_api, general};
 
 /// The most pools that a note names.
 const POOLS: usize = 5;
@@ -61,6 +61,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     if is_own_row && cluster.is_on(&platforms::talos::SPEC) {
         talos::prepare_call(&mut draft, cluster, script, step.from);
     }
+    k0s::name_left_out(&mut draft, cluster, script);
     cluster.advance(&planned, step.to);
     cluster.carry(&moved, step.to);
     cluster.advance_workloads(&step.workloads, step.to);
@@ -210,22 +211,6 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: &[usize]
     wait
 }
 
-/// Names the controllers that an earlier upgrade has left out.
-fn k0s_controllers(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, to: Minor) {
-    let instances = cluster.inventory.instances.iter();
-    let apiservers = instances.filter(|it| it.component == Component::KubeApiserver);
-    let newest = apiservers
-        .clone()
-        .filter_map(crate::inventory::Instance::effective)
-        .max();
-    let older = apiservers.filter(|it| it.effective() < Some(to) && Some(to) <= newest);
-    let hosts = older.filter_map(|it| it.node.as_deref()).take(POOLS);
-    let hosts: Vec<String> = hosts.map(|host| format!("`{}`", script.name(host))).collect();
-    if !hosts.is_empty() {
-        draft.note(k0s::LEFT_OUT, [("controllers", hosts.join(", "))]);
-    }
-}
-
 /// Adds what the platform and the managers say of this upgrade. `cluster` already shows its result.
 fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &Step, moved: &[usize]) {
     let own = cluster.platform.notes.iter();
@@ -234,8 +219,6 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &S
     if cluster.is_on(&cluster_api::SPEC) {
         let object = control_plane_object(cluster, script);
         draft.words.push(("control-plane-object", object));
-    } else if cluster.is_on(&k0s::SPEC) {
-        k0s_controllers(draft, cluster, script, step.to);
     }
     for manager in cluster.managers() {
         manager_note(draft, cluster, script, manager, moved);
@@ -375,6 +358,7 @@ fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option
         if cluster.is_on(&platforms::talos::SPEC) {
             talos::prepare_call(&mut draft, cluster, script, step.to);
         }
+        k0s::name_left_out(&mut draft, cluster, script);
         cluster.carry(&moved_nodes(cluster, step, &[]), step.to);
         draft.wait_for(wait);
         vec![script.task(draft)]

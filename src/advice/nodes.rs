@@ -10,7 +10,7 @@ use super::model::{Subject, Task};
 use super::script::Script;
 use super::selection;
 use super::wait::Wait;
-use super::{cordoned, kubeadm, quorum, release, talos};
+use super::{cordoned, k0s, kubeadm, quorum, release, talos};
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
@@ -198,6 +198,7 @@ fn task(
     if kubeadm::manages(cluster, first) {
         kubeadm::node_notes(&mut draft, cluster, nodes);
     }
+    k0s::name_left_out(&mut draft, cluster, script);
     cluster.advance(nodes, planned);
     let others = if is_only_wait {
         Vec::new()

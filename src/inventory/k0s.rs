@@ -10,6 +10,7 @@ use super::extras::{Controller, ExtraList, Extras};
 use super::node::Node;
 use super::read_gap::ReadFault;
 use super::release::Release;
+use super::selector::NodeSelector;
 use super::version::Version;
 
 pub(crate) const LEASE_NAMESPACE: &str = "kube-node-lease";
@@ -101,6 +102,15 @@ impl Controller {
     /// A Node and a Lease have the host's name in lower case.
     pub(crate) fn is_on(&self, host: &str) -> bool {
         self.name.eq_ignore_ascii_case(host) || self.hostname.eq_ignore_ascii_case(host)
+    }
+
+    /// Whether its Lease is released or stale, and no selector sets it aside. Without any Lease, nothing is claimed.
+    pub(crate) fn is_down(&self, exclude: &[NodeSelector]) -> bool {
+        self.is_live == Some(false) && !exclude.iter().any(|it| self.is_named_by(it))
+    }
+
+    pub(crate) fn is_named_by(&self, selector: &NodeSelector) -> bool {
+        matches!(selector, NodeSelector::Node(name) if self.is_on(name))
     }
 
     pub(crate) fn parsed_version(&self) -> Option<Version> {

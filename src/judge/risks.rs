@@ -44,6 +44,7 @@ pub(super) fn add(
         inventory,
         details,
         extras,
+        exclude: &options.exclude,
         steps,
         target: report.target.as_ref().and_then(TargetAsked::hop),
         patch: rest

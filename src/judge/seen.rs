@@ -44,13 +44,21 @@ impl Seen {
         source: Source,
         options: &Options,
     ) -> Result<Self, Error> {
-        let mut unmatched_excludes = Vec::new();
+        let (mut unmatched_excludes, mut controllers) = (Vec::new(), Vec::new());
         let result = assumption::exclude_or(inventory, &options.exclude, |selector| {
+            if let Some(controller) = extras.controllers.iter().find(|it| it.is_named_by(selector)) {
+                controllers.push(Excluded {
+                    selector: selector.to_string(),
+                    nodes: vec![controller.name.clone()],
+                });
+                return true;
+            }
             unmatched_excludes.push(selector.to_string());
             // The same command is typed during and after an upgrade, which may remove the node.
             options.allow_reached
         });
-        let (inventory, excluded) = result.map_err(|error| Error::unmatched("--exclude", &error))?;
+        let (inventory, mut excluded) = result.map_err(|error| Error::unmatched("--exclude", &error))?;
+        excluded.extend(controllers);
         Ok(Self {
             inventory,
             details: Arc::default(),

@@ -1,6 +1,7 @@
 //! k0s.
 
 use super::general;
+use super::hazards::{ETCD_3_6, EmbeddedEtcd, Source};
 use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
@@ -32,15 +33,27 @@ pub(crate) static SPEC: Spec = Spec {
     }],
     managers: &[&NODES],
     has_control_nodes: true,
+    embedded_etcd: &ETCD,
     way_back: Some(WayBack {
         name: "k0s",
         offered: Offered::No,
-        terms: "k0s refuses a downgrade",
-        source: "https://docs.k0sproject.io/stable/upgrade/",
-        date: "2026-11-29",
+        terms: "k0sctl refuses a downgrade",
+        source: "https://github.com/k0sproject/k0sctl/blob/main/phase/validate_facts.go",
+        date: "2026-12-28",
     }),
     ..SELF_MANAGED
 };
+
+/// Every release of 1.36 is ready for etcd 3.7.
+static ETCD: [EmbeddedEtcd; 1] = [EmbeddedEtcd {
+    upgrade: &ETCD_3_6,
+    backported: None,
+    first: &["v1.32.12+k0s.1", "v1.33.8+k0s.1"],
+    source: Source {
+        url: "https://github.com/k0sproject/k0s/blob/v1.33.8+k0s.1/embedded-bins/Makefile.variables",
+        date: "2026-12-28",
+    },
+}];
 
 pub(super) const LIMITS: Limits = Limits {
     name: "k0s",
@@ -84,13 +97,15 @@ k0sctl apply --config {k0sctl-config} --dry-run",
 pub(crate) static APPLY: Row = command(
     Shell,
     UPGRADES,
-    "# With `spec.k0s.version` at {a-release}, k0sctl upgrades the controllers, then drains and upgrades every worker.
+    "# With `spec.k0s.version` at {a-release}, k0sctl upgrades the hosts in its file: the controllers, and then the workers.
+#! It drains the workers, but not a controller that is also a worker.
 #! Its drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain`.
-# Without k0sctl, do the same on each host (drain, `k0s stop`, replace the binary, `k0s start`, uncordon), and run only the wait.
+#! If `spec.images.kubeproxy` in the k0s configuration pins an image, kube-proxy stays behind: remove or raise that pin.
+# Without k0sctl, use Autopilot, or go by hand, one controller at a time and then the workers (drain, `k0s stop`, replace the binary, `k0s start`, uncordon). Then run only the wait.
 k0sctl apply --config {k0sctl-config}
 {wait}",
 )
 .on(Reach::AllNodes)
 .with(&APPLIES_CONFIGURATION);
 
-pub(crate) const LEFT_OUT: &str = "# An earlier upgrade has left out {controllers}. Make sure that your k0sctl configuration lists every controller.";
+pub(crate) const LEFT_OUT: &str = "#! An earlier upgrade has left out {hosts}. Make sure that your k0sctl configuration lists every controller and worker.";

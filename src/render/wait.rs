@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::sentences::health::{log_command, missing, node_command, unwell};
+use super::sentences::health::{START_CONTROLLER, log_command, missing, node_command, unwell};
 use super::sentences::{count, gap_reason, names, risk, thousands};
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
@@ -143,6 +143,7 @@ fn not_running(it: &Match, down: &Down) -> String {
         Down::Node(node) if *node == it.name => format!("{node} is not Ready"),
         Down::Node(node) => format!("{} is on {node}, which is NotReady", it.name),
         Down::Container(container) => format!("{} {}", container.pod, unwell(container)),
+        Down::Controller(name) => format!("controller {name} does not run"),
         Down::Missing(node, _) => format!("{} is missing on {node}", it.name),
     }
 }
@@ -173,7 +174,7 @@ pub(crate) fn stuck(progress: &Progress, inventory: &Inventory, flags: &str) -> 
         .filter(|down| match down {
             Down::Node(node) => !progress.stalling.contains(node),
             Down::Container(container) => container.has_failed(),
-            Down::Missing(..) => true,
+            Down::Missing(..) | Down::Controller(_) => true,
         })
         .collect();
     let is_of_nodes = matches!(
@@ -201,6 +202,10 @@ pub(crate) fn stuck(progress: &Progress, inventory: &Inventory, flags: &str) -> 
                 way_out(node),
                 node_command(node, flags)
             ),
+        ),
+        Down::Controller(name) => (
+            format!("controlnode/{name}"),
+            format!("controller {name} does not run, unless it is just restarting. {START_CONTROLLER}"),
         ),
         Down::Missing(node, own) => (
             format!("node/{node} {:?}", own.components),

@@ -25,7 +25,7 @@ impl Judgement {
                         row.from = CONTROL_NODE;
                     }
                 }
-            } else {
+            } else if controllers.len() > 1 || version.is_some() {
                 rows.push(InstanceRow {
                     component: Component::KubeApiserver,
                     name: controller.name.clone(),

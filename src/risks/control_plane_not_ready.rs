@@ -9,12 +9,13 @@ pub(super) static CHECK: Check = Check {
     what: "A control-plane or etcd node is NotReady, or the container of a control-plane component or of etcd is not \
            running and ready. On kubeadm and Talos also: a control-plane node has no pod of a component, although another \
            one has, or it has the other two; an incomplete list of pods is not used for that. Of etcd, only the state of \
-           its static pods is read: no version, no quorum and no missing member.",
+           its static pods is read: no version, no quorum and no missing member. On k0s also: the Lease of a controller \
+           is released or stale.",
     why: "An upgrade restarts the control plane host by host, and needs the other hosts to serve meanwhile. kubeadm \
           refuses to start while a control-plane node is NotReady. A static pod with a broken manifest does not fail: it \
           disappears.",
     remedy: "Repair the node or the component before the next step.",
-    sources: || vec![SOURCE],
+    sources: || vec![SOURCE, CONTROLLERS],
     find,
 };
 
@@ -23,8 +24,29 @@ const SOURCE: Source = Source {
     date: "2026-12-26",
 };
 
+const CONTROLLERS: Source = Source {
+    url: "https://github.com/k0sproject/k0s/blob/main/docs/remove_controller.md",
+    date: "2026-12-28",
+};
+
 fn find(context: &Context<'_>, found: &mut Found) {
     let (inventory, details) = (context.inventory, context.details);
+    let controllers = context
+        .extras
+        .controllers
+        .iter()
+        .filter(|_| inventory.hosted.is_none());
+    for controller in controllers.filter(|it| it.is_down(context.exclude)) {
+        let mut nodes = inventory.nodes.iter();
+        if !nodes.any(|node| controller.is_on(&node.name) && is_down_control_plane(context, node)) {
+            found.add_host(
+                Evidence::ControllerDown,
+                CONTROLLERS,
+                &controller.name,
+                context.first_steps(),
+            );
+        }
+    }
     let mut add = |evidence, source, node| found.add(evidence, source, node, context.first_steps());
     // `--exclude` does not apply: the node belongs to the control plane all the same.
     for node in inventory

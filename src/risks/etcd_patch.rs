@@ -1,11 +1,12 @@
-//! `control-plane/etcd-patch`: a step takes the etcd of RKE2 or k3s to its next minor before it has run the patch that
+//! `control-plane/etcd-patch`: a step takes the etcd of RKE2, k3s or k0s to its next minor before it has run the patch that
 //! must come first.
 
 use std::collections::BTreeSet;
 
 use super::risk::{Check, Context, Evidence, Found};
+use crate::inventory::InstanceSource;
 use crate::inventory::release::Release;
-use crate::inventory::version::Minor;
+use crate::inventory::version::{Minor, Version};
 use crate::platforms::{self, EmbeddedEtcd};
 
 pub(super) static CHECK: Check = Check {
@@ -13,7 +14,7 @@ pub(super) static CHECK: Check = Check {
     what: "A step of RKE2 or k3s brings the next minor version of etcd, and a server with the role etcd does not run the \
            release that must come first. etcd 3.6 comes with 1.34 and with late patches of 1.33 (reported from \
            1.33.11), and needs v1.33.7+rke2r3 or v1.33.7+k3s3, or the same builds of v1.32.11. etcd 3.7 comes with 1.37, \
-           and needs v1.36.2.",
+           and needs v1.36.2. On k0s with several controllers, 1.34 needs v1.33.8+k0s.1 or v1.32.12+k0s.1.",
     why: "Unless every member has run 3.5.26 before 3.6, members that were removed long ago can come back, and etcd \
           loses its quorum. That happens only where members were ever replaced, which a cluster does not show. Members \
           older than 3.6.11 may not be compatible with a rolling upgrade to 3.7.",
@@ -39,6 +40,19 @@ fn find(context: &Context<'_>, found: &mut Found) {
         let (Some(steps), Some(&needed)) = (steps(context, etcd), etcd.first.last()) else {
             continue;
         };
+        let evidence = |version: &Version| Evidence::EtcdPatch {
+            etcd,
+            release: version.to_string(),
+            needed,
+            chosen_by,
+        };
+        if distribution.has_control_nodes {
+            for (host, version) in controllers(context) {
+                if lacks(etcd, Release::of(version)) {
+                    found.add_host(evidence(version), etcd.source, host, steps.iter().copied());
+                }
+            }
+        }
         for (node, _) in context.machines().filter(|(node, _)| node.has_etcd_role()) {
             let is_such = |own: Release| own.has_build() && lacks(etcd, own);
             if let Some(version) = node
@@ -47,16 +61,26 @@ fn find(context: &Context<'_>, found: &mut Found) {
                 .as_ref()
                 .filter(|it| is_such(Release::of(it)))
             {
-                let release = version.raw().to_owned();
-                let evidence = Evidence::EtcdPatch {
-                    etcd,
-                    release,
-                    needed,
-                    chosen_by,
-                };
-                found.add(evidence, etcd.source, Some(node), steps.iter().copied());
+                found.add(evidence(version), etcd.source, Some(node), steps.iter().copied());
             }
         }
+    }
+}
+
+/// The running controllers of k0s, if it has several. A single one often has no etcd.
+fn controllers<'a>(context: &Context<'a>) -> Vec<(&'a str, &'a Version)> {
+    let instances = context
+        .inventory
+        .instances
+        .iter()
+        .filter(|it| it.from == InstanceSource::ServerNode);
+    let hosts: Vec<_> = instances
+        .filter_map(|it| it.node.as_deref().zip(it.version.as_ref()))
+        .collect();
+    if hosts.len().max(context.extras.controllers.len()) > 1 {
+        hosts
+    } else {
+        Vec::new()
     }
 }
 

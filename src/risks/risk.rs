@@ -12,6 +12,7 @@ use crate::inventory::health::{Unwell, UnwellOperator};
 use crate::inventory::os_image::{self, OsImage};
 use crate::inventory::platform::Platform;
 use crate::inventory::release::Release;
+use crate::inventory::selector::NodeSelector;
 use crate::inventory::static_pods::Missing;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node};
@@ -98,6 +99,8 @@ pub(crate) enum Evidence {
         budgets: Vec<String>,
     },
     ControlPlaneNodeNotReady,
+    /// The Lease of a k0s controller is released or stale.
+    ControllerDown,
     Missing(Missing),
     /// A component or etcd. Without `container`, the pod is on a worker that is NotReady.
     NotRunning {
@@ -228,6 +231,7 @@ pub(crate) struct Context<'a> {
     pub(crate) inventory: &'a Inventory,
     pub(crate) details: &'a Details,
     pub(crate) extras: &'a Extras,
+    pub(crate) exclude: &'a [NodeSelector],
     /// The steps of the plan, if there is one.
     pub(crate) steps: &'a [Step],
     /// The minor that the control plane is upgraded to.
@@ -380,6 +384,22 @@ impl Found {
         steps: impl IntoIterator<Item = usize>,
     ) {
         self.add_all(evidence, source, node.into_iter(), steps);
+    }
+
+    /// For a host that may have no Node.
+    pub(super) fn add_host(
+        &mut self,
+        evidence: Evidence,
+        source: Source,
+        host: &str,
+        steps: impl IntoIterator<Item = usize>,
+    ) {
+        self.add(evidence.clone(), source, None, steps);
+        self.0
+            .entry(evidence)
+            .or_default()
+            .nodes
+            .insert(host.to_owned(), None);
     }
 
     pub(super) fn add_all<'a>(

@@ -79,8 +79,11 @@ fn unseen_controllers(inventory: &Inventory, controllers: &[Controller]) -> Opti
         let are_expected = distribution.is_some_and(|it| it.platform.spec().has_control_nodes);
         return are_expected.then_some(Why::NoControlNodes);
     }
-    // A single controller has no Lease, and `/version` is its version.
-    if controllers.len() > 1 && controllers.iter().all(|it| it.is_live.is_none()) {
+    // A single controller may have no Lease, and `/version` is its version.
+    if controllers.len() == 1 {
+        return None;
+    }
+    if controllers.iter().all(|it| it.is_live.is_none()) {
         return Some(Why::NoControllerLeases);
     }
     let unknown = controllers

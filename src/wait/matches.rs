@@ -4,6 +4,7 @@ use super::condition::{Condition, Subject, is_named, selects};
 use crate::inventory::BindingKind;
 use crate::inventory::component::Component;
 use crate::inventory::details::Details;
+use crate::inventory::extras::Controller;
 use crate::inventory::gap::WhyUnread;
 use crate::inventory::health::Unwell;
 use crate::inventory::selector::NodeSelector;
@@ -33,6 +34,8 @@ pub(crate) enum Down {
     /// This node is NotReady. The status of its pods is no longer updated.
     Node(String),
     Container(Unwell),
+    /// The Lease of this k0s controller is released or stale.
+    Controller(String),
     /// This control-plane node has no pod of these components.
     Missing(String, Missing),
 }
@@ -50,7 +53,7 @@ pub(crate) enum State {
     Unread(Component),
     /// The node had a kube-proxy when the wait began, and has none now.
     LacksProxy,
-    /// A control-plane node has no pod of the component.
+    /// A control-plane node has no pod of the component, or a controller no Lease.
     Missing,
     /// A member of etcd that does not run. It is not counted, so that the whole stays the same.
     Etcd,
@@ -65,6 +68,7 @@ pub(super) struct Matcher<'a> {
     pub(super) start: &'a Inventory,
     pub(super) now: &'a Inventory,
     pub(super) details: &'a Details,
+    pub(super) controllers: &'a [Controller],
     /// The kube-proxy DaemonSets that the platform updates with the control plane.
     pub(super) carried: &'a [&'a str],
     /// The name of the nodes without a pool when the wait began. A pool that disappears does not pass its name to them.
@@ -237,7 +241,7 @@ impl Matcher<'_> {
         matches
     }
 
-    /// As in a report, `--exclude` does not apply to the control plane.
+    /// As in a report, `--exclude` does not apply to the control plane, but for a k0s controller that is down.
     fn instances(&self) -> Vec<Match> {
         let is_on_selected_node = |node: &Option<String>| {
             let node = node.as_ref().and_then(|name| self.now.node(name));
@@ -253,6 +257,19 @@ impl Matcher<'_> {
             let servers = self.now.nodes.iter();
             let servers = servers.filter(|node| self.is_selected(node) && self.hides_apiserver(node));
             matches.extend(servers.map(|node| of_node(node, State::Unread(Component::KubeApiserver))));
+            let down = self
+                .controllers
+                .iter()
+                .filter(|it| self.now.hosted.is_none() && it.is_down(self.exclude));
+            for controller in down.filter(|it| is_on_selected_node(&Some(it.hostname.to_ascii_lowercase()))) {
+                matches.retain(|it| !it.node.as_ref().is_some_and(|node| controller.is_on(node)));
+                matches.push(Match {
+                    name: controller.name.clone(),
+                    node: None,
+                    state: State::Missing,
+                    down: Some(Down::Controller(controller.name.clone())),
+                });
+            }
         }
         if self.condition.subject == Subject::ControlPlane {
             let members = self.details.static_pods.etcd.iter();

@@ -5,6 +5,7 @@ use super::condition::{Condition, Subject};
 use super::matches::{Match, Matcher, State, runs_apiserver};
 use crate::inventory::component::Component;
 use crate::inventory::details::Details;
+use crate::inventory::extras::Controller;
 use crate::inventory::gap::{Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::inventory::selector::{NodeSelector, unpooled, whole_name};
@@ -16,6 +17,7 @@ use crate::risks::Unchecked;
 pub(crate) struct Cluster<'a> {
     pub(crate) inventory: &'a Inventory,
     pub(crate) details: &'a Details,
+    pub(crate) controllers: &'a [Controller],
     /// Why some controllers of k0s may be missing in the inventory.
     pub(crate) unread_controllers: Option<&'a Unchecked>,
 }
@@ -111,6 +113,7 @@ impl Wait {
                 start,
                 now,
                 details: cluster.details,
+                controllers: cluster.controllers,
                 carried,
                 unpooled,
             };

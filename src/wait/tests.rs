@@ -19,6 +19,7 @@ fn after(condition: &str, states: impl IntoIterator<Item = Observed>) -> Progres
         last = wait.check(Cluster {
             details: &Details::of(&state),
             inventory: &inventory(state),
+            controllers: &[],
             unread_controllers: None,
         });
     }

@@ -115,6 +115,7 @@ impl Printer {
         let all = self.wait.check(Cluster {
             inventory: &inventory,
             details: &details,
+            controllers: &cluster.extras.controllers,
             unread_controllers: unchecked.iter().find(|it| it.hides_controllers()),
         });
         self.lines.resize(all.len(), String::new());

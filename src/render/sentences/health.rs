@@ -6,6 +6,10 @@ use crate::inventory::health::Unwell;
 use crate::inventory::static_pods::Missing;
 use crate::typed_words::shell_word;
 
+/// What to do about a k0s controller that does not run.
+pub(in crate::render) const START_CONTROLLER: &str = "Start k0s on that host; after a crash its Lease takes a minute. If \
+    the host was removed, delete its ControlNode, or set it aside with --exclude node/NAME.";
+
 /// "does not run (CrashLoopBackOff, 4 restarts)"
 pub(in crate::render) fn unwell(container: &Unwell) -> String {
     let restarts = (container.restarts > 0).then(|| count(container.restarts as usize, "restart"));

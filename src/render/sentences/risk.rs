@@ -1,7 +1,7 @@
 //! Texts for risks, and for what was not checked.
 
 use super::gap::grant;
-use super::health::{log_command, missing, node_command, unwell};
+use super::health::{START_CONTROLLER, log_command, missing, node_command, unwell};
 use super::numbers::{count, names, numbers, of};
 use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::extras::{BudgetOperator, ExtraList};
@@ -31,6 +31,8 @@ pub(in crate::render) fn control_plane(risk: &Risk) -> Option<String> {
         (Evidence::ControlPlaneNodeNotReady, nodes) => {
             format!("control-plane nodes {} are NotReady", names(nodes, NAMES))
         }
+        (Evidence::ControllerDown, [host]) => format!("controller {host} does not run"),
+        (Evidence::ControllerDown, hosts) => format!("controllers {} do not run", names(hosts, NAMES)),
         (Evidence::Missing(own), nodes) => format!("{} on {}", missing(own), names(nodes, NAMES)),
         (Evidence::NotRunning { name, container }, nodes) => {
             let place = match (nodes, container) {
@@ -165,6 +167,7 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             }
         }
         Evidence::ControlPlaneNodeNotReady => "A control-plane node is NotReady".to_owned(),
+        Evidence::ControllerDown => "A k0s controller does not run".to_owned(),
         Evidence::Missing(own) => format!("{} on a control-plane node", missing(own)),
         Evidence::NotRunning { name, container } => match container {
             Some(container) => format!("{name} does not run in pod {}", container.pod),
@@ -278,6 +281,7 @@ pub fn remediation(risk: &Risk) -> String {
             "Repair these hosts before the next step, so that the control plane keeps serving while another host restarts."
                 .to_owned()
         }
+        Evidence::ControllerDown => START_CONTROLLER.to_owned(),
         Evidence::Missing(own) => format!(
             "On that host, look at {}: the kubelet removes a static pod whose manifest it cannot read. Bring it back \
              before the next step.",
@@ -315,7 +319,8 @@ fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>) -> St
         format!(" Do not take the latest patch in its place: from {first} on, they have the next minor version of etcd already.")
     });
     format!(
-        "First upgrade every server to {needed}, which has etcd {patch} or newer: --target {needed} plans that.{}",
+        "First upgrade every server to {needed}, which has etcd {patch} or newer: --target {needed} plans that.{} \
+         This does not apply to kine or an external etcd.",
         trap.unwrap_or_default()
     )
 }
@@ -375,6 +380,7 @@ pub fn verify(risk: &Risk, flags: &str) -> Option<String> {
         Evidence::NotRunning { container: None, .. }
         | Evidence::ControlPlaneNodeNotReady
         | Evidence::NotReady(_) => node_command(risk.nodes().first()?, flags),
+        Evidence::ControllerDown => format!("kubectl get leases -n {LEASE_NAMESPACE}{flags}"),
         Evidence::Missing(_) => {
             let on_node = shell_word(&format!("spec.nodeName={}", risk.nodes().first()?));
             format!("kubectl get pods -n {COMPONENT_NAMESPACE} --field-selector {on_node}{flags}")
