@@ -64,8 +64,8 @@ pub(crate) static EMULATION: Row = instruction(
 pub(crate) static HOST: Row = command(
     Shell,
     CLUSTER_UPGRADE,
-    "# The block drains one node at a time and waits for it.
-# Meanwhile upgrade that node's kubelet, and a static kube-proxy, to {to} with the tool that installed them.
+    "# The block drains one node at a time, and prints `Upgrade NODE now`.
+# Only then, from a second terminal, upgrade that node's kubelet, and a static kube-proxy, to {to} with the tool that installed them.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
 {wait}
@@ -80,8 +80,8 @@ pub(crate) const OR_REPLACED: &str = "# If your tool or provider replaces nodes,
 pub(crate) static WINDOWS: Row = command(
     Shell,
     "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-windows-nodes/",
-    "# The block drains one Windows node at a time and waits for it.
-# Meanwhile upgrade that node to {to} in PowerShell: with kubeadm, run `kubeadm upgrade node`, stop the kubelet service, replace `kubelet.exe` and start it.
+    "# The block drains one Windows node at a time, and prints `Upgrade NODE now`.
+# Only then, from a second terminal, upgrade that node to {to} in PowerShell: with kubeadm, run `kubeadm upgrade node`, stop the kubelet service, replace `kubelet.exe` and start it.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
 {wait}

@@ -204,7 +204,7 @@ pub(crate) static WORKER_BY_HAND: Row = command(
     NODE_UPGRADES,
     "# On each node, point the Kubernetes package repository at {new-minor}.
 # Install kubeadm `{version}` on each node.
-# The block then drains one node at a time and waits for it. Meanwhile install kubelet `{version}` on that node and restart the kubelet.
+# The block then drains one node at a time, and prints `Upgrade NODE now`. Only then, from a second terminal, install kubelet `{version}` on that node and restart the kubelet.
 ssh {node} sudo kubeadm upgrade node
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.

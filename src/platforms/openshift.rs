@@ -5,6 +5,7 @@ use super::manager::{AUTOMATIC, Keeps, LINUX, Manager};
 use super::row::{Row, instruction};
 use super::spec::{SELF_MANAGED, Sign, Spec, WayBack};
 use crate::inventory::platform::Platform;
+use crate::inventory::version::Minor;
 use crate::policy::rollback::offers::Offered;
 
 pub(crate) static SPEC: Spec = Spec {
@@ -61,6 +62,20 @@ pub(super) const LIMITS: Limits = Limits {
             .every_third_from(38),
     ],
 };
+
+/// The minor of Kubernetes in a release such as 4.21.3. Both 4.23 and 5.0 have 1.36.
+pub(crate) fn kubernetes_of(release: &str) -> Option<Minor> {
+    let mut numbers = release
+        .trim_start_matches('v')
+        .split('.')
+        .map(|it| it.parse::<u8>().ok());
+    let (first, minor) = match (numbers.next()??, numbers.next()??) {
+        (4, minor @ 3..=23) => (13, minor),
+        (5, minor) => (36, minor),
+        _ => return None,
+    };
+    Some(Minor::new(first).newer_by(minor.into()))
+}
 
 static MACHINE_CONFIG_POOLS: Manager = Manager {
     name: "machine config pool",

@@ -121,7 +121,7 @@ ssh {node} sudo systemctl restart rke2-server
 pub(crate) static AGENT: Row = command(
     Rehearsal,
     UPGRADES,
-    "# The block drains one node at a time and waits for it. Only then install the servers' release of RKE2 {to} on that node, as an agent and in the way that it was installed.
+    "# The block drains one node at a time, and prints `Upgrade NODE now`. Only then, from a second terminal, install the servers' release of RKE2 {to} on that node, as an agent and in the way that it was installed.
 # An RPM restarts the agent by itself. Otherwise run `sudo systemctl restart rke2-agent` there.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.

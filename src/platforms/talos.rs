@@ -119,8 +119,8 @@ talosctl --nodes {address} upgrade-k8s{talos-from} --to {version}
 pub(crate) static EACH_KUBELET: Row = command(
     Shell,
     UPGRADES,
-    "# The block drains one node at a time and waits for it.
-# Meanwhile change only the version in that node's kubelet image to {to}, with `talosctl edit machineconfig --mode=no-reboot` at its IP address.
+    "# The block drains one node at a time, and prints `Upgrade NODE now`.
+# Only then, from a second terminal, change only the version in that node's kubelet image to {to}, with `talosctl edit machineconfig --mode=no-reboot` at its IP address.
 # The image is in `machine.kubelet`, or from Talos 1.14 on in the `KubeletConfig` document.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.

@@ -84,7 +84,7 @@ pub enum TargetError {
         .0.escape_debug()
     )]
     Shape(String),
-    #[error("\"{}\" is not of major 1: Kubernetes has no other, so give a minor such as 1.37", .0.escape_debug())]
+    #[error("{}", other_major(.0))]
     Major(String),
     #[error("+0 is not an upgrade: use +1 or more, or leave the target out to judge today")]
     NoStep,
@@ -124,6 +124,18 @@ pub enum TargetError {
     },
     #[error("+{0} is more than 20 minors, which looks like a typo: give +20 at most")]
     TooManySteps(String),
+}
+
+fn other_major(typed: &str) -> String {
+    let shown = typed.escape_debug();
+    match crate::platforms::openshift::kubernetes_of(typed) {
+        Some(minor) => format!(
+            "the target is a version of Kubernetes, and OpenShift {shown} has Kubernetes {minor}: use --target {minor} or --target next"
+        ),
+        None => {
+            format!("\"{shown}\" is not of major 1: Kubernetes has no other, so give a minor such as 1.37")
+        }
+    }
 }
 
 /// Whoever asks again after a rollback must not be sent further down.

@@ -37,7 +37,9 @@ pub(crate) fn pool_need(pool: &PoolMove) -> String {
     let need = most_urgent_need(pool);
     match pool.reason() {
         _ if pool.lowest() == pool.highest() => need,
-        Reason::BeforeHop { minor, .. } if *minor == pool.lowest() => format!("{need} for those at {minor}"),
+        Reason::BeforeHop { minor, hop, .. } if *minor == pool.lowest() => {
+            format!("the {minor} nodes block {hop}")
+        }
         Reason::BeforeHop { .. } | Reason::MendToday { .. } | Reason::MakesWay { .. } => {
             format!("some are {need}")
         }

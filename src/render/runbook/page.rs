@@ -224,8 +224,8 @@ fn capitalized_offer(offer: &WayBack) -> String {
 }
 
 fn without_steps(judgement: &Judgement) -> String {
-    match (judgement.no_plan, judgement.outcome) {
-        (Some(why), _) => format!("{}.", capitalized(sentences::no_plan(why))),
+    match (sentences::why_no_plan(judgement), judgement.outcome) {
+        (Some(why), _) => format!("{}.", capitalized(why)),
 
         (None, Outcome::NoGoal) if judgement.target.is_none() => {
             "There is no plan without a version to go to. For the next minor version, add --target next."

@@ -178,7 +178,7 @@ impl<'a> Context<'a, '_> {
     }
 
     fn no_plan(&self) -> Option<Section<'a>> {
-        let why = sentences::no_plan(self.report.no_plan?);
+        let why = sentences::why_no_plan(self.report)?;
         // Where no blocker waits for a plan, the first line has the reason already.
         if self.depth.is_brief() && self.report.verdict != Verdict::Blocked {
             return None;

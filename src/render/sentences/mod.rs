@@ -59,7 +59,7 @@ pub(super) use last_lines::{dump_advice, is_always_shown, next};
 pub(super) use limit::stricter_limit;
 pub(super) use numbers::grouped;
 pub(crate) use numbers::named;
-pub(super) use plan::{afterwards, followers, other_plans};
+pub(super) use plan::{afterwards, followers, other_plans, why_no_plan};
 pub(crate) use plan::{outrun, plan_heading};
 pub(super) use rest::{outside_goal, postponed};
 pub(super) use step_lines::{hop_warnings, lines_of, runs, step_reasons};

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::numbers::{count, names};
 use super::pools::Pools;
 use crate::inventory::component::Component;
+use crate::inventory::gap::GapReason;
 use crate::plan::facts::{Followers, Loss, PlanFacts};
 use crate::plan::steps::{
     Alternative, Cause, Direction, Held, NoPlan, Obstacle, Plan, Reason, Remaining, Step, StepKind, StepNote,
@@ -12,7 +13,7 @@ use crate::plan::steps::{
 };
 use crate::platforms::Keeps;
 use crate::policy::rules::{Allows, Rule, Side};
-use crate::report::Report;
+use crate::report::{Mode, Report};
 
 /// What a step does, to be written after its number.
 pub fn step(step: &Step, pools: &Pools<'_>, at_most: usize) -> String {
@@ -446,4 +447,18 @@ fn broken_rule(rule: &Rule) -> String {
         Allows::ByTable(_, Side::EitherWay) => "kube-apiservers too far apart".to_owned(),
         Allows::InWords(_) => rule.key().to_owned(),
     }
+}
+
+/// Why this report has no plan. A list that a dump lacks is no failed read.
+pub(in crate::render) fn why_no_plan(report: &Report) -> Option<&'static str> {
+    let lacks = |is: fn(&GapReason) -> bool| {
+        report.source.mode == Mode::Files && report.not_assessed.iter().any(|gap| is(&gap.reason))
+    };
+    Some(match report.no_plan? {
+        NoPlan::PodsNotRead if lacks(|it| matches!(it, GapReason::NoPods { .. })) => {
+            "no plan: the dump has no pods"
+        }
+        NoPlan::NodesNotRead if lacks(|it| *it == GapReason::NoNodes) => "no plan: the dump has no nodes",
+        why => no_plan(why),
+    })
 }

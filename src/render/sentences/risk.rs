@@ -62,7 +62,7 @@ fn workers(risk: &Risk) -> Option<String> {
             NotReady::StallsDaemonSet(name) => {
                 are(&format!("NotReady, which stalls the update of DaemonSet {name}"))
             }
-            NotReady::HoldsWait => are("NotReady, so the wait for the pool would not end"),
+            NotReady::HoldsWait => are("NotReady, so the step for the pool cannot finish"),
             NotReady::RefusedBy(platform) => are(&format!(
                 "NotReady, so {platform} refuses the control plane upgrade"
             )),

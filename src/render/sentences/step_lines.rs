@@ -146,7 +146,9 @@ pub(in crate::render) fn hop_warnings(report: &Judgement, step: &Step) -> Vec<St
         return Vec::new();
     };
     let is_final = advice.is_final().then(|| "cannot be rolled back".to_owned());
-    let nodes = advice.replaced().map(|nodes| replaced(nodes, NAMES));
+    let nodes = advice
+        .replaced()
+        .map(|nodes| replaced(nodes, NAMES).replacen("This", "this", 1));
     is_final.into_iter().chain(nodes).collect()
 }
 

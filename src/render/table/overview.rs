@@ -5,7 +5,7 @@ use foldhash::HashSet;
 use super::cells::Row;
 use crate::render::patch::Patch;
 use crate::render::sentences::{self, count, thousands};
-use crate::report::{CellState, Judgement, NodeRow, Report, Severity};
+use crate::report::{CellState, Judgement, NodeRow, Severity};
 
 /// Whether a node has a problem, or lacks the patch of the target. Every node is too old some day, so in a preview only
 /// the next minor counts.
@@ -63,21 +63,21 @@ pub(super) fn more_problems(nodes: &[&NodeRow]) -> Option<String> {
 }
 
 /// "548 nodes in 12 pools are within policy for 1.37 (2 NotReady): --view nodes"
-pub(super) fn without_problems(report: &Report, nodes: &[&NodeRow]) -> Option<String> {
+pub(super) fn without_problems(report: &Judgement, nodes: &[&NodeRow]) -> Option<String> {
     let (fine, unchecked): (Vec<&NodeRow>, Vec<&NodeRow>) = nodes.iter().partition(|row| row.is_judged());
     let are = |nodes: &[&NodeRow]| if nodes.len() == 1 { "is" } else { "are" };
     let mut parts = Vec::new();
     if !fine.is_empty() {
         let pools: HashSet<_> = fine.iter().map(|row| &row.pool).collect();
-        let target = report.columns.last().filter(|_| report.target.is_some());
-        parts.push(format!(
-            "{} in {} {} within policy {}{}",
-            count(fine.len(), "node"),
-            count(pools.len(), "pool"),
-            are(&fine),
-            target.map_or_else(|| "today".to_owned(), |minor| format!("for {minor}")),
-            states(&fine)
-        ));
+        let (nodes, pools) = (count(fine.len(), "node"), count(pools.len(), "pool"));
+        let does = if fine.len() == 1 { "does" } else { "do" };
+        let state = match (&report.target, &report.columns[..]) {
+            _ if Patch::of(report).is_some() => format!("{does} not need the patch"),
+            (Some(_), [.., minor]) => format!("{} within policy for {minor}", are(&fine)),
+            (None, [next, ..]) => format!("{does} not block {next}"),
+            (_, []) => format!("{} within policy today", are(&fine)),
+        };
+        parts.push(format!("{nodes} in {pools} {state}{}", states(&fine)));
     }
     if !unchecked.is_empty() {
         parts.push(format!(
