@@ -33,6 +33,21 @@ pub(super) fn base_name(name: &str) -> String {
     base.unwrap_or(name).to_ascii_lowercase()
 }
 
+/// Whether macOS has added the file, for the attributes of another file or of a folder.
+pub(super) fn is_of_macos(name: &str) -> bool {
+    let file = name.rsplit(['/', '\\']).next().unwrap_or(name);
+    file.split(':')
+        .any(|part| part.starts_with("._") || part == ".DS_Store")
+        || name.split(['/', '\\', ':']).any(|part| part == "__MACOSX")
+}
+
+/// Whether the name begins with the word `nodes` or `pods`. Other texts, such as `failed-pods.txt`, are often empty.
+pub(super) fn begins_with_objects(name: &str) -> bool {
+    let base = base_name(name);
+    let mut words = base.split(|c: char| !c.is_ascii_alphabetic());
+    matches!(words.find(|word| !word.is_empty()), Some("nodes" | "pods"))
+}
+
 /// Whether the name of a file says that it holds Nodes or Pods, and not something about them or another resource.
 pub(super) fn is_named_for_objects(name: &str) -> bool {
     let base = base_name(name);
@@ -56,6 +71,9 @@ const PACKED: [&str; 4] = [".gz", ".xz", ".zst", ".bz2"];
 impl FileKind {
     /// The kind of a file by its name; a compression ending is ignored.
     pub(super) fn of(name: &str) -> Self {
+        if is_of_macos(name) {
+            return Self::Other;
+        }
         let name = base_name(name);
         let unpacked = PACKED.iter().find_map(|ending| name.strip_suffix(ending));
         let name = unpacked.unwrap_or(&name);

@@ -4,7 +4,7 @@
 use std::io::{self, Read};
 
 use super::error::{At, DumpError, Escaped};
-use super::file_kind::{FileKind, base_name, is_named_for_objects};
+use super::file_kind::{FileKind, base_name, begins_with_objects, is_named_for_objects, is_of_macos};
 use super::objects::{ObjectCollector, Unread};
 use super::request::{DumpRequest, DumpSource, Input};
 use super::signs::{Sign, Signs};
@@ -119,7 +119,7 @@ struct Reading<'q> {
     by_name: Count,
     /// Files that could not be read and may be ignored.
     unreadable: Count,
-    /// Files that every bundle has, and that need no warning: other objects, and the logs of `cluster-info dump`.
+    /// Files that need no warning: other objects, the logs of `cluster-info dump`, and what macOS adds.
     expected: usize,
 }
 
@@ -136,7 +136,8 @@ impl Reading<'_> {
             return self.documents(name, buffer, false);
         }
         let mut lines = head.split(|byte| *byte == b'\n');
-        let has_failed = head.trim_ascii().is_empty() || lines.any(|line| stream::list_error(line).is_some());
+        let has_failed = head.trim_ascii().is_empty() && begins_with_objects(name)
+            || lines.any(|line| stream::list_error(line).is_some());
         let (at, mut has_signs) = (At::start(name), false);
         // A program may have an example of a Node.
         if is_text || !head.contains(&0) {
@@ -152,6 +153,8 @@ impl Reading<'_> {
             let why =
                 "it seems to hold Nodes or Pods, but a file with this ending is read only if -f names it";
             self.unreadable.add(name, why);
+        } else if is_of_macos(name) {
+            self.expected += 1;
         } else if version.is_none() {
             self.by_name.add(name, "");
         }

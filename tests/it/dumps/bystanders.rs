@@ -161,7 +161,15 @@ fn texts() -> Vec<File> {
 
 /// What is ordinary only as a file of its own.
 fn files() -> Vec<File> {
+    let attributes = "\0\x05\x16\x07\0\x02\0\0Mac OS X        \0\x02\0\0\0\tATTR\0\0com.apple.provenance\0";
     owned([
+        ("._nodes.json", attributes),
+        ("kube-system/._pods.yaml", attributes),
+        ("__MACOSX/dump/._nodes.json", attributes),
+        ("__MACOSX/dump/._pods", ""),
+        (".DS_Store", "\0\0\0\x01Bud1"),
+        ("metrics/top-nodes.txt", ""),
+        ("failed-pods.txt", "\n"),
         ("podsecuritypolicies.json", ""),
         ("nodes.longhorn.io.yaml", ""),
         ("nodes.err", ""),
@@ -257,6 +265,28 @@ fn no_bystander_alone_changes_the_report() {
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn a_file_that_only_resembles_a_bystander_is_a_gap() {
+    for file in owned([
+        ("nodes.txt", ""),
+        ("02-nodes-gpu.txt", ""),
+        ("gpu-nodes.json", ""),
+        ("_nodes.json", ""),
+        (
+            "gpu-nodes.txt",
+            "Error from server (Forbidden): nodes is forbidden\n",
+        ),
+        ("._more.json", &node("old", "v1.28.0").json.to_string()),
+    ]) {
+        let name = file.0.clone();
+        let fault = fault(&[dump(Form::Json), vec![file]].concat(), Packing::Tar);
+        assert!(
+            fault.is_some_and(|it| it.starts_with("Unknown") && it.contains(&name)),
+            "{name}"
+        );
+    }
 }
 
 proptest! {
