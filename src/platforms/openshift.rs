@@ -7,6 +7,9 @@ use super::spec::{SELF_MANAGED, Sign, Spec, WayBack};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
+/// The systems that only OpenShift and OKD run. Other clusters use that of Fedora too.
+pub(crate) const IMAGES: [&str; 2] = ["Red Hat Enterprise Linux CoreOS", "CentOS Stream CoreOS"];
+
 pub(crate) static SPEC: Spec = Spec {
     name: "openshift",
     title: "OpenShift",
@@ -14,6 +17,8 @@ pub(crate) static SPEC: Spec = Spec {
     signs: &[
         Sign::CommitHash,
         Sign::Labels(&[crate::inventory::labels::OPENSHIFT]),
+        Sign::OsImage(IMAGES[0]),
+        Sign::OsImage(IMAGES[1]),
     ],
     control_plane: &UPGRADE,
     managers: &[&MACHINE_CONFIG_POOLS],

@@ -5,7 +5,7 @@ use crate::inventory::node::{Binding, BindingKind, Kubelet, Node, VirtualNode};
 use crate::inventory::observed::{Meta, ObservedNode, non_empty};
 use crate::inventory::version::Version;
 use crate::inventory::{labels, platform, pool};
-use crate::platforms::{eks, kops};
+use crate::platforms::{eks, kops, openshift};
 
 /// The node, without its kube-proxies.
 pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
@@ -139,7 +139,8 @@ pub(super) fn is_openshift(seen: &ObservedNode) -> bool {
         .kubelet_version
         .as_deref()
         .is_some_and(platform::has_commit_hash);
-    (seen.meta.label(labels::OPENSHIFT).is_some() || is_built_for_it)
+    let has_its_image = openshift::IMAGES.map(Some).contains(&seen.os_image.as_deref());
+    (seen.meta.label(labels::OPENSHIFT).is_some() || is_built_for_it || has_its_image)
         && hosted.iter().all(|key| seen.meta.label(key).is_none())
 }
 

@@ -240,3 +240,53 @@ fn other_outputs_for_people_are_refused_by_name() {
     let report = r#"{"apiVersion": "kubectl-skew/v1", "kind": "SkewReport", "verdict": "ready"}"#;
     assert!(refused(report).ends_with("not a dump: write one with kubectl skew save FILE"));
 }
+
+fn judged(table: &str) -> kubectl_skew::Judgement {
+    let options = kubectl_skew::Options::new();
+    let snapshot = kubectl_skew::Snapshot::from_reader(table.as_bytes(), &options);
+    kubectl_skew::judge(snapshot.unwrap(), &options).unwrap()
+}
+
+#[test]
+fn only_its_own_images_show_openshift() {
+    for (image, policy, good_until) in [
+        (
+            "Red Hat Enterprise Linux CoreOS 9.6.20261104-0 (Plow)",
+            "openshift",
+            "1.35",
+        ),
+        ("CentOS Stream CoreOS 10.0.20260101-0", "openshift", "1.35"),
+        ("Fedora CoreOS 42.20250901.3.0", "upstream", "1.37"),
+        ("Red Hat Enterprise Linux 9.6 (Plow)", "upstream", "1.37"),
+    ] {
+        let rest = format!("9d v1.34.9 192.0.2.1 <none> {image} 5.14.0 cri-o://1.34.1");
+        let report = judged(&format!(
+            "Server Version: v1.34.9\na Ready master {rest}\nb Ready worker {rest}\n"
+        ));
+        let node = |name: &str| report.nodes.iter().find(|it| it.name == name).unwrap();
+        assert_eq!(report.policy.name, policy, "{image}");
+        assert_eq!(node("a").bound, policy == "openshift", "{image}");
+        assert_eq!(node("b").good_until.unwrap().to_string(), good_until, "{image}");
+    }
+}
+
+#[test]
+fn the_controllers_of_k0s_are_kube_apiservers() {
+    for (role, rest, hosts) in [
+        ("control-plane", "+k0s", &["a", "b"][..]),
+        (
+            "control-plane",
+            "+k0s node.k0sproject.io/role=control-plane",
+            &["a", "b"],
+        ),
+        ("control-plane", "+k0s kubernetes.io/os=linux", &[]),
+        ("control-plane", "", &[]),
+        ("<none>", "+k0s", &[]),
+    ] {
+        let report = judged(&format!(
+            "a Ready {role} 9d v1.34.1{rest}\nb Ready {role} 9d v1.33.4{rest}\n"
+        ));
+        let seen: Vec<_> = report.control_plane.instances.iter().map(|it| &it.name).collect();
+        assert_eq!(seen, hosts, "{role} {rest}");
+    }
+}

@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use super::shape::{is_age, is_version, ready};
-use crate::inventory::labels::ROLE_PREFIX;
+use crate::inventory::labels::{K0S_ROLE, ROLE_PREFIX};
 
 /// A node, and the words of its line before its name and after its version.
 pub(super) struct Row<'w> {
@@ -41,6 +41,11 @@ pub(super) fn read<'w>(words: &'w [&'w str], is_sure: bool, may_be_cut: bool) ->
         .filter(|role| !role.starts_with('<') && !is_age(role))
     {
         labels.insert(format!("{ROLE_PREFIX}{role}"), "".into());
+    }
+    // k0s derives the role of a controller from this label, which a table has only with `--show-labels`.
+    let has_labels = wide.last().is_some_and(|last| last.contains('='));
+    if !has_labels && version.contains("+k0s") && roles.split(',').any(|role| role == "control-plane") {
+        labels.insert(K0S_ROLE.to_owned(), "control-plane".into());
     }
     let shown = wide.last().into_iter().flat_map(|labels| labels.split(','));
     for (key, value) in shown.filter_map(|label| label.split_once('=')) {
