@@ -19,6 +19,7 @@ use crate::plan::{self, PlanFlags, walk};
 use crate::platforms::{Owner, Spec};
 use crate::policy::assessment::Assessment;
 use crate::policy::goal::Goal;
+use crate::policy::rules::rollout::RolloutScope;
 use crate::policy::skew_policy::Policy;
 use crate::policy::{self, platforms};
 use crate::report::{self, AsRead, Excluded, Judgement, ReportParts, Source, TargetKind};
@@ -98,7 +99,8 @@ impl Seen {
         }
         let checked = question.check_target(inventory);
         checked.map_err(|error| Error::from_error(&error))?;
-        let assessment = policy::evaluate(inventory, &policy, &question);
+        let scope = RolloutScope::of(&options.question, inventory, &self.extras.controllers);
+        let assessment = policy::evaluate_by(policy::rules::ALL, inventory, &policy, &question, scope);
 
         let plan_flags = PlanFlags {
             rollout: question.rollout.clone(),
@@ -111,7 +113,7 @@ impl Seen {
             (rest.as_ref()).and_then(|rest| plan(rest, inventory, &policy, &assessment, plan_flags));
         let (plan, plan_facts) = planned.unzip();
         let obstacle = plan.as_ref().and_then(Planned::obstacle);
-        let path = plan::path::path(inventory, &policy, &question, &assessment, obstacle);
+        let path = plan::path::path_in(inventory, &policy, &question, &assessment, obstacle, scope);
 
         let report = report::assemble(ReportParts {
             inventory,

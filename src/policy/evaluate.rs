@@ -8,6 +8,7 @@ use super::assessment::{AssessedNode, Assessment, LaggingKubelet};
 use super::finding::Finding;
 use super::node_classes::NodeClasses;
 use super::question::Question;
+use super::rules::rollout::RolloutScope;
 use super::rules::{self, Context, Rules, rollout};
 use super::skew_policy::Policy;
 use super::target::{self, TargetAsked};
@@ -19,7 +20,8 @@ use crate::inventory::{Inventory, Node};
 
 /// Judges `inventory` by `policy`.
 pub fn evaluate(inventory: &Inventory, policy: &Policy, question: &Question) -> Assessment {
-    evaluate_by(rules::ALL, inventory, policy, question)
+    let scope = RolloutScope::of(question, inventory, &[]);
+    evaluate_by(rules::ALL, inventory, policy, question, scope)
 }
 
 /// Judges with these rules.
@@ -28,6 +30,7 @@ pub(crate) fn evaluate_by(
     inventory: &Inventory,
     policy: &Policy,
     question: &Question,
+    rollout_scope: RolloutScope<'_>,
 ) -> Assessment {
     let apiservers = Apiservers::of(inventory);
     let resolved = target::resolve(question, inventory, apiservers);
@@ -47,6 +50,7 @@ pub(crate) fn evaluate_by(
         target: hop,
         rollback: back_to,
         rollout: question.rollout.as_deref(),
+        rollout_scope,
         bound_at: None,
     };
     let findings = rules::judge(rules, &context);
@@ -115,7 +119,7 @@ fn rows(context: &Context<'_>, columns: &[Minor]) -> (Vec<AssessedNode>, Vec<Lag
     let mut rows = Vec::with_capacity(inventory.nodes.len());
     let mut lagging = Vec::new();
     let classes = NodeClasses::of(inventory, context.rollout);
-    let row_of = |node: &Node| matrix.row(node, context.target);
+    let row_of = |node: &Node| matrix.row(node, context.target.or(context.rollout_scope.reached));
     let of_class: Vec<AssessedNode> = classes.first.iter().copied().map(row_of).collect();
     for (node, class) in inventory.nodes.iter().zip(&classes.of_node) {
         let mut row = class.map_or_else(|| row_of(node), |class| of_class[class].clone());

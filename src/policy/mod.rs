@@ -30,7 +30,6 @@ pub mod waiver_file;
 pub mod waivers;
 
 pub use evaluate::evaluate;
-#[cfg(test)]
 pub(crate) use evaluate::evaluate_by;
 
 #[doc(hidden)]

@@ -7,3 +7,4 @@ mod upgrade;
 
 pub use hop::PathHop;
 pub use upgrade::path;
+pub(crate) use upgrade::path_in;

@@ -15,6 +15,7 @@ use crate::policy::evidence::{Behind, Evidence, Newer, Subject};
 use crate::policy::finding::Finding;
 use crate::policy::node_classes::NodeClasses;
 use crate::policy::question::Question;
+use crate::policy::rules::rollout::RolloutScope;
 use crate::policy::rules::{self, About, Context, Rule};
 use crate::policy::skew_policy::Policy;
 use crate::policy::target::TargetAsked;
@@ -28,6 +29,25 @@ pub fn path(
     question: &Question,
     assessment: &Assessment,
     obstacle: Option<&Obstacle>,
+) -> Vec<PathHop> {
+    path_in(
+        inventory,
+        policy,
+        question,
+        assessment,
+        obstacle,
+        RolloutScope::default(),
+    )
+}
+
+/// The same for a rollout list that may name controllers.
+pub(crate) fn path_in(
+    inventory: &Inventory,
+    policy: &Policy,
+    question: &Question,
+    assessment: &Assessment,
+    obstacle: Option<&Obstacle>,
+    rollout_scope: RolloutScope<'_>,
 ) -> Vec<PathHop> {
     let asked = assessment.target.as_ref();
     if let Some(target) = asked.and_then(TargetAsked::rollback) {
@@ -49,6 +69,7 @@ pub fn path(
         question,
         assessment,
         today,
+        rollout_scope,
     };
     let mut hops = judge.hops(today);
     if let Some(obstacle) = obstacle {
@@ -84,6 +105,7 @@ struct PathJudge<'a> {
     question: &'a Question,
     assessment: &'a Assessment,
     today: Apiservers,
+    rollout_scope: RolloutScope<'a>,
 }
 
 impl PathJudge<'_> {
@@ -176,6 +198,7 @@ impl PathJudge<'_> {
             target,
             rollback: None,
             rollout: self.question.rollout.as_deref(),
+            rollout_scope: self.rollout_scope,
             // Bound nodes have moved with the kube-apiservers, except today.
             bound_at: (apiservers != self.today).then_some(apiservers.lo),
         };
@@ -325,7 +348,7 @@ mod tests {
             target: "1.37".parse().ok(),
             ..Question::default()
         };
-        let assessment = evaluate_by(RULES, &inventory, &policy, &question);
+        let assessment = evaluate_by(RULES, &inventory, &policy, &question, RolloutScope::default());
         let hops = path(&inventory, &policy, &question, &assessment, None);
         let key = NO_ODD_NODES.name.to_owned();
         let told: Vec<_> = hops

@@ -4,12 +4,35 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::distance;
 use super::rule::{About, Allows, Context, Rule, found};
-use crate::inventory::Node;
 use crate::inventory::component::Component;
+use crate::inventory::extras::Controller;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::version::{Minor, Version};
+use crate::inventory::{Inventory, Node};
+use crate::policy::apiservers::Apiservers;
 use crate::policy::evidence::{Evidence, LeftBehind, SetBy};
+use crate::policy::question::{Question, Target};
+use crate::policy::target::is_done;
 use crate::policy::verdict::Severity;
+
+/// What a rollout list is compared with, besides the nodes and a target that is still ahead.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct RolloutScope<'a> {
+    /// The minor of the target if the control plane already runs it, as in the second stage of a rollout.
+    pub(in crate::policy) reached: Option<Minor>,
+    controllers: &'a [Controller],
+}
+
+impl<'a> RolloutScope<'a> {
+    /// `asked` is the question as it was typed, with a target that is reached.
+    pub(crate) fn of(asked: &Question, inventory: &Inventory, controllers: &'a [Controller]) -> Self {
+        let reached = (asked.target.as_ref())
+            .filter(|target| asked.rollout.is_some() && !asked.rollback && is_done(target, inventory))
+            .and_then(Target::minor)
+            .filter(|minor| Apiservers::of(inventory) == Some(Apiservers::all_at(*minor)));
+        Self { reached, controllers }
+    }
+}
 
 pub static LEFT_BEHIND: Rule = Rule {
     name: "rollout/left-behind",
@@ -21,7 +44,7 @@ pub static LEFT_BEHIND: Rule = Rule {
           of them. This finding names them while it is still cheap to add them.",
     allows: Allows::InWords(
         "A name matches a node's own name, its kubernetes.io/hostname label or its Hostname address. A patch move \
-         leaves no node behind.",
+         leaves no node behind. A list that names a k0s controller must name every running one below the target.",
     ),
     remedy: "Add these nodes to the rollout, or plan another one for them before the minor that will be refused.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
@@ -29,7 +52,8 @@ pub static LEFT_BEHIND: Rule = Rule {
 };
 
 fn left_behind(context: &Context<'_>) -> Option<Evidence> {
-    let (target, listed) = (context.target?, listed(context.rollout?));
+    let target = context.target.or(context.rollout_scope.reached)?;
+    let listed = listed(context.rollout?);
     let mut refused: BTreeMap<Minor, Vec<&str>> = BTreeMap::new();
     let mut versions: Vec<&Version> = Vec::new();
     let mut judged = 0;
@@ -41,6 +65,18 @@ fn left_behind(context: &Context<'_>) -> Option<Evidence> {
         if version.minor() < target && !node.is_bound() && !is_listed(node, &listed) {
             let until = context.policy.good_until(Component::Kubelet, version.minor());
             refused.entry(until.next()).or_default().push(&node.name);
+            versions.push(version);
+        }
+    }
+    for (host, version, is_named) in controllers(context, &listed) {
+        let node = context.inventory.node(host);
+        judged += usize::from(node.is_none());
+        // Any other Node was counted with the kubelets, or is excluded.
+        if version.minor() < target && !is_named && node.is_none_or(|it| it.is_bound() && it.is_judged()) {
+            let until = context
+                .policy
+                .good_until(Component::KubeApiserver, version.minor());
+            refused.entry(until.next()).or_default().push(host);
             versions.push(version);
         }
     }
@@ -57,6 +93,35 @@ fn left_behind(context: &Context<'_>) -> Option<Evidence> {
             source: context.policy.source.clone(),
         })
     })
+}
+
+/// The host and the version of each running controller, and whether the list names it. Empty for a list of workers
+/// alone, whose controllers are upgraded in another way.
+fn controllers<'a>(context: &Context<'a>, listed: &BTreeSet<&str>) -> Vec<(&'a str, &'a Version, bool)> {
+    let all = context.rollout_scope.controllers;
+    let is_named = |controller: &Controller| listed.iter().any(|name| controller.is_on(name));
+    if !all.iter().any(is_named) {
+        return Vec::new();
+    }
+    let apiservers = context
+        .inventory
+        .instances
+        .iter()
+        .filter(|it| it.component == Component::KubeApiserver);
+    let running = apiservers.filter_map(|apiserver| {
+        let host = apiserver.node.as_deref()?;
+        let controller = all.iter().find(|it| it.is_on(host))?;
+        let has_listed_node = context
+            .inventory
+            .node(host)
+            .is_some_and(|it| is_listed(it, listed));
+        Some((
+            host,
+            apiserver.version.as_ref()?,
+            has_listed_node || is_named(controller),
+        ))
+    });
+    running.collect()
 }
 
 /// The names in a rollout list, as a set.
@@ -82,10 +147,9 @@ pub static UNKNOWN_NODE: Rule = Rule {
     what: "Names of the rollout list that match no node.",
     why: "A misspelt name leaves a node behind that was meant to be upgraded.",
     allows: Allows::InWords(
-        "A name matches a node's own name, its kubernetes.io/hostname label or its Hostname address.",
+        "A name matches a node's own name, its kubernetes.io/hostname label or its Hostname address, or a k0s controller.",
     ),
-    remedy: "Correct the names. A controller without a kubelet, as in k0s, registers no Node and is not seen \
-             here: such a name can be left as it is.",
+    remedy: "Correct the names. A k0s controller without a kubelet is known only if its ControlNode or its Lease was read.",
     source: "https://kubernetes.io/docs/concepts/architecture/nodes/",
     judge: |_, context| found(Severity::Warning, unknown_names(context)),
 };
@@ -98,6 +162,7 @@ fn unknown_names(context: &Context<'_>) -> Option<Evidence> {
     let nodes = context.inventory.nodes.iter();
     let known: BTreeSet<&str> = nodes.flat_map(names_of).collect();
     let names = rollout.iter().map(String::as_str);
-    let unknown = distance::sorted(names.filter(|name| !known.contains(name)));
+    let is_controller = |name: &str| context.rollout_scope.controllers.iter().any(|it| it.is_on(name));
+    let unknown = distance::sorted(names.filter(|name| !known.contains(name) && !is_controller(name)));
     (!unknown.is_empty()).then_some(Evidence::UnknownNames(unknown))
 }

@@ -129,7 +129,7 @@ pub fn title(evidence: &Evidence) -> String {
             };
             format!(
                 "{} {are} below {} and not in the rollout; {who} {minor}",
-                of(all, left.judged, "kubelet"),
+                of(all, left.judged, "node"),
                 left.target
             )
         }

@@ -9,6 +9,7 @@ mod partial;
 mod reached;
 mod risks;
 mod rollback;
+mod rollout;
 mod small_files;
 mod streams;
 mod wait;

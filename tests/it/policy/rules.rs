@@ -966,7 +966,7 @@ fn left_behind_names_the_first_minor_that_will_be_refused() {
     let finding = &assessment.findings[0];
     assert_eq!(
         sentences::title(&finding.evidence),
-        "2 of 6 kubelets are below 1.37 and not in the rollout; 1 of them blocks 1.39"
+        "2 of 6 nodes are below 1.37 and not in the rollout; 1 of them blocks 1.39"
     );
     assert_eq!(
         sentences::detail(&finding.evidence),
