@@ -384,7 +384,7 @@ components:
     CheckAnswer:
       properties:
         allowed:
-          description: Whether the gate passes.
+          description: Whether the gate passes, and no kube-apiserver would skip a minor version.
           type: boolean
         laggingKubelets:
           description: The kubelets that are older than the target.

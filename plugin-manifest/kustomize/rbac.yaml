@@ -24,6 +24,10 @@ rules:
 - apiGroups: [config.openshift.io]
   resources: [clusteroperators]
   verbs: [list]
+# Used only on k0s, for the versions of its controllers.
+- apiGroups: [autopilot.k0sproject.io]
+  resources: [controlnodes]
+  verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -63,6 +67,34 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
   name: kubectl-skew-components
+subjects:
+- kind: ServiceAccount
+  name: kubectl-skew-gate
+  namespace: kubectl-skew
+- kind: ServiceAccount
+  name: kubectl-skew-agent
+  namespace: kubectl-skew
+---
+# Used only on k0s, where a Lease shows that a controller runs.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: kubectl-skew-controllers
+  namespace: kube-node-lease
+rules:
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  verbs: [list]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: kubectl-skew-controllers
+  namespace: kube-node-lease
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: kubectl-skew-controllers
 subjects:
 - kind: ServiceAccount
   name: kubectl-skew-gate

@@ -17,8 +17,8 @@ use crate::collect::error_chain::{chain, joined};
 use crate::collect::live::Doubts;
 use crate::inventory::observed::VersionAnswer;
 use crate::judge::Snapshot;
-use crate::report::Judgement;
 use crate::serve::question::{Program, Question, Refusal};
+use crate::serve::unseen::failed_lists;
 use crate::serve::{Probed, Probes, signalled};
 
 /// The pause after a failed round. It doubles with each further one, up to the longest.
@@ -173,7 +173,7 @@ impl Agent {
             lifetime: self.metrics.lifetime(),
         };
         let version = client.server_version();
-        let judged = match self.judged(&spec, doubts) {
+        let (judged, failed) = match self.judged(&spec, doubts) {
             Ok(judged) => judged,
             Err(refusal) => {
                 let has_changed = judged_version
@@ -199,6 +199,7 @@ impl Agent {
             .targets
             .iter()
             .map(|target| format!("{} {}", target.target, target.reason))
+            .chain(failed)
             .collect();
         let mut reports = judged.iter().filter_map(|judged| judged.outcome.as_ref().ok());
         Ok(Done {
@@ -209,8 +210,12 @@ impl Agent {
         })
     }
 
-    /// Judges every target from one reading.
-    fn judged(&self, spec: &ClusterSkewSpec, doubts: &mut Doubts) -> Result<Vec<Judged>, Refusal> {
+    /// Judges every target from one reading. Also returns the [`failed_lists`] of that reading.
+    fn judged(
+        &self,
+        spec: &ClusterSkewSpec,
+        doubts: &mut Doubts,
+    ) -> Result<(Vec<Judged>, Vec<String>), Refusal> {
         let question = |target: &str| {
             let query = [
                 ("target", target),
@@ -235,7 +240,6 @@ impl Agent {
                     };
                     question
                         .judge(read.insert(cluster).clone())
-                        .map(Judgement::into_report)
                         .map_err(|refusal| refusal.error)
                 }
             };
@@ -244,7 +248,7 @@ impl Agent {
                 outcome,
             });
         }
-        Ok(judged)
+        Ok((judged, read.iter().flat_map(failed_lists).collect()))
     }
 }
 

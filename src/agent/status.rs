@@ -11,12 +11,13 @@ use super::resource::{
 use crate::inventory::version::Minor;
 use crate::policy::question::Target;
 use crate::render::sentences;
-use crate::report::{Report, TargetAsked, Verdict};
+use crate::report::{Judgement, TargetAsked, Verdict};
+use crate::serve::unseen::with_unseen;
 
 /// A target of the spec with its judgement, or the reason why there is none.
 pub(super) struct Judged {
     pub(super) target: String,
-    pub(super) outcome: Result<Report, String>,
+    pub(super) outcome: Result<Judgement, String>,
 }
 
 /// The time of a round, and the generation of the spec that it checks.
@@ -37,7 +38,9 @@ pub(super) fn after(round: Round, judged: &[Judged], before: &ClusterSkewStatus)
     let server_version = reports().find_map(|report| report.server_version.clone());
     let counted: Vec<_> = targets.iter().filter(|target| target.reason != REACHED).collect();
     let (status, reason, message) = if counted.is_empty() {
-        ("True", REACHED, "every target is reached".to_owned())
+        let line = "every target is reached";
+        let message = highest.map_or_else(|| line.to_owned(), |report| with_unseen(line, report));
+        ("True", REACHED, message)
     } else if let Some(blocked) = counted
         .iter()
         .find(|target| target.verdict == Verdict::Blocked.name())
@@ -118,7 +121,7 @@ fn target_status(judged: &Judged) -> TargetStatus {
     if is_reached(target, report.control_plane.oldest) {
         return TargetStatus {
             reason: REACHED.to_owned(),
-            message: format!("every kube-apiserver runs {target} or newer"),
+            message: with_unseen(&format!("every kube-apiserver runs {target} or newer"), report),
             ..unjudged(target)
         };
     }
@@ -143,7 +146,7 @@ fn target_status(judged: &Judged) -> TargetStatus {
         verdict: report.verdict.name().to_owned(),
         ready,
         reason: reason.to_owned(),
-        message: sentences::verdict(report),
+        message: with_unseen(&sentences::verdict(report), report),
         move_first: MoveFirst {
             nodes: count(move_first.len()),
             pools,

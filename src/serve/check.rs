@@ -10,11 +10,15 @@ use serde::{Deserialize, Serialize};
 use super::answer::Problem;
 use super::gate::{Gate, Shape};
 use super::request;
+use super::unseen::with_unseen;
+use crate::inventory::component::Component;
 use crate::render::sentences;
-use crate::report::Report;
+use crate::report::{Evidence, Judgement, PathHop, Report, Verdict};
 
 /// Enough for thousands of names.
 const LONGEST_BODY: u64 = 1 << 20;
+/// At most so many hosts are named in the reason.
+const HOSTS: usize = 9;
 
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -29,7 +33,7 @@ pub(super) struct CheckRequest {
 #[derive(Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct CheckAnswer<'a> {
-    /// Whether the gate passes.
+    /// Whether the gate passes, and no kube-apiserver would skip a minor version.
     allowed: bool,
     /// ready, blocked or unknown.
     verdict: &'static str,
@@ -38,7 +42,7 @@ pub(super) struct CheckAnswer<'a> {
     /// The kubelets that are older than the target.
     lagging_kubelets: Vec<Lagging<'a>>,
     /// The nodes that are older than the target and not part of the rollout.
-    left_behind: Vec<&'a str>,
+    left_behind: Vec<String>,
     /// The nodes that must be upgraded first.
     move_first: Vec<&'a str>,
 }
@@ -49,11 +53,42 @@ struct Lagging<'a> {
     version: &'a str,
 }
 
+/// The first control plane upgrade, if the target takes more than one.
+fn skipped(report: &Report) -> Option<&PathHop> {
+    let target = report.target.as_ref()?.hop()?;
+    report.path.first().filter(|first| first.to < target)
+}
+
+/// A report is ready if a plan leads to the target. This caller gets no plan, and would go there in one move.
+pub(super) fn refuse_skipped_minor(report: &mut Report) {
+    if skipped(report).is_some() {
+        report.verdict = Verdict::Blocked;
+        (report.gate.passed, report.gate.exit_code) = (false, 2);
+    }
+}
+
+fn reason(report: &Report) -> String {
+    let verdict = sentences::verdict(report);
+    let Some(PathHop { from, to, .. }) = skipped(report) else {
+        return verdict;
+    };
+    let hosts: Vec<&str> = (report.control_plane.instances.iter())
+        .filter(|it| it.component == Component::KubeApiserver && it.judged)
+        .filter(|it| it.emulated_minor.or(it.minor) == Some(*from))
+        .filter_map(|it| it.node.as_deref())
+        .collect();
+    let on = if hosts.is_empty() {
+        String::new()
+    } else {
+        format!(" on {}", sentences::names(&hosts, HOSTS))
+    };
+    format!("{verdict} · kube-apiserver {from}{on} cannot skip a minor version: upgrade it to {to} first")
+}
+
 /// The answer for a report.
-fn answer(report: &Report) -> Vec<u8> {
-    let left_behind = report.nodes.iter().filter(|row| row.left_behind);
-    let mut left_behind: Vec<&str> = left_behind.map(|row| row.name.as_str()).collect();
-    left_behind.sort_unstable();
+pub(super) fn answer(report: &Judgement) -> Vec<u8> {
+    let evidence = report.findings.iter().map(|finding| &finding.evidence);
+    let left_behind = evidence.filter(|it| matches!(it, Evidence::LeftBehind(_)));
     let lagging = report.lagging_kubelets.iter().map(|kubelet| Lagging {
         node: &kubelet.node,
         version: &kubelet.version,
@@ -61,9 +96,9 @@ fn answer(report: &Report) -> Vec<u8> {
     let answer = CheckAnswer {
         allowed: super::answer::status_of(report).is_success(),
         verdict: report.verdict.name(),
-        reason: sentences::verdict(report),
+        reason: with_unseen(&reason(report), report),
         lagging_kubelets: lagging.collect(),
-        left_behind,
+        left_behind: left_behind.flat_map(Evidence::nodes).collect(),
         move_first: (report.path.last())
             .map(|hop| hop.move_first.iter().map(String::as_str).collect())
             .unwrap_or_default(),
@@ -109,6 +144,5 @@ pub(super) async fn post(State(gate): State<Arc<Gate>>, request: Request) -> Res
         pairs.extend(nodes.into_iter().map(|name| ("rollout".to_owned(), name)));
     }
     let asked = gate.asked(pairs)?;
-    gate.about_cluster(asked, Shape::Json("check", |_, report| answer(report)))
-        .await
+    gate.about_cluster(asked, Shape::Check).await
 }

@@ -20,8 +20,9 @@ use serde_json::json;
 use super::answer::{Problem, status_of};
 use super::gate::{Gate, Shape};
 use super::request;
+use super::unseen::with_unseen;
 use crate::render::sentences;
-use crate::report::Report;
+use crate::report::Judgement;
 
 const API_VERSION: &str = "hooks.runtime.cluster.x-k8s.io/v1alpha1";
 pub(super) const DISCOVERY: &str = "/hooks.runtime.cluster.x-k8s.io/v1alpha1/discovery";
@@ -124,16 +125,21 @@ async fn judge(gate: &Gate, hook: &'static str, request: Request) -> Result<Resp
         )),
         _ => problem,
     })?;
-    gate.about_cluster(asked, Shape::Json(hook, of_report)).await
+    gate.about_cluster(asked, Shape::Hook(hook)).await
 }
 
-fn of_report(hook: &'static str, report: &Report) -> Vec<u8> {
+pub(super) fn of_report(hook: &str, report: &Judgement) -> Vec<u8> {
     let retry = if status_of(report).is_success() {
         0
     } else {
         RETRY_SECONDS
     };
-    answer(hook, "Success", &sentences::verdict(report), retry)
+    answer(
+        hook,
+        "Success",
+        &with_unseen(&sentences::verdict(report), report),
+        retry,
+    )
 }
 
 fn answer(hook: &str, status: &str, message: &str, retry_seconds: u32) -> Vec<u8> {

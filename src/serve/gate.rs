@@ -17,10 +17,9 @@ use super::inventories::{Inventories, Inventory};
 use super::options::ServeOptions;
 use super::probes::Metrics;
 use super::question::{Program, Question, Refusal};
-use super::request;
+use super::{check, cluster_api, request};
 use crate::judge::Snapshot;
 use crate::render::Format;
-use crate::report::Report;
 use crate::typed_words::duration;
 
 /// How long a request waits before it is answered with 429.
@@ -64,8 +63,10 @@ pub(super) struct Asked {
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Shape {
     Report(Format),
-    /// A short answer in JSON: its name, and the function that writes it.
-    Json(&'static str, fn(&'static str, &Report) -> Vec<u8>),
+    /// The answer of `/v1/kubernetes/check`.
+    Check,
+    /// The answer to this hook of Cluster API.
+    Hook(&'static str),
 }
 
 impl Gate {
@@ -225,13 +226,15 @@ async fn turn(turns: &Arc<Semaphore>) -> Result<OwnedSemaphorePermit, Problem> {
 }
 
 fn answer(cluster: Snapshot, question: &Question, shape: Shape) -> Result<Answer, Refusal> {
-    let report = question.judge(cluster)?;
+    let mut report = question.judge(cluster)?;
+    if matches!(shape, Shape::Check) {
+        check::refuse_skipped_minor(&mut report.report);
+    }
+    let json = |bytes| (report.masker.mask_report(bytes), media_type(Format::Json));
     let (bytes, kind) = match shape {
         Shape::Report(format) => (question.render(&report, format)?, media_type(format)),
-        Shape::Json(name, write) => (
-            report.masker.mask_report(write(name, &report)),
-            media_type(Format::Json),
-        ),
+        Shape::Check => json(check::answer(&report)),
+        Shape::Hook(hook) => json(cluster_api::of_report(hook, &report)),
     };
     let mut headers = headers_of(&report);
     headers.insert(CONTENT_TYPE, HeaderValue::from_static(kind));

@@ -16,6 +16,7 @@ use tokio::time::timeout_at;
 use super::answer::Problem;
 use super::probes::Metrics;
 use super::question::{Program, Question, Refusal};
+use super::unseen::failed_lists;
 use crate::collect::update::Update;
 use crate::inventory::observed::{Meta, Observed, live_leases};
 use crate::judge::{Snapshot, Updates};
@@ -38,17 +39,6 @@ pub(super) struct Inventory {
     pub(super) as_of: Instant,
 }
 
-impl Inventory {
-    fn new(cluster: Snapshot, as_of: Instant) -> Self {
-        static NUMBER: AtomicU64 = AtomicU64::new(0);
-        Self {
-            number: NUMBER.fetch_add(1, Ordering::Relaxed),
-            cluster: Arc::new(cluster),
-            as_of,
-        }
-    }
-}
-
 pub(super) struct Inventories {
     program: Arc<Program>,
     metrics: Arc<Metrics>,
@@ -65,6 +55,8 @@ struct Slot {
     is_custom: bool,
     state: Mutex<State>,
     changed: Notify,
+    /// The failed lists of the last inventory, so that the log has each once.
+    logged: Mutex<Vec<String>>,
 }
 
 struct State {
@@ -167,6 +159,7 @@ impl Inventories {
                     asked: Instant::now(),
                 }),
                 changed: Notify::new(),
+                logged: Mutex::default(),
             }),
         };
         slots.push_front(Arc::clone(&slot));
@@ -184,12 +177,27 @@ impl Slot {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    fn inventory(&self, cluster: Snapshot, as_of: Instant) -> Inventory {
+        static NUMBER: AtomicU64 = AtomicU64::new(0);
+        let failed = failed_lists(&cluster);
+        let mut logged = self.logged.lock().unwrap_or_else(PoisonError::into_inner);
+        for line in failed.iter().filter(|line| !logged.contains(line)) {
+            self.program.log(line);
+        }
+        *logged = failed;
+        Inventory {
+            number: NUMBER.fetch_add(1, Ordering::Relaxed),
+            cluster: Arc::new(cluster),
+            as_of,
+        }
+    }
+
     fn read(&self, question: &Question, permit: Option<OwnedSemaphorePermit>) {
         let begun = Instant::now();
         let outcome = question.read_cluster();
         drop(permit);
         let read = match outcome {
-            Ok(cluster) => Inventory::new(cluster, begun),
+            Ok(cluster) => self.inventory(cluster, begun),
             Err(refusal) => return self.finish_read(Err(refusal)),
         };
         let watched = self.state().watched.clone();
@@ -216,7 +224,7 @@ impl Slot {
         };
         let watch_number = {
             let mut state = self.state();
-            (state.watched, state.read) = (Some(Inventory::new(cluster, as_of)), None);
+            (state.watched, state.read) = (Some(self.inventory(cluster, as_of)), None);
             state.watch_number
         };
         self.finish_read(Ok(()));
@@ -228,7 +236,7 @@ impl Slot {
             }
             match (update, &mut state.watched) {
                 (Update::Changed(cluster, as_of), _) => {
-                    (state.watched, state.read) = (Some(Inventory::new(cluster, as_of)), None);
+                    (state.watched, state.read) = (Some(self.inventory(cluster, as_of)), None);
                 }
                 (Update::Unchanged(as_of), Some(watched)) => watched.as_of = as_of,
                 (Update::Unchanged(_), None) => {}

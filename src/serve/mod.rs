@@ -25,6 +25,7 @@ pub(crate) mod question;
 mod reload;
 mod request;
 mod server;
+pub(crate) mod unseen;
 
 pub(crate) use options::{ServeOptions, TlsFiles};
 pub(crate) use probes::{Probed, Probes, new_registry, text_of};

@@ -110,9 +110,13 @@ pub(crate) fn status(scenario: &Scenario<'_>) -> Value {
 
 /// A kubeconfig with the token of a service account.
 pub(crate) fn account(name: &str) -> Kubeconfig {
-    let user = json!({"token": PLANE.token("kubectl-skew", name)});
+    account_on(&PLANE, name)
+}
+
+pub(crate) fn account_on(plane: &ControlPlane, name: &str) -> Kubeconfig {
+    let user = json!({"token": plane.token("kubectl-skew", name)});
     let change = |config: &mut Value| config["users"][0]["user"] = user;
-    PLANE.admin().changed(name, change)
+    plane.admin().changed(name, change)
 }
 
 /// An agent that reads every second.

@@ -123,6 +123,9 @@ fn the_audit_log_shows_exactly_the_shipped_rights() {
         };
         let mut granted = granted(name);
         assert!(granted.remove("list clusteroperators "), "used only on OpenShift");
+        for right in ["list controlnodes ", "list leases kube-node-lease"] {
+            assert!(granted.remove(right), "used only on k0s");
+        }
         granted.insert("get /version ".to_owned());
         wait_until("every right is used", || used().is_superset(&granted));
         assert_eq!(used(), granted, "{name}");

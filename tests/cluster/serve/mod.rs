@@ -5,5 +5,6 @@ mod agent;
 mod examples;
 mod guide;
 mod installed;
+mod k0s;
 mod live;
 mod other_programs;

@@ -8,7 +8,7 @@ use crate::support::outcome::Program;
 use crate::support::report::Report;
 use crate::support::servers::repository;
 
-fn definition() -> Object {
+pub(crate) fn definition() -> Object {
     cluster_operator_definition()
         .with("/metadata/name", json!("controlnodes.autopilot.k0sproject.io"))
         .with("/spec/group", json!("autopilot.k0sproject.io"))
@@ -20,7 +20,7 @@ fn definition() -> Object {
 }
 
 /// A `ControlNode`, and its Lease with the time of its last renewal.
-fn controller(name: &str, version: &str, renewed: &str) -> [Object; 2] {
+pub(crate) fn controller(name: &str, version: &str, renewed: &str) -> [Object; 2] {
     let control_node = Object::new("autopilot.k0sproject.io/v1beta2", "ControlNode", None, name);
     let lease = Object::new(
         "coordination.k8s.io/v1",

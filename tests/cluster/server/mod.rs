@@ -5,7 +5,7 @@ mod encodings;
 mod faults;
 mod fleet;
 mod hostile;
-mod k0s;
+pub(crate) mod k0s;
 mod keeping;
 mod large_fleet;
 mod manual;
