@@ -54,7 +54,7 @@ fn dispatch(arguments: &[OsString]) -> Result<u8, Failure> {
         let foreign = foreign.map_or(&[][..], |(_, groups)| groups);
         let is_refused = |flag: &String| !is_common(flag) && borrowed(name, flag).is_none();
         if let Some(flag) = typed_of(inner, foreign).into_iter().find(is_refused) {
-            return Err(usage::usage(format!("kubectl skew {name} does not take {flag}")));
+            return Err(usage::not_taken(name, &flag));
         }
     }
     match &flags.command {

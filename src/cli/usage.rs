@@ -5,6 +5,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 
 use super::message::Failure;
 use crate::policy::platforms;
+use crate::policy::question::Target;
 use crate::render::explain::is_platform;
 use crate::typed_words::misspelt;
 
@@ -49,7 +50,7 @@ const OTHER_COMMANDS: &[(&[&str], &str)] = &[
         "kubectl skew without a command checks the cluster; --target next checks an upgrade",
     ),
     (
-        &["plan", "upgrade"],
+        &["plan", "runbook", "upgrade"],
         "--target next shows the plan, and with -o runbook its commands",
     ),
     (
@@ -102,6 +103,10 @@ pub(super) fn failure(error: &clap::Error, command: &clap::Command) -> Failure {
             value.escape_debug(),
             choices(error)
         )),
+        ErrorKind::ValueValidation if flag == "--v" && value.parse::<Target>().is_ok() => usage(format!(
+            "-v sets the log level; did you mean --target {}?",
+            value.escape_debug()
+        )),
         // The error of the value names it and says what was expected.
         ErrorKind::ValueValidation => match std::error::Error::source(error) {
             Some(source) => usage(flag).because(source.to_string()),
@@ -129,6 +134,15 @@ pub(super) fn failure(error: &clap::Error, command: &clap::Command) -> Failure {
 /// A mistake on the command line, with the line that says what to read.
 pub(super) fn usage(message: String) -> Failure {
     Failure::new(message).hint("see 'kubectl skew --help'")
+}
+
+/// A flag that belongs to another command.
+pub(super) fn not_taken(command: &str, flag: &str) -> Failure {
+    let instead = match (command, flag) {
+        ("wait", "--target") => ": write SELECTOR=MINOR, such as control-plane=1.36 or pool/gpu=1.36",
+        _ => "",
+    };
+    usage(format!("kubectl skew {command} does not take {flag}{instead}"))
 }
 
 /// `--version 1.37` must not print the plugin's version and exit with 0, which would pass a pipeline.
@@ -178,11 +192,12 @@ fn unknown_word(word: &str, command: &clap::Command) -> Failure {
             .get_arguments()
             .filter(|flag| !flag.is_hide_set())
             .flat_map(|flag| flag.get_long_and_visible_aliases().unwrap_or_default());
-        // Many other tools call it `--to`.
+        // Other tools call it `--to`, `--target-version` or `--kubernetes-version`.
+        let is_target = long.starts_with("target-") || long.ends_with("-version");
         let near = if long == "to" {
             Some("target")
         } else {
-            misspelt(long, flags)
+            misspelt(long, flags).or(is_target.then_some("target"))
         };
         return usage(match near {
             Some(near) => format!("unknown flag {shown}; did you mean --{near}?"),
@@ -195,7 +210,7 @@ fn unknown_word(word: &str, command: &clap::Command) -> Failure {
     if let Some((_, instead)) = OTHER_COMMANDS.iter().find(|(words, _)| words.contains(&word)) {
         return usage(format!("unknown command \"{shown}\": {instead}"));
     }
-    if word.parse::<crate::policy::question::Target>().is_ok() {
+    if word.parse::<Target>().is_ok() {
         return usage(format!(
             "unknown command \"{shown}\"; did you mean --target {shown}?"
         ));

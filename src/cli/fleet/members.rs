@@ -4,7 +4,7 @@ use clap::ArgMatches;
 
 use crate::cli::definition::typed_of;
 use crate::cli::flags::{CommandLine, group};
-use crate::cli::message::Failure;
+use crate::cli::message::{self, Failure};
 use crate::cli::request;
 use crate::cli::usage::usage;
 #[cfg(feature = "live")]
@@ -55,6 +55,14 @@ pub(in crate::cli) fn members(flags: &CommandLine, matches: &ArgMatches) -> Resu
 }
 
 fn dumps(inputs: &[Input], reading: &Reading) -> Vec<Member> {
+    if let [Input::Path(path)] = inputs
+        && path.is_dir()
+    {
+        message::warn(&format!(
+            "a directory is read as one cluster; if it holds several, use --each -f {}",
+            path.join("*").display()
+        ));
+    }
     let mut members: Vec<Member> = inputs
         .iter()
         .map(|input| Member {
