@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use super::row;
 use crate::render::{node_rows, sentences};
-use crate::report::Report;
 use crate::report::fleet::{JudgedCluster, JudgedFleet};
+use crate::report::{Report, TargetKind};
 
 /// At most so many blocking pools are named in a cell.
 const POOLS: usize = 2;
@@ -41,8 +41,8 @@ impl Column {
     /// The columns that these clusters need: the target only where targets differ, pools and risks only if there are any.
     pub(crate) fn of(fleet: &JudgedFleet) -> Vec<Self> {
         let judged = || fleet.rows.iter().filter(|row| row.unjudged.is_none());
-        let targets = judged().filter_map(|row| Some(&row.report.target.as_ref()?.text));
-        let targets_differ = targets.collect::<BTreeSet<_>>().len() > 1;
+        let targets_differ =
+            row::shared_target(fleet).is_none() && judged().any(|row| row.report.target.is_some());
         let any_blocks = judged().any(|row| !blocking(&row.report, None).is_empty());
         let is_needed = |column: &Self| match column {
             Self::Target => targets_differ,
@@ -110,7 +110,9 @@ impl Column {
             Self::Verdict => row::verdict(row),
             Self::UpgradeFirst if report.target.is_some() => {
                 let summary = report.summary();
-                let is_known = report.in_policy.is_some() && !report.path.is_empty();
+                // A patch has no path, and no node must go before it.
+                let is_patch = report.target.iter().any(|it| it.kind == TargetKind::Patch);
+                let is_known = report.in_policy.is_some() && (is_patch || !report.path.is_empty());
                 counted(summary.move_first + summary.move_first_proxy_only, is_known)
             }
             Self::OutToday => counted(report.out_today.nodes.len(), report.in_policy.is_some()),

@@ -2,6 +2,8 @@
 //! The renderers for one cluster write the report of each.
 
 pub(crate) mod columns;
+pub(crate) mod layout;
+pub(crate) mod names;
 pub(crate) mod row;
 mod table;
 mod write;

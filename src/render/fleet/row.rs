@@ -1,10 +1,8 @@
 //! The verdict of a cluster in words, and the summary of all clusters.
 
-use unicode_width::UnicodeWidthStr as _;
-
 use crate::render::sentences;
 use crate::report::fleet::{JudgedCluster, JudgedFleet};
-use crate::report::{Outcome, Report, Verdict};
+use crate::report::{GateCause, Outcome, Report, Verdict};
 
 /// The verdict in a word or two. Without a target it is about today.
 pub(super) fn verdict(row: &JudgedCluster) -> String {
@@ -35,47 +33,62 @@ pub(crate) fn weight(row: &JudgedCluster) -> Verdict {
     }
 }
 
+/// The target, if it is the same for all clusters that were judged. Where a patch is also a minor upgrade, the report
+/// has only its minor.
+pub(super) fn shared_target(fleet: &JudgedFleet) -> Option<&str> {
+    let judged = fleet.rows.iter().filter(|row| row.unjudged.is_none());
+    let mut targets = judged.filter_map(|row| {
+        let ahead = row.report.target.as_ref().map(|target| target.text.as_str());
+        ahead.or(row.report.reached())
+    });
+    let longest = targets.clone().max_by_key(|target| target.len())?;
+    targets
+        .all(|it| it == longest || longest.starts_with(&format!("{it}.")))
+        .then_some(longest)
+}
+
+/// The words under which the summary counts a cluster, after their place in it.
+fn counted_as(row: &JudgedCluster) -> (u8, &'static str) {
+    match (row.report.target.is_some(), weight(row)) {
+        _ if row.unjudged.is_some() => (8, "not judged"),
+        _ if row.is_done => (7, "done"),
+        (true, Verdict::Blocked) => (0, "blocked"),
+        (true, Verdict::Unknown) => (1, "unknown"),
+        (true, Verdict::Ready) => (2, "ready"),
+        (false, Verdict::Blocked) => (3, "out of policy today"),
+        _ if row.report.outcome == Outcome::Unfinished => (6, "not finished"),
+        (false, Verdict::Unknown) => (4, "unknown today"),
+        (false, Verdict::Ready) => (5, "in policy today"),
+    }
+}
+
+/// The same for the first reason why its gate fails, if the verdict does not show it.
+fn failing_as(row: &JudgedCluster) -> Option<(u8, &'static str)> {
+    let cause = sentences::causes_beside_verdict(&row.report).next();
+    Some(match cause.filter(|_| row.unjudged.is_none())? {
+        GateCause::Gap(_) => (0, "could not be checked in full"),
+        GateCause::Risk(_) => (1, "with a risk that fails the gate"),
+        GateCause::Finding(_) => (2, "with a finding that fails the gate"),
+    })
+}
+
+/// "2 blocked, 1 ready"
+fn counts(kinds: impl Iterator<Item = (u8, &'static str)>) -> String {
+    let mut kinds: Vec<_> = kinds.collect();
+    kinds.sort_unstable();
+    let counts = kinds.chunk_by(PartialEq::eq);
+    let counts = counts.map(|same| format!("{} {}", sentences::thousands(same.len()), same[0].1));
+    counts.collect::<Vec<_>>().join(", ")
+}
+
 /// The summary of all clusters.
 pub(crate) fn summary(fleet: &JudgedFleet) -> String {
-    let count = |is: &dyn Fn(&JudgedCluster) -> bool| fleet.rows.iter().filter(|row| is(row)).count();
-    let judged_today = |row: &JudgedCluster, in_policy| {
-        row.unjudged.is_none()
-            && !row.is_done
-            && row.report.target.is_none()
-            && row.report.in_policy == in_policy
-    };
-    let with_target = |row: &JudgedCluster, verdict| {
-        row.unjudged.is_none() && row.report.target.is_some() && row.report.verdict == verdict
-    };
-    let counts = [
-        (count(&|row| with_target(row, Verdict::Blocked)), "blocked"),
-        (count(&|row| with_target(row, Verdict::Unknown)), "unknown"),
-        (count(&|row| with_target(row, Verdict::Ready)), "ready"),
-        (
-            count(&|row| judged_today(row, Some(false))),
-            "out of policy today",
-        ),
-        (count(&|row| judged_today(row, None)), "unknown today"),
-        (count(&|row| judged_today(row, Some(true))), "in policy today"),
-        (count(&|row| row.is_done), "done"),
-        (count(&|row| row.unjudged.is_some()), "not judged"),
-    ];
-    let counts = counts.iter().filter(|(count, _)| *count > 0);
-    let counts: Vec<String> = counts
-        .map(|(count, what)| format!("{} {what}", sentences::thousands(*count)))
-        .collect();
-    let failing = match count(&|row| !gate_lines(row).is_empty()) {
-        0 => String::new(),
-        failing => format!(
-            " · the gate fails for {} of them for another reason",
-            sentences::thousands(failing)
-        ),
-    };
-    format!(
-        "{}: {}{failing}",
-        sentences::count(fleet.rows.len(), "cluster"),
-        counts.join(", ")
-    )
+    let clusters = sentences::count(fleet.rows.len(), "cluster");
+    let target = shared_target(fleet).map_or_else(String::new, |target| format!(" for {target}"));
+    let verdicts = counts(fleet.rows.iter().map(counted_as));
+    let failing = counts(fleet.rows.iter().filter_map(failing_as));
+    let separator = if failing.is_empty() { "" } else { " · " };
+    format!("{clusters}{target}: {verdicts}{separator}{failing}")
 }
 
 /// The name and the verdict line of a cluster, with its accepted findings; if it could not be judged, the reason.
@@ -107,30 +120,4 @@ pub(super) fn lines(row: &JudgedCluster) -> impl Iterator<Item = String> {
 pub(super) fn named(row: &JudgedCluster, lines: impl IntoIterator<Item = String>) -> Vec<String> {
     let name = row.names.join(", ");
     lines.into_iter().map(|line| format!("{name}: {line}")).collect()
-}
-
-/// Shortens a name in the middle, because contexts of one cloud begin alike.
-pub(crate) fn shortened(cell: &str, width: usize, dots: &str) -> String {
-    if cell.width() <= width {
-        return cell.to_owned();
-    }
-    let room = width.saturating_sub(dots.width());
-    let head = taken(cell.chars(), room / 3);
-    let tail: String = taken(cell.chars().rev(), room - head.width())
-        .chars()
-        .rev()
-        .collect();
-    format!("{head}{dots}{tail}")
-}
-
-fn taken(chars: impl Iterator<Item = char>, columns: usize) -> String {
-    let mut text = String::new();
-    for c in chars {
-        text.push(c);
-        if text.width() > columns {
-            text.pop();
-            break;
-        }
-    }
-    text
 }

@@ -5,14 +5,12 @@ use std::io::{self, Write};
 use unicode_width::UnicodeWidthStr as _;
 
 use super::columns::Column;
+use super::layout::{GAP, Layout};
+use super::names::shortened;
 use super::row;
 use crate::render::terminal_style::{Paint, TerminalStyle};
 use crate::render::{Format, Style, sentences};
 use crate::report::fleet::{JudgedCluster, JudgedFleet};
-
-const GAP: &str = "  ";
-/// On a narrow terminal, names are never shortened below this.
-const SHORTEST_NAME: usize = 16;
 
 pub(super) fn write(
     fleet: &JudgedFleet,
@@ -27,21 +25,26 @@ pub(super) fn write(
         }
         return Ok(());
     }
-    let summary = theme.plain(&row::summary(fleet));
+    let summary = theme.wrapped(&theme.plain(&row::summary(fleet)), 0, 2);
     writeln!(out, "{}\n", theme.paint(&summary, Paint::Strong))?;
     let fitting = if format == Format::Wide {
         theme.unbounded()
     } else {
         theme
     };
-    let columns = fitted(fleet, theme, fitting.width);
+    let cell = |at: usize, column: Column| theme.plain(&column.cell(&fleet.rows[at]));
+    let Layout { columns, names } =
+        Layout::of(fleet, fitting.width.unwrap_or(usize::MAX), theme.dots(), cell);
     if !style.no_headers {
         let heads = line(&columns, theme, None, |column| column.head().to_owned());
         writeln!(out, "{}", theme.paint(&heads, Paint::Strong))?;
     }
-    for row in &fleet.rows {
+    for (at, row) in fleet.rows.iter().enumerate() {
         let paint = Paint::of_verdict(row::weight(row));
-        let cell = |column: Column| theme.plain(&column.cell(row));
+        let cell = |column| match column {
+            Column::Cluster => names[at].clone(),
+            _ => cell(at, column),
+        };
         writeln!(out, "{}", line(&columns, theme, Some(paint), cell))?;
     }
     let is_accepted = |row: &JudgedCluster| !sentences::acceptances(&row.report).is_empty();
@@ -88,32 +91,6 @@ fn lines(
     Ok(())
 }
 
-/// The columns with their widths. On a narrow terminal the names are shortened, then columns are left out.
-fn fitted(fleet: &JudgedFleet, theme: TerminalStyle, terminal: Option<usize>) -> Vec<(Column, usize)> {
-    let width = |column: Column| {
-        let cells = fleet
-            .rows
-            .iter()
-            .map(|row| theme.plain(&column.cell(row)).width());
-        (column, cells.fold(column.head().width(), usize::max))
-    };
-    let mut columns: Vec<_> = Column::of(fleet).into_iter().map(width).collect();
-    let Some(terminal) = terminal else { return columns };
-    let name = columns[0].1;
-    loop {
-        let others: usize = columns[1..].iter().map(|(_, width)| width + GAP.len()).sum();
-        let room = terminal.saturating_sub(others);
-        let least = (0..columns.len()).filter(|at| columns[*at].0.rank() < 100);
-        match least.min_by_key(|at| columns[*at].0.rank()) {
-            Some(at) if room < name.min(SHORTEST_NAME) => columns.remove(at),
-            _ => {
-                columns[0].1 = name.min(room.max(SHORTEST_NAME));
-                return columns;
-            }
-        };
-    }
-}
-
 fn line(
     columns: &[(Column, usize)],
     theme: TerminalStyle,
@@ -121,7 +98,7 @@ fn line(
     text: impl Fn(Column) -> String,
 ) -> String {
     let cell = |&(column, width): &(Column, usize)| {
-        let text = row::shortened(&text(column), width, theme.dots());
+        let text = shortened(&text(column), width, theme.dots());
         let blanks = " ".repeat(width - text.width());
         match verdict {
             Some(paint) if column == Column::Verdict => theme.paint(&text, paint) + &blanks,
@@ -130,5 +107,5 @@ fn line(
         }
     };
     let cells: Vec<String> = columns.iter().map(cell).collect();
-    cells.join(GAP).trim_end().to_owned()
+    cells.join(&" ".repeat(GAP)).trim_end().to_owned()
 }

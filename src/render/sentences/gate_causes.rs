@@ -26,14 +26,18 @@ pub(in crate::render) fn gate_causes(report: &Judgement) -> Vec<String> {
 
 /// The same without the causes that the first words of the verdict stand for: BLOCKED, UNKNOWN or OUT OF POLICY.
 pub(in crate::render) fn gate_causes_beside_verdict(report: &Judgement) -> Vec<String> {
-    lines(report.gate_causes().filter(|cause| match cause {
+    lines(causes_beside_verdict(report))
+}
+
+pub(in crate::render) fn causes_beside_verdict(report: &Judgement) -> impl Iterator<Item = GateCause<'_>> {
+    report.gate_causes().filter(|cause| match cause {
         GateCause::Finding(finding) if report.target.is_some() => finding.severity != Severity::Blocker,
         GateCause::Finding(_) => report.in_policy != Some(false),
         GateCause::Gap(_) => {
             report.verdict != Verdict::Unknown || report.target.is_none() && report.in_policy.is_some()
         }
         GateCause::Risk(_) => true,
-    }))
+    })
 }
 
 fn lines<'a>(mut causes: impl Iterator<Item = GateCause<'a>>) -> Vec<String> {

@@ -48,7 +48,7 @@ pub(crate) use cluster::cluster_parts;
 #[cfg(feature = "tui")]
 pub(crate) use finding::reasons;
 pub(super) use gap::{command_for_dump, is_said_elsewhere};
-pub(super) use gate_causes::{gate_causes, gate_causes_beside_verdict};
+pub(super) use gate_causes::{causes_beside_verdict, gate_causes, gate_causes_beside_verdict};
 pub(super) use headline::{headline_gap, is_in_headline};
 pub(super) use last_lines::{dump_advice, is_always_shown, next};
 pub(super) use limit::stricter_limit;

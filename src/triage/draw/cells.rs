@@ -2,7 +2,7 @@
 
 use super::columns::{Fit, Text};
 use super::{View, bars};
-use crate::render::fleet::row::shortened;
+use crate::render::fleet::names::shortened;
 use crate::render::node_rows;
 use crate::render::patch::Patch;
 use crate::render::sentences;

@@ -3,12 +3,13 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
-use unicode_width::UnicodeWidthStr as _;
 
-use super::columns::{Fit, fitted, line, window};
+use super::columns::{line, window};
 use super::page::{Page, Writer};
 use super::theme::Theme;
 use crate::render::fleet::columns::Column;
+use crate::render::fleet::layout::{GAP, Layout};
+use crate::render::fleet::names::shortened;
 use crate::render::fleet::row;
 use crate::render::terminal_style::Paint;
 use crate::report::Mode;
@@ -87,34 +88,12 @@ pub(in crate::triage) fn draw_clusters(view: &ClustersView<'_>, theme: &Theme, b
 }
 
 fn table(view: &ClustersView<'_>, theme: &Theme, area: Rect, buffer: &mut Buffer) {
-    let needed = Column::of(view.fleet);
-    let fit = |column: &Column| {
-        let cells = view.cells.iter().map(|cells| cells[*column as usize].width());
-        let width = cells.fold(column.head().width(), usize::max);
-        Fit {
-            width,
-            least: if *column == Column::Cluster {
-                width.min(24)
-            } else {
-                width.min(32)
-            },
-            keep: column.rank(),
-        }
-    };
-    let widths = fitted(
-        &needed.iter().map(fit).collect::<Vec<_>>(),
-        usize::from(area.width) - 2,
-        2,
-    );
-    let columns = || {
-        needed
-            .iter()
-            .copied()
-            .zip(widths.iter().copied())
-            .filter(|(_, width)| *width > 0)
-    };
+    let dots = theme.or("…", "...");
+    let cell = |index: usize, column: Column| theme.plain(&view.cells[index][column as usize]);
+    let layout = Layout::of(view.fleet, usize::from(area.width) - 2, dots, cell);
+    let columns = || layout.columns.iter().copied();
     let heads = columns().map(|(column, width)| ((column.head().to_owned(), Some(Paint::Faint)), width));
-    line(theme, (2, area.y), buffer, Style::new(), (2, heads));
+    line(theme, (2, area.y), buffer, Style::new(), (GAP, heads));
     let visible = window(view.shown.len(), view.cursor, usize::from(area.height) - 1);
     for (y, position) in (area.y + 1..).zip(visible) {
         let index = view.shown[position];
@@ -126,13 +105,12 @@ fn table(view: &ClustersView<'_>, theme: &Theme, area: Rect, buffer: &mut Buffer
         }
         let paint = Paint::of_verdict(row::weight(&view.fleet.rows[index]));
         let cells = columns().map(|(column, width)| {
-            let cell = row::shortened(
-                &theme.plain(&view.cells[index][column as usize]),
-                width,
-                theme.or("…", "..."),
-            );
+            let cell = match column {
+                Column::Cluster => layout.names[index].clone(),
+                _ => shortened(&cell(index, column), width, dots),
+            };
             ((cell, (column == Column::Verdict).then_some(paint)), width)
         });
-        line(theme, (2, y), buffer, style, (2, cells));
+        line(theme, (2, y), buffer, style, (GAP, cells));
     }
 }

@@ -94,14 +94,14 @@ fn changes_a_compaction_and_a_restart_show_and_the_cursor_stays() {
 fn the_open_cluster_of_a_fleet_is_followed_and_its_row_is_updated() {
     let scenario = SINGLE.scenario(cluster());
     let shell = open(&scenario.admin(), "--all-contexts");
-    shell.until("1 cluster: 1 blocked");
+    shell.until("1 cluster for 1.38: 1 blocked");
     scenario.api().upgrade("gpu-1", "v1.37.0");
     shell.keys(&["Enter"]);
     shell.until("live  1 upgraded");
     scenario.api().upgrade("gpu-2", "v1.37.0");
     shell.until("READY for 1.38");
     shell.keys(&["Escape"]);
-    shell.until("1 cluster: 1 ready");
+    shell.until("1 cluster for 1.38: 1 ready");
 }
 
 #[test]
@@ -125,5 +125,5 @@ fn plugins_that_prompt_get_the_terminal_one_after_another() {
         shell.until(&format!("password {number}:"));
         shell.line("secret");
     }
-    shell.until("6 clusters: 1 blocked, 5 not judged");
+    shell.until("6 clusters for 1.38: 1 blocked, 5 not judged");
 }

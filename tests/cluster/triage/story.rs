@@ -123,7 +123,7 @@ fn clusters_then_pools_and_back_in_a_terminal() {
         .unwrap();
     }
     shell.line("$SKEW -i --each -f a.yaml -f b.yaml -f missing.yaml --target 1.37");
-    shell.until("3 clusters: 2 blocked, 1 not judged");
+    shell.until("3 clusters for 1.37: 2 blocked, 1 not judged");
     for _ in 0..2 {
         shell.keys(&["Home", "Down", "Enter"]);
         assert!(shell.until("9 pools").contains("b.yaml"));

@@ -35,7 +35,7 @@ fn each_dump_is_a_row_in_the_order_of_names_and_one_that_cannot_be_read_is_a_row
     }
     assert!(
         ran.stdout
-            .starts_with("3 clusters: 1 blocked, 1 ready, 1 not judged\n"),
+            .starts_with("3 clusters for 1.37: 1 blocked, 1 ready, 1 not judged\n"),
         "{}",
         ran.stdout
     );
@@ -167,4 +167,39 @@ fn the_words_of_a_shell_pattern_are_clusters_with_their_own_targets_and_blocking
     assert_eq!([&own[2][1], &own[2][3], &own[2][7]], ["1.37", "ready", "-"]);
     assert!(!rows("1.37")[0].contains(&"TARGET".to_owned()));
     skew(["-f", &old, &new]).fails("For several clusters: --each -f A B");
+}
+
+#[test]
+fn a_single_directory_gets_a_hint() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = cluster(folder.path(), "web", "v1.36.1", "v1.36.0");
+    let path = folder.path().to_str().unwrap();
+    let hint = format!("use --each -f {}", folder.path().join("*").display());
+    assert!(skew(["--each", "-f", path]).stderr.contains(&hint));
+    assert_eq!(skew(["--each", "-f", &file]).stderr, "");
+    assert_eq!(skew(["--each", "-f", path, &file]).stderr, "");
+}
+
+#[test]
+fn the_summary_has_a_shared_target_and_the_words_of_the_rows() {
+    let folder = tempfile::tempdir().unwrap();
+    let old = cluster(folder.path(), "web", "v1.35.1", "v1.35.0");
+    let new = cluster(folder.path(), "web", "v1.36.1", "v1.35.0");
+    for (flags, summary) in [
+        ("--fail-on warning", "2 clusters: 2 in policy today"),
+        ("-t next", "2 clusters: 2 ready"),
+        ("-t 1.36.5", "2 clusters for 1.36.5: 2 ready"),
+        (
+            "-t 1.36 --finish-nodes",
+            "2 clusters for 1.36: 1 ready, 1 not finished",
+        ),
+        (
+            "-t 1.37 --rollout other --fail-on warning",
+            "2 clusters for 1.37: 2 ready · 2 with a finding that fails the gate",
+        ),
+    ] {
+        let page = skew(["--each", "-f", &old, &new].into_iter().chain(flags.split(' '))).stdout;
+        assert_eq!(page.lines().next(), Some(summary), "{page}");
+        assert!(!page.contains(" ? "), "{page}");
+    }
 }

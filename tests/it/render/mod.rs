@@ -3,6 +3,7 @@
 mod answers;
 mod csv;
 mod every;
+mod fleet;
 mod glance;
 mod html;
 mod json;

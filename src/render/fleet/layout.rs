@@ -1,0 +1,67 @@
+//! Fits the list of clusters to a terminal, for the table and the full screen.
+
+use unicode_width::UnicodeWidthStr as _;
+
+use super::columns::Column;
+use super::names;
+use crate::report::fleet::JudgedFleet;
+
+pub(crate) const GAP: usize = 2;
+/// Names are never shortened below this.
+const SHORTEST_NAME: usize = 16;
+/// A cell is shortened to this before a column with content is left out.
+const LONG_CELL: usize = 32;
+
+pub(crate) struct Layout {
+    /// The columns with their widths, beginning with that of the names.
+    pub(crate) columns: Vec<(Column, usize)>,
+    /// The name of each cluster, as it is shown.
+    pub(crate) names: Vec<String>,
+}
+
+impl Layout {
+    /// On a narrow terminal, empty columns are left out first, then what the names share, and then other columns.
+    /// `cell` gives the escaped text of a row.
+    pub(crate) fn of(
+        fleet: &JudgedFleet,
+        terminal: usize,
+        dots: &str,
+        cell: impl Fn(usize, Column) -> String,
+    ) -> Self {
+        let rows = || 0..fleet.rows.len();
+        let cells = |column| rows().map(|row| cell(row, column)).collect::<Vec<_>>();
+        let is_empty = |column| {
+            let mut judged = rows().filter(|row| fleet.rows[*row].unjudged.is_none());
+            judged.all(|row| matches!(cell(row, column).as_str(), "0" | "-"))
+        };
+        let others = Column::of(fleet).into_iter().skip(1);
+        let mut columns: Vec<_> = others.map(|it| (it, width(it, &cells(it)))).collect();
+        let room =
+            |columns: &[(Column, usize)]| terminal.saturating_sub(columns.iter().map(|it| it.1 + GAP).sum());
+        let whole = cells(Column::Cluster);
+        if room(&columns) < width(Column::Cluster, &whole) {
+            columns.retain(|(column, _)| column.rank() == 100 || !is_empty(*column));
+        }
+        let brief = names::without_shared_parts(&whole, SHORTEST_NAME, dots);
+        let needed = width(Column::Cluster, &brief).min(LONG_CELL);
+        while room(&columns) < needed {
+            let ranks = columns.iter().map(|(column, _)| column.rank());
+            let least = ranks.filter(|rank| *rank < 100).min();
+            match (columns.iter_mut().find(|it| it.1 > LONG_CELL), least) {
+                (Some(long), _) => long.1 = LONG_CELL,
+                (None, Some(least)) => columns.retain(|(column, _)| column.rank() != least),
+                (None, None) => break,
+            }
+        }
+        let names = names::within(&whole, room(&columns).max(SHORTEST_NAME), dots);
+        columns.insert(0, (Column::Cluster, width(Column::Cluster, &names)));
+        Self { columns, names }
+    }
+}
+
+fn width(column: Column, cells: &[String]) -> usize {
+    cells
+        .iter()
+        .map(|cell| cell.width())
+        .fold(column.head().width(), usize::max)
+}
