@@ -1,8 +1,6 @@
 //! The details of a row: a pair of versions, a node, a plan step, an instance or a gap. Those of a pool are in
 //! [`super::pool`].
 
-use ratatui::text::Line;
-
 use super::columns::Text;
 use super::findings::{commands, findings, own_findings, risks, step_heading, step_lines, work};
 use super::page::Writer;
@@ -17,7 +15,7 @@ use crate::triage::tables::NAMES;
 use crate::triage::work::Work;
 
 /// The details of the row under the cursor.
-pub(super) fn lines(view: &View<'_>, width: usize) -> Vec<Line<'static>> {
+pub(super) fn page(view: &View<'_>, width: usize) -> Writer {
     let mut page = Writer::new(view.theme, width);
     let row = view.state.list().cursor;
     if row < view.rows.len() {
@@ -39,7 +37,7 @@ pub(super) fn lines(view: &View<'_>, width: usize) -> Vec<Line<'static>> {
             Rows::Gaps(_) => gap(view, row, &mut page),
         }
     }
-    page.lines
+    page
 }
 
 /// A row of a list without columns.

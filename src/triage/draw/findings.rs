@@ -114,7 +114,11 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
             _ => format!("run {number} of {all}"),
         };
         page.field(&label, &hints.join("; "), Some(Paint::Faint));
-        page.command(block);
+        if is_copied && number == 1 {
+            page.main_command(block, work::only_waits(block));
+        } else {
+            page.command(block);
+        }
     }
 }
 

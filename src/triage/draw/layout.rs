@@ -29,6 +29,8 @@ const TWO_WIDE_PANES: u16 = 160;
 const HEAD: u16 = 3;
 /// The list must have at least this height for something else below it.
 const TWO_PARTS: u16 = 12;
+/// The lines that blocking pools leave for the reason and the command of one of them.
+const POOL_DETAILS: u16 = 10;
 
 struct Places {
     list: Rect,
@@ -90,7 +92,12 @@ fn height_above_details(view: &View<'_>, body: u16) -> Option<u16> {
     // A filter does not move the details, so all rows count.
     let (rows, share) = match &view.state.list().screen {
         Screen::Plan => return None,
-        Screen::Pools => (view.tables.pools.len(), body * 2 / 5),
+        Screen::Pools => {
+            let blocking = view.tables.pools.iter().filter(|pool| pool.why.is_skew()).count();
+            let needed = u16::try_from(blocking + 1).unwrap_or(u16::MAX);
+            let share = needed.min(body.saturating_sub(POOL_DETAILS));
+            (view.tables.pools.len(), share.max(body * 2 / 5))
+        }
         // A long list of nodes needs a small screen for itself.
         Screen::Nodes(None) if body < 2 * TWO_PARTS => return None,
         Screen::Nodes(None) => (view.tables.report.nodes.len(), body * 3 / 5),
@@ -132,7 +139,7 @@ pub(in crate::triage) fn last_scroll(view: &View<'_>) -> usize {
     let Some(area) = screen(view).detail else {
         return 0;
     };
-    let lines = detail::lines(view, usize::from(area.width)).len();
+    let lines = detail::page(view, usize::from(area.width)).lines.len();
     lines.saturating_sub(usize::from(area.height))
 }
 
@@ -168,9 +175,13 @@ pub(in crate::triage) fn draw(view: &View<'_>, buffer: &mut Buffer) {
                 buffer.set_stringn(area.x - 2, y, line, 1, view.theme.faint());
             }
         }
-        let lines = detail::lines(view, usize::from(area.width));
+        let page = detail::page(view, usize::from(area.width));
         let is_open = view.state.level().screen == Screen::Detail;
-        let hint = if is_open { "" } else { ": i shows all" };
+        let (lines, hint) = if is_open {
+            (page.lines, "")
+        } else {
+            (page.preview(usize::from(area.height)), ": i shows all")
+        };
         Page::new(lines, view.state.level().scroll)
             .hinting(hint)
             .draw(area, buffer, &view.theme);

@@ -1,5 +1,7 @@
 //! Text with fields, headings and commands, wrapped at a width, of which a part is visible.
 
+use std::ops::Range;
+
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
@@ -9,12 +11,18 @@ use super::Theme;
 use crate::render::terminal_style::Paint;
 
 const LABEL: usize = 10;
+/// So many lines of a command show what it does, and to which pool.
+const COMMAND_START: usize = 2;
 
 /// Collects the lines.
 pub(super) struct Writer {
     theme: Theme,
     width: usize,
     pub(super) lines: Vec<Line<'static>>,
+    /// The lines that continue a wrapped text.
+    continued: Vec<usize>,
+    /// The lines that check the variables of the main command, which follows them.
+    guard: Option<Range<usize>>,
 }
 
 impl Writer {
@@ -23,6 +31,8 @@ impl Writer {
             theme,
             width: width.max(20),
             lines: Vec::new(),
+            continued: Vec::new(),
+            guard: None,
         }
     }
 
@@ -42,6 +52,43 @@ impl Writer {
         if !text.is_empty() {
             self.wrapped(&format!("{label:LABEL$} "), text, paint);
         }
+    }
+
+    /// The command that [`Self::preview`] keeps in view. If it `only_waits`, the text above it is the work and is never cut.
+    pub(super) fn main_command(&mut self, run: &str, only_waits: bool) {
+        if only_waits {
+            self.continued.clear();
+        }
+        let guard = run
+            .split_inclusive("&&\n")
+            .next()
+            .filter(|first| first.starts_with(": "));
+        let (guard, rest) = run.split_at(guard.map_or(0, str::len));
+        let start = self.lines.len();
+        self.command(guard);
+        self.guard = Some(start..self.lines.len());
+        self.command(rest);
+    }
+
+    /// The lines for a pane that does not scroll. If the main command would begin too far down, its guard is left out,
+    /// and then the texts above it are cut, the last one first.
+    pub(super) fn preview(mut self, height: usize) -> Vec<Line<'static>> {
+        // The last line of the pane counts the rest.
+        let latest = height.saturating_sub(COMMAND_START + 1);
+        let Some(guard) = self.guard.filter(|guard| guard.end > latest) else {
+            return self.lines;
+        };
+        let start = guard.start;
+        self.lines.drain(guard);
+        let above = self.continued.into_iter().rev().filter(|at| *at < start);
+        for at in above.take(start.saturating_sub(latest)) {
+            let rest = self.lines.remove(at);
+            if let ([label, text], [_, rest]) = (&mut self.lines[at - 1].spans[..], &rest.spans[..]) {
+                let room = self.width.saturating_sub(label.width());
+                text.content = self.theme.clip(&format!("{text} {rest}"), room).into();
+            }
+        }
+        self.lines
     }
 
     /// A command as it is typed, on one or several lines.
@@ -78,6 +125,7 @@ impl Writer {
             let before = if place == 0 {
                 label.clone()
             } else {
+                self.continued.push(self.lines.len());
                 " ".repeat(indent)
             };
             self.lines.push(Line::from(vec![

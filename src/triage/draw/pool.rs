@@ -41,11 +41,7 @@ pub(super) fn write(view: &View<'_>, pool: &Pool, width: usize, page: &mut Write
     }
     match work::for_what_if((view.real, view.base), pool, view.state) {
         Some(Ok(own)) => {
-            page.field(
-                "what if",
-                "in the plan for the real cluster, that is:",
-                Some(Paint::Newer),
-            );
+            page.field("what if", "to make it true:", Some(Paint::Newer));
             work(view, &own, true, page);
         }
         Some(Err(why)) => page.field("what if", &why, Some(Paint::Newer)),

@@ -33,6 +33,23 @@ fn the_first_screen_names_the_straggler_and_has_its_command_before_the_notes() {
 }
 
 #[test]
+fn a_small_screen_has_every_blocking_pool_and_the_command_in_place_of_its_guard() {
+    let mut app = open(eks(), Some("1.37"), SMALL);
+    let (small, large) = (seen(&mut app, SMALL), seen(&mut app, (120, 40)));
+    // Here every reason takes two lines.
+    let narrow = seen(&mut app, (70, 24));
+    line(&narrow, "--nodegroup-name batch");
+    assert!(line(&narrow, "step 1 ").ends_with('…'), "{narrow}");
+    assert!(!small.contains('…'), "{small}");
+    let blocking = |screen: &str| screen.lines().filter(|row| row.contains("  ✗  ")).count();
+    assert_eq!(blocking(&small), blocking(&large), "{small}");
+    let guard = "${CLUSTER:?}";
+    assert!(!small.contains(guard) && large.contains(guard), "{large}");
+    press(&mut app, &["i"]);
+    line(&seen(&mut app, SMALL), guard);
+}
+
+#[test]
 fn no_number_is_cut_at_any_width() {
     let mut app = open(eks(), Some("1.37"), SMALL);
     for columns in 60..200 {
