@@ -9,8 +9,10 @@ use crate::report::fleet::JudgedFleet;
 pub(crate) const GAP: usize = 2;
 /// Names are never shortened below this.
 const SHORTEST_NAME: usize = 16;
-/// A cell is shortened to this before a column with content is left out.
+/// A cell is shortened to this before an important column is left out.
 const LONG_CELL: usize = 32;
+/// Columns below this rank are left out before a name is cut.
+const MINOR: u8 = 50;
 
 pub(crate) struct Layout {
     /// The columns with their widths, beginning with that of the names.
@@ -43,10 +45,11 @@ impl Layout {
             columns.retain(|(column, _)| column.rank() == 100 || !is_empty(*column));
         }
         let brief = names::without_shared_parts(&whole, SHORTEST_NAME, dots);
-        let needed = width(Column::Cluster, &brief).min(LONG_CELL);
+        let needed = width(Column::Cluster, &brief);
         while room(&columns) < needed {
+            let kept_from = if room(&columns) < LONG_CELL { 100 } else { MINOR };
             let ranks = columns.iter().map(|(column, _)| column.rank());
-            let least = ranks.filter(|rank| *rank < 100).min();
+            let least = ranks.filter(|rank| *rank < kept_from).min();
             match (columns.iter_mut().find(|it| it.1 > LONG_CELL), least) {
                 (Some(long), _) => long.1 = LONG_CELL,
                 (None, Some(least)) => columns.retain(|(column, _)| column.rank() != least),
