@@ -14,6 +14,7 @@ use crate::plan::rest::Rest;
 use crate::plan::steps::{Planned, Step};
 use crate::plan::{self, PlanFlags, walk};
 use crate::policy::goal::Goal;
+use crate::policy::rules::rollout::RolloutScope;
 use crate::policy::{self, platforms};
 use crate::report::{self, AsRead, Judgement, ReportParts, Source};
 
@@ -47,8 +48,8 @@ impl Seen {
 
         let policy = platforms::choose(&options.policy, inventory);
         let (question, reached) = options.question_for(inventory)?;
-        let assessment = policy::evaluate(inventory, &policy, &question);
-
+        let scope = RolloutScope::of(&options.question, inventory, &self.extras.controllers);
+        let assessment = policy::evaluate_by(policy::rules::ALL, inventory, &policy, &question, scope);
         let plan_flags = PlanFlags {
             rollout: question.rollout.clone(),
             details: Arc::clone(&self.details),
@@ -60,7 +61,7 @@ impl Seen {
             .and_then(|rest| plan::if_needed(rest, inventory, &policy, &assessment, plan_flags));
         let (plan, plan_facts) = planned.unzip();
         let obstacle = plan.as_ref().and_then(Planned::obstacle);
-        let path = plan::path::path(inventory, &policy, &question, &assessment, obstacle);
+        let path = plan::path::path_in(inventory, &policy, &question, &assessment, obstacle, scope);
 
         let report = report::assemble(ReportParts {
             inventory,

@@ -8,6 +8,9 @@ use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
 use crate::policy::rollback::offers::Offered;
 
+/// The systems that only OpenShift and OKD run. Other clusters use that of Fedora too.
+pub(crate) const IMAGES: [&str; 2] = ["Red Hat Enterprise Linux CoreOS", "CentOS Stream CoreOS"];
+
 pub(crate) static SPEC: Spec = Spec {
     name: "openshift",
     title: "OpenShift",
@@ -15,6 +18,8 @@ pub(crate) static SPEC: Spec = Spec {
     signs: &[
         Sign::CommitHash,
         Sign::Labels(&[crate::inventory::labels::OPENSHIFT]),
+        Sign::OsImage(IMAGES[0]),
+        Sign::OsImage(IMAGES[1]),
     ],
     control_plane: &UPGRADE,
     managers: &[&MACHINE_CONFIG_POOLS],

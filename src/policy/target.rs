@@ -150,7 +150,7 @@ fn is_met(target: &Target, inventory: &Inventory) -> bool {
 }
 
 /// Whether the target [is met](is_met), and is the minor of every apiserver.
-fn is_reached(target: &Target, inventory: &Inventory) -> bool {
+pub(super) fn is_reached(target: &Target, inventory: &Inventory) -> bool {
     Apiservers::of(inventory) == target.minor().map(Apiservers::all_at) && is_met(target, inventory)
 }
 

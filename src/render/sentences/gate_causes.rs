@@ -33,18 +33,19 @@ pub(in crate::render) fn gate_causes(report: &Judgement) -> Vec<String> {
 
 /// The same without the causes that the first words of the verdict stand for: BLOCKED, UNKNOWN, OUT OF POLICY or NOT DONE.
 pub(in crate::render) fn gate_causes_beside_verdict(report: &Judgement) -> Vec<String> {
-    lines(
-        report,
-        report.gate_causes().filter(|cause| match cause {
-            GateCause::Finding(finding) if report.target.is_some() => finding.severity != Severity::Blocker,
-            GateCause::Finding(_) => report.in_policy != Some(false),
-            GateCause::Gap(_) => {
-                report.verdict != Verdict::Unknown || report.target.is_none() && report.in_policy.is_some()
-            }
-            GateCause::Risk(_) => true,
-            GateCause::Left(_) | GateCause::UnknownPatch(_) => false,
-        }),
-    )
+    lines(report, causes_beside_verdict(report))
+}
+
+pub(in crate::render) fn causes_beside_verdict(report: &Judgement) -> impl Iterator<Item = GateCause<'_>> {
+    report.gate_causes().filter(|cause| match cause {
+        GateCause::Finding(finding) if report.target.is_some() => finding.severity != Severity::Blocker,
+        GateCause::Finding(_) => report.in_policy != Some(false),
+        GateCause::Gap(_) => {
+            report.verdict != Verdict::Unknown || report.target.is_none() && report.in_policy.is_some()
+        }
+        GateCause::Risk(_) => true,
+        GateCause::Left(_) | GateCause::UnknownPatch(_) => false,
+    })
 }
 
 fn lines<'a>(report: &Judgement, mut causes: impl Iterator<Item = GateCause<'a>>) -> Vec<String> {

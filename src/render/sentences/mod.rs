@@ -53,7 +53,7 @@ pub(crate) use cluster::cluster_parts;
 pub(crate) use finding::reasons;
 pub(crate) use first_line::{below_headline, summary_lines, verdict_line};
 pub(super) use gap::{command_for_dump, is_said_elsewhere};
-pub(super) use gate_causes::{gate_causes, gate_causes_beside_verdict};
+pub(super) use gate_causes::{causes_beside_verdict, gate_causes, gate_causes_beside_verdict};
 pub(super) use headline::{headline_gap, is_in_headline};
 pub(super) use last_lines::{dump_advice, is_always_shown, next};
 pub(super) use limit::stricter_limit;
