@@ -25,8 +25,9 @@ jobs:
         with:
           path: ~/.cache/kubectl-skew
           key: control-plane-${{ runner.arch }}-${{ hashFiles('tests/control-plane/**') }}
+      - run: .github/install-rust --component clippy,rustfmt
       # A second apiserver on one host needs a host name of its own, which only root may give.
-      - run: sudo --preserve-env=PATH,HOME,CARGO_HOME,RUSTUP_HOME .ci/run
+      - run: sudo --preserve-env=PATH,HOME,CARGO_HOME,RUSTUP_HOME,RUSTUP_TOOLCHAIN .ci/run
 
   # Other systems compile all of `cargo test`, and run the unit tests and those that depend on the file system.
   other-systems:
@@ -40,12 +41,14 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - run: .github/install-rust
+        shell: bash
       - run: cargo test --locked --lib
       - run: cargo test --locked --test it cli::inputs
       - run: cargo run --locked -- demo
       - run: cargo run --locked --no-default-features -- demo --target 1.37
 
-  # tests/it/licences.rs checks the licences too; advisories need the network.
+  # What `.ci/nightly dependencies` checks, and the advisories.
   dependencies:
     runs-on: ubuntu-24.04
     steps:

@@ -22,7 +22,9 @@ jobs:
         with:
           path: ~/.cache/kubectl-skew
           key: control-plane-${{ runner.arch }}-${{ hashFiles('tests/control-plane/**') }}
-      - run: .ci/nightly
+      - run: .github/install-rust
+      # The vendors' clients run in a network namespace, which only root may make on this runner.
+      - run: sudo --preserve-env=PATH,HOME,CARGO_HOME,RUSTUP_HOME,RUSTUP_TOOLCHAIN .ci/nightly
       - if: failure()
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:

@@ -35,7 +35,8 @@ jobs:
       - name: A C compiler for static Linux
         if: endsWith(matrix.target, '-musl')
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends musl-tools
-      - run: rustup target add ${{ matrix.target }}
+      - run: .github/install-rust --target ${{ matrix.target }}
+        shell: bash
       - run: cargo build --release --locked --target ${{ matrix.target }}
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
@@ -108,6 +109,7 @@ jobs:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           path: binaries
+      - run: .github/install-rust
       - name: Pack
         run: |
           export SKEW_HOST_BINARY=$PWD/binaries/binary_linux_amd64/kubectl-skew
@@ -145,8 +147,9 @@ jobs:
         run: |
           tar --extract --gzip --directory "$RUNNER_TEMP" --file dist/kubectl-skew_*_linux_amd64.tar.gz
           tests/systems/example "$RUNNER_TEMP/kubectl-skew"
+      # GitHub attests for a private repository only with Enterprise Cloud.
       - uses: actions/attest-build-provenance@0f67c3f4856b2e3261c31976d6725780e5e4c373 # v4.1.1
-        if: github.event_name == 'push'
+        if: github.event_name == 'push' && !github.event.repository.private
         with:
           subject-path: dist/*.tar.gz
       # Before the release, so that a released manifest never names an image that is missing.
