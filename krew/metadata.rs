@@ -1,7 +1,8 @@
-//! The packages in the binary, from `cargo metadata`.
+//! The packages in the binary, from `cargo metadata`, with their licence notices.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
+use std::fs;
+use std::path::Path;
 use std::process::Command;
 
 use serde_json::Value;
@@ -12,8 +13,27 @@ pub(crate) struct Package {
     pub(crate) version: String,
     /// Its licence, as an SPDX expression.
     pub(crate) licence: String,
-    /// The directory of its source.
-    pub(crate) directory: PathBuf,
+    repository: String,
+    /// The texts of the licence and notice files in its source.
+    files: BTreeSet<String>,
+}
+
+impl Package {
+    /// The notices that a binary owes it. A package that was published without any is used under Apache-2.0 if it
+    /// offers that, and else has those of its repository's other packages. Empty if none is found.
+    pub(crate) fn notices<'a>(&'a self, all: &'a [Self]) -> BTreeSet<&'a str> {
+        if !self.files.is_empty() {
+            return self.files.iter().map(String::as_str).collect();
+        }
+        let choices = self.licence.replace('/', " OR ");
+        if !choices.contains(" AND ") && choices.split(" OR ").any(|it| it == "Apache-2.0") {
+            return BTreeSet::from(["Used under Apache-2.0, whose text is in the file LICENSE."]);
+        }
+        all.iter()
+            .filter(|other| !self.repository.is_empty() && other.repository == self.repository)
+            .flat_map(|other| other.files.iter().map(String::as_str))
+            .collect()
+    }
 }
 
 /// All packages in the binary except our own, sorted by name and version.
@@ -48,14 +68,40 @@ pub(crate) fn packages() -> Vec<Package> {
             name: text(&package["name"]).to_owned(),
             version: text(&package["version"]).to_owned(),
             licence: text(&package["license"]).to_owned(),
-            directory: PathBuf::from(text(&package["manifest_path"]))
-                .parent()
-                .expect("a manifest lies in a directory")
-                .to_owned(),
+            repository: text(&package["repository"]).to_owned(),
+            files: licence_texts(
+                Path::new(text(&package["manifest_path"]))
+                    .parent()
+                    .expect("a manifest lies in a directory"),
+            ),
         })
         .collect();
     packages.sort_by(|a, b| (&a.name, &a.version).cmp(&(&b.name, &b.version)));
     packages
+}
+
+/// The licence and notice files at any depth: code that a package has taken from others keeps its notice beside it.
+fn licence_texts(directory: &Path) -> BTreeSet<String> {
+    const NAMES: [&str; 6] = [
+        "LICENSE",
+        "LICENCE",
+        "COPYING",
+        "NOTICE",
+        "UNLICENSE",
+        "COPYRIGHT",
+    ];
+    let mut texts = BTreeSet::new();
+    for entry in fs::read_dir(directory).expect("cargo has unpacked the source") {
+        let entry = entry.expect("the source can be listed");
+        let name = entry.file_name().to_string_lossy().to_ascii_uppercase();
+        if entry.path().is_dir() {
+            texts.extend(licence_texts(&entry.path()));
+        } else if NAMES.iter().any(|start| name.starts_with(start)) {
+            let bytes = fs::read(entry.path()).expect("the source can be read");
+            texts.insert(String::from_utf8_lossy(&bytes).trim().replace("\r\n", "\n"));
+        }
+    }
+    texts
 }
 
 /// Whether it is a dependency of the program, and not only of its tests or a build script.

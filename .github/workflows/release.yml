@@ -110,6 +110,8 @@ jobs:
         with:
           path: binaries
       - run: .github/install-rust
+      - name: The licence of musl
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends musl
       - name: Pack
         run: |
           export SKEW_HOST_BINARY=$PWD/binaries/binary_linux_amd64/kubectl-skew
@@ -135,14 +137,19 @@ jobs:
             krew/package "binaries/server_linux_$arch/kubectl-skew" linux "$arch" dist
           done
       # The Containerfile only copies files, so the other architecture needs no emulator.
-      - name: Build the image, which must run and have at most 20 MB
+      - name: Build the image, which must run, hold the licences and have at most 20 MB
         run: |
+          krew/licences .
           for arch in amd64 arm64; do
             docker build --platform "linux/$arch" --file plugin-manifest/Containerfile \
               --build-arg "BINARY=binaries/server_linux_$arch/kubectl-skew" --tag "$IMAGE:$TAG-$arch" .
             test "$(docker image inspect --format '{{.Size}}' "$IMAGE:$TAG-$arch")" -le 20000000
           done
           docker run --rm --read-only "$IMAGE:$TAG-amd64" agent crd | diff - plugin-manifest/kustomize/crd.yaml
+          docker cp "$(docker create "$IMAGE:$TAG-amd64"):/licenses" "$RUNNER_TEMP/licenses"
+          for file in LICENSE THIRD-PARTY-LICENCES.txt THIRD-PARTY-RUST.html; do
+            cmp "$file" "$RUNNER_TEMP/licenses/$file"
+          done
       - name: Try it
         run: |
           tar --extract --gzip --directory "$RUNNER_TEMP" --file dist/kubectl-skew_*_linux_amd64.tar.gz
