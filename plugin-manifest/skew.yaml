@@ -4,6 +4,7 @@ metadata:
   name: skew
 spec:
   version: v0.1.0
+  # The repository's address is a placeholder: install from a clone, with krew/install.
   homepage: https://github.com/kubectl-skew/kubectl-skew
   shortDescription: Check version skew before a cluster upgrade
   description: |

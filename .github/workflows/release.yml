@@ -11,7 +11,21 @@ on:
 permissions:
   contents: read
 jobs:
+  names:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: The manifests download from this repository
+        run: .github/set-repository --check "$GITHUB_REPOSITORY"
+      - name: The tag is the version
+        if: github.event_name == 'push'
+        run: grep --line-regexp "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
+
   build:
+    needs: names
     strategy:
       matrix:
         include:
@@ -28,10 +42,6 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: The tag is the version
-        if: github.event_name == 'push'
-        shell: bash
-        run: grep --line-regexp "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - name: A C compiler for static Linux
         if: endsWith(matrix.target, '-musl')
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends musl-tools

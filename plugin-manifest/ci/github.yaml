@@ -23,6 +23,7 @@ jobs:
       - name: Install
         run: |
           archive=kubectl-skew_${SKEW_VERSION}_linux_amd64.tar.gz
+          # This address is a placeholder: use a binary that you built (docs/install.md).
           releases=https://github.com/kubectl-skew/kubectl-skew/releases/download
           curl --fail --location --remote-name "${releases}/${SKEW_VERSION}/${archive}"
           curl --fail --location --remote-name "${releases}/${SKEW_VERSION}/${archive}.sha256"

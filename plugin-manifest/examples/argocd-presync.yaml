@@ -25,6 +25,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: gate
+        # This address is a placeholder: use an image that you built (docs/server.md).
         image: ghcr.io/kubectl-skew/kubectl-skew:v0.1.0
         args: ["--target=1.37", --allow-reached, --color=never]
         securityContext:

@@ -23,6 +23,7 @@ spec:
   serviceAccountName: system-upgrade
   prepare:
     # Without a tag, the controller would use the Plan's version as the tag.
+    # This address is a placeholder: use an image that you built (docs/server.md).
     image: ghcr.io/kubectl-skew/kubectl-skew:v0.1.0
     args: ["--target=$(SYSTEM_UPGRADE_PLAN_LATEST_VERSION)", --allow-reached, --color=never]
   upgrade:

@@ -27,6 +27,7 @@ spec:
               type: RuntimeDefault
           initContainers:
           - name: judge
+            # This address is a placeholder: use an image that you built (docs/server.md).
             image: ghcr.io/kubectl-skew/kubectl-skew:v0.1.0
             args:
             - --kubeconfig=/kubeconfig/config

@@ -13,6 +13,7 @@ version-skew-fleet:
   before_script:
     - apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl
     - archive=kubectl-skew_${SKEW_VERSION}_linux_amd64.tar.gz
+    # This address is a placeholder: use a binary that you built (docs/install.md).
     - releases=https://github.com/kubectl-skew/kubectl-skew/releases/download
     - curl --fail --location --remote-name "${releases}/${SKEW_VERSION}/${archive}"
     - curl --fail --location --remote-name "${releases}/${SKEW_VERSION}/${archive}.sha256"

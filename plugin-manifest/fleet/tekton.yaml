@@ -23,6 +23,7 @@ spec:
     description: Takes the JUnit and the HTML report.
   steps:
   - name: judge
+    # This address is a placeholder: use an image that you built (docs/server.md).
     image: ghcr.io/kubectl-skew/kubectl-skew:v0.1.0
     args:
     - --kubeconfig=$(workspaces.kubeconfig.path)/config

@@ -22,6 +22,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: agent
+        # This address is a placeholder: use an image that you built (docs/server.md).
         image: ghcr.io/kubectl-skew/kubectl-skew:v0.1.0
         # Enough for 32,000 nodes. Keep the memory limit at 1.6 times --max-memory.
         args: [agent, --interval=10m, --max-memory=160, "--probe-listen=0.0.0.0:8081"]

@@ -24,6 +24,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: gate
+        # This address is a placeholder: use an image that you built (docs/server.md).
         image: ghcr.io/kubectl-skew/kubectl-skew:v0.1.0
         args:
         - serve
