@@ -11,7 +11,21 @@ on:
 permissions:
   contents: read
 jobs:
+  names:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: The manifests download from this repository
+        run: .github/set-repository --check "$GITHUB_REPOSITORY"
+      - name: The tag is the version
+        if: github.event_name == 'push'
+        run: grep --line-regexp "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
+
   build:
+    needs: names
     strategy:
       matrix:
         include:
@@ -28,14 +42,11 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: The tag is the version
-        if: github.event_name == 'push'
-        shell: bash
-        run: grep --line-regexp "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - name: A C compiler for static Linux
         if: endsWith(matrix.target, '-musl')
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends musl-tools
-      - run: rustup target add ${{ matrix.target }}
+      - run: .github/install-rust --target ${{ matrix.target }}
+        shell: bash
       - run: cargo build --release --locked --target ${{ matrix.target }}
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
@@ -108,6 +119,9 @@ jobs:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           path: binaries
+      - run: .github/install-rust
+      - name: The licence of musl
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends musl
       - name: Pack
         run: |
           export SKEW_HOST_BINARY=$PWD/binaries/binary_linux_amd64/kubectl-skew
@@ -133,20 +147,26 @@ jobs:
             krew/package "binaries/server_linux_$arch/kubectl-skew" linux "$arch" dist
           done
       # The Containerfile only copies files, so the other architecture needs no emulator.
-      - name: Build the image, which must run and have at most 20 MB
+      - name: Build the image, which must run, hold the licences and have at most 20 MB
         run: |
+          krew/licences .
           for arch in amd64 arm64; do
             docker build --platform "linux/$arch" --file plugin-manifest/Containerfile \
               --build-arg "BINARY=binaries/server_linux_$arch/kubectl-skew" --tag "$IMAGE:$TAG-$arch" .
             test "$(docker image inspect --format '{{.Size}}' "$IMAGE:$TAG-$arch")" -le 20000000
           done
           docker run --rm --read-only "$IMAGE:$TAG-amd64" agent crd | diff - plugin-manifest/kustomize/crd.yaml
+          docker cp "$(docker create "$IMAGE:$TAG-amd64"):/licenses" "$RUNNER_TEMP/licenses"
+          for file in LICENSE THIRD-PARTY-LICENCES.txt THIRD-PARTY-RUST.html; do
+            cmp "$file" "$RUNNER_TEMP/licenses/$file"
+          done
       - name: Try it
         run: |
           tar --extract --gzip --directory "$RUNNER_TEMP" --file dist/kubectl-skew_*_linux_amd64.tar.gz
           tests/systems/example "$RUNNER_TEMP/kubectl-skew"
+      # GitHub attests for a private repository only with Enterprise Cloud.
       - uses: actions/attest-build-provenance@0f67c3f4856b2e3261c31976d6725780e5e4c373 # v4.1.1
-        if: github.event_name == 'push'
+        if: github.event_name == 'push' && !github.event.repository.private
         with:
           subject-path: dist/*.tar.gz
       # Before the release, so that a released manifest never names an image that is missing.
