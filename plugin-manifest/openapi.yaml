@@ -146,8 +146,8 @@ components:
         type: string
     only:
       description: >-
-        Show only nodes that are out of policy today or on the way, and what concerns
-        their pools; all nodes are checked
+        Show only nodes that are out of policy today or on the way, or left of an
+        upgrade, and what concerns their pools; all nodes are checked
       in: query
       name: only
       schema:

@@ -124,7 +124,7 @@ pub(super) fn on_servers(
         match whole.take_if(|_| place + 1 == servers.len()) {
             Some(whole) => wait.join(whole),
             None if own.is_control_plane() => {
-                wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to))
+                wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to));
             }
             None => {}
         }

@@ -148,7 +148,8 @@ pub(crate) static NODE_GROUPS: Manager = Manager {
         "#! If EKS refuses because a node group is older than the control plane, plan again with `--lockstep`.",
     ),
     if_patch: Some(
-        "#! A node group gets the newest AMI for {minor}. First check that [an AMI](https://docs.aws.amazon.com/eks/latest/userguide/eks-linux-ami-versions.html) has kubelet {to}. If none has, plan again with the patch that is offered.",
+        "#! A node group gets the newest AMI for {minor}. First check that [an AMI](https://docs.aws.amazon.com/eks/latest/userguide/eks-linux-ami-versions.html) has kubelet {to}.
+#! If none has, plan again with the patch that is offered.",
     ),
     if_labelled: Some(("eks.amazonaws.com/sourceLaunchTemplateId", LAUNCH_TEMPLATE)),
     ..BY_HAND

@@ -97,7 +97,7 @@ k0sctl apply --config {k0sctl-config} --dry-run",
 pub(crate) static APPLY: Row = command(
     Shell,
     UPGRADES,
-    "# With `spec.k0s.version` at {a-release}, k0sctl upgrades the hosts in its file: the controllers, and then the workers.
+    "# With `spec.k0s.version` at {a-release}, k0sctl upgrades every controller and then every worker in its file.
 #! It drains the workers, but not a controller that is also a worker.
 #! Its drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain`.
 #! If `spec.images.kubeproxy` in the k0s configuration pins an image, kube-proxy stays behind: remove or raise that pin.

@@ -127,7 +127,7 @@ static BEFORE_ETCD_3_7: Row = command(
 
 /// Follows each of these two. What the tag does is in `GetEtcdImageTag` and `performEtcdStaticPodUpgrade` of kubeadm.
 pub(crate) const ETCD_MEMBERS: &str = "# If one below is older, first set `etcd.local.imageTag` in the ConfigMap `kubeadm-config` to an image of that patch. kubeadm then installs that, until you remove the tag when all members run it.
-#! To leave etcd as it is instead, add `--etcd-upgrade=false` to every `kubeadm upgrade` below: it holds for one call only. An external etcd is not listed, and stays as it is.
+# To leave etcd as it is instead, add `--etcd-upgrade=false` to every `kubeadm upgrade` below: it holds for one call only. An external etcd is not listed, and stays as it is.
 kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image'";
 
 /// It may be repeated, also on another host.

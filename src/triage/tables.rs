@@ -6,6 +6,7 @@ use foldhash::{HashMap, HashSet};
 use unicode_width::UnicodeWidthStr as _;
 
 use super::why::{Named, Why};
+use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 use crate::plan::steps::StepKind;
 use crate::render::escape::visible;
@@ -40,6 +41,8 @@ pub(super) struct Pool {
     /// Its nodes, as indexes in the report.
     pub(super) nodes: Vec<usize>,
     pub(super) not_ready: usize,
+    /// For the target of a patch: how many of its kubelets run each release.
+    pub(super) patches: Option<BTreeMap<Option<Release>, usize>>,
     /// The most frequent kubelet minor; if two are equally frequent, the newer.
     pub(super) majority: Option<Minor>,
     /// How many nodes run an older one.
@@ -85,7 +88,7 @@ impl Tables {
             .map(|(row, nodes)| {
                 let why = Why::of(&report, nodes.iter().map(|index| &report.nodes[*index]), &named);
                 let name = row.name.as_deref().unwrap_or(unpooled).to_owned();
-                Pool::new((row, name, why), nodes, &report.nodes, &upgraded)
+                Pool::new((row, name, why), nodes, &report, &upgraded)
             })
             .collect();
         pools.sort_by_key(|pool| {
@@ -219,9 +222,10 @@ impl Pool {
     fn new(
         (row, name, why): (PoolRow, String, Why),
         nodes: Vec<usize>,
-        all: &[NodeRow],
+        report: &Judgement,
         upgraded: &HashSet<&str>,
     ) -> Self {
+        let all = &report.nodes;
         let read = row
             .kubelets
             .iter()
@@ -241,6 +245,7 @@ impl Pool {
                 .map(|(_, count)| count)
                 .sum(),
             majority,
+            patches: Patch::of(report).map(|patch| patch.kubelets(nodes.iter().map(|&index| &all[index]))),
             to_upgrade: (nodes.iter())
                 .filter(|&&index| upgraded.contains(all[index].name.as_str()))
                 .count(),

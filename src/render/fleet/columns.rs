@@ -107,7 +107,7 @@ impl Column {
             Self::Target if is_judged && report.target.is_some() => {
                 report.target.iter().map(|target| target.text.as_str()).collect()
             }
-            Self::Verdict => row::verdict(row),
+            Self::Verdict => row::verdict_for_people(row),
             Self::UpgradeFirst if report.target.is_some() => {
                 let summary = report.summary();
                 // A patch has no path, and no node must go before it.

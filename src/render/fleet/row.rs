@@ -2,12 +2,17 @@
 
 use crate::render::sentences;
 use crate::report::fleet::{JudgedCluster, JudgedFleet};
-use crate::report::{GateCause, Outcome, Report, Verdict};
+use crate::report::{GateCause, Outcome, Verdict, Verified};
 
 /// The verdict in a word or two. Without a target it is about today.
 pub(super) fn verdict(row: &JudgedCluster) -> String {
     if row.unjudged.is_some() {
         return "not judged".to_owned();
+    }
+    match row.report.verified() {
+        Some(Verified::NotDone) => return "not done".to_owned(),
+        Some(Verified::Unknown) => return "unknown".to_owned(),
+        Some(Verified::Done) | None => {}
     }
     let today = match row.report.in_policy {
         Some(true) => "in policy",
@@ -22,10 +27,39 @@ pub(super) fn verdict(row: &JudgedCluster) -> String {
     }
 }
 
+/// The same for people, to whom a plain "done" would include the nodes.
+pub(super) fn verdict_for_people(row: &JudgedCluster) -> String {
+    let verdict = verdict(row);
+    if verdict.starts_with("done") && leaves_out(row) {
+        "control plane done".to_owned()
+    } else {
+        verdict
+    }
+}
+
+fn leaves_out(row: &JudgedCluster) -> bool {
+    row.is_done && sentences::outside_goal(&row.report).is_some()
+}
+
+/// The first line of a cluster of which "done" is not the whole truth, or that fails `--verify`.
+pub(crate) fn progress(row: &JudgedCluster) -> Vec<String> {
+    let has_more = if row.is_done {
+        !sentences::is_plainly_done(&row.report)
+    } else {
+        row.report.verified().is_some()
+    };
+    named(
+        row,
+        (has_more && row.unjudged.is_none()).then(|| sentences::whole_headline(&row.report)),
+    )
+}
+
 /// The verdict whose sign and colour the row gets.
 pub(crate) fn weight(row: &JudgedCluster) -> Verdict {
     let report = &row.report;
     match (row.unjudged.is_some(), &report.target, report.in_policy) {
+        (false, ..) if report.verified() == Some(Verified::NotDone) => Verdict::Blocked,
+        (false, ..) if report.verified() == Some(Verified::Unknown) => Verdict::Unknown,
         (true, ..) | (false, None, None) => Verdict::Unknown,
         (false, None, Some(false)) => Verdict::Blocked,
         (false, None, Some(true)) => Verdict::Ready,
@@ -51,6 +85,9 @@ pub(super) fn shared_target(fleet: &JudgedFleet) -> Option<&str> {
 fn counted_as(row: &JudgedCluster) -> (u8, &'static str) {
     match (row.report.target.is_some(), weight(row)) {
         _ if row.unjudged.is_some() => (8, "not judged"),
+        (_, Verdict::Blocked) if row.report.verified() == Some(Verified::NotDone) => (0, "not done"),
+        (_, Verdict::Unknown) if row.report.verified().is_some() => (1, "unknown"),
+        _ if leaves_out(row) => (7, "done only for the control plane"),
         _ if row.is_done => (7, "done"),
         (true, Verdict::Blocked) => (0, "blocked"),
         (true, Verdict::Unknown) => (1, "unknown"),
@@ -94,10 +131,10 @@ pub(crate) fn summary(fleet: &JudgedFleet) -> String {
 
 /// The name and the verdict line of a cluster, with its accepted findings; if it could not be judged, the reason.
 pub(crate) fn line(row: &JudgedCluster) -> String {
-    let report: &Report = &row.report;
+    let report = &row.report;
     let text = match &row.unjudged {
         Some(why) => format!("NOT JUDGED · {why}"),
-        None => sentences::verdict(report),
+        None => sentences::verdict_line(report),
     };
     let accepted = sentences::acceptances(report).into_iter();
     let parts: Vec<String> = std::iter::once(text).chain(accepted).collect();
@@ -113,9 +150,13 @@ pub(super) fn gate_lines(row: &JudgedCluster) -> Vec<String> {
     )
 }
 
-/// The verdict line of a cluster, and then its [`gate_lines`].
+/// The verdict line of a cluster, and then its [`progress`] and [`gate_lines`].
 pub(super) fn lines(row: &JudgedCluster) -> impl Iterator<Item = String> {
-    std::iter::once(line(row)).chain(gate_lines(row))
+    // With `--verify` the verdict line is that line.
+    let progress = progress(row)
+        .into_iter()
+        .filter(|_| row.report.verified().is_none());
+    std::iter::once(line(row)).chain(progress).chain(gate_lines(row))
 }
 
 pub(super) fn named(row: &JudgedCluster, lines: impl IntoIterator<Item = String>) -> Vec<String> {

@@ -61,6 +61,7 @@ pub(super) fn write(
         theme,
         out,
     )?;
+    lines("PROGRESS", rows().flat_map(row::progress), theme, out)?;
     lines("GATE", rows().flat_map(row::gate_lines), theme, out)?;
     if style.details {
         for row in fleet.rows.iter().filter(|row| row.unjudged.is_none()) {

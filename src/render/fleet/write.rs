@@ -110,6 +110,8 @@ fn csv(fleet: &JudgedFleet, style: &Style, out: &mut dyn Write) -> io::Result<()
             _ if *column == Column::BlockingPools && row.unjudged.is_none() => {
                 untrusted(&blocking_pools(&row.report, None)).into_owned()
             }
+            // Programs compare this cell, so it has none of the remarks for people.
+            _ if *column == Column::Verdict => untrusted(&row::verdict(row)).into_owned(),
             text => untrusted(&text).into_owned(),
         };
         record(&cell, untrusted(&row::line(row)).into_owned())?;

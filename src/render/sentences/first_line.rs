@@ -19,6 +19,11 @@ pub(crate) fn below_headline(report: &Judgement) -> Vec<String> {
     line(report).fitted().1
 }
 
+/// The first line with all names, for a place that has nothing below it.
+pub(in crate::render) fn whole_headline(report: &Judgement) -> String {
+    line(report).whole()
+}
+
 fn line(report: &Judgement) -> Line {
     let pools = Pools::new(&report.nodes);
     let line = progress::line(report, &pools).unwrap_or_else(|| match &report.target {
@@ -36,7 +41,7 @@ fn line(report: &Judgement) -> Line {
 /// The line of `-q`. With `--verify` it answers that question.
 pub(crate) fn verdict_line(report: &Judgement) -> String {
     match report.verified() {
-        Some(_) => format!("{} · {}", line(report).whole(), cluster(&report.source)),
+        Some(_) => format!("{} · {}", whole_headline(report), cluster(&report.source)),
         None => verdict::verdict(report),
     }
 }

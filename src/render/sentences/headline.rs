@@ -66,7 +66,8 @@ pub(super) fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools
             difference(report, pools).map_or_else(|| blocked(report, pools), |it| vec![it.into()]),
         ),
         Verdict::Unknown => {
-            let clauses = nodes_below_patch(report).into_iter().chain([unknown(report)]);
+            let below = nodes_below_patch(report).filter(|_| target.kind != TargetKind::Refused);
+            let clauses = below.into_iter().chain([unknown(report)]);
             (": ", clauses.map(Clause::from).collect())
         }
     };
@@ -77,11 +78,11 @@ pub(super) fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools
         .with(distance(report))
 }
 
-/// That the target is not one upgrade away. A line that is blocked at once says so only from three on.
+/// That the target is not one upgrade away. A line that is blocked at once is about what blocks it.
 fn distance(report: &Report) -> Option<String> {
     let upgrades = report.path.iter().filter(|hop| hop.to > hop.from).count();
     let is_blocked_at_once = report.verdict == Verdict::Blocked && free_up_to(report).is_none();
-    (upgrades > 1 + usize::from(is_blocked_at_once))
+    (upgrades > 1 && !is_blocked_at_once)
         .then(|| format!("it takes {}", count(upgrades, "control plane upgrade")))
 }
 
@@ -312,16 +313,15 @@ fn blocked(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
             .iter()
             .take_while(|step| step.reason == Reason::FinishHop)
             .last();
-        let whole = match (finishing, far(report, &blockers, pools)) {
-            (_, Some(far)) => far,
-            (Some(step), None) => format!("finish the upgrade to {}, then {verb} {who}", step.to),
-            (None, None) if who.ends_with(" more") => format!("first {verb} {who}"),
-            (None, None) => format!("{verb} {who} first"),
+        let in_order = |who: String| match finishing {
+            Some(step) => format!("finish the upgrade to {}, then {verb} {who}", step.to),
+            None if who.ends_with(" more") => format!("first {verb} {who}"),
+            None => format!("{verb} {who} first"),
         };
-        Some(Clause::or_counted(
-            whole,
-            format!("{verb} {} on the way", blockers.counted()),
-        ))
+        Some(match far(report, &blockers, pools) {
+            Some(far) => Clause::or_counted(far, format!("{verb} {} on the way", blockers.counted())),
+            None => Clause::or_counted(in_order(who), in_order(blockers.counted())),
+        })
     };
     let mut others = report
         .findings

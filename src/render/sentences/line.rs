@@ -15,6 +15,13 @@ impl Clause {
         let counted = Some(counted).filter(|it| it.len() < whole.len());
         Self { whole, counted }
     }
+
+    pub(super) fn after(self, lead: &str) -> Self {
+        Self {
+            whole: format!("{lead}{}", self.whole),
+            counted: self.counted.map(|it| format!("{lead}{it}")),
+        }
+    }
 }
 
 impl From<String> for Clause {

@@ -51,6 +51,7 @@ pub(super) use blockers::Blockers;
 pub(crate) use cluster::cluster_parts;
 #[cfg(feature = "tui")]
 pub(crate) use finding::reasons;
+pub(super) use first_line::whole_headline;
 pub(crate) use first_line::{below_headline, summary_lines, verdict_line};
 pub(super) use gap::{command_for_dump, is_said_elsewhere};
 pub(super) use gate_causes::{causes_beside_verdict, gate_causes, gate_causes_beside_verdict};
@@ -61,6 +62,7 @@ pub(super) use numbers::grouped;
 pub(crate) use numbers::named;
 pub(super) use plan::{afterwards, followers, other_plans, why_no_plan};
 pub(crate) use plan::{outrun, plan_heading};
+pub(super) use progress::is_plainly_done;
 pub(super) use rest::{outside_goal, postponed};
 pub(super) use step_lines::{hop_warnings, lines_of, runs, step_reasons};
 pub(crate) use verdict::{exit_code_of, gate_of};

@@ -28,9 +28,12 @@ pub(super) fn line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
     if report.reached().is_some() && report.in_policy != Some(true) {
         let line = for_today(report, pools);
         return Some(match rest.filter(|_| is_unfinished) {
-            Some(rest) => line
-                .with([format!("{} is not finished", rest.goal)])
-                .with(left(rest, pools)),
+            Some(rest) => {
+                let change = if rest.is_rollback { "rollback" } else { "upgrade" };
+                let lead = format!("the {change} to {} is not finished: ", rest.goal);
+                let mut left = left(rest, pools).into_iter();
+                line.with(left.next().map(|first| first.after(&lead))).with(left)
+            }
             None => line
                 .with([format!("the control plane {}", runs(report))])
                 .with(outside_goal(report)),
@@ -111,6 +114,11 @@ fn left_out(report: &Judgement) -> String {
         .into_iter()
         .chain(outside_goal(report));
     parts.flat_map(|part| ["; ".to_owned(), part]).collect()
+}
+
+/// If nothing is left: whether there is nothing else to say.
+pub(in crate::render) fn is_plainly_done(report: &Judgement) -> bool {
+    left_out(report).is_empty() && not_running(report).is_empty() && report.cordoned_hosts.is_empty()
 }
 
 fn done(report: &Judgement, pools: &Pools<'_>) -> Line {

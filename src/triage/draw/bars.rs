@@ -9,16 +9,31 @@ use crate::render::sentences;
 use crate::triage::tables::Pool;
 
 /// The counts in one line: "1.31 ×2, 1.34 ×98".
-pub(super) fn line(counts: &BTreeMap<Option<Minor>, usize>, utf8: bool) -> String {
+pub(super) fn line<V: ToString + Copy>(counts: &BTreeMap<Option<V>, usize>, utf8: bool) -> String {
     let times = if utf8 { '×' } else { 'x' };
-    let text = |(minor, count): (&Option<Minor>, &usize)| {
+    let text = |(minor, count): (&Option<V>, &usize)| {
         format!("{} {times}{}", name(*minor), sentences::thousands(*count))
     };
     counts.iter().map(text).collect::<Vec<_>>().join(", ")
 }
 
-/// The same within `width`, else the majority and the number of the others: "1.34 ×118 +2 older".
+/// The same within `width`, else the majority and the number of the others: "1.34 ×118 +2 older". For a
+/// patch, the oldest release takes the place of the majority.
 pub(super) fn line_within(pool: &Pool, width: usize, utf8: bool) -> String {
+    if let Some(patches) = &pool.patches {
+        let whole = line(patches, utf8);
+        return match patches.first_key_value() {
+            Some((&oldest, &count)) if whole.width() > width && patches.len() > 1 => {
+                let others = sentences::thousands(pool.row.judged - count);
+                format!(
+                    "{} +{others} {}",
+                    line(&BTreeMap::from([(oldest, count)]), utf8),
+                    if oldest.is_some() { "newer" } else { "other" }
+                )
+            }
+            _ => whole,
+        };
+    }
     let whole = line(&pool.row.kubelets, utf8);
     let majority = pool.row.kubelets.get_key_value(&pool.majority);
     let Some((minor, count)) = majority.filter(|_| whole.width() > width && pool.row.kubelets.len() > 1)
@@ -46,7 +61,7 @@ pub(super) fn minors(counts: &BTreeMap<Option<Minor>, usize>) -> String {
     if let [oldest, _, .., newest] = &names[..] {
         names = vec![format!("{oldest}–{newest}")];
     }
-    names.extend(counts.contains_key(&None).then(|| name(None)));
+    names.extend(counts.contains_key(&None).then(|| name::<Minor>(None)));
     names.join(", ")
 }
 
@@ -66,6 +81,6 @@ pub(super) fn lines(counts: &BTreeMap<Option<Minor>, usize>, width: usize, utf8:
     counts.iter().map(line).collect()
 }
 
-fn name(minor: Option<Minor>) -> String {
+fn name<V: ToString>(minor: Option<V>) -> String {
     minor.map_or_else(|| "?".to_owned(), |minor| minor.to_string())
 }

@@ -36,7 +36,14 @@ pub(super) fn verdict(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
         (sentences::headline(report), Paint::of_headline(report))
     };
     let (width, most) = (usize::from(area.width), usize::from(area.height / 5).max(1));
-    let wrapped = theme.wrapped(&text, width);
+    let mut wrapped = theme.wrapped(&text, width);
+    let below = sentences::below_headline(report);
+    if !below.is_empty() && !view.state.is_imagined() {
+        wrapped = format!(
+            "{wrapped}\n  {}",
+            theme.clip(&theme.plain(&below.join("; ")), width.saturating_sub(2))
+        );
+    }
     let mut lines: Vec<String> = wrapped.splitn(most, '\n').map(str::to_owned).collect();
     if let Some(last) = lines.last_mut() {
         *last = theme.clip(&last.replace("\n ", ""), width);
@@ -47,8 +54,10 @@ pub(super) fn verdict(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
 
 /// The answer and the cluster, for the terminal that the view leaves.
 pub(in crate::triage) fn last_words(report: &Judgement, state: &State, theme: &Theme) -> String {
-    let lines = [sentences::headline(report), sentences::cluster_line(report)];
-    let lines = lines.into_iter().chain(stale(state));
+    let lines = [sentences::headline(report)]
+        .into_iter()
+        .chain(sentences::below_headline(report));
+    let lines = lines.chain([sentences::cluster_line(report)]).chain(stale(state));
     let lines = lines.map(|line| theme.wrapped(&line, usize::from(state.size.0)) + "\n");
     lines.collect()
 }
