@@ -57,7 +57,9 @@ class Operator:
         return (self.cluster.logs / "blocks.log").read_text().rpartition("\n$ ")[2]
 
     def do(self, block: Block, repeats: int = 3) -> None:
-        shell = self.begin(block)
+        self.finish(self.begin(block), block, repeats)
+
+    def finish(self, shell: subprocess.Popen[bytes], block: Block, repeats: int = 3) -> None:
         # A wait alone is right only if an earlier command has done the work.
         acts = re.search(r"^ *(ssh|kubectl(?! skew))", block.commands, re.M)
         deadline = time.monotonic() + (PATIENCE if acts else 180)

@@ -61,15 +61,42 @@ def three_control_planes(cluster: Cluster, processes: Processes, operator: Opera
                 break
         yield from operator.runbook("--target", "1.34", "--finish-nodes")
 
+    tried = False
     for block in blocks():
         servers = {it for it in processes.now() if it.program in ("etcd", "kube-apiserver")}
         for host in cluster.control_planes:
             expect(cluster.is_serving(host), f"{host} is not serving at the start of a block of {block.heading}")
-        operator.do(block)
+        if "kubectl drain cp-2 --ignore-daemonsets --context" in block.commands:
+            do_while_cp_3_is_down(block, processes, operator)
+            tried = True
+        else:
+            operator.do(block)
         restarted = [it for it in servers - set(processes.now()) if not block.names(it.host)]
         expect(not restarted, f"in the block of another host, these restarted: {restarted}")
+    expect(tried, "no block was tried while another host was down")
     processes.expect_all_at("1.34")
     expect_done("--target", "1.34", "--finish-nodes")
+
+
+def do_while_cp_3_is_down(block: Block, processes: Processes, operator: Operator) -> None:
+    """The block for the kubelet of cp-2 changes nothing until cp-3 is Ready again, and then goes on by itself."""
+
+    def state() -> tuple[object, ...]:
+        running = {it for it in processes.now() if it.host == "cp-2" and it.program not in MANAGERS}
+        cordoned = run("kubectl", "get", "node", "cp-2", "--output", "jsonpath={.spec.unschedulable}")
+        return running, cordoned, on("cp-2", "dpkg-query --show kubelet")
+
+    say("stopping the kubelet of cp-3")
+    on("cp-3", "systemctl stop kubelet")
+    until(lambda: "NotReady" in attempt("kubectl", "get", "node", "cp-3").stdout, "cp-3 is NotReady")
+    before, shell = state(), operator.begin(block)
+    until(lambda: "cp-3 is NotReady" in operator.output() or shell.poll() is not None, "the block names cp-3")
+    time.sleep(20)
+    expect(shell.poll() is None and state() == before, f"the block did not wait for cp-3:\n{operator.output()}")
+    say("starting the kubelet of cp-3")
+    on("cp-3", "systemctl start kubelet")
+    operator.finish(shell, block)
+    expect(state() != before, "the block did not go on")
 
 
 def wait_until_pods_start() -> None:
@@ -136,7 +163,7 @@ def patch(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     """A patch upgrade, with the runbook printed again when the control plane is done."""
     cluster.start("1.34", control_planes=1, workers=1, release="1.34.0")
     flags = ("--target", cluster.releases["1.34"], "--finish-nodes")
-    expect_left(flags, "the control plane and 2 of 2 nodes are below it")
+    expect_left(flags, "the control plane and all 2 nodes need it")
     operator.do(operator.follow_until(operator.runbook(*flags), "kubeadm upgrade apply"))
     processes.expect_all_at("1.34", ("kube-apiserver", *MANAGERS, "kube-proxy"))
     expect_left(flags, "1.34.0")
@@ -200,7 +227,10 @@ def unwell(cluster: Cluster, processes: Processes, operator: Operator) -> None:
 
 
 def expect_left(flags: tuple[str, ...], named: str) -> None:
-    line = run("kubectl", "skew", *flags, "--allow-reached").splitlines()[0]
+    verified = attempt("kubectl", "skew", *flags, "--verify")
+    expect(verified.returncode == 2 and verified.stdout.startswith("NOT DONE"), f"--verify says:\n{verified.stdout}")
+    # With what the first line only counts.
+    line = run("kubectl", "skew", *flags, "--allow-reached").partition("\n\n")[0]
     say(line)
     expect("DONE" not in line and named in line, f"the first line does not say that this is left: {named}")
 
@@ -208,7 +238,7 @@ def expect_left(flags: tuple[str, ...], named: str) -> None:
 def finish(operator: Operator, flags: tuple[str, ...]) -> None:
     """Follows a new runbook to its closing check."""
     blocks = operator.runbook(*flags)
-    expect("--fail-on-risk" in blocks[-1].commands, "the runbook does not end with the check of the cluster")
+    expect("--verify" in blocks[-1].commands, "the runbook does not end with the check of the cluster")
     for block in blocks:
         operator.do(block)
     expect("\nDONE: " in operator.output(), f"the closing check does not say DONE:\n{operator.output()}")
@@ -216,8 +246,10 @@ def finish(operator: Operator, flags: tuple[str, ...]) -> None:
 
 
 def expect_done(*flags: str) -> None:
-    screen = run("kubectl", "skew", *flags, "--allow-reached")
-    expect(screen.startswith("DONE: "), f"the report does not say DONE:\n{screen}")
+    screen = run("kubectl", "skew", *flags, "--verify")
+    say(screen.splitlines()[0])
+    start = "DONE: " if "--finish-nodes" in flags else "DONE for the control plane"
+    expect(screen.startswith(start), f"the report does not say DONE:\n{screen}")
     expect("SchedulingDisabled" not in run("kubectl", "get", "nodes"), "a node is still cordoned")
 
 

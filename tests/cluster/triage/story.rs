@@ -139,7 +139,7 @@ fn clusters_then_pools_and_back_in_a_terminal() {
 fn a_target_that_the_control_plane_has_reached_is_done() {
     let shell = Shell::open((80, 24));
     shell.line("$SKEW demo -i --target 1.34");
-    shell.until("DONE: the control plane already runs 1.34");
+    shell.until("DONE for the control plane, which runs 1.34");
     shell.keys(&["Right"]);
     shell.until("BLOCKED for 1.35");
     shell.keys(&["q"]);

@@ -92,7 +92,7 @@ fn a_cluster_that_is_there_already_is_done_and_no_gap() {
     skew(["-f", &fine, "--target", &there]).ends(2);
     let ran = skew(["-f", &fine, "--each", "--target", &there]);
     ran.ends(0);
-    assert!(ran.stdout.contains("done, in policy"), "{}", ran.stdout);
+    assert!(ran.stdout.contains("control plane done"), "{}", ran.stdout);
 }
 
 #[test]

@@ -56,7 +56,7 @@ fn a_condition_holds_when_all_matches_run_the_version() {
         (
             "node/gpu-1=v1.35.2+rke2r1",
             0,
-            "node gpu-1: 1 of 1 node runs 1.35.2",
+            "node gpu-1: 1 of 1 node runs 1.35.2+rke2r1",
         ),
         ("node/gpu-1=1.35", 0, "node gpu-1: 1 of 1 node runs 1.35"),
         ("node/gpu-1=1.35.2", 0, "node gpu-1: 1 of 1 node runs 1.35.2"),

@@ -86,13 +86,14 @@ fn an_upgrade_that_was_followed_ends_on_done() {
         _ => cluster(target, Encoding::Protobuf),
     });
     let words = "-w --target=1.37 --kubectl-version=v1.37.0";
-    let mut running = start(&server, words);
+    // `next` keeps the meaning that it had at the start.
+    let mut running = start(&server, &words.replace("=1.37", "=next"));
     running.until(|running| running.stdout().contains("READY for 1.37"));
     IS_UPGRADED.store(true, Ordering::SeqCst);
     running.until(|running| {
         running
             .stdout()
-            .contains("DONE: the control plane already runs 1.37")
+            .contains("DONE for the control plane, which runs 1.37")
     });
     assert!(!running.stdout().contains("UNKNOWN"), "{}", running.stdout());
     // A watch that begins at the target has seen no upgrade.

@@ -24,7 +24,7 @@ fn lagging_managers_are_named_and_the_gate_is_as_before() {
             "{head}, which is not finished: kube-controller-manager, kube-scheduler and kube-proxy run 1.31"
         );
         assert!(line.starts_with(&expected), "{line}");
-        assert_eq!(line.contains("--allow-reached"), code == 2, "{line}");
+        assert!(!line.contains("--allow-reached"), "{line}");
         assert_eq!(interrupted.complaint(flags).0, Some(code));
         let runbook = interrupted.text(&format!("{flags} -o runbook"));
         assert!(

@@ -12,7 +12,7 @@ fn they_are_counted_apart_and_nobody_is_asked_to_upgrade_them() {
     let cluster = Cluster::new("1.34", &AUTO);
     assert_eq!(
         cluster.first_line("--target 1.39"),
-        "BLOCKED for 1.39, free up to 1.37: EKS replaces the 2 nodes in each step"
+        "BLOCKED for 1.39, free up to 1.37: EKS replaces the 2 nodes in each step; it takes 5 control plane upgrades"
     );
     for format in ["table", "runbook"] {
         let text = cluster.text(&format!("--target 1.39 -o {format}"));

@@ -205,9 +205,10 @@ fn another_build_of_the_running_patch_is_a_patch_move() {
     assert_eq!(asked(&inventory, "1.36.4+k0s.0"), refused);
     assert_eq!(asked(&inventory, "1.36.4"), refused);
     assert_eq!(asked(&inventory, "1.36.3+k0s.1"), refused);
-    // Without /version no build is known.
+    // Without /version, only a build that can be ordered is another one.
     inventory.server_version = None;
-    assert_eq!(asked(&inventory, "v1.36.4+k0s.1"), refused);
+    assert_eq!(asked(&inventory, "v1.36.4+k0s.1"), moved);
+    assert_eq!(asked(&inventory, "1.36.4-k0s1"), refused);
 }
 
 #[test]

@@ -113,11 +113,11 @@ fn the_first_line_is_the_answer_in_every_format_for_people() {
         ),
         (
             cluster("1.35.3", &PROD[1..], to("1.37")),
-            "BLOCKED for 1.37, free up to 1.36: before 1.37, upgrade kafka",
+            "BLOCKED for 1.37, free up to 1.36: before 1.37, upgrade kafka; it takes 2 control plane upgrades",
         ),
         (
             cluster("1.35.3", &PROD[1..], to("1.38")),
-            "BLOCKED for 1.38, free up to 1.36: before 1.37, upgrade kafka; later also spot",
+            "BLOCKED for 1.38, free up to 1.36: before 1.37, upgrade kafka; later also spot; it takes 3 control plane upgrades",
         ),
         (
             healthy(to("1.37")),
@@ -138,11 +138,11 @@ fn the_first_line_is_the_answer_in_every_format_for_people() {
         ),
         (
             healthy(to("1.36")),
-            "UNKNOWN for 1.36: the upgrade is done, on all 3 nodes too. To let a gate pass: --allow-reached",
+            "UNKNOWN for 1.36: not an upgrade, the control plane and all 3 nodes run 1.36",
         ),
         (
             healthy(to("1.36").allow_reached(true)),
-            "DONE: the control plane already runs 1.36; all 3 nodes are within policy",
+            "DONE: the control plane and all 3 nodes run 1.36",
         ),
         (
             cluster("1.36.2", &PROD, to("1.36").allow_reached(true)),
@@ -158,7 +158,7 @@ fn the_first_line_is_the_answer_in_every_format_for_people() {
         ),
         (
             what_if("pool/gpu=1.35"),
-            "BLOCKED for 1.37 even if gpu ran 1.35: 3 nodes block it instead of 5 (kafka remains)",
+            "BLOCKED for 1.37 even if gpu ran 1.35: 3 nodes block it instead of 5 (kafka remains); it takes 2 control plane upgrades",
         ),
         (
             what_if("pool/spot=1.35"),
@@ -296,7 +296,7 @@ fn two_thousand_nodes_in_thirty_pools_end_with_the_plan_and_what_to_type() {
     has_line(&last, "10 pools (667 nodes) 1.33 → 1.35 needed before 1.37");
     has_line(&last, LAST_LINE);
     assert!(
-        last.contains("\nBLOCKED for 1.37: upgrade 1,334 nodes in pools team-00, team-03"),
+        last.contains("\nBLOCKED for 1.37: first upgrade 1,334 nodes in pools team-00, team-03"),
         "{last}"
     );
 }

@@ -106,7 +106,7 @@ fn a_near_miss_of_a_selector_names_the_pool() {
 fn a_deadline_is_given_only_to_the_nodes_that_have_it() {
     has_line(
         &piped(&judged(workers(), to("1.37"))),
-        "1. pool workers (3 nodes) 1.32–1.33 → 1.35 needed before 1.36 for those at 1.32",
+        "1. pool workers (3 nodes) 1.32–1.33 → 1.35 the 1.32 nodes block 1.36",
     );
 }
 
@@ -135,13 +135,16 @@ fn half_upgraded(worker: &str, options: &Options) -> Judgement {
 
 #[test]
 fn a_running_upgrade_of_several_hosts_is_progress_and_its_fix_is_to_go_on() {
-    let progress = "until the upgrade to 1.35 is finished: cp-1 is done, cp-2 and cp-3 remain";
+    let progress = "cp-1 is done, cp-2 and cp-3 remain";
     let today = half_upgraded("v1.34.0", &Options::new());
-    assert_eq!(first_line(&today), format!("OUT OF POLICY today, {progress}"));
+    assert_eq!(
+        first_line(&today),
+        format!("OUT OF POLICY today, until the upgrade to 1.35 is finished: {progress}")
+    );
     assert!(!screen(&today).contains("FINDINGS"));
     assert_eq!(
         first_line(&half_upgraded("v1.34.0", &to("1.35"))),
-        format!("READY for 1.35, but out of policy {progress}")
+        format!("READY for 1.35, but out of policy until all hosts run it: {progress}")
     );
     let comment = written(&today, Format::Markdown, &super::piped());
     assert!(

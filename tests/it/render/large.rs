@@ -78,7 +78,7 @@ fn without_a_target_only_the_next_minor_makes_a_problem() {
     let text = screen(&judged(&eks(), &Options::new()));
     has_line(
         &text,
-        "579 nodes in 12 pools are within policy today (3 NotReady): --view nodes",
+        "579 nodes in 12 pools do not block 1.36 (3 NotReady): --view nodes",
     );
     assert!(
         rows(&text, "ip-").iter().all(|row| row.contains(&"1.32.9")),

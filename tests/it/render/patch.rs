@@ -86,6 +86,9 @@ fn a_large_cluster_shows_the_nodes_below_the_patch() {
     pools[7].2 = "1.35.1";
     let text = screen(&cluster("1.35.3", &pools, to("1.35.3").finish_nodes(true)));
     assert!(row(&text, "ip-10-0-7-1 +1").contains(" below "), "{text}");
-    assert!(text.contains("58 nodes in 29 pools are within policy"), "{text}");
+    assert!(
+        text.contains("58 nodes in 29 pools do not need the patch"),
+        "{text}"
+    );
     has_line(&text, "1. pool team-07 (2 nodes) 1.35.1 → 1.35.3");
 }

@@ -184,11 +184,18 @@ impl Cluster {
 
 pub(super) fn run<'a>(dump: &Value, server: &str, words: impl IntoIterator<Item = &'a str>) -> Output {
     let folder = tempfile::tempdir().unwrap();
-    std::fs::write(folder.path().join("prod.json"), format!("{dump}\n")).unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-skew"));
-    command
-        .args(words)
-        .args(["-f", "prod.json", "--server-version", server]);
+    command.args(words).args(["-f", "prod.json"]);
+    let text = if command.get_args().any(|word| word == "--each") {
+        format!(
+            "{dump}\n{}\n",
+            serde_json::json!({"serverVersion": {"gitVersion": server}})
+        )
+    } else {
+        command.args(["--server-version", server]);
+        format!("{dump}\n")
+    };
+    std::fs::write(folder.path().join("prod.json"), text).unwrap();
     command
         .current_dir(&folder)
         .env("LC_ALL", "C.UTF-8")

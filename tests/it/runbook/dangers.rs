@@ -92,7 +92,7 @@ fn talos_finishes_with_one_call_also_if_some_kubelets_have_arrived() {
 fn openshift_pauses_nothing_and_says_what_restarts() {
     let page = of("openshift").runbook("--target 1.35");
     page.has("resume any")
-        .has("also replaces 5 nodes")
+        .has("also restarts 5 nodes")
         .lacks("\"paused\"")
         .lacks("still run older");
     let plan = of("openshift").plan("--target 1.35");

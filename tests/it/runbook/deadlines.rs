@@ -41,7 +41,7 @@ fn a_pool_with_several_versions_shows_them_all() {
         [spot("a", "v1.32.1"), spot("b", "v1.33.1"), spot("c", "v1.35.1")],
     );
     let step = cluster.runbook("--target 1.37").step(1);
-    step.has("**Pool spot**: 2 of 3 nodes, 1.32–1.33 → 1.35, needed before 1.36");
+    step.has("**Pool spot**: 2 of 3 nodes, 1.32–1.33 → 1.35, the 1.32 nodes block 1.36");
 }
 
 #[test]

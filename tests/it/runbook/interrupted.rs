@@ -1,221 +1,26 @@
-//! On every platform: a step of a random plan stops half-way, and the same question is asked again.
+//! On every platform: a step of a random plan stops half-way or is skipped, and the same question is asked again.
 
-use proptest::prelude::*;
-use proptest::test_runner::TestRunner;
-use regex_lite::Regex;
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use super::clusters::{MANAGED, SELF_MANAGED, of, run};
-use crate::support::random;
+use super::clusters::{MANAGED, SELF_MANAGED};
+use super::world::{Case, Unit, World, finished, names, on_each, release, steps};
 
-/// A minor and a patch.
-type Release = (u64, u64);
-
-/// The patch that a step installs unless the target names one. It is above those of the clusters.
-const LATEST: u64 = 4;
-
-/// Something with a version: a kubelet, a pod, or the answer of `/version`.
-#[derive(Clone, Debug, PartialEq)]
-struct Unit {
-    component: String,
-    node: String,
-    release: Release,
-    /// Its object; for `/version` the text.
-    json: Value,
-}
-
-#[derive(Clone)]
-struct World(Vec<Unit>);
-
-fn release(text: &str) -> Release {
-    let (_, rest) = text.split_once("1.").unwrap();
-    let mut numbers = rest
-        .split(|c: char| !c.is_ascii_digit())
-        .map(|it| it.parse().unwrap());
-    (numbers.next().unwrap(), numbers.next().unwrap_or(LATEST))
-}
-
-fn names(list: &Value) -> Vec<&str> {
-    list.as_array()
-        .into_iter()
-        .flatten()
-        .filter_map(Value::as_str)
-        .collect()
-}
-
-impl Unit {
-    fn text(&mut self) -> &mut Value {
-        let path = match self.component.as_str() {
-            "kubelet" => "/status/nodeInfo/kubeletVersion",
-            "server" => "",
-            _ => "/spec/containers/0/image",
-        };
-        self.json.pointer_mut(path).unwrap()
-    }
-
-    fn set(&mut self, to: Release) {
-        let spelt = |(minor, patch): Release| format!("v1.{minor}.{patch}");
-        self.json =
-            serde_json::from_str(&self.json.to_string().replace(&spelt(self.release), &spelt(to))).unwrap();
-        self.release = to;
-    }
-
-    fn is_server(&self) -> bool {
-        self.json["metadata"]["labels"]["node-role.kubernetes.io/control-plane"].is_string()
-    }
-}
-
-impl World {
-    /// The workers lag by these numbers of minors.
-    fn of(platform: &str, lags: [u64; 2]) -> Self {
-        let cluster = if platform == "talos" {
-            of(platform).with_static_pods()
-        } else {
-            of(platform)
-        };
-        let dump = cluster.dump();
-        let objects = dump["items"].as_array().unwrap().iter().map(|json| {
-            let container = json["spec"]["containers"][0]["name"].as_str();
-            let node = json["spec"]["nodeName"]
-                .as_str()
-                .or(json["metadata"]["name"].as_str());
-            (container.unwrap_or("kubelet"), node.unwrap(), json.clone())
-        });
-        let mut lags = lags.into_iter();
-        let units = objects
-            .chain([("server", "", json!(cluster.server))])
-            .map(|(component, node, json)| {
-                let (component, node) = (component.to_owned(), node.to_owned());
-                let mut unit = Unit {
-                    component,
-                    node,
-                    release: (0, 0),
-                    json,
-                };
-                unit.release = release(unit.text().as_str().unwrap().rsplit(':').next().unwrap());
-                if unit.component == "kubelet" && !unit.is_server() {
-                    unit.set((unit.release.0 - lags.next().unwrap_or(0), unit.release.1));
-                }
-                unit
-            });
-        Self(units.collect())
-    }
-
-    fn ask(&self, words: &str) -> String {
-        let (server, objects) = self.0.split_last().unwrap();
-        let items: Vec<&Value> = objects.iter().map(|unit| &unit.json).collect();
-        let dump = json!({"apiVersion": "v1", "kind": "List", "items": items});
-        let ran = run(&dump, server.json.as_str().unwrap(), words.split_whitespace());
-        assert!(matches!(ran.status.code(), Some(0 | 2)), "{ran:?}");
-        String::from_utf8(ran.stdout).unwrap()
-    }
-
-    fn report(&self, words: &str) -> Value {
-        serde_json::from_str(&self.ask(&format!("{words} -o json"))).unwrap()
-    }
-
-    /// What a step changes, in the order in which platforms do that: host by host, then kube-proxy, then the workers.
-    fn moves(&self, step: &Value, report: &Value) -> Vec<usize> {
-        let is_patch = step["to"].as_str().unwrap().matches('.').count() > 1;
-        let (kind, nodes) = (step["kind"].as_str().unwrap(), names(&step["nodes"]));
-        let is_hop = kind == "hop" || is_patch && kind == "controlPlane";
-        let platform = report["platform"]["name"].as_str().unwrap_or_default();
-        let carries_kube_proxy =
-            ["kubeadm", "talos", "aks", "doks", "lke", "cluster-api"].contains(&platform);
-        let order = |unit: &Unit| match unit.component.as_str() {
-            "kubelet" if kind == "kubeProxy" || !nodes.contains(&unit.node.as_str()) => None,
-            "kubelet" => Some(if unit.is_server() { 0 } else { 3 }),
-            "kube-proxy" if is_patch => (kind != "kubelets" && carries_kube_proxy).then_some(2),
-            "kube-proxy" => names(&step["kubeProxyOf"])
-                .contains(&unit.node.as_str())
-                .then_some(2),
-            "server" => is_hop.then_some(1),
-            "coredns" => None,
-            component => (is_hop || step["component"] == component).then_some(0),
-        };
-        let mut moves: Vec<usize> = (0..self.0.len())
-            .filter(|&at| order(&self.0[at]).is_some())
-            .collect();
-        moves.sort_by_key(|&at| (order(&self.0[at]), &self.0[at].node));
-        moves
-    }
-
-    /// Carries out the first `share` of a step, which may take nothing back.
-    fn take(&mut self, step: &Value, report: &Value, share: f64) {
-        let (goal, mut to) = (
-            report["progress"]["goal"].as_str().unwrap(),
-            release(step["to"].as_str().unwrap()),
-        );
-        if to.0 == release(goal).0 {
-            to = release(goal);
-        }
-        let own = self
-            .0
-            .iter()
-            .filter(|it| it.component == "kube-apiserver" || it.component == "server");
-        let newest = own.map(|unit| unit.release.0).max().unwrap();
-        let for_all =
-            r#"(?:upgrade-k8s.* --to "?|upgrade apply "?v|`spec.k0s.version` .. a release of )1\.(\d+)"#;
-        let for_all = Regex::new(for_all).unwrap();
-        for command in step["commands"].as_array().unwrap() {
-            for found in for_all.captures_iter(command["run"].as_str().unwrap()) {
-                assert!(
-                    found[1].parse::<u64>().unwrap() >= newest,
-                    "{} takes 1.{newest} back",
-                    &found[0]
-                );
-            }
-        }
-        let moves = self.moves(step, report);
-        let taken = (1..)
-            .zip(&moves)
-            .filter(|(place, _)| f64::from(*place) <= share * f64::from(u32::try_from(moves.len()).unwrap()));
-        for (_, &at) in taken {
-            assert!(self.0[at].release <= to, "{step} takes back {:?}", self.0[at]);
-            self.0[at].set(to);
-        }
-    }
-
-    fn versions(&self, is_such: impl Fn(&Unit) -> bool) -> Vec<(&str, &str, Release)> {
-        let units = self.0.iter().filter(|unit| is_such(unit));
-        units
-            .map(|it| (it.component.as_str(), it.node.as_str(), it.release))
-            .collect()
-    }
-}
-
-fn steps(report: &Value) -> Vec<&Value> {
-    let of = |plan: &str| report[plan]["steps"].as_array().into_iter().flatten();
-    of("plan").chain(of("patchPlan")).collect()
-}
-
-/// Follows the steps, and those of a new report where a patch leaves nodes of older minors for later.
-fn finished(mut world: World, report: &Value, words: &str) -> World {
-    for step in steps(report) {
-        world.take(step, report, 1.0);
-    }
-    if report["plan"].is_null() && !report["patchPlan"].is_null() {
-        let report = world.report(words);
-        for step in steps(&report) {
-            world.take(step, &report, 1.0);
-        }
-    }
-    world
+/// Whether `--verify` passes. Its first words must agree.
+fn is_verified(world: &World, words: &str) -> bool {
+    let ran = world.run(format!("{words} --verify").split_whitespace());
+    let start = if ran.status.success() { "DONE" } else { "NOT DONE" };
+    assert!(ran.stdout.starts_with(start.as_bytes()), "{ran:?}");
+    ran.status.success()
 }
 
 /// Returns whether work was left after the interruption.
-fn interrupt(platform: &str, lags: [u64; 2], words: &str, (step, share): (prop::sample::Index, f64)) -> bool {
-    let mut world = World::of(platform, lags);
-    let first = world.report(words);
+fn interrupt(case: &Case) -> bool {
+    let (platform, words, start) = (case.platform, case.words.as_str(), &case.world);
+    let first = start.report(words);
     let all = steps(&first);
     assert!(!all.is_empty() && first["plan"]["obstacle"].is_null(), "{first}");
-    let end = finished(world.clone(), &first, words);
-    // Most steps are early ones, and most faults are late.
-    let stopped = step.index(2 * all.len()).min(all.len() - 1);
-    all[..stopped]
-        .iter()
-        .for_each(|step| world.take(step, &first, 1.0));
-    world.take(all[stopped], &first, share);
+    let end = finished(start.clone(), &first, words);
+    let world = case.interrupted(&first);
 
     // Without `--finish-nodes`, a new plan may take a node to another minor that is as legal.
     let finishes =
@@ -232,6 +37,34 @@ fn interrupt(platform: &str, lags: [u64; 2], words: &str, (step, share): (prop::
         "kube-proxy" => is_hop_workload,
         _ => true,
     };
+    let goal = release(words.split(' ').nth(1).unwrap());
+    // Written from the versions alone: something of the goal is below it, or a node is too old for any policy.
+    let shows_rest = |world: &World| {
+        world.0.iter().filter(|it| it.component != "coredns").any(|unit| {
+            let is_below = if unit.component == "kube-proxy" {
+                unit.release.0 < goal.0
+            } else {
+                unit.release < goal
+            };
+            is_included(unit) && is_below || unit.release.0 + 3 < goal.0
+        })
+    };
+    let (mut before, mut skipping) = (start.clone(), start.clone());
+    for (place, step) in all.iter().enumerate() {
+        assert!(
+            !shows_rest(&before) || !is_verified(&before, words),
+            "before {step}"
+        );
+        before.take(step, &first, 1.0);
+        if place != case.step.index(all.len()) {
+            skipping.take(step, &first, 1.0);
+        }
+    }
+    assert!(shows_rest(start) && !shows_rest(&end), "{first}");
+    assert!(
+        !shows_rest(&skipping) || !is_verified(&skipping, words),
+        "a step was skipped: {first}"
+    );
     let second = world.report(words);
     let is_left = world.versions(is_included) != end.versions(is_included);
     if is_left {
@@ -240,57 +73,37 @@ fn interrupt(platform: &str, lags: [u64; 2], words: &str, (step, share): (prop::
             "{second}"
         );
         let screen = world.ask(&format!("{words} --allow-reached"));
-        assert!(!screen.contains("DONE"), "{screen}");
+        assert!(
+            !screen.contains("DONE") && !is_verified(&world, words),
+            "{screen}"
+        );
     }
     let world = finished(world, &second, words);
     assert_eq!(world.versions(is_included), end.versions(is_included), "{second}");
     let screen = world.ask(&format!("{words} --allow-reached"));
-    assert!(screen.starts_with("DONE: "), "{screen}");
+    let has_older = world
+        .0
+        .iter()
+        .any(|it| it.component == "kubelet" && it.release < goal);
+    let line = screen.lines().next().unwrap();
+    assert!(line.starts_with("DONE") && is_verified(&world, words), "{screen}");
+    assert_eq!(
+        line.contains("--finish-nodes") && !line.contains("kube-proxy"),
+        has_older,
+        "{screen}"
+    );
+    assert!(!is_verified(&world.with_one_down(case.step), words), "{screen}");
     is_left
-}
-
-fn on_each(platforms: &[&str]) {
-    let targets = prop::sample::select(&["1.35", "1.36", "1.38", "1.34.9", "1.35.9"][..]);
-    let flags = ["", "", "--finish-nodes", "--lockstep", "--node-step one"];
-    let case = ([0..3_u64, 0..3], targets, prop::sample::select(flags.to_vec()));
-    let with_work = std::cell::Cell::new(0);
-    let cases = 4 * u32::try_from(platforms.len()).unwrap();
-    let mut runner = TestRunner::new(ProptestConfig {
-        max_shrink_iters: 0,
-        ..random::config(cases)
-    });
-    let next = std::cell::Cell::new(0);
-    let result = runner.run(
-        &(case, any::<prop::sample::Index>(), 0.2..1.0),
-        |((lags, target, flags), step, share)| {
-            // Each platform in turn, so that none is left out.
-            let platform = platforms[next.replace(next.get() + 1) % platforms.len()];
-            let is_left = interrupt(
-                platform,
-                lags,
-                &format!("--target {target} {flags}"),
-                (step, share),
-            );
-            with_work.set(with_work.get() + u32::from(is_left));
-            Ok(())
-        },
-    );
-    result.unwrap();
-    assert!(
-        2 * with_work.get() > cases,
-        "{} cases had work left",
-        with_work.get()
-    );
 }
 
 #[test]
 fn the_same_question_leads_on_from_any_point_on_a_managed_platform() {
-    on_each(&MANAGED);
+    on_each(&MANAGED, 4, interrupt);
 }
 
 #[test]
 fn the_same_question_leads_on_from_any_point_on_a_self_managed_platform() {
-    on_each(&SELF_MANAGED);
+    on_each(&SELF_MANAGED, 4, interrupt);
 }
 
 /// Neither the kubelet nor kube-proxy can go to 1.34 before the other, and the repeated command takes kube-proxy there.
@@ -302,11 +115,11 @@ fn the_rest_of_a_control_plane_step_comes_after_a_node_that_is_four_minors_behin
             (33, "1.35", "controlPlane"),
             (34, "1.34", "kubeProxy"),
         ] {
-            let mut world = World::of(platform, [4, 0]);
+            let mut world = World::of(platform, &[(4, 0), (0, 0)]);
             for unit in &mut world.0 {
                 match unit.component.as_str() {
-                    "kube-proxy" => unit.set((30, 1)),
-                    "kube-scheduler" => unit.set((scheduler, 1)),
+                    "kube-proxy" => unit.set((30, 1, 0)),
+                    "kube-scheduler" => unit.set((scheduler, 1, 0)),
                     _ => {}
                 }
             }
@@ -318,7 +131,7 @@ fn the_rest_of_a_control_plane_step_comes_after_a_node_that_is_four_minors_behin
             assert_eq!(all[2]["to"], "1.34");
             assert!(!names(&all[2]["kubeProxyOf"]).is_empty(), "{report}");
             let screen = finished(world, &report, &words).ask(&format!("{words} --allow-reached"));
-            assert!(screen.starts_with("DONE: "), "{screen}");
+            assert!(screen.starts_with("DONE"), "{screen}");
         }
     }
 }

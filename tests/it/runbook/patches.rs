@@ -31,7 +31,7 @@ fn on_every_platform_each_step_waits_for_the_typed_patch_or_says_why_not() {
                 .iter()
                 .any(|block| block.contains(&format!("={typed}")));
             assert!(
-                waits != step.0.contains("chooses the patch"),
+                waits != step.0.contains("so the wait is only for"),
                 "{name}:\n{}",
                 step.0
             );
@@ -94,7 +94,7 @@ fn the_first_line_counts_what_is_below_and_half_way_names_the_hosts() {
     let line = of("kubeadm").first_line("--target 1.34.9");
     assert_eq!(
         line,
-        "READY for 1.34.9: the control plane and 5 of 5 nodes are below it"
+        "READY for 1.34.9: the control plane and all 5 nodes need it"
     );
     let half = begun(
         &["kube-apiserver", "kube-controller-manager", "kube-scheduler"],
@@ -165,14 +165,14 @@ fn a_patch_with_a_higher_minor_is_the_version_of_the_steps_to_that_minor() {
         "# Upgrade prod.json from 1.34 to 1.36.2-gke.200",
         "--master --cluster-version 1.35 ",
         "--master --cluster-version 1.36.2-gke.200",
-        "wait control-plane=1.36.2 ",
+        "wait control-plane=1.36.2-gke.200 ",
         "--node-pool a --cluster-version 1.36.2-gke.200",
     ]);
     let eks = of("eks").runbook("--target 1.35.2");
-    eks.has("cannot ask for 1.35.2")
+    eks.has("EKS decides when this gets 1.35.2")
         .has("--kubernetes-version 1.35 ")
         .lacks("=1.35.2");
-    eks.has("kubectl skew --target 1.35 --allow-reached --fail-on-risk");
+    eks.has("kubectl skew --target 1.35 --verify");
 }
 
 #[test]
@@ -195,8 +195,14 @@ fn nodes_of_older_minors_get_their_steps_when_the_control_plane_has_the_patch() 
     let early = cluster.runbook("--target 1.34.9 --finish-nodes");
     early
         .lacks("drain w-3")
-        .lacks("Verify")
-        .has("Print the runbook again for them");
+        .lacks("--verify")
+        .has("Not in this plan: 1 node of older minor versions")
+        .has_in_order(&[
+            "Verify the patch",
+            "wait control-plane=1.34.9",
+            "--exclude node/w-3",
+            "-o runbook",
+        ]);
     let report = cluster.report("--target 1.34.3 --finish-nodes");
     assert_eq!(
         (&report["verdict"], &report["gate"]["exitCode"]),
@@ -220,13 +226,87 @@ fn many_hosts_are_found_by_the_version_that_they_run() {
 }
 
 #[test]
-fn another_build_gets_the_link_to_the_procedure_and_is_not_done() {
-    let (cluster, words) = (of("k3s"), "--target v1.34.3+k3s2 --allow-reached");
-    let page = cluster.runbook(words);
-    page.has("no steps for another build")
-        .has("[procedure](https://docs.k3s.io/")
-        .lacks("DONE");
+fn a_higher_build_gets_the_steps_and_waits_of_a_patch() {
+    let (cluster, words) = (of("k3s"), "--target v1.34.3-k3s2 --allow-reached --finish-nodes");
+    cluster.runbook(words).has_in_order(&[
+        "binary by 1.34.3+k3s2",
+        "node/cp-1=1.34.3+k3s2",
+        "node/$node=1.34.3+k3s2",
+    ]);
     assert_eq!(cluster.report(words)["progress"]["done"], false);
+}
+
+#[test]
+fn no_command_lowers_a_build_or_takes_a_pool_above_the_control_plane() {
+    let gke = |server| cluster(server, pool(GKE_POOL, "a", 1, "v1.34.1-gke.100"));
+    let (newer, words) = (
+        [node("a-2", "v1.34.3-gke.300").label(GKE_POOL, "a")],
+        "--target 1.34.3-gke.200 --finish-nodes",
+    );
+    gke("v1.34.3-gke.100").runbook(words).has_in_order(&[
+        "--master --cluster-version 1.34.3-gke.200",
+        "--node-pool a --cluster-version 1.34.3-gke.200",
+    ]);
+    gke("v1.34.3-gke.300")
+        .with(newer.clone())
+        .runbook(words)
+        .has("--node-pool a --cluster-version 1.34.3-gke.300")
+        .lacks("--master");
+    gke("v1.34.3-gke.200")
+        .with(newer)
+        .runbook(words)
+        .has("Plan again with `--target 1.34.3-gke.300`")
+        .lacks("--node-pool");
+    // Without a build, GKE would choose its highest.
+    gke("v1.34.3-gke.200")
+        .runbook("--target 1.34.3 --finish-nodes")
+        .has("--node-pool a --timeout");
+}
+
+#[test]
+fn a_client_that_takes_no_suffix_gets_none() {
+    of("kubeadm")
+        .runbook("--target 1.34.9-1.1")
+        .has("kubeadm='1.34.9-*'")
+        .has("apply v1.34.9 --yes");
+    of("aks")
+        .runbook("--target 1.34.101-akslts")
+        .has("--kubernetes-version 1.34.101 --control-plane-only");
+}
+
+#[test]
+fn a_patch_that_only_the_vendor_installs_holds_up_no_node() {
+    let words = "--target 1.34.9 --finish-nodes";
+    let eks = of("eks").with(pool(super::clusters::NODE_GROUP, "old", 1, "v1.33.1-eks-1"));
+    assert!(
+        eks.first_line(words)
+            .contains("runs 1.34.1, and EKS chooses when to patch it")
+    );
+    eks.runbook(words).has_in_order(&[
+        "has kubelet 1.34.9",
+        "wait pool/old=1.34.9",
+        "wait pool/a=1.34.9",
+        "The check is for 1.34",
+        "wait control-plane=1.34 nodes=1.34.9",
+        "--target 1.34 --finish-nodes --verify",
+    ]);
+    let lke = of("lke").with(pool("lke.linode.com/pool-id", "old", 1, "v1.33.1"));
+    lke.runbook(words).has("wait pool/old=1.34 ").lacks("=1.34.9");
+}
+
+#[test]
+fn every_host_of_a_large_pool_with_two_patches_is_awaited_at_the_typed_one() {
+    let hosts = (0..50).map(|it| node(&format!("old-{it}"), ["v1.34.2", "v1.34.1"][it % 2]));
+    let cluster = of("kubeadm")
+        .with(hosts)
+        .with([node("parked", "v1.34.1").cordoned()]);
+    let step = cluster.runbook("--target 1.34.3 --finish-nodes").step(1);
+    step.lacks("=1.34 ").lacks("=1.34\"").has_in_order(&[
+        "Uncordon parked",
+        "node/parked=1.34.3",
+        "nodes=1.34.2",
+        "nodes=1.34.3",
+    ]);
 }
 
 #[test]

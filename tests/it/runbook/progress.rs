@@ -31,7 +31,7 @@ fn a_late_interruption_of_apply_is_finished_by_apply_before_any_node() {
     let cluster = with_kubelet(of("kubeadm"), "w-1", "v1.33.4").proxied("registry.k8s.io/kube-proxy:v1.33.4");
     assert_eq!(
         cluster.first_line("--target 1.34"),
-        "UNKNOWN for 1.34, which is not finished: kube-proxy runs 1.33. To let a gate pass: --allow-reached"
+        "UNKNOWN for 1.34, which is not finished: kube-proxy runs 1.33"
     );
     let left = json!({"component": "kube-proxy", "nodes": ["cp-1", "cp-2", "cp-3", "w-1", "w-2"], "version": "v1.33.4"});
     assert_eq!(
@@ -62,7 +62,7 @@ fn a_kube_proxy_that_the_platform_does_not_move_is_not_left() {
     assert!(
         cluster
             .first_line("--target 1.34 --allow-reached")
-            .starts_with("DONE: ")
+            .starts_with("DONE for the control plane, which runs 1.34; kube-proxy is older")
     );
 }
 
@@ -104,13 +104,13 @@ fn the_first_line_says_how_far_the_nodes_are() {
     let done = of("eks");
     assert_eq!(
         done.first_line("--target 1.34"),
-        "UNKNOWN for 1.34: the upgrade is done, on all 2 nodes too. To let a gate pass: --allow-reached"
+        "UNKNOWN for 1.34: not an upgrade, the control plane and all 2 nodes run 1.34"
     );
     assert_eq!(done.report("--target 1.34")["progress"]["done"], true);
     assert!(done.report("--target 1.33")["progress"].is_null());
     assert_eq!(
         cluster(EKS, pool(NODE_GROUP, "a", 2, "v1.33.1-eks-1")).first_line("--target 1.34"),
-        "UNKNOWN for 1.34: the control plane already runs it; 2 nodes are older. Their plan: --finish-nodes"
+        "UNKNOWN for 1.34: the control plane already runs 1.34; 2 of 2 nodes are older. Their plan: --finish-nodes"
     );
 }
 
@@ -129,7 +129,10 @@ fn a_node_that_is_out_of_policy_is_left_and_gets_a_step() {
 fn done_names_cordoned_hosts_but_no_node_that_a_provider_replaces() {
     let words = "--target 1.34 --allow-reached";
     let hosts = of("kubeadm").with([node("w-3", "v1.34.3").cordoned()]);
-    assert_eq!(hosts.first_line(words), "DONE by version, but w-3 is cordoned");
+    assert_eq!(
+        hosts.first_line(words),
+        "DONE by version, but w-3 is cordoned; the control plane runs 1.34"
+    );
     hosts
         .runbook(words)
         .has_in_order(&["kubectl uncordon w-3", "Verify the whole cluster"]);
@@ -209,19 +212,18 @@ fn every_runbook_says_how_to_print_it_again_and_ends_with_the_check() {
             last.contains("kubectl skew wait control-plane=1.3"),
             "{name}: {last}"
         );
-        assert!(last.contains("--allow-reached --fail-on-risk"), "{name}: {last}");
+        assert!(last.contains("--verify"), "{name}: {last}");
     }
 }
 
 #[test]
 fn both_commands_have_the_fixed_target_and_the_flags_of_the_plan() {
     let page = of("kubeadm").runbook("--target next --lockstep --policy upstream --exclude node/w-2");
-    let question =
-        "kubectl skew --target 1.35 --lockstep --policy upstream --exclude node/w-2 --allow-reached";
+    let question = "kubectl skew --target 1.35 --lockstep --policy upstream --exclude node/w-2";
     page.has_in_order(&[
-        &format!("{question} -o runbook {CONTEXT}"),
+        &format!("{question} --allow-reached -o runbook {CONTEXT}"),
         "kubectl skew wait control-plane=1.35 nodes=1.35 kube-proxy=1.35 --exclude node/w-2",
-        &format!("{question} --fail-on-risk {CONTEXT}"),
+        &format!("{question} --verify {CONTEXT}"),
     ]);
     of("kubeadm")
         .runbook("--target 1.35")
@@ -234,7 +236,7 @@ fn a_rollback_that_has_ended_says_so_and_names_nothing_lower() {
     let (back, words) = (of("kubeadm"), "--rollback --target 1.34 --allow-reached");
     assert_eq!(
         back.first_line(words),
-        "DONE: the control plane is back at 1.34; all 5 nodes are within policy"
+        "DONE: the control plane is back at 1.34, and all 5 nodes run 1.34"
     );
     back.runbook(words)
         .lacks("1.33")
@@ -242,7 +244,7 @@ fn a_rollback_that_has_ended_says_so_and_names_nothing_lower() {
     let refused = back.run("--rollback --target 1.34".split(' '));
     let said = String::from_utf8(refused.stderr).unwrap();
     assert!(
-        refused.status.code() == Some(1) && said.contains("--allow-reached") && !said.contains("1.33"),
+        refused.status.code() == Some(1) && said.contains("--verify") && !said.contains("1.33"),
         "{said}"
     );
 

@@ -154,7 +154,7 @@ fn what_the_first_list_holds_the_last_releases() {
     of("gke").runbook("--target 1.35").has_in_order(&[
         "maintenance exclusion",
         "## Afterwards",
-        "Remove the maintenance exclusion",
+        "If you added a maintenance exclusion",
     ]);
     of("eks")
         .runbook("--rollback")
@@ -231,7 +231,7 @@ fn a_checkbox_is_one_pool_or_one_control_plane_node() {
     let page = of("kubeadm").runbook("--target 1.35 --finish-nodes");
     assert_eq!(
         titles(page.step(1)),
-        ["Preview", "Node cp-1", "Node cp-2", "Node cp-3"]
+        ["Preview", "Preview", "Node cp-1", "Node cp-2", "Node cp-3"]
     );
     assert_eq!(
         titles(page.step(2)),

@@ -71,7 +71,7 @@ fn the_step_to_etcd_3_6_names_the_release_that_must_come_first() {
 }
 
 #[test]
-fn talos_shows_what_it_does_to_manifests_before_each_call() {
+fn talos_shows_what_it_does_to_manifests_before_the_first_call() {
     let page = of("talos").runbook(FINISH);
     page.step(1).has_in_order(&[
         "manifest",
@@ -79,7 +79,11 @@ fn talos_shows_what_it_does_to_manifests_before_each_call() {
         "- [ ]",
         "--upgrade-kubelet=false &&",
     ]);
-    page.step(2).has("manifests");
+    let later = of("talos").with([node("w-3", "v1.33.1").system("Talos (v1.14.0)")]);
+    later
+        .runbook("--target 1.34 --finish-nodes")
+        .step(1)
+        .has_in_order(&["manifests", "--dry-run", "- [ ]", "upgrade-k8s"]);
 }
 
 #[test]
@@ -184,7 +188,7 @@ fn an_agent_of_rke2_gets_its_release_only_after_its_drain() {
         .has("the RPM restarts RKE2 by itself");
     page.step(2)
         .has_in_order(&[
-            "Only then install",
+            "Only then, from a second terminal, install",
             "kubectl drain",
             "echo Upgrade",
             "skew wait",
@@ -243,20 +247,18 @@ fn each_minor_links_the_release_notes_of_the_distribution() {
         .into_iter()
         .map(|it| it.owned("MachineSet", "md-0"));
     for (cluster, link) in [
-        (of("rke2"), "docs.rke2.io/release-notes/v{}.X"),
-        (of("rancher"), "docs.rke2.io/release-notes/v{}.X"),
-        (
-            cluster("v1.34.3+rke2r1", machines),
-            "docs.rke2.io/release-notes/v{}.X",
-        ),
-        (of("k3s"), "docs.k3s.io/release-notes/v{}.X"),
+        (of("rke2"), "rancher/rke2/releases)"),
+        (of("rancher"), "rancher/rke2/releases)"),
+        (cluster("v1.34.3+rke2r1", machines), "rancher/rke2/releases)"),
+        (of("k3s"), "k3s-io/k3s/releases)"),
         (of("kubeadm"), "CHANGELOG-{}.md"),
         (of("eks-anywhere"), "CHANGELOG-{}.md"),
     ] {
         let links = ["1.35", "1.36"].map(|minor| link.replace("{}", minor));
-        cluster
-            .runbook("--target 1.36")
-            .has_in_order(&[&links[0], &links[1], "## Step 1"]);
+        let page = cluster.runbook("--target 1.36");
+        for link in &links {
+            page.has_in_order(&[link, "## Step 1"]);
+        }
     }
     of("eks")
         .runbook("--target 1.36")

@@ -4,9 +4,9 @@ use serde_json::Value;
 
 use super::clusters::{Cluster, EKS, KARPENTER, NODE_GROUP, Page, cluster, node, of, pool};
 
-/// The arguments of each wait of a step, with the loops unrolled.
-fn waits(step: &Page) -> Vec<Vec<String>> {
-    let mut waits = Vec::new();
+/// The arguments of the waits of a step, with the loops unrolled: the checks of other hosts, and the waits for changes.
+pub(super) fn waits(step: &Page) -> [Vec<Vec<String>>; 2] {
+    let mut waits = [Vec::new(), Vec::new()];
     for block in step.blocks() {
         let block = block.replace("\\\n", " ").replace(r#" --context "$CONTEXT""#, "");
         let hosts = block
@@ -18,7 +18,12 @@ fn waits(step: &Page) -> Vec<Vec<String>> {
         {
             for host in hosts.unwrap_or("-").split_whitespace() {
                 let line = line.replace("$node", host);
-                waits.push(shlex::split(line.split(" &&").next().unwrap()).unwrap());
+                // A wait for the change of a control-plane host settles.
+                let is_check = line.contains("node/cp-")
+                    && !line.contains("--settle")
+                    && !line.contains("--exclude")
+                    && block.contains(&format!("?}}\" &&\nkubectl skew {line}"));
+                waits[usize::from(!is_check)].push(shlex::split(line.split(" &&").next().unwrap()).unwrap());
             }
         }
     }
@@ -75,7 +80,7 @@ fn follow(start: &Cluster, words: &str, renames: bool) {
     let (mut cluster, mut done) = (start.clone(), Vec::new());
     assert!(!page.steps().is_empty(), "{}", page.0);
     for (step, printed) in plan["steps"].as_array().unwrap().iter().zip(page.steps()) {
-        let waits = waits(&printed);
+        let [_, waits] = waits(&printed);
         assert!(!waits.is_empty(), "{}", printed.0);
         for wait in &waits {
             assert!(
@@ -129,8 +134,8 @@ fn a_wait_for_a_part_of_a_pool_does_not_wait_for_the_rest() {
     let partly = cluster(EKS, [spot("a", "v1.31.1"), spot("b", "v1.33.1")]);
     let step = partly.runbook("--target 1.35").step(1);
     step.has("wait pool/spot=1.33")
-        .has("Other nodes stay on 1.33, so the wait is for 1.33");
-    of("eks").runbook(FINISH).lacks("the wait is for");
+        .has("The wait ends when none of its nodes is short of 1.33");
+    of("eks").runbook(FINISH).lacks("The wait ends when");
     follow(&partly, "--target 1.35", true);
     let without_pool = cluster(EKS, [node("a", "v1.32.1")]).with(pool(NODE_GROUP, "old", 1, "v1.31.1"));
     follow(&without_pool, "--target 1.36", true);

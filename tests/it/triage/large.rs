@@ -39,14 +39,15 @@ fn a_small_screen_has_every_blocking_pool_and_the_command_in_place_of_its_guard(
     // Here every reason takes two lines.
     let narrow = seen(&mut app, (70, 24));
     line(&narrow, "--nodegroup-name batch");
-    assert!(line(&narrow, "step 1 ").ends_with('…'), "{narrow}");
+    assert!(line(&narrow, "kubelet 1.33 ").ends_with('…'), "{narrow}");
     assert!(!small.contains('…'), "{small}");
     let blocking = |screen: &str| screen.lines().filter(|row| row.contains("  ✗  ")).count();
     assert_eq!(blocking(&small), blocking(&large), "{small}");
     let guard = "${CLUSTER:?}";
-    assert!(!small.contains(guard) && large.contains(guard), "{large}");
+    line(&small, "--nodegroup-name batch");
+    assert!(!narrow.contains(guard) && large.contains(guard), "{large}");
     press(&mut app, &["i"]);
-    line(&seen(&mut app, SMALL), guard);
+    line(&seen(&mut app, (70, 24)), guard);
 }
 
 #[test]

@@ -50,11 +50,11 @@ fn a_pool_has_its_step_to_the_patch_and_its_command() {
     let mut engine = Engine::on(cluster());
     engine.options = engine.options.finish_nodes(true);
     let start = Start {
-        target: "1.35.3-gke.100".parse().ok(),
+        target: "1.35.4-gke.100".parse().ok(),
         ..Start::default()
     };
     let mut app = App::new(engine, start).unwrap();
-    let command = copied(press(&mut app, &["y"]));
+    let command = copied(press(&mut app, &["Down", "y"]));
     assert!(command.contains("--node-pool web"), "{command}");
     assert!(line(&seen(&mut app, SIZE), "step 2 ").contains("1.35.1"));
 }

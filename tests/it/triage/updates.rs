@@ -80,3 +80,15 @@ fn the_key_hints_return_some_time_after_a_stale_time_without_a_key() {
         "{screen}"
     );
 }
+
+#[test]
+fn next_keeps_its_meaning_when_the_control_plane_moves() {
+    let mut inventory = crate::support::view::demo();
+    let mut app = open(inventory.clone(), Some("next"), SIZE);
+    for instance in &mut inventory.instances {
+        instance.version = "v1.35.0".parse().ok();
+    }
+    changed(&mut app, inventory);
+    let screen = seen(&mut app, SIZE);
+    assert!(screen.contains("for 1.35, which is not finished"), "{screen}");
+}

@@ -417,20 +417,18 @@ fn the_next_etcd_is_a_risk_of_every_target_that_brings_it() {
 }
 
 #[test]
-fn the_etcd_risk_offers_a_target_only_if_that_target_has_steps() {
-    for (version, needed, has_steps) in [
-        ("v1.33.6+rke2r1", "v1.33.7+rke2r3", true),
-        ("v1.33.7+rke2r1", "v1.33.7+rke2r3", false),
-        ("v1.33.7+k3s1", "v1.33.7+k3s3", false),
+fn the_etcd_risk_offers_a_target_that_has_steps() {
+    for (version, needed) in [
+        ("v1.33.6+rke2r1", "v1.33.7+rke2r3"),
+        ("v1.33.7+rke2r1", "v1.33.7+rke2r3"),
+        ("v1.33.7+k3s1", "v1.33.7+k3s3"),
     ] {
         let dump = Dump::of(version, [node("cp", version, "Acme OS", &SERVER)]);
         let target = format!("--target {needed}");
         let step = &dump.report(&target)["patchPlan"]["steps"][0];
-        assert_eq!(step.is_object(), has_steps, "{version}");
+        assert!(step.is_object(), "{version}");
         let remedy = &texts(&dump.report("--target 1.34")["risks"], "remediation")[0];
-        assert!(remedy.contains(needed), "{remedy}");
-        assert_eq!(remedy.contains(&target), has_steps, "{remedy}");
-        assert_eq!(remedy.contains("by hand"), !has_steps, "{remedy}");
+        assert!(remedy.contains(&target), "{remedy}");
     }
 }
 

@@ -64,7 +64,7 @@ fn a_forgotten_controller_is_a_kube_apiserver_also_in_saved_dumps() {
     };
     let (screen, runbook) = (words("--target 1.36"), words("--target 1.36 -o runbook"));
     assert!(screen.contains("under way on acme-2"), "{screen}");
-    assert_eq!(runbook.matches("has left out `acme-2`").count(), 2, "{runbook}");
+    assert_eq!(runbook.matches("has left out `acme-2`").count(), 1, "{runbook}");
     assert_eq!(runbook.matches("would take it back").count(), 1, "{runbook}");
     let redacted = dump.saved("--redact");
     assert!(!redacted.text().contains("acme"), "{}", redacted.text());
@@ -143,4 +143,101 @@ fn controllers_that_cannot_be_seen_are_disclosed_and_change_no_verdict() {
             (&json!("ready"), &json!(0))
         );
     }
+}
+
+#[test]
+fn a_controller_whose_lease_is_released_or_stale_does_not_run() {
+    for (holder, renewed, code) in [("", "12:00:00", 2), ("x", "11:58:59", 2), ("x", "11:59:30", 0)] {
+        let dump = k0s([
+            control_node("acme-2", "v1.35.2+k0s.0"),
+            lease("acme-2", holder, renewed),
+        ]);
+        for dump in [&dump, &dump.saved("")] {
+            for words in [
+                "-t 1.35 --verify",
+                "-t 1.36 --fail-on-risk",
+                "wait control-plane=1.35",
+            ] {
+                let ran = dump.run(words);
+                ran.ends(code);
+                let said = format!("{}{}", ran.stdout.lines().next().unwrap(), ran.stderr);
+                assert_eq!(
+                    said.contains("controller acme-2 does not run"),
+                    code == 2,
+                    "{said}"
+                );
+                dump.run(&format!("{words} --exclude node/acme-2")).ends(0);
+            }
+        }
+        assert_eq!(
+            dump.run("-t 1.36 -o runbook")
+                .stdout
+                .contains("delete its ControlNode"),
+            code == 2
+        );
+    }
+}
+
+/// A worker and so many controllers at this release.
+fn at_release(release: &str, controllers: usize, with_leases: bool) -> Dump {
+    let version = release.rsplit_once('.').unwrap().0;
+    let names = ["c1", "c2", "c3"].into_iter().take(controllers);
+    let leases = names
+        .clone()
+        .filter(|_| with_leases)
+        .map(|it| lease(it, "x", "12:00:00"));
+    Dump::of(
+        version,
+        names
+            .map(|it| control_node(it, release))
+            .chain(leases)
+            .chain([node("w1", version, "", &[])]),
+    )
+}
+
+#[test]
+fn without_leases_nothing_is_down_and_a_single_controller_shows_its_build() {
+    assert!(at_release("v1.35.2+k0s.0", 3, false).risks("-t 1.36").is_empty());
+    let single = at_release("v1.35.2+k0s.0", 1, false);
+    assert_eq!(apiservers(&single.report("")), ["c1 1.35 controlNode true"]);
+    single.run("-t v1.35.2+k0s.0 --verify").ends(0);
+    single.run("-t v1.35.2+k0s.1 --verify").ends(2);
+    let unversioned = [
+        control_node("c1", ""),
+        lease("c1", "x", "12:00:00"),
+        node("w1", "v1.30.2+k0s", "", &[]),
+    ];
+    Dump::of("v1.30.2+k0s", unversioned)
+        .run("wait control-plane=1.30")
+        .ends(0);
+}
+
+#[test]
+fn several_controllers_need_the_release_with_the_patch_of_etcd_before_1_34() {
+    for (release, controllers, is_risk) in [
+        ("v1.33.8+k0s.0", 3, true),
+        ("v1.33.8+k0s.1", 3, false),
+        ("v1.33.4+k0s.0", 1, false),
+    ] {
+        let risks = at_release(release, controllers, true).risks("-t 1.34");
+        assert_eq!(
+            risks.concat().contains("v1.33.8+k0s.1 first"),
+            is_risk,
+            "{release}: {risks:?}"
+        );
+    }
+}
+
+#[test]
+fn the_step_names_a_worker_or_a_controller_that_a_patch_has_left_out() {
+    let worker = vec![node("acme-2", "v1.35.1+k0s", "", &[])];
+    let controller = vec![
+        control_node("acme-2", "v1.35.1+k0s.0"),
+        lease("acme-2", "x", "12:00:00"),
+    ];
+    for objects in [worker, controller] {
+        let runbook = k0s(objects).run("-t 1.35.2 -o runbook").stdout;
+        assert!(runbook.contains("has left out `acme-2`"), "{runbook}");
+    }
+    assert!(!k0s([]).run("-t 1.35.3 -o runbook").stdout.contains("left out"));
 }

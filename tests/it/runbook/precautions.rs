@@ -1,0 +1,181 @@
+//! What protects a cluster in single blocks: the note on etcd, the check of the other hosts, and the size of the change.
+
+use serde_json::json;
+
+use super::clusters::{Cluster, EKS, KARPENTER, NODE_GROUP, Page, cluster, node, of, pool, run};
+use super::waits::waits;
+use crate::support::objects::pod;
+
+const PATCH: &str = "--target 1.34.9 --finish-nodes";
+
+#[test]
+fn the_note_on_etcd_stays_until_all_members_are_known_to_be_past_it() {
+    for (tags, is_needed) in [
+        (&["3.5.26-0", "3.6.4-0", "v3.5.27"][..], false),
+        (&["3.5.21-0", "3.6.4-0", "3.6.4-0"], true),
+        (&["3.6.4-0", "3.6.4-0", "latest"], true),
+        (&["3.6.4-0", "3.6.4-0"], true),
+        (&[], true),
+    ] {
+        let mut dump = of("kubeadm").dump();
+        dump["items"]
+            .as_array_mut()
+            .unwrap()
+            .extend((1..).zip(tags).map(|(host, tag)| {
+                let member = pod(
+                    &format!("etcd-cp-{host}"),
+                    &format!("cp-{host}"),
+                    "etcd",
+                    &format!("registry.example/etcd:{tag}"),
+                );
+                member.label("component", "etcd").json
+            }));
+        for target in ["1.34.9", "1.36"] {
+            let page =
+                String::from_utf8(run(&dump, "v1.34.3", ["-t", target, "-o", "runbook"]).stdout).unwrap();
+            assert_eq!(
+                page.matches("etcd.local.imageTag").count(),
+                usize::from(is_needed),
+                "{tags:?}:\n{page}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_apply_that_only_finishes_kube_proxy_has_backup_warning_and_preview() {
+    let late = of("kubeadm").proxied("registry.k8s.io/kube-proxy:v1.33.4");
+    late.runbook("--target 1.34").has_in_order(&[
+        "run it again on that host",
+        "A backup",
+        "--patches",
+        "upgrade diff v1.34.3",
+        "upgrade apply v1.34.3",
+    ]);
+    of("k3s").runbook(PATCH).lacks("run it again on that host");
+}
+
+fn with_third_host_down(platform: &str) -> Cluster {
+    let mut cluster = of(platform);
+    cluster.nodes[2].json["status"]["conditions"] = json!([{"type": "Ready", "status": "Unknown"}]);
+    cluster
+}
+
+fn checkbox(page: &Page, host: &str) -> Page {
+    let mut all = page.0.split("\n- [ ] ");
+    Page(
+        all.find(|it| it.starts_with(&format!("**Node {host}**")))
+            .unwrap()
+            .to_owned(),
+    )
+}
+
+#[test]
+fn a_block_for_a_host_waits_for_the_others_unless_it_is_the_repair() {
+    for platform in ["kubeadm", "rke2", "k3s", "unknown"] {
+        let down = with_third_host_down(platform);
+        for page in [of(platform).runbook(PATCH), down.runbook(PATCH)] {
+            let [checks, _] = waits(&checkbox(&page, "cp-1"));
+            let code = |cluster: &Cluster| cluster.run(checks[0].iter().map(String::as_str)).status.code();
+            assert_eq!(
+                (code(&of(platform)), code(&down)),
+                (Some(0), Some(2)),
+                "{platform}"
+            );
+        }
+        let page = down.runbook(PATCH);
+        assert!(
+            page.0.find("**Node cp-3") < page.0.find("**Node cp-1"),
+            "{}",
+            page.0
+        );
+        checkbox(&page, "cp-3").lacks("node/cp-1");
+        checkbox(&down.runbook(&format!("{PATCH} --exclude node/cp-3")), "cp-1")
+            .has("node/cp-2=")
+            .lacks("node/cp-3=");
+    }
+    checkbox(&of("rke2").runbook(PATCH), "cp-1").has_in_order(&[
+        "node/cp-2=",
+        "install RKE2",
+        "node/cp-2=",
+        "restart rke2-server",
+    ]);
+}
+
+#[test]
+fn the_drain_of_the_only_worker_says_that_its_pods_stop() {
+    let small = |version| cluster(version, [node("cp", version).control_plane(), node("w", version)]);
+    let stop = "No other node takes the pods";
+    let kubeadm = small("v1.34.3").kubeadm();
+    kubeadm
+        .runbook(PATCH)
+        .lacks("the other hosts")
+        .has_in_order(&["**Node w**", stop, "kubectl drain w"]);
+    assert_eq!(kubeadm.report(PATCH)["risks"], json!([]));
+    of("kubeadm").runbook(PATCH).lacks(stop);
+    small("v1.34.3+k3s1").runbook(PATCH).lacks(stop);
+}
+
+#[test]
+fn a_parked_agent_is_a_risk_only_beside_servers_with_a_taint() {
+    let version = "v1.34.3+rke2r1";
+    let mut rke2 = cluster(
+        version,
+        [node("cp", version).control_plane(), node("w", version).cordoned()],
+    );
+    assert_eq!(rke2.report("-t 1.35")["risks"], json!([]));
+    rke2.nodes[0].json["spec"]["taints"] = json!([{"key": "CriticalAddonsOnly", "effect": "NoExecute"}]);
+    assert_eq!(rke2.report("-t 1.35")["risks"][0]["key"], "node/cordoned");
+    let saved = serde_json::from_slice(&rke2.run(["save", "-", "--redact"]).stdout).unwrap();
+    assert_eq!(
+        run(&saved, version, ["-t", "1.35", "--fail-on-risk"])
+            .status
+            .code(),
+        Some(2)
+    );
+}
+
+#[test]
+fn the_head_has_the_whole_size_and_the_pools_follow_their_deadlines() {
+    let old = |name, pool, version| node(name, version).label(NODE_GROUP, pool);
+    let eks = of("eks")
+        .with([old("a-9", "a", "v1.32.1-eks-1"), old("z-1", "z", "v1.31.1-eks-1")])
+        .with(pool(KARPENTER, "spot", 3, EKS));
+    eks.runbook("--target 1.36").has_in_order(&[
+        "2 node upgrades",
+        "up to 2 more node upgrades in the same pools",
+        "up to 6 more node upgrades where nodes follow",
+        "- [ ] Each [pinned alias]",
+        "- [ ] Pools that are scaled to zero",
+        "**Pool z**",
+        "**Pool a**",
+    ]);
+    of("eks")
+        .runbook("--target 1.35 --finish-nodes")
+        .lacks("more node")
+        .lacks("pinned alias");
+}
+
+#[test]
+fn the_vendors_exceptions_are_named() {
+    of("gke")
+        .runbook("--target 1.34 --allow-reached")
+        .has("If you added a maintenance exclusion");
+    of("karpenter")
+        .runbook(PATCH)
+        .has("Raise a pinned alias")
+        .lacks("Each [pinned alias]");
+    of("openshift")
+        .runbook("--target 1.35")
+        .has("Control Plane Only")
+        .has("OpenShift restarts");
+    let mut old = node("w", "v1.38.1");
+    for (runtime, is_named) in [("containerd://1.7.2", true), ("containerd://2.1.0", false)] {
+        old.json["status"]["nodeInfo"]["containerRuntimeVersion"] = runtime.into();
+        let report = cluster("v1.38.1", [old.clone()]).report("--target 1.39");
+        assert_eq!(
+            report["findings"].to_string().contains("node-runtime/containerd"),
+            is_named
+        );
+    }
+}

@@ -1,0 +1,242 @@
+//! `--verify`, and what a line that says done leaves out.
+
+use std::io::Write as _;
+use std::process::Stdio;
+
+use serde_json::json;
+
+use super::clusters::{Cluster, EKS, NODE_GROUP, Page, cluster, node, of, pool};
+use crate::cli::command::{Ran, command};
+
+/// Both streams of a run that ends with this code.
+#[track_caller]
+fn said(cluster: &Cluster, words: &str, code: i32) -> Page {
+    let ran = Ran::of(cluster.run(words.split(' ')));
+    ran.ends(code);
+    Page(ran.stdout + &ran.stderr)
+}
+
+fn half_patched() -> Cluster {
+    of("kubeadm").with([node("w-3", "v1.34.1")])
+}
+
+#[test]
+fn it_needs_a_fixed_target_and_an_answer() {
+    for words in [
+        "--verify",
+        "--verify -t next",
+        "--verify -t +1",
+        "--verify --rollback",
+    ] {
+        said(&of("eks"), words, 1).has("--target 1.37");
+    }
+    said(&of("eks"), "--verify -t 1.34 --best-effort", 1).has("passes without an answer");
+}
+
+#[test]
+fn no_flag_excuses_what_is_left_and_every_format_says_so() {
+    let words = "-t 1.34.3 --finish-nodes --verify --fail-on never --allow-incomplete";
+    for format in [
+        "table",
+        "table -q",
+        "markdown",
+        "html",
+        "runbook",
+        "csv",
+        "junit",
+        "sarif",
+        "name",
+        "table --each",
+    ] {
+        said(&half_patched(), &format!("{words} -o {format}"), 2)
+            .has("NOT DONE for 1.34.3: node w-3 runs 1.34.1");
+        said(&of("kubeadm"), &format!("{words} -o {format}"), 0).lacks("NOT DONE");
+    }
+    assert_eq!(half_patched().report(words)["gateCauses"], json!(["not-done"]));
+    said(
+        &half_patched(),
+        "-t 1.34.3 --finish-nodes --allow-reached --fail-on-risk",
+        0,
+    );
+    said(&of("kubeadm"), "-t 1.35 --verify", 2).has("NOT DONE for 1.35: kube-apiserver");
+    said(
+        &of("kubeadm").with([node("w-3", "v1.30.1")]),
+        "-t 1.34 --verify",
+        2,
+    )
+    .has("node w-3 runs 1.30");
+}
+
+#[test]
+fn what_was_not_read_is_unknown_and_fails() {
+    let unread = of("kubeadm").with([node("w-3", "banana")]);
+    for (flags, code) in [("-q", 2), ("--fail-on never", 2), ("--allow-incomplete", 0)] {
+        said(&unread, &format!("-t 1.34 --verify {flags}"), code)
+            .has("UNKNOWN for 1.34")
+            .lacks("DONE");
+    }
+    said(
+        &of("kubeadm"),
+        "-t 1.33 --verify --allow-incomplete --fail-on never",
+        2,
+    )
+    .has("UNKNOWN for 1.33: that is below");
+}
+
+#[test]
+fn an_unknown_patch_is_neither_done_nor_below() {
+    let vague = cluster("1.34", pool("kubernetes.azure.com/agentpool", "a", 1, "v1.34.1"));
+    said(&vague, "-t 1.34.2 --finish-nodes -o runbook", 0)
+        .has("Give the full server version")
+        .lacks("az aks");
+    said(&vague, "-t 1.34.1 --verify", 2)
+        .has("UNKNOWN for 1.34.1")
+        .lacks("1.34.0");
+    said(&vague, "-t 1.34 --verify", 0);
+    said(
+        &half_patched(),
+        "-t 1.34.3 --finish-nodes --assume node/w-3=1.34.3",
+        0,
+    )
+    .has("--assume keeps only")
+    .lacks("1.34.0");
+    said(&half_patched(), "-t 1.35 --assume node/w-3=1.34", 0).lacks("--assume keeps only");
+}
+
+#[test]
+fn done_names_what_runs_and_counts_the_older_nodes_for_people_and_fleets() {
+    for format in [
+        "table",
+        "markdown",
+        "html",
+        "runbook",
+        "table --each",
+        "markdown --each",
+        "html --each",
+    ] {
+        let words = format!("-t 1.34.2 --allow-reached -o {format}");
+        said(&half_patched(), &words, 0)
+            .has("which runs 1.34.3; 1 of 6 nodes is older. Its plan: --finish-nodes");
+        said(&of("kubeadm"), &words, 0).lacks("--finish-nodes");
+    }
+    said(&half_patched(), "-t 1.34.2 --each -o csv", 0).has("done, in policy");
+}
+
+#[test]
+fn a_build_that_cannot_be_seen_is_met_by_its_patch_and_said() {
+    said(&of("k0s"), "-t v1.34.3+k0s.0 --verify", 0).has("build +k0s.0 was not seen");
+    said(&of("doks"), "-t 1.34.3-do.2 --verify", 0).has("build -do.2 was not seen");
+    said(&of("k3s"), "-t 1.34.3-k3s1 --verify", 0).lacks("not seen");
+    said(&of("eks"), &format!("-t {EKS} --verify"), 0).lacks("not seen");
+}
+
+#[test]
+fn the_build_of_an_image_counts_for_nothing_and_that_of_the_server_does() {
+    let mut rke2 = of("rke2").with_static_pods();
+    for node in &mut rke2.nodes {
+        node.version = "v1.34.3+rke2r2".to_owned();
+    }
+    let verify = |server| super::clusters::run(&rke2.dump(), server, ["-t", "1.34.3+rke2r2", "--verify"]);
+    Ran::of(verify("v1.34.3+rke2r2")).ends(0);
+    Ran::of(verify("v1.34.3+rke2r1")).ends(2);
+}
+
+#[test]
+fn a_rollback_is_done_only_when_it_has_happened() {
+    let kubeadm = of("kubeadm");
+    said(&kubeadm, "--rollback -t 1.34.1 --allow-reached", 2)
+        .has("rollback of a patch is not planned")
+        .lacks("DONE");
+    for (target, code) in [("1.34.1", 2), ("1.33", 2), ("1.34.3", 0), ("1.34", 0)] {
+        said(&kubeadm, &format!("--rollback -t {target} --verify"), code);
+    }
+    said(
+        &kubeadm.with([node("w-3", "v1.34.5")]),
+        "--rollback -t 1.34.3 --verify",
+        0,
+    )
+    .has("1 of 6 nodes is at a later patch");
+}
+
+#[test]
+fn a_patch_report_shows_what_is_left_and_what_it_leaves_for_later() {
+    said(&half_patched(), "-t 1.34.3 --finish-nodes --only problems", 0).has("1 of 6 nodes shown");
+    said(&half_patched(), "-t 1.34.3 --finish-nodes -o markdown", 0).has("1.34.1");
+    let old = of("kubeadm").with([node("w-3", "v1.30.1")]);
+    said(&old, "-t 1.34.9", 0)
+        .has("Not in this plan: 1 node")
+        .has("5 nodes stay older");
+    said(&half_patched(), "-t 1.34.9 --finish-nodes", 0).lacks("Not in this plan");
+}
+
+#[test]
+fn an_excluded_node_may_be_gone_when_the_question_is_asked_again() {
+    said(&of("eks"), "-t 1.35 --exclude node/gone", 1);
+    for flags in ["--verify", "--allow-reached", "--verify --each"] {
+        said(&of("eks"), &format!("-t 1.34 --exclude node/gone {flags}"), 0).has("node/gone matches nothing");
+        said(&of("eks"), &format!("-t 1.34 --exclude node/a-1 {flags}"), 0).lacks("matches nothing");
+    }
+}
+
+#[test]
+fn the_closing_check_keeps_the_threshold_and_needs_no_standard_input() {
+    let dump = tempfile::Builder::new().suffix(".json").tempfile().unwrap();
+    std::fs::write(&dump, of("kubeadm").dump().to_string()).unwrap();
+    for (flag, input, again) in [
+        ("--rollout-file", "w-1\nw-2\n", "--rollout w-1 --rollout w-2"),
+        (
+            "--accept",
+            "- key: node/cordoned\n  until: 2099-01-01\n",
+            "--accept \"$WAIVER_FILE\"",
+        ),
+    ] {
+        let mut run = command([
+            "-t",
+            "1.35",
+            "--fail-on",
+            "warning",
+            "-o",
+            "runbook",
+            flag,
+            "-",
+            "-f",
+        ]);
+        let run = run
+            .arg(dump.path())
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null());
+        let mut child = run.spawn().unwrap();
+        child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
+        Page(Ran::of(child.wait_with_output().unwrap()).stdout)
+            .has(&format!("{again} --fail-on warning --verify"));
+    }
+}
+
+#[test]
+fn a_long_first_line_begins_with_what_does_not_run_and_names_the_rest_below() {
+    let mut nodes = pool(
+        NODE_GROUP,
+        "payments-production-eu-west-1a-memory-optimised",
+        3,
+        "v1.33.1-eks-1",
+    );
+    for node in &mut nodes {
+        node.json["status"]["conditions"] = json!([{"type": "Ready", "status": "False"}]);
+    }
+    let (eks, words) = (of("eks").with(nodes), "-t 1.34 --finish-nodes --verify");
+    let line = eks.first_line(words);
+    assert!(
+        line.starts_with("NOT DONE for 1.34: 3 nodes are NotReady; ") && line.len() < 160,
+        "{line}"
+    );
+    said(&eks, words, 2).has("optimised-3 are NotReady");
+}
+
+#[test]
+fn a_far_target_counts_its_upgrades_and_a_release_of_openshift_is_translated() {
+    said(&of("eks"), "-t 1.37", 0).has("it takes 3 control plane upgrades");
+    said(&of("eks"), "-t 1.35", 0).lacks("it takes");
+    said(&of("openshift"), "-t 4.21.3", 1).has("OpenShift 4.21.3 has Kubernetes 1.34");
+    said(&of("openshift"), "-t 2.21", 1).lacks("OpenShift");
+}

@@ -1,0 +1,342 @@
+//! Random clusters of every platform on which the steps of a plan can be carried out, whole or in part.
+
+use std::process::Output;
+
+use proptest::prelude::*;
+use proptest::sample::Index;
+use proptest::test_runner::TestRunner;
+use regex_lite::Regex;
+use serde_json::{Value, json};
+
+use super::clusters::{Node, of, run};
+use crate::support::random;
+
+/// A minor, a patch and a build; 0 for what a text lacks.
+pub(super) type Release = (u64, u64, u64);
+
+/// The patch that a step installs unless the target names one. It is above those of the clusters.
+const LATEST: u64 = 4;
+
+/// Something with a version: a kubelet, a pod, or the answer of `/version`.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Unit {
+    pub(super) component: String,
+    pub(super) node: String,
+    pub(super) release: Release,
+    /// Its object; for `/version` the text.
+    json: Value,
+}
+
+#[derive(Clone)]
+pub(super) struct World(pub(super) Vec<Unit>);
+
+fn form(text: &str) -> Option<&'static str> {
+    ["-gke.", "+rke2r", "+k3s"]
+        .into_iter()
+        .find(|it| text.contains(it))
+}
+
+pub(super) fn release(text: &str) -> Release {
+    let (_, rest) = text.split_once("1.").unwrap();
+    let mut numbers = rest
+        .split(|c: char| !c.is_ascii_digit())
+        .map(|it| it.parse().unwrap());
+    let build = form(text).map_or(0, |it| text.split_once(it).unwrap().1.parse().unwrap());
+    (numbers.next().unwrap(), numbers.next().unwrap_or(0), build)
+}
+
+/// With a build if `like` has one.
+fn spelt((minor, patch, build): Release, like: &str) -> String {
+    let build = form(like).map(|it| format!("{it}{build}"));
+    format!("v1.{minor}.{patch}{}", build.unwrap_or_default())
+}
+
+pub(super) fn names(list: &Value) -> Vec<&str> {
+    list.as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(Value::as_str)
+        .collect()
+}
+
+impl Unit {
+    pub(super) fn text(&mut self) -> &mut Value {
+        let path = match self.component.as_str() {
+            "kubelet" => "/status/nodeInfo/kubeletVersion",
+            "server" => "",
+            _ => "/spec/containers/0/image",
+        };
+        self.json.pointer_mut(path).unwrap()
+    }
+
+    pub(super) fn set(&mut self, to: Release) {
+        let like = self.text().to_string();
+        let spelt = |release| spelt(release, &like);
+        self.json =
+            serde_json::from_str(&self.json.to_string().replace(&spelt(self.release), &spelt(to))).unwrap();
+        self.release = to;
+    }
+
+    pub(super) fn is_server(&self) -> bool {
+        self.json["metadata"]["labels"]["node-role.kubernetes.io/control-plane"].is_string()
+    }
+}
+
+impl World {
+    /// One worker for each of `lags`, which is behind by so many minors and patches.
+    pub(super) fn of(platform: &str, lags: &[(u64, u64)]) -> Self {
+        let cluster = if platform == "talos" {
+            of(platform).with_static_pods()
+        } else {
+            of(platform)
+        };
+        let last = cluster.nodes.last().unwrap().clone();
+        let more = (2..lags.len()).map(|it| Node {
+            name: format!("{}{it}", last.name),
+            ..last.clone()
+        });
+        let cluster = cluster.with(more);
+        let dump = cluster.dump();
+        let objects = dump["items"].as_array().unwrap().iter().map(|json| {
+            let container = json["spec"]["containers"][0]["name"].as_str();
+            let node = json["spec"]["nodeName"]
+                .as_str()
+                .or(json["metadata"]["name"].as_str());
+            (container.unwrap_or("kubelet"), node.unwrap(), json.clone())
+        });
+        let mut lags = lags.iter();
+        let units = objects
+            .chain([("server", "", json!(cluster.server))])
+            .map(|(component, node, json)| {
+                let (component, node) = (component.to_owned(), node.to_owned());
+                let mut unit = Unit {
+                    component,
+                    node,
+                    release: (0, 0, 0),
+                    json,
+                };
+                unit.release = release(unit.text().as_str().unwrap().rsplit(':').next().unwrap());
+                if unit.component == "kubelet" && !unit.is_server() {
+                    let ((minor, patch, build), lag) = (unit.release, lags.next().unwrap());
+                    unit.set((minor - lag.0, patch - lag.1, build));
+                }
+                unit
+            });
+        Self(units.collect())
+    }
+
+    pub(super) fn run<'a>(&self, words: impl IntoIterator<Item = &'a str>) -> Output {
+        let (server, objects) = self.0.split_last().unwrap();
+        let items: Vec<&Value> = objects.iter().map(|unit| &unit.json).collect();
+        let dump = json!({"apiVersion": "v1", "kind": "List", "items": items});
+        let ran = run(&dump, server.json.as_str().unwrap(), words);
+        assert!(matches!(ran.status.code(), Some(0 | 2)), "{ran:?}");
+        ran
+    }
+
+    pub(super) fn ask(&self, words: &str) -> String {
+        String::from_utf8(self.run(words.split_whitespace()).stdout).unwrap()
+    }
+
+    /// The same with a NotReady node, or with a component in a crash loop.
+    pub(super) fn with_one_down(mut self, which: Index) -> Self {
+        let mut units: Vec<_> = self
+            .0
+            .iter_mut()
+            .filter(|it| it.component.starts_with("kube"))
+            .collect();
+        let unit = which.get_mut(&mut units);
+        let status = &mut unit.json["status"];
+        if unit.component == "kubelet" {
+            status["conditions"] = json!([{"type": "Ready", "status": "False"}]);
+        } else {
+            let state = json!({"waiting": {"reason": "CrashLoopBackOff"}});
+            status["containerStatuses"] =
+                json!([{"name": unit.component, "ready": false, "restartCount": 4, "state": state}]);
+        }
+        self
+    }
+
+    pub(super) fn report(&self, words: &str) -> Value {
+        serde_json::from_str(&self.ask(&format!("{words} -o json"))).unwrap()
+    }
+
+    /// What a step changes, in the order in which platforms do that: host by host, then kube-proxy, then the workers.
+    pub(super) fn moves(&self, step: &Value, report: &Value) -> Vec<usize> {
+        let is_patch = step["to"].as_str().unwrap().matches('.').count() > 1;
+        let (kind, nodes) = (step["kind"].as_str().unwrap(), names(&step["nodes"]));
+        let is_hop = kind == "hop" || is_patch && kind == "controlPlane";
+        let platform = report["platform"]["name"].as_str().unwrap_or_default();
+        let carries_kube_proxy =
+            ["kubeadm", "talos", "aks", "doks", "lke", "cluster-api"].contains(&platform);
+        let order = |unit: &Unit| match unit.component.as_str() {
+            "kubelet" if kind == "kubeProxy" || !nodes.contains(&unit.node.as_str()) => None,
+            "kubelet" => Some(if unit.is_server() { 0 } else { 3 }),
+            "kube-proxy" if is_patch => (kind != "kubelets" && carries_kube_proxy).then_some(2),
+            "kube-proxy" => names(&step["kubeProxyOf"])
+                .contains(&unit.node.as_str())
+                .then_some(2),
+            "server" => is_hop.then_some(1),
+            "coredns" => None,
+            component => (is_hop || step["component"] == component).then_some(0),
+        };
+        let mut moves: Vec<usize> = (0..self.0.len())
+            .filter(|&at| order(&self.0[at]).is_some())
+            .collect();
+        moves.sort_by_key(|&at| (order(&self.0[at]), &self.0[at].node));
+        moves
+    }
+
+    /// Carries out the first `share` of a step, which may take nothing back.
+    pub(super) fn take(&mut self, step: &Value, report: &Value, share: f64) {
+        let to = installed(release(step["to"].as_str().unwrap()).0, report);
+        let own = self
+            .0
+            .iter()
+            .filter(|it| it.component == "kube-apiserver" || it.component == "server");
+        let newest = own.map(|unit| unit.release.0).max().unwrap();
+        let for_all =
+            r#"(?:upgrade-k8s.* --to "?|upgrade apply "?v|`spec.k0s.version` .. (?:a release of )?)1\.(\d+)"#;
+        let for_all = Regex::new(for_all).unwrap();
+        for command in step["commands"].as_array().unwrap() {
+            for found in for_all.captures_iter(command["run"].as_str().unwrap()) {
+                assert!(
+                    found[1].parse::<u64>().unwrap() >= newest,
+                    "{} takes 1.{newest} back",
+                    &found[0]
+                );
+            }
+        }
+        let moves = self.moves(step, report);
+        let taken = (1..)
+            .zip(&moves)
+            .filter(|(place, _)| f64::from(*place) <= share * f64::from(u32::try_from(moves.len()).unwrap()));
+        for (_, &at) in taken {
+            assert!(self.0[at].release <= to, "{step} takes back {:?}", self.0[at]);
+            self.0[at].set(to);
+        }
+    }
+
+    pub(super) fn versions(&self, is_such: impl Fn(&Unit) -> bool) -> Vec<(&str, &str, Release)> {
+        let units = self.0.iter().filter(|unit| is_such(unit));
+        units
+            .map(|it| (it.component.as_str(), it.node.as_str(), it.release))
+            .collect()
+    }
+}
+
+/// The release that a step to this minor installs.
+pub(super) fn installed(minor: u64, report: &Value) -> Release {
+    let goal = release(report["progress"]["goal"].as_str().unwrap());
+    if goal.0 == minor && goal.1 > 0 {
+        goal
+    } else {
+        (minor, LATEST, 0)
+    }
+}
+
+pub(super) fn steps(report: &Value) -> Vec<&Value> {
+    let of = |plan: &str| report[plan]["steps"].as_array().into_iter().flatten();
+    of("plan").chain(of("patchPlan")).collect()
+}
+
+/// Follows the steps, and those of a new report where a patch leaves nodes of older minors for later.
+pub(super) fn finished(mut world: World, report: &Value, words: &str) -> World {
+    for step in steps(report) {
+        world.take(step, report, 1.0);
+    }
+    if report["plan"].is_null() && !report["patchPlan"].is_null() {
+        let report = world.report(words);
+        for step in steps(&report) {
+            world.take(step, &report, 1.0);
+        }
+    }
+    world
+}
+
+/// A cluster, a question, and where its plan stops.
+pub(super) struct Case {
+    pub(super) platform: &'static str,
+    pub(super) world: World,
+    pub(super) words: String,
+    pub(super) step: Index,
+    share: f64,
+}
+
+impl Case {
+    pub(super) fn interrupted(&self, report: &Value) -> World {
+        let (mut world, all) = (self.world.clone(), steps(report));
+        // Most steps are early ones, and most faults are late.
+        let stopped = self.step.index(2 * all.len()).min(all.len() - 1);
+        for step in &all[..stopped] {
+            world.take(step, report, 1.0);
+        }
+        world.take(all[stopped], report, self.share);
+        world
+    }
+}
+
+/// Checks so many `rounds` of cases on each platform. `check` returns whether the interruption left work, as most must.
+pub(super) fn on_each(platforms: &[&'static str], rounds: u32, check: fn(&Case) -> bool) {
+    let targets = prop::sample::select(&["1.35", "1.36", "1.38", "1.34.9", "1.34.9", "1.35.9"][..]);
+    let flags = prop::sample::select(
+        &[
+            "",
+            "",
+            "--finish-nodes",
+            "--finish-nodes",
+            "--lockstep",
+            "--node-step one",
+        ][..],
+    );
+    let lags = prop::array::uniform3((prop::sample::select(&[0, 0, 1, 2][..]), 0..2_u64));
+    // Those with builds come twice: the second time with a build of the running patch or of a later one, in turn.
+    let with_build = platforms
+        .iter()
+        .filter(|it| form(&of(it).server).is_some())
+        .map(|it| (*it, true));
+    let kinds: Vec<_> = platforms
+        .iter()
+        .map(|it| (*it, false))
+        .chain(with_build)
+        .collect();
+    let (next, with_work) = (std::cell::Cell::new(0), std::cell::Cell::new(0));
+    let mut runner = TestRunner::new(ProptestConfig {
+        max_shrink_iters: 0,
+        ..random::config(rounds * u32::try_from(kinds.len()).unwrap())
+    });
+    let result = runner.run(
+        &(lags, targets, flags, any::<Index>(), 0.2..1.0),
+        |(lags, target, flags, step, share)| {
+            let number = next.replace(next.get() + 1);
+            let (platform, has_build) = kinds[number % kinds.len()];
+            let server = of(platform).server;
+            let (_, patch, build) = release(&server);
+            let target = match number / kinds.len() % 4 {
+                _ if !has_build => target.to_owned(),
+                1 => spelt((34, 9, 2), &server),
+                3 => spelt((35, 9, 2), &server),
+                _ => spelt((34, patch, build + 9), &server),
+            };
+            let (world, words) = (World::of(platform, &lags), format!("--target {target} {flags}"));
+            let checked = std::panic::catch_unwind(|| {
+                check(&Case {
+                    platform,
+                    world,
+                    words: words.clone(),
+                    step,
+                    share,
+                })
+            });
+            prop_assert!(checked.is_ok(), "{platform} {words}");
+            with_work.set(with_work.get() + usize::from(checked.unwrap()));
+            Ok(())
+        },
+    );
+    result.unwrap();
+    assert!(
+        2 * with_work.get() > next.get(),
+        "{} cases had work left",
+        with_work.get()
+    );
+}
