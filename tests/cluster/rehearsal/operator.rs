@@ -68,6 +68,11 @@ fn is_wait(call: &[String]) -> bool {
     call.starts_with(&["kubectl", "skew", "wait"].map(String::from))
 }
 
+/// Whether it is the wait for two other control-plane hosts, with which the block of the third begins.
+fn checks_other_hosts(call: &[String]) -> bool {
+    is_wait(call) && call[3..5].iter().all(|it| it.starts_with("control-plane,node/"))
+}
+
 impl Operator {
     pub(super) fn of(version: &str, lag: u16, objects: Vec<Object>) -> Self {
         let cluster = Cluster::start(SINGLE.scenario(objects), version);
@@ -132,7 +137,9 @@ impl Operator {
                     _ => {}
                 }
             }
-            let has_waited = self.calls[first..].iter().any(|call| is_wait(call));
+            let has_waited = self.calls[first..]
+                .iter()
+                .any(|call| is_wait(call) && !checks_other_hosts(call));
             let acts = checkbox.is_of_step && !checkbox.title().starts_with("Preview");
             let waits = acts
                 || [" is cordoned", "Verify"]
@@ -174,8 +181,7 @@ impl Operator {
 
     /// A text that is not recognised is a note. If it was an instruction, the commands after it fail.
     fn carry_out(&mut self, title: &str, text: &str) {
-        let prepared =
-            minor_after(text, "package repository").or_else(|| minor_after(text, "release of RKE2"));
+        let prepared = minor_after(text, "package repository").or_else(|| minor_after(text, " RKE2 "));
         self.platform.prepared = prepared.or(self.platform.prepared);
         let name = title
             .strip_prefix("Pool ")
@@ -228,13 +234,16 @@ impl Operator {
             let _caller = Caller(fs::read_to_string(self.file("pid")).unwrap());
             if is_wait(&call) && self.failing.is_some_and(|text| call.join(" ").contains(text)) {
                 self.answer(130);
+            } else if checks_other_hosts(&call) {
+                assert!(self.platform.queued.is_empty(), "{call:?} comes too late");
+                self.wait(&call, &mut shell);
             } else if is_wait(&call) {
                 if block.contains("echo Upgrade") {
                     self.upgrade_agent(&call);
                 }
                 // A loop over hosts may end with a wait for all of them.
-                let only_looks = block.contains("uncordon") && !block.contains("drain")
-                    || block.contains("--fail-on-risk");
+                let only_looks =
+                    block.contains("uncordon") && !block.contains("drain") || block.contains("--verify");
                 assert!(
                     has_waited || only_looks || !self.platform.queued.is_empty(),
                     "{call:?} follows no upgrade"

@@ -180,10 +180,10 @@ fn refused_or_absent_controllers_are_disclosed_and_change_no_exit_code() {
 }
 
 #[test]
-fn a_wait_for_the_control_plane_includes_the_running_controllers() {
-    for (renewed, code) in [("11:59:50", 2), ("09:00:00", 0)] {
+fn a_wait_for_the_control_plane_needs_every_controller_to_run_the_version() {
+    for (renewed, minor, code) in [("11:59:50", 37, 2), ("11:59:50", 35, 0), ("09:00:00", 35, 2)] {
         let cluster = SINGLE.scenario(k0s(renewed));
-        let wait = ["wait", "control-plane=1.37", "--timeout=0"];
+        let wait = ["wait", &format!("control-plane=1.{minor}"), "--timeout=0"];
         assert_eq!(cluster.skew().args(wait).run().code, Some(code));
     }
 }

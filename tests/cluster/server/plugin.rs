@@ -173,13 +173,18 @@ fn the_commands_of_the_readme_run_as_printed() {
     std::fs::write(folder.path().join("nodes.txt"), table).unwrap();
     let lines = include_str!("../../../README.md").lines();
     let commands: Vec<&str> = lines.filter(|line| line.starts_with("kubectl skew")).collect();
-    assert_eq!(commands.len(), 6);
+    assert_eq!(commands.len(), 7);
     for command in commands {
         let line = format!("cd '{}' && {command}", folder.path().display());
         let outcome = Program::shell(&line, &cluster.admin()).run();
         // The full screen has its tests in tmux. Here it must lack nothing but the terminal.
         if command.contains(" -i ") {
             assert!(outcome.stderr.contains("-i needs a terminal"), "{outcome:?}");
+        } else if command.contains("--verify") {
+            assert!(
+                outcome.stdout.starts_with("NOT DONE for 1.37") && outcome.code == Some(2),
+                "{outcome:?}"
+            );
         } else if command.contains("nodes.txt") {
             // A table has no pods, so it gives a matrix but never passes.
             assert!(
