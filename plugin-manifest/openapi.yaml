@@ -146,8 +146,8 @@ components:
         type: string
     only:
       description: >-
-        Show only nodes that are out of policy today or on the way, and what concerns
-        their pools; all nodes are checked
+        Show only nodes that are out of policy today or on the way, or left of an
+        upgrade, and what concerns their pools; all nodes are checked
       in: query
       name: only
       schema:
@@ -384,7 +384,7 @@ components:
     CheckAnswer:
       properties:
         allowed:
-          description: Whether the gate passes.
+          description: Whether the gate passes, and no kube-apiserver would skip a minor version.
           type: boolean
         laggingKubelets:
           description: The kubelets that are older than the target.

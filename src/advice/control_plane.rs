@@ -3,14 +3,17 @@
 use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
+use super::draft::Draft;
+use super::hosts::Hosts;
 use super::model::{Subject, Task};
-use super::script::{Draft, Hosts, Script};
-use super::selection::Wait;
-use super::{kubeadm, release, talos};
+use super::script::Script;
+use super::wait::Wait;
+use super::{k0s, kubeadm, quorum, release, talos};
 use crate::inventory::component::Component;
-use crate::inventory::version::{Minor, Version};
+use crate::inventory::release::Release;
+use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Manager, Reach, Row, ack, cluster_api, general, k0s};
+use crate::platforms::{self, Back, Follows, Manager, Reach, Row, ack, cluster_api, general};
 
 /// The most pools that a note names.
 const POOLS: usize = 5;
@@ -37,6 +40,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
         Direction::Down => cluster.platform.control_plane_back,
     };
     let mut draft = Draft::new(row, Subject::ControlPlane, to);
+    draft.is_vendors_choice = cluster.is_vendors_choice(None);
     draft.words.push(("from", step.from.to_string()));
     if is_skipped {
         draft.note(ack::EVEN_MINORS, [("planned", step.to.to_string())]);
@@ -57,6 +61,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     if is_own_row && cluster.is_on(&platforms::talos::SPEC) {
         talos::prepare_call(&mut draft, cluster, script, step.from);
     }
+    k0s::name_left_out(&mut draft, cluster, script);
     cluster.advance(&planned, step.to);
     cluster.carry(&moved, step.to);
     cluster.advance_workloads(&step.workloads, step.to);
@@ -74,7 +79,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     }
     let tasks = if servers.is_empty() {
         draft.wait_for(wait);
-        with_preview(cluster, script, draft, is_own_row)
+        vec![script.task(draft)]
     } else {
         let mut drafts = if is_kubeadm {
             kubeadm::on_servers(cluster, script, step, &servers, wait)
@@ -82,7 +87,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
             on_servers(cluster, script, step, &servers, wait)
         };
         // What is said of the whole step is said once, before its first command.
-        if let Some(first) = drafts.iter_mut().find(|own| !own.row.is_preview()) {
+        if let Some(first) = drafts.first_mut() {
             first.notes.extend(draft.notes);
             first.words.extend(draft.words);
         }
@@ -93,28 +98,14 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
 }
 
 /// The highest version of `to` among all that the row for the control plane sets.
-fn newest(cluster: &Cluster<'_>, row: &Row, to: Minor) -> Option<Version> {
+fn newest(cluster: &Cluster<'_>, row: &Row, to: Minor) -> Option<Release> {
     let follows =
         |&node: &usize| row.reach == Reach::AllNodes || cluster.manager(node).follows == Follows::Always;
     let nodes = cluster
         .real()
         .filter(follows)
-        .flat_map(|node| cluster.versions(node));
-    release::newest(cluster.control_plane_versions().chain(nodes), to)
-}
-
-/// The task, after the platform's preview if that `applies`.
-fn with_preview(cluster: &Cluster<'_>, script: &mut Script, draft: Draft, applies: bool) -> Vec<Task> {
-    let preview = cluster.platform.preview.filter(|_| applies).map(|row| Draft {
-        words: draft.words.clone(),
-        newest: draft.newest.clone(),
-        ..Draft::new(row, Subject::ControlPlane, draft.to)
-    });
-    preview
-        .into_iter()
-        .chain([draft])
-        .map(|draft| script.task(draft))
-        .collect()
+        .flat_map(|node| cluster.releases(node));
+    release::newest(cluster.control_plane_releases().chain(nodes), to)
 }
 
 /// The nodes that move in the hop: those of the plan, and those that the platform takes along.
@@ -144,7 +135,7 @@ fn moved_nodes(cluster: &Cluster<'_>, step: &Step, planned: &[usize]) -> Vec<usi
 }
 
 /// The row with which the operator upgrades the servers one by one, as on k3s.
-pub(super) fn server_row(cluster: &Cluster<'_>) -> Option<&'static platforms::Row> {
+fn server_row(cluster: &Cluster<'_>) -> Option<&'static platforms::Row> {
     let mut rows = cluster
         .platform
         .managers
@@ -161,13 +152,19 @@ fn servers(cluster: &Cluster<'_>, moved: &[usize]) -> Vec<usize> {
     }
     // The kubelet of a server with only etcd may not be newer than any kube-apiserver, so it goes last.
     let mut servers = moved.to_vec();
-    servers.sort_by_key(|&node| (!cluster.node(node).is_control_plane(), node));
+    servers.sort_by_key(|&node| {
+        (
+            !cluster.node(node).is_control_plane(),
+            !quorum::needs_repair(cluster, node),
+            node,
+        )
+    });
     servers
 }
 
 /// One task for each server. The last one also waits for the `whole` step.
 fn on_servers(
-    cluster: &Cluster<'_>,
+    cluster: &mut Cluster<'_>,
     script: &mut Script,
     step: &Step,
     servers: &[usize],
@@ -180,15 +177,18 @@ fn on_servers(
         let name = script.name(&own.name);
         let mut draft = Draft::new(row, Subject::Node(own.name.clone()), step.to);
         let mut wait = Wait::default();
-        wait.add(&format!("node/{name}"), step.to);
+        wait.add(&format!("node/{name}"), cluster.awaited(step.to));
         match whole.take_if(|_| place + 1 == servers.len()) {
             Some(whole) => wait.join(whole),
-            None if own.is_control_plane() => wait.add(&format!("control-plane,node/{name}"), step.to),
+            None if own.is_control_plane() => {
+                wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to));
+            }
             None => {}
         }
         wait.settle();
         draft.wait_for(wait);
         draft.hosts = Some(Hosts::One(name));
+        quorum::protect(&mut draft, cluster, script, node);
         draft
     });
     drafts.collect()
@@ -197,33 +197,18 @@ fn on_servers(
 /// The wait for all that a hop moves.
 fn wait(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: &[usize]) -> Wait {
     let mut wait = Wait::default();
-    wait.add("control-plane", step.to);
+    wait.add("control-plane", cluster.awaited(step.to));
     wait.add_workloads((cluster, script), step);
     let has_reached = |node: usize| cluster.runs(node).is_some() && !cluster.is_short_of(node, step.to);
     if !nodes.is_empty() && cluster.judged().all(has_reached) {
-        wait.add_all(nodes.len(), step.to);
+        wait.nodes += nodes.len();
+        wait.add("nodes", cluster.awaited(step.to));
     } else {
         for nodes in cluster.by_pool(nodes) {
             wait.add_nodes((cluster, script), &nodes, (step.from, step.to));
         }
     }
     wait
-}
-
-/// Names the controllers that an earlier upgrade has left out.
-fn k0s_controllers(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, to: Minor) {
-    let instances = cluster.inventory.instances.iter();
-    let apiservers = instances.filter(|it| it.component == Component::KubeApiserver);
-    let newest = apiservers
-        .clone()
-        .filter_map(crate::inventory::Instance::effective)
-        .max();
-    let older = apiservers.filter(|it| it.effective() < Some(to) && Some(to) <= newest);
-    let hosts = older.filter_map(|it| it.node.as_deref()).take(POOLS);
-    let hosts: Vec<String> = hosts.map(|host| format!("`{}`", script.name(host))).collect();
-    if !hosts.is_empty() {
-        draft.note(k0s::LEFT_OUT, [("controllers", hosts.join(", "))]);
-    }
 }
 
 /// Adds what the platform and the managers say of this upgrade. `cluster` already shows its result.
@@ -234,8 +219,6 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &S
     if cluster.is_on(&cluster_api::SPEC) {
         let object = control_plane_object(cluster, script);
         draft.words.push(("control-plane-object", object));
-    } else if cluster.is_on(&k0s::SPEC) {
-        k0s_controllers(draft, cluster, script, step.to);
     }
     for manager in cluster.managers() {
         manager_note(draft, cluster, script, manager, moved);
@@ -323,14 +306,23 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
         step.to,
     );
     draft.is_by_minor = !is_own;
+    draft.is_vendors_choice = cluster.is_vendors_choice(None);
     let component = name.unwrap_or("kube-controller-manager and kube-scheduler");
     draft.words.push(("component", component.to_owned()));
     let mut wait = Wait::default();
+    cluster.advance_workloads(&step.workloads, step.to);
     if step.kind == StepKind::KubeProxy {
         wait.add_workloads((cluster, script), step);
-    }
-    if wait.is_empty() {
-        wait.add(name.unwrap_or("control-plane"), step.to);
+        if wait.is_empty() {
+            wait.add_kube_proxies((cluster, script), &cluster.find_all(&step.nodes), step.to);
+        }
+    } else {
+        let release = if is_own {
+            cluster.awaited(step.to)
+        } else {
+            step.to.into()
+        };
+        wait.add(name.unwrap_or("control-plane"), release);
     }
     if is_kubeadm && !repairs {
         wait.settle();
@@ -342,7 +334,6 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
     if step.kind == StepKind::Emulation {
         cluster.control_plane = step.to;
     }
-    cluster.advance_workloads(&step.workloads, step.to);
     vec![script.task(draft)]
 }
 
@@ -353,7 +344,7 @@ fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option
     // `control-plane` would also wait for a cloud-controller-manager, which has a step of its own.
     let instances = cluster.inventory.instances.iter();
     for instance in instances.filter(|it| it.judged && it.component != Component::CloudControllerManager) {
-        wait.add(instance.component.name(), step.to);
+        wait.add(instance.component.name(), cluster.awaited(step.to));
     }
     wait.add_workloads((cluster, script), step);
     let tasks = if cluster.is_on(&platforms::kubeadm::SPEC) {
@@ -367,9 +358,10 @@ fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option
         if cluster.is_on(&platforms::talos::SPEC) {
             talos::prepare_call(&mut draft, cluster, script, step.to);
         }
+        k0s::name_left_out(&mut draft, cluster, script);
         cluster.carry(&moved_nodes(cluster, step, &[]), step.to);
         draft.wait_for(wait);
-        with_preview(cluster, script, draft, true)
+        vec![script.task(draft)]
     } else {
         return None;
     };

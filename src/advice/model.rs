@@ -2,15 +2,14 @@
 
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Command, Plan, Reason, StepPool};
-use crate::platforms::{Purpose, Tested, WayBack};
+use crate::platforms::{Keeps, Purpose, Tested, WayBack};
 use crate::policy::rollback::offers::Offer;
 
 /// How to carry out a plan on one cluster. Without steps it has only the tasks for cordoned hosts and the closing check.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Advice {
     pub(super) platform: Option<&'static str>,
-    /// The address of the procedure for the control plane.
-    pub(super) procedure: &'static str,
+
     pub(super) variables: Vec<Variable>,
     pub(super) before: Vec<Task>,
     /// For the steps of the plan, of which there are `planned`, and then for those of a patch.
@@ -19,6 +18,8 @@ pub struct Advice {
     pub(super) again: Option<Task>,
     pub(super) afterwards: Vec<Task>,
     pub(super) left_behind: Vec<String>,
+    /// How many nodes of older minors get their steps only when the control plane has the patch.
+    pub(crate) postponed: usize,
     pub(super) offer: Option<&'static Offer>,
     pub(super) way_back: Option<WayBack>,
     pub(super) is_refused: bool,
@@ -28,10 +29,6 @@ impl Advice {
     /// The name of what upgrades the control plane, such as `EKS` or `Rancher`.
     pub fn platform(&self) -> Option<&'static str> {
         self.platform
-    }
-
-    pub(crate) fn procedure(&self) -> &'static str {
-        self.procedure
     }
 
     /// The shell variables that the operator sets, sorted by name.
@@ -112,7 +109,10 @@ pub struct StepAdvice {
     pub(super) replaced: Option<Replaced>,
     pub(super) is_final: bool,
     pub(super) without_downgrade: Option<&'static str>,
-    pub(super) may_replace: bool,
+    /// How many nodes may follow this upgrade of the control plane by themselves, as those of Karpenter do.
+    pub(crate) may_follow: usize,
+    /// How many other nodes its commands may replace, because they act on whole pools.
+    pub(crate) rest_of_pools: usize,
     pub(super) part_of: Option<usize>,
     /// The typed version, if the step goes to its minor and can ask for its patch.
     pub(super) release: Option<String>,
@@ -158,11 +158,6 @@ impl StepAdvice {
         self.without_downgrade
     }
 
-    /// Whether nodes may follow this upgrade of the control plane by themselves, as those of Karpenter do.
-    pub(crate) fn may_replace_nodes(&self) -> bool {
-        self.may_replace
-    }
-
     /// The number of a later step, if the platform can do this one only as a part of that.
     pub fn part_of(&self) -> Option<usize> {
         self.part_of
@@ -188,10 +183,23 @@ pub struct PoolMove {
     pub(super) to: Minor,
     pub(super) reason: Reason,
     pub(super) needed_before: Option<Minor>,
+    pub(super) has_servers: bool,
     pub(super) patch: Option<Patch>,
 }
 
 impl PoolMove {
+    /// The order of pools within a step: control-plane nodes, then the earliest deadline, then the oldest.
+    pub(crate) fn urgency(&self) -> impl Ord + Copy + use<> {
+        let is_out_today = matches!(self.reason, Reason::MendToday { .. });
+        (
+            !self.has_servers,
+            !is_out_today,
+            self.needed_before.is_none(),
+            self.needed_before,
+            self.from(),
+        )
+    }
+
     /// `None` for a move between minors.
     pub(crate) fn patch(&self) -> Option<&Patch> {
         self.patch.as_ref()
@@ -249,7 +257,7 @@ pub struct Replaced {
     pub(super) pools: Vec<StepPool>,
     /// The name for the nodes without a pool.
     pub(crate) unpooled: &'static str,
-    pub(super) is_in_place: bool,
+    pub(super) keeps: Keeps,
 }
 
 impl Replaced {
@@ -263,7 +271,12 @@ impl Replaced {
 
     /// Whether the machines stay, and only Kubernetes on them is replaced.
     pub fn is_in_place(&self) -> bool {
-        self.is_in_place
+        self.keeps == Keeps::Node
+    }
+
+    /// Whether the machines stay, and start again with a new operating system.
+    pub(crate) fn is_restart(&self) -> bool {
+        self.keeps == Keeps::Name
     }
 }
 
@@ -276,6 +289,8 @@ pub struct Task {
     pub(super) source: &'static str,
     pub(super) tested: Tested,
     pub(super) purpose: Purpose,
+    /// The checkboxes that its command needs first, until its step lists them.
+    pub(super) previews: Vec<Task>,
 }
 
 impl Task {
@@ -295,6 +310,10 @@ impl Task {
 
     pub fn parts(&self) -> &[Part] {
         &self.parts
+    }
+
+    pub(super) fn after_previews(mut self) -> impl Iterator<Item = Self> {
+        std::mem::take(&mut self.previews).into_iter().chain([self])
     }
 
     pub(super) fn blocks(&self) -> impl Iterator<Item = &str> {
@@ -367,6 +386,9 @@ pub struct Variable {
 }
 
 impl Variable {
+    /// The flags whose file may have come from a pipe, each with the variable that then takes its place.
+    pub(crate) const FILES: [(&str, &str); 2] = [("accept", "WAIVER_FILE"), ("policy-file", "POLICY_FILE")];
+
     pub(crate) fn context() -> Self {
         Self {
             name: "CONTEXT".to_owned(),

@@ -1,14 +1,18 @@
 //! The tasks of a step that upgrades nodes: one for each pool, and one for each control-plane node.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::cluster::{Cluster, split};
 use super::deadline::Deadlines;
+use super::draft::Draft;
+use super::hosts::Hosts;
 use super::model::{Subject, Task};
-use super::script::{Draft, Hosts, Script};
-use super::selection::{self, Wait};
-use super::{cordoned, kubeadm, release, talos};
-use crate::inventory::version::{Minor, Version};
+use super::script::Script;
+use super::selection;
+use super::wait::Wait;
+use super::{cordoned, k0s, kubeadm, quorum, release, talos};
+use crate::inventory::release::Release;
+use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
 use crate::platforms::{Back, Follows, Reach, Row, general};
 
@@ -52,25 +56,36 @@ pub(super) fn tasks(
             .filter(|_| is_by_host && cluster.is_patching);
         (&own.pool, row, manager, alone, host, packages, patch)
     });
-    // Cordoned hosts go first, so that they can take the pods of the others.
-    parts.sort_by_key(|part| !is_cordoned(cluster, part[0]));
+    // Cordoned hosts go first, so that they can take the pods of the others. Pools have the order of the plan, and the
+    // lowest patch of each goes first, so that its wait can tell it from the others.
+    let pools = cluster.by_pool(nodes).into_iter().enumerate();
+    let pools = pools.map(|(place, own)| {
+        (
+            &cluster.node(own[0]).pool,
+            (deadlines.of(cluster, &own).urgency(), place),
+        )
+    });
+    let pools: BTreeMap<_, _> = pools.collect();
+    parts.sort_by_cached_key(|part| {
+        let node = part[0];
+        let worker = (!cluster.is_control_plane(node)).then(|| {
+            (
+                pools[&cluster.node(node).pool],
+                cluster.release(node).filter(|_| cluster.is_patching),
+            )
+        });
+        (
+            !is_cordoned(cluster, node),
+            worker,
+            !quorum::needs_repair(cluster, node),
+        )
+    });
     let first = parts.partition_point(|part| is_cordoned(cluster, part[0]));
     // An earlier task of this step may have carried the nodes along, so the row is chosen again.
     let (mut tasks, mut others) = (Vec::new(), Vec::new());
     for (place, part) in parts.iter().enumerate() {
-        let row = row_of(cluster, part[0]);
-        // On some platforms the command for the control plane also upgrades the nodes.
-        let preview = cluster
-            .platform
-            .preview
-            .filter(|_| row == cluster.platform.control_plane);
-        tasks.extend(preview.map(|preview| {
-            let latest = cluster.control_plane;
-            script.task(Draft {
-                newest: newest(cluster, row, part[0], latest),
-                ..Draft::new(preview, Subject::ControlPlane, latest)
-            })
-        }));
+        let row = unless_above_control_plane(cluster, row_of(cluster, part[0]), part[0], to);
+
         let (task, carried) = task(cluster, script, deadlines, row, part);
         tasks.push(task);
         others.extend(carried);
@@ -98,10 +113,31 @@ fn row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
         kubeadm::kubelet_row(cluster, node, to)
     } else {
         let server = manager.server.filter(|_| cluster.is_control_plane(node));
+        // The vendor completes a version with its highest patch or build, which may be above the control plane's.
+        let is_open = cluster.typed(to).is_none_or(|goal| {
+            !goal.release.has_build()
+                && cluster
+                    .patched_control_plane(to)
+                    .is_some_and(|it| it.may_be(goal.release))
+        });
         let level = manager
             .to_control_plane
-            .filter(|_| to == cluster.control_plane && !cluster.has_typed_patch(to));
+            .filter(|_| to == cluster.control_plane && is_open);
         server.or(level).unwrap_or(manager.upgrade)
+    }
+}
+
+/// `row`, unless it sets one version for a pool in which a build is above the control plane's.
+fn unless_above_control_plane(
+    cluster: &Cluster<'_>,
+    row: &'static Row,
+    node: usize,
+    to: Minor,
+) -> &'static Row {
+    let newest = newest(cluster, row, node, to).filter(|it| row.reach == Reach::Subject && it.has_build());
+    match newest.zip(cluster.patched_control_plane(to)) {
+        Some((own, limit)) if own.is_above(limit) => &general::ABOVE_CONTROL_PLANE,
+        _ => row,
     }
 }
 
@@ -145,6 +181,7 @@ fn task(
     };
     let mut draft = Draft::new(row, subject, to);
     draft.newest = newest(cluster, row, first, to);
+    draft.is_vendors_choice = cluster.is_vendors_choice(Some(first));
     draft
         .words
         .push(("control-plane", cluster.control_plane.to_string()));
@@ -161,14 +198,15 @@ fn task(
     if kubeadm::manages(cluster, first) {
         kubeadm::node_notes(&mut draft, cluster, nodes);
     }
+    k0s::name_left_out(&mut draft, cluster, script);
     cluster.advance(nodes, planned);
     let others = if is_only_wait {
         Vec::new()
     } else {
         carry_along(&mut draft, cluster, script, nodes)
     };
-    if others.is_empty() && draft.subject == Subject::Pool {
-        rest_of_pool(&mut draft, cluster, nodes);
+    if draft.subject == Subject::Pool {
+        rest_of_pool(&mut draft, cluster, &[nodes, &others].concat());
     }
     let mut wait = Wait::default();
     // A replacement has a new name, so the ending for a worker that may be replaced waits for the pool.
@@ -185,11 +223,11 @@ fn task(
 }
 
 /// The highest version of `to` among all that the row sets together with this node.
-fn newest(cluster: &Cluster<'_>, row: &Row, node: usize, to: Minor) -> Option<Version> {
-    let of = |nodes: Vec<usize>| nodes.into_iter().flat_map(|node| cluster.versions(node));
+fn newest(cluster: &Cluster<'_>, row: &Row, node: usize, to: Minor) -> Option<Release> {
+    let of = |nodes: Vec<usize>| nodes.into_iter().flat_map(|node| cluster.releases(node));
     match row.reach {
         Reach::AllNodes => release::newest(
-            of(cluster.real().collect()).chain(cluster.control_plane_versions()),
+            of(cluster.real().collect()).chain(cluster.control_plane_releases()),
             to,
         ),
         Reach::Subject if cluster.manager(node).has_one_image => {
@@ -221,6 +259,17 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
     }
     if draft.row.reach == Reach::DrainedHosts {
         draft.note(general::DRAIN_MAY_HANG, []);
+        let takes_pods = |&node: &usize| {
+            cluster
+                .platform
+                .takes_pods(cluster.node(node), cluster.machine(node))
+        };
+        if cluster.real().filter(takes_pods).eq([nodes[0]]) || cluster.real().eq([nodes[0]]) {
+            draft.note(general::ONLY_WORKER, []);
+        }
+    }
+    if cluster.is_control_plane(nodes[0]) {
+        quorum::protect(draft, cluster, script, nodes[0]);
     }
     if first.ready == Some(false) {
         draft.note(general::NOT_READY, []);
@@ -247,6 +296,9 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &
     }
     let is_below = cluster.direction == Direction::Up && draft.to < cluster.control_plane;
     draft.notes.extend(manager.if_below.filter(|_| is_below));
+    draft
+        .notes
+        .extend(manager.if_patch.filter(|_| cluster.has_typed_patch(draft.to)));
     let is_whole = first.pool.is_some() && cluster.pool(first.pool.as_deref()).len() == nodes.len();
     let is_named = draft.subject != Subject::Pool || cluster.group_name(nodes[0]).is_some();
     let is_chosen = !manager.is_automatic() && draft.row.reach != Reach::AllNodes;
@@ -256,7 +308,7 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &
 }
 
 /// Says what the task does to the other nodes of the pool, if it names only some.
-fn rest_of_pool(draft: &mut Draft, cluster: &Cluster<'_>, nodes: &[usize]) {
+fn rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
     let (own, group) = (cluster.node(nodes[0]), cluster.group(nodes[0]));
     let manager = cluster.manager(nodes[0]);
     let is_left_to_platform =
@@ -269,7 +321,11 @@ fn rest_of_pool(draft: &mut Draft, cluster: &Cluster<'_>, nodes: &[usize]) {
         ([], _) => (cluster.pool(own.pool.as_deref()), general::REST_MAY_MOVE),
         _ => (group, general::REST_MAY_MOVE),
     };
-    match all.len().saturating_sub(nodes.len()) {
+    let rest = all.len().saturating_sub(nodes.len());
+    if note == general::REST_MAY_MOVE {
+        cluster.rest_of_pools += rest;
+    }
+    match rest {
         0 => {}
         1 => draft.note(note, [("rest", "other node".to_owned())]),
         rest => draft.note(note, [("rest", format!("other {rest} nodes"))]),

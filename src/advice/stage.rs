@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::access::Access;
+use super::closing::Request;
 use super::cluster::Cluster;
 use super::deadline::Deadlines;
 use super::model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
@@ -12,20 +13,11 @@ use crate::inventory::component::Component;
 use crate::inventory::details::Details;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, selector};
-use crate::plan::rest::Rest;
+
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Keeps, Purpose, Tested, eks};
+use crate::platforms::{self, Back, Follows, Purpose, Tested, eks};
 use crate::policy::rollback::offers::{Offer, Offered};
 use crate::policy::skew_policy::Policy;
-
-/// The question that a plan answers.
-pub(crate) struct Aim<'a> {
-    pub(crate) rest: &'a Rest,
-    /// How many steps are between minors. The others change only the patch.
-    pub(crate) planned: usize,
-    /// The flags that ask it again, besides the target and the connection.
-    pub(crate) flags: String,
-}
 
 /// The advice for `plan`, which was made for `inventory` under `policy`. Each of `ending_images` has the numbers of steps,
 /// and the nodes whose image is not built for the minor of those steps.
@@ -34,17 +26,22 @@ pub(crate) fn advise(
     details: &Details,
     ending_images: &[(&[usize], &[String])],
     policy: &Policy,
-    (plan, aim): (&Plan, Option<&Aim<'_>>),
+    (plan, request): (&Plan, Option<&Request<'_>>),
     access: &Access,
 ) -> Advice {
     let (rest, planned) = (
-        aim.map(|aim| aim.rest),
-        aim.map_or(plan.steps.len(), |aim| aim.planned),
+        request.map(|request| request.rest),
+        request.map_or(plan.steps.len(), |request| request.planned),
     );
-    let mut cluster = Cluster::new(inventory, details, plan.direction, rest);
+    let mut cluster = Cluster::new(inventory, details, plan.direction, rest.map(|rest| &rest.goal));
     let mut script = Script::new(&cluster, rest.map(|rest| &rest.goal), access);
     let way_back = platforms::way_back(inventory);
-    let goes_back = plan.direction == Direction::Down && rest.is_none_or(|rest| !rest.has_arrived);
+    let goes_back = plan.direction == Direction::Down
+        && rest.is_none_or(|rest| {
+            rest.apiservers
+                .last()
+                .is_none_or(|it| it.minor > rest.goal.minor())
+        });
     let refusal = way_back.filter(|way| goes_back && !way.is_open(inventory));
     let apiservers = inventory
         .instances
@@ -78,9 +75,10 @@ pub(crate) fn advise(
             advice.is_final = way_back.is_some_and(|way| way.offered != Offered::Yes);
             let unsupported = way_back.filter(|way| !platforms::supports_downgrade(way.name));
             advice.without_downgrade = unsupported.map(|way| way.name);
-            let may_follow =
-                |node| cluster.manager(node).follows == Follows::Maybe && cluster.is_short_of(node, step.to);
-            advice.may_replace = cluster.real().any(may_follow);
+            let may_follow = |&node: &usize| {
+                cluster.manager(node).follows == Follows::Maybe && cluster.is_short_of(node, step.to)
+            };
+            advice.may_follow = cluster.real().filter(may_follow).count();
         }
         if let Some(way) = refusal {
             let text = format!(
@@ -97,9 +95,7 @@ pub(crate) fn advise(
     }
     let mut advice = Advice {
         platform: cluster.platform.known_title(),
-        procedure: control_plane::server_row(&cluster)
-            .unwrap_or(cluster.platform.control_plane)
-            .source,
+        postponed: request.map_or(0, |request| closing::postponed(&cluster, request, plan)),
         left_behind: left_behind(&cluster, plan),
         offer: Offer::for_cluster(inventory),
         way_back,
@@ -108,9 +104,13 @@ pub(crate) fn advise(
     };
     if refusal.is_none() {
         script.is_patching = planned == 0;
-        (advice.before, advice.afterwards) = checklist::lists(&cluster, &mut script, policy, plan, &steps);
-        if let Some(aim) = aim {
-            let [again, last] = closing::tasks(&cluster, &mut script, aim, plan);
+        advice.before = checklist::before(&cluster, &mut script, policy, plan, &steps);
+        // What an earlier runbook has paused is resumed, also if no step is left.
+        if !steps.is_empty() || rest.is_some_and(|rest| rest.has_arrived) {
+            advice.afterwards = checklist::afterwards(&cluster, &mut script, plan);
+        }
+        if let Some(request) = request {
+            let [again, last] = closing::tasks(&cluster, &mut script, request, plan);
             advice.again = again;
             advice.afterwards.extend(last);
         }
@@ -140,15 +140,19 @@ fn step_advice(
         pool: pool.clone(),
         ..deadlines.of(cluster, by_pool.get(&pool.name).map_or(&[], Vec::as_slice))
     });
+    let is_vendors_choice = match step.kind {
+        StepKind::Kubelets => own.iter().any(|&node| cluster.is_vendors_choice(Some(node))),
+        _ => cluster.is_vendors_choice(None),
+    };
     let mut advice = StepAdvice {
         pools: pools.collect(),
-        release: script
+        release: cluster
             .typed(step.to)
-            .filter(|_| is_of_cluster(step))
+            .filter(|_| is_of_cluster(step) && !is_vendors_choice)
             .map(ToString::to_string),
         patch: match step.kind {
-            StepKind::Kubelets => cluster.patch(own.iter().flat_map(|&node| cluster.versions(node))),
-            _ if cluster.is_patching => cluster.patch(cluster.control_plane_versions()),
+            StepKind::Kubelets => cluster.patch(own.iter().flat_map(|&node| cluster.releases(node))),
+            _ if cluster.is_patching => cluster.patch(cluster.control_plane_releases()),
             _ => None,
         },
         ..StepAdvice::default()
@@ -187,16 +191,17 @@ fn step_advice(
             advice.tasks = control_plane::component(cluster, script, step);
         }
     }
-    advice.replaced = (!replaced.is_empty()).then(|| Replaced {
+    advice.tasks = advice.tasks.into_iter().flat_map(Task::after_previews).collect();
+    advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
+    let keeps = replaced.iter().map(|&node| cluster.manager(node).keeps).max();
+    advice.replaced = keeps.map(|keeps| Replaced {
         pools: cluster
             .by_pool(&replaced)
             .iter()
             .map(|nodes| cluster.counted(nodes))
             .collect(),
         unpooled: selector::unpooled(&cluster.inventory.nodes),
-        is_in_place: replaced
-            .iter()
-            .all(|&node| cluster.manager(node).keeps == Keeps::Node),
+        keeps,
     });
     advice
 }
@@ -220,6 +225,7 @@ fn remark(text: String, source: &'static str) -> Task {
         source,
         tested: Tested::Text,
         purpose: Purpose::Change,
+        previews: Vec::new(),
     }
 }
 

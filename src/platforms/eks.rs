@@ -5,7 +5,7 @@ use super::hazards::{Image, ImageEnd, Source};
 use super::limits::Limits;
 use super::manager::{AUTOMATIC, BY_HAND, Back, Group, Is, Keeps, Manager};
 use super::row::Tested::{Rehearsal, Shell};
-use super::row::{Reach, Row, command, instruction};
+use super::row::{NO_PRECAUTIONS, Precautions, Reach, Row, command, instruction};
 use super::spec::{
     Asked, EVERY_MINOR, KubeProxy, MANAGED, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant,
     WayBack, undocumented,
@@ -41,6 +41,7 @@ const PLAIN: Spec = Spec {
     name: "eks",
     title: "EKS",
     released: Some(Platform::Eks),
+    takes_suffix: false,
     signs: &[
         Sign::Version("-eks-"),
         Sign::Labels(&[NODE_GROUP]),
@@ -66,7 +67,7 @@ const PLAIN: Spec = Spec {
         "# `aws` uses the account and the region of this cluster, and its upgrade insights show no error.",
     ],
     release_notes: Some(ReleaseNotes {
-        url: "https://docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions-standard.html",
+        url: "https://docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions.html",
         from: 0,
     }),
     image_ends: &[AMAZON_LINUX_2],
@@ -146,6 +147,10 @@ pub(crate) static NODE_GROUPS: Manager = Manager {
     with_control_plane: Some(
         "#! If EKS refuses because a node group is older than the control plane, plan again with `--lockstep`.",
     ),
+    if_patch: Some(
+        "#! A node group gets the newest AMI for {minor}. First check that [an AMI](https://docs.aws.amazon.com/eks/latest/userguide/eks-linux-ami-versions.html) has kubelet {to}.
+#! If none has, plan again with the patch that is offered.",
+    ),
     if_labelled: Some(("eks.amazonaws.com/sourceLaunchTemplateId", LAUNCH_TEMPLATE)),
     ..BY_HAND
 };
@@ -186,7 +191,7 @@ const ROLLBACK: &str = "https://docs.aws.amazon.com/eks/latest/userguide/rollbac
 pub(crate) static UPGRADE: Row = command(
     Rehearsal,
     "https://docs.aws.amazon.com/eks/latest/userguide/update-cluster.html",
-    "aws eks update-cluster-version --name {cluster} --kubernetes-version {to}{region}
+    "aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait cluster-active --name {cluster}{region}",
 );
@@ -198,13 +203,19 @@ static PATCH: Row = instruction(
 )
 .on(Reach::Nothing);
 
+static WAITER_GIVES_UP: Precautions = Precautions {
+    warning: "#! `aws eks wait nodegroup-active` gives up after 40 minutes, while the update goes on. Then repeat only that line.",
+    ..NO_PRECAUTIONS
+};
+
 pub(crate) static UPDATE_NODE_GROUP: Row = command(
     Rehearsal,
     NODE_GROUP_UPDATES,
-    "aws eks update-nodegroup-version --cluster-name {cluster} --nodegroup-name {group} --kubernetes-version {to}{region}
+    "aws eks update-nodegroup-version --cluster-name {cluster} --nodegroup-name {group} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait nodegroup-active --cluster-name {cluster} --nodegroup-name {group}{region}",
-);
+)
+.with(&WAITER_GIVES_UP);
 
 static NEW_NODE_GROUP: Row = instruction(
     "https://docs.aws.amazon.com/eks/latest/userguide/al2023.html",
@@ -249,7 +260,7 @@ pub(crate) static ROLL_BACK: Row = command(
     "# Read the insights again: one with the status ERROR or UNKNOWN blocks the rollback.
 aws eks list-insights --cluster-name {cluster} --filter categories=ROLLBACK_READINESS{region}
 # Then take the control plane back.
-aws eks update-cluster-version --name {cluster} --kubernetes-version {to}{region}
+aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait cluster-active --name {cluster}{region}",
 );

@@ -1,10 +1,11 @@
 //! k0s.
 
 use super::general;
+use super::hazards::{ETCD_3_6, EmbeddedEtcd, Source};
 use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
-use super::row::{Reach, Row, command};
+use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command};
 use super::spec::{Asked, Habits, NO_HABITS, SELF_MANAGED, Sign, Spec, WayBack};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
@@ -13,9 +14,9 @@ pub(crate) static SPEC: Spec = Spec {
     name: "k0s",
     title: "k0s",
     released: Some(Platform::K0s),
+    build: Some("+k0s."),
     signs: &[Sign::Version("+k0s"), Sign::Version("-k0s")],
     control_plane: &APPLY,
-    preview: Some(&DRY_RUN),
     notes: &[general::ETCD_3_6],
     habits: Habits {
         kube_proxies: &["kube-proxy", "kube-proxy-windows"],
@@ -32,15 +33,27 @@ pub(crate) static SPEC: Spec = Spec {
     }],
     managers: &[&NODES],
     has_control_nodes: true,
+    embedded_etcd: &ETCD,
     way_back: Some(WayBack {
         name: "k0s",
         offered: Offered::No,
-        terms: "k0s refuses a downgrade",
-        source: "https://docs.k0sproject.io/stable/upgrade/",
-        date: "2026-11-29",
+        terms: "k0sctl refuses a downgrade",
+        source: "https://github.com/k0sproject/k0sctl/blob/main/phase/validate_facts.go",
+        date: "2026-12-28",
     }),
     ..SELF_MANAGED
 };
+
+/// Every release of 1.36 is ready for etcd 3.7.
+static ETCD: [EmbeddedEtcd; 1] = [EmbeddedEtcd {
+    upgrade: &ETCD_3_6,
+    backported: None,
+    first: &["v1.32.12+k0s.1", "v1.33.8+k0s.1"],
+    source: Source {
+        url: "https://github.com/k0sproject/k0s/blob/v1.33.8+k0s.1/embedded-bins/Makefile.variables",
+        date: "2026-12-28",
+    },
+}];
 
 pub(super) const LIMITS: Limits = Limits {
     name: "k0s",
@@ -66,11 +79,16 @@ static NODES: Manager = Manager {
 // What `apply` does is that of github.com/k0sproject/k0sctl: action/apply.go, and `spec.options.drain` in its README.
 const UPGRADES: &str = "https://docs.k0sproject.io/stable/upgrade/";
 
+static APPLIES_CONFIGURATION: Precautions = Precautions {
+    warning: "#! `k0sctl apply` also overwrites the controllers' configuration with `spec.k0s.config`, reinstalls hosts whose flags differ, installs hosts without k0s, and resets those marked `reset`.",
+    preview: Some(&DRY_RUN),
+    ..AFTER_BACKUP
+};
+
 static DRY_RUN: Row = command(
     Shell,
     UPGRADES,
-    "# In your k0sctl configuration, set `spec.k0s.version` to a release of {to}.
-#! `k0sctl apply` also overwrites the controllers' configuration with `spec.k0s.config`, reinstalls hosts whose flags differ, installs hosts without k0s, and resets those marked `reset`.
+    "# In your k0sctl configuration, set `spec.k0s.version` to {a-release}.
 # Look for changes other than the version, and bring the configuration up to date first.
 k0sctl apply --config {k0sctl-config} --dry-run",
 )
@@ -79,12 +97,15 @@ k0sctl apply --config {k0sctl-config} --dry-run",
 pub(crate) static APPLY: Row = command(
     Shell,
     UPGRADES,
-    "# With `spec.k0s.version` at a release of {to}, k0sctl upgrades the controllers, then drains and upgrades every worker.
+    "# With `spec.k0s.version` at {a-release}, k0sctl upgrades every controller and then every worker in its file.
+#! It drains the workers, but not a controller that is also a worker.
 #! Its drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain`.
-# Without k0sctl, do the same on each host (drain, `k0s stop`, replace the binary, `k0s start`, uncordon), and run only the wait.
+#! If `spec.images.kubeproxy` in the k0s configuration pins an image, kube-proxy stays behind: remove or raise that pin.
+# Without k0sctl, use Autopilot, or go by hand, one controller at a time and then the workers (drain, `k0s stop`, replace the binary, `k0s start`, uncordon). Then run only the wait.
 k0sctl apply --config {k0sctl-config}
 {wait}",
 )
-.on(Reach::AllNodes);
+.on(Reach::AllNodes)
+.with(&APPLIES_CONFIGURATION);
 
-pub(crate) const LEFT_OUT: &str = "# An earlier upgrade has left out {controllers}. Make sure that your k0sctl configuration lists every controller.";
+pub(crate) const LEFT_OUT: &str = "#! An earlier upgrade has left out {hosts}. Make sure that your k0sctl configuration lists every controller and worker.";

@@ -1,11 +1,11 @@
 //! k3s, whose servers run the control plane and a kubelet from one release.
 
-use super::hazards::{EmbeddedEtcd, Source};
+use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
 use super::rancher;
 use super::row::Tested::Shell;
-use super::row::{Reach, Row, command};
+use super::row::{AFTER_BACKUP, Reach, Row, command};
 use super::spec::{ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
@@ -21,6 +21,7 @@ pub(crate) static SPEC: Spec = Spec {
 
 static UNDER_RANCHER: Spec = Spec {
     release_notes: PLAIN.release_notes,
+    servers_take_pods: true,
     ..rancher::SPEC
 };
 
@@ -33,25 +34,15 @@ const PLAIN: Spec = Spec {
     name: "k3s",
     title: "k3s",
     released: Some(Platform::K3s),
+    build: Some("+k3s"),
     signs: &[Sign::Version("+k3s")],
+    servers_take_pods: true,
     managers: &[&NODES],
     release_notes: Some(ReleaseNotes {
-        url: "https://docs.k3s.io/release-notes/v{to}.X",
-        from: 33,
+        url: RELEASES,
+        from: 0,
     }),
-    embedded_etcd: Some(EmbeddedEtcd {
-        build: "+k3s",
-        releases: [
-            Source {
-                url: "https://github.com/k3s-io/k3s/pull/13493",
-                date: "2026-12-26",
-            },
-            Source {
-                url: "https://docs.k3s.io/release-notes/v1.36.X",
-                date: "2026-12-27",
-            },
-        ],
-    }),
+    embedded_etcd: &ETCD,
     way_back: Some(WayBack {
         name: "k3s",
         offered: Offered::No,
@@ -62,6 +53,30 @@ const PLAIN: Spec = Spec {
     }),
     ..SELF_MANAGED
 };
+
+/// The pages of the manual move when their minor gets old.
+const RELEASES: &str = "https://github.com/k3s-io/k3s/releases";
+
+static ETCD: [EmbeddedEtcd; 2] = [
+    EmbeddedEtcd {
+        upgrade: &ETCD_3_6,
+        backported: Some("v1.33.11"),
+        first: &["v1.32.11+k3s3", "v1.33.7+k3s3"],
+        source: Source {
+            url: "https://github.com/k3s-io/k3s/pull/13493",
+            date: "2026-12-26",
+        },
+    },
+    EmbeddedEtcd {
+        upgrade: &ETCD_3_7,
+        backported: None,
+        first: &["v1.36.2+k3s1"],
+        source: Source {
+            url: RELEASES,
+            date: "2026-12-27",
+        },
+    },
+];
 
 pub(super) const LIMITS: Limits = Limits {
     name: "k3s",
@@ -86,11 +101,12 @@ const UPGRADES: &str = "https://docs.k3s.io/upgrades/manual";
 pub(crate) static SERVER: Row = command(
     Shell,
     UPGRADES,
-    "# On this node, replace the k3s binary by a release of {to}. Do not run the installer again: it drops the options that it is not given.
+    "# On this node, replace the k3s binary by {a-release}. Do not run the installer again: it drops the options that it is not given.
 ssh {node} sudo systemctl restart k3s
 {wait}",
 )
-.on(Reach::Hosts);
+.on(Reach::Hosts)
+.with(&AFTER_BACKUP);
 
 pub(crate) static AGENT: Row = command(
     Shell,

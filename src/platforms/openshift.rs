@@ -5,7 +5,11 @@ use super::manager::{AUTOMATIC, Keeps, LINUX, Manager};
 use super::row::{Row, instruction};
 use super::spec::{SELF_MANAGED, Sign, Spec, WayBack};
 use crate::inventory::platform::Platform;
+use crate::inventory::version::Minor;
 use crate::policy::rollback::offers::Offered;
+
+/// The systems that only OpenShift and OKD run. Other clusters use that of Fedora too.
+pub(crate) const IMAGES: [&str; 2] = ["Red Hat Enterprise Linux CoreOS", "CentOS Stream CoreOS"];
 
 pub(crate) static SPEC: Spec = Spec {
     name: "openshift",
@@ -14,12 +18,15 @@ pub(crate) static SPEC: Spec = Spec {
     signs: &[
         Sign::CommitHash,
         Sign::Labels(&[crate::inventory::labels::OPENSHIFT]),
+        Sign::OsImage(IMAGES[0]),
+        Sign::OsImage(IMAGES[1]),
     ],
     control_plane: &UPGRADE,
     managers: &[&MACHINE_CONFIG_POOLS],
     before: &[
         "# `oc adm upgrade` shows no `Upgradeable=False`. If it does, do what its message says: a missing acknowledgement by an administrator also blocks a minor update.",
-        "# No machine config pool is paused: resume any that is. The steps below pause none, so each one restarts all nodes.",
+        "# No machine config pool is paused: resume any that is. The steps below pause none, so each one restarts all nodes.
+# The exception is a Control Plane Only update between two even releases: keep its worker pools paused until the second release. Until then skip their steps, and wait only for `control-plane`.",
     ],
     picks_image: true,
     way_back: Some(WayBack {
@@ -61,6 +68,20 @@ pub(super) const LIMITS: Limits = Limits {
     ],
 };
 
+/// The minor of Kubernetes in a release such as 4.21.3. Both 4.23 and 5.0 have 1.36.
+pub(crate) fn kubernetes_of(release: &str) -> Option<Minor> {
+    let mut numbers = release
+        .trim_start_matches('v')
+        .split('.')
+        .map(|it| it.parse::<u8>().ok());
+    let (first, minor) = match (numbers.next()??, numbers.next()??) {
+        (4, minor @ 3..=23) => (13, minor),
+        (5, minor) => (36, minor),
+        _ => return None,
+    };
+    Some(Minor::new(first).newer_by(minor.into()))
+}
+
 static MACHINE_CONFIG_POOLS: Manager = Manager {
     name: "machine config pool",
     nodes: &[LINUX],
@@ -81,5 +102,6 @@ pub(crate) static UPGRADE: Row = instruction(
 pub(crate) static RESUME_POOL: Row = instruction(
     UPDATES,
     "# These nodes have not followed the control plane, and `oc get machineconfigpools` shows why. Resume or repair their pool; the operator then updates them.
+# Half-way through a Control Plane Only update, leave them paused and skip this.
 {wait}",
 );

@@ -84,7 +84,7 @@ pub enum TargetError {
         .0.escape_debug()
     )]
     Shape(String),
-    #[error("\"{}\" is not of major 1: Kubernetes has no other, so give a minor such as 1.37", .0.escape_debug())]
+    #[error("{}", other_major(.0))]
     Major(String),
     #[error("+0 is not an upgrade: use +1 or more, or leave the target out to judge today")]
     NoStep,
@@ -126,11 +126,23 @@ pub enum TargetError {
     TooManySteps(String),
 }
 
+fn other_major(typed: &str) -> String {
+    let shown = typed.escape_debug();
+    match crate::platforms::openshift::kubernetes_of(typed) {
+        Some(minor) => format!(
+            "the target is a version of Kubernetes, and OpenShift {shown} has Kubernetes {minor}: use --target {minor} or --target next"
+        ),
+        None => {
+            format!("\"{shown}\" is not of major 1: Kubernetes has no other, so give a minor such as 1.37")
+        }
+    }
+}
+
 /// Whoever asks again after a rollback must not be sent further down.
 fn not_below(target: Minor, newest: Minor, back: Minor) -> String {
     if target == newest {
         format!(
-            "kube-apiserver already runs {target}: to check that the rollback to it has ended, add --allow-reached"
+            "kube-apiserver already runs {target}: to check that the rollback to it has ended, add --verify"
         )
     } else {
         format!(

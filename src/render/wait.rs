@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::sentences::health::{log_command, missing, node_command, unwell};
+use super::sentences::health::{START_CONTROLLER, log_command, missing, node_command, unwell};
 use super::sentences::{count, gap_reason, names, risk, thousands};
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
@@ -29,7 +29,7 @@ pub(crate) fn progress(progress: &Progress) -> String {
         .iter()
         .filter(|it| it.state == State::Reached && !it.has_arrived())
         .count();
-    let mut parts = vec![match matches.len() {
+    let mut parts = vec![match number(|state| *state != State::Etcd) {
         0 => format!("no {noun} matches"),
         all => format!(
             "{} of {} {} {}",
@@ -42,6 +42,7 @@ pub(crate) fn progress(progress: &Progress) -> String {
     let others = [
         (number(|state| *state == State::NotReady), "not Ready"),
         (not_running, "not running"),
+        (number(|state| *state == State::Etcd), "etcd not running"),
         (number(|state| *state == State::Missing), "missing"),
         (
             number(|state| matches!(state, State::Unread(_))),
@@ -99,7 +100,9 @@ fn title(condition: &Condition) -> String {
 pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String {
     let pending = progress.pending().map(|it| {
         let name = &it.name;
-        if let (Some(down), State::Reached | State::Unread(_) | State::Missing) = (&it.down, &it.state) {
+        if let (Some(down), State::Reached | State::Unread(_) | State::Missing | State::Etcd) =
+            (&it.down, &it.state)
+        {
             return not_running(it, down);
         }
         match &it.state {
@@ -120,7 +123,7 @@ pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String 
             State::Unread(component) => format!("{name} shows no {component} version"),
             State::LacksProxy => format!("{name} has no kube-proxy pod"),
             State::Missing => format!("{name} is missing"),
-            State::NotReady | State::Reached => format!("{name} is not Ready"),
+            State::NotReady | State::Reached | State::Etcd => format!("{name} is not Ready"),
         }
     });
     let pending: Vec<String> = pending.collect();
@@ -140,6 +143,7 @@ fn not_running(it: &Match, down: &Down) -> String {
         Down::Node(node) if *node == it.name => format!("{node} is not Ready"),
         Down::Node(node) => format!("{} is on {node}, which is NotReady", it.name),
         Down::Container(container) => format!("{} {}", container.pod, unwell(container)),
+        Down::Controller(name) => format!("controller {name} does not run"),
         Down::Missing(node, _) => format!("{} is missing on {node}", it.name),
     }
 }
@@ -170,7 +174,7 @@ pub(crate) fn stuck(progress: &Progress, inventory: &Inventory, flags: &str) -> 
         .filter(|down| match down {
             Down::Node(node) => !progress.stalling.contains(node),
             Down::Container(container) => container.has_failed(),
-            Down::Missing(..) => true,
+            Down::Missing(..) | Down::Controller(_) => true,
         })
         .collect();
     let is_of_nodes = matches!(
@@ -198,6 +202,10 @@ pub(crate) fn stuck(progress: &Progress, inventory: &Inventory, flags: &str) -> 
                 way_out(node),
                 node_command(node, flags)
             ),
+        ),
+        Down::Controller(name) => (
+            format!("controlnode/{name}"),
+            format!("controller {name} does not run, unless it is just restarting. {START_CONTROLLER}"),
         ),
         Down::Missing(node, own) => (
             format!("node/{node} {:?}", own.components),

@@ -26,14 +26,7 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
     };
     paragraph(&head, out)?;
     let causes = sentences::gate_causes_beside_verdict(judgement);
-    // The verdict line does not say how far an upgrade is.
-    let is_begun = has_arrived(judgement) || judgement.patched.is_some();
-    let progress = is_begun.then(|| sentences::headline(judgement));
-    for line in progress
-        .into_iter()
-        .chain(sentences::summary(judgement))
-        .chain(causes)
-    {
+    for line in standing(judgement).into_iter().chain(causes) {
         paragraph(&text(&line), out)?;
     }
     if refusal.is_some() {
@@ -80,6 +73,26 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
     Ok(())
 }
 
+/// Where the cluster stands. The gaps have checkboxes of their own.
+fn standing(judgement: &Judgement) -> Vec<String> {
+    // The verdict line counts the nodes that must go first, and does not say how far an upgrade is.
+    let is_begun = judgement.rest.is_some() && judgement.path.is_empty() || judgement.verified().is_some();
+    let mut lines = if is_begun {
+        [
+            vec![sentences::headline(judgement)],
+            sentences::below_headline(judgement),
+        ]
+        .concat()
+    } else {
+        vec![sentences::verdict(judgement)]
+    };
+    lines.extend(sentences::postponed(judgement));
+    lines.extend(judgement.assumed.iter().map(sentences::assumed));
+    lines.extend(judgement.excluded.iter().map(sentences::excluded));
+    lines.extend(sentences::acceptances(judgement));
+    lines
+}
+
 fn has_arrived(judgement: &Judgement) -> bool {
     judgement.rest.as_ref().is_some_and(|rest| rest.has_arrived)
 }
@@ -91,7 +104,7 @@ fn title(judgement: &Judgement) -> String {
         |minor: Option<_>| minor.map_or_else(String::new, |minor: crate::Minor| format!(" from {minor}"));
     let goal = judgement.rest.as_ref().map(|rest| (rest, rest.goal.to_string()));
     match &goal {
-        Some((rest, goal)) if rest.has_arrived && judgement.outcome != Outcome::OtherBuild => {
+        Some((rest, goal)) if rest.has_arrived => {
             let change = if rest.is_rollback { "rollback" } else { "upgrade" };
             let verb = if rest.left.is_empty() { "Check" } else { "Finish" };
             return format!("{verb} the {change} of {name} to {goal}");
@@ -103,6 +116,9 @@ fn title(judgement: &Judgement) -> String {
     };
     let goal = goal.map_or_else(|| target.text.clone(), |(_, goal)| goal);
     match target.kind {
+        TargetKind::Refused if judgement.rest.as_ref().is_some_and(|it| it.is_rollback) => {
+            format!("Roll back {name} to {goal}")
+        }
         TargetKind::Rollback(to) => {
             let newest = control_plane.newest.filter(|&newest| newest != to);
             format!("Roll back {name}{} to {goal}", from(newest))
@@ -140,14 +156,35 @@ fn facts(judgement: &Judgement) -> String {
         .followers
         .as_ref()
         .map_or(0, |it| it.nodes.len());
-    let replaces_more = |(step, advice): (&Step, &StepAdvice)| {
+    let besides = |(step, advice): (&Step, &StepAdvice)| {
         let counted = if step.kind == StepKind::Hop { counted } else { 0 };
         advice
             .replaced()
-            .is_some_and(|replaced| replaced.nodes() > counted)
+            .map_or(0, |it| it.nodes().saturating_sub(counted))
     };
-    if plan.steps.iter().zip(advice.all_steps()).any(replaces_more) {
-        facts.push("some steps replace more nodes".to_owned());
+    let steps = advice.all_steps();
+    let more = [
+        (
+            plan.steps.iter().zip(steps).map(besides).sum(),
+            "",
+            "by the platform",
+        ),
+        (
+            steps.iter().map(|it| it.rest_of_pools).sum(),
+            "up to ",
+            "in the same pools",
+        ),
+        (
+            steps.iter().map(|it| it.may_follow).sum(),
+            "up to ",
+            "where nodes follow the control plane",
+        ),
+    ];
+    for (number, bound, place) in more.into_iter().filter(|it| it.0 > 0) {
+        facts.push(format!(
+            "{bound}{} {place}",
+            sentences::more(number, &format!("node {noun}"))
+        ));
     }
     if let Some(least) = plan.lower_bound.filter(|_| !plan.proved) {
         facts.push(format!(
@@ -187,18 +224,20 @@ fn capitalized_offer(offer: &WayBack) -> String {
 }
 
 fn without_steps(judgement: &Judgement) -> String {
-    match (judgement.no_plan, judgement.outcome) {
-        (Some(why), _) => format!("{}.", capitalized(sentences::no_plan(why))),
-        (None, Outcome::OtherBuild) => format!(
-            "There are no steps for another build of a patch that runs. Follow the {}.",
-            linked("procedure", judgement.advice().procedure())
-        ),
+    match (sentences::why_no_plan(judgement), judgement.outcome) {
+        (Some(why), _) => format!("{}.", capitalized(why)),
+
         (None, Outcome::NoGoal) if judgement.target.is_none() => {
             "There is no plan without a version to go to. For the next minor version, add --target next."
                 .to_owned()
         }
         (None, Outcome::NoGoal) => "There is no plan: the target was not assessed.".to_owned(),
-        (None, Outcome::Ahead | Outcome::Unfinished) if judgement.plan.is_none() => {
+        (None, Outcome::Unfinished)
+            if judgement.plan.is_none() && judgement.rest.as_ref().is_some_and(|it| it.is_rollback) =>
+        {
+            "There is no plan for the rollback of a patch.".to_owned()
+        }
+        (None, Outcome::Unfinished | Outcome::Unconfirmed) if judgement.plan.is_none() => {
             "There is no plan, because a part of the cluster was not assessed.".to_owned()
         }
         (None, _) => "There are no steps.".to_owned(),

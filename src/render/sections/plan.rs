@@ -178,7 +178,7 @@ impl<'a> Context<'a, '_> {
     }
 
     fn no_plan(&self) -> Option<Section<'a>> {
-        let why = sentences::no_plan(self.report.no_plan?);
+        let why = sentences::why_no_plan(self.report)?;
         // Where no blocker waits for a plan, the first line has the reason already.
         if self.depth.is_brief() && self.report.verdict != Verdict::Blocked {
             return None;
@@ -267,6 +267,7 @@ impl<'a> Context<'a, '_> {
         let remaining = sentences::remaining(&plan.remaining, NAMES).into_iter();
         notes.extend(remaining.map(|text| bad(format!("Still out of policy afterwards: {text}"))));
         notes.extend(sentences::outrun(&self.report.plan_facts, &self.pools).map(Note::from));
+        notes.extend(sentences::postponed(self.report).map(Note::from));
         let unplanned = self.shown.covered(&plan.unplanned);
         if !unplanned.is_empty() {
             notes.push(

@@ -5,13 +5,15 @@ use std::collections::BTreeMap;
 use super::numbers::{count, names};
 use super::pools::Pools;
 use crate::inventory::component::Component;
+use crate::inventory::gap::GapReason;
 use crate::plan::facts::{Followers, Loss, PlanFacts};
 use crate::plan::steps::{
     Alternative, Cause, Direction, Held, NoPlan, Obstacle, Plan, Reason, Remaining, Step, StepKind, StepNote,
     Way,
 };
+use crate::platforms::Keeps;
 use crate::policy::rules::{Allows, Rule, Side};
-use crate::report::Report;
+use crate::report::{Mode, Report};
 
 /// What a step does, to be written after its number.
 pub fn step(step: &Step, pools: &Pools<'_>, at_most: usize) -> String {
@@ -216,7 +218,7 @@ pub(crate) fn plan_heading(plan: &Plan, facts: &PlanFacts) -> String {
 /// "EKS replaces 3 nodes in each", to follow the number of control plane upgrades.
 pub(in crate::render) fn followers(plan: &Plan, facts: &PlanFacts) -> Option<String> {
     let followers = facts.followers.as_ref()?;
-    let each = if plan.hops == 1 { "it" } else { "each" };
+    let each = if plan.hops == 1 { "that step" } else { "each" };
     Some(format!(
         "{} {} in {each}",
         platform_moves(followers),
@@ -226,10 +228,10 @@ pub(in crate::render) fn followers(plan: &Plan, facts: &PlanFacts) -> Option<Str
 
 /// "EKS replaces", "k0s upgrades"
 pub(super) fn platform_moves(followers: &Followers) -> String {
-    let verb = if followers.is_in_place {
-        "upgrades"
-    } else {
-        "replaces"
+    let verb = match followers.keeps {
+        Keeps::Node => "upgrades",
+        Keeps::Name => "restarts",
+        Keeps::Pool | Keeps::Nothing => "replaces",
     };
     format!("{} {verb}", followers.platform.unwrap_or("the platform"))
 }
@@ -445,4 +447,18 @@ fn broken_rule(rule: &Rule) -> String {
         Allows::ByTable(_, Side::EitherWay) => "kube-apiservers too far apart".to_owned(),
         Allows::InWords(_) => rule.key().to_owned(),
     }
+}
+
+/// Why this report has no plan. A list that a dump lacks is no failed read.
+pub(in crate::render) fn why_no_plan(report: &Report) -> Option<&'static str> {
+    let lacks = |is: fn(&GapReason) -> bool| {
+        report.source.mode == Mode::Files && report.not_assessed.iter().any(|gap| is(&gap.reason))
+    };
+    Some(match report.no_plan? {
+        NoPlan::PodsNotRead if lacks(|it| matches!(it, GapReason::NoPods { .. })) => {
+            "no plan: the dump has no pods"
+        }
+        NoPlan::NodesNotRead if lacks(|it| *it == GapReason::NoNodes) => "no plan: the dump has no nodes",
+        why => no_plan(why),
+    })
 }

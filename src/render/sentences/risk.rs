@@ -1,7 +1,7 @@
 //! Texts for risks, and for what was not checked.
 
 use super::gap::grant;
-use super::health::{log_command, missing, node_command, unwell};
+use super::health::{START_CONTROLLER, log_command, missing, node_command, unwell};
 use super::numbers::{count, names, numbers, of};
 use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::extras::{BudgetOperator, ExtraList};
@@ -9,7 +9,7 @@ use crate::inventory::gap::Grant;
 use crate::inventory::health::{OperatorState, UnwellOperator};
 use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
-use crate::platforms::EtcdUpgrade;
+use crate::platforms::EmbeddedEtcd;
 use crate::risks::{CgroupSign, Evidence, Mismatch, NotReady, Risk, Unchecked, Why};
 use crate::typed_words::shell_word;
 
@@ -31,6 +31,8 @@ pub(in crate::render) fn control_plane(risk: &Risk) -> Option<String> {
         (Evidence::ControlPlaneNodeNotReady, nodes) => {
             format!("control-plane nodes {} are NotReady", names(nodes, NAMES))
         }
+        (Evidence::ControllerDown, [host]) => format!("controller {host} does not run"),
+        (Evidence::ControllerDown, hosts) => format!("controllers {} do not run", names(hosts, NAMES)),
         (Evidence::Missing(own), nodes) => format!("{} on {}", missing(own), names(nodes, NAMES)),
         (Evidence::NotRunning { name, container }, nodes) => {
             let place = match (nodes, container) {
@@ -60,7 +62,7 @@ fn workers(risk: &Risk) -> Option<String> {
             NotReady::StallsDaemonSet(name) => {
                 are(&format!("NotReady, which stalls the update of DaemonSet {name}"))
             }
-            NotReady::HoldsWait => are("NotReady, so the wait for the pool would not end"),
+            NotReady::HoldsWait => are("NotReady, so the step for the pool cannot finish"),
             NotReady::RefusedBy(platform) => are(&format!(
                 "NotReady, so {platform} refuses the control plane upgrade"
             )),
@@ -99,7 +101,7 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             needed,
             ..
         } => {
-            format!("{} unless {release} goes to {needed} first", etcd.harm)
+            format!("{} unless {release} goes to {needed} first", etcd.upgrade.harm)
         }
         Evidence::TalosEnds {
             talos,
@@ -165,6 +167,7 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             }
         }
         Evidence::ControlPlaneNodeNotReady => "A control-plane node is NotReady".to_owned(),
+        Evidence::ControllerDown => "A k0s controller does not run".to_owned(),
         Evidence::Missing(own) => format!("{} on a control-plane node", missing(own)),
         Evidence::NotRunning { name, container } => match container {
             Some(container) => format!("{name} does not run in pod {}", container.pod),
@@ -235,7 +238,7 @@ pub fn remediation(risk: &Risk) -> String {
             before this step. After it, Karpenter neither adds nor replaces a node of that class, spot nodes included. \
             A class that names an AMI by its id, and not by an alias, is not affected."
             .to_owned(),
-        Evidence::EtcdPatch { etcd, release, needed, chosen_by } => etcd_remedy(etcd, release, needed, *chosen_by),
+        Evidence::EtcdPatch { etcd, needed, chosen_by, .. } => etcd_remedy(etcd, needed, *chosen_by),
         Evidence::TalosEnds { talos, last, .. } => {
             let next = talos.minor.unwrap_or_default().saturating_add(1);
             format!(
@@ -278,6 +281,7 @@ pub fn remediation(risk: &Risk) -> String {
             "Repair these hosts before the next step, so that the control plane keeps serving while another host restarts."
                 .to_owned()
         }
+        Evidence::ControllerDown => START_CONTROLLER.to_owned(),
         Evidence::Missing(own) => format!(
             "On that host, look at {}: the kubelet removes a static pod whose manifest it cannot read. Bring it back \
              before the next step.",
@@ -303,25 +307,20 @@ pub fn remediation(risk: &Risk) -> String {
     }
 }
 
-fn etcd_remedy(etcd: &EtcdUpgrade, release: &str, needed: &str, chosen_by: Option<&str>) -> String {
-    let patch = etcd.needs;
+fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>) -> String {
+    let patch = &etcd.upgrade.needs;
     if let Some(platform) = chosen_by {
         return format!(
             "{platform} chooses this release, so change nothing on the hosts. Take a snapshot of etcd, and ask \
              {platform}'s makers which of their releases brings etcd {patch} before this upgrade."
         );
     }
-    let trap = etcd.backported.map(|(minor, _)| {
-        format!(" Do not take the latest patch of 1.{minor} in its place: that has the next minor version of etcd already.")
+    let trap = etcd.backported.map(|first| {
+        format!(" Do not take the latest patch in its place: from {first} on, they have the next minor version of etcd already.")
     });
-    // A target's suffix is never compared, so a server that lacks only the build would be reported as done.
-    let how = if release.split('+').next() == needed.split('+').next() {
-        format!("install it by hand on those at {release}, because another build of a patch gets no steps")
-    } else {
-        format!("--target {needed} plans that")
-    };
     format!(
-        "First upgrade every server to {needed}, which has etcd {patch} or newer: {how}.{}",
+        "First upgrade every server to {needed}, which has etcd {patch} or newer: --target {needed} plans that.{} \
+         This does not apply to kine or an external etcd.",
         trap.unwrap_or_default()
     )
 }
@@ -381,6 +380,7 @@ pub fn verify(risk: &Risk, flags: &str) -> Option<String> {
         Evidence::NotRunning { container: None, .. }
         | Evidence::ControlPlaneNodeNotReady
         | Evidence::NotReady(_) => node_command(risk.nodes().first()?, flags),
+        Evidence::ControllerDown => format!("kubectl get leases -n {LEASE_NAMESPACE}{flags}"),
         Evidence::Missing(_) => {
             let on_node = shell_word(&format!("spec.nodeName={}", risk.nodes().first()?));
             format!("kubectl get pods -n {COMPONENT_NAMESPACE} --field-selector {on_node}{flags}")
