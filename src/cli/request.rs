@@ -208,6 +208,7 @@ fn check_verify(flags: &CommandLine) -> Result<(), Failure> {
         _ if flags.gate.best_effort => {
             "--verify cannot be used with --best-effort, which passes without an answer"
         }
+        _ if !flags.what_if.assume.is_empty() => "--verify checks what really runs; leave --assume out",
         _ => return Ok(()),
     };
     Err(usage(why.to_owned()))

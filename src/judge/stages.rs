@@ -56,7 +56,12 @@ impl Seen {
             ..options.plan.clone()
         };
         let goal = Goal::of(&options.question, inventory);
-        let rest = goal.map(|goal| Rest::of(goal, options.question.rollback, inventory, &plan_flags));
+        let rest_of = |goal| Rest::of(goal, options.question.rollback, inventory, &plan_flags);
+        let rest = goal.map(rest_of);
+        // A cluster of a fleet that is beyond the target gets no plan, but its nodes may still be below it.
+        let is_beyond = options.verify && rest.is_none() && reached.is_some();
+        let passed = options.question.target.as_ref().filter(|_| is_beyond);
+        let behind = passed.and_then(|it| Goal::of_target(it, None)).map(rest_of);
         let planned = (rest.as_ref())
             .and_then(|rest| plan::if_needed(rest, inventory, &policy, &assessment, plan_flags));
         let (plan, plan_facts) = planned.unzip();
@@ -88,7 +93,7 @@ impl Seen {
             ..Judgement::new(report)
         };
         judgement.show_controllers(inventory, &self.extras.controllers);
-        judgement.settle_progress(rest, inventory, &self.details);
+        judgement.settle_progress(rest.or(behind), inventory, &self.details);
         risks::add(&mut judgement, (inventory, &self.details, &self.extras), options);
         advice::add(&mut judgement, (inventory, &self.details), &policy, options);
         judgement.settle_gate();

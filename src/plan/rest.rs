@@ -174,12 +174,12 @@ impl Rest {
                 instance.node.as_ref(),
             );
         }
-        let minors = if self.is_rollback {
-            Apiservers::newest_binary(inventory).map(Apiservers::all_at)
+        let has_minor = if self.is_rollback {
+            Apiservers::newest_binary(inventory) == Some(goal.minor)
         } else {
-            Apiservers::of(inventory)
+            Apiservers::of(inventory).is_some_and(|it| it.lo >= goal.minor)
         };
-        if minors != Some(Apiservers::all_at(goal.minor)) {
+        if !has_minor {
             return;
         }
         self.has_arrived = !self.unknown.contains(&Component::KubeApiserver)

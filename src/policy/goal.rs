@@ -105,7 +105,7 @@ impl Goal {
     }
 
     /// `None` if the target counts from kube-apiservers that are not known.
-    pub(super) fn of_target(target: &Target, apiservers: Option<Apiservers>) -> Option<Self> {
+    pub(crate) fn of_target(target: &Target, apiservers: Option<Apiservers>) -> Option<Self> {
         Some(Self::new(match target {
             Target::Patch(version) => version.clone(),
             Target::Build { version, suffix } => format!("{version}{suffix}").parse().ok()?,

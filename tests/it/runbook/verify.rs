@@ -31,6 +31,19 @@ fn it_needs_a_fixed_target_and_an_answer() {
         said(&of("eks"), words, 1).has("--target 1.37");
     }
     said(&of("eks"), "--verify -t 1.34 --best-effort", 1).has("passes without an answer");
+    said(&of("eks"), "--verify -t 1.34 --assume kubelet=1.34", 1).has("leave --assume out");
+}
+
+#[test]
+fn a_cluster_of_a_fleet_that_is_beyond_the_target_may_have_nodes_below_it() {
+    let lagging = of("kubeadm").with([node("w-3", "v1.32.1")]);
+    for target in ["1.33", "1.33.2"] {
+        let words = format!("-t {target} --verify --each --details");
+        said(&lagging, &words, 0).has("1 of 6 nodes is older");
+        let words = format!("{words} --finish-nodes");
+        said(&lagging, &words, 2).has(&format!("NOT DONE for {target}: node w-3 runs 1.32"));
+        said(&of("kubeadm"), &words, 0).has("DONE: the control plane and all 5 nodes run 1.34");
+    }
 }
 
 #[test]
