@@ -74,7 +74,12 @@ pub(super) fn tasks(
     };
     let mut again = draft(&general::PRINT_AGAIN, &typed);
     again.notes.extend(cluster.platform.if_interrupted);
-    let mut last = if request.goes_on_after(plan) {
+    // A command for a whole pool or cluster may have taken the older nodes along.
+    let has_older_pods = rest
+        .left
+        .keys()
+        .any(|lag| !lag.is_of_node && lag.release.minor != to);
+    let mut last = if postponed(cluster, request, plan) > 0 || request.goes_on_after(plan) && has_older_pods {
         draft(&general::GO_ON, &typed)
     } else if depends_on_vendor(cluster, rest) {
         let mut verify = draft(&general::VERIFY, &to.to_string());

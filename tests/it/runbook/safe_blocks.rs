@@ -82,6 +82,7 @@ fn after(before: &World, step: &Value, report: &Value, text: &str) -> World {
     let takes_along = text.contains("This step also") && (step["kind"] != "hop" || is_of_pool);
     for (at, unit) in world.0.iter_mut().enumerate() {
         let is_of_node = unit.component == "kubelet" || is_of_pool && unit.component == "kube-proxy";
+        let takes_along = takes_along && (unit.is_server() || !text.contains(": pool control-plane-a."));
         let is_named = step["kind"] != "kubeProxy" && names(&step["nodes"]).contains(&unit.node.as_str());
         if (moves.contains(&at) || is_of_node && (is_named || takes_along)) && unit.release < to {
             unit.set(to);

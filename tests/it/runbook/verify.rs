@@ -6,6 +6,7 @@ use std::process::Stdio;
 use serde_json::json;
 
 use super::clusters::{Cluster, EKS, NODE_GROUP, Page, cluster, node, of, pool};
+use super::world::World;
 use crate::cli::command::{Ran, command};
 
 /// Both streams of a run that ends with this code.
@@ -252,4 +253,13 @@ fn a_far_target_counts_its_upgrades_and_a_release_of_openshift_is_translated() {
     said(&of("eks"), "-t 1.35", 0).lacks("it takes");
     said(&of("openshift"), "-t 4.21.3", 1).has("OpenShift 4.21.3 has Kubernetes 1.34");
     said(&of("openshift"), "-t 2.21", 1).lacks("OpenShift");
+}
+
+#[test]
+fn a_patch_whose_step_takes_the_older_nodes_along_ends_with_the_check() {
+    for (platform, last) in [("openshift", "--verify"), ("kubeadm", "-o runbook")] {
+        let world = World::of(platform, &[(1, 0), (0, 0), (0, 0)]);
+        let page = Page(world.ask("--target 1.34.9 --finish-nodes -o runbook"));
+        assert!(page.blocks().last().unwrap().contains(last), "{}", page.0);
+    }
 }
