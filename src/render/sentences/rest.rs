@@ -52,7 +52,10 @@ pub(in crate::render) fn outside_goal(report: &Judgement) -> Option<String> {
     Some(if rest.is_rollback {
         format!("{who} {are} at a later patch")
     } else {
-        format!("{who} {are} older. {their} plan: --finish-nodes")
+        // A target below the control plane has no plan.
+        let beyond = report.control_plane.newest.filter(|it| *it > rest.goal.minor());
+        let target = beyond.map_or_else(String::new, |it| format!("--target {it} "));
+        format!("{who} {are} older. {their} plan: {target}--finish-nodes")
     })
 }
 

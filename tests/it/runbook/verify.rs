@@ -38,9 +38,11 @@ fn it_needs_a_fixed_target_and_an_answer() {
 #[test]
 fn a_cluster_of_a_fleet_that_is_beyond_the_target_may_have_nodes_below_it() {
     let lagging = of("kubeadm").with([node("w-3", "v1.32.1")]);
+    let hint = "--target 1.34 --finish-nodes";
+    assert_eq!(lagging.report(hint)["plan"]["steps"][0]["nodes"], json!(["w-3"]));
     for target in ["1.33", "1.33.2"] {
         let words = format!("-t {target} --verify --each --details");
-        said(&lagging, &words, 0).has("1 of 6 nodes is older");
+        said(&lagging, &words, 0).has(&format!("1 of 6 nodes is older. Its plan: {hint}"));
         let words = format!("{words} --finish-nodes");
         said(&lagging, &words, 2).has(&format!("NOT DONE for {target}: node w-3 runs 1.32"));
         said(&of("kubeadm"), &words, 0).has("DONE: the control plane and all 5 nodes run 1.34");
