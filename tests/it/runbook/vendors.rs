@@ -255,10 +255,10 @@ fn each_minor_links_the_release_notes_of_the_distribution() {
         (of("eks-anywhere"), "CHANGELOG-{}.md"),
     ] {
         let links = ["1.35", "1.36"].map(|minor| link.replace("{}", minor));
-        let page = cluster.runbook("--target 1.36");
-        for link in &links {
-            page.has_in_order(&[link, "## Step 1"]);
-        }
+        let mut order = vec![links[0].as_str(), &links[1], "## Step 1"];
+        // A page for all minors is linked once.
+        order.dedup();
+        cluster.runbook("--target 1.36").has_in_order(&order);
     }
     of("eks")
         .runbook("--target 1.36")
