@@ -381,3 +381,20 @@ pub(crate) fn cluster_operator(component: &str, version: &str, progressing: bool
     });
     operator
 }
+
+/// A `ControlNode`, and its Lease with the time of its last renewal.
+pub(crate) fn k0s_controller(name: &str, version: &str, renewed: &str) -> [Object; 2] {
+    let control_node = Object::new("autopilot.k0sproject.io/v1beta2", "ControlNode", None, name);
+    let lease = Object::new(
+        "coordination.k8s.io/v1",
+        "Lease",
+        Some("kube-node-lease"),
+        &format!("k0s-ctrl-{name}"),
+    );
+    let spec = json!({"holderIdentity": name, "leaseDurationSeconds": 60,
+                      "renewTime": format!("2026-01-01T{renewed}.000000Z")});
+    [
+        control_node.with("/status", json!({"k0sVersion": version})),
+        lease.with("/spec", spec),
+    ]
+}

@@ -5,11 +5,11 @@ use std::sync::LazyLock;
 use serde_json::{Value, json};
 
 use crate::serve::installed::{APISERVER, account_on, agent, gate, install, status};
-use crate::server::k0s::{controller, definition};
+use crate::server::k0s::definition;
 use crate::support::ControlPlane;
 use crate::support::control_plane::Scenario;
 use crate::support::gate::{Answer, Server, wait_until};
-use crate::support::objects::node;
+use crate::support::objects::{k0s_controller, node};
 
 /// The audit log of the shared one must show that the rights for k0s are not used elsewhere.
 static PLANE: LazyLock<ControlPlane> = LazyLock::new(|| ControlPlane::start(&[APISERVER]));
@@ -20,7 +20,7 @@ const NOT_SEEN: &str = "k0s controllers without a Node are not seen";
 fn k0s(c3: &str) -> Scenario<'static> {
     let mut objects = vec![definition(), node("w1", "v1.37.0+k0s")];
     for (name, version) in [("c1", "v1.37.0+k0s.0"), ("c2", "v1.37.0+k0s.0"), ("c3", c3)] {
-        objects.extend(controller(name, version, "12:00:00"));
+        objects.extend(k0s_controller(name, version, "12:00:00"));
     }
     install(PLANE.scenario(objects), &json!(["1.38"]))
 }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::server::control_planes::SINGLE;
-use crate::support::objects::{Object, bind, cluster_operator_definition, grant, node};
+use crate::support::objects::{Object, bind, cluster_operator_definition, grant, k0s_controller, node};
 use crate::support::outcome::Program;
 use crate::support::report::Report;
 use crate::support::servers::repository;
@@ -19,28 +19,11 @@ pub(crate) fn definition() -> Object {
         .with("/spec/versions/0/name", json!("v1beta2"))
 }
 
-/// A `ControlNode`, and its Lease with the time of its last renewal.
-pub(crate) fn controller(name: &str, version: &str, renewed: &str) -> [Object; 2] {
-    let control_node = Object::new("autopilot.k0sproject.io/v1beta2", "ControlNode", None, name);
-    let lease = Object::new(
-        "coordination.k8s.io/v1",
-        "Lease",
-        Some("kube-node-lease"),
-        &format!("k0s-ctrl-{name}"),
-    );
-    let spec = json!({"holderIdentity": name, "leaseDurationSeconds": 60,
-                      "renewTime": format!("2026-01-01T{renewed}.000000Z")});
-    [
-        control_node.with("/status", json!({"k0sVersion": version})),
-        lease.with("/spec", spec),
-    ]
-}
-
 /// A controller of 1.37, and one of 1.35 that last renewed its Lease at that time.
 fn k0s(renewed: &str) -> Vec<Object> {
     let controllers = [
-        controller("new", "v1.37.0+k0s.0", "12:00:00"),
-        controller("old", "v1.35.4+k0s.0", renewed),
+        k0s_controller("new", "v1.37.0+k0s.0", "12:00:00"),
+        k0s_controller("old", "v1.35.4+k0s.0", renewed),
     ];
     [
         vec![definition(), node("worker", "v1.35.4+k0s")],
@@ -120,7 +103,7 @@ fn a_watch_notices_a_controller_that_runs_again() {
             .map(|last| last["controlPlane"]["oldest"].clone())
     };
     watch.until(|watch| oldest(watch.documents()) == Some(json!("1.37")));
-    let [_, lease] = controller("old", "", "12:00:00");
+    let [_, lease] = k0s_controller("old", "", "12:00:00");
     cluster
         .api()
         .patch(&lease.path(), &json!({"spec": lease.json["spec"]}));

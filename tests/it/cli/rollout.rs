@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::cli::command::on_dump;
-use crate::support::objects::{Object, node, pod};
+use crate::support::objects::{Object, k0s_controller, node, pod};
 
 /// The controllers c1 and c2 of these versions, and the workers w1 and w2 on 1.32.
 fn k0s(versions: [&str; 2]) -> Vec<Object> {
@@ -13,20 +13,7 @@ fn k0s(versions: [&str; 2]) -> Vec<Object> {
         pod("dns", "w1", "dns", "dns"),
     ];
     for (name, version) in ["c1", "c2"].into_iter().zip(versions) {
-        objects.extend([
-            Object::new("autopilot.k0sproject.io/v1beta2", "ControlNode", None, name)
-                .with("/status", json!({"k0sVersion": format!("v{version}+k0s.0")})),
-            Object::new(
-                "coordination.k8s.io/v1",
-                "Lease",
-                Some("kube-node-lease"),
-                &format!("k0s-ctrl-{name}"),
-            )
-            .with(
-                "/spec",
-                json!({"holderIdentity": name, "renewTime": "2026-01-01T12:00:00.000000Z"}),
-            ),
-        ]);
+        objects.extend(k0s_controller(name, &format!("v{version}+k0s.0"), "12:00:00"));
     }
     objects
 }

@@ -5,7 +5,7 @@ use serde_json::json;
 use super::command::{on_dump, skew};
 use crate::support::objects::{
     Object, cluster_operator, control_plane, control_plane_node, control_plane_pod, gke_kube_proxy,
-    kube_proxy, kube_proxy_image, node, pod,
+    k0s_controller, kube_proxy, kube_proxy_image, node, pod,
 };
 
 /// Asserts the exit code and the whole standard output, and returns standard error.
@@ -576,32 +576,14 @@ fn a_dead_worker_of_a_pool_is_named_with_the_way_out() {
 
 #[test]
 fn a_controller_of_k0s_whose_version_is_unread_keeps_the_wait_going() {
-    let controller = |name: &str| {
-        Object::new("autopilot.k0sproject.io/v1beta2", "ControlNode", None, name)
-            .with("/status", json!({"k0sVersion": "v1.37.2+k0s.0"}))
-    };
-    let lease = |name: &str| {
-        Object::new(
-            "coordination.k8s.io/v1",
-            "Lease",
-            Some("kube-node-lease"),
-            &format!("k0s-ctrl-{name}"),
-        )
-        .with(
-            "/spec",
-            json!({"holderIdentity": name, "renewTime": "2026-01-01T00:00:00.000000Z"}),
-        )
-    };
+    let [c1, lease_1] = k0s_controller("c1", "v1.37.2+k0s.0", "12:00:00");
+    let [c2, lease_2] = k0s_controller("c2", "v1.37.2+k0s.0", "12:00:00");
     for (others, code) in [
-        (vec![controller("c2"), lease("c1"), lease("c2")], 0),
-        (vec![lease("c1"), lease("c2")], 2),
-        (vec![controller("c2")], 2),
+        (vec![c2.clone(), lease_1.clone(), lease_2.clone()], 0),
+        (vec![lease_1, lease_2], 2),
+        (vec![c2], 2),
     ] {
-        let objects = [
-            vec![node("web-1", "v1.37.2+k0s"), dns(), controller("c1")],
-            others,
-        ]
-        .concat();
+        let objects = [vec![node("web-1", "v1.37.2+k0s"), dns(), c1.clone()], others].concat();
         let ran = on_dump(&objects, "wait control-plane=1.37 --server-version v1.37.2+k0s");
         ran.ends(code);
         assert_eq!(
