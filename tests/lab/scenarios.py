@@ -92,7 +92,10 @@ def do_while_cp_3_is_down(block: Block, processes: Processes, operator: Operator
     before, shell = state(), operator.begin(block)
     until(lambda: "cp-3 is NotReady" in operator.output() or shell.poll() is not None, "the block names cp-3")
     time.sleep(20)
-    expect(shell.poll() is None and state() == before, f"the block did not wait for cp-3:\n{operator.output()}")
+    # On a slow machine a later command may have changed nothing yet, so see which command runs.
+    running = attempt("pgrep", "--list-full", "--parent", str(shell.pid)).stdout
+    is_waiting = re.fullmatch(r".*skew wait .*node/cp-3=.*\n", running)
+    expect(is_waiting and state() == before, f"the block did not wait for cp-3:\n{running}{operator.output()}")
     say("starting the kubelet of cp-3")
     on("cp-3", "systemctl start kubelet")
     operator.finish(shell, block)
