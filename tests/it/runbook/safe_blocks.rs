@@ -64,6 +64,22 @@ fn check_precautions(page: &Page) {
     }
 }
 
+/// The nodes of the pools that a step says it takes along.
+fn taken_along<'a>(report: &'a Value, text: &str) -> Vec<&'a str> {
+    let Some(line) = text.lines().find(|it| it.contains("This step also")) else {
+        return Vec::new();
+    };
+    let words: Vec<_> = line.trim_end_matches(".**").split(' ').collect();
+    let is_named = |pool: Option<&str>| {
+        words.contains(&pool.unwrap_or("workers")) || pool.is_none() && !words.contains(&"pool")
+    };
+    let rows = report["nodes"].as_array().unwrap().iter();
+    let rows = rows.filter(|row| is_named(row["pool"].as_str()));
+    let nodes: Vec<_> = rows.map(|row| row["name"].as_str().unwrap()).collect();
+    assert!(!nodes.is_empty(), "no node is in the pools of: {line}");
+    nodes
+}
+
 /// The cluster after a step, with the nodes that its text says it takes along or takes further.
 fn after(before: &World, step: &Value, report: &Value, text: &str) -> World {
     let mut world = before.clone();
@@ -79,10 +95,10 @@ fn after(before: &World, step: &Value, report: &Value, text: &str) -> World {
     );
     let moves = world.moves(step, report);
     let is_of_pool = report["platform"]["name"] == "gardener";
-    let takes_along = text.contains("This step also") && (step["kind"] != "hop" || is_of_pool);
+    let along = taken_along(report, text);
     for (at, unit) in world.0.iter_mut().enumerate() {
         let is_of_node = unit.component == "kubelet" || is_of_pool && unit.component == "kube-proxy";
-        let takes_along = takes_along && (unit.is_server() || !text.contains(": pool control-plane-a."));
+        let takes_along = along.contains(&unit.node.as_str()) && (step["kind"] != "hop" || is_of_pool);
         let is_named = step["kind"] != "kubeProxy" && names(&step["nodes"]).contains(&unit.node.as_str());
         if (moves.contains(&at) || is_of_node && (is_named || takes_along)) && unit.release < to {
             unit.set(to);
