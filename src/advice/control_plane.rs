@@ -13,7 +13,7 @@ use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Manager, Reach, Row, ack, cluster_api, general};
+use crate::platforms::{self, Back, Carried, Follows, Manager, Reach, Row, ack, cluster_api, general};
 
 /// The most pools that a note names.
 const POOLS: usize = 5;
@@ -110,6 +110,7 @@ fn newest(cluster: &Cluster<'_>, row: &Row, to: Minor) -> Option<Release> {
 
 /// The nodes that move in the hop: those of the plan, and those that the platform takes along.
 fn moved_nodes(cluster: &Cluster<'_>, step: &Step, planned: &[usize]) -> Vec<usize> {
+    let carried = Carried::of(cluster.inventory);
     let follows = |node: usize| {
         let manager = cluster.manager(node);
         match (manager.follows, cluster.direction) {
@@ -117,11 +118,7 @@ fn moved_nodes(cluster: &Cluster<'_>, step: &Step, planned: &[usize]) -> Vec<usi
                 follows == Follows::Always && manager.back == Back::WithControlPlane
             }
             (Follows::Always, _) => true,
-            // A pool that a step has upgraded has a version of its own from then on.
-            (Follows::IfLevel, _) => {
-                cluster.runs(node) == Some(step.from)
-                    && (cluster.is_carried_to(node, step.from) || !cluster.may_be_renamed(node))
-            }
+            (Follows::IfLevel, _) => carried.moves_node(cluster.node(node)),
             (Follows::Maybe | Follows::Never, _) => {
                 manager.server.is_some() && cluster.is_control_plane(node)
             }

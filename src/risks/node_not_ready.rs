@@ -8,7 +8,7 @@ use super::risk::{Check, Context, Evidence, Found, NotReady, Source};
 use crate::inventory::version::Version;
 use crate::inventory::{Inventory, KubeProxy, Node, ProxyUnit, Workload};
 use crate::plan::steps::{Step, StepKind};
-use crate::platforms::{self, Follows};
+use crate::platforms::{self, Carried, Follows};
 
 pub(super) static CHECK: Check = Check {
     key: "node/not-ready",
@@ -37,12 +37,13 @@ const DAEMON_SETS: Source = Source {
 
 fn find(context: &Context<'_>, found: &mut Found) {
     let mixed = LazyCell::new(|| with_several_versions(context.inventory));
+    let carried = LazyCell::new(|| Carried::of(context.inventory));
     let machines = || context.machines().map(|(node, _)| node);
     let is_all = machines().all(Node::is_not_ready);
     for node in machines().filter(|node| node.is_not_ready() && !is_down_control_plane(context, node)) {
         let mut reasons = Vec::new();
         // After its own step the node is Ready or replaced, or the runbook has stopped.
-        let upgrade = first_upgrade(context, node);
+        let upgrade = first_upgrade(context, &carried, node);
         let before = |step: &&Step| upgrade.is_none_or(|upgrade| step.number < upgrade);
         let earlier = || context.steps.iter().take_while(before);
         if !context.manager(node).replaces_nodes() {
@@ -87,7 +88,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
 }
 
 /// The first step that moves a node: because the plan says so, with the rest of its group, or with the control plane.
-fn first_upgrade(context: &Context<'_>, node: &Node) -> Option<usize> {
+fn first_upgrade(context: &Context<'_>, carried: &Carried<'_>, node: &Node) -> Option<usize> {
     let manager = context.manager(node);
     let is_grouped = manager.group_label(node).is_some();
     let takes_along = |step: &&Step| {
@@ -102,7 +103,7 @@ fn first_upgrade(context: &Context<'_>, node: &Node) -> Option<usize> {
         is_short
             && match (step.kind, manager.follows) {
                 (StepKind::Hop, Follows::Always) => true,
-                (StepKind::Hop, Follows::IfLevel) => own == Some(step.from),
+                (StepKind::Hop, Follows::IfLevel) => carried.moves_node(node),
                 _ => is_grouped && moves_pool_of(step, node),
             }
     };

@@ -1,6 +1,8 @@
 //! Advice that could lose a cluster or its data, or disrupt it without a word.
 
-use super::clusters::{cluster, node, of, pool};
+use serde_json::json;
+
+use super::clusters::{cluster, node, of, pool, run};
 
 const FINISH: &str = "--target 1.35 --finish-nodes";
 
@@ -98,7 +100,7 @@ fn openshift_pauses_nothing_and_says_what_restarts() {
     let plan = of("openshift").plan("--target 1.35");
     assert_eq!(
         plan["steps"][0]["nodes"],
-        serde_json::json!(["cp-1", "cp-2", "cp-3", "w-1", "w-2"])
+        json!(["cp-1", "cp-2", "cp-3", "w-1", "w-2"])
     );
 }
 
@@ -113,7 +115,7 @@ fn nodes_that_follow_the_control_plane_are_announced_and_not_left_behind() {
         }
         page.lacks("still run older");
         let plan = cluster.plan("--target 1.36");
-        assert_eq!(plan["optional"], serde_json::json!([]), "{platform}");
+        assert_eq!(plan["optional"], json!([]), "{platform}");
         assert_eq!(
             plan["steps"][0]["notes"][0],
             "This step also replaces 2 nodes: pool a"
@@ -144,6 +146,38 @@ fn gardener_replaces_only_the_pools_that_may_have_no_version_of_their_own() {
     page.step(2)
         .has("worker pool `old`")
         .has("Change only that field");
+}
+
+#[test]
+fn a_mixed_pool_of_gardener_follows_its_control_plane_whole_or_not_at_all() {
+    let mixed = |versions: [&str; 2]| {
+        let mut cluster = of("gardener");
+        for (node, version) in cluster.nodes.iter_mut().zip(versions) {
+            node.version = version.to_owned();
+        }
+        cluster
+    };
+    let pinned = mixed(["v1.32.3", "v1.33.3"]).runbook("--target 1.36 --finish-nodes");
+    pinned.step(2).has("worker pool `a`");
+    pinned.step(3).has("control plane to 1.36").lacks("also replaces");
+    let mut level = mixed(["v1.33.3", "v1.34.3"]);
+    level
+        .runbook(FINISH)
+        .step(1)
+        .has("also replaces 2 nodes: pool a")
+        .has("nodes=1.35");
+    // The step also replaces an excluded node, which therefore does not stall the update of kube-proxy.
+    level.nodes[0].json["status"]["conditions"] = json!([{"type": "Ready", "status": "False"}]);
+    let dump = level
+        .dump()
+        .to_string()
+        .replacen("kube-proxy:v1.34", "kube-proxy:v1.33", 1);
+    let ran = run(
+        &dump.parse().unwrap(),
+        &level.server,
+        ["--target=1.35", "--fail-on-risk", "--exclude=node/a-1"],
+    );
+    assert!(ran.status.success(), "{ran:?}");
 }
 
 #[test]
