@@ -32,7 +32,7 @@ pub(crate) struct Rest {
     /// What the kube-apiservers and the judged kubelets run, as precisely as the goal was typed.
     pub(crate) apiservers: BTreeSet<Release>,
     pub(crate) kubelets: BTreeSet<Release>,
-    /// Whether a kube-proxy workload that the goal does not include is below it.
+    /// Whether a kube-proxy workload has not met the goal, whether it includes it or not.
     pub(crate) has_older_add_on: bool,
     /// The names of the nodes, if their version is known, by what they have left.
     pub(crate) left: BTreeMap<Lag, BTreeSet<String>>,
@@ -229,7 +229,7 @@ impl Rest {
             return;
         }
         self.unfinished.has_kube_proxy |= is_carried;
-        self.has_older_add_on |= !is_included;
+        self.has_older_add_on = true;
         if is_included {
             self.add(Lag::of(Component::KubeProxy, running, false), proxy.node.as_ref());
         }

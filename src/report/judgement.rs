@@ -62,6 +62,8 @@ pub struct Judgement {
     pub(crate) reached: Option<String>,
     /// The goal and what is left of it; `None` if there is no goal.
     pub(crate) rest: Option<Rest>,
+    /// For one of many clusters that is past the target, and so has no goal: what is still below that target.
+    pub(crate) behind: Option<Rest>,
     pub(crate) outcome: Outcome,
     pub(crate) expects: Expects,
     /// The selectors of `--exclude` whose nodes may be gone by now.
@@ -84,6 +86,7 @@ impl Judgement {
             lacks_drain_check: false,
             reached: None,
             rest: None,
+            behind: None,
             outcome: Outcome::NoGoal,
             expects: Expects::Move,
             unmatched_excludes: Vec::new(),

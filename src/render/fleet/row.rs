@@ -30,10 +30,12 @@ pub(super) fn verdict(row: &JudgedCluster) -> String {
 /// The same for people, to whom a plain "done" would include the nodes.
 pub(super) fn verdict_for_people(row: &JudgedCluster) -> String {
     let verdict = verdict(row);
-    if verdict.starts_with("done") && leaves_out(row) {
+    if !verdict.starts_with("done") || !leaves_out(row) {
+        verdict
+    } else if row.report.in_policy == Some(true) {
         "control plane done".to_owned()
     } else {
-        verdict
+        format!("control plane {verdict}")
     }
 }
 

@@ -36,9 +36,9 @@ pub(super) fn share(nodes: usize, report: &Judgement) -> String {
     }
 }
 
-/// "268 of 603 nodes are older. Their plan: --finish-nodes"
+/// If nothing is left: "268 of 603 nodes are older. Their plan: --finish-nodes"
 pub(in crate::render) fn outside_goal(report: &Judgement) -> Option<String> {
-    let rest = report.rest.as_ref()?;
+    let rest = report.rest.as_ref().or(report.behind.as_ref())?;
     let nodes = rest.short.len();
     let (are, their) = if nodes > 1 {
         ("are", "Their")
@@ -51,11 +51,12 @@ pub(in crate::render) fn outside_goal(report: &Judgement) -> Option<String> {
     };
     Some(if rest.is_rollback {
         format!("{who} {are} at a later patch")
-    } else {
+    } else if let Some(newest) = report.control_plane.newest.filter(|it| *it > rest.goal.minor()) {
         // A target below the control plane has no plan.
-        let beyond = report.control_plane.newest.filter(|it| *it > rest.goal.minor());
-        let target = beyond.map_or_else(String::new, |it| format!("--target {it} "));
-        format!("{who} {are} older. {their} plan: {target}--finish-nodes")
+        let goal = rest.goal.release;
+        format!("{who} {are} below {goal}. {their} plan: --target {newest} --finish-nodes")
+    } else {
+        format!("{who} {are} older. {their} plan: --finish-nodes")
     })
 }
 

@@ -42,11 +42,48 @@ fn a_cluster_of_a_fleet_that_is_beyond_the_target_may_have_nodes_below_it() {
     assert_eq!(lagging.report(hint)["plan"]["steps"][0]["nodes"], json!(["w-3"]));
     for target in ["1.33", "1.33.2"] {
         let words = format!("-t {target} --verify --each --details");
-        said(&lagging, &words, 0).has(&format!("1 of 6 nodes is older. Its plan: {hint}"));
+        said(&lagging, &words, 0).has(&format!("1 of 6 nodes is below {target}. Its plan: {hint}"));
         let words = format!("{words} --finish-nodes");
         said(&lagging, &words, 2).has(&format!("NOT DONE for {target}: node w-3 runs 1.32"));
         said(&of("kubeadm"), &words, 0).has("DONE: the control plane and all 5 nodes run 1.34");
     }
+}
+
+#[test]
+fn without_verify_people_are_told_what_is_below_a_target_that_the_control_plane_has_passed() {
+    let old_node = of("kubeadm").with([node("w-3", "v1.32.1")]);
+    let old_proxy = of("kubeadm").proxied("kube-proxy:v1.32.1");
+    let at_target = of("kubeadm").with([node("w-3", "v1.33.2")]);
+    for flags in [
+        "-o table",
+        "-o markdown",
+        "-o html",
+        "--allow-reached",
+        "--finish-nodes",
+    ] {
+        for target in ["1.33", "1.33.2"] {
+            let words = format!("-t {target} --each {flags}");
+            for (lagging, who) in [(&old_node, "1 of 6 nodes"), (&old_proxy, "kube-proxy")] {
+                said(lagging, &words, 0)
+                    .has("1 done only for the control plane")
+                    .has(&format!(
+                        "{who} is below {target}. Its plan: --target 1.34 --finish-nodes"
+                    ));
+            }
+            said(&at_target, &words, 0)
+                .has("1 done")
+                .lacks("done only")
+                .lacks("is below");
+        }
+    }
+    let too_old = of("kubeadm").with([node("w-3", "v1.29.1")]);
+    said(&too_old, "-t 1.33 --each", 2).has("control plane done, out of policy");
+    said(&old_node, "-t 1.33 --each", 0).lacks("out of policy");
+    // For programs such a cluster has no goal.
+    let list = old_node.report("-t 1.33 --each");
+    assert_eq!(list["clusters"][0]["done"], true);
+    assert_eq!(list["items"][0].get("progress"), Some(&json!(null)));
+    said(&old_node, "-t 1.33 --each -o csv", 0).has("done, in policy");
 }
 
 #[test]
