@@ -115,6 +115,23 @@ impl<'a> Parts<'a> {
         has_key(self.spec, "containers")
     }
 
+    pub(crate) const fn has_metadata(&self) -> bool {
+        self.metadata.is_some()
+    }
+
+    /// The pieces of its `text` before, between and after `metadata`, `spec` and `status`.
+    pub(crate) fn around_members<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
+        let mut spans = [self.metadata, self.spec, self.status].map(|member| {
+            let member = member?.get();
+            let start = member.as_ptr().addr().checked_sub(text.as_ptr().addr())?;
+            Some((start, start + member.len()))
+        });
+        spans.sort_unstable();
+        let mut from = 0;
+        let spans = spans.into_iter().flatten().chain([(text.len(), text.len())]);
+        spans.filter_map(move |(start, end)| text.get(std::mem::replace(&mut from, end)..start))
+    }
+
     /// What is read of it, once it is known what it is.
     pub fn members(&self) -> Members<&'a str> {
         Members {

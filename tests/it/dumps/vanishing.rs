@@ -108,6 +108,44 @@ fn what_is_inside_an_object_of_another_kind_is_its_own() {
 }
 
 #[test]
+fn a_node_with_a_wrong_kind_and_a_displaced_version_is_a_gap() {
+    let a = with_kind("Node", &node("a", "v1.36.2"));
+    let has_gap = |kind: &str, key: &str, member: Value| {
+        let other = json!({"apiVersion": "v1", "kind": kind, "metadata": {"name": "b"}, key: member});
+        is_incomplete(&read(format!("{other}{a}")).unwrap().0)
+    };
+    let info = json!({"kubeletVersion": "v1.30.0"});
+    for kind in ["Nodes", "No", "Status"] {
+        assert!(has_gap(kind, "nodeInfo", info.clone()), "{kind}");
+    }
+    assert!(!has_gap("Service", "spec", json!({"type": "NodePort"})));
+    assert!(!has_gap("Event", "message", info.to_string().into()));
+    assert!(!has_gap("Secret", "stringData", info.clone()));
+    assert!(!has_gap("ConfigMap", "data", info));
+}
+
+#[test]
+fn a_wrapper_that_yaml_joins_to_an_object_is_a_gap_unless_its_node_is_also_read() {
+    let yaml = |value: &Value| serde_saphyr::to_string(value).unwrap();
+    let a = value("Node", &node("a", "v1.36.2"));
+    let b = value("Node", &node("b", "v1.30.0"));
+    let p = value("Pod", &proxy("p", "a", "v1.36.2"));
+    for (inner, missed) in [(&b, vec!["node/b"]), (&a, vec![])] {
+        for wrapper in [
+            json!({"type": "MODIFIED", "object": inner}),
+            json!({"data": inner}),
+        ] {
+            for [first, second] in [[&wrapper, &p], [&p, &wrapper], [&a, &wrapper]] {
+                let text = format!("{}{}---\n{}", yaml(first), yaml(second), yaml(&a));
+                let (observed, _) = read(&text).unwrap();
+                let named: Vec<_> = gaps(&observed).iter().flat_map(Gap::objects).collect();
+                assert_eq!(named, missed, "{text}");
+            }
+        }
+    }
+}
+
+#[test]
 fn an_indented_node_that_was_appended_to_a_list_is_a_gap() {
     let a = value("Node", &node("a", "v1.36.2"));
     let list = json!({"apiVersion": "v1", "items": [a], "kind": "List", "metadata": {"resourceVersion": ""}});

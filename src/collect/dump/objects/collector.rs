@@ -250,7 +250,16 @@ impl<'q> ObjectCollector<'q> {
     ) -> Result<Seen, DumpError> {
         let seen = kind::read(self.request, parts, text, list);
         match seen {
-            Seen::Node(_) | Seen::Pod(_) => self.unpacking.yielded(),
+            Seen::Node(_) | Seen::Pod(_) => {
+                self.unpacking.yielded();
+                // Without `---`, YAML joins an object and a wrapper next to it. A watch event has no metadata itself.
+                if parts.has_metadata() {
+                    for piece in parts.around_members(text) {
+                        self.unknown_form(piece, at)?;
+                    }
+                }
+            }
+            Seen::Other | Seen::Refusal(_) if kind::may_be_misspelt(parts) => self.unknown_form(text, at)?,
             // An object whose `status` is misspelt may look like a manifest.
             Seen::Shapeless | Seen::Manifest(..) => self.unknown_form(text, at)?,
             _ => {}

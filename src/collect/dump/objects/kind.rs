@@ -34,7 +34,7 @@ pub(super) enum Seen {
     Broken(Kind, Box<UnreadableObject>),
     /// An object that a watch event reports as deleted.
     Deleted(Box<Seen>),
-    /// An object of another kind. All that is inside it is its own, also a Node in the text of a ConfigMap.
+    /// An object of another kind. Unless that [`may_be_misspelt`], all that is inside it is its own.
     Other,
     /// A document of unknown form, such as a wrapper of objects. It is only searched for signs of them.
     Shapeless,
@@ -122,6 +122,14 @@ fn shape(parts: &Parts<'_>) -> Option<Kind> {
     } else {
         None
     }
+}
+
+/// Whether signs in an object of another kind would show a damaged Node or Pod: it is of their group, and holds no free
+/// text that may quote one.
+pub(super) fn may_be_misspelt(parts: &Parts<'_>) -> bool {
+    parts.api_version.as_deref() == Some("v1")
+        && !matches!(parts.kind.as_deref(), None | Some("ConfigMap" | "Secret"))
+        && parts.message().is_none()
 }
 
 /// What `kubectl get --output-watch-events` prints around an object.
