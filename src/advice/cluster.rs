@@ -11,6 +11,7 @@ use super::model::Patch;
 use crate::inventory::component::Component;
 use crate::inventory::details::{Details, NodeDetails};
 use crate::inventory::release::Release;
+use crate::inventory::runs::Runs;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, Node, ProxyUnit, Workload};
 
@@ -24,6 +25,8 @@ static UNSEEN: LazyLock<NodeDetails> = LazyLock::new(NodeDetails::default);
 pub(super) struct Cluster<'a> {
     pub(super) inventory: &'a Inventory,
     pub(super) details: &'a Details,
+    /// What runs today.
+    pub(super) health: Runs<'a>,
     /// What upgrades the control plane.
     pub(super) platform: &'static Spec,
     pub(super) direction: Direction,
@@ -90,6 +93,7 @@ impl<'a> Cluster<'a> {
         let mut cluster = Self {
             inventory,
             details,
+            health: Runs::of(inventory, details),
             platform: Spec::of(inventory),
             direction,
             control_plane: oldest.unwrap_or(Minor::new(0)),
@@ -378,10 +382,9 @@ impl<'a> Cluster<'a> {
     pub(super) fn releases(&self, node: usize) -> impl Iterator<Item = Release> + use<'a> {
         let own = self.node(node);
         let statics = own.proxies.iter().filter(|proxy| proxy.unit == ProxyUnit::Static);
-        own.kubelet
-            .version
-            .iter()
-            .map(Release::of)
+        Running::kubelet(own)
+            .into_iter()
+            .map(|it| it.release)
             .chain(statics.filter_map(|proxy| proxy.version.as_ref().map(Release::of_image)))
     }
 

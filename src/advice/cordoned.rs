@@ -12,7 +12,11 @@ use crate::platforms::general;
 
 /// The cordoned hosts. A provider also cordons nodes, and then removes or uncordons them by itself.
 pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<usize> {
-    let is_such = |&node: &usize| cluster.node(node).cordoned && cluster.manager(node).is_drained_by_hand();
+    let is_such = |&node: &usize| {
+        cluster.node(node).cordoned
+            && cluster.manager(node).is_drained_by_hand()
+            && !cluster.health.is_leaving(cluster.node(node))
+    };
     cluster.judged().filter(is_such).collect()
 }
 

@@ -37,7 +37,9 @@ pub(super) fn tasks(
     cluster.node_steps += 1;
     let are_many = cordoned::hosts(cluster).len() > selection::MOST_NAMES;
     let is_cordoned = |cluster: &Cluster<'_>, node| {
-        cluster.node(node).cordoned && row_of(cluster, node).reach == Reach::DrainedHosts
+        cluster.node(node).cordoned
+            && row_of(cluster, node).reach == Reach::DrainedHosts
+            && !cluster.health.is_leaving(cluster.node(node))
     };
     let mut parts = split(nodes, |node| {
         let (own, row) = (cluster.node(node), row_of(cluster, node));

@@ -44,19 +44,18 @@ pub(super) fn protect(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut
 /// Whether a control-plane host is down today, and no block has brought it back. The other blocks would wait for it, so
 /// its own goes first.
 pub(super) fn needs_repair(cluster: &Cluster<'_>, node: usize) -> bool {
-    let (own, details) = (cluster.node(node), cluster.details);
-    let mut members = details.static_pods.etcd.iter();
+    let own = cluster.node(node);
     cluster.is_control_plane(node)
         && !own.excluded
         && !cluster.restarted.contains(&node)
         && (own.is_not_ready()
             || lacks_pods(cluster, node)
-            || instances(cluster, node).any(|it| details.unwell(it.component, &it.name).is_some())
-            || members.any(|it| it.node.as_ref() == Some(&own.name) && it.unwell.is_some()))
+            || instances(cluster, node).any(|it| cluster.health.instance(it).is_some())
+            || cluster.health.etcd_on(own).is_some())
 }
 
 fn lacks_pods(cluster: &Cluster<'_>, node: usize) -> bool {
-    let missing = cluster.details.static_pods.missing(cluster.inventory);
+    let missing = cluster.health.missing();
     missing
         .iter()
         .any(|(host, _)| host.name == cluster.node(node).name)

@@ -158,7 +158,7 @@ impl Wait {
         self.hours = self.hours.max(cluster.manager(first).hours);
         let mut short = selector.members(cluster);
         let mut down = short.clone();
-        down.retain(|&node| cluster.node(node).is_not_ready() && !nodes.contains(&node));
+        down.retain(|&node| cluster.health.node(cluster.node(node)).is_some() && !nodes.contains(&node));
         short.retain(|&node| cluster.runs(node).is_none() || cluster.is_short_of(node, to));
         let keeps_names = !nodes.iter().any(|&node| cluster.may_be_renamed(node));
         if keeps_names && nodes.len() <= MOST_NAMES && (!short.is_empty() || selector == Selector::All) {

@@ -8,7 +8,7 @@ use super::component::Component;
 use super::component_pod::{Claim, claims};
 use super::health::{OperatorState, Trouble, Unwell, UnwellOperator};
 use super::image;
-use super::labels::{OWNER_KIND, is_server_taint};
+use super::labels::{OWNER_KIND, SCALE_DOWN_TAINT, SHUTDOWN_TAINT, is_server_taint};
 use super::observed::{Observed, ObservedNode, ObservedOperator, ObservedPod, non_empty};
 use super::os_image::{OsImage, Release};
 use super::static_pods::StaticPods;
@@ -42,6 +42,7 @@ pub(crate) struct Details {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub(crate) struct NodeDetails {
     pub(crate) image: Option<OsImage>,
     pub(crate) kernel: Option<Release>,
@@ -51,6 +52,8 @@ pub(crate) struct NodeDetails {
     pub(crate) kubelet: Option<Minor>,
     pub(crate) owner: Owner,
     pub(crate) has_server_taint: bool,
+    pub(super) is_being_removed: bool,
+    pub(super) is_shut_down: bool,
 }
 
 impl Details {
@@ -80,7 +83,7 @@ impl Details {
     }
 
     /// The container of a component in that pod, if its status shows that it does not run.
-    pub(crate) fn unwell(&self, component: Component, pod: &str) -> Option<&Unwell> {
+    pub(super) fn unwell(&self, component: Component, pod: &str) -> Option<&Unwell> {
         if self.unwell.is_empty() {
             return None;
         }
@@ -114,6 +117,8 @@ impl NodeDetails {
                     .into_iter()
                     .any(|key| node.meta.has_annotation(key)),
             has_server_taint: node.taints.iter().any(|key| is_server_taint(key)),
+            is_being_removed: node.meta.deleting || node.taints.iter().any(|key| key == SCALE_DOWN_TAINT),
+            is_shut_down: node.taints.iter().any(|key| key == SHUTDOWN_TAINT),
             kubelet: kubelet.as_ref().map(Version::minor),
         }
     }

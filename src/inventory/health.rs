@@ -1,11 +1,16 @@
 //! What shows that a container or an operator is not well, and the text in which decoders keep it.
 
 use super::details::key;
+use super::gap::{UnreadPod, WhyUnread};
 use super::observed::{ObservedContainer, ObservedPod};
 use super::read_gap::bounded;
 
 /// The reasons of a container that is only starting.
 const STARTING: [&str; 2] = ["ContainerCreating", "PodInitializing"];
+
+/// In place of a reason, for a pod that has not started the container, or has ended.
+const PENDING: &str = "Pending";
+const ENDED: &str = "its pod has ended";
 
 /// The other reasons that kubelets and runtimes give.
 const FAILING: [&str; 15] = [
@@ -104,6 +109,23 @@ impl Unwell {
         })
     }
 
+    /// For a pod whose version is unread because it never ran, or has ended.
+    pub(super) fn of_unread(pod: &UnreadPod) -> Self {
+        let reason = if pod.why == WhyUnread::Ended {
+            ENDED
+        } else {
+            PENDING
+        };
+        Self {
+            pod: pod.pod.clone(),
+            namespace: pod.namespace.clone(),
+            container: pod.container.clone().unwrap_or_default(),
+            reason: Some(reason.to_owned()),
+            restarts: 0,
+            has_log: false,
+        }
+    }
+
     /// Whether it crashes again and again, or cannot be started. A single exit, as at a reboot, is neither. Between two
     /// runs of a crash loop, the reason may be that of the last exit.
     pub(crate) fn is_stuck(&self) -> bool {
@@ -114,11 +136,11 @@ impl Unwell {
         }
     }
 
-    /// Whether it has failed, and is not only starting.
+    /// Whether it has failed, and is not only starting or about to be replaced.
     pub(crate) fn has_failed(&self) -> bool {
         self.reason
             .as_deref()
-            .is_some_and(|reason| !STARTING.contains(&reason))
+            .is_some_and(|reason| !STARTING.contains(&reason) && ![PENDING, ENDED].contains(&reason))
     }
 }
 

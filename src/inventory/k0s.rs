@@ -60,6 +60,10 @@ pub(crate) fn add(extras: &mut Extras, objects: Vec<K0sObject>) {
     } else if !objects.is_empty() {
         extras.controllers = controllers(objects);
     }
+    // An only controller has served these objects. On SQLite, k0s 1.32 releases a Lease that no later release takes.
+    if let [only] = &mut extras.controllers[..] {
+        only.is_live.take_if(|is_live| !*is_live);
+    }
 }
 
 /// The controllers that these objects show, sorted. A Lease is live if it was renewed within a minute of the newest
@@ -102,11 +106,6 @@ impl Controller {
     /// A Node and a Lease have the host's name in lower case.
     pub(crate) fn is_on(&self, host: &str) -> bool {
         self.name.eq_ignore_ascii_case(host) || self.hostname.eq_ignore_ascii_case(host)
-    }
-
-    /// Whether its Lease is released or stale, and no selector sets it aside. Without any Lease, nothing is claimed.
-    pub(crate) fn is_down(&self, exclude: &[NodeSelector]) -> bool {
-        self.is_live == Some(false) && !exclude.iter().any(|it| self.is_named_by(it))
     }
 
     pub(crate) fn is_named_by(&self, selector: &NodeSelector) -> bool {

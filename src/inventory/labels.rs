@@ -30,6 +30,12 @@ pub const VCLUSTER: &str = "vcluster.loft.sh/fake-node";
 pub const KWOK: &str = "kwok.x-k8s.io/node";
 /// The taint of a node of virtual-kubelet.
 pub const VIRTUAL_KUBELET_TAINT: &str = "virtual-kubelet.io/provider";
+/// The taint of a node that the cluster autoscaler is removing.
+pub(crate) const SCALE_DOWN_TAINT: &str = "ToBeDeletedByClusterAutoscaler";
+/// The taint of a node whose machine is switched off.
+pub(crate) const SHUTDOWN_TAINT: &str = "node.cloudprovider.kubernetes.io/shutdown";
+/// The release of a node of DOKS, with the build that its kubelet does not show.
+pub(crate) const DOKS_VERSION: &str = "doks.digitalocean.com/version";
 /// The name of the cluster, on nodes that eksctl created.
 pub const CLUSTER_NAME: &str = "alpha.eksctl.io/cluster-name";
 /// `control-plane` on the control-plane nodes of Canonical Kubernetes.
@@ -50,7 +56,8 @@ pub const MIRROR: &str = "kubernetes.io/config.mirror";
 pub const CONFIG_SOURCE: &str = "kubernetes.io/config.source";
 
 /// Labels of Nodes that are read, besides those of pools and platforms.
-const NODE_LABELS: [&str; 17] = [
+const NODE_LABELS: [&str; 18] = [
+    DOKS_VERSION,
     AKS_OS_SKU,
     ACK_CGROUP,
     CLUSTER_NAME,
@@ -132,7 +139,7 @@ pub(crate) fn is_server_taint(key: &str) -> bool {
 }
 
 pub(crate) fn is_kept_taint(key: &str) -> bool {
-    is_virtual_taint(key) || is_server_taint(key)
+    is_virtual_taint(key) || is_server_taint(key) || [SCALE_DOWN_TAINT, SHUTDOWN_TAINT].contains(&key)
 }
 
 /// Whether a taint with that key shows a virtual node.

@@ -28,6 +28,7 @@ pub mod read_gap;
 mod reading;
 pub(crate) mod release;
 mod rollout_names;
+pub(crate) mod runs;
 pub mod selector;
 pub(crate) mod static_pods;
 #[cfg(test)]

@@ -223,7 +223,7 @@ impl Owner {
 pub struct ObservedNode {
     pub meta: Meta,
     pub cordoned: bool,
-    /// The keys of `spec.taints` that show a virtual node, or a server that takes no pods.
+    /// The keys of `spec.taints` that show a virtual node, a leaving one, or a server that takes no pods.
     pub taints: Vec<String>,
     /// The status of the Ready condition: `True`, `False`, `Unknown`; `None` where there is no such condition.
     pub ready: Option<String>,

@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use std::fmt;
 
 use super::component::{Component, Instance, InstanceSource};
+use super::labels::DOKS_VERSION;
 use super::node::Node;
 use super::version::{Minor, Version, leading_number};
 use crate::platforms;
@@ -28,7 +29,7 @@ pub(crate) enum Order {
 }
 
 impl Release {
-    /// For a target, a kubelet, `/version` or a `ControlNode`.
+    /// For a target, `/version` or a `ControlNode`.
     pub(crate) fn of(version: &Version) -> Self {
         let name = version.suffix().get(1..).filter(|_| version.patch().is_some());
         let mut forms = platforms::ALL.iter().filter_map(|spec| spec.build);
@@ -40,6 +41,14 @@ impl Release {
             build,
             ..Self::of_image(version)
         }
+    }
+
+    /// For a kubelet on a node with these labels. On DOKS a label shows the build, if it has the kubelet's patch.
+    pub(crate) fn of_kubelet(version: &Version, labels: &[(String, String)]) -> Self {
+        let own = Self::of(version);
+        let label = labels.iter().find(|(key, _)| key == DOKS_VERSION);
+        let labelled = label.and_then(|(_, value)| Some(Self::of(&value.parse().ok()?)));
+        labelled.filter(|it| it.without_build() == own).unwrap_or(own)
     }
 
     /// Vendors number their images apart from their releases, so a tag shows no build.

@@ -33,7 +33,7 @@ pub(crate) struct EtcdMember {
     pub(crate) pod: String,
     pub(crate) node: Option<String>,
     /// Its container, if that does not run.
-    pub(crate) unwell: Option<Unwell>,
+    pub(super) unwell: Option<Unwell>,
     /// The numbers in the tag of its image.
     version: Option<semver::Version>,
 }
@@ -84,7 +84,7 @@ impl StaticPods {
     }
 
     /// The Ready control-plane hosts that lack a component, although another host has it or they have the other two.
-    pub(crate) fn missing<'a>(&self, inventory: &'a Inventory) -> Vec<(&'a Node, Missing)> {
+    pub(super) fn missing<'a>(&self, inventory: &'a Inventory) -> Vec<(&'a Node, Missing)> {
         let platform = inventory.platform.as_ref().map(|it| it.platform.spec());
         let look_at = match platform.and_then(|spec| spec.static_pods) {
             Some(hint) if !inventory.leaves_out(Resource::Pods) => hint.text,

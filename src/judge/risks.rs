@@ -7,7 +7,8 @@ use super::options::Options;
 use crate::inventory::details::Details;
 use crate::inventory::extras::Extras;
 
-use crate::inventory::{Inventory, Node};
+use crate::inventory::Inventory;
+use crate::inventory::runs::Runs;
 use crate::platforms::Spec;
 
 use crate::policy::target::{TargetAsked, TargetKind};
@@ -37,9 +38,6 @@ pub(super) fn add(
         _ => None,
     };
     let rest = judgement.rest.as_ref();
-    let done = rest.filter(|_| judgement.outcome.has_nothing_left());
-    let verifies = judgement.expects == Expects::End;
-    let must_be_ready = |node: &Node| verifies || done.is_some_and(|rest| rest.includes(&node.name));
     let mut found = risks::find(&Context {
         inventory,
         details,
@@ -53,7 +51,10 @@ pub(super) fn add(
             .filter(|it| it.has_patch()),
         unplanned,
         upgrader: Spec::of(inventory),
-        must_be_ready: &must_be_ready,
+        runs: Runs::of(inventory, details),
+        rest,
+        is_done: judgement.outcome.has_nothing_left(),
+        verifies: judgement.expects == Expects::End,
         moves: OnceCell::new(),
     });
     let today = options.question.waivers.today;

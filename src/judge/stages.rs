@@ -55,18 +55,14 @@ impl Seen {
             details: Arc::clone(&self.details),
             ..options.plan.clone()
         };
-        let goal = Goal::of(&options.question, inventory);
-        let rest_of = |goal| Rest::of(goal, options.question.rollback, inventory, &plan_flags);
-        let rest = goal.map(rest_of);
-        // A cluster of a fleet that is beyond the target gets no plan, but its nodes may still be below it.
-        let is_beyond = rest.is_none() && reached.is_some();
-        let passed = options.question.target.as_ref().filter(|_| is_beyond);
-        let behind = passed.and_then(|it| Goal::of_target(it, None)).map(rest_of);
+        let rest = Goal::of(&options.question, inventory, reached.is_some())
+            .map(|goal| Rest::of(goal, options.question.rollback, inventory, &plan_flags));
         let planned = (rest.as_ref())
             .and_then(|rest| plan::if_needed(rest, inventory, &policy, &assessment, plan_flags));
         let (plan, plan_facts) = planned.unzip();
         let obstacle = plan.as_ref().and_then(Planned::obstacle);
         let path = plan::path::path_in(inventory, &policy, &question, &assessment, obstacle, scope);
+        let failing_today = assessment.failing_today(options.question.fail_on);
 
         let report = report::assemble(ReportParts {
             inventory,
@@ -87,19 +83,16 @@ impl Seen {
             masker: self.masker,
             plan_facts: plan_facts.unwrap_or_default(),
             reached,
-            behind,
             expects: options.expects(),
             unmatched_excludes: self.unmatched_excludes,
             as_read: as_read.flatten(),
             ..Judgement::new(report)
         };
         judgement.show_controllers(inventory, &self.extras.controllers);
-        // Only `--verify` holds a cluster to a target that it has passed.
-        let rest = rest.or_else(|| judgement.behind.take_if(|_| options.verify));
         judgement.settle_progress(rest, inventory, &self.details);
         risks::add(&mut judgement, (inventory, &self.details, &self.extras), options);
         advice::add(&mut judgement, (inventory, &self.details), &policy, options);
-        judgement.settle_gate();
+        judgement.settle_gate(&failing_today);
         Ok(judgement)
     }
 }

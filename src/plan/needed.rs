@@ -1,5 +1,7 @@
 //! Whether a goal gets a plan, and of which kind.
 
+use std::borrow::Cow;
+
 use super::facts::PlanFacts;
 use super::options::PlanFlags;
 use super::rest::Rest;
@@ -7,6 +9,7 @@ use super::rollback;
 use super::steps::Planned;
 use super::upgrade::upgrade;
 use crate::inventory::Inventory;
+use crate::inventory::runs::Runs;
 use crate::policy::assessment::Assessment;
 use crate::policy::skew_policy::Policy;
 use crate::policy::target::TargetKind;
@@ -19,6 +22,9 @@ pub(crate) fn if_needed(
     assessment: &Assessment,
     flags: PlanFlags,
 ) -> Option<(Planned, PlanFacts)> {
+    if rest.goal.is_passed {
+        return None;
+    }
     let is_asked = match assessment.target.as_ref().map(|asked| asked.kind) {
         Some(TargetKind::Hop(_) | TargetKind::Nodes(_) | TargetKind::Rollback(_)) => true,
         // Until all kube-apiservers run a patch, no node may get it.
@@ -38,7 +44,20 @@ pub(crate) fn if_needed(
     let planned = if rest.is_rollback {
         (rollback::steps(inventory, policy, goal), PlanFacts::default())
     } else {
-        upgrade(inventory, policy, goal, &flags.finishing(rest))
+        // Once no limit depends on them, the kube-proxies that no goal asks for get no step either.
+        let mut planned = Cow::Borrowed(inventory);
+        if rest.lets_nodes_follow() && !may_mend {
+            let runs = Runs::of(inventory, &flags.details);
+            for (at, _) in inventory
+                .nodes
+                .iter()
+                .enumerate()
+                .filter(|(_, it)| runs.is_leaving(it))
+            {
+                planned.to_mut().nodes[at].proxies.retain(|it| runs.awaits(it));
+            }
+        }
+        upgrade(&planned, policy, goal, &flags.finishing(rest))
     };
     let has_steps = matches!(&planned.0, Planned::Plan(plan) if !plan.steps.is_empty());
     (is_needed || has_steps).then_some(planned)

@@ -14,7 +14,7 @@ use super::upgrade::unread;
 use super::write::step::{Roll, StepWriter};
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
-use crate::platforms::Carried;
+use crate::platforms::{Carried, Spec};
 use crate::policy::apiservers::Apiservers;
 
 /// `plan` with the patch steps after its own; `None` if there are none.
@@ -141,7 +141,9 @@ fn control_plane(
         .filter(|it| it.follows && !it.nodes.is_empty());
     let following: Vec<_> = following.collect();
     let step = |kind, reason| Step::new(kind, minor, minor, reason);
-    if rest.lacks_patch_on_apiserver {
+    if rest.lacks_patch_on_apiserver
+        || Spec::of(inventory).habits.moves_nodes && rest.lacks_build_everywhere()
+    {
         let hop = step(StepKind::Hop, Reason::Target { target: minor });
         vec![writer.hop(hop, carried, &following)]
     } else if lacks(|lag| lag.component.is_manager()) {

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::options::{PlanFlags, Unfinished};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
+use crate::inventory::runs::Runs;
 use crate::inventory::version::Version;
 use crate::inventory::{Inventory, KubeProxy, Node, ProxyUnit};
 use crate::platforms::{Carried, Spec};
@@ -88,12 +89,20 @@ impl Rest {
         };
         rest.add_control_plane(inventory);
         let (carried, rollout) = (Carried::of(inventory), options.rollout_names());
+        let runs = Runs::of(inventory, &options.details);
         for node in inventory.nodes.iter().filter(|node| node.is_judged()) {
             let is_carried = carried.is_part_of_step(node);
             if let Some(nodes) = rest.nodes.as_mut().filter(|_| is_carried || rollout.names(node)) {
                 nodes.insert(node.name.clone());
             }
-            rest.add_node(node, is_carried, &carried);
+            rest.add_node(node, is_carried);
+            for proxy in node
+                .proxies
+                .iter()
+                .filter(|it| it.unit != ProxyUnit::Static && runs.awaits(it))
+            {
+                rest.add_workload_pod(proxy, Some(node), &carried);
+            }
         }
         for proxy in &inventory.stray_proxies {
             if proxy.unit != ProxyUnit::Static {
@@ -132,6 +141,15 @@ impl Rest {
         self.has_arrived || self.awaited_vendor.is_some()
     }
 
+    /// Whether only the nodes show a build, and all of them a lower one of the goal's patch.
+    pub(super) fn lacks_build_everywhere(&self) -> bool {
+        let goal = self.goal.release;
+        let is_lower = |it: &Release| it.without_build() == goal.without_build() && it.is_below(goal);
+        self.without_build.contains(&Component::KubeApiserver)
+            && !self.kubelets.is_empty()
+            && self.kubelets.iter().all(is_lower)
+    }
+
     /// Whether something on this node is left.
     pub(crate) fn is_left(&self, node: &str) -> bool {
         self.left.values().any(|nodes| nodes.contains(node))
@@ -168,7 +186,7 @@ impl Rest {
                 .emulated
                 .filter(|it| !self.is_rollback && *it < goal.minor);
             let emulated = emulated.map(Version::of_minor);
-            let running = emulated.as_ref().map_or(running, Running::kubelet);
+            let running = emulated.as_ref().map_or(running, Running::of);
             self.add(
                 Lag::of(instance.component, running, false),
                 instance.node.as_ref(),
@@ -193,11 +211,10 @@ impl Rest {
         }
     }
 
-    fn add_node(&mut self, node: &Node, is_carried: bool, carried: &Carried<'_>) {
-        let (statics, pods): (Vec<_>, Vec<_>) =
-            node.proxies.iter().partition(|it| it.unit == ProxyUnit::Static);
-        let kubelet = node.kubelet.version.iter().map(Running::kubelet);
-        let statics = statics.into_iter().filter_map(|it| Running::kube_proxy(it, &[]));
+    fn add_node(&mut self, node: &Node, is_carried: bool) {
+        let kubelet = Running::kubelet(node).into_iter();
+        let statics = node.proxies.iter().filter(|it| it.unit == ProxyUnit::Static);
+        let statics = statics.filter_map(|it| Running::kube_proxy(it, &[]));
         let own =
             (kubelet.map(|it| (Component::Kubelet, it))).chain(statics.map(|it| (Component::KubeProxy, it)));
         for (component, running) in own {
@@ -212,9 +229,6 @@ impl Rest {
             if is_carried {
                 self.unfinished.nodes.insert(node.name.clone());
             }
-        }
-        for proxy in pods {
-            self.add_workload_pod(proxy, Some(node), carried);
         }
     }
 

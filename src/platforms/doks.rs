@@ -12,6 +12,7 @@ pub(crate) static SPEC: Spec = Spec {
     name: "doks",
     title: "DOKS",
     released: Some(Platform::Doks),
+    build: Some("-do."),
     signs: &[Sign::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &UPGRADE,

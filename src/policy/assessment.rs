@@ -1,12 +1,13 @@
 //! The result of judging one inventory, before the report is put together: findings, gaps, and the cells of the matrix.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::apiservers::Apiservers;
 use super::evidence::{Evidence, NoLegalPlan};
 use super::finding::Finding;
 use super::gate::{self, Gate};
-use super::question::Question;
+use super::question::{FailOn, Question};
 use super::rules::{self, Rules};
 use super::target::TargetAsked;
 use super::verdict::{Severity, Verdict};
@@ -40,6 +41,17 @@ pub struct Assessment {
 }
 
 impl Assessment {
+    /// The keys of the findings for which the same question fails as OUT OF POLICY without a target.
+    pub(crate) fn failing_today(&self, fail_on: Option<FailOn>) -> BTreeSet<String> {
+        let threshold = gate::threshold(fail_on, false);
+        let failing = self.findings.iter().filter(|it| {
+            it.is_out_of_policy_today()
+                && threshold.is_some_and(|least| it.severity >= least)
+                && !self.accepted.covers(it)
+        });
+        failing.map(|it| it.key().into_owned()).collect()
+    }
+
     /// Adds the finding that no legal plan reaches the target, if no other blocker remains that is not accepted.
     /// Verdict and gate are updated.
     #[must_use]

@@ -102,6 +102,15 @@ pub(super) fn in_policy(findings: &[Finding], gaps: &[Gap]) -> Option<bool> {
     (!unread).then_some(true)
 }
 
+/// `None` for `never`.
+pub(super) const fn threshold(fail_on: Option<FailOn>, has_target: bool) -> Option<Severity> {
+    match fail_on {
+        None => Some(Gate::default_threshold(has_target)),
+        Some(FailOn::Severity(severity)) => Some(severity),
+        Some(FailOn::Never) => None,
+    }
+}
+
 /// The result of the gate. Accepted findings are ignored; gaps cannot be accepted.
 pub(super) fn gate(
     question: &Question,
@@ -110,11 +119,7 @@ pub(super) fn gate(
     gaps: &[Gap],
     verdict: Verdict,
 ) -> Gate {
-    let threshold = match question.fail_on {
-        None => Some(Gate::default_threshold(question.is_about_a_move())),
-        Some(FailOn::Severity(severity)) => Some(severity),
-        Some(FailOn::Never) => None,
-    };
+    let threshold = threshold(question.fail_on, question.is_about_a_move());
     let counting = findings.iter().filter(|finding| !accepted.covers(finding));
     let worst = counting.map(|finding| finding.severity).max();
     // If the blockers are accepted, a required gap still counts, although the verdict is not unknown.

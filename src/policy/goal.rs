@@ -7,14 +7,16 @@ use super::question::{Question, Target};
 use crate::inventory::component::Component;
 use crate::inventory::release::{Order, Release};
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{Instance, Inventory, KubeProxy, ProxyUnit};
+use crate::inventory::{Instance, Inventory, KubeProxy, Node, ProxyUnit};
 
 /// A target with `next` and `+N` resolved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Goal {
     pub(crate) release: Release,
-    /// It also has a suffix that cannot be compared, such as `-do.2`.
+    /// It also has a suffix that cannot be compared, such as `-aliyun.1`.
     typed: Version,
+    /// Whether the control plane is beyond it, as in a cluster of a fleet. Nodes may still be below it, but get no plan.
+    pub(crate) is_passed: bool,
 }
 
 /// The version of one instance.
@@ -28,7 +30,15 @@ pub(crate) struct Running<'a> {
 }
 
 impl<'a> Running<'a> {
-    pub(crate) fn kubelet(binary: &'a Version) -> Self {
+    pub(crate) fn kubelet(node: &'a Node) -> Option<Self> {
+        let binary = node.kubelet.version.as_ref()?;
+        Some(Self {
+            release: Release::of_kubelet(binary, &node.labels),
+            ..Self::of(binary)
+        })
+    }
+
+    pub(crate) fn of(binary: &'a Version) -> Self {
         Self {
             binary,
             release: Release::of(binary),
@@ -91,8 +101,8 @@ impl<'a> Running<'a> {
 }
 
 impl Goal {
-    /// `None` without a target, and for one below the newest kube-apiserver that is no rollback.
-    pub(crate) fn of(question: &Question, inventory: &Inventory) -> Option<Self> {
+    /// `None` without a target, and for one below the newest kube-apiserver that is no rollback, unless it counts as reached.
+    pub(crate) fn of(question: &Question, inventory: &Inventory, is_reached: bool) -> Option<Self> {
         let apiservers = Apiservers::of(inventory);
         let goal = match (&question.target, question.rollback) {
             (None, false) => return None,
@@ -101,7 +111,8 @@ impl Goal {
             )),
             (Some(target), _) => Self::of_target(target, apiservers)?,
         };
-        (question.rollback || apiservers.is_none_or(|it| it.hi <= goal.minor())).then_some(goal)
+        let is_passed = !question.rollback && apiservers.is_some_and(|it| it.hi > goal.minor());
+        (!is_passed || is_reached).then_some(Self { is_passed, ..goal })
     }
 
     /// `None` if the target counts from kube-apiservers that are not known.
@@ -117,6 +128,7 @@ impl Goal {
         Self {
             release: Release::of(&typed),
             typed,
+            is_passed: false,
         }
     }
 

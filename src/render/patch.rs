@@ -35,7 +35,7 @@ impl<'a> Patch<'a> {
 
     fn kubelet(self, node: &NodeRow) -> Option<Release> {
         let version = node.kubelet.version.as_ref()?.parse().ok()?;
-        Some(Release::of(&version).as_precise_as(self.0.goal.release))
+        Some(Release::of_kubelet(&version, &node.labels).as_precise_as(self.0.goal.release))
     }
 
     /// How many of these nodes run each release; `None` for an unread one.

@@ -1,14 +1,17 @@
 //! The lines of `kubectl skew wait`. They contain text from the cluster unchanged; the caller escapes it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::sentences::health::{START_CONTROLLER, log_command, missing, node_command, unwell};
+use super::sentences::health::{
+    LEFT_AND_LEAVING, START_CONTROLLER, log_command, missing, node_command, unwell,
+};
 use super::sentences::{count, gap_reason, names, risk, thousands};
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
+use crate::inventory::runs::Down;
 use crate::inventory::selector::NodeSelector;
 use crate::typed_words::shell_word;
-use crate::wait::{Condition, Doubt, Down, Match, Progress, State, Subject};
+use crate::wait::{Alarm, Condition, Doubt, Match, Progress, State, Subject, Wait};
 
 /// How many objects or pools a line names.
 const NAMED: usize = 5;
@@ -55,6 +58,9 @@ pub(crate) fn progress(progress: &Progress) -> String {
     ];
     let others = others.into_iter().filter(|(number, _)| *number > 0);
     parts.extend(others.map(|(number, state)| format!("{} {state}", thousands(number))));
+    parts.extend(
+        (!progress.leaving.is_empty()).then(|| format!("leaving: {}", names(&progress.leaving, NAMED))),
+    );
     parts.extend(progress.doubt.as_ref().map(|doubt| match doubt {
         Doubt::Unread(reason) => gap_reason(reason),
         Doubt::Controllers(unchecked) => risk::unchecked(unchecked),
@@ -113,12 +119,13 @@ pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String 
             } => {
                 let emulation = emulated.map(|minor| format!(" as {minor}")).unwrap_or_default();
                 // An answer of `/version` has no other name than its version.
-                let own = if name == version.raw() {
-                    "the cluster"
+                let own = if name == version { "the cluster" } else { name };
+                let advice = if progress.is_leaving(it) {
+                    format!(" and is {LEFT_AND_LEAVING}")
                 } else {
-                    name
+                    String::new()
                 };
-                format!("{own} runs {component} {}{emulation}", version.raw())
+                format!("{own} runs {component} {version}{emulation}{advice}")
             }
             State::Unread(component) => format!("{name} shows no {component} version"),
             State::LacksProxy => format!("{name} has no kube-proxy pod"),
@@ -133,6 +140,7 @@ pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String 
             "something that could match was not read".to_owned()
         }
         Some(Doubt::Fewer { component, .. }) => format!("a {component} has not come back"),
+        None if !progress.leaving.is_empty() => "only leaving nodes match".to_owned(),
         None => no_match(&progress.condition, inventory),
     };
     format!("{} is not reached: {why}", progress.condition)
@@ -148,44 +156,58 @@ fn not_running(it: &Match, down: &Down) -> String {
     }
 }
 
-/// What waiting will probably not mend, each with what to look at. The first text of a pair stays the same while the
-/// object is stuck, and the second is the line.
-pub(crate) fn stuck(progress: &Progress, inventory: &Inventory, flags: &str) -> Vec<(String, String)> {
-    let mut lines = Vec::new();
-    if progress.matches.is_empty() && progress.doubt.is_none() {
-        let line = format!(
-            "{}: {}",
-            progress.condition,
-            no_match(&progress.condition, inventory)
-        );
-        lines.push((progress.condition.to_string(), line));
-    }
-    let stalling = progress.stalling.iter().take(NAMED).map(|node| {
-        let line = format!(
+/// What waiting will probably not mend, each with what to look at.
+pub(crate) fn stuck(progress: &Progress, wait: &Wait, inventory: &Inventory, flags: &str) -> Vec<Alarm> {
+    let condition = &progress.condition;
+    let is_unmatched = progress.matches.is_empty() && progress.leaving.is_empty() && progress.doubt.is_none();
+    let unmatched = is_unmatched.then(|| Alarm {
+        object: condition.to_string(),
+        line: format!("{condition}: {}", no_match(condition, inventory)),
+        may_pass: false,
+    });
+    let stalling = progress.stalling.iter().map(|node| Alarm {
+        object: format!("node/{node}"),
+        line: format!(
             "node {node} is NotReady and can stall the update of kube-proxy on all nodes, until it is repaired or its \
              Node is removed; see: {}",
             node_command(node, flags)
-        );
-        (format!("node/{node}"), line)
+        ),
+        may_pass: wait.comes_or_goes(node),
     });
-    lines.extend(stalling);
-    let down = progress.pending().filter_map(|it| it.down.as_ref());
-    let down: BTreeSet<&Down> = down
-        .filter(|down| match down {
-            Down::Node(node) => !progress.stalling.contains(node),
-            Down::Container(container) => container.has_failed(),
-            Down::Missing(..) | Down::Controller(_) => true,
-        })
-        .collect();
-    let is_of_nodes = matches!(
-        progress.condition.subject,
-        Subject::Nodes | Subject::Component(Component::Kubelet)
-    );
+    let down = progress.pending().filter_map(|it| {
+        let down = it.down.as_ref()?;
+        let may_pass = match down {
+            Down::Node(node) if progress.stalling.binary_search(node).is_ok() => return None,
+            Down::Node(node) => wait.comes_or_goes(node),
+            Down::Container(container) if !container.has_failed() => return None,
+            Down::Container(container) => {
+                !container.is_stuck() && it.node.as_ref().is_some_and(|node| wait.comes_or_goes(node))
+            }
+            Down::Missing(..) | Down::Controller(_) => false,
+        };
+        Some((down, may_pass))
+    });
+    let down = down
+        .collect::<BTreeMap<_, _>>()
+        .into_iter()
+        .map(|(down, may_pass)| {
+            let (object, line) = warning(down, progress, inventory, flags);
+            Alarm {
+                object,
+                line,
+                may_pass,
+            }
+        });
+    unmatched.into_iter().chain(stalling).chain(down).collect()
+}
+
+/// The object and the line of an [`Alarm`].
+fn warning(down: &Down, progress: &Progress, inventory: &Inventory, flags: &str) -> (String, String) {
     let way_out = |node: &str| {
         let is_worker = inventory
             .node(node)
             .is_some_and(|it| !it.is_control_plane() && !it.has_etcd_role());
-        if is_of_nodes && is_worker && progress.matches.len() > 1 {
+        if progress.condition.is_about_nodes() && is_worker && progress.matches.len() > 1 {
             format!(
                 " (to go on without it: --exclude {})",
                 shell_word(&format!("node/{node}"))
@@ -194,7 +216,7 @@ pub(crate) fn stuck(progress: &Progress, inventory: &Inventory, flags: &str) -> 
             String::new()
         }
     };
-    lines.extend(down.into_iter().take(NAMED).map(|down| match down {
+    match down {
         Down::Node(node) => (
             format!("node/{node}"),
             format!(
@@ -224,8 +246,7 @@ pub(crate) fn stuck(progress: &Progress, inventory: &Inventory, flags: &str) -> 
                 log_command(container, flags)
             ),
         ),
-    }));
-    lines
+    }
 }
 
 fn no_match(condition: &Condition, inventory: &Inventory) -> String {

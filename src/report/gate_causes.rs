@@ -1,5 +1,7 @@
 //! Why the gate fails. The gate of a judgement is settled here, from these causes alone, and every format names them.
 
+use std::collections::BTreeSet;
+
 use super::judgement::{Expects, Judgement, Outcome};
 use super::model::FindingRow;
 use crate::inventory::gap::Gap;
@@ -83,8 +85,15 @@ impl Judgement {
         self.risks.iter().any(Risk::fails_gate)
     }
 
-    /// The last stage: the gate passes exactly if there is no cause.
-    pub(crate) fn settle_gate(&mut self) {
+    /// The last stage: the gate passes exactly if there is no cause. With `--verify`, the findings that fail without a
+    /// target are causes too.
+    pub(crate) fn settle_gate(&mut self, failing_today: &BTreeSet<String>) {
+        if self.expects == Expects::End {
+            for finding in &mut self.report.findings {
+                finding.fails_gate |=
+                    finding.severity > Severity::Info && failing_today.contains(&finding.key);
+            }
+        }
         let passed = self.gate_causes().next().is_none();
         self.report.gate = self.report.gate.with_result(passed);
     }

@@ -69,6 +69,8 @@ pub struct Judgement {
     /// The selectors of `--exclude` whose nodes may be gone by now.
     pub(crate) unmatched_excludes: Vec<String>,
     pub(crate) cordoned_hosts: Vec<String>,
+    /// The judged workers that need not run, sorted.
+    pub(crate) leaving: Vec<String>,
     pub(crate) as_read: Option<AsRead>,
 }
 
@@ -91,6 +93,7 @@ impl Judgement {
             expects: Expects::Move,
             unmatched_excludes: Vec::new(),
             cordoned_hosts: Vec::new(),
+            leaving: Vec::new(),
             as_read: None,
         }
     }

@@ -1,10 +1,11 @@
 //! Where an upgrade stands. It is settled here, once, and the renderers only word it.
 
-use super::judgement::{Judgement, Outcome};
+use super::judgement::{Expects, Judgement, Outcome};
 use super::{Evidence, Severity, TargetKind};
 use crate::inventory::component::Component;
 use crate::inventory::details::Details;
 use crate::inventory::gap::Capability;
+use crate::inventory::runs::Runs;
 use crate::inventory::{Inventory, ProxyUnit};
 use crate::plan::rest::{Lag, Rest};
 use crate::platforms::{Owner, Spec};
@@ -13,10 +14,23 @@ use crate::policy::rules::About;
 
 impl Judgement {
     /// Adds to what is left the nodes that a plan brings back within the policy, and decides the outcome.
-    pub(crate) fn settle_progress(&mut self, rest: Option<Rest>, inventory: &Inventory, details: &Details) {
+    pub(crate) fn settle_progress(
+        &mut self,
+        mut rest: Option<Rest>,
+        inventory: &Inventory,
+        details: &Details,
+    ) {
         let mut gaps = self.not_assessed.iter();
         let is_unread = gaps.any(|gap| gap.required && gap.capability() == Capability::Versions);
-        self.cordoned_hosts = cordoned_hosts(inventory, details);
+        let runs = Runs::of(inventory, details);
+        let leaving = inventory
+            .nodes
+            .iter()
+            .filter(|node| node.is_judged() && runs.is_leaving(node));
+        self.leaving = leaving.map(|node| node.name.clone()).collect();
+        self.cordoned_hosts = cordoned_hosts(inventory, details, &runs);
+        // Only `--verify` holds a cluster to a target that it has passed.
+        self.behind = rest.take_if(|it| it.goal.is_passed && self.expects != Expects::End);
         self.rest = rest.map(|rest| self.with_mended(rest, inventory, is_unread));
         self.outcome = match &self.rest {
             None if self.reached.is_some() && !is_unread => Outcome::Beyond,
@@ -54,11 +68,7 @@ impl Judgement {
         for finding in mended {
             let is_pair = matches!(finding.evidence, Evidence::Pair(_));
             for node in finding.nodes.iter().filter_map(|name| inventory.node(name)) {
-                let kubelet = node
-                    .kubelet
-                    .version
-                    .iter()
-                    .map(|it| Lag::of(Component::Kubelet, Running::kubelet(it), true));
+                let kubelet = Running::kubelet(node).map(|it| Lag::of(Component::Kubelet, it, true));
                 let proxies = node.proxies.iter().filter_map(|it| {
                     Some(Lag::of(
                         Component::KubeProxy,
@@ -66,7 +76,7 @@ impl Judgement {
                         it.unit == ProxyUnit::Static,
                     ))
                 });
-                let named = (kubelet.chain(proxies))
+                let named = (kubelet.into_iter().chain(proxies))
                     .filter(|it| is_pair || Some(it.component) == finding.rule.component);
                 if let Some(oldest) = named.min_by_key(|it| it.release.minor) {
                     rest.add(oldest, Some(&node.name));
@@ -78,12 +88,12 @@ impl Judgement {
 }
 
 /// The judged nodes that are cordoned, and that no provider is about to replace.
-fn cordoned_hosts(inventory: &Inventory, details: &Details) -> Vec<String> {
+fn cordoned_hosts(inventory: &Inventory, details: &Details, runs: &Runs<'_>) -> Vec<String> {
     let (platform, unknown) = (Spec::of(inventory), Owner::default());
     let cordoned = inventory
         .nodes
         .iter()
-        .filter(|node| node.cordoned && node.is_judged());
+        .filter(|node| node.cordoned && runs.must_run(node));
     let hosts = cordoned.filter(|node| {
         let owner = details.node(&node.name).map_or(&unknown, |it| &it.owner);
         !platform.manager(node, owner).replaces_nodes()

@@ -2,7 +2,7 @@
 
 use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
-use crate::inventory::component::Component;
+use crate::inventory::runs::Down;
 
 pub(super) static CHECK: Check = Check {
     key: "control-plane/not-ready",
@@ -30,15 +30,12 @@ const CONTROLLERS: Source = Source {
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let (inventory, details) = (context.inventory, context.details);
-    let controllers = context
-        .extras
-        .controllers
-        .iter()
-        .filter(|_| inventory.hosted.is_none());
-    for controller in controllers.filter(|it| it.is_down(context.exclude)) {
+    let (inventory, runs) = (context.inventory, &context.runs);
+    let is_dead_server = |node: &Node| runs.is_server(node) && runs.node(node).is_some();
+    let controllers = context.extras.controllers.iter();
+    for controller in controllers.filter(|it| runs.is_controller_down(it, context.exclude)) {
         let mut nodes = inventory.nodes.iter();
-        if !nodes.any(|node| controller.is_on(&node.name) && is_down_control_plane(context, node)) {
+        if !nodes.any(|node| controller.is_on(&node.name) && is_dead_server(node)) {
             found.add_host(
                 Evidence::ControllerDown,
                 CONTROLLERS,
@@ -49,51 +46,23 @@ fn find(context: &Context<'_>, found: &mut Found) {
     }
     let mut add = |evidence, source, node| found.add(evidence, source, node, context.first_steps());
     // `--exclude` does not apply: the node belongs to the control plane all the same.
-    for node in inventory
-        .nodes
-        .iter()
-        .filter(|node| is_down_control_plane(context, node))
-    {
+    for node in inventory.nodes.iter().filter(|node| is_dead_server(node)) {
         add(Evidence::ControlPlaneNodeNotReady, SOURCE, Some(node));
     }
-    for (node, missing) in details.static_pods.missing(inventory) {
+    for (node, missing) in runs.missing() {
         let source = context.upgrader.static_pods.map_or(SOURCE, |it| it.source);
         add(Evidence::Missing(missing), source, Some(node));
     }
     let components = inventory.instances.iter();
-    let components = components.map(|it| {
-        (
-            it.component.name(),
-            &it.node,
-            details.unwell(it.component, &it.name),
-        )
-    });
-    let members = details.static_pods.etcd.iter();
-    let members = members.map(|it| ("etcd", &it.node, it.unwell.as_ref()));
-    for (name, node, container) in components.chain(members) {
+    let components = components.filter_map(|it| Some((it.component.name(), &it.node, runs.instance(it)?)));
+    let members = runs.etcd().map(|(it, down)| ("etcd", &it.node, down));
+    for (name, node, down) in components.chain(members) {
         let node = node.as_deref().and_then(|name| inventory.node(name));
-        let container = match node {
-            Some(node) if is_down_control_plane(context, node) => continue,
-            // The status of its pods is no longer updated.
-            Some(node) if node.is_not_ready() => None,
-            _ if container.is_none() => continue,
-            _ => container.cloned(),
+        let container = match down {
+            Down::Container(container) => Some(container),
+            _ if node.is_some_and(is_dead_server) => continue,
+            _ => None,
         };
         add(Evidence::NotRunning { name, container }, SOURCE, node);
     }
-}
-
-pub(super) fn is_down_control_plane(context: &Context<'_>, node: &Node) -> bool {
-    let is_here = |own: &Option<String>| own.as_ref() == Some(&node.name);
-    let serves = || {
-        let mut instances = context.inventory.instances.iter();
-        instances.any(|it| it.component == Component::KubeApiserver && is_here(&it.node))
-            || context
-                .details
-                .static_pods
-                .etcd
-                .iter()
-                .any(|it| is_here(&it.node))
-    };
-    node.is_not_ready() && node.virtual_node.is_none() && (context.upgrader.has_server_role(node) || serves())
 }

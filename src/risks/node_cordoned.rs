@@ -22,7 +22,11 @@ const SOURCE: Source = Source {
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let cordoned = || context.workers().filter(|node| node.cordoned);
+    let cordoned = || {
+        context
+            .workers()
+            .filter(|node| node.cordoned && !context.runs.is_leaving(node))
+    };
     if cordoned().next().is_none() {
         return;
     }

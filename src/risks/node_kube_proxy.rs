@@ -1,15 +1,15 @@
-//! `node/kube-proxy`: a kube-proxy on a Ready node crashes again and again, or cannot be started.
+//! `node/kube-proxy`: a kube-proxy on a Ready node does not run.
 
 use std::collections::BTreeSet;
 
 use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
-use crate::inventory::component::Component;
+use crate::inventory::runs::Down;
 
 pub(super) static CHECK: Check = Check {
     key: "node/kube-proxy",
-    what: "A kube-proxy on a Ready node is in a crash loop, or cannot pull its image. One that is only starting is not \
-           reported.",
+    what: "A kube-proxy on a Ready node is in a crash loop, or cannot pull its image. With --verify also one that \
+           is starting, is not ready, or has ended without a replacement. One on a leaving worker is not reported.",
     why: "Its node stays Ready, but no longer follows the changes of Services. A DaemonSet counts the pod as \
           unavailable, and a wait for it does not end.",
     remedy: "Find the cause in its log or its events, and repair it before the next step.",
@@ -23,21 +23,39 @@ const SOURCE: Source = Source {
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let details = context.details;
-    let nodes = context.inventory.nodes.iter();
-    let nodes = nodes.filter(|node| node.is_judged() && !node.proxies.is_empty());
-    let stuck = |node: &Node| {
-        let staying = node.proxies.iter().filter(|it| !details.is_terminating(&it.pod));
-        let mut unwell = staying.filter_map(|it| details.unwell(Component::KubeProxy, &it.pod));
-        unwell.find(|container| container.is_stuck())
+    let runs = &context.runs;
+    let has_one = |node: &Node| !node.proxies.is_empty() || runs.ended_kube_proxy(node).is_some();
+    let nodes = context
+        .inventory
+        .nodes
+        .iter()
+        .filter(|node| node.is_judged() && has_one(node));
+    let unwell = |node: &Node| {
+        let down = node.proxies.iter().filter_map(|it| runs.kube_proxy(it));
+        down.chain(runs.ended_kube_proxy(node))
+            .find_map(|down| match down {
+                Down::Container(it)
+                    if context.verifies || it.is_stuck() && !context.details.is_terminating(&it.pod) =>
+                {
+                    Some(it)
+                }
+                _ => None,
+            })
     };
-    let ready = nodes.clone().filter(|node| !node.is_not_ready());
-    let down: Vec<_> = ready.filter_map(|node| Some((node, stuck(node)?))).collect();
-    let Some(&(_, first)) = down.first() else { return };
-    let reasons: BTreeSet<&String> = down.iter().filter_map(|(_, it)| it.reason.as_ref()).collect();
+    let down: Vec<_> = nodes
+        .clone()
+        .filter_map(|node| Some((node, unwell(node)?)))
+        .collect();
+    let Some((_, first)) = down.iter().min_by_key(|(_, it)| !it.is_stuck()) else {
+        return;
+    };
+    let reasons: BTreeSet<&str> = down
+        .iter()
+        .map(|(_, it)| it.reason.as_deref().unwrap_or("not ready"))
+        .collect();
     let evidence = Evidence::KubeProxy {
         first: first.clone(),
-        reasons: reasons.into_iter().cloned().collect(),
+        reasons: reasons.into_iter().map(str::to_owned).collect(),
         of: nodes.count(),
     };
     let nodes = down.iter().map(|(node, _)| *node);

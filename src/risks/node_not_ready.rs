@@ -3,10 +3,10 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::control_plane_not_ready::is_down_control_plane;
 use super::risk::{Check, Context, Evidence, Found, NotReady, Source};
+use crate::inventory::component::Component;
 use crate::inventory::version::Version;
-use crate::inventory::{Inventory, KubeProxy, Node, ProxyUnit, Workload};
+use crate::inventory::{KubeProxy, Node, ProxyUnit, Workload};
 use crate::plan::steps::{Step, StepKind};
 use crate::platforms::{self, Carried, Follows};
 
@@ -14,7 +14,8 @@ pub(super) static CHECK: Check = Check {
     key: "node/not-ready",
     what: "A node is NotReady, and a step upgrades it in place, updates a kube-proxy DaemonSet with a pod on it, or waits \
            for its pool without replacing it. Also reported if such an update is under way, if an upgrade that included \
-           the node is done, with --verify, if no node is Ready, and before a control plane step of OKE, which refuses it.",
+           the node is done, with --verify, if no node is Ready, and before a control plane step of OKE, which refuses it. \
+           A worker that is being removed, or that AKS has deallocated, is reported only where it stops a step.",
     why: "The pods of such a node cannot end, so its drain does not finish. A DaemonSet counts its pod there as \
           unavailable, and by default updates no other pod while one is unavailable. A wait for a pool needs its nodes \
           to be Ready.",
@@ -36,11 +37,16 @@ const DAEMON_SETS: Source = Source {
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let mixed = LazyCell::new(|| with_several_versions(context.inventory));
+    let runs = &context.runs;
+    let mixed = LazyCell::new(|| with_several_versions(context));
+    let left = LazyCell::new(|| with_pods_left(context));
+    let is_due = |node: &Node| {
+        context.verifies || context.is_done && context.rest.is_some_and(|it| it.includes(&node.name))
+    };
     let carried = LazyCell::new(|| Carried::of(context.inventory));
     let machines = || context.machines().map(|(node, _)| node);
     let is_all = machines().all(Node::is_not_ready);
-    for node in machines().filter(|node| node.is_not_ready() && !is_down_control_plane(context, node)) {
+    for node in machines().filter(|node| node.is_not_ready() && !runs.is_server(node)) {
         let mut reasons = Vec::new();
         // After its own step the node is Ready or replaced, or the runbook has stopped.
         let upgrade = first_upgrade(context, &carried, node);
@@ -48,7 +54,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         let earlier = || context.steps.iter().take_while(before);
         if !context.manager(node).replaces_nodes() {
             reasons.extend(upgrade.map(|step| (NotReady::Upgraded, Some(step))));
-        } else if node.is_judged() {
+        } else if runs.must_run(node) {
             // The wait leaves out a host by its name. A provider's node may have another name on the day of the change.
             let wait = earlier().find(|step| moves_pool_of(step, node));
             reasons.extend(wait.map(|step| (NotReady::HoldsWait, Some(step.number))));
@@ -63,7 +69,13 @@ fn find(context: &Context<'_>, found: &mut Found) {
         for (proxy, name) in node.proxies.iter().filter_map(|it| Some((it, daemon_set(it)?))) {
             let is_own = |workload: &Workload| workload.is_one_of(&[name]);
             let update = earlier().find(|step| step.workloads.iter().any(is_own));
-            let is_under_way = || context.details.is_terminating(&proxy.pod) || mixed.contains(name);
+            let is_under_way = || match context.rest {
+                _ if runs.must_run(node) => {
+                    context.details.is_terminating(&proxy.pod) || mixed.contains(name)
+                }
+                Some(rest) if rest.has_arrived => left.contains(name),
+                _ => mixed.contains(name),
+            };
             if update.is_some() || upgrade.is_none() && is_under_way() {
                 reasons.push((
                     NotReady::StallsDaemonSet(name.to_owned()),
@@ -73,7 +85,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         }
         if is_all {
             reasons = vec![(NotReady::All, context.first_steps().next())];
-        } else if reasons.is_empty() && node.is_judged() && (context.must_be_ready)(node) {
+        } else if reasons.is_empty() && runs.must_run(node) && is_due(node) {
             reasons.push((NotReady::AfterUpgrade, None));
         }
         for (reason, step) in reasons {
@@ -123,10 +135,30 @@ fn daemon_set(proxy: &KubeProxy) -> Option<&str> {
     }
 }
 
-/// The DaemonSets whose pods do not all run the same version.
-fn with_several_versions(inventory: &Inventory) -> BTreeSet<&str> {
+/// The DaemonSets on the nodes that must run, and whose kube-proxy has not met the goal.
+fn with_pods_left<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
+    let left = context.rest.iter().flat_map(|rest| &rest.left);
+    let names = left
+        .filter(|(lag, _)| lag.component == Component::KubeProxy)
+        .flat_map(|(_, nodes)| nodes);
+    let nodes = names
+        .filter_map(|name| context.inventory.node(name))
+        .filter(|node| context.runs.must_run(node));
+    nodes
+        .flat_map(|node| &node.proxies)
+        .filter_map(daemon_set)
+        .collect()
+}
+
+/// The DaemonSets that have several versions on the nodes that must run.
+fn with_several_versions<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
+    let nodes = context
+        .inventory
+        .nodes
+        .iter()
+        .filter(|node| context.runs.must_run(node));
     let mut versions: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    for proxy in inventory.nodes.iter().flat_map(|node| &node.proxies) {
+    for proxy in nodes.flat_map(|node| &node.proxies) {
         if let Some(name) = daemon_set(proxy) {
             versions
                 .entry(name)

@@ -12,10 +12,12 @@ use crate::inventory::health::{Unwell, UnwellOperator};
 use crate::inventory::os_image::{self, OsImage};
 use crate::inventory::platform::Platform;
 use crate::inventory::release::Release;
+use crate::inventory::runs::Runs;
 use crate::inventory::selector::NodeSelector;
 use crate::inventory::static_pods::Missing;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node};
+use crate::plan::rest::Rest;
 use crate::plan::steps::{Step, StepKind};
 pub(super) use crate::platforms::Source;
 use crate::platforms::{EmbeddedEtcd, Manager, Spec};
@@ -230,6 +232,7 @@ impl Risk {
 pub(crate) struct Context<'a> {
     pub(crate) inventory: &'a Inventory,
     pub(crate) details: &'a Details,
+    pub(crate) runs: Runs<'a>,
     pub(crate) extras: &'a Extras,
     pub(crate) exclude: &'a [NodeSelector],
     /// The steps of the plan, if there is one.
@@ -241,8 +244,12 @@ pub(crate) struct Context<'a> {
     pub(crate) unplanned: Option<Unplanned<'a>>,
     /// What upgrades the control plane.
     pub(crate) upgrader: &'static Spec,
-    /// Whether a node must be Ready by now, although no step needs it.
-    pub(crate) must_be_ready: &'a dyn Fn(&Node) -> bool,
+    /// The goal, and what is left of it.
+    pub(crate) rest: Option<&'a Rest>,
+    /// Whether nothing is left, so that the nodes of the goal must be Ready by now.
+    pub(crate) is_done: bool,
+    /// `--verify`: everything must run by now, also what is only joining or starting.
+    pub(crate) verifies: bool,
     /// The steps that move the kubelet of each node. Most clusters have no risk, so it is made on first use.
     pub(crate) moves: OnceCell<HashMap<&'a str, Vec<&'a Step>>>,
 }

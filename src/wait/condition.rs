@@ -138,6 +138,13 @@ impl Condition {
         self.nodes.iter().flat_map(NodeSelector::label_keys)
     }
 
+    pub(crate) fn is_about_nodes(&self) -> bool {
+        matches!(
+            self.subject,
+            Subject::Nodes | Subject::Component(Component::Kubelet)
+        )
+    }
+
     /// Whether it names one node, and not a group.
     pub(super) fn is_about_one_node(&self) -> bool {
         let is_name = |term: &NodeSelector| matches!(term, NodeSelector::Node(name) if !name.ends_with('*'));

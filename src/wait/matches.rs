@@ -3,13 +3,10 @@
 use super::condition::{Condition, Subject, is_named, selects};
 use crate::inventory::BindingKind;
 use crate::inventory::component::Component;
-use crate::inventory::details::Details;
 use crate::inventory::extras::Controller;
-use crate::inventory::gap::WhyUnread;
-use crate::inventory::health::Unwell;
+use crate::inventory::runs::{Down, Runs};
 use crate::inventory::selector::NodeSelector;
-use crate::inventory::static_pods::{EtcdMember, Missing};
-use crate::inventory::version::{Minor, Version};
+use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, KubeProxy, Node, ProxyUnit, Workload};
 use crate::policy::goal::Running;
 
@@ -17,7 +14,7 @@ use crate::policy::goal::Running;
 pub(crate) struct Match {
     /// The name of the node or the pod.
     pub(crate) name: String,
-    pub(super) node: Option<String>,
+    pub(crate) node: Option<String>,
     pub(crate) state: State,
     /// Why it does not run, whatever its version is.
     pub(crate) down: Option<Down>,
@@ -29,17 +26,6 @@ impl Match {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Down {
-    /// This node is NotReady. The status of its pods is no longer updated.
-    Node(String),
-    Container(Unwell),
-    /// The Lease of this k0s controller is released or stale.
-    Controller(String),
-    /// This control-plane node has no pod of these components.
-    Missing(String, Missing),
-}
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum State {
     Reached,
@@ -47,7 +33,8 @@ pub(crate) enum State {
     NotReady,
     Runs {
         component: Component,
-        version: Version,
+        /// As it was read, or with the build that only a label shows.
+        version: String,
         emulated: Option<Minor>,
     },
     Unread(Component),
@@ -67,7 +54,7 @@ pub(super) struct Matcher<'a> {
     /// The cluster when the wait began.
     pub(super) start: &'a Inventory,
     pub(super) now: &'a Inventory,
-    pub(super) details: &'a Details,
+    pub(super) runs: &'a Runs<'a>,
     pub(super) controllers: &'a [Controller],
     /// The kube-proxy DaemonSets that the platform updates with the control plane.
     pub(super) carried: &'a [&'a str],
@@ -110,17 +97,18 @@ impl Matcher<'_> {
             }
             Some(running) => State::Runs {
                 component,
-                version: running.binary.clone(),
+                version: if running.release.has_build() && running.binary.suffix().is_empty() {
+                    running.release.to_string()
+                } else {
+                    running.binary.raw().to_owned()
+                },
                 emulated: running.emulated,
             },
         }
     }
 
     fn kubelet_state(&self, node: &Node) -> State {
-        self.state(
-            Component::Kubelet,
-            node.kubelet.version.as_ref().map(Running::kubelet),
-        )
+        self.state(Component::Kubelet, Running::kubelet(node))
     }
 
     fn proxy_state(&self, proxy: &KubeProxy) -> State {
@@ -128,51 +116,56 @@ impl Matcher<'_> {
     }
 
     fn of_node(&self, node: &Node) -> Match {
-        let state = self.node_state(node);
-        let mut proxies = self.proxies_of(node);
+        let mut own = self.on_node(node, self.node_state(node));
+        own.down = match own.down {
+            // It was broken before the step.
+            Some(_) if own.state == State::Reached => None,
+            None => (self
+                .proxies_of(node)
+                .find_map(|proxy| self.runs.kube_proxy(proxy)))
+            .or_else(|| self.dedicated_etcd(node)),
+            down => down,
+        };
+        own
+    }
+
+    fn on_node(&self, node: &Node, state: State) -> Match {
         Match {
-            down: match state {
-                State::Reached if node.is_not_ready() => None,
-                _ if node.is_not_ready() => Some(Down::Node(node.name.clone())),
-                _ => proxies
-                    .find_map(|proxy| self.down(Component::KubeProxy, &proxy.pod, None))
-                    .or_else(|| self.dedicated_etcd(node)),
-            },
-            ..of_node(node, state)
-        }
-    }
-
-    fn down(&self, component: Component, pod: &str, node: Option<&str>) -> Option<Down> {
-        self.down_on(node, self.details.unwell(component, pod))
-    }
-
-    fn down_on(&self, node: Option<&str>, container: Option<&Unwell>) -> Option<Down> {
-        match node.and_then(|name| self.now.node(name)) {
-            Some(node) if node.is_not_ready() => Some(Down::Node(node.name.clone())),
-            _ => container.cloned().map(Down::Container),
+            name: node.name.clone(),
+            node: Some(node.name.clone()),
+            state,
+            down: self.runs.node(node),
         }
     }
 
     /// A host with only etcd has no control plane to wait for, so the wait for its node needs the member.
     fn dedicated_etcd(&self, node: &Node) -> Option<Down> {
-        let mut members = self.details.static_pods.etcd.iter();
-        let own = members.find(|it| it.node.as_ref() == Some(&node.name))?;
         let is_awaited = self.condition.subject == Subject::Nodes && !node.is_control_plane();
-        own.unwell.clone().filter(|_| is_awaited).map(Down::Container)
+        self.runs.etcd_on(node).filter(|_| is_awaited)
+    }
+
+    /// The leaving workers that the condition is about, sorted.
+    pub(super) fn leaving(&self) -> impl Iterator<Item = &Node> {
+        self.nodes().filter(|node| {
+            self.runs.is_leaving(node)
+                && (self.condition.is_about_nodes() || node.proxies.iter().any(|it| self.is_about(it)))
+        })
     }
 
     /// The NotReady nodes with a pod of a DaemonSet that the condition is about. They stall its update, also if they
     /// are excluded or in another pool.
     pub(super) fn stalling(&self) -> impl Iterator<Item = &Node> {
-        let is_daemon = |proxy: &KubeProxy| matches!(proxy.unit, ProxyUnit::Workload(_));
+        let is_daemon =
+            |proxy: &KubeProxy| matches!(proxy.unit, ProxyUnit::Workload(_)) && self.is_about(proxy);
         let down = self.now.nodes.iter().filter(|node| node.is_not_ready());
-        down.filter(move |node| self.proxies_of(node).any(is_daemon))
+        down.filter(move |node| node.proxies.iter().any(is_daemon))
     }
 
     fn node_state(&self, node: &Node) -> State {
         let proxies = self.proxies_of(node).map(|proxy| self.proxy_state(proxy));
         let lost = self.has_lost_proxy(node).then_some(State::LacksProxy);
-        let not_ready = (node.ready != Some(true) && !self.was_not_ready(node)).then_some(State::NotReady);
+        let not_ready =
+            (self.runs.node(node).is_some() && !self.was_not_ready(node)).then_some(State::NotReady);
         let mut states = [self.kubelet_state(node)]
             .into_iter()
             .chain(proxies)
@@ -187,7 +180,7 @@ impl Matcher<'_> {
     fn was_not_ready(&self, node: &Node) -> bool {
         !self.condition.is_about_one_node()
             && self.start.node(&node.name).is_some_and(|before| {
-                before.ready == Some(false) && matches!(self.kubelet_state(before), State::Runs { .. })
+                before.is_not_ready() && matches!(self.kubelet_state(before), State::Runs { .. })
             })
     }
 
@@ -204,12 +197,15 @@ impl Matcher<'_> {
     }
 
     fn proxies_of<'n>(&'n self, node: &'n Node) -> impl Iterator<Item = &'n KubeProxy> {
-        node.proxies.iter().filter(|proxy| self.is_about(proxy))
+        node.proxies
+            .iter()
+            .filter(|proxy| self.is_about(proxy) && self.runs.awaits(proxy))
     }
 
     /// A rolling update deletes a pod before it creates the next one. A kube-proxy of another workload replaces it too.
     fn has_lost_proxy(&self, node: &Node) -> bool {
         node.proxies.is_empty()
+            && !self.runs.is_leaving(node)
             && self
                 .start
                 .node(&node.name)
@@ -221,22 +217,27 @@ impl Matcher<'_> {
             name: proxy.pod.clone(),
             node: proxy.node.clone(),
             state: self.proxy_state(proxy),
-            down: self.down(Component::KubeProxy, &proxy.pod, proxy.node.as_deref()),
+            down: self.runs.kube_proxy(proxy),
         };
-        let ended = self.now.unread.iter().filter(|pod| pod.why == WhyUnread::Ended);
-        let ended: Vec<_> = ended.filter_map(|pod| pod.node.as_ref()).collect();
         let mut matches = Vec::new();
         for node in self.nodes() {
             matches.extend(self.proxies_of(node).map(of_proxy));
             if self.has_lost_proxy(node) {
-                matches.push(of_node(node, State::LacksProxy));
-            } else if ended.contains(&&node.name) {
-                matches.push(of_node(node, State::Unread(Component::KubeProxy)));
+                matches.push(self.on_node(node, State::LacksProxy));
+            } else if let down @ Some(_) = self.runs.ended_kube_proxy(node) {
+                matches.push(Match {
+                    down,
+                    ..self.on_node(node, State::Unread(Component::KubeProxy))
+                });
             }
         }
         if self.condition.nodes.is_empty() {
             let strays = self.now.stray_proxies.iter();
-            matches.extend(strays.filter(|proxy| self.is_about(proxy)).map(of_proxy));
+            matches.extend(
+                strays
+                    .filter(|proxy| self.is_about(proxy) && self.runs.awaits(proxy))
+                    .map(of_proxy),
+            );
         }
         matches
     }
@@ -256,11 +257,11 @@ impl Matcher<'_> {
         if self.condition.covers(Component::KubeApiserver) {
             let servers = self.now.nodes.iter();
             let servers = servers.filter(|node| self.is_selected(node) && self.hides_apiserver(node));
-            matches.extend(servers.map(|node| of_node(node, State::Unread(Component::KubeApiserver))));
+            matches.extend(servers.map(|node| self.on_node(node, State::Unread(Component::KubeApiserver))));
             let down = self
                 .controllers
                 .iter()
-                .filter(|it| self.now.hosted.is_none() && it.is_down(self.exclude));
+                .filter(|it| self.runs.is_controller_down(it, self.exclude));
             for controller in down.filter(|it| is_on_selected_node(&Some(it.hostname.to_ascii_lowercase()))) {
                 matches.retain(|it| !it.node.as_ref().is_some_and(|node| controller.is_on(node)));
                 matches.push(Match {
@@ -272,28 +273,23 @@ impl Matcher<'_> {
             }
         }
         if self.condition.subject == Subject::ControlPlane {
-            let members = self.details.static_pods.etcd.iter();
-            let members = members.filter(|it| is_on_selected_node(&it.node));
-            matches.extend(members.filter_map(|member| self.of_etcd(member)));
+            // The version of etcd is not judged, so a member is a match only while it does not run.
+            let members = self.runs.etcd().filter(|(it, _)| is_on_selected_node(&it.node));
+            matches.extend(members.map(|(member, down)| Match {
+                name: member.pod.clone(),
+                node: member.node.clone(),
+                state: State::Etcd,
+                down: Some(down),
+            }));
         }
         matches.extend(self.missing());
         matches
     }
 
-    /// The version of etcd is not judged, so a member is a match only while it does not run.
-    fn of_etcd(&self, member: &EtcdMember) -> Option<Match> {
-        Some(Match {
-            name: member.pod.clone(),
-            node: member.node.clone(),
-            state: State::Etcd,
-            down: Some(self.down_on(member.node.as_deref(), member.unwell.as_ref())?),
-        })
-    }
-
     /// One match for each component that a selected host lacks.
     fn missing(&self) -> Vec<Match> {
         let mut matches = Vec::new();
-        for (node, missing) in self.details.static_pods.missing(self.now) {
+        for (node, missing) in self.runs.missing() {
             let awaited = missing.components.iter().filter(|it| self.condition.covers(**it));
             matches.extend(awaited.filter(|_| self.is_selected(node)).map(|component| Match {
                 name: component.name().to_owned(),
@@ -317,7 +313,7 @@ impl Matcher<'_> {
             name: instance.name.clone(),
             node: instance.node.clone(),
             state: self.state(instance.component, running),
-            down: self.down(instance.component, &instance.name, instance.node.as_deref()),
+            down: self.runs.instance(instance),
         })
     }
 
@@ -325,17 +321,8 @@ impl Matcher<'_> {
     fn hides_apiserver(&self, node: &Node) -> bool {
         node.binding
             .is_some_and(|binding| binding.kind == BindingKind::OneBinary)
-            && node.ready == Some(false)
+            && node.is_not_ready()
             && !runs_apiserver(self.now, &node.name)
-    }
-}
-
-fn of_node(node: &Node, state: State) -> Match {
-    Match {
-        name: node.name.clone(),
-        node: Some(node.name.clone()),
-        state,
-        down: node.is_not_ready().then(|| Down::Node(node.name.clone())),
     }
 }
 

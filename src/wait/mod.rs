@@ -2,14 +2,16 @@
 //! the time, and `render` writes the lines.
 //!
 //! [`condition`] parses what is typed, [`matches`] finds the objects that a condition is about, and [`progress`]
-//! decides whether it holds.
+//! decides whether it holds. [`alarms`] decides when something that is stuck is named.
 
+mod alarms;
 mod condition;
 mod matches;
 mod progress;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use alarms::{Alarm, Alarms};
 pub(crate) use condition::{Condition, Subject};
-pub(crate) use matches::{Down, Match, State};
+pub(crate) use matches::{Match, State};
 pub(crate) use progress::{Cluster, Doubt, Progress, Wait};

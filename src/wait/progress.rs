@@ -1,5 +1,7 @@
-//! Whether a condition holds: something matches, all matches have the version and run, and nothing that could match is
-//! unread or has disappeared since the wait began.
+//! Whether a condition holds: something that stays matches, all matches have the version and run, and nothing that
+//! could match is unread or has disappeared since the wait began.
+
+use std::collections::BTreeSet;
 
 use super::condition::{Condition, Subject};
 use super::matches::{Match, Matcher, State, runs_apiserver};
@@ -8,8 +10,10 @@ use crate::inventory::details::Details;
 use crate::inventory::extras::Controller;
 use crate::inventory::gap::{Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
+use crate::inventory::runs::Runs;
 use crate::inventory::selector::{NodeSelector, unpooled, whole_name};
 use crate::inventory::{Instance, Inventory, unlisted};
+use crate::platforms::{Owner, Spec};
 use crate::risks::Unchecked;
 
 /// One state of the cluster.
@@ -30,6 +34,8 @@ pub(crate) struct Wait {
     start: Option<Inventory>,
     /// How many objects each condition matched then.
     matched: Vec<usize>,
+    /// The nodes that have been there since then, and that nothing has begun to replace.
+    steady: BTreeSet<String>,
 }
 
 /// How far a cluster is from one condition.
@@ -43,6 +49,8 @@ pub(crate) struct Progress {
     pub(crate) more_at_start: Option<usize>,
     /// While kube-proxies have another version: the NotReady nodes that can stall their update.
     pub(crate) stalling: Vec<String>,
+    /// The workers that need not run, sorted.
+    pub(crate) leaving: Vec<String>,
 }
 
 /// Why the matches may not be all that count.
@@ -59,7 +67,15 @@ pub(crate) enum Doubt {
 
 impl Progress {
     pub(crate) fn holds(&self) -> bool {
-        !self.matches.is_empty() && self.pending().next().is_none() && self.doubt.is_none()
+        !self.matches.iter().all(|it| self.is_leaving(it))
+            && self.pending().next().is_none()
+            && self.doubt.is_none()
+    }
+
+    pub(crate) fn is_leaving(&self, it: &Match) -> bool {
+        it.node
+            .as_ref()
+            .is_some_and(|node| self.leaving.binary_search(node).is_ok())
     }
 
     pub(crate) fn pending(&self) -> impl Iterator<Item = &Match> {
@@ -75,6 +91,7 @@ impl Wait {
             rollback,
             start: None,
             matched: Vec::new(),
+            steady: BTreeSet::new(),
         }
     }
 
@@ -89,6 +106,7 @@ impl Wait {
         {
             self.start = Some(now.clone());
             self.matched.clear();
+            self.steady = now.nodes.iter().map(|node| node.name.clone()).collect();
             let terms = self
                 .conditions
                 .iter_mut()
@@ -101,6 +119,8 @@ impl Wait {
                 }
             }
         }
+        let runs = Runs::of(now, cluster.details);
+        self.follow_nodes(cluster, &runs);
         let start = self.start.as_ref().unwrap_or(now);
         let unpooled = unpooled(&start.nodes);
         let carried = crate::platforms::upgrade(start).kube_proxies;
@@ -112,7 +132,7 @@ impl Wait {
                 rollback: self.rollback,
                 start,
                 now,
-                details: cluster.details,
+                runs: &runs,
                 controllers: cluster.controllers,
                 carried,
                 unpooled,
@@ -121,10 +141,7 @@ impl Wait {
             if self.matched.len() == index {
                 self.matched.push(matches.len());
             }
-            let is_about_nodes = matches!(
-                condition.subject,
-                Subject::Nodes | Subject::Component(Component::Kubelet)
-            );
+
             let is_updating = matches.iter().any(|it| matches!(it.state, State::Runs { .. }));
             let stalling = matcher.stalling().filter(|_| is_updating);
             let gaps = now
@@ -144,12 +161,38 @@ impl Wait {
                     .or_else(|| controllers.cloned().map(Doubt::Controllers))
                     .or_else(|| fewer(&matcher)),
                 more_at_start: Some(self.matched[index])
-                    .filter(|then| is_about_nodes && *then > matches.len()),
+                    .filter(|then| condition.is_about_nodes() && *then > matches.len()),
                 stalling: stalling.map(|node| node.name.clone()).collect(),
+                leaving: matcher.leaving().map(|node| node.name.clone()).collect(),
                 matches,
             });
         }
         all
+    }
+
+    /// Whether this worker is expected to be NotReady for a while: it has joined during the wait, or is being replaced.
+    pub(crate) fn comes_or_goes(&self, node: &str) -> bool {
+        !self.steady.contains(node)
+    }
+
+    /// A replacement may have the name of the old node, so a worker never becomes steady again.
+    fn follow_nodes(
+        &mut self,
+        Cluster {
+            inventory, details, ..
+        }: Cluster<'_>,
+        runs: &Runs<'_>,
+    ) {
+        let (platform, unknown) = (Spec::of(inventory), Owner::default());
+        self.steady.retain(|name| {
+            let Some(node) = inventory.node(name) else {
+                return inventory.leaves_out(Resource::Nodes);
+            };
+            let owner = details.node(name).map_or(&unknown, |it| &it.owner);
+            !runs.is_leaving(node) && (!node.cordoned || platform.manager(node, owner).is_drained_by_hand())
+        });
+        let servers = inventory.nodes.iter().filter(|node| runs.is_server(node));
+        self.steady.extend(servers.map(|node| node.name.clone()));
     }
 }
 
@@ -202,10 +245,7 @@ fn fewer(matcher: &Matcher<'_>) -> Option<Doubt> {
         }
         .matches();
         let mut nodes = at_start.iter().filter_map(|it| it.node.as_deref());
-        matches!(
-            condition.subject,
-            Subject::Nodes | Subject::Component(Component::Kubelet)
-        ) && nodes.any(|node| runs_apiserver(start, node))
+        condition.is_about_nodes() && nodes.any(|node| runs_apiserver(start, node))
     };
     let components = [
         Component::KubeApiserver,

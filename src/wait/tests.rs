@@ -1,6 +1,8 @@
 //! Tests of a wait over several states of a cluster. Those of a single look are in `tests/it/cli/wait.rs`.
 
-use super::{Cluster, Progress, Wait};
+use std::time::Duration;
+
+use super::{Alarms, Cluster, Progress, Wait};
 use crate::inventory::component::Component;
 use crate::inventory::details::Details;
 use crate::inventory::observed::{Connections, Listing, Observed, ObservedNode, ObservedPod};
@@ -167,4 +169,60 @@ fn a_failed_read_is_not_the_start() {
         false,
         "kube-apiserver: 1 of 1 kube-apiserver runs 1.36; 1 kube-apiserver now, 2 when the wait began",
     );
+}
+
+/// The minutes at which a wait for all nodes warns, if node `b` has each of these states for three minutes.
+fn warnings(states: &[Option<&ObservedNode>]) -> Vec<u64> {
+    let mut wait = Wait::new(vec!["nodes=1.36".parse().unwrap()], Vec::new(), false);
+    let (mut alarms, mut minutes) = (Alarms::default(), Vec::new());
+    for (minute, own) in (0..).step_by(3).zip(states) {
+        let state = managed([node("a", OLD)].into_iter().chain(own.cloned()));
+        let (details, inventory) = (&Details::of(&state), &inventory(state));
+        let all = wait.check(Cluster {
+            inventory,
+            details,
+            controllers: &[],
+            unread_controllers: None,
+        });
+        let now = Duration::from_secs(60 * minute);
+        alarms.set(
+            render::wait::stuck(&all[0], &wait, inventory, "").into_iter(),
+            now,
+        );
+        minutes.extend(alarms.due(now).map(|_| minute));
+    }
+    minutes.extend(alarms.due(Duration::MAX).map(|_| TIMEOUT));
+    minutes
+}
+
+const TIMEOUT: u64 = 120;
+
+#[test]
+fn a_worker_that_comes_or_goes_is_named_only_after_five_minutes() {
+    let (ready, down) = (&node("b", NEW), &not_ready(node("b", NEW)));
+    let host = &ObservedNode {
+        cordoned: true,
+        ..down.clone()
+    };
+    let (mut replaced, mut leaving) = (host.clone(), down.clone());
+    replaced
+        .meta
+        .labels
+        .push(("karpenter.sh/nodepool".to_owned(), "spot".to_owned()));
+    leaving.meta.deleting = true;
+    let server = down.clone().role("control-plane");
+    let [ready, down, host, replaced, leaving, server] =
+        [ready, down, host, &replaced, &leaving, &server].map(Some);
+    for (states, minutes) in [
+        (&[None, down, down, ready][..], &[][..]),
+        (&[None, down, down, down, down], &[9]),
+        (&[None, down, ready, down, down], &[TIMEOUT]),
+        (&[ready, replaced, None, down, ready], &[]),
+        (&[ready, leaving, leaving, leaving], &[]),
+        (&[ready, down], &[3]),
+        (&[ready, host], &[3]),
+        (&[None, server], &[3]),
+    ] {
+        assert_eq!(warnings(states), minutes, "{states:?}");
+    }
 }

@@ -155,6 +155,11 @@ impl Object {
         self.with("/spec/unschedulable", json!(true))
     }
 
+    #[must_use]
+    pub(crate) fn tainted(self, key: &str) -> Self {
+        self.with("/spec/taints", json!([{"key": key, "effect": "NoSchedule"}]))
+    }
+
     /// Adds an image with all its names to a node.
     #[must_use]
     pub(crate) fn holding(mut self, names: &[&str]) -> Self {
@@ -247,6 +252,14 @@ impl Object {
                 {"name": name, "image": image, "imageID": "", "ready": false, "restartCount": 0,
                  "state": waiting, "lastState": {}},
             ]}),
+        )
+    }
+
+    #[must_use]
+    pub(crate) fn starting(self) -> Self {
+        self.never_pulled().with(
+            "/status/containerStatuses/0/state/waiting/reason",
+            json!("ContainerCreating"),
         )
     }
 

@@ -58,7 +58,10 @@ pub(super) fn watch(reading: Reading, flags: &WaitFlags, printer: &mut Printer) 
             Ok(Update::Unchanged(as_of)) if held_since.is_some_and(|since| is_settled(since, as_of)) => {
                 return Ok(0);
             }
-            Ok(Update::Unchanged(_) | Update::Polling(_)) => continue,
+            Ok(Update::Unchanged(_) | Update::Polling(_)) => {
+                printer.warn();
+                continue;
+            }
             Ok(Update::Stale(why)) => why,
             Err(Unread::Interrupted) => return Ok(INTERRUPTED),
             Err(Unread::Failed(failure)) if never_read.is_some() => return Err(failure),

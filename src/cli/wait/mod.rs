@@ -3,7 +3,7 @@
 #[cfg(feature = "live")]
 mod live;
 
-use std::collections::BTreeSet;
+use std::time::{Duration, Instant};
 
 use clap::ArgMatches;
 
@@ -20,7 +20,7 @@ use crate::inventory::{self, ReadOptions};
 use crate::judge::{Origin, Reading, Snapshot};
 use crate::render::{self, escape::visible};
 use crate::risks;
-use crate::wait::{Cluster, Condition, Progress, Wait};
+use crate::wait::{Alarm, Alarms, Cluster, Condition, Progress, Wait};
 
 const NOT_REACHED: u8 = 2;
 
@@ -35,7 +35,8 @@ pub(super) fn wait(flags: &CommandLine, matches: &ArgMatches, typed: &WaitFlags)
         },
         lines: Vec::new(),
         not_reached: Vec::new(),
-        named: BTreeSet::new(),
+        alarms: Alarms::default(),
+        begun: Instant::now(),
         is_watching: false,
     };
     #[cfg(feature = "live")]
@@ -100,8 +101,8 @@ struct Printer {
     lines: Vec<String>,
     /// Why the conditions did not hold at the last check.
     not_reached: Vec<String>,
-    /// What was already named as stuck.
-    named: BTreeSet<String>,
+    alarms: Alarms,
+    begun: Instant,
     is_watching: bool,
 }
 
@@ -127,20 +128,26 @@ impl Printer {
                 *last = line;
             }
         }
-        for progress in &all {
-            for (object, line) in render::wait::stuck(progress, &inventory, &cluster.source.kubectl_flags) {
-                // After a single look, the last line says that nothing matches.
-                if (self.is_watching || !progress.matches.is_empty()) && self.named.insert(object) {
-                    message::warn(&masker.mask(&line));
-                }
-            }
-        }
+        // After a single look, the last line says that nothing matches.
+        let stuck = (all.iter().filter(|it| self.is_watching || !it.matches.is_empty()))
+            .flat_map(|it| render::wait::stuck(it, &self.wait, &inventory, &cluster.source.kubectl_flags))
+            .map(|alarm| Alarm {
+                line: masker.mask(&alarm.line),
+                ..alarm
+            });
+        self.alarms.set(stuck, self.begun.elapsed());
+        self.warn();
         let why = |progress: &Progress| masker.mask(&render::wait::not_reached(progress, &inventory));
         self.not_reached = all.iter().filter(|it| !it.holds()).map(why).collect();
         Ok(self.not_reached.is_empty())
     }
 
-    fn give_up(&self) -> u8 {
+    fn warn(&mut self) {
+        self.alarms.due(self.begun.elapsed()).for_each(message::warn);
+    }
+
+    fn give_up(&mut self) -> u8 {
+        self.alarms.due(Duration::MAX).for_each(message::warn);
         for line in &self.not_reached {
             message::note(line, true);
         }

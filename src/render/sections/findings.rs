@@ -166,7 +166,10 @@ impl<'a> Context<'a, '_> {
             many => Some(format!("steps {}", sentences::numbers(many))),
         };
         let accepted = risk.is_accepted().then(|| "accepted".to_owned());
-        let remarks: Vec<String> = steps.into_iter().chain(accepted).collect();
+        let may_pass = sentences::risk::may_pass(risk)
+            .filter(|_| self.depth.is_brief())
+            .map(str::to_owned);
+        let remarks: Vec<String> = steps.into_iter().chain(accepted.or(may_pass)).collect();
         let remarks = if remarks.is_empty() {
             String::new()
         } else {

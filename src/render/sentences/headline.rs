@@ -9,7 +9,7 @@ use super::line::{Clause, Line};
 use super::numbers::{and, count, grouped, thousands};
 use super::plan::platform_moves;
 use super::pools::{Pools, few};
-use super::rest::{before_patch, nodes_below_patch};
+use super::rest::{before_patch, nodes_below_goal};
 use super::rollback::offer_title;
 use super::under_way::UnderWay;
 use crate::inventory::component::Component;
@@ -66,7 +66,7 @@ pub(super) fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools
             difference(report, pools).map_or_else(|| blocked(report, pools), |it| vec![it.into()]),
         ),
         Verdict::Unknown => {
-            let below = nodes_below_patch(report).filter(|_| target.kind != TargetKind::Refused);
+            let below = nodes_below_goal(report).filter(|_| target.kind != TargetKind::Refused);
             let clauses = below.into_iter().chain([unknown(report)]);
             (": ", clauses.map(Clause::from).collect())
         }

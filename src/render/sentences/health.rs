@@ -10,6 +10,10 @@ use crate::typed_words::shell_word;
 pub(in crate::render) const START_CONTROLLER: &str = "Start k0s on that host; after a crash its Lease takes a minute. If \
     the host was removed, delete its ControlNode, or set it aside with --exclude node/NAME.";
 
+/// The state of a leaving node whose kubelet has not met the goal. A deallocated one stays so.
+pub(in crate::render) const LEFT_AND_LEAVING: &str =
+    "leaving (start, remove or --exclude a node that stays so)";
+
 /// "does not run (CrashLoopBackOff, 4 restarts)"
 pub(in crate::render) fn unwell(container: &Unwell) -> String {
     let restarts = (container.restarts > 0).then(|| count(container.restarts as usize, "restart"));

@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use super::cluster::span;
 use super::finding::title;
 use super::headline::{are, conditions, for_today, out_today, unknown, unknown_because, unwell};
+use super::health::LEFT_AND_LEAVING;
 use super::line::{Clause, Line};
 use super::pools::{Pools, few};
-use super::rest::{left, nodes_below_patch, outside_goal, range, share, unknown_patch, unseen_build};
+use super::rest::{left, nodes_below_goal, outside_goal, range, share, unknown_patch, unseen_build};
 use super::risk;
 use crate::inventory::component::Component;
 use crate::inventory::gap::Capability;
@@ -67,6 +68,7 @@ pub(super) fn line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
                 .with([state]);
             line.with(out_today(report, pools))
                 .with(cordoned(report))
+                .with(leaving(report))
                 .ending(&left_out(report))
         }
         _ => unconfirmed(&head, report, pools),
@@ -118,7 +120,10 @@ fn left_out(report: &Judgement) -> String {
 
 /// If nothing is left: whether there is nothing else to say.
 pub(in crate::render) fn is_plainly_done(report: &Judgement) -> bool {
-    left_out(report).is_empty() && not_running(report).is_empty() && report.cordoned_hosts.is_empty()
+    left_out(report).is_empty()
+        && not_running(report).is_empty()
+        && report.cordoned_hosts.is_empty()
+        && report.leaving.is_empty()
 }
 
 fn done(report: &Judgement, pools: &Pools<'_>) -> Line {
@@ -129,11 +134,11 @@ fn done(report: &Judgement, pools: &Pools<'_>) -> Line {
         _ if !buts.is_empty() => Line::new(format!("DONE{conditions} by version, but "))
             .with(buts)
             .ending(&format!("; the control plane {runs}")),
-        (_, Some(_)) => Line::new(format!("DONE{conditions} for the control plane, which {runs}")),
-        (Some(rest), None) => Line::new(format!("DONE{conditions}: {}", all_run(report, rest))),
-        (None, None) => Line::new(format!("DONE{conditions}: the control plane already {runs}")),
+        (_, Some(_)) => Line::new(format!("DONE{conditions} for the control plane, which ")).with([runs]),
+        (Some(rest), None) => Line::new(format!("DONE{conditions}: ")).with([all_run(report, rest)]),
+        (None, None) => Line::new(format!("DONE{conditions}: the control plane already ")).with([runs]),
     };
-    line.ending(&left_out(report))
+    line.with(leaving(report)).ending(&left_out(report))
 }
 
 fn unfinished(head: String, report: &Judgement, pools: &Pools<'_>) -> Line {
@@ -143,6 +148,7 @@ fn unfinished(head: String, report: &Judgement, pools: &Pools<'_>) -> Line {
         .with(unread(report))
         .with(out_today(report, pools))
         .with(cordoned(report))
+        .with(leaving(report))
 }
 
 /// If nothing is left and all runs, the line names the finding or the risk that fails the gate.
@@ -158,7 +164,7 @@ fn not_done(report: &Judgement, pools: &Pools<'_>) -> Line {
         });
     let head = head("NOT DONE", report) + ": ";
     match cause {
-        Some(cause) => Line::new(head).with([cause]),
+        Some(cause) => Line::new(head).with([cause]).with(leaving(report)),
         None => unfinished(head, report, pools),
     }
 }
@@ -168,9 +174,10 @@ fn unconfirmed(head: &str, report: &Judgement, pools: &Pools<'_>) -> Line {
     Line::new(format!("{head}: "))
         .with(not_running(report))
         .with(arrived.map(|_| format!("the control plane {}", runs(report))))
-        .with(nodes_below_patch(report))
+        .with(nodes_below_goal(report))
         .with(unread(report))
         .with(out_today(report, pools))
+        .with(leaving(report))
 }
 
 /// What keeps the report from knowing what is left.
@@ -192,7 +199,12 @@ fn unread(report: &Judgement) -> Vec<String> {
 fn not_running(report: &Judgement) -> Vec<Clause> {
     let first = |key| report.risks().iter().find(|risk| risk.key() == key);
     let risks = ["control-plane/not-ready", "node/kube-proxy"].map(first);
-    let named: BTreeSet<&String> = risks.into_iter().flatten().flat_map(Risk::nodes).collect();
+    let named: BTreeSet<&String> = risks
+        .into_iter()
+        .flatten()
+        .flat_map(Risk::nodes)
+        .chain(&report.leaving)
+        .collect();
     let judged = report.nodes.iter().filter(|row| row.is_judged());
     let down = judged.filter(|row| row.ready == Some(false) && !named.contains(&row.name));
     let kube_proxy = risks[1].map(|it| Clause::or_counted(risk::title(it), risk::seen(it)));
@@ -202,6 +214,14 @@ fn not_running(report: &Judgement) -> Vec<Clause> {
 
 fn cordoned(report: &Judgement) -> Option<Clause> {
     in_state(report.cordoned_hosts.iter(), "cordoned")
+}
+
+fn leaving(report: &Judgement) -> impl Iterator<Item = Clause> {
+    let is_left = |node: &&String| report.rest.as_ref().is_some_and(|rest| rest.is_left(node));
+    let (left, others): (Vec<_>, Vec<_>) = report.leaving.iter().partition(is_left);
+    in_state(left.into_iter(), LEFT_AND_LEAVING)
+        .into_iter()
+        .chain(in_state(others.into_iter(), "leaving"))
 }
 
 fn in_state<'a>(nodes: impl Iterator<Item = &'a String>, state: &str) -> Option<Clause> {

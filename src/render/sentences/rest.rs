@@ -99,7 +99,7 @@ pub(super) fn before_patch(report: &Judgement) -> String {
     if let Some(vendor) = vendors_turn(rest) {
         return [vendor]
             .into_iter()
-            .chain(nodes_below_patch(report))
+            .chain(nodes_below_goal(report))
             .collect::<Vec<_>>()
             .join("; ");
     }
@@ -117,12 +117,12 @@ fn vendors_turn(rest: &Rest) -> Option<String> {
     ))
 }
 
-/// "2 of 3 nodes are below 1.34.5", for a patch of a minor that something runs already.
-pub(super) fn nodes_below_patch(report: &Judgement) -> Option<String> {
+/// "2 of 3 nodes are below 1.34.5", for a minor that the control plane runs, or a patch of one that anything runs.
+pub(super) fn nodes_below_goal(report: &Judgement) -> Option<String> {
     let rest = report
         .rest
         .as_ref()
-        .filter(|it| it.goal.release.has_patch() && !it.is_rollback)?;
+        .filter(|it| (it.goal.release.has_patch() || it.has_arrived) && !it.is_rollback)?;
     let is_running = rest
         .kubelets
         .iter()

@@ -206,6 +206,17 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
     }
 }
 
+/// For a report without remedies: that the risk may be gone in a moment.
+pub(in crate::render) fn may_pass(risk: &Risk) -> Option<&'static str> {
+    match &risk.evidence {
+        Evidence::NotReady(NotReady::AfterUpgrade) => Some("if only joining, check again in a minute"),
+        Evidence::KubeProxy { first, .. } if !first.has_failed() => {
+            Some("if only starting, check again in a minute")
+        }
+        _ => None,
+    }
+}
+
 /// The title with the steps that it would stop.
 pub fn line(risk: &Risk) -> String {
     match risk.steps() {
@@ -287,6 +298,9 @@ pub fn remediation(risk: &Risk) -> String {
              before the next step.",
             own.look_at
         ),
+        Evidence::KubeProxy { first, .. } if !first.has_failed() => {
+            "If it is only starting, check again in a minute. Otherwise find the cause, and repair it.".to_owned()
+        }
         Evidence::NotRunning { container: Some(container), .. } | Evidence::KubeProxy { first: container, .. }
             if container.has_log =>
         {

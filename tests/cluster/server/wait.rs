@@ -301,3 +301,51 @@ fn the_credential_of_a_plugin_is_renewed_when_it_expires() {
     cluster.api().upgrade("a", "v1.35.0");
     assert_eq!((running.end().0, running.stderr().as_str()), (Some(0), ""));
 }
+
+#[test]
+fn a_pool_is_replaced_without_a_warning_and_verified_while_one_more_node_is_deleted() {
+    let mut cluster = SINGLE.scenario([gpu("old-1", "v1.36.0"), gpu("old-2", "v1.36.0")]);
+    let set_ready = |name: &str, status: &str| {
+        let patch = json!({"status": {"conditions": [{"type": "Ready", "status": status}]}});
+        SINGLE
+            .api()
+            .patch(&format!("/api/v1/nodes/{name}/status"), &patch);
+    };
+    let mut running = wait(&cluster.admin(), "pool/gpu=1.37").start();
+    shows(&mut running, "pool gpu: 0 of 2 nodes run 1.37");
+    for number in 1..=2 {
+        let (old, new) = (format!("old-{number}"), format!("new-{number}"));
+        cluster.api().patch(
+            &format!("/api/v1/nodes/{old}"),
+            &json!({"spec": {"unschedulable": true}}),
+        );
+        set_ready(&old, "Unknown");
+        cluster.add([not_ready(gpu(&new, "v1.37.0")), kube_proxy(&new, "v1.37.0")]);
+        shows(
+            &mut running,
+            &format!("pool gpu: {number} of 3 nodes run 1.37; 1 not Ready"),
+        );
+        set_ready(&new, "True");
+        cluster.api().delete(&[gpu(&old, "")]);
+        shows(&mut running, &format!("pool gpu: {number} of 2 nodes run 1.37"));
+    }
+    assert_eq!((running.end().0, running.stderr().as_str()), (Some(0), ""));
+
+    cluster.add([
+        gpu("spare", "v1.37.0").switched_off().terminating(),
+        kube_proxy("spare", "v1.36.0").unready(),
+    ]);
+    let verify = || {
+        cluster
+            .skew()
+            .args(["--target=1.37", "--finish-nodes", "--verify"])
+            .run()
+    };
+    let report = verify().success();
+    assert!(
+        report.starts_with("DONE: the control plane and all 3 nodes run 1.37; spare is leaving\n"),
+        "{report}"
+    );
+    set_ready("new-1", "False");
+    assert_eq!(verify().code, Some(2));
+}

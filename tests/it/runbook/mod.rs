@@ -3,6 +3,7 @@
 
 #[cfg(unix)] // It runs the blocks in sh.
 mod blocks;
+mod churn;
 mod clusters;
 mod cordoned;
 mod dangers;

@@ -5,7 +5,7 @@ use std::process::Stdio;
 
 use serde_json::json;
 
-use super::clusters::{Cluster, EKS, NODE_GROUP, Page, cluster, node, of, pool};
+use super::clusters::{Cluster, EKS, NODE_GROUP, Page, cluster, node, of, pool, run};
 use super::world::World;
 use crate::cli::command::{Ran, command};
 
@@ -300,5 +300,78 @@ fn a_patch_whose_step_takes_the_older_nodes_along_ends_with_the_check() {
         let world = World::of(platform, &[(1, 0), (0, 0), (0, 0)]);
         let page = Page(world.ask("--target 1.34.9 --finish-nodes -o runbook"));
         assert!(page.blocks().last().unwrap().contains(last), "{}", page.0);
+    }
+}
+
+#[test]
+fn it_fails_where_the_check_without_a_target_fails_as_out_of_policy() {
+    let newer = of("kubeadm").with([node("w-3", "v1.35.0")]);
+    let waivers = tempfile::NamedTempFile::new().unwrap();
+    let key = "version-skew/kubelet-newer-than-apiserver";
+    std::fs::write(
+        &waivers,
+        format!("- {{key: {key}, reason: known, until: 2999-01-01}}\n"),
+    )
+    .unwrap();
+    let accept = format!("--accept={}", waivers.path().display());
+    for (flags, code) in [("-q", 2), ("--each", 2), ("--fail-on=blocker", 0), (&accept, 0)] {
+        said(&newer, flags, code);
+        said(&newer, &format!("-t 1.34 --verify {flags}"), code);
+    }
+    assert_eq!(
+        newer.report("-t 1.34 --finish-nodes --verify")["gateCauses"],
+        json!([key])
+    );
+    said(&newer, "-t 1.34 --allow-reached", 0);
+    // A warning that is not about today fails nothing.
+    let older = of("kubeadm").with([node("w-3", "v1.33.0")]);
+    said(&older, "-t 1.34 --verify --rollout w-1", 0).has("rollout/left-behind");
+}
+
+#[test]
+fn on_doks_the_label_of_a_node_shows_its_build() {
+    let labelled = |values: [&str; 2]| {
+        let mut doks = of("doks");
+        for (node, value) in doks.nodes.iter_mut().zip(values) {
+            *node = node.clone().label("doks.digitalocean.com/version", value);
+        }
+        doks
+    };
+    let (old, new, target) = ("1.34.3-do.0", "1.34.3-do.2", "-t 1.34.3-do.2");
+    for (values, code) in [
+        ([old, old], 2),
+        ([old, new], 2),
+        ([new, "1.34.3-do.10"], 0),
+        ([new, "1.34.1-do.0"], 0),
+    ] {
+        let doks = labelled(values);
+        let redacted = serde_json::from_slice(&doks.run(["save", "-", "--redact"]).stdout).unwrap();
+        for words in ["-t 1.34.3-do.2 --verify", "wait nodes=1.34.3-do.2"] {
+            said(&doks, words, code);
+            assert_eq!(
+                run(&redacted, &doks.server, words.split(' ')).status.code(),
+                Some(code)
+            );
+        }
+        said(&doks, target, 0);
+    }
+    labelled([old, old])
+        .runbook(target)
+        .step(1)
+        .has("Upgrade the cluster to 1.34.3-do.2")
+        .has("nodes=1.34.3-do.2");
+    labelled([old, new])
+        .runbook(target)
+        .has("Let it finish")
+        .lacks("Upgrade the cluster to");
+}
+
+#[test]
+fn the_older_nodes_are_counted_also_without_pods() {
+    for (version, is_older) in [("v1.33.1", true), ("v1.34.1", false)] {
+        let items = [node("a", version).json, node("b", "v1.34.1").json];
+        let dump = json!({"apiVersion": "v1", "kind": "List", "items": items});
+        let line = Ran::of(run(&dump, "1.34", ["-t", "1.34", "--verify", "-q"])).stdout;
+        assert_eq!(line.contains("1 of 2 nodes is below 1.34"), is_older, "{line}");
     }
 }

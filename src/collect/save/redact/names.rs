@@ -3,8 +3,9 @@
 use super::stand_ins::StandIns;
 use super::versions::{Images, Versions};
 use crate::inventory::component::Component;
-use crate::inventory::labels::{HOSTNAME, OWNER_KIND, ROLE_PREFIX, Wanted};
+use crate::inventory::labels::{DOKS_VERSION, HOSTNAME, OWNER_KIND, ROLE_PREFIX, Wanted};
 use crate::inventory::observed::{Meta, Owner};
+use crate::inventory::release::Release;
 use crate::platforms;
 
 /// Label values that Kubernetes and its platforms define, besides those in the platforms' files. They identify nothing.
@@ -183,6 +184,8 @@ impl RedactedNames {
         };
         let value = if key == HOSTNAME {
             self.node_name(value)
+        } else if let (DOKS_VERSION, Ok(version)) = (key.as_str(), value.parse()) {
+            Release::of(&version).to_string()
         } else {
             self.value(value)
         };

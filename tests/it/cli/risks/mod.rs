@@ -5,6 +5,7 @@ mod checks;
 mod gate;
 mod health;
 mod k0s;
+mod leaving;
 mod static_pods;
 mod workers;
 

@@ -216,6 +216,8 @@ fn a_dead_node_stalls_nothing_if_a_rollback_replaces_its_group() {
             node("sound", "v1.34.2-eks-1").eks_pool("web"),
             kube_proxy("dead", "v1.33.0").terminating(),
             kube_proxy("sound", "v1.33.0"),
+            node("late", "v1.34.2-eks-1").eks_pool("web"),
+            kube_proxy("late", "v1.32.0"),
         ]);
         dump.risks("--rollback --target 1.33 --exclude node/dead")
     };
