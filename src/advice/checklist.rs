@@ -7,7 +7,7 @@ use super::cluster::Cluster;
 use super::draft::Draft;
 use super::model::{Part, StepAdvice, Subject, Task};
 use super::script::Script;
-use super::{cordoned, kubeadm, nodes};
+use super::{cordoned, etcd, kubeadm, nodes};
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::plan::steps::{Direction, Plan, StepKind};
@@ -48,7 +48,7 @@ kubectl -n kube-system get pods -o yaml | sed -n '/--feature-gates/p'";
 
 const EXCLUDED_OLD: &str = "# `--exclude` hides nodes only from this plan, not from kubeadm or a provider. These are too old for {to}, so the upgrade may be refused until they are upgraded or removed: {nodes}.";
 
-const EXCLUDED_DEAD: &str = "# `--exclude` hides nodes only from this plan. These are NotReady, and can stall the update of kube-proxy or make kubeadm refuse until they are repaired or removed: {nodes}.";
+const EXCLUDED_DEAD: &str = "# `--exclude` hides nodes only from this plan. These are NotReady, and can stall the update of kube-proxy or the blocks for the control plane until they are repaired or removed: {nodes}.";
 
 const SSH: &str = "# `ssh NODE sudo …` works for each node by its name, without a password. After Ctrl-C, such a command may still run on the node: let it end before you go on.";
 
@@ -56,7 +56,7 @@ const CGROUPS: &str = "# The nodes use cgroup v2: from 1.35 on, Kubernetes refus
 
 const EMPTY_POOLS: &str = "# Pools that are scaled to zero have no nodes, so this plan does not see them. Look up their versions, and upgrade them with the others.";
 
-const PAUSE_CREATORS: &str = "# Everything that creates nodes of the newer minor version is paused: autoscalers and automatic upgrades.";
+const PAUSE_CREATORS: &str = "# Everything that creates nodes of the newer minor version is paused: autoscalers and automatic upgrades. They add no node for pending pods until you resume them after the last step.";
 
 const RESUME_CREATORS: &str = "# Point the autoscalers' templates at {to}, then resume them. Resume automatic upgrades only when the cause of the rollback is fixed.";
 
@@ -68,15 +68,27 @@ pub(super) fn before(
     plan: &Plan,
     steps: &[StepAdvice],
 ) -> Vec<Task> {
+    let is_up = cluster.direction == Direction::Up;
+    let tag = is_up.then(|| etcd::left_over(cluster, script)).flatten();
     if steps.is_empty() {
-        return cordoned::before_steps(cluster, script);
+        return cordoned::before_steps(cluster, script)
+            .into_iter()
+            .chain(tag)
+            .collect();
     }
     let hops = plan.steps.iter().filter(|step| step.kind.moves_apiservers());
     let hops: BTreeSet<Minor> = hops.map(|step| step.to).collect();
     let mut before = vec![owner(cluster, script)];
     before.extend(of_this_cluster(cluster, script, policy, &hops));
+    before.extend(tag);
+    // Nodes may change their minor while the control plane keeps its own.
+    let is_minor = !script.is_patching;
+    script.is_patching = !plan
+        .steps
+        .iter()
+        .any(|step| step.kind.moves_apiservers() && step.from != step.to);
     before.extend(of_platform(cluster, script, &hops));
-    before.extend(of_versions(cluster, script, &hops));
+    before.extend(of_versions(cluster, script, &hops, is_minor));
     before.extend(of_nodes(cluster, script, steps, &before));
     // An item for a new minor has no text in the runbook of a patch.
     before.retain(|task| !task.parts.is_empty());
@@ -134,12 +146,16 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
     texts.into_iter().map(|text| item(script, text, to)).collect()
 }
 
-/// What changes between the minors: data, add-ons, APIs and flags.
-fn of_versions(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor>) -> Vec<Task> {
+/// What changes between the minors: data, add-ons, APIs and flags. `is_minor` is whether anything gets another minor.
+fn of_versions(
+    cluster: &Cluster<'_>,
+    script: &mut Script,
+    hops: &BTreeSet<Minor>,
+    is_minor: bool,
+) -> Vec<Task> {
     let (is_up, has_hop) = (cluster.direction == Direction::Up, !hops.is_empty());
     let has_servers = cluster.real().any(|node| cluster.is_control_plane(node));
     let is_managed = cluster.platform.is_managed || cluster.platform.may_be_managed && !has_servers;
-    let is_minor = !script.is_patching;
     let mut tasks = Vec::new();
     if is_minor {
         let mut add_ons = check(cluster);
@@ -162,7 +178,7 @@ fn of_versions(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
         tasks.push(script.task(notes));
     }
     let others = [
-        (is_minor && has_hop && is_up, REMOVED_APIS),
+        (!script.is_patching && is_up, REMOVED_APIS),
         (!is_up, NEWER_APIS),
         (is_minor && is_up && !is_managed, REMOVED_FLAGS),
         (script.needs_backup || has_hop && !is_managed, BACKUP),
@@ -240,10 +256,13 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
 
 pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {
     let to = cluster.control_plane;
-    if cluster.direction == Direction::Down {
-        return vec![item(script, RESUME_CREATORS, to)];
-    }
     let managers = cluster.managers().into_iter();
+    if cluster.direction == Direction::Down {
+        let texts = managers
+            .flat_map(|manager| manager.afterwards_back)
+            .chain([&RESUME_CREATORS]);
+        return texts.map(|text| item(script, text, to)).collect();
+    }
     let texts = (cluster.platform.afterwards.iter()).chain(managers.flat_map(|manager| manager.afterwards));
     let mut tasks: Vec<Task> = texts.map(|text| item(script, text, to)).collect();
     let has_hop = plan.steps.iter().any(|step| step.kind == StepKind::Hop);

@@ -79,16 +79,20 @@ pub(super) fn tasks(
         .left
         .keys()
         .any(|lag| !lag.is_of_node && lag.release.minor != to);
+    let wait = wait(cluster, script, rest);
     let mut last = if postponed(cluster, request, plan) > 0 || request.goes_on_after(plan) && has_older_pods {
         draft(&general::GO_ON, &typed)
     } else if depends_on_vendor(cluster, rest) {
         let mut verify = draft(&general::VERIFY, &to.to_string());
         verify.note(general::VERIFIES_MINOR, [("typed", typed)]);
         verify
+            .notes
+            .extend(wait.has_patch().then_some(general::WAITS_FOR_PATCH));
+        verify
     } else {
         draft(&general::VERIFY, &typed)
     };
-    last.wait = wait(cluster, script, rest);
+    last.wait = wait;
     [
         (!plan.steps.is_empty()).then(|| script.task(again)),
         plan.obstacle.is_none().then(|| script.task(last)),
@@ -111,9 +115,10 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
     let to = rest.goal.minor();
     let mut wait = Wait::default();
     wait.add("control-plane", cluster.awaited(to));
+    let stays = |&node: &usize| !cluster.health.is_leaving(cluster.node(node));
     let is_awaited =
         |&node: &usize| rest.includes(&cluster.node(node).name) && !cluster.is_short_of(node, to);
-    let included: Vec<usize> = cluster.judged().filter(is_awaited).collect();
+    let mut included: Vec<usize> = cluster.judged().filter(is_awaited).collect();
     let releases: BTreeSet<_> = included
         .iter()
         .map(|&node| cluster.awaited_on(node, to))
@@ -124,13 +129,20 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
     {
         wait.add("nodes", release);
     } else {
-        for nodes in cluster.by_pool(&included) {
-            wait.add_nodes((cluster, script), &nodes, (to.older_by(1), to));
-        }
+        included.retain(stays);
+        let before = if cluster.has_typed_patch(to) {
+            to
+        } else {
+            to.older_by(1)
+        };
+        wait.add_nodes((cluster, script), &included, (before, to));
     }
     // No condition holds for a kube-proxy whose version cannot be read.
     let are_seen = |is_such: &dyn Fn(&KubeProxy) -> bool| {
-        let proxies = cluster.judged().flat_map(|node| &cluster.node(node).proxies);
+        let proxies = cluster
+            .judged()
+            .filter(stays)
+            .flat_map(|node| &cluster.node(node).proxies);
         let mut own = proxies.filter(|proxy| is_such(proxy)).peekable();
         own.peek().is_some() && own.all(|proxy| proxy.version.is_some())
     };
@@ -139,7 +151,7 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
             .proxies_run(node)
             .is_none_or(|own| cluster.has_reached(own, to))
     };
-    if rest.includes_all() && are_seen(&|_| true) && cluster.judged().all(has_arrived) {
+    if rest.includes_all() && are_seen(&|_| true) && cluster.judged().filter(stays).all(has_arrived) {
         wait.add("kube-proxy", cluster.awaited(to).without_build());
     } else {
         for name in platforms::upgrade(cluster.inventory).kube_proxies {

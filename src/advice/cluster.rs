@@ -4,16 +4,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use super::hosts::{Hosts, Packages};
 use super::model::Patch;
+use super::quorum::Host;
 use crate::inventory::component::Component;
 use crate::inventory::details::{Details, NodeDetails};
 use crate::inventory::release::Release;
 use crate::inventory::runs::Runs;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, Node, ProxyUnit, Workload};
+use crate::policy::apiservers::Apiservers;
 
 use crate::plan::steps::{Direction, StepPool};
 use crate::platforms::{self, Keeps, KubeProxy, Manager, Spec};
@@ -46,6 +48,12 @@ pub(super) struct Cluster<'a> {
     pub(super) node_steps: usize,
     /// The control-plane hosts that have had a block.
     pub(super) restarted: BTreeSet<usize>,
+    /// The control-plane hosts at the beginning of this step.
+    pub(super) hosts: Vec<Host>,
+    /// The minor of the last step that runs `kubeadm upgrade` on them.
+    pub(super) last_kubeadm: Option<Minor>,
+    /// The upgrades of nodes that the head of the runbook counts so far, each with its minor.
+    counted: HashSet<(usize, Minor)>,
     /// How many other nodes the tasks of this step may replace, because they act on whole pools.
     pub(super) rest_of_pools: usize,
     members: Vec<Member<'a>>,
@@ -104,6 +112,9 @@ impl<'a> Cluster<'a> {
             drained: Vec::new(),
             node_steps: 0,
             restarted: BTreeSet::new(),
+            hosts: Vec::new(),
+            last_kubeadm: None,
+            counted: HashSet::default(),
             rest_of_pools: 0,
             members: Vec::with_capacity(inventory.nodes.len()),
             by_name: HashMap::default(),
@@ -321,7 +332,12 @@ impl<'a> Cluster<'a> {
 
     /// Whether only the vendor can choose the patch of this node; without a node, that of the control plane.
     pub(super) fn is_vendors_choice(&self, node: Option<usize>) -> bool {
-        self.platform.patches_itself.is_some() && node.is_none_or(|node| self.manager(node).takes_latest)
+        let has_patch =
+            |goal: &Goal| Running::apiservers(self.inventory).all(|it| !it.release.is_below(goal.release));
+        self.platform.patches_itself.is_some()
+            && node.map(|node| self.manager(node)).is_none_or(|manager| {
+                manager.has_own_patches || manager.takes_latest && !self.patched.is_some_and(has_patch)
+            })
     }
 
     /// What a wait asks of the control plane, and of all that moves with it, after a step to this minor.
@@ -512,15 +528,27 @@ impl<'a> Cluster<'a> {
     pub(super) fn control_plane_on(&self, node: usize) -> Option<Minor> {
         let instances = self.inventory.instances.iter();
         let instances = instances.filter(|it| it.component != Component::CloudControllerManager);
-        let apiservers = (instances.clone()).filter(|it| it.component == Component::KubeApiserver);
-        let is_raised = apiservers.filter_map(Instance::effective).min() < Some(self.control_plane);
         let own = instances.filter(|it| it.node.as_ref() == Some(&self.node(node).name));
         // No wait for the patch can hold there before a later step.
         let today = self
             .last(own.filter_map(Instance::effective))
             .filter(|_| !self.control_plane_lacks_patch)?;
+        Some(self.raised(today))
+    }
+
+    /// Where the steps so far have taken a pod of the control plane that runs this minor today.
+    pub(super) fn raised(&self, today: Minor) -> Minor {
+        let is_raised = Apiservers::of(self.inventory).is_none_or(|it| it.lo < self.control_plane);
         let steps = self.repaired.max(is_raised.then_some(self.control_plane));
-        Some(steps.map_or(today, |minor| minor.max(today)))
+        steps.map_or(today, |minor| minor.max(today))
+    }
+
+    /// Counts the upgrade of these nodes to `to`, and returns how many of them were not counted before.
+    pub(super) fn count_once(&mut self, nodes: &[usize], to: Minor) -> usize {
+        nodes
+            .iter()
+            .filter(|&&node| self.counted.insert((node, to)))
+            .count()
     }
 
     /// Records that the plan has moved these nodes.

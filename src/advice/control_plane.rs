@@ -8,7 +8,7 @@ use super::hosts::Hosts;
 use super::model::{Subject, Task};
 use super::script::Script;
 use super::wait::Wait;
-use super::{k0s, kubeadm, quorum, release, talos};
+use super::{etcd, k0s, kubeadm, quorum, release, talos};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
@@ -91,9 +91,15 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
             first.notes.extend(draft.notes);
             first.words.extend(draft.words);
         }
-        drafts.into_iter().map(|draft| script.task(draft)).collect()
+        if is_kubeadm {
+            etcd::around(drafts, cluster, script, step.to)
+        } else {
+            drafts.into_iter().map(|draft| script.task(draft)).collect()
+        }
     };
-    let is_announced = |&node: &usize| !(servers.contains(&node) && planned.contains(&node));
+    // A step that only waits for the vendor's patch replaces nothing.
+    let acts = !(cluster.is_patching && row.reach == Reach::Nothing);
+    let is_announced = |&node: &usize| acts && !(servers.contains(&node) && planned.contains(&node));
     (tasks, moved.into_iter().filter(is_announced).collect())
 }
 
@@ -152,7 +158,7 @@ fn servers(cluster: &Cluster<'_>, moved: &[usize]) -> Vec<usize> {
     servers.sort_by_key(|&node| {
         (
             !cluster.node(node).is_control_plane(),
-            !quorum::needs_repair(cluster, node),
+            quorum::state(cluster, node),
             node,
         )
     });
@@ -175,6 +181,7 @@ fn on_servers(
         let mut draft = Draft::new(row, Subject::Node(own.name.clone()), step.to);
         let mut wait = Wait::default();
         wait.add(&format!("node/{name}"), cluster.awaited(step.to));
+        wait.names_excluded_host = own.excluded;
         match whole.take_if(|_| place + 1 == servers.len()) {
             Some(whole) => wait.join(whole),
             None if own.is_control_plane() => {
@@ -185,7 +192,7 @@ fn on_servers(
         wait.settle();
         draft.wait_for(wait);
         draft.hosts = Some(Hosts::One(name));
-        quorum::protect(&mut draft, cluster, script, node);
+        quorum::protect(&mut draft, (cluster, script), node, servers);
         draft
     });
     drafts.collect()
@@ -201,9 +208,7 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: &[usize]
         wait.nodes += nodes.len();
         wait.add("nodes", cluster.awaited(step.to));
     } else {
-        for nodes in cluster.by_pool(nodes) {
-            wait.add_nodes((cluster, script), &nodes, (step.from, step.to));
-        }
+        wait.add_nodes((cluster, script), nodes, (step.from, step.to));
     }
     wait
 }
@@ -347,7 +352,7 @@ fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option
     let tasks = if cluster.is_on(&platforms::kubeadm::SPEC) {
         let servers = Some(kubeadm::servers(cluster, step)).filter(|it| !it.is_empty())?;
         let drafts = kubeadm::on_servers(cluster, script, step, &servers, wait);
-        drafts.into_iter().map(|draft| script.task(draft)).collect()
+        etcd::around(drafts, cluster, script, step.to)
     } else if cluster.platform.habits.sets_one_version && !cluster.would_go_back(step.to) {
         let row = cluster.platform.control_plane;
         let mut draft = Draft::new(row, Subject::ControlPlane, step.to);

@@ -22,9 +22,7 @@ pub(super) fn around_rollback(
     }
     cluster.carry(&newer, hop.to);
     let mut wait = Wait::default();
-    for nodes in cluster.by_pool(&newer) {
-        wait.add_nodes((cluster, script), &nodes, (hop.from, hop.to));
-    }
+    wait.add_nodes((cluster, script), &newer, (hop.from, hop.to));
     let mut start = Draft::new(&eks::FARGATE_START, Subject::Fargate, hop.to);
     start.wait_for(wait);
     tasks.insert(

@@ -41,7 +41,8 @@ pub(super) fn why_by_hand(cluster: &Cluster<'_>, to: Minor) -> Option<&'static s
     is_vendors.then_some(kubeadm::VENDORS_BUILD)
 }
 
-/// The hosts on which the operator upgrades the control plane, in order: first those on which that has begun.
+/// The hosts on which the operator upgrades the control plane, in order: those that are not well, then those on
+/// which that has begun.
 pub(super) fn servers(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
     if why_by_hand(cluster, step.to).is_some() {
         return Vec::new();
@@ -64,8 +65,9 @@ pub(super) fn servers(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
     }
     servers.sort_by_key(|node| {
         (
+            quorum::state(cluster, *node) != quorum::State::Down,
             !apiservers.contains_key(node),
-            !quorum::needs_repair(cluster, *node),
+            quorum::state(cluster, *node),
             apiservers.get(node) < Some(&Some(step.to)),
         )
     });
@@ -124,6 +126,7 @@ pub(super) fn on_servers(
         match whole.take_if(|_| place + 1 == servers.len()) {
             Some(whole) => wait.join(whole),
             None if own.is_control_plane() => {
+                wait.names_excluded_host = own.excluded;
                 wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to));
             }
             None => {}
@@ -131,7 +134,7 @@ pub(super) fn on_servers(
         wait.settle();
         draft.wait_for(wait);
         draft.hosts = Some(Hosts::One(name));
-        quorum::protect(&mut draft, cluster, script, node);
+        quorum::protect(&mut draft, (cluster, script), node, servers);
         compare_manifests(&mut draft, cluster, script, step, servers);
         drafts.push(draft);
     }

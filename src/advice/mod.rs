@@ -3,8 +3,8 @@
 //! values, and the program never runs a command that it writes.
 //!
 //! `cluster` follows the versions through the steps. `control_plane`, `nodes` and `kube_proxy` choose among the rows of
-//! `platforms` for a step; `kubeadm`, `k0s`, `talos` and `fargate` have the procedures that need more than a row.
-//! `deadline` gives each pool its own deadline, and `selection` names the nodes for a `wait` and for the `hosts` of a
+//! `platforms` for a step; `kubeadm`, `etcd`, `k0s`, `talos` and `fargate` have the procedures that need more than a row.
+//! `deadline` gives each pool its own deadline, `selection` names the nodes for a `wait`, and `loops` the `hosts` of a
 //! loop. The result is a `draft`, whose text `access`, `script` and `shell` write.
 //!
 //! `checklist` has the lists before and after the steps, `cordoned` the checkboxes for cordoned hosts, `closing` the last
@@ -19,11 +19,13 @@ mod control_plane;
 mod cordoned;
 mod deadline;
 mod draft;
+mod etcd;
 mod fargate;
 mod hosts;
 mod k0s;
 mod kube_proxy;
 mod kubeadm;
+mod loops;
 mod model;
 mod nodes;
 mod quorum;

@@ -109,9 +109,13 @@ pub struct StepAdvice {
     pub(super) replaced: Option<Replaced>,
     pub(super) is_final: bool,
     pub(super) without_downgrade: Option<&'static str>,
-    /// How many nodes may follow this upgrade of the control plane by themselves, as those of Karpenter do.
+    /// Whether nodes may follow this upgrade of the control plane by themselves, as those of Karpenter do.
+    pub(crate) may_be_followed: bool,
+    /// How many do, besides those whose upgrade to this minor is counted elsewhere.
     pub(crate) may_follow: usize,
-    /// How many other nodes its commands may replace, because they act on whole pools.
+    /// The same for the nodes that it also replaces.
+    pub(crate) by_platform: usize,
+    /// The same for those that its commands may replace, because they act on whole pools.
     pub(crate) rest_of_pools: usize,
     pub(super) part_of: Option<usize>,
     /// The typed version, if the step goes to its minor and can ask for its patch.

@@ -10,7 +10,7 @@ use super::model::{Subject, Task};
 use super::script::Script;
 use super::selection;
 use super::wait::Wait;
-use super::{cordoned, k0s, kubeadm, quorum, release, talos};
+use super::{cordoned, k0s, kubeadm, loops, quorum, release, talos};
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
@@ -58,8 +58,8 @@ pub(super) fn tasks(
             .filter(|_| is_by_host && cluster.is_patching);
         (&own.pool, row, manager, alone, host, packages, patch)
     });
-    // Cordoned hosts go first, so that they can take the pods of the others. Pools have the order of the plan, and the
-    // lowest patch of each goes first, so that its wait can tell it from the others.
+    // Servers that are not well go first, and cordoned hosts, so that they can take the pods of the others. Pools have the
+    // order of the plan, and the lowest patch of each goes first, so that its wait can tell it from the others.
     let pools = cluster.by_pool(nodes).into_iter().enumerate();
     let pools = pools.map(|(place, own)| {
         (
@@ -76,13 +76,11 @@ pub(super) fn tasks(
                 cluster.release(node).filter(|_| cluster.is_patching),
             )
         });
-        (
-            !is_cordoned(cluster, node),
-            worker,
-            !quorum::needs_repair(cluster, node),
-        )
+        (quorum::state(cluster, node), !is_cordoned(cluster, node), worker)
     });
-    let first = parts.partition_point(|part| is_cordoned(cluster, part[0]));
+    let to_uncordon: Vec<usize> = (0..parts.len())
+        .filter(|&place| is_cordoned(cluster, parts[place][0]))
+        .collect();
     // An earlier task of this step may have carried the nodes along, so the row is chosen again.
     let (mut tasks, mut others) = (Vec::new(), Vec::new());
     for (place, part) in parts.iter().enumerate() {
@@ -91,9 +89,9 @@ pub(super) fn tasks(
         let (task, carried) = task(cluster, script, deadlines, row, part);
         tasks.push(task);
         others.extend(carried);
-        if place < first && !are_many {
+        if to_uncordon.contains(&place) && !are_many {
             tasks.push(cordoned::one(cluster, script, part[0]));
-        } else if place + 1 == first {
+        } else if to_uncordon.last() == Some(&place) {
             tasks.push(cordoned::all(cluster, script));
         }
     }
@@ -194,6 +192,10 @@ fn task(
     }
     if row.is_by_host() {
         on_hosts(&mut draft, cluster, script, nodes);
+        if cluster.is_control_plane(first) {
+            let of_step = cluster.find_all(&deadlines.step.nodes);
+            quorum::protect(&mut draft, (cluster, script), first, &of_step);
+        }
     } else if !is_only_wait && !cluster.needs_new_pool(first) {
         notes(&mut draft, cluster, script, nodes, skips_minors);
     }
@@ -242,13 +244,13 @@ fn newest(cluster: &Cluster<'_>, row: &Row, node: usize, to: Minor) -> Option<Re
 
 fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, nodes: &[usize]) {
     let first = cluster.node(nodes[0]);
-    let hosts = selection::hosts(cluster, script, nodes);
+    let hosts = loops::hosts(cluster, script, nodes);
     if draft.row.reach == Reach::DrainedHosts {
         let new = cluster.drain(nodes);
         if !new.is_empty() {
             let named = match hosts {
                 Hosts::Query(_) => hosts.clone(),
-                _ => selection::hosts(cluster, script, &new),
+                _ => loops::hosts(cluster, script, &new),
             };
             cluster.drained.push(named);
         }
@@ -270,9 +272,7 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
             draft.note(general::ONLY_WORKER, []);
         }
     }
-    if cluster.is_control_plane(nodes[0]) {
-        quorum::protect(draft, cluster, script, nodes[0]);
-    }
+
     if first.ready == Some(false) {
         draft.note(general::NOT_READY, []);
     }
@@ -325,7 +325,9 @@ fn rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
     };
     let rest = all.len().saturating_sub(nodes.len());
     if note == general::REST_MAY_MOVE {
-        cluster.rest_of_pools += rest;
+        let own: BTreeSet<&usize> = nodes.iter().collect();
+        let others: Vec<usize> = all.iter().filter(|node| !own.contains(node)).copied().collect();
+        cluster.rest_of_pools += cluster.count_once(&others, draft.to);
     }
     match rest {
         0 => {}

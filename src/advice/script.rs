@@ -14,7 +14,7 @@ use super::release::Releases;
 use super::shell;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
-use crate::platforms::{Asked, Purpose, Spec, general, kubeadm};
+use crate::platforms::{Asked, Purpose, Spec, general};
 use crate::policy::goal::Goal;
 
 /// The nodes of a query, as words. zsh does not split `$nodes`, but it splits the output of a command.
@@ -26,7 +26,8 @@ pub(super) struct Script {
     platform: &'static Spec,
     /// The flags of every `kubectl`; `None` if the operator names the context.
     connection: Option<String>,
-    wait_flags: String,
+    /// `--pool-label` and `--exclude`.
+    reading_flags: String,
     /// The values of words that the cluster shows.
     shown: BTreeMap<&'static str, String>,
     releases: Releases,
@@ -39,7 +40,6 @@ pub(super) struct Script {
     said: BTreeSet<String>,
     /// The previews that they have, each with the minor that it is for.
     previewed: BTreeSet<(&'static str, Minor)>,
-    oldest_etcd: Option<semver::Version>,
     /// Whether one of their commands needs a backup of etcd.
     pub(super) needs_backup: bool,
 }
@@ -47,11 +47,10 @@ pub(super) struct Script {
 impl Script {
     pub(super) fn new(cluster: &Cluster<'_>, goal: Option<&Goal>, access: &Access) -> Self {
         let (inventory, is_rollback) = (cluster.inventory, cluster.direction == Direction::Down);
-        let back = if is_rollback { " --rollback" } else { "" };
         Self {
             platform: cluster.platform,
             connection: access.connection(),
-            wait_flags: format!("{back}{}", access.reading_flags),
+            reading_flags: access.reading_flags.clone(),
             shown: access.names(inventory),
             releases: Releases::new(inventory, goal),
             is_rollback,
@@ -60,7 +59,7 @@ impl Script {
             unsafe_names: BTreeMap::new(),
             said: BTreeSet::new(),
             previewed: BTreeSet::new(),
-            oldest_etcd: cluster.details.static_pods.oldest_etcd(),
+
             needs_backup: false,
         }
     }
@@ -132,10 +131,11 @@ impl Script {
     /// Says so if a task does not install the patch that was typed.
     fn note_other_patch(&mut self, draft: &mut Draft) {
         let is_change = draft.row.purpose == Purpose::Change && draft.subject != Subject::Cluster;
+        let has_tag = draft.row.text.contains("{tag}");
         let Some(typed) = self
             .releases
             .typed(draft.to)
-            .filter(|_| is_change && !draft.is_by_minor)
+            .filter(|_| is_change && (!draft.is_by_minor || has_tag))
             .cloned()
         else {
             return;
@@ -143,7 +143,10 @@ impl Script {
         let installed = self.releases.to_install(draft.to, draft.newest);
         let note = if draft.is_vendors_choice {
             general::PATCH_NOT_CHOSEN
+        } else if typed.is_pre_release() && (has_tag || !self.platform.takes_suffix) {
+            general::NO_PRE_RELEASE
         } else if installed != Some(typed.release)
+            && !has_tag
             && *draft.row != general::ABOVE_CONTROL_PLANE
             && self.platform.patches_itself.is_none()
         {
@@ -158,7 +161,7 @@ impl Script {
     pub(super) fn task(&mut self, mut draft: Draft) -> Task {
         let precautions = draft.row.precautions;
         self.needs_backup |= precautions.needs_backup;
-        let previews = self.previews(&draft);
+        let previews = Vec::from_iter(self.preview(&draft));
         self.note_other_patch(&mut draft);
         Task {
             previews,
@@ -166,38 +169,21 @@ impl Script {
         }
     }
 
-    /// Those of its previews that no earlier task has.
-    fn previews(&mut self, draft: &Draft) -> Vec<Task> {
+    /// Its preview, unless an earlier task has that.
+    fn preview(&mut self, draft: &Draft) -> Option<Task> {
         let precautions = draft.row.precautions;
-        let preview = |row| Draft {
+        let row = precautions
+            .preview
+            .filter(|row| !row.is_by_host() || draft.previewed.is_some())?;
+        let preview = Draft {
             words: draft.words.clone(),
             newest: draft.newest,
             hosts: draft.previewed.clone(),
             ..Draft::new(row, Subject::ControlPlane, draft.to)
         };
-        let mut tasks = Vec::new();
-        for &(upgrade, row) in precautions.etcd {
-            let is_past = self.oldest_etcd.as_ref().is_some_and(|it| *it >= upgrade.needs);
-            if draft.to.number() >= upgrade.from
-                && !is_past
-                && self.previewed.insert((row.text, Minor::new(upgrade.from)))
-            {
-                tasks.push(self.write(
-                    "",
-                    Draft {
-                        ending: kubeadm::ETCD_MEMBERS,
-                        ..preview(row)
-                    },
-                ));
-            }
-        }
-        if let Some(row) = precautions.preview
-            && (!row.is_by_host() || draft.previewed.is_some())
-            && self.previewed.insert((row.text, draft.to))
-        {
-            tasks.push(self.write(precautions.warning, preview(row)));
-        }
-        tasks
+        self.previewed
+            .insert((row.text, draft.to))
+            .then(|| self.write(precautions.warning, preview))
     }
 
     fn write(&mut self, warning: &'static str, draft: Draft) -> Task {
@@ -329,27 +315,33 @@ impl Script {
         (node, wait): (&str, &Wait),
         indent: usize,
     ) -> Vec<String> {
-        let commands = lines.iter().filter_map(|&line| {
-            let mut command = match line {
-                "{wait}" => self.wait(wait),
-                OTHERS_RUN => self.wait(&draft.others_run),
-                _ => shell::quoted(&self.fill(line, draft, node)?),
-            };
+        let mut commands = Vec::new();
+        for &line in lines {
+            match line {
+                "{wait}" => commands.extend(self.waits(wait)),
+                OTHERS_RUN => commands.extend(self.waits(&draft.others_run)),
+                _ => commands.extend(self.fill(line, draft, node).map(|it| shell::quoted(&it))),
+            }
+        }
+        for command in &mut commands {
             if command.starts_with("kubectl ") {
                 let at = command.find(" | ").unwrap_or(command.len());
                 command.insert_str(at, &self.connection());
             }
-            Some(shell::wrapped(&command, indent))
-        });
-        commands.collect()
+            *command = shell::wrapped(command, indent);
+        }
+        commands
     }
 
-    fn wait(&self, wait: &Wait) -> String {
-        format!(
-            "kubectl skew wait {}{}",
-            shell::quoted(&wait.arguments()),
-            self.wait_flags
-        )
+    fn waits(&self, wait: &Wait) -> impl Iterator<Item = String> {
+        let back = if self.is_rollback { " --rollback" } else { "" };
+        let flags = if wait.names_excluded_host {
+            ""
+        } else {
+            &self.reading_flags
+        };
+        wait.calls()
+            .map(move |words| format!("kubectl skew wait {}{back}{flags}", shell::quoted(&words)))
     }
 
     /// Lists the variables for unsafe names that a text uses.

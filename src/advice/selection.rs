@@ -1,25 +1,25 @@
-//! Names nodes in commands: the conditions of `kubectl skew wait`, and the hosts of a loop.
+//! Names nodes in the conditions of `kubectl skew wait`.
 //!
 //! A condition fails before its task and holds after it, also if the task renames the nodes or their pool. Where no
 //! such condition exists, the task says so.
 
-use super::wait::Wait;
+use std::collections::BTreeSet;
 
-use super::cluster::Cluster;
-use super::hosts::Hosts;
+use super::cluster::{Cluster, split};
 use super::script::Script;
-use crate::inventory::Workload;
-use crate::inventory::labels::{COMPUTE_TYPE, ROLE_PREFIX};
-use crate::inventory::pool::PoolSource;
-use crate::inventory::version::{Minor, Version};
+use super::wait::Wait;
+use crate::inventory::labels::COMPUTE_TYPE;
+use crate::inventory::release::Release;
+use crate::inventory::version::Minor;
+use crate::inventory::{Node, Workload};
 use crate::plan::steps::Step;
 use crate::platforms::{KubeProxy, cluster_api};
 
 /// The most nodes that a command names one by one.
 pub(super) const MOST_NAMES: usize = 20;
 
-/// A selector that still matches after its nodes are replaced.
-#[derive(Clone, PartialEq, Eq)]
+/// A selector of `wait`. Those of [`Selector::of`] still match after their nodes are replaced.
+#[derive(Clone, PartialEq, Eq, Hash)]
 enum Selector<'a> {
     Pool(&'a str),
     /// The pools whose names begin with this text and a dash.
@@ -27,6 +27,7 @@ enum Selector<'a> {
     Label(&'a str, &'a str),
     /// The nodes whose names begin with this text and a dash.
     Names(&'static str),
+    Node(&'a str),
     All,
 }
 
@@ -37,11 +38,7 @@ impl<'a> Selector<'a> {
         match (manager.group_label(own), pool) {
             _ if cluster.may_be_in_new_pool(node) => Self::All,
             (Some((key, name)), _) if Some(name) != pool => Self::Label(key, name),
-            (_, None) if own.fargate => own
-                .label(COMPUTE_TYPE)
-                .map_or(Self::Names("fargate-ip"), |value| {
-                    Self::Label(COMPUTE_TYPE, value)
-                }),
+            (_, None) if own.fargate => Self::of_compute_type(own),
             // The next MachineSet has the name of the MachineDeployment and another ending.
             (_, Some(pool))
                 if *manager == cluster_api::MACHINE_DEPLOYMENTS
@@ -60,21 +57,34 @@ impl<'a> Selector<'a> {
         }
     }
 
-    fn members(&self, cluster: &Cluster<'a>) -> Vec<usize> {
+    /// For all nodes of Fargate, or of Auto Mode.
+    fn of_compute_type(node: &'a Node) -> Self {
+        node.label(COMPUTE_TYPE)
+            .map_or(Self::Names("fargate-ip"), |value| {
+                Self::Label(COMPUTE_TYPE, value)
+            })
+    }
+
+    fn matches(&self, node: &Node) -> bool {
         let begins =
             |name: &str, start: &str| name.strip_prefix(start).is_some_and(|rest| rest.starts_with('-'));
-        let matches = |&node: &usize| {
-            let own = cluster.node(node);
-            match *self {
-                Self::Pools(start) => own.pool.as_deref().is_some_and(|pool| begins(pool, start)),
-                Self::Label(key, value) => own.label(key) == Some(value),
-                Self::Names(start) => begins(&own.name, start),
-                Self::Pool(_) | Self::All => true,
-            }
-        };
+        match *self {
+            Self::Pool(pool) => node.pool.as_deref() == Some(pool),
+            Self::Pools(start) => node.pool.as_deref().is_some_and(|pool| begins(pool, start)),
+            Self::Label(key, value) => node.label(key) == Some(value),
+            Self::Names(start) => begins(&node.name, start),
+            Self::Node(name) => node.name == name,
+            Self::All => true,
+        }
+    }
+
+    fn members(&self, cluster: &Cluster<'a>) -> Vec<usize> {
         match *self {
             Self::Pool(pool) => cluster.pool(Some(pool)).to_vec(),
-            _ => cluster.judged().filter(matches).collect(),
+            _ => cluster
+                .judged()
+                .filter(|&node| self.matches(cluster.node(node)))
+                .collect(),
         }
     }
 
@@ -84,6 +94,7 @@ impl<'a> Selector<'a> {
             Self::Pools(start) => format!("pool/{}-*", script.name(start)),
             Self::Label(key, value) => format!("{key}={}", script.name(value)),
             Self::Names(start) => format!("node/{start}-*"),
+            Self::Node(name) => format!("node/{}", script.name(name)),
             Self::All => "nodes".to_owned(),
         }
     }
@@ -144,246 +155,171 @@ impl Wait {
         }
     }
 
-    /// Waits for these nodes of one pool, which `cluster` already shows at `to`. None of them was beyond `before`.
+    /// Waits for these nodes, which `cluster` already shows at `to`. None of them was beyond `before`.
     pub(super) fn add_nodes(
         &mut self,
         (cluster, script): (&Cluster<'_>, &mut Script),
         nodes: &[usize],
         (before, to): (Minor, Minor),
     ) {
-        let Some(&first) = nodes.first() else { return };
-        let release = cluster.awaited_on(first, to);
         self.nodes += nodes.len();
-        let selector = Selector::of(cluster, first);
-        self.hours = self.hours.max(cluster.manager(first).hours);
-        let mut short = selector.members(cluster);
-        let mut down = short.clone();
-        down.retain(|&node| cluster.health.node(cluster.node(node)).is_some() && !nodes.contains(&node));
-        short.retain(|&node| cluster.runs(node).is_none() || cluster.is_short_of(node, to));
+        for alike in split(nodes, |node| {
+            (Selector::of(cluster, node), cluster.awaited_on(node, to))
+        }) {
+            self.add_alike((cluster, script), &alike, (before, to));
+        }
+    }
+
+    /// First the nodes of the condition are chosen, and then it gets the lowest release that those reach.
+    fn add_alike(
+        &mut self,
+        (cluster, script): (&Cluster<'_>, &mut Script),
+        nodes: &[usize],
+        (before, to): (Minor, Minor),
+    ) {
+        let (selector, release) = (Selector::of(cluster, nodes[0]), cluster.awaited_on(nodes[0], to));
+        self.hours = self.hours.max(cluster.manager(nodes[0]).hours);
+        let mut chosen = Chosen {
+            cluster,
+            to,
+            nodes: selector.members(cluster),
+            excluded: Vec::new(),
+        };
         let keeps_names = !nodes.iter().any(|&node| cluster.may_be_renamed(node));
-        if keeps_names && nodes.len() <= MOST_NAMES && (!short.is_empty() || selector == Selector::All) {
+        if keeps_names
+            && nodes.len() <= MOST_NAMES
+            && (!chosen.short().is_empty() || selector == Selector::All)
+        {
             for &node in nodes {
-                self.add(
-                    &format!("node/{}", script.name(&cluster.node(node).name)),
-                    release,
-                );
+                self.add(&Selector::Node(&cluster.node(node).name).text(script), release);
             }
             return;
         }
-        let lowest = |nodes: &[usize]| {
-            let releases = nodes.iter().filter_map(|&node| cluster.release(node));
-            cluster
-                .last(releases)
-                .map_or(release, |it| it.as_precise_as(release))
-        };
+        if release.has_patch() {
+            chosen.exclude_own_patches();
+        }
+        chosen.exclude_not_ready(nodes);
         // The release from which the last of them to move may come.
         let today = nodes
             .iter()
             .filter_map(|&node| cluster.releases(node).find(|it| cluster.is_below_goal(*it)));
         let before = today.max().filter(|_| before == to).unwrap_or(before.into());
-        let holds_early = |short: &[usize]| cluster.has_reached(before, lowest(short));
         // A pool with nodes at 1.32 and 1.34, of which those at 1.32 go to 1.35, is done when all of it runs 1.34. If the
         // nodes that stay are as old as those that move, such a condition holds from the start, so they are excluded.
-        let is_read = short.iter().all(|&node| cluster.runs(node).is_some());
-        if !is_read || holds_early(&short) {
-            short = self.exclude((cluster, script), &short, to);
-            self.may_end_early |= holds_early(&short) && lowest(&short) != release;
+        let is_read = chosen.nodes.iter().all(|&node| cluster.runs(node).is_some());
+        if !is_read || cluster.has_reached(before, chosen.lowest(release)) {
+            chosen.exclude_short();
         }
-        self.exclude_not_ready((cluster, script), &down, first);
-        self.of_others = self
-            .of_others
-            .or(Some(lowest(&short)).filter(|it| *it != release));
-        // A selector may also match nodes whose patch only the vendor chooses.
-        let members = selector.members(cluster);
-        let is_mixed = members
-            .into_iter()
-            .any(|node| cluster.awaited_on(node, to) < release);
-        self.may_end_early |= is_mixed && cluster.is_patching;
-        let awaited = lowest(&short);
-        self.add(
-            &selector.text(script),
-            if is_mixed { awaited.minor.into() } else { awaited },
-        );
+        let lowest = chosen.lowest(release);
+        if lowest != release {
+            self.may_end_early |= cluster.has_reached(before, lowest);
+            self.of_others.get_or_insert(lowest);
+        }
+        let excluded = chosen.excluded.iter().map(|it| it.text(script)).collect();
+        self.add_without(&selector.text(script), excluded, lowest);
+    }
+}
+
+/// The nodes that a condition for a step to `to` selects.
+struct Chosen<'c, 'a> {
+    cluster: &'c Cluster<'a>,
+    to: Minor,
+    nodes: Vec<usize>,
+    excluded: Vec<Selector<'a>>,
+}
+
+impl<'a> Chosen<'_, 'a> {
+    fn is_short(&self, node: usize) -> bool {
+        self.cluster.runs(node).is_none() || self.cluster.is_short_of(node, self.to)
     }
 
-    /// Leaves out NotReady nodes that the task of the node `moving` does not touch: the wait would last until they are back.
-    fn exclude_not_ready(
-        &mut self,
-        (cluster, script): (&Cluster<'_>, &mut Script),
-        down: &[usize],
-        moving: usize,
-    ) {
-        for &node in down.iter().take(MOST_NAMES) {
+    fn short(&self) -> Vec<usize> {
+        self.nodes
+            .iter()
+            .copied()
+            .filter(|&node| self.is_short(node))
+            .collect()
+    }
+
+    /// What all of them run after the task, which takes its own nodes to `release`.
+    fn lowest(&self, release: Release) -> Release {
+        let cluster = self.cluster;
+        let all = self.nodes.iter().filter_map(|&node| {
+            if self.is_short(node) {
+                cluster.release(node)
+            } else {
+                Some(cluster.awaited_on(node, self.to))
+            }
+        });
+        cluster.last(all).map_or(release, |it| it.as_precise_as(release))
+    }
+
+    fn exclude(&mut self, selector: Selector<'a>) {
+        self.nodes
+            .retain(|&node| !selector.matches(self.cluster.node(node)));
+        self.excluded.push(selector);
+    }
+
+    /// Leaves out the nodes whose patch only the vendor chooses.
+    fn exclude_own_patches(&mut self) {
+        let cluster = self.cluster;
+        let mut nodes = self.nodes.clone();
+        nodes.retain(|&node| cluster.manager(node).has_own_patches && cluster.is_vendors_choice(Some(node)));
+        let selector = |node| Selector::of_compute_type(cluster.node(node));
+        for alike in split(&nodes, selector) {
+            self.exclude(selector(alike[0]));
+        }
+    }
+
+    /// Leaves out NotReady nodes that are not `moving`: the wait would last until they are back.
+    fn exclude_not_ready(&mut self, moving: &[usize]) {
+        let cluster = self.cluster;
+        let pools: BTreeSet<_> = moving.iter().map(|&node| &cluster.node(node).pool).collect();
+        let mut down = self.nodes.clone();
+        down.retain(|&node| cluster.health.node(cluster.node(node)).is_some() && !moving.contains(&node));
+        for node in down.into_iter().take(MOST_NAMES) {
             let own = cluster.node(node);
             if cluster.has_lasting_name(node) {
-                self.excluded.insert(format!("node/{}", script.name(&own.name)));
-            } else if let Some(pool) = own
-                .pool
-                .as_deref()
-                .filter(|_| own.pool != cluster.node(moving).pool)
-            {
-                self.excluded.insert(Selector::Pool(pool).text(script));
+                self.exclude(Selector::Node(&own.name));
+            } else if let Some(pool) = own.pool.as_deref().filter(|_| !pools.contains(&own.pool)) {
+                self.exclude(Selector::Pool(pool));
             }
         }
     }
 
-    /// Leaves out as many of the `short` nodes as can be named, and returns the others.
-    fn exclude(
-        &mut self,
-        (cluster, script): (&Cluster<'_>, &mut Script),
-        short: &[usize],
-        to: Minor,
-    ) -> Vec<usize> {
-        let mut left = Vec::new();
-        let pools = cluster.by_pool(short);
+    /// Leaves out as many of the nodes that stay behind as can be named.
+    fn exclude_short(&mut self) {
+        let cluster = self.cluster;
+        let is_unread = |&node: &usize| cluster.runs(node).is_none();
+        let groups = split(&self.short(), |node| {
+            (&cluster.node(node).pool, Selector::of(cluster, node))
+        });
         // If each of many tasks named all the other pools, the runbook would grow with the square of their number.
-        let are_many = pools.len() > MOST_NAMES;
-        for nodes in pools {
-            if are_many && nodes.iter().all(|&node| cluster.runs(node).is_some()) {
-                left.extend(nodes);
+        let are_few = groups.len() <= MOST_NAMES;
+        for mut nodes in groups
+            .into_iter()
+            .filter(|nodes| are_few || nodes.iter().any(is_unread))
+        {
+            let selector = Selector::of(cluster, nodes[0]);
+            if selector
+                .members(cluster)
+                .into_iter()
+                .all(|node| self.is_short(node))
+            {
+                self.exclude(selector);
                 continue;
             }
-            let selector = Selector::of(cluster, nodes[0]);
-            let has_reached = |&node: &usize| cluster.runs(node).is_some() && !cluster.is_short_of(node, to);
-            let can_be_named = |&node: &usize| {
-                // No condition can hold for a node without a version, so its name is the lesser evil.
-                cluster.has_lasting_name(node) || cluster.runs(node).is_none()
-            };
-            if !selector.members(cluster).iter().any(has_reached) {
-                self.excluded.insert(selector.text(script));
-            } else if nodes.len() <= MOST_NAMES && nodes.iter().all(can_be_named) {
-                let names = nodes.iter().map(|&node| script.name(&cluster.node(node).name));
-                self.excluded.extend(names.map(|name| format!("node/{name}")));
-            } else {
-                let (read, unread): (Vec<usize>, Vec<usize>) =
-                    nodes.iter().partition(|&&node| cluster.runs(node).is_some());
-                let names = unread
+            // No condition can hold for a node without a version, so its name is the lesser evil.
+            if nodes.len() > MOST_NAMES
+                || !nodes
                     .iter()
-                    .take(MOST_NAMES)
-                    .map(|&node| script.name(&cluster.node(node).name));
-                self.excluded.extend(names.map(|name| format!("node/{name}")));
-                left.extend(read);
+                    .all(|node| cluster.has_lasting_name(*node) || is_unread(node))
+            {
+                nodes.retain(is_unread);
+            }
+            for node in nodes.into_iter().take(MOST_NAMES) {
+                self.exclude(Selector::Node(&cluster.node(node).name));
             }
         }
-        left
     }
-}
-
-/// The hosts of a loop, which have not moved yet: by name, or many of them by a query.
-pub(super) fn hosts(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Hosts {
-    let query = (nodes.len() > MOST_NAMES).then(|| query(cluster, script, nodes));
-    query.flatten().map_or_else(
-        || {
-            Hosts::Listed(
-                nodes
-                    .iter()
-                    .map(|&node| script.name(&cluster.node(node).name))
-                    .collect(),
-            )
-        },
-        Hosts::Query,
-    )
-}
-
-/// The arguments of `kubectl get nodes` that print exactly these nodes of one pool; `None` if there are none. The query
-/// asks for the old version, so a block that stopped goes on with the remaining nodes when it is run again.
-fn query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<String> {
-    let first = cluster.node(nodes[0]);
-    let role = first.pool.as_ref().map(|pool| format!("{ROLE_PREFIX}{pool}"));
-    let of_pool = first.labels.iter().find(|(key, value)| match first.pool_source {
-        Some(PoolSource::Role) => Some(key) == role.as_ref() || Some(value) == first.pool.as_ref(),
-        _ => Some(value) == first.pool.as_ref(),
-    });
-    let has = |node: usize, (key, value): &(String, String)| cluster.node(node).label(key) == Some(value);
-    let of_system = first.labels.iter().find(|(key, _)| key == "kubernetes.io/os");
-    let wanted = of_pool.into_iter().chain(of_system);
-    let wanted: Vec<_> = wanted
-        .filter(|pair| nodes.iter().all(|&node| has(node, pair)))
-        .collect();
-    let below = nodes
-        .iter()
-        .filter_map(|&node| cluster.kubelet(node))
-        .max()?
-        .next();
-    // JSONPath compares versions as text, which is right while the minors have two digits.
-    let is_comparable = |node: usize| {
-        cluster
-            .kubelet(node)
-            .is_some_and(|it| (10..99).contains(&it.number()))
-    };
-    // The hosts of a patch all run this version.
-    let old = first.kubelet.raw.as_deref().filter(|_| cluster.is_patching);
-    let is_unsafe = old.is_some_and(|it| !super::shell::is_plain(&it.replace('+', "-")));
-    if is_unsafe
-        || old.is_none() && below > cluster.control_plane
-        || !nodes.iter().all(|&node| is_comparable(node))
-    {
-        return None;
-    }
-    let mut own = vec![false; cluster.inventory.nodes.len()];
-    for &node in nodes {
-        own[node] = true;
-    }
-    // A node that needs another procedure is left out even if an earlier task has upgraded it: that may have been skipped.
-    let kind = |node: usize| {
-        let own = cluster.node(node);
-        (
-            &own.pool,
-            own.cordoned,
-            cluster.manager(node),
-            cluster.is_control_plane(node),
-        )
-    };
-    let may_be_old = |node: usize| {
-        if old.is_some() {
-            return cluster.node(node).kubelet.raw.as_deref() == old;
-        }
-        let today = cluster.node(node).kubelet.version.as_ref().map(Version::minor);
-        let minor = if kind(node) == kind(nodes[0]) {
-            cluster.kubelet(node)
-        } else {
-            today
-        };
-        minor.is_none_or(|minor| minor < below)
-    };
-    let mut others: Vec<usize> = (0..own.len())
-        .filter(|&node| !own[node] && !cluster.is_replaced(node))
-        .filter(|&node| wanted.iter().all(|pair| has(node, pair)) && may_be_old(node))
-        .collect();
-    let mut requirements: Vec<String> = wanted
-        .iter()
-        .map(|(key, value)| format!("{key}={value}"))
-        .collect();
-    // Nodes of other pools are left out by a label that none of the wanted nodes has.
-    while let Some((key, _)) = others.iter().find_map(|&other| {
-        let other = cluster.node(other);
-        let names_pool = |(key, value): &&(String, String)| {
-            key.starts_with(ROLE_PREFIX) || Some(value) == other.pool.as_ref()
-        };
-        let mut labels = other.labels.iter().filter(names_pool);
-        labels.find(|(key, _)| nodes.iter().all(|&node| cluster.node(node).label(key).is_none()))
-    }) {
-        requirements.push(format!("!{key}"));
-        others.retain(|&other| cluster.node(other).label(key).is_none());
-    }
-    let is_plain = |text: &String| super::shell::is_plain(&text.replace('=', "-").replace('!', "n"));
-    let labels = requirements.join(",");
-    if others.len() > MOST_NAMES || labels.len() > 160 || !requirements.iter().all(is_plain) {
-        return None;
-    }
-    let mut words = Vec::new();
-    if !labels.is_empty() {
-        words.push(format!("-l '{labels}'"));
-    }
-    if !others.is_empty() {
-        let names = others.iter().map(|&node| script.name(&cluster.node(node).name));
-        let fields: Vec<String> = names.map(|name| format!("metadata.name!={name}")).collect();
-        let fields = Some(fields.join(",")).filter(|fields| fields.len() <= 160 && !fields.contains('$'))?;
-        words.push(format!("--field-selector '{fields}'"));
-    }
-    let test = old.map_or_else(|| format!("<\"v{below}\""), |old| format!("==\"{old}\""));
-    words.push(format!(
-        "-o jsonpath='{{.items[?(@.status.nodeInfo.kubeletVersion{test})].metadata.name}}'"
-    ));
-    Some(words.join(" "))
 }

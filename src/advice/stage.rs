@@ -8,14 +8,14 @@ use super::cluster::Cluster;
 use super::deadline::Deadlines;
 use super::model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::script::Script;
-use super::{checklist, closing, control_plane, fargate, kube_proxy, nodes};
+use super::{checklist, closing, control_plane, fargate, kube_proxy, nodes, quorum};
 use crate::inventory::component::Component;
 use crate::inventory::details::Details;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, selector};
 
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Purpose, Tested, eks};
+use crate::platforms::{self, Back, Follows, Keeps, Purpose, Tested, eks};
 use crate::policy::rollback::offers::{Offer, Offered};
 use crate::policy::skew_policy::Policy;
 
@@ -52,6 +52,9 @@ pub(crate) fn advise(
         .max()
         .unwrap_or(cluster.control_plane);
     let hop = plan.steps.iter().find(|step| step.kind == StepKind::Hop);
+    for step in plan.steps.iter().filter(|step| step.kind == StepKind::Kubelets) {
+        cluster.count_once(&cluster.find_all(&step.nodes), step.to);
+    }
     let mut steps = Vec::with_capacity(plan.steps.len());
     for (place, step) in plan.steps.iter().enumerate() {
         for (_, nodes) in ending_images
@@ -78,7 +81,9 @@ pub(crate) fn advise(
             let may_follow = |&node: &usize| {
                 cluster.manager(node).follows == Follows::Maybe && cluster.is_short_of(node, step.to)
             };
-            advice.may_follow = cluster.real().filter(may_follow).count();
+            let following: Vec<usize> = cluster.real().filter(may_follow).collect();
+            advice.may_be_followed = !following.is_empty();
+            advice.may_follow = cluster.count_once(&following, step.to);
         }
         if let Some(way) = refusal {
             let text = format!(
@@ -157,6 +162,7 @@ fn step_advice(
         },
         ..StepAdvice::default()
     };
+    cluster.hosts = quorum::hosts(cluster);
     let mut replaced = Vec::new();
     match step.kind {
         StepKind::Kubelets => {
@@ -193,8 +199,13 @@ fn step_advice(
     }
     advice.tasks = advice.tasks.into_iter().flat_map(Task::after_previews).collect();
     advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
-    let keeps = replaced.iter().map(|&node| cluster.manager(node).keeps).max();
-    advice.replaced = keeps.map(|keeps| Replaced {
+    advice.by_platform = cluster.count_once(&replaced, step.to);
+    let keeps = replaced.iter().map(|&node| {
+        let manager = cluster.manager(node);
+        let is_in_place = manager.patches_in_place && cluster.node(node).kubelet_minor() == Some(step.to);
+        if is_in_place { Keeps::Node } else { manager.keeps }
+    });
+    advice.replaced = keeps.max().map(|keeps| Replaced {
         pools: cluster
             .by_pool(&replaced)
             .iter()

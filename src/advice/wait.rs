@@ -1,6 +1,6 @@
-//! A call of `kubectl skew wait`, as selectors and releases until it is printed. `selection` chooses the selectors.
+//! The calls of `kubectl skew wait`, as selectors and releases until they are printed. `selection` chooses the selectors.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::inventory::release::Release;
 
@@ -10,8 +10,10 @@ const SETTLE: &str = "--settle 1m";
 
 #[derive(Default)]
 pub(super) struct Wait {
-    conditions: Vec<(String, Release)>,
-    pub(super) excluded: BTreeSet<String>,
+    /// The conditions by the selectors that they leave out. `--exclude` holds for a whole call, so each entry is one.
+    conditions: BTreeMap<BTreeSet<String>, Vec<(String, Release)>>,
+    /// Whether it is for control-plane hosts, of which the operator's `--exclude` would hide one.
+    pub(super) names_excluded_host: bool,
     /// How many nodes move meanwhile.
     pub(super) nodes: usize,
     /// The longest time that a manager of these nodes may take.
@@ -25,10 +27,21 @@ pub(super) struct Wait {
 
 impl Wait {
     pub(super) fn add(&mut self, selector: &str, to: impl Into<Release>) {
-        let condition = (selector.to_owned(), to.into());
-        if !self.conditions.contains(&condition) {
-            self.conditions.push(condition);
+        self.add_without(selector, BTreeSet::new(), to.into());
+    }
+
+    pub(super) fn add_without(&mut self, selector: &str, excluded: BTreeSet<String>, to: Release) {
+        let (call, condition) = (
+            self.conditions.entry(excluded).or_default(),
+            (selector.to_owned(), to),
+        );
+        if !call.contains(&condition) {
+            call.push(condition);
         }
+    }
+
+    pub(super) fn has_patch(&self) -> bool {
+        self.conditions.values().flatten().any(|(_, to)| to.has_patch())
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -36,8 +49,9 @@ impl Wait {
     }
 
     pub(super) fn join(&mut self, other: Self) {
-        self.conditions.extend(other.conditions);
-        self.excluded.extend(other.excluded);
+        for (excluded, conditions) in other.conditions {
+            self.conditions.entry(excluded).or_default().extend(conditions);
+        }
         self.nodes += other.nodes;
         self.hours = self.hours.max(other.hours);
         self.settles |= other.settles;
@@ -50,15 +64,16 @@ impl Wait {
         self.settles = true;
     }
 
-    pub(super) fn arguments(&self) -> String {
-        let conditions = self
-            .conditions
+    /// The arguments of each call.
+    pub(super) fn calls(&self) -> impl Iterator<Item = String> {
+        self.conditions
             .iter()
-            .map(|(selector, to)| format!("{selector}={to}"));
-        let excluded = self
-            .excluded
-            .iter()
-            .map(|selector| format!("--exclude {selector}"));
+            .map(|(excluded, conditions)| self.arguments(conditions, excluded))
+    }
+
+    fn arguments(&self, conditions: &[(String, Release)], excluded: &BTreeSet<String>) -> String {
+        let conditions = conditions.iter().map(|(selector, to)| format!("{selector}={to}"));
+        let excluded = excluded.iter().map(|selector| format!("--exclude {selector}"));
         // The default of two hours is enough for twenty nodes at six minutes each.
         let hours = self.nodes.div_ceil(10).max(self.hours);
         let timeout = (hours > 2).then(|| format!("--timeout {hours}h"));

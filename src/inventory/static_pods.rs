@@ -69,18 +69,19 @@ impl StaticPods {
         found
     }
 
-    /// The oldest etcd; `None` unless every host with a kube-apiserver shows the version of its member.
-    pub(crate) fn oldest_etcd(&self) -> Option<semver::Version> {
+    /// Of the members that show their version.
+    pub(crate) fn oldest_etcd(&self) -> Option<&semver::Version> {
+        self.etcd.iter().filter_map(|it| it.version.as_ref()).min()
+    }
+
+    /// Whether every host with a kube-apiserver has a member, and every member shows its version.
+    pub(crate) fn shows_all_etcd(&self) -> bool {
         let mut hosts = self
             .present
             .iter()
             .filter(|(it, _)| *it == Component::KubeApiserver);
-        let are_all = hosts.all(|(_, host)| self.etcd.iter().any(|it| it.node == *host));
-        self.etcd
-            .iter()
-            .map(|it| it.version.clone())
-            .min()?
-            .filter(|_| are_all)
+        hosts.all(|(_, host)| self.etcd.iter().any(|it| it.node == *host))
+            && self.etcd.iter().all(|it| it.version.is_some())
     }
 
     /// The Ready control-plane hosts that lack a component, although another host has it or they have the other two.

@@ -43,16 +43,16 @@ pub(crate) static SPEC: Spec = Spec {
     managers: &[&NODE_POOLS],
     karpenter: &AUTO_PROVISIONING,
     before: &[
-        "# `az` uses the subscription of this cluster, and `az aks get-upgrades` offers the version of the first step.",
+        "# `az` uses the subscription of this cluster, and `az aks get-upgrades` offers the next version of the control plane, if a step upgrades it.",
         "# The cluster's version is still supported, or the cluster has LTS. If not, these steps do not apply: AKS takes it only in one upgrade, pools included, to the oldest supported version. Then plan again.",
-        "# The cluster's upgrade channel is `none`: with any other, AKS rejects an upgrade of only the control plane. AKS Automatic always has a channel, so there let it upgrade the cluster, and run only the waits.",
+        "# The cluster's upgrade channel is `none`: with any other, AKS rejects an upgrade of only the control plane. Turning a channel off stops its upgrades until you set it again. AKS Automatic always has a channel, so there let it upgrade the cluster, and run only the waits.",
     ],
     release_notes: Some(ReleaseNotes {
         url: "https://learn.microsoft.com/azure/aks/supported-kubernetes-versions#aks-components-breaking-changes-by-version",
         from: 0,
     }),
     afterwards: &[
-        "# If you turned the upgrade channel off, set it again. AKS then upgrades the older node pools by itself.",
+        "# If you turned the upgrade channel off, set it again. AKS then upgrades the older node pools by itself, and the control plane if the channel has a newer version.",
     ],
     picks_image: true,
     image_ends: IMAGE_ENDS,
@@ -90,11 +90,11 @@ const IMAGE_ENDS: &[ImageEnd] = &[
         "Azure Linux 3.0 (OS SKU AzureLinux3)",
         "AzureLinux3",
         36,
-        "Change the OS SKU of the node pool to AzureLinux, then upgrade the pool.",
+        "Change the OS SKU of the node pool to AzureLinux, which can reimage its nodes at once. Then upgrade the pool.",
     ),
 ];
 
-const TO_UBUNTU: &str = "Change the OS SKU of the node pool to Ubuntu, then upgrade the pool.";
+const TO_UBUNTU: &str = "Change the OS SKU of the node pool to Ubuntu, which can reimage its nodes at once. Then upgrade the pool.";
 
 const fn windows(image: &'static str, year: u16, last: u16) -> ImageEnd {
     ImageEnd {

@@ -64,7 +64,8 @@ const PLAIN: Spec = Spec {
     asks: &[Asked { word: "cluster", variable: "CLUSTER", meaning: "the name of the EKS cluster" }],
     managers: &[&NODE_GROUPS, &OWN_NODES],
     before: &[
-        "# `aws` uses the account and the region of this cluster, and its upgrade insights show no error.",
+        "# `aws` uses the account and the region of this cluster.
+# On the way to {new-minor}, its upgrade insights show no error but for the skew of kubelets and kube-proxy, which the steps mend.",
     ],
     release_notes: Some(ReleaseNotes {
         url: "https://docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions.html",
@@ -82,7 +83,7 @@ const PLAIN: Spec = Spec {
     }),
     before_back: &[
         "# The cluster was upgraded to its version less than 7 days ago, and not created at it or upgraded at the end of extended support. Otherwise EKS refuses, after the nodes have gone back.",
-        "# If {to} is in extended support, the cluster's upgrade policy is `EXTENDED`.",
+        "# If {to} is in extended support, the cluster's upgrade policy is `EXTENDED`; read [the terms](https://docs.aws.amazon.com/eks/latest/userguide/rollback-cluster.html) before you change it.",
         "# No insight on the rollback has the status ERROR or UNKNOWN, but for the skew of kubelets and kube-proxy, which the steps mend. Add-ons that do not support {to} go back first.
 aws eks list-insights --cluster-name {cluster} --filter categories=ROLLBACK_READINESS{region}",
     ],
@@ -117,8 +118,8 @@ const AMAZON_LINUX_2: ImageEnd = ImageEnd {
     shown_by: Image::System(System::AmazonLinux, 2),
     last: 32,
     instead: "Create a node group with Amazon Linux 2023 or Bottlerocket, drain these nodes, and delete their \
-              group; with Karpenter, change the image of the node class. An image that you build yourself is not \
-              bound by this limit.",
+              group; with Karpenter, change the image of the node class, which replaces its nodes at once. An \
+              image that you build yourself is not bound by this limit.",
     source: Source {
         url: "https://github.com/awslabs/amazon-eks-ami/blob/main/README.md",
         date: "2026-12-26",
@@ -167,6 +168,7 @@ static OWN_NODES: Manager = Manager {
 pub(super) static AUTO_MODE: Manager = Manager {
     name: "EKS Auto Mode",
     nodes: &[Is::LabelledAs(COMPUTE_TYPE, "auto")],
+    has_own_patches: true,
     upgrade: &AWAIT_AUTO_MODE,
     back: Back::WithControlPlane,
     ..AUTOMATIC
@@ -176,6 +178,7 @@ pub(crate) static FARGATE: Manager = Manager {
     name: "Fargate",
     nodes: &[Is::Fargate],
     takes_latest: true,
+    has_own_patches: true,
     upgrade: &RESTART_ON_FARGATE,
     back: Back::WithControlPlane,
     ..BY_HAND
@@ -280,6 +283,6 @@ pub(crate) static FARGATE_START: Row = instruction(
 pub(crate) static UPGRADE_ANYWHERE: Row = instruction(
     "https://anywhere.eks.amazonaws.com/docs/clustermgmt/cluster-upgrades/",
     "# This control plane runs on your own nodes, so `aws eks` does not manage it. Upgrade it to {to} with the tool that installed it.
-# On EKS Anywhere, set `kubernetesVersion` in the cluster's spec: that also replaces the worker groups without a version of their own.
+# On EKS Anywhere, set `kubernetesVersion` in the cluster's spec to {new-minor}: that also replaces the worker groups without a version of their own.
 {wait}",
 );

@@ -45,6 +45,7 @@ static WORKER_POOLS: Manager = Manager {
     nodes: &[Is::Grouped],
     group: Group::Label(&[POOL]),
     follows: Follows::IfLevel,
+    patches_in_place: true,
     upgrade: &UPGRADE_POOL,
     if_skipping: Some(IN_PLACE),
     with_control_plane: Some(POOLS_FOLLOW),
@@ -57,12 +58,12 @@ pub(crate) static UPGRADE: Row = instruction(
 {wait}",
 );
 
-pub(crate) const POOLS_FOLLOW: &str = "# A worker pool without a version of its own follows at once. If one of the pools named above has its own `kubernetes.version`, raise it in the same edit.";
+pub(crate) const POOLS_FOLLOW: &str = "# A worker pool without a version of its own follows at once. If one of the pools named above has its own `kubernetes.version`, raise it to that version in the same edit: it then follows at once too.";
 
 pub(crate) static UPGRADE_POOL: Row = instruction(
     "https://gardener.cloud/docs/gardener/shoot-operations/worker_pool_k8s_versions/",
     "# In the Shoot, set `kubernetes.version` of worker pool `{group}` to {a-version}. Change only that field: the pool's kubelet settings are beside it.
-# Gardener replaces the pool's nodes and its kube-proxy together.
+# For {new-minor}, Gardener replaces the pool's nodes and its kube-proxy together.
 {wait}",
 );
 

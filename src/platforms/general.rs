@@ -58,6 +58,7 @@ pub(crate) static COMPONENT: Row = instruction(
 pub(crate) static EMULATION: Row = instruction(
     COMPATIBILITY,
     "# Set `--emulated-version={to}` with the tool that installed the control plane: for each kube-apiserver in turn, then for the other components.
+#! Each restarts for that. A newer binary goes on emulating that version until you raise or remove the flag.
 {wait}",
 );
 
@@ -150,14 +151,15 @@ pub(crate) const DRAIN_MAY_HANG: &str = "#! If a drain repeats `Cannot evict pod
 
 pub(crate) const ONLY_WORKER: &str = "#! No other node takes the pods of this one: they stop until it is uncordoned, and a PodDisruptionBudget on them holds the drain.";
 
-pub(crate) const OTHERS_RUN: &str = "#! A block for a control-plane host first waits until the other hosts run, whatever their version is. It changes nothing while one is down.";
+pub(crate) const OTHERS_RUN: &str = "#! A block for a control-plane host first waits until the other hosts run, excluded ones too. A host shows as down only after a minute or two, so leave that time after you reboot one.
+#! If a host is gone for good, remove its member of etcd and its Node as your platform describes it, and print the runbook again.";
 
 pub(crate) const THESE_NODES: &str = "# The nodes are {nodes}.";
 
 pub(crate) const WAIT_MAY_END_EARLY: &str = "# The wait cannot tell these nodes from older ones that stay, so it may end too early. Before you go on, check with `kubectl get nodes` that all of them run {to}.";
 
 pub(crate) const WAIT_OF_OTHERS: &str =
-    "# The wait ends when none of its nodes is short of {awaited}, which the other nodes there keep.";
+    "# The wait asks only for {awaited}, because it also selects nodes that stay at that version.";
 
 pub(crate) const STAYS_CORDONED: &str =
     "# The block does not uncordon a node that is cordoned today: a checkbox below does.";
@@ -232,7 +234,12 @@ pub(crate) static OLDER_SERVERS: Row = instruction(
 
 pub(crate) const PATCH_NOT_CHOSEN: &str = "# {platform} decides when this gets {typed}, so the wait is only for {minor}. The report shows which patch runs.";
 
-pub(crate) const VERIFIES_MINOR: &str = "# The check is for {minor}, because {platform} decides when its own parts get {typed}. The wait asks for that patch on the nodes that you upgrade.";
+pub(crate) const VERIFIES_MINOR: &str =
+    "# The check is for {minor}, because {platform} decides when its own parts get {typed}.";
+
+pub(crate) const WAITS_FOR_PATCH: &str = "# The wait asks for that patch on the nodes that you upgrade.";
+
+pub(crate) const NO_PRE_RELEASE: &str = "# This installs the release {tag}, and not the pre-release {typed}.";
 
 /// In place of a command that would lower the build of one node, or take the others above the control plane's.
 pub(crate) static ABOVE_CONTROL_PLANE: Row = instruction(

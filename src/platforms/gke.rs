@@ -22,13 +22,26 @@ pub(crate) static SPEC: Spec = Spec {
     notes: &[(33..=u16::MAX, SOAK)],
     emulation: &COMPLETE,
     asks: &[
-        Asked { word: "cluster", variable: "CLUSTER", meaning: "the name of the GKE cluster" },
-        Asked { word: "location", variable: "LOCATION", meaning: "the region or zone of the cluster" },
-        Asked { word: "project", variable: "PROJECT", meaning: "the Google Cloud project of the cluster" },
+        Asked {
+            word: "cluster",
+            variable: "CLUSTER",
+            meaning: "the name of the GKE cluster",
+        },
+        Asked {
+            word: "location",
+            variable: "LOCATION",
+            meaning: "the region or zone of the cluster",
+        },
+        Asked {
+            word: "project",
+            variable: "PROJECT",
+            meaning: "the Google Cloud project of the cluster",
+        },
     ],
     managers: &[&AUTOPILOT, &NODE_POOLS],
     before: &[
-        "# The cluster's release channel offers each minor version on the way to {to}: see its `validVersions` below. Otherwise GKE refuses a later step, and the earlier ones are final.
+        "# The cluster's release channel offers the version of each step: see its `validVersions` below.
+# Otherwise GKE refuses a step on the way to {new-minor}, and the earlier ones are final.
 gcloud container get-server-config --project {project} --location {location}",
     ],
     release_notes: Some(ReleaseNotes {

@@ -99,8 +99,8 @@ pub(crate) static APPLY: Row = command(
     UPGRADES,
     "# With `spec.k0s.version` at {a-release}, k0sctl upgrades every controller and then every worker in its file.
 #! It drains the workers, but not a controller that is also a worker.
-#! Its drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain`.
-#! If `spec.images.kubeproxy` in the k0s configuration pins an image, kube-proxy stays behind: remove or raise that pin.
+#! Its drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain`: a drain then stops at such a pod.
+#! If `spec.images.kubeproxy` in the k0s configuration pins an image, kube-proxy stays behind and the wait does not end: see [the images of k0s](https://docs.k0sproject.io/stable/configuration/#specimages).
 # Without k0sctl, use Autopilot, or go by hand, one controller at a time and then the workers (drain, `k0s stop`, replace the binary, `k0s start`, uncordon). Then run only the wait.
 k0sctl apply --config {k0sctl-config}
 {wait}",

@@ -30,13 +30,16 @@ pub(crate) static NODES: Manager = Manager {
         "# So does [your release of Karpenter](https://karpenter.sh/docs/upgrading/compatibility/).",
     ),
     if_patch: Some(
-        "#! A patch of the control plane changes no image. Raise a pinned alias to a release that has kubelet {to}; `@latest` takes that when it appears.",
+        "#! A patch of the control plane changes no image. Raise a pinned alias to a release that has kubelet {to}; `@latest` takes that when it appears. Karpenter then begins at once to replace the nodes of every pool with that class.",
     ),
     before: &[
-        "# Each [pinned alias](https://karpenter.sh/docs/tasks/managing-amis/) in Karpenter's node classes names a release that is built for every minor version on the way to {new-minor}. Otherwise Karpenter finds no image, and adds no node.",
+        "# Each [pinned alias](https://karpenter.sh/docs/tasks/managing-amis/) in Karpenter's node classes names a release that is built for every minor version on the way to {new-minor}. Otherwise Karpenter finds no image, and adds no node. Raising a pin begins at once to replace the nodes of that class, so check the disruption budgets below first. The new pin can stay.",
     ],
     before_back: &[
         "# Karpenter itself keeps running, because it replaces its nodes in the steps below. Only the other creators of nodes are paused.",
+    ],
+    afterwards_back: &[
+        "# If you selected a fixed image in a node class of Karpenter for this rollback, put its alias back, or its nodes will miss the next upgrade. If the alias selects another image, Karpenter replaces them again at once.",
     ],
     ..BY_HAND
 };
@@ -52,9 +55,9 @@ pub(crate) static DRIFT: Row = instruction(
 static DRIFT_BACK: Row = instruction(
     "https://karpenter.sh/docs/tasks/managing-amis/",
     "# Karpenter manages this pool. In its node class, select an image for {to} by its id or its name: an alias always follows the control plane.
-# Karpenter then replaces the nodes.
+# Karpenter then replaces the nodes of every pool with that class. A checkbox after the last step takes this back.
 #! If they stay, look for a disruption budget or a `karpenter.sh/do-not-disrupt` annotation that holds them.
 {wait}",
 );
 
-const MAY_FOLLOW: &str = "# Karpenter then replaces the nodes of {Karpenter} by itself, unless their node class names a fixed image.";
+const MAY_FOLLOW: &str = "# Karpenter then replaces the nodes of {Karpenter} by itself, unless their node class names a fixed image: an alias selects one for {new-minor}.";

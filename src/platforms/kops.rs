@@ -45,7 +45,7 @@ const PLAIN: Spec = Spec {
     karpenter: &KARPENTER_GROUPS,
     before: &[
         "# `KOPS_STATE_STORE` names the state store of this cluster. For each step you have a kOps of that minor version or a little newer: each release drops old ones (1.36 takes 1.31 and later).",
-        "# `kops update cluster` shows no pending change. For Terraform, the procedure has a section of its own.",
+        "# `kops update cluster` shows no pending change, but for those of an interrupted step. For Terraform, the procedure has a section of its own.",
     ],
     release_notes: Some(ReleaseNotes {
         url: "https://kops.sigs.k8s.io/releases/{to}-notes/",
@@ -139,5 +139,5 @@ kops update cluster {cluster} --prune --yes",
 
 static GROUPS_LEFT: Row = instruction(
     UPGRADES,
-    "# New nodes of every instance group now start at {to}. The next `kops rolling-update cluster --yes` replaces the older ones.",
+    "# New nodes of every instance group now start at the control plane's version. The next `kops rolling-update cluster --yes` replaces the older ones.",
 );

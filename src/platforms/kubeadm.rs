@@ -1,6 +1,6 @@
 //! Clusters that kubeadm installed. `advice::kubeadm` orders the hosts and chooses between these rows.
 
-use super::hazards::{ETCD_3_6, ETCD_3_7, Hint, Source};
+use super::hazards::{Hint, Source};
 use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Back, Is, LINUX, Manager};
 use super::row::Tested::{Rehearsal, Shell};
@@ -37,7 +37,7 @@ pub(crate) static SPEC: Spec = Spec {
     }),
     refuses_cgroup_v1: Some(Hint {
         text: "set failCgroupV1: false in the ConfigMap kubelet-config, and let kubeadm ignore its preflight check \
-               SystemVerification",
+               SystemVerification in each upgrade",
         source: Source {
             url: "https://github.com/kubernetes/kubernetes/pull/134744",
             date: "2026-12-27",
@@ -81,6 +81,9 @@ pub(crate) static HOSTS: Manager = Manager {
 
 const UPGRADES: &str = "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/";
 
+pub(super) const RECONFIGURING: &str =
+    "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/";
+
 const NODE_UPGRADES: &str =
     "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-linux-nodes/";
 
@@ -88,7 +91,7 @@ const NODE_UPGRADES: &str =
 /// block leaves behind, would show its own defaults as if they were edits.
 static DIFF: Row = command(
     Rehearsal,
-    "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/",
+    RECONFIGURING,
     "# Below, a flag or a volume in a line with `-` would be lost: move it into the ConfigMap `kubeadm-config` first.
 #! The kubelet's configuration is not compared, and neither is the manifest of etcd before 1.38.
 echo Manifests of {node}
@@ -102,33 +105,14 @@ static REWRITES_MANIFESTS: Precautions = Precautions {
     warning: "#! kubeadm writes the static pod manifests and `/var/lib/kubelet/config.yaml` anew from its ConfigMaps. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.
 #! If `--encryption-provider-config` is lost, encrypted Secrets cannot be read.",
     preview: Some(&DIFF),
-    etcd: &[(&ETCD_3_6, &BEFORE_ETCD_3_6), (&ETCD_3_7, &BEFORE_ETCD_3_7)],
     needs_backup: true,
+    checks_other_hosts: true,
 };
 
 static REWRITES_KUBELET: Precautions = Precautions {
     warning: "#! kubeadm writes `/var/lib/kubelet/config.yaml` anew from the ConfigMap `kubelet-config`. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.",
     ..NO_PRECAUTIONS
 };
-
-static BEFORE_ETCD_3_6: Row = command(
-    Rehearsal,
-    ETCD_3_6.source.url,
-    "# From 1.34 on, every `kubeadm upgrade` takes its etcd to 3.6 or newer. Members that were once removed can then come back and cost the quorum, unless every member has run 3.5.26 or newer before.",
-)
-.preview();
-
-static BEFORE_ETCD_3_7: Row = command(
-    Rehearsal,
-    ETCD_3_7.source.url,
-    "# From 1.37 on, every `kubeadm upgrade` takes its etcd to 3.7, which needs 3.6.11 or newer on every member first. A patch of Kubernetes 1.36 may not bring that.",
-)
-.preview();
-
-/// Follows each of these two. What the tag does is in `GetEtcdImageTag` and `performEtcdStaticPodUpgrade` of kubeadm.
-pub(crate) const ETCD_MEMBERS: &str = "# If one below is older, first set `etcd.local.imageTag` in the ConfigMap `kubeadm-config` to an image of that patch. kubeadm then installs that, until you remove the tag when all members run it.
-# To leave etcd as it is instead, add `--etcd-upgrade=false` to every `kubeadm upgrade` below: it holds for one call only. An external etcd is not listed, and stays as it is.
-kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image'";
 
 /// It may be repeated, also on another host.
 pub(crate) static APPLY: Row = command(
@@ -250,6 +234,7 @@ pub(crate) const CRI_SOCKET: (u16, &str) = (
 static APPLY_BACK: Row = instruction(
     UPGRADES,
     "# With kubeadm `{version}`, run `kubeadm upgrade apply` on one control-plane node, and then `kubeadm upgrade node` on the others, one at a time. Give both `--etcd-upgrade=false`: etcd stays as it is.
+# Its certificates are then not renewed until the next upgrade, and the API stops when they expire: see `kubeadm certs check-expiration`.
 # kubeadm supports no downgrade, so try this on a copy of the cluster first.
 {wait}",
 );

@@ -8,6 +8,10 @@ use crate::inventory::Node;
 
 /// One way in which nodes are upgraded. A file sets the fields in which it differs from [`BY_HAND`].
 #[derive(Clone, Copy, Debug)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is a separate fact about a manager"
+)]
 pub(crate) struct Manager {
     /// Unique: equality and hashing use only this.
     pub(crate) name: &'static str,
@@ -20,7 +24,11 @@ pub(crate) struct Manager {
     pub(crate) follows: Follows,
     /// Whether an upgraded node gets the control plane's version, whatever the step asks for.
     pub(crate) takes_latest: bool,
+    /// Whether the vendor chooses the patch of its nodes, whichever the control plane has.
+    pub(crate) has_own_patches: bool,
     pub(crate) keeps: Keeps,
+    /// Whether a patch only restarts the kubelet, although a minor replaces the node.
+    pub(crate) patches_in_place: bool,
     /// Whether the manager makes and removes pools by itself, so that no wait may name one.
     pub(crate) makes_pools: bool,
     pub(crate) upgrade: &'static Row,
@@ -48,8 +56,9 @@ pub(crate) struct Manager {
     /// What the operator makes sure of before an upgrade, if the cluster has such nodes.
     pub(crate) before: &'static [&'static str],
     pub(crate) afterwards: &'static [&'static str],
-    /// The same as `before`, for a rollback.
+    /// The same two for a rollback.
     pub(crate) before_back: &'static [&'static str],
+    pub(crate) afterwards_back: &'static [&'static str],
 }
 
 impl PartialEq for Manager {
@@ -74,7 +83,9 @@ pub(super) const BY_HAND: Manager = Manager {
     has_one_image: false,
     follows: Follows::Never,
     takes_latest: false,
+    has_own_patches: false,
     keeps: Keeps::Pool,
+    patches_in_place: false,
     makes_pools: false,
     upgrade: &general::HOST,
     to_control_plane: None,
@@ -91,6 +102,7 @@ pub(super) const BY_HAND: Manager = Manager {
     before: &[],
     afterwards: &[],
     before_back: &[],
+    afterwards_back: &[],
 };
 
 /// Nodes that the platform upgrades by itself. Their row is for those that have stayed behind.

@@ -31,6 +31,7 @@ mod kapsule;
 pub(crate) mod karpenter;
 pub(crate) mod kops;
 pub(crate) mod kubeadm;
+pub(crate) mod kubeadm_etcd;
 pub(crate) mod lke;
 pub(crate) mod oke;
 pub(crate) mod openshift;

@@ -24,9 +24,9 @@ pub(crate) static SPEC: Spec = Spec {
     control_plane: &UPGRADE,
     managers: &[&MACHINE_CONFIG_POOLS],
     before: &[
-        "# `oc adm upgrade` shows no `Upgradeable=False`. If it does, do what its message says: a missing acknowledgement by an administrator also blocks a minor update.",
-        "# No machine config pool is paused: resume any that is. The steps below pause none, so each one restarts all nodes.
-# The exception is a Control Plane Only update between two even releases: keep its worker pools paused until the second release. Until then skip their steps, and wait only for `control-plane`.",
+        "# `oc adm upgrade` shows no `Upgradeable=False` on the way to {new-minor}, but for old kubelets, which the steps mend. If it does, do what its message says: a missing acknowledgement by an administrator also blocks a minor update.",
+        "# No machine config pool is paused, but for one that a step below resumes. Resuming a pool applies its pending changes at once, which drains and restarts its nodes. The steps below pause none, so each one restarts all nodes.
+# On the way to {new-minor}, the exception is a Control Plane Only update between two even releases: keep its worker pools paused until the second release, and resume them then. Until then skip their steps, and wait only for `control-plane`.",
     ],
     picks_image: true,
     way_back: Some(WayBack {
@@ -101,7 +101,7 @@ pub(crate) static UPGRADE: Row = instruction(
 
 pub(crate) static RESUME_POOL: Row = instruction(
     UPDATES,
-    "# These nodes have not followed the control plane, and `oc get machineconfigpools` shows why. Resume or repair their pool; the operator then updates them.
-# Half-way through a Control Plane Only update, leave them paused and skip this.
+    "# These nodes have not followed the control plane, and `oc get machineconfigpools` shows why. Resume or repair their pool; the operator then drains and restarts them at once.
+# Half-way through a Control Plane Only update, leave them paused and skip this step to {new-minor}: resume them after the second release.
 {wait}",
 );

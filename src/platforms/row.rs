@@ -19,8 +19,6 @@
 //! A row has commands only if they were compared with its source. Nothing in a row deletes, resets or edits a file on a
 //! host: where the vendor's procedure does, the row is an instruction.
 
-use super::hazards::EtcdUpgrade;
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Row {
     pub(crate) text: &'static str,
@@ -39,15 +37,15 @@ pub(crate) struct Precautions {
     pub(crate) warning: &'static str,
     /// It has the words of the command's task.
     pub(crate) preview: Option<&'static Row>,
-    /// The upgrades of etcd that the command makes from their minor on, each with a preview for members that may not be ready.
-    pub(crate) etcd: &'static [(&'static EtcdUpgrade, &'static Row)],
+    /// Whether the command itself refuses to go on while another member of etcd is down.
+    pub(crate) checks_other_hosts: bool,
     pub(crate) needs_backup: bool,
 }
 
 pub(super) const NO_PRECAUTIONS: Precautions = Precautions {
     warning: "",
     preview: None,
-    etcd: &[],
+    checks_other_hosts: false,
     needs_backup: false,
 };
 
@@ -65,6 +63,8 @@ pub(crate) enum Purpose {
     Preview,
     /// It uncordons what was cordoned before the runbook.
     Uncordon,
+    /// It removes a setting that was advised for one step.
+    TakeBack,
 }
 
 /// Which nodes the task of a row acts on.

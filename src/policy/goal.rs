@@ -140,6 +140,12 @@ impl Goal {
         self.typed.suffix()
     }
 
+    pub(crate) fn is_pre_release(&self) -> bool {
+        ["-alpha", "-beta", "-rc"]
+            .iter()
+            .any(|it| self.suffix().starts_with(it))
+    }
+
     /// Whether a suffix was typed, and this instance meets the goal by its patch alone.
     pub(crate) fn is_build_unseen(&self, running: Running<'_>) -> bool {
         !["", running.binary.suffix()].contains(&self.suffix())

@@ -116,7 +116,7 @@ pub(crate) fn rollback_cost(step: &Step, advice: &StepAdvice) -> Option<String> 
         count(updates, "kube-proxy downgrade"),
     );
     Some(match (nodes, updates) {
-        (0, 0) if advice.may_follow > 0 => {
+        (0, 0) if advice.may_be_followed => {
             "can be rolled back, but nodes that were replaced since must go back first".to_owned()
         }
         (_, 0)

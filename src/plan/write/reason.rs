@@ -209,17 +209,17 @@ fn apart_after(
     }
 }
 
-/// The most important of the reasons of a step that moves several groups.
+/// The most important of the reasons of a step that moves several groups: of deadlines, the earliest.
 pub(crate) fn first(reasons: impl Iterator<Item = Reason>) -> Option<Reason> {
     reasons.min_by_key(|reason| match reason {
-        Reason::MendToday { rule } => (0, Some(*rule), None, 0),
-        Reason::BeforeHop { rule, hop, minor, .. } => (1, Some(*rule), Some((*hop, *minor)), 0),
-        Reason::MakesWay { step } => (2, None, None, *step),
-        Reason::Rollout => (3, None, None, 0),
-        Reason::FinishNodes { .. } => (4, None, None, 0),
+        Reason::MendToday { rule } => (0, None, Some(*rule), None, 0),
+        Reason::BeforeHop { rule, hop, minor, .. } => (1, Some(*hop), Some(*rule), Some(*minor), 0),
+        Reason::MakesWay { step } => (2, None, None, None, *step),
+        Reason::Rollout => (3, None, None, None, 0),
+        Reason::FinishNodes { .. } => (4, None, None, None, 0),
         Reason::FinishHop
         | Reason::Target { .. }
         | Reason::Rollback { .. }
-        | Reason::BeforeRollback { .. } => (5, None, None, 0),
+        | Reason::BeforeRollback { .. } => (5, None, None, None, 0),
     })
 }

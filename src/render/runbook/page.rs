@@ -10,7 +10,7 @@ use crate::plan::steps::{Direction, Plan, Step, StepKind};
 use crate::platforms::WayBack;
 use crate::render::markdown::text::code;
 use crate::render::sentences::{self, Pools, count};
-use crate::report::{Judgement, Outcome, TargetKind};
+use crate::report::{Evidence, Judgement, Outcome, TargetKind};
 
 pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
     let advice = judgement.advice();
@@ -158,9 +158,7 @@ fn facts(judgement: &Judgement) -> String {
         .map_or(0, |it| it.nodes.len());
     let besides = |(step, advice): (&Step, &StepAdvice)| {
         let counted = if step.kind == StepKind::Hop { counted } else { 0 };
-        advice
-            .replaced()
-            .map_or(0, |it| it.nodes().saturating_sub(counted))
+        advice.by_platform.saturating_sub(counted)
     };
     let steps = advice.all_steps();
     let more = [
@@ -281,6 +279,7 @@ fn before(judgement: &Judgement, flags: &str, out: &mut dyn Write) -> io::Result
             lines::block(&Access::block(command), out)?;
         }
     }
+    left_behind(judgement, out)?;
     for risk in risks {
         steps::risk(risk, flags, out)?;
     }
@@ -292,6 +291,27 @@ fn before(judgement: &Judgement, flags: &str, out: &mut dyn Write) -> io::Result
         }
     }
     advice.before().iter().try_for_each(|task| item(task, out))
+}
+
+/// The nodes that a rollout list forgets.
+fn left_behind(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
+    for finding in &judgement.findings {
+        let Evidence::LeftBehind(left) = &finding.evidence else {
+            continue;
+        };
+        let is_awaited = |node: &String| judgement.rest.as_ref().is_some_and(|rest| rest.includes(node));
+        let remedy = if finding.nodes.iter().any(is_awaited) {
+            "Add these nodes to the rollout: this runbook waits for them too."
+        } else {
+            finding.rule.remedy
+        };
+        let (title, nodes) = (
+            sentences::title(&finding.evidence),
+            sentences::forgotten(left, NAMES),
+        );
+        checkbox(&text(&format!("{title}: {nodes}. {remedy}")), out)?;
+    }
+    Ok(())
 }
 
 /// The shell for the blocks, and the variables to set in it.

@@ -131,6 +131,7 @@ fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> S
         (Purpose::Preview, _) => return "**Preview**: this changes nothing".to_owned(),
         (Purpose::Uncordon, Subject::Node(name)) => return format!("**Uncordon {}**", text(name)),
         (Purpose::Uncordon, _) => return "**Uncordon**".to_owned(),
+        (Purpose::TakeBack, _) => return "**Clean up**".to_owned(),
         (Purpose::Change, _) => {}
     }
     let subject = match (task.subject(), task.pool()) {

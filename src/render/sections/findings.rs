@@ -78,13 +78,11 @@ impl<'a> Context<'a, '_> {
             )
         };
         // The first line and the path name the pools of these blockers already.
-        let covered = self.shown.covered(match &first.evidence {
-            // The title ends with those that block first.
-            Evidence::LeftBehind(left) => left.refused.first().map_or(&[], |(_, nodes)| nodes),
-            _ => &nodes,
-        });
+        let covered = self.shown.covered(&nodes);
         let names_its_node = run.len() == 1 && matches!(first.evidence, Evidence::Pair(_));
-        if !covered.is_empty() && !Blockers::describes(first) && !names_its_node {
+        if let Evidence::LeftBehind(left) = &first.evidence {
+            text = format!("{text}: {}", sentences::forgotten(left, NAMED));
+        } else if !covered.is_empty() && !Blockers::describes(first) && !names_its_node {
             text = format!("{text}: {}", self.pools.brief(&covered, POOLS));
         }
         let facts = if self.depth.is_brief() {

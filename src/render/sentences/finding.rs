@@ -17,6 +17,19 @@ use crate::{
     report::{FindingRow, Report},
 };
 
+/// The nodes that a rollout list leaves behind, to follow the title, which ends with those that block first.
+pub(in crate::render) fn forgotten(left: &LeftBehind, at_most: usize) -> String {
+    let mut by_minor = left.refused.iter().map(|(_, nodes)| nodes);
+    let first = by_minor
+        .next()
+        .map(|nodes| names(nodes, at_most))
+        .unwrap_or_default();
+    match &by_minor.flatten().collect::<Vec<_>>()[..] {
+        [] => first,
+        later => format!("{first}; later also {}", names(later, at_most)),
+    }
+}
+
 /// One line with the numbers.
 pub fn title(evidence: &Evidence) -> String {
     match evidence {

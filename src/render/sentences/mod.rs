@@ -30,6 +30,7 @@ mod waivers;
 pub use cluster::{
     cluster, detected_from, instance_source, instance_version, mode, origin, server, span, version,
 };
+pub(super) use finding::forgotten;
 pub use finding::{detail, pairs_title, remedy, title};
 pub use first_line::headline;
 pub use gap::{GRANTED_VERBS, GapText, gap, gap_brief, gap_reason, grant};

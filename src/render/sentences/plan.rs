@@ -96,7 +96,7 @@ pub fn reason(reason: &Reason) -> String {
         }
         Reason::MakesWay { step } => format!("needed before step {step}"),
         Reason::Rollout => "these nodes are in the rollout list".to_owned(),
-        Reason::FinishNodes { target } => format!("brings every node to {target}"),
+        Reason::FinishNodes { target } => format!("part of finishing all nodes at {target}"),
         Reason::Rollback { target } => format!("the rollback to {target}"),
         Reason::BeforeRollback { target, .. } => {
             format!(
@@ -116,7 +116,7 @@ pub fn reason_brief(reason: &Reason) -> Option<String> {
         Reason::MendToday { .. } => "out of policy today".to_owned(),
         Reason::MakesWay { step } => format!("needed before step {step}"),
         Reason::Rollout => "in the rollout list".to_owned(),
-        Reason::FinishNodes { target } => format!("brings every node to {target}"),
+        Reason::FinishNodes { target } => format!("part of finishing all nodes at {target}"),
     })
 }
 

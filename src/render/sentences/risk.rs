@@ -246,8 +246,8 @@ pub fn remediation(risk: &Risk) -> String {
     match &risk.evidence {
         Evidence::ImageEnds { instead, .. } | Evidence::Unmanaged { instead, .. } => (*instead).to_owned(),
         Evidence::KarpenterStops { .. } => "Change the image of their node class to Amazon Linux 2023 or Bottlerocket \
-            before this step. After it, Karpenter neither adds nor replaces a node of that class, spot nodes included. \
-            A class that names an AMI by its id, and not by an alias, is not affected."
+            before this step, which replaces its nodes at once. Otherwise Karpenter neither adds nor replaces a node of that \
+            class after the step, spot nodes included. A class that names an AMI by its id, and not by an alias, is not affected."
             .to_owned(),
         Evidence::EtcdPatch { etcd, needed, chosen_by, .. } => etcd_remedy(etcd, needed, *chosen_by),
         Evidence::TalosEnds { talos, last, .. } => {
@@ -262,7 +262,8 @@ pub fn remediation(risk: &Risk) -> String {
             "Move these nodes to an image with cgroup v2 first; ACK refuses the upgrade until then.".to_owned()
         }
         Evidence::CgroupV1 { installer, .. } => format!(
-            "Run '{CGROUP_VERSION}' on each node. If it prints tmpfs, move the node to cgroup v2 first, or {}.",
+            "Run '{CGROUP_VERSION}' on each node. If it prints tmpfs, move the node to cgroup v2 first, or {}. \
+             That only puts off the move: take it back once the nodes have cgroup v2.",
             installer.unwrap_or("set failCgroupV1: false in its kubelet configuration")
         ),
         Evidence::CriO { .. } => {
@@ -344,7 +345,8 @@ fn budget_remedy(cordoned: &[String], then: Option<&str>) -> String {
         let nodes = names(cordoned, NAMES);
         format!("If its pods are pending, they may be waiting for a cordoned node: {nodes}.")
     });
-    let remedy = "Add replicas, repair the pods that are not ready, or relax the budget first.";
+    let remedy = "Add replicas, repair the pods that are not ready, or relax the budget first. A relaxed budget lets any \
+                  drain or autoscaler evict its pods at once, so restore it after the step.";
     let then = then.unwrap_or("The drain waits until it allows a disruption.");
     let sentences: Vec<&str> = cause.as_deref().into_iter().chain([remedy, then]).collect();
     sentences.join(" ")

@@ -46,7 +46,7 @@ pub(in crate::render) fn lines_of(
         versions: versions(report, step),
         why,
     };
-    let why = || reason_brief(&step.reason).unwrap_or_default();
+    let why = || need(step).unwrap_or_default();
     let mut lines = match step.kind {
         StepKind::Kubelets => {
             let pools = advice.map_or(&[][..], StepAdvice::pools).iter();
@@ -86,6 +86,11 @@ fn versions(report: &Judgement, step: &Step) -> String {
             .step(step.number)
             .unwrap_or(&StepAdvice::default()),
     )
+}
+
+/// The reason of a step that moves no node. That the plan finishes all nodes says nothing about it.
+fn need(step: &Step) -> Option<String> {
+    reason_brief(&step.reason).filter(|_| !matches!(step.reason, Reason::FinishNodes { .. }))
 }
 
 /// Why a step is needed, with the numbers, for each pool whose line does not say it all.
@@ -182,7 +187,7 @@ fn of_pools(mut pools: Vec<&PoolMove>, unpooled: &str) -> Vec<StepLine> {
 fn of_daemon_sets(report: &Judgement, steps: &[Step]) -> Vec<StepLine> {
     let keyed = steps
         .iter()
-        .map(|step| ((versions(report, step), reason_brief(&step.reason)), step));
+        .map(|step| ((versions(report, step), need(step)), step));
     let lines = grouped(keyed).into_iter().map(|((versions, why), steps)| {
         let subject = match (steps.len(), steps[0].workload()) {
             (1, Some(workload)) => daemon_set(workload),

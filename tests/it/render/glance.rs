@@ -118,7 +118,9 @@ fn a_rollout_blames_only_the_nodes_that_block() {
         .output();
     let text = String::from_utf8(output.unwrap().stdout).unwrap();
     assert!(
-        text.contains("7 of 11 nodes are below 1.35 and not in the rollout; 2 of them block 1.35: gpu "),
+        text.contains(
+            "7 of 11 nodes are below 1.35 and not in the rollout; 2 of them block 1.35: gpu-1, gpu-2;"
+        ),
         "{text}"
     );
 }

@@ -93,7 +93,7 @@ fn talos_finishes_with_one_call_also_if_some_kubelets_have_arrived() {
 #[test]
 fn openshift_pauses_nothing_and_says_what_restarts() {
     let page = of("openshift").runbook("--target 1.35");
-    page.has("resume any")
+    page.has("Resuming a pool applies its pending changes at once")
         .has("also restarts 5 nodes")
         .lacks("\"paused\"")
         .lacks("still run older");

@@ -1,5 +1,7 @@
 //! Each pool of a step has its own version and deadline.
 
+use crate::cli::command::on_dump;
+use crate::support::objects;
 use serde_json::{Value, json};
 
 use super::clusters::{KARPENTER, NODE_GROUP, cluster, node, pool};
@@ -60,4 +62,19 @@ fn deadlines_follow_the_policy_of_the_platform_and_the_earlier_steps() {
         pools(&plan["steps"][3]),
         json!([["a", 1, "1.34", null], ["b", 1, "1.34", null]])
     );
+}
+
+#[test]
+fn the_deadline_of_a_pool_is_its_earliest_whichever_rule_sets_it() {
+    let nodes = [("a", "v1.32.1", "v1.32.1"), ("b", "v1.34.1", "v1.33.1")];
+    let nodes = nodes.map(|(name, kubelet, proxy)| {
+        [
+            objects::node(name, kubelet),
+            objects::kube_proxy(name, proxy).static_pod(),
+        ]
+    });
+    let ran = on_dump(&nodes.concat(), "--server-version 1.34.1 -t 1.37 -o json");
+    let report: serde_json::Value = serde_json::from_str(&ran.stdout).unwrap();
+    let pool = &report["plan"]["steps"][1]["pools"][0];
+    assert!(pool["nodes"] == 2 && pool["neededBefore"] == "1.36", "{pool}");
 }

@@ -8,6 +8,7 @@ mod clusters;
 mod cordoned;
 mod dangers;
 mod deadlines;
+mod etcd;
 mod interrupted;
 mod kubeadm;
 mod patches;

@@ -334,3 +334,32 @@ fn wait_and_the_report_hold_an_add_on_to_the_minor_alone() {
         );
     }
 }
+
+#[test]
+fn the_nodes_of_lke_are_held_to_a_patch_once_their_control_plane_has_it() {
+    let (mut lke, words) = (of("lke"), "-t 1.34.9 --finish-nodes");
+    lke.runbook(words)
+        .has("--target 1.34 --finish-nodes --verify")
+        .lacks("The wait asks for that patch");
+    "v1.34.9".clone_into(&mut lke.server);
+    lke.runbook(words).has_in_order(&[
+        "pool/a=1.34.9",
+        "nodes=1.34.9",
+        "--target 1.34.9 --finish-nodes --verify",
+    ]);
+}
+
+#[test]
+fn a_pre_release_is_installed_as_typed_or_the_step_says_that_it_is_not() {
+    let note = "installs the release 1.35.0, and not the pre-release 1.35.0-rc.1";
+    for platform in ["kubeadm", "aks", "unknown"] {
+        of(platform).runbook("-t 1.35.0-rc.1 --finish-nodes").has(note);
+        of(platform)
+            .runbook("-t 1.35.0-1.1 --finish-nodes")
+            .lacks("pre-release");
+    }
+    of("talos")
+        .runbook("-t 1.35.0-rc.1")
+        .has("--to 1.35.0-rc.1")
+        .lacks(note);
+}

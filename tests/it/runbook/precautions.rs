@@ -1,46 +1,11 @@
-//! What protects a cluster in single blocks: the note on etcd, the check of the other hosts, and the size of the change.
+//! What protects a cluster in single blocks: warnings, the check of the other hosts, and the size of the change.
 
 use serde_json::json;
 
 use super::clusters::{Cluster, EKS, KARPENTER, NODE_GROUP, Page, cluster, node, of, pool, run};
 use super::waits::waits;
-use crate::support::objects::pod;
 
 const PATCH: &str = "--target 1.34.9 --finish-nodes";
-
-#[test]
-fn the_note_on_etcd_stays_until_all_members_are_known_to_be_past_it() {
-    for (tags, is_needed) in [
-        (&["3.5.26-0", "3.6.4-0", "v3.5.27"][..], false),
-        (&["3.5.21-0", "3.6.4-0", "3.6.4-0"], true),
-        (&["3.6.4-0", "3.6.4-0", "latest"], true),
-        (&["3.6.4-0", "3.6.4-0"], true),
-        (&[], true),
-    ] {
-        let mut dump = of("kubeadm").dump();
-        dump["items"]
-            .as_array_mut()
-            .unwrap()
-            .extend((1..).zip(tags).map(|(host, tag)| {
-                let member = pod(
-                    &format!("etcd-cp-{host}"),
-                    &format!("cp-{host}"),
-                    "etcd",
-                    &format!("registry.example/etcd:{tag}"),
-                );
-                member.label("component", "etcd").json
-            }));
-        for target in ["1.34.9", "1.36"] {
-            let page =
-                String::from_utf8(run(&dump, "v1.34.3", ["-t", target, "-o", "runbook"]).stdout).unwrap();
-            assert_eq!(
-                page.matches("etcd.local.imageTag").count(),
-                usize::from(is_needed),
-                "{tags:?}:\n{page}"
-            );
-        }
-    }
-}
 
 #[test]
 fn the_apply_that_only_finishes_kube_proxy_has_backup_warning_and_preview() {
@@ -92,7 +57,7 @@ fn a_block_for_a_host_waits_for_the_others_unless_it_is_the_repair() {
         checkbox(&page, "cp-3").lacks("node/cp-1");
         checkbox(&down.runbook(&format!("{PATCH} --exclude node/cp-3")), "cp-1")
             .has("node/cp-2=")
-            .lacks("node/cp-3=");
+            .has("node/cp-3=");
     }
     checkbox(&of("rke2").runbook(PATCH), "cp-1").has_in_order(&[
         "node/cp-2=",
@@ -177,5 +142,76 @@ fn the_vendors_exceptions_are_named() {
             report["findings"].to_string().contains("node-runtime/containerd"),
             is_named
         );
+    }
+}
+
+#[test]
+fn the_head_counts_no_node_twice() {
+    of("karpenter")
+        .runbook("-t 1.35 --finish-nodes")
+        .has("2 node upgrades")
+        .lacks("more node");
+    of("karpenter")
+        .runbook("-t 1.36 --finish-nodes")
+        .has("up to 2 more node upgrades where");
+    for key in [KARPENTER, NODE_GROUP] {
+        let nodes = [node("a", EKS), node("b", "v1.33.1-eks-1")].map(|it| it.label(key, "web"));
+        cluster(EKS, nodes)
+            .runbook(PATCH)
+            .has("2 node upgrades")
+            .lacks("more node upgrade");
+    }
+}
+
+#[test]
+fn what_is_true_only_of_a_new_minor_is_not_said_of_a_patch() {
+    for (platform, text) in [
+        ("karpenter", "Karpenter then replaces the nodes of"),
+        ("eks", "upgrade insights"),
+        ("eks-auto", "also replaces"),
+        ("eks-anywhere", "`kubernetesVersion`"),
+        ("gardener", "also replaces 2 nodes"),
+        ("gke", "are final"),
+        ("openshift", "Upgradeable=False"),
+        ("openshift", "Control Plane Only"),
+    ] {
+        of(platform).runbook("-t 1.35").has(text);
+        of(platform).runbook(PATCH).lacks(text);
+    }
+    of("karpenter")
+        .with(pool(NODE_GROUP, "old", 1, "v1.33.1-eks-1"))
+        .runbook(PATCH)
+        .lacks("pluto")
+        .lacks("Each [pinned alias]");
+}
+
+#[test]
+fn the_pin_of_karpenter_says_what_it_sets_off_and_a_rollback_takes_it_back() {
+    of("karpenter")
+        .runbook("-t 1.35")
+        .has("Raising a pin begins at once");
+    of("karpenter").runbook("--rollback").has_in_order(&[
+        "by its id or its name",
+        "## Afterwards",
+        "put its alias back",
+    ]);
+    of("eks").runbook("--rollback").lacks("alias");
+}
+
+#[test]
+fn a_node_that_the_rollout_list_forgets_is_named_before_the_first_step() {
+    for (platform, remedy) in [("k0s", "waits for them too"), ("k3s", "or plan another one")] {
+        let cluster = of(platform);
+        cluster.runbook("-t 1.35 --rollout w-1").has_in_order(&[
+            "not in the rollout",
+            ": w-2.",
+            remedy,
+            "## Step 1",
+        ]);
+        cluster
+            .runbook("-t 1.35 --rollout w-1,w-2")
+            .lacks("not in the rollout");
+        Page(String::from_utf8(cluster.run(["-t", "1.35", "--rollout", "w-1"]).stdout).unwrap())
+            .has(": w-2 rollout/left-behind");
     }
 }

@@ -231,7 +231,14 @@ fn a_checkbox_is_one_pool_or_one_control_plane_node() {
     let page = of("kubeadm").runbook("--target 1.35 --finish-nodes");
     assert_eq!(
         titles(page.step(1)),
-        ["Preview", "Preview", "Node cp-1", "Node cp-2", "Node cp-3"]
+        [
+            "Preview",
+            "Preview",
+            "Node cp-1",
+            "Node cp-2",
+            "Node cp-3",
+            "Clean up"
+        ]
     );
     assert_eq!(
         titles(page.step(2)),

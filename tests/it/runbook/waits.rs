@@ -18,10 +18,10 @@ pub(super) fn waits(step: &Page) -> [Vec<Vec<String>>; 2] {
         {
             for host in hosts.unwrap_or("-").split_whitespace() {
                 let line = line.replace("$node", host);
-                // A wait for the change of a control-plane host settles.
-                let is_check = line.contains("node/cp-")
-                    && !line.contains("--settle")
-                    && !line.contains("--exclude")
+                // Of the other blocks that begin with a wait for a host, one uncordons it and one takes it back.
+                let is_check = line.split(' ').nth(1).unwrap().contains("node/cp-")
+                    && !line.contains("--rollback")
+                    && !block.contains(&format!("{line}\nkubectl uncordon"))
                     && block.contains(&format!("?}}\" &&\nkubectl skew {line}"));
                 waits[usize::from(!is_check)].push(shlex::split(line.split(" &&").next().unwrap()).unwrap());
             }
@@ -30,7 +30,7 @@ pub(super) fn waits(step: &Page) -> [Vec<Vec<String>>; 2] {
     waits
 }
 
-fn holds(cluster: &Cluster, wait: &[String]) -> bool {
+pub(super) fn holds(cluster: &Cluster, wait: &[String]) -> bool {
     let ran = cluster.run(wait.iter().map(String::as_str));
     assert!(matches!(ran.status.code(), Some(0 | 2)), "{wait:?}: {ran:?}");
     ran.status.success()
@@ -133,9 +133,8 @@ fn a_wait_for_a_part_of_a_pool_does_not_wait_for_the_rest() {
     let spot = |name, version| node(name, version).label(KARPENTER, "spot");
     let partly = cluster(EKS, [spot("a", "v1.31.1"), spot("b", "v1.33.1")]);
     let step = partly.runbook("--target 1.35").step(1);
-    step.has("wait pool/spot=1.33")
-        .has("The wait ends when none of its nodes is short of 1.33");
-    of("eks").runbook(FINISH).lacks("The wait ends when");
+    step.has("wait pool/spot=1.33").has("The wait asks only for 1.33");
+    of("eks").runbook(FINISH).lacks("The wait asks only for");
     follow(&partly, "--target 1.35", true);
     let without_pool = cluster(EKS, [node("a", "v1.32.1")]).with(pool(NODE_GROUP, "old", 1, "v1.31.1"));
     follow(&without_pool, "--target 1.36", true);

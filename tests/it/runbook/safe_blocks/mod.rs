@@ -1,6 +1,9 @@
 //! On every platform, in first and reprinted runbooks of random upgrades: each command has its precautions above it, and
 //! each wait fails before its change and holds after it.
 
+mod mixed_managers;
+mod unwell_hosts;
+
 use serde_json::Value;
 
 use super::clusters::{MANAGED, Page, SELF_MANAGED};
@@ -17,7 +20,7 @@ const PRECAUTIONS: [(&str, &[&str]); 11] = [
             BACKUP,
             "writes the static pod manifests",
             "--encryption-provider-config",
-            "3.5.26",
+            "has run 3.5.26",
         ],
     ),
     ("talosctl --nodes", &[BACKUP, "applies all bootstrap"]),

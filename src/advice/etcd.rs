@@ -1,0 +1,73 @@
+//! etcd on kubeadm: the patch that must come before its next minor, and the checkbox that takes the image tag back. The
+//! tag itself is not read, so a member below kubeadm's own minor of etcd is taken as its sign.
+
+use super::cluster::Cluster;
+use super::draft::Draft;
+use super::model::{Subject, Task};
+use super::script::Script;
+use crate::inventory::version::Minor;
+use crate::platforms::kubeadm_etcd::{MEMBERS, PATCH_BY_TAG, PATCH_FIRST, REMOVE_TAG, STEPS, Step};
+use crate::platforms::{Row, kubeadm};
+use crate::policy::apiservers::Apiservers;
+
+/// The tasks of the `hosts` that run `kubeadm upgrade` to `to`, between those for etcd.
+pub(super) fn around(
+    hosts: Vec<Draft>,
+    cluster: &mut Cluster<'_>,
+    script: &mut Script,
+    to: Minor,
+) -> Vec<Task> {
+    let earlier = cluster.last_kubeadm.replace(to);
+    let (mut before, mut after) = (Vec::new(), None);
+    for step in STEPS
+        .iter()
+        .filter(|it| it.comes_with(Some(to)) && !it.comes_with(earlier))
+    {
+        let may_have_tag = if may_lack_patch(cluster, step) {
+            let takes_tag = to.number() <= step.last_with_tag;
+            let mut preview = draft(step.preview, step, to);
+            preview
+                .notes
+                .push(if takes_tag { PATCH_BY_TAG } else { PATCH_FIRST });
+            before.push(preview);
+            takes_tag
+        } else {
+            is_behind(cluster, step) && !step.comes_with(running(cluster))
+        };
+        after = may_have_tag.then(|| draft(&REMOVE_TAG, step, to)).or(after);
+    }
+    let all = before.into_iter().chain(hosts).chain(after);
+    all.map(|draft| script.task(draft)).collect()
+}
+
+/// The checkbox for the tag of an earlier upgrade, unless a step still needs that tag. `cluster` shows the end of the plan.
+pub(super) fn left_over(cluster: &Cluster<'_>, script: &mut Script) -> Option<Task> {
+    let step = STEPS.iter().rfind(|it| it.comes_with(running(cluster)))?;
+    let is_in_step = cluster.last_kubeadm.is_some() && may_lack_patch(cluster, step);
+    (cluster.is_on(&kubeadm::SPEC) && is_behind(cluster, step) && !is_in_step)
+        .then(|| script.task(draft(&REMOVE_TAG, step, cluster.control_plane)))
+}
+
+/// The minor of kubeadm that has run on every host.
+fn running(cluster: &Cluster<'_>) -> Option<Minor> {
+    Apiservers::of(cluster.inventory).map(|it| it.lo)
+}
+
+fn may_lack_patch(cluster: &Cluster<'_>, step: &Step) -> bool {
+    let pods = &cluster.details.static_pods;
+    !pods.shows_all_etcd() || pods.oldest_etcd() < Some(&step.upgrade.needs)
+}
+
+/// Whether a member is seen to run an earlier minor of etcd.
+fn is_behind(cluster: &Cluster<'_>, step: &Step) -> bool {
+    let (oldest, needs) = (cluster.details.static_pods.oldest_etcd(), &step.upgrade.needs);
+    oldest.is_some_and(|it| (it.major, it.minor) <= (needs.major, needs.minor))
+}
+
+fn draft(row: &'static Row, step: &Step, to: Minor) -> Draft {
+    Draft {
+        words: vec![("etcd", step.upgrade.needs.to_string())],
+        ending: MEMBERS,
+        ..Draft::new(row, Subject::ControlPlane, to)
+    }
+}

@@ -1,0 +1,72 @@
+//! What `kubeadm upgrade` does to etcd. `advice::etcd` chooses between these rows.
+//!
+//! The source is `phases/upgrade/staticpods.go` of kubeadm: the image tag replaces kubeadm's own version, a newer member is
+//! left alone, and only the upgrade of a member renews its certificates.
+
+use super::hazards::{ETCD_3_6, ETCD_3_7, EtcdUpgrade};
+use super::kubeadm::RECONFIGURING;
+use super::row::Tested::Rehearsal;
+use super::row::{Purpose, Row, command};
+use crate::inventory::version::Minor;
+
+/// The step from one minor of etcd to the next.
+pub(crate) struct Step {
+    pub(crate) upgrade: &'static EtcdUpgrade,
+    /// The last minor of kubeadm that is known to start the older etcd.
+    pub(crate) last_with_tag: u16,
+    pub(crate) preview: &'static Row,
+}
+
+impl Step {
+    /// Whether this kubeadm installs the newer etcd, or a later one.
+    pub(crate) fn comes_with(&self, kubeadm: Option<Minor>) -> bool {
+        kubeadm >= Some(Minor::new(self.upgrade.from))
+    }
+}
+
+pub(crate) static STEPS: [Step; 2] = [
+    Step {
+        upgrade: &ETCD_3_6,
+        // 1.36 always passes `--feature-gates`, which 3.5 lacks: https://github.com/kubernetes/kubernetes/pull/135701
+        last_with_tag: 35,
+        preview: &BEFORE_ETCD_3_6,
+    },
+    Step {
+        upgrade: &ETCD_3_7,
+        last_with_tag: 37,
+        preview: &BEFORE_ETCD_3_7,
+    },
+];
+
+static BEFORE_ETCD_3_6: Row = command(
+    Rehearsal,
+    ETCD_3_6.source.url,
+    "# From 1.34 on, every `kubeadm upgrade` takes its etcd to 3.6 or newer. Members that were once removed can then come back and cost the quorum, unless every member has run 3.5.26 or newer before.",
+)
+.preview();
+
+static BEFORE_ETCD_3_7: Row = command(
+    Rehearsal,
+    ETCD_3_7.source.url,
+    "# From 1.37 on, every `kubeadm upgrade` takes its etcd to 3.7, which needs 3.6.11 or newer on every member first. A patch of Kubernetes 1.36 may not bring that.",
+)
+.preview();
+
+pub(crate) const PATCH_BY_TAG: &str = "# If one below is older, first set `etcd.local.imageTag` in the ConfigMap `kubeadm-config` to an image of {etcd} or a later patch. This step then installs that, and its last checkbox removes the tag.
+# To leave etcd as it is instead, add `--etcd-upgrade=false` to every `kubeadm upgrade` below: it holds for one call only.
+# etcd's certificates are then not renewed until an upgrade without that flag, and the API stops when they expire: see `kubeadm certs check-expiration`.";
+
+pub(crate) const PATCH_FIRST: &str = "# If one below is older, stop here: it must get {etcd} before this step, because kubeadm {minor} may fail to start that etcd. Upgrade the members as etcd describes it, and print the runbook again.
+# Before this step, `etcd.local.imageTag` in the ConfigMap `kubeadm-config` must not name that minor version of etcd either.";
+
+pub(crate) static REMOVE_TAG: Row = command(
+    Rehearsal,
+    RECONFIGURING,
+    "# Once every member of etcd below runs {etcd} or newer, remove `etcd.local.imageTag` from the ConfigMap `kubeadm-config`, if it is set.
+# That restarts nothing: the next `kubeadm upgrade`, also for a patch, takes etcd to kubeadm's own version. With the tag etcd gets no update, and from 1.36 on kubeadm cannot start etcd 3.5.",
+)
+.to(Purpose::TakeBack);
+
+/// The end of each of these rows.
+pub(crate) const MEMBERS: &str = "#! An external etcd is not listed, and stays as it is.
+kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image'";
