@@ -140,7 +140,8 @@ impl Operator {
             let has_waited = self.calls[first..]
                 .iter()
                 .any(|call| is_wait(call) && !checks_other_hosts(call));
-            let acts = checkbox.is_of_step && !checkbox.title().starts_with("Preview");
+            let restarts_nothing = ["Preview", "Clean up"].iter().any(|it| checkbox.title().starts_with(it));
+            let acts = checkbox.is_of_step && !restarts_nothing;
             let waits = acts
                 || [" is cordoned", "Verify"]
                     .iter()
