@@ -121,15 +121,12 @@ impl<'a> Parts<'a> {
 
     /// The pieces of its `text` before, between and after `metadata`, `spec` and `status`.
     pub(crate) fn around_members<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
-        let mut spans = [self.metadata, self.spec, self.status].map(|member| {
-            let member = member?.get();
-            let start = member.as_ptr().addr().checked_sub(text.as_ptr().addr())?;
-            Some((start, start + member.len()))
-        });
-        spans.sort_unstable();
-        let mut from = 0;
-        let spans = spans.into_iter().flatten().chain([(text.len(), text.len())]);
-        spans.filter_map(move |(start, end)| text.get(std::mem::replace(&mut from, end)..start))
+        around([self.metadata, self.spec, self.status], text)
+    }
+
+    /// The pieces of its `text` before and after `metadata`.
+    pub(crate) fn around_metadata<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
+        around([self.metadata], text)
     }
 
     /// What is read of it, once it is known what it is.
@@ -140,6 +137,22 @@ impl<'a> Parts<'a> {
             status: self.status.map(RawValue::get),
         }
     }
+}
+
+/// The pieces of `text` that are none of these members of it.
+fn around<'t, const N: usize>(
+    members: [Option<&RawValue>; N],
+    text: &'t str,
+) -> impl Iterator<Item = &'t str> {
+    let mut spans = members.map(|member| {
+        let member = member?.get();
+        let start = member.as_ptr().addr().checked_sub(text.as_ptr().addr())?;
+        Some((start, start + member.len()))
+    });
+    spans.sort_unstable();
+    let mut from = 0;
+    let spans = spans.into_iter().flatten().chain([(text.len(), text.len())]);
+    spans.filter_map(move |(start, end)| text.get(std::mem::replace(&mut from, end)..start))
 }
 
 /// The Node whose text this is.

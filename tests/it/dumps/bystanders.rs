@@ -8,6 +8,7 @@ use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use serde_json::{Value, json};
 
+use crate::cli::command::{on_dump, skew};
 use crate::support::objects::{Object, kube_proxy, list, node, pod};
 use crate::support::random;
 use crate::support::zip::plain_zip;
@@ -310,5 +311,35 @@ proptest! {
         }
         let names: Vec<&String> = all.iter().map(|(name, _)| name).collect();
         prop_assert_eq!(fault(&all, packing), None, "{:?}", names);
+    }
+}
+
+#[test]
+fn an_annotation_of_a_service_may_quote_a_node() {
+    let quoted = node("old-1", "v1.30.1").json.to_string();
+    let service = Object::new("v1", "Service", Some("kube-system"), "dns").annotation("note", &quoted);
+    on_dump(
+        &[nodes(), pods(), vec![service]].concat(),
+        "--server-version 1.35 -t 1.36",
+    )
+    .ends(0);
+}
+
+#[test]
+fn only_eks_auto_mode_needs_no_pod_in_kube_system_and_a_saved_file_agrees() {
+    let auto = || node("i-1", "v1.35.2").label("eks.amazonaws.com/compute-type", "auto");
+    let shop = || pod("web", "i-1", "web", "nginx:1").namespaced("shop");
+    for (objects, code) in [
+        (vec![auto(), shop()], 0),
+        (vec![auto()], 2),
+        (vec![auto(), shop(), node("ip-1", "v1.35.2")], 2),
+    ] {
+        on_dump(&objects, "--server-version 1.35 -t 1.36").ends(code);
+        let folder = tempfile::tempdir().unwrap();
+        let [dump, saved] =
+            ["dump.json", "saved.json"].map(|name| folder.path().join(name).display().to_string());
+        fs::write(&dump, list(&objects).to_string()).unwrap();
+        skew(["save", &saved, "--redact", "-f", &dump]).ends(0);
+        skew(["-f", &saved, "--server-version", "1.35", "-t", "1.36"]).ends(code);
     }
 }

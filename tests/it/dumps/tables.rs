@@ -290,3 +290,23 @@ fn the_controllers_of_k0s_are_kube_apiservers() {
         assert_eq!(seen, hosts, "{role} {rest}");
     }
 }
+
+#[test]
+fn of_two_tables_the_later_status_counts_and_the_wider_one_gives_the_runtime() {
+    let wide = " 192.0.2.1 <none> Ubuntu 24.04 6.14.0 containerd://2.1.6";
+    for (first, second) in [("", ""), (wide, ""), ("", wide), (wide, wide)] {
+        let (up, down) = ("Ready", "NotReady,SchedulingDisabled");
+        for (before, after, status) in [
+            (up, down, (true, Some("False"))),
+            (down, up, (false, Some("True"))),
+        ] {
+            let table = |status, rest| {
+                format!("$ kubectl get nodes --no-headers\na {status} <none> 3d v1.36.2{rest}\n")
+            };
+            let (observed, _) = read(table(before, first) + &table(after, second)).unwrap();
+            let [node] = observed.nodes.items() else { panic!() };
+            assert_eq!((node.cordoned, node.ready.as_deref()), status);
+            assert_eq!(node.runtime_version.is_some(), [first, second].contains(&wide));
+        }
+    }
+}

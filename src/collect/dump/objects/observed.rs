@@ -7,6 +7,7 @@ use crate::collect::dump::DumpSource;
 use crate::collect::dump::error::{At, DumpError, Escaped};
 use crate::inventory::cause::Cause;
 use crate::inventory::extras::Extras;
+use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::observed::{Cut, Listing, Observed, Origin};
 use crate::inventory::read_gap::{ReadGap, Sample, UnreadableObject};
 use crate::inventory::{k0s, unlisted};
@@ -80,6 +81,14 @@ impl ObjectCollector<'_> {
         source.warnings.append(&mut self.warnings);
         let nodes = self.nodes.into_objects();
         let pods = self.pods.into_objects();
+        // EKS Auto Mode needs no pod in kube-system, so there the other namespaces show that pods were read.
+        if !nodes.is_empty()
+            && nodes
+                .iter()
+                .all(|node| node.meta.label(COMPUTE_TYPE) == Some("auto"))
+        {
+            self.passed_over += self.elsewhere;
+        }
         let [broken_nodes, broken_pods, broken_leases, broken_operators] = self.broken;
         let page = |place| Some(Cut::OnePage(Some(place)));
         let mut observed = Observed {

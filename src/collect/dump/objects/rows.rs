@@ -25,9 +25,17 @@ impl ObjectCollector<'_> {
         self.unpacking.yielded();
         match self.rows.get_mut(&node.meta.name) {
             Some(row) if row.node.kubelet_version != node.kubelet_version => row.contradicted = Some(at),
-            // The wide table says more.
-            Some(row) if row.node.runtime_version.is_none() => row.node = node,
-            Some(_) => {}
+            // A wide table says more than a later narrow one, but the later status counts.
+            Some(row) if row.node.runtime_version.is_some() && node.runtime_version.is_none() => {
+                (row.node.ready, row.node.cordoned) = (node.ready, node.cordoned);
+            }
+            Some(row) => {
+                // Only `--show-labels` has the pool.
+                let earlier = std::mem::replace(&mut row.node, node).meta;
+                if earlier.labels.len() > row.node.meta.labels.len() {
+                    row.node.meta = earlier;
+                }
+            }
             None => {
                 let contradicted = None;
                 self.rows.insert(
