@@ -410,7 +410,7 @@ components:
             type: string
           type: array
         reason:
-          description: The verdict in one line.
+          description: The verdict in one line, and the causes of a refusal.
           type: string
         verdict:
           description: ready, blocked or unknown.

@@ -137,6 +137,7 @@ fn many(
         own
     });
     let options: Vec<Options> = fixed.collect();
+    let names: Vec<String> = fleet.rows.iter().map(|row| row.names[0].clone()).collect();
     let mut clusters = Clusters::of(fleet, showing.style.only_problems);
     let mut session = session(showing)?;
     loop {
@@ -148,10 +149,10 @@ fn many(
             continue;
         };
         let options = &options[index];
-        let mut app = open(snapshot, (options, showing), read_at[index], true)?;
+        let mut app = open(snapshot, (options, showing), read_at[index], true)?.among(names.clone());
         #[cfg(feature = "live")]
         if let Some(updates) = Updates::of(&member.reading) {
-            app.update(Update::Stale("connecting".to_owned()));
+            app.connect();
             follow(updates, &session);
         }
         match session.show(&mut app).map_err(|error| unusable(&error))? {

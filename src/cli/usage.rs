@@ -54,6 +54,10 @@ const OTHER_COMMANDS: &[(&[&str], &str)] = &[
         "--target next shows the plan, and with -o runbook its commands",
     ),
     (
+        &["verify"],
+        "--target VERSION --verify checks that an upgrade is finished",
+    ),
+    (
         &["serve", "agent"],
         "this build lacks the feature server; in a clone: cargo install --locked --path . --features server",
     ),

@@ -25,6 +25,7 @@ mod runbook;
 mod sarif;
 mod sections;
 pub mod sentences;
+pub(crate) mod shortened;
 mod style;
 mod table;
 pub(crate) mod terminal_style;

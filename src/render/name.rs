@@ -9,13 +9,13 @@ use foldhash::HashSet;
 use super::Style;
 use super::escape::visible;
 use super::node_rows::Shown;
+use super::sentences::Blockers;
 use crate::report::Report;
 
 pub(super) fn write(report: &Report, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-    let nodes = match (&report.target, report.path.last()) {
-        (None, _) => report.out_today.nodes.as_slice(),
-        (Some(_), Some(hop)) => &hop.move_first[..],
-        (Some(_), None) => &[],
+    let nodes = match report.target {
+        None => report.out_today.nodes.iter().map(String::as_str).collect(),
+        Some(_) => Blockers::first(report).0,
     };
     // Only the selected rows, not the rest of their pools: these names are drained.
     let selected: Option<HashSet<&str>> = style.selects_rows().then(|| {
@@ -25,10 +25,7 @@ pub(super) fn write(report: &Report, style: &Style, out: &mut dyn Write) -> io::
             .collect()
     });
     for node in nodes {
-        if selected
-            .as_ref()
-            .is_none_or(|selected| selected.contains(node.as_str()))
-        {
+        if selected.as_ref().is_none_or(|selected| selected.contains(node)) {
             writeln!(out, "node/{}", visible(node))?;
         }
     }

@@ -57,7 +57,7 @@ impl<'a> Patch<'a> {
         let text = match below {
             0 if judged.is_empty() => "-".to_owned(),
             0 if judged.iter().any(|node| {
-                node.half_unread
+                node.has_unread_version()
                     || self
                         .kubelet(node)
                         .is_some_and(|it| it.compare(self.0.goal.release) == Order::Unknown)

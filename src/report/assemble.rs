@@ -12,6 +12,7 @@ use super::{
 };
 use crate::inventory::assumption::{Assumed, Excluded};
 use crate::inventory::component::Component;
+use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Version;
 use crate::inventory::{Instance, InstanceSource, Inventory, KubeProxy, Node};
 use crate::plan::path::PathHop;
@@ -278,11 +279,16 @@ fn rows(inventory: &Inventory, assessment: &Assessment) -> Vec<NodeRow> {
         let kind = (worst, states, node.pool.is_none(), node.pool.as_deref());
         kinds.entry(kind).or_default().push((node, row));
     }
+    let lacks_pods = inventory.leaves_out(Resource::Pods);
     let mut rows = Vec::with_capacity(inventory.nodes.len());
     for mut judged in kinds.into_values() {
         judged.sort_by_key(|(node, _)| &node.name);
         let judged = judged.into_iter();
-        rows.extend(judged.map(|(node, judgement)| row(node, judgement, named.contains(node.name.as_str()))));
+        rows.extend(
+            judged.map(|(node, judgement)| {
+                row(node, judgement, named.contains(node.name.as_str()), lacks_pods)
+            }),
+        );
     }
     rows
 }
@@ -291,11 +297,12 @@ fn states(row: &AssessedNode) -> impl Iterator<Item = CellState> {
     std::iter::once(row.now.state).chain(row.hops.iter().map(|cell| cell.state))
 }
 
-fn row(node: &Node, judgement: &AssessedNode, is_named: bool) -> NodeRow {
+fn row(node: &Node, judgement: &AssessedNode, is_named: bool, lacks_pods: bool) -> NodeRow {
     let mut kube_proxy: Vec<ProxyRow> = node.proxies.iter().map(proxy).collect();
     kube_proxy.sort_by(|a, b| a.pod.cmp(&b.pod).then_with(|| a.version.cmp(&b.version)));
-    let half_unread =
-        node.kubelet.version.is_none() || node.proxies.iter().any(|proxy| proxy.version.is_none());
+    let half_unread = node.kubelet.version.is_none()
+        || node.proxies.iter().any(|proxy| proxy.version.is_none())
+        || lacks_pods && node.proxies.is_empty() && !node.fargate;
     let is_bad =
         |state: CellState| matches!(state, CellState::Behind | CellState::Newer | CellState::Unknown);
     NodeRow {

@@ -237,7 +237,7 @@ pub struct NodeRow {
     pub is_out_today: bool,
     /// Whether a blocker, a warning or a gap names it, or one of its cells is out of policy or unread.
     pub is_problem: bool,
-    /// Whether a version is unread, so that `good_until` is only an upper limit.
+    /// Whether a version is unread or its kube-proxy may be, so that `good_until` is only an upper limit.
     pub half_unread: bool,
     pub now: Cell,
     /// One cell for each of [`Report::columns`]. Nodes with the same minors share them.
@@ -340,6 +340,11 @@ pub struct PoolRow {
 impl NodeRow {
     pub fn is_judged(&self) -> bool {
         !self.is_virtual && !self.excluded
+    }
+
+    /// Whether the version of its kubelet, or of a kube-proxy that was seen, is unread.
+    pub(crate) fn has_unread_version(&self) -> bool {
+        self.half_unread && (self.kubelet.minor.is_none() || !self.kube_proxy.is_empty())
     }
 }
 

@@ -37,7 +37,7 @@ pub(super) struct CheckAnswer<'a> {
     allowed: bool,
     /// ready, blocked or unknown.
     verdict: &'static str,
-    /// The verdict in one line.
+    /// The verdict in one line, and the causes of a refusal.
     reason: String,
     /// The kubelets that are older than the target.
     lagging_kubelets: Vec<Lagging<'a>>,
@@ -67,8 +67,14 @@ pub(super) fn refuse_skipped_minor(report: &mut Report) {
     }
 }
 
-fn reason(report: &Report) -> String {
-    let verdict = sentences::verdict(report);
+fn reason(report: &Judgement) -> String {
+    let causes = sentences::gate_causes(report)
+        .into_iter()
+        .map(|cause| report.masker.mask(&cause));
+    let verdict = std::iter::once(sentences::verdict(report))
+        .chain(causes)
+        .collect::<Vec<_>>()
+        .join(" · ");
     let Some(PathHop { from, to, .. }) = skipped(report) else {
         return verdict;
     };

@@ -20,6 +20,7 @@ use crate::render::sentences;
 
 /// How long a message about the connection replaces the key hints.
 const NOTICE: Duration = Duration::from_secs(30);
+const CONNECTING: &str = "connecting";
 
 pub struct App<H: Host> {
     pub(super) host: H,
@@ -62,6 +63,18 @@ impl<H: Host> App<H> {
         app.refresh();
         app.prepare();
         Ok(app)
+    }
+
+    /// Gives it the names of all clusters of its fleet.
+    pub(crate) fn among(mut self, fleet: Vec<String>) -> Self {
+        self.state.fleet = fleet;
+        self
+    }
+
+    /// Marks the report as old until the first update arrives.
+    #[cfg(feature = "live")]
+    pub(crate) fn connect(&mut self) {
+        self.update(Update::Stale(CONNECTING.to_owned()));
     }
 
     /// The report that is shown.
@@ -218,7 +231,9 @@ impl<H: Host> App<H> {
             Update::Changed(fresh, as_of) => match self.replace(fresh) {
                 Ok(()) => {
                     let before = std::mem::replace(&mut self.state.freshness, Freshness::Followed);
-                    if let (Freshness::Stale { why, .. }, None) = (before, &self.state.message) {
+                    if let (Freshness::Stale { why, .. }, None) = (before, &self.state.message)
+                        && why != CONNECTING
+                    {
                         self.notify(format!("up to date again after: {why}"), false, as_of);
                     }
                     self.as_of = as_of;

@@ -185,6 +185,8 @@ pub(super) struct State {
     /// `None` until the cluster changes.
     pub(super) progress: Option<Progress>,
     pub(super) is_in_fleet: bool,
+    /// The clusters of the fleet, from which a shortened name must tell this one.
+    pub(super) fleet: Vec<String>,
     pub(super) size: (u16, u16),
 }
 
@@ -224,6 +226,7 @@ impl State {
             is_polled: false,
             progress: None,
             is_in_fleet: start.is_in_fleet,
+            fleet: Vec::new(),
             size: start.size,
         }
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::row;
+use crate::render::sentences::Blockers;
 use crate::render::{node_rows, sentences};
 use crate::report::fleet::{JudgedCluster, JudgedFleet};
 use crate::report::{Report, TargetKind};
@@ -43,7 +44,7 @@ impl Column {
         let judged = || fleet.rows.iter().filter(|row| row.unjudged.is_none());
         let targets_differ =
             row::shared_target(fleet).is_none() && judged().any(|row| row.report.target.is_some());
-        let any_blocks = judged().any(|row| !blocking(&row.report, None).is_empty());
+        let any_blocks = judged().any(|row| !moves_first(&row.report).is_empty());
         let is_needed = |column: &Self| match column {
             Self::Target => targets_differ,
             Self::BlockingPools => any_blocks,
@@ -109,38 +110,64 @@ impl Column {
             }
             Self::Verdict => row::verdict_for_people(row),
             Self::UpgradeFirst if report.target.is_some() => {
-                let summary = report.summary();
                 // A patch has no path, and no node must go before it.
                 let is_patch = report.target.iter().any(|it| it.kind == TargetKind::Patch);
                 let is_known = report.in_policy.is_some() && (is_patch || !report.path.is_empty());
-                counted(summary.move_first + summary.move_first_proxy_only, is_known)
+                counted(Blockers::first(report).0.len(), is_known)
             }
             Self::OutToday => counted(report.out_today.nodes.len(), report.in_policy.is_some()),
             Self::NotAssessed => sentences::thousands(report.not_assessed.len()),
             Self::Risks => counted(report.risks().len(), true),
             Self::BlockingPools if !is_judged => "?".to_owned(),
-            Self::BlockingPools => blocking_pools(report, Some(node_rows::unpooled(&report.nodes))),
+            Self::BlockingPools => {
+                let (nodes, has_daemon_set) = Blockers::first(report);
+                let pools = pools(report, &nodes, Some(node_rows::unpooled(&report.nodes)));
+                listed(has_daemon_set.then_some("kube-proxy").into_iter().chain(pools))
+            }
             Self::Policy | Self::Target | Self::UpgradeFirst => "-".to_owned(),
+        }
+    }
+
+    /// The cell for programs, as it was released: a node counts for its kube-proxy too, a node without a pool stands for
+    /// itself, and the verdict has no remarks.
+    pub(super) fn field(self, row: &JudgedCluster) -> String {
+        let first = moves_first(&row.report);
+        let is_blocked = row.unjudged.is_none() && !first.is_empty();
+        match self {
+            Self::Verdict => row::verdict(row),
+            Self::UpgradeFirst if is_blocked && row.report.target.is_some() => first.len().to_string(),
+            Self::BlockingPools if is_blocked => listed(pools(&row.report, first, None)),
+            _ if self.is_count() => self.cell(row).replace(',', ""),
+            _ => self.cell(row),
         }
     }
 }
 
-/// The cell of blocking pools. Without `unpooled`, a node without a pool stands for itself, as programs read it in CSV.
-pub(super) fn blocking_pools(report: &Report, unpooled: Option<&'static str>) -> String {
-    match &blocking(report, unpooled)[..] {
-        [] => "-".to_owned(),
-        pools => sentences::names(pools, POOLS),
-    }
+/// The nodes whose kubelet or kube-proxy must move before the target.
+fn moves_first(report: &Report) -> &[String] {
+    report.path.last().map_or(&[], |hop| &hop.move_first)
 }
 
-/// The pools whose nodes must be upgraded first, the worst first.
-fn blocking<'a>(report: &'a Report, unpooled: Option<&'static str>) -> Vec<&'a str> {
-    let Some(last) = report.path.last() else {
-        return Vec::new();
-    };
-    let first = report.nodes.iter();
-    let first = first.filter(|node| last.move_first.binary_search(&node.name).is_ok());
+/// The pools of these nodes, which are sorted by name. The worst pool is first.
+fn pools<'a>(
+    report: &'a Report,
+    nodes: &[impl AsRef<str>],
+    unpooled: Option<&'a str>,
+) -> impl Iterator<Item = &'a str> {
+    let rows = report.nodes.iter();
+    let rows = rows.filter(|row| {
+        nodes
+            .binary_search_by_key(&row.name.as_str(), AsRef::as_ref)
+            .is_ok()
+    });
     let mut seen = BTreeSet::new();
-    let pools = first.map(|node| node.pool.as_deref().or(unpooled).unwrap_or(&node.name));
-    pools.filter(|pool| seen.insert(*pool)).collect()
+    let pools = rows.map(move |row| row.pool.as_deref().or(unpooled).unwrap_or(&row.name));
+    pools.filter(move |pool| seen.insert(*pool))
+}
+
+fn listed<'a>(names: impl Iterator<Item = &'a str>) -> String {
+    match &names.collect::<Vec<_>>()[..] {
+        [] => "-".to_owned(),
+        names => sentences::names(names, POOLS),
+    }
 }

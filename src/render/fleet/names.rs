@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 
 use unicode_width::UnicodeWidthStr as _;
 
+use crate::render::shortened::shortened;
+
 /// What divides the parts of a context's name or a path, and the words of those parts.
 const PARTS: &[char] = &[':', '/', '\\', '_', '@'];
 const WORDS: &[char] = &[':', '/', '\\', '_', '@', '-', '.'];
 
 /// The names within `width`. If even the words that differ do not fit, a name ends in the number of its row.
-pub(super) fn within(names: &[String], width: usize, dots: &str) -> Vec<String> {
+pub(crate) fn within(names: &[String], width: usize, dots: &str) -> Vec<String> {
     let brief = without_shared_parts(names, width, dots);
     let mut shown: Vec<String> = brief.iter().map(|name| shortened(name, width, dots)).collect();
     for mut rows in alike(&shown) {
@@ -27,17 +29,50 @@ pub(super) fn within(names: &[String], width: usize, dots: &str) -> Vec<String> 
     shown
 }
 
-/// Names of one form, such as the ARNs of EKS, lose the parts that they share if one of them is wider than `width`.
+/// If a name is wider than `width`, names of one form lose the parts that they share. An ARN of EKS keeps the name of its
+/// cluster, and the region or the account only where that tells it from another.
 pub(super) fn without_shared_parts(names: &[String], width: usize, dots: &str) -> Vec<String> {
     let mut brief = names.to_vec();
-    for rows in grouped(names.iter().map(|name| name.matches(PARTS).collect::<String>())) {
-        if rows.len() > 1 && rows.iter().any(|row| names[*row].width() > width) {
+    let form = |name: &String| (eks(name).is_some(), name.matches(PARTS).collect::<String>());
+    for rows in grouped(names.iter().map(form)) {
+        if rows.iter().all(|row| names[*row].width() <= width) {
+            continue;
+        }
+        let arns: Vec<_> = rows.iter().filter_map(|row| eks(&names[*row])).collect();
+        if arns.is_empty() && rows.len() > 1 {
             for (row, name) in differing(names, &rows, PARTS, dots) {
                 brief[row] = name;
             }
         }
+        // The number of further contexts may follow a name.
+        for same in grouped(arns.iter().map(|[.., cluster]| cluster.split(' ').next())) {
+            let regions = grouped(same.iter().map(|at| arns[*at][0])).count();
+            for at in &same {
+                let [region, account, cluster] = arns[*at];
+                let parts = [
+                    (regions > 1).then_some(region),
+                    (regions < same.len()).then_some(account),
+                    Some(cluster),
+                ];
+                brief[rows[*at]] = parts
+                    .into_iter()
+                    .flatten()
+                    .flat_map(|part| [dots, part])
+                    .collect();
+            }
+        }
     }
     brief
+}
+
+/// The region, the account and the cluster of an ARN.
+fn eks(name: &str) -> Option<[&str; 3]> {
+    match name.split(':').collect::<Vec<_>>()[..] {
+        ["arn", _, "eks", region, account, cluster] => {
+            Some([region, account, cluster.strip_prefix("cluster/")?])
+        }
+        _ => None,
+    }
 }
 
 /// The names of these rows, with dots for the parts that all have in the same place. The last part always stays.
@@ -78,30 +113,4 @@ fn grouped<K: Ord>(keys: impl Iterator<Item = K>) -> impl Iterator<Item = Vec<us
         groups.entry(key).or_default().push(row);
     }
     groups.into_values()
-}
-
-/// Shortens a text in the middle.
-pub(crate) fn shortened(cell: &str, width: usize, dots: &str) -> String {
-    if cell.width() <= width {
-        return cell.to_owned();
-    }
-    let room = width.saturating_sub(dots.width());
-    let head = taken(cell.chars(), room / 3);
-    let tail: String = taken(cell.chars().rev(), room - head.width())
-        .chars()
-        .rev()
-        .collect();
-    format!("{head}{dots}{tail}")
-}
-
-fn taken(chars: impl Iterator<Item = char>, columns: usize) -> String {
-    let mut text = String::new();
-    for c in chars {
-        text.push(c);
-        if text.width() > columns {
-            text.pop();
-            break;
-        }
-    }
-    text
 }

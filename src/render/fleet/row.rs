@@ -132,7 +132,7 @@ pub(crate) fn summary(fleet: &JudgedFleet) -> String {
 }
 
 /// The name and the verdict line of a cluster, with its accepted findings; if it could not be judged, the reason.
-pub(crate) fn line(row: &JudgedCluster) -> String {
+pub(super) fn line_for_programs(row: &JudgedCluster) -> String {
     let report = &row.report;
     let text = match &row.unjudged {
         Some(why) => format!("NOT JUDGED · {why}"),
@@ -143,12 +143,22 @@ pub(crate) fn line(row: &JudgedCluster) -> String {
     format!("{}: {}", row.names.join(", "), parts.join(" · "))
 }
 
+/// The same with the name only once.
+pub(crate) fn line(row: &JudgedCluster) -> String {
+    let line = line_for_programs(row);
+    let parts: Vec<&str> = line.split(" · ").filter(|part| *part != row.names[0]).collect();
+    parts.join(" · ")
+}
+
 /// Why the gate of a cluster fails, as far as its verdict does not say so.
 pub(super) fn gate_lines(row: &JudgedCluster) -> Vec<String> {
+    let first_line = progress(row).concat();
     let judged = row.unjudged.is_none().then_some(&row.report);
     named(
         row,
-        judged.into_iter().flat_map(sentences::gate_causes_beside_verdict),
+        judged
+            .into_iter()
+            .flat_map(|report| sentences::gate_causes_below(report, &first_line)),
     )
 }
 

@@ -6,8 +6,8 @@ use unicode_width::UnicodeWidthStr as _;
 
 use super::columns::Column;
 use super::layout::{GAP, Layout};
-use super::names::shortened;
 use super::row;
+use crate::render::shortened::shortened;
 use crate::render::terminal_style::{Paint, TerminalStyle};
 use crate::render::{Format, Style, sentences};
 use crate::report::fleet::{JudgedCluster, JudgedFleet};
@@ -21,7 +21,7 @@ pub(super) fn write(
     let theme = TerminalStyle::new(style);
     if style.quiet {
         for row in &fleet.rows {
-            writeln!(out, "{}", theme.plain(&row::line(row)))?;
+            writeln!(out, "{}", theme.plain(&row::line_for_programs(row)))?;
         }
         return Ok(());
     }

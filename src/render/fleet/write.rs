@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use csv::Writer;
 use maud::{DOCTYPE, html};
 
-use super::columns::{Column, blocking_pools};
+use super::columns::Column;
 use super::{row, table};
 use crate::ci_commands::CommandFree;
 use crate::render::csv::untrusted;
@@ -105,16 +105,11 @@ fn csv(fleet: &JudgedFleet, style: &Style, out: &mut dyn Write) -> io::Result<()
         record(&|column| column.head().to_lowercase(), "verdict line".to_owned())?;
     }
     for row in &fleet.rows {
-        let cell = |column: &Column| match column.cell(row) {
-            number if column.is_count() => number.replace(',', ""),
-            _ if *column == Column::BlockingPools && row.unjudged.is_none() => {
-                untrusted(&blocking_pools(&row.report, None)).into_owned()
-            }
-            // Programs compare this cell, so it has none of the remarks for people.
-            _ if *column == Column::Verdict => untrusted(&row::verdict(row)).into_owned(),
+        let cell = |column: &Column| match column.field(row) {
+            number if column.is_count() => number,
             text => untrusted(&text).into_owned(),
         };
-        record(&cell, untrusted(&row::line(row)).into_owned())?;
+        record(&cell, untrusted(&row::line_for_programs(row)).into_owned())?;
     }
     writer.flush()
 }

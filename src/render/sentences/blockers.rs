@@ -27,6 +27,8 @@ pub(in crate::render) struct Blockers<'a> {
     static_pods: Vec<&'a str>,
     /// The DaemonSets whose kube-proxies block. They are updated without their nodes.
     workloads: BTreeSet<&'a Workload>,
+    /// The nodes on which only such a kube-proxy blocks.
+    bystanders: HashSet<&'a str>,
 }
 
 impl<'a> Blockers<'a> {
@@ -71,6 +73,17 @@ impl<'a> Blockers<'a> {
         }))
     }
 
+    /// The nodes that must move before the target, sorted by name, and whether a DaemonSet must.
+    pub(in crate::render) fn first(report: &'a Report) -> (Vec<&'a str>, bool) {
+        let all = Self::of(report, None, |_| true);
+        let named = report.path.last().map_or(&[][..], |hop| &hop.move_first);
+        let nodes = named
+            .iter()
+            .map(String::as_str)
+            .filter(|node| !all.bystanders.contains(node));
+        (nodes.collect(), !named.is_empty() && !all.workloads.is_empty())
+    }
+
     /// What would block the minor in this column of the matrix. A preview has no findings, so the cells are read.
     pub(super) fn previewed(report: &'a Report, column: usize) -> Self {
         Self::among(report.nodes.iter().map(|row| {
@@ -94,6 +107,8 @@ impl<'a> Blockers<'a> {
                 blockers.nodes.push(&row.name);
             } else if proxies().all(|proxy| proxy.workload.is_none()) {
                 blockers.static_pods.push(&row.name);
+            } else {
+                blockers.bystanders.insert(&row.name);
             }
         }
         blockers

@@ -27,13 +27,27 @@ fn gate_cause(cause: GateCause<'_>, report: &Judgement) -> String {
 }
 
 /// A line for each cause; none if the gate passes.
-pub(in crate::render) fn gate_causes(report: &Judgement) -> Vec<String> {
-    lines(report, report.gate_causes())
+pub(crate) fn gate_causes(report: &Judgement) -> Vec<String> {
+    lines(report.gate_causes(), |cause| gate_cause(cause, report))
 }
 
 /// The same without the causes that the first words of the verdict stand for: BLOCKED, UNKNOWN, OUT OF POLICY or NOT DONE.
 pub(in crate::render) fn gate_causes_beside_verdict(report: &Judgement) -> Vec<String> {
-    lines(report, causes_beside_verdict(report))
+    lines(causes_beside_verdict(report), |cause| gate_cause(cause, report))
+}
+
+/// The same below the whole first line of a finished upgrade or of `--verify`. A risk that it names has only its key.
+pub(in crate::render) fn gate_causes_below(report: &Judgement, first_line: &str) -> Vec<String> {
+    lines(causes_beside_verdict(report), |cause| match cause {
+        // The line has the NotReady nodes in its own words.
+        GateCause::Risk(own)
+            if first_line.contains(&risk::title(own))
+                || own.key() == "node/not-ready" && first_line.contains("NotReady") =>
+        {
+            own.key().to_owned()
+        }
+        _ => gate_cause(cause, report),
+    })
 }
 
 pub(in crate::render) fn causes_beside_verdict(report: &Judgement) -> impl Iterator<Item = GateCause<'_>> {
@@ -48,12 +62,11 @@ pub(in crate::render) fn causes_beside_verdict(report: &Judgement) -> impl Itera
     })
 }
 
-fn lines<'a>(report: &Judgement, mut causes: impl Iterator<Item = GateCause<'a>>) -> Vec<String> {
-    let mut lines: Vec<String> = causes
-        .by_ref()
-        .take(LINES)
-        .map(|cause| gate_cause(cause, report))
-        .collect();
+fn lines<'a>(
+    mut causes: impl Iterator<Item = GateCause<'a>>,
+    text: impl Fn(GateCause<'a>) -> String,
+) -> Vec<String> {
+    let mut lines: Vec<String> = causes.by_ref().take(LINES).map(text).collect();
     let rest = causes.count();
     lines.extend((rest > 0).then(|| more(rest, "cause")));
     lines.iter().map(|line| format!("Gate fails: {line}")).collect()

@@ -16,11 +16,9 @@ impl Clause {
         Self { whole, counted }
     }
 
+    /// The clause as the reason of `lead`, which alone is its short form.
     pub(super) fn after(self, lead: &str) -> Self {
-        Self {
-            whole: format!("{lead}{}", self.whole),
-            counted: self.counted.map(|it| format!("{lead}{it}")),
-        }
+        Self::or_counted(format!("{lead}: {}", self.whole), lead.to_owned())
     }
 }
 

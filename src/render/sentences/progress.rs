@@ -31,7 +31,7 @@ pub(super) fn line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
         return Some(match rest.filter(|_| is_unfinished) {
             Some(rest) => {
                 let change = if rest.is_rollback { "rollback" } else { "upgrade" };
-                let lead = format!("the {change} to {} is not finished: ", rest.goal);
+                let lead = format!("the {change} to {} is not finished", rest.goal);
                 let mut left = left(rest, pools).into_iter();
                 line.with(left.next().map(|first| first.after(&lead))).with(left)
             }

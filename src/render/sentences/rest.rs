@@ -144,7 +144,7 @@ pub(super) fn left(rest: &Rest, pools: &Pools<'_>) -> Vec<Clause> {
     let by_version = grouped(others.iter().map(|(lag, _)| (version(lag), lag.component.name())));
     let components = by_version.into_iter().map(|(version, names)| {
         let said = |who: String| format!("{who} {} {version}", runs(names.len() > 1));
-        Clause::or_counted(said(and(&names)), said(count(names.len(), "component")))
+        Clause::or_counted(said(and(&names)), said(super::names(&names, 1)))
     });
     let mut clauses: Vec<Clause> = vendor.map(Clause::from).into_iter().chain(components).collect();
     let mut named = BTreeSet::new();

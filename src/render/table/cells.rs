@@ -4,10 +4,10 @@ use std::collections::{BTreeSet, HashMap};
 
 use unicode_width::UnicodeWidthStr;
 
-use super::layout::shortened;
 use crate::inventory::version::Minor;
 use crate::render::columns::{Column, Value};
 use crate::render::patch::Patch;
+use crate::render::shortened::shortened;
 use crate::render::terminal_style::{Paint, TerminalStyle};
 use crate::render::{View, node_rows, sentences};
 use crate::report::{CellState, Judgement, NodeRow};
@@ -42,6 +42,8 @@ pub(super) struct Cells<'a> {
     pub(super) domain: &'a str,
     /// The width to which the first column is shortened.
     pub(super) name_width: usize,
+    /// The same for the pool beside a node.
+    pub(super) pool_width: usize,
     /// The name of the nodes without a pool.
     pub(super) unpooled: &'static str,
     pub(super) pool_sizes: HashMap<Option<&'a str>, usize>,
@@ -114,6 +116,7 @@ impl<'a> Cells<'a> {
             }
             Column::GoodUntil if self.is_stable => plain(&node_rows::good_until_field(first)),
             _ => match column.of_node(first, self.report, self.unpooled) {
+                Value::Read(text) if column == Column::Pool => (self.cut(&text, self.pool_width), None),
                 Value::Read(text) => plain(&text),
                 Value::Words(text) => plain(&text),
                 Value::Below(text) => (text, Some(Paint::Limit)),

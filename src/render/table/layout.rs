@@ -1,11 +1,10 @@
-//! Aligns columns by the display width of their characters, and shortens text.
+//! Aligns columns by the display width of their characters.
 
 use tabled::grid::CompactGrid;
 use tabled::grid::colors::NoColors;
 use tabled::grid::config::{CompactConfig, Indent, Sides};
 use tabled::grid::dimension::{CompactGridDimension, Dimension as _, Estimate as _};
 use tabled::grid::records::IterRecords;
-use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 /// The widths of the columns of a table. Its rows are written one by one, so that it is never in memory as a whole.
 pub(super) struct Layout {
@@ -47,29 +46,6 @@ impl Layout {
     }
 }
 
-/// `text`, with its middle left out if it is too wide.
-pub(super) fn shortened(text: &str, width: usize, dots: &str) -> String {
-    if text.width() <= width {
-        return text.to_owned();
-    }
-    let room = width.saturating_sub(dots.width());
-    let head = taken(text.chars(), room.div_ceil(2));
-    let tail: String = taken(text.chars().rev(), room / 2).chars().rev().collect();
-    // A combining mark without its letter would be combined with the dots.
-    let tail = tail.trim_start_matches(|c: char| c.width() == Some(0));
-    format!("{head}{dots}{tail}")
-}
-
-fn taken(chars: impl Iterator<Item = char>, room: usize) -> String {
-    let mut used = 0;
-    chars
-        .take_while(|c| {
-            used += c.width().unwrap_or(0);
-            used <= room
-        })
-        .collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -84,15 +60,5 @@ mod tests {
             rows.map(|row| layout.line(row)),
             ["節点   1", "e\u{301}a     2", "🚀     3"]
         );
-    }
-
-    #[test]
-    fn a_shortened_text_never_passes_its_width_and_keeps_both_ends() {
-        assert_eq!(shortened("spot-arm-1 +12", 10, "…"), "spot-… +12");
-        assert_eq!(shortened("節点節点節点", 7, "…"), "節…点");
-        assert_eq!(shortened("abcdefe\u{301}", 4, "…"), "ab…e\u{301}");
-        for width in 1..30 {
-            assert!(shortened("節点-node-🚀-e\u{301}-name", width, "…").width() <= width);
-        }
     }
 }

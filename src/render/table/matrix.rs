@@ -25,6 +25,8 @@ const NARROW_GAP: usize = 2;
 const NAME: usize = 20;
 /// In an overview, the same for the name of a node that has a row to itself.
 const WHOLE_NAME: usize = 40;
+/// The same for all names of nodes and pools, before KUBELET is left out.
+const SHORT_NAME: usize = 16;
 /// How many rows an overview may have on any terminal.
 const ROWS: usize = 20;
 /// Up to this height, the plan of a large cluster and the usual notes would push all rows off the screen.
@@ -169,6 +171,7 @@ impl<'a> Matrix<'a> {
                 short_headings: false,
                 domain: "",
                 name_width: LONGEST,
+                pool_width: LONGEST,
                 unpooled: shown.unpooled,
                 pool_sizes,
             },
@@ -265,6 +268,9 @@ impl<'a> Matrix<'a> {
     }
 
     fn least_name(&self) -> usize {
+        if self.cells.pool_width == SHORT_NAME {
+            return SHORT_NAME;
+        }
         let alone = self.rows().filter(|row| self.rest.is_some() && row.len() == 1);
         let widths = alone.map(|row| self.cells.cell(Column::Node, row).0.width());
         widths.max().unwrap_or(0).clamp(NAME, WHOLE_NAME)
@@ -290,6 +296,9 @@ impl<'a> Matrix<'a> {
             self.cells.short_now,
             self.cells.short_headings,
         ) {
+            (Column::Kubelet, true, true) if self.cells.pool_width > SHORT_NAME => {
+                self.cells.pool_width = SHORT_NAME
+            }
             (Column::Pair, ..) | (Column::Status, true, _) | (_, true, true) => {
                 self.hidden.push(self.columns.remove(index));
             }
@@ -312,7 +321,7 @@ impl<'a> Matrix<'a> {
         let is_overview = self.rest.is_some();
         let are_pairs_even = self
             .rows()
-            .all(|row| row[0].pair_distance.unwrap_or(0) == 0 && !row[0].half_unread);
+            .all(|row| row[0].pair_distance.unwrap_or(0) == 0 && !row[0].has_unread_version());
         let is_patch = self.columns.contains(&Column::Patch);
         let order = |column: Column| match column {
             // A patch is about the running patches, and changes no skew.

@@ -21,7 +21,10 @@ pub(super) fn has_problem(report: &Judgement) -> impl Fn(&NodeRow) -> bool {
         let mut near = std::iter::once(&row.now).chain(row.hops.first());
         let is_near = near.any(|cell| !matches!(cell.state, CellState::Ok | CellState::AtLimit));
         row.is_problem
-            && (report.target.is_some() || is_near || row.half_unread || named.contains(row.name.as_str()))
+            && (report.target.is_some()
+                || is_near
+                || row.has_unread_version()
+                || named.contains(row.name.as_str()))
     }
 }
 

@@ -2,10 +2,10 @@
 
 use super::columns::{Fit, Text};
 use super::{View, bars};
-use crate::render::fleet::names::shortened;
 use crate::render::node_rows;
 use crate::render::patch::Patch;
 use crate::render::sentences;
+use crate::render::shortened::shortened;
 use crate::render::terminal_style::Paint;
 use crate::report::{CellState, NodeRow};
 use crate::triage::rows::{Column, Rows, worst};

@@ -8,6 +8,7 @@ use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 
 use super::{Theme, View, cells};
+use crate::render::fleet::names;
 use crate::render::terminal_style::Paint;
 use crate::render::{node_rows, sentences, sign_of_headline};
 use crate::report::{Judgement, Mode, Report, Verdict};
@@ -17,7 +18,7 @@ use crate::triage::state::{Freshness, Screen, State, Tab};
 
 pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let width = usize::from(area.width);
-    let below = [target(view), panes(view, width), list(view, width)];
+    let below = [target(view, width), panes(view, width), list(view, width)];
     for (y, line) in (area.y..).zip(verdict(view, area).into_iter().chain(below)) {
         buffer.set_line(area.x, y, &line, area.width);
     }
@@ -104,7 +105,7 @@ pub(super) fn condition(state: &State) -> String {
     after.into_iter().chain(given).collect::<Vec<_>>().join(", ")
 }
 
-fn target(view: &View<'_>) -> Line<'static> {
+fn target(view: &View<'_>, width: usize) -> Line<'static> {
     let theme = &view.theme;
     let asked = view
         .base
@@ -167,13 +168,28 @@ fn target(view: &View<'_>) -> Line<'static> {
             },
         );
     }
+    let room = width.saturating_sub(spans.iter().map(Span::width).sum::<usize>() + 2);
+    spans.extend([
+        Span::raw("  "),
+        theme.span(&cluster(view, room), Some(Paint::Faint)),
+    ]);
+    Line::from(spans)
+}
+
+/// The name of the cluster, shortened as in the list of clusters.
+fn cluster(view: &View<'_>, width: usize) -> String {
     let source = &view.base.report.source;
-    let cluster = match source.mode {
+    let own = match source.mode {
         Mode::Example => "built-in example",
         Mode::Live | Mode::Files => source.cluster(),
     };
-    add(cluster, Paint::Faint);
-    Line::from(spans)
+    let mut all: Vec<&str> = view.state.fleet.iter().map(String::as_str).collect();
+    let place = all.iter().position(|name| *name == own).unwrap_or_else(|| {
+        all.push(own);
+        all.len() - 1
+    });
+    let all: Vec<String> = all.into_iter().map(|name| view.theme.plain(name)).collect();
+    names::within(&all, width, view.theme.or("…", "...")).swap_remove(place)
 }
 
 fn panes(view: &View<'_>, width: usize) -> Line<'static> {

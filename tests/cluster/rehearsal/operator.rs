@@ -140,7 +140,9 @@ impl Operator {
             let has_waited = self.calls[first..]
                 .iter()
                 .any(|call| is_wait(call) && !checks_other_hosts(call));
-            let restarts_nothing = ["Preview", "Clean up"].iter().any(|it| checkbox.title().starts_with(it));
+            let restarts_nothing = ["Preview", "Clean up"]
+                .iter()
+                .any(|it| checkbox.title().starts_with(it));
             let acts = checkbox.is_of_step && !restarts_nothing;
             let waits = acts
                 || [" is cordoned", "Verify"]

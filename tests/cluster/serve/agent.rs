@@ -321,6 +321,14 @@ fn the_gate_answers_for_the_cluster_as_the_plugin_does() {
         (&json!(["web-1"]), &json!(["old-1"]))
     );
     assert!(body["reason"].as_str().unwrap().contains("1.38"));
+    for (version, cause) in [
+        ("1.38", "kubelet-post-upgrade"),
+        ("1.37", "allow-reached"),
+        ("1.36", "Gate fails: "),
+    ] {
+        let body = check(&json!({"version": version}).to_string()).json();
+        assert!(body["reason"].as_str().unwrap().contains(cause), "{body:#}");
+    }
 
     assert_eq!(gate.get("/v1/gate?context=other").status, 404);
     drop(scenario);

@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use crate::server::control_planes::{SINGLE, UNCACHED};
+use crate::support::control_plane::free_ports;
 use crate::support::objects::{Object, kube_proxy, node};
 use crate::support::shell::Shell;
 use crate::support::{ControlPlane, Kubeconfig};
@@ -102,6 +103,26 @@ fn the_open_cluster_of_a_fleet_is_followed_and_its_row_is_updated() {
     shell.until("READY for 1.38");
     shell.keys(&["Escape"]);
     shell.until("1 cluster for 1.38: 1 ready");
+}
+
+#[test]
+fn at_80_columns_the_open_cluster_keeps_what_tells_it_from_the_others() {
+    let scenario = SINGLE.scenario(cluster());
+    let arn = |region| format!("arn:aws:eks:{region}:111122223333:cluster/payments");
+    let [closed] = free_ports();
+    let kubeconfig = scenario.admin().changed("arns", |config| {
+        config["contexts"][0]["name"] = json!(arn("eu-west-1"));
+        let cluster = json!({"server": format!("http://127.0.0.1:{closed}")});
+        crate::server::large_fleet::add(config, &arn("us-east-1"), &cluster, &json!({}));
+    });
+    let shell = open(&kubeconfig, "--all-contexts");
+    shell.until("2 clusters for 1.38");
+    shell.resize((80, 24));
+    shell.until("…us-east-1…payments ");
+    shell.keys(&["Enter"]);
+    shell.until("  live  ");
+    shell.keys(&["w", "Left", "Enter"]);
+    shell.until("u undoes)  live  …eu-west-1…payments");
 }
 
 #[test]

@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use crate::cli::command::{Ran, skew};
-use crate::support::objects::{list, node, pod};
+use crate::cli::command::{Ran, on_dump, skew};
+use crate::support::objects::{control_plane_pod, gke_kube_proxy, kube_proxy, list, node, pod};
 
 fn dump(name: &str) -> String {
     crate::cli::command::dump(&format!("{name}.json"))
@@ -202,4 +202,69 @@ fn the_summary_has_a_shared_target_and_the_words_of_the_rows() {
         assert_eq!(page.lines().next(), Some(summary), "{page}");
         assert!(!page.contains(" ? "), "{page}");
     }
+}
+
+#[test]
+fn the_fault_of_a_daemon_set_is_not_that_of_its_nodes() {
+    let objects = [
+        control_plane_pod("kube-apiserver", "a", "v1.32.1"),
+        node("a", "v1.32.1").eks_pool("spark"),
+        kube_proxy("a", "v1.29.1"),
+        node("b", "v1.29.1").eks_pool("gpu"),
+        kube_proxy("b", "v1.29.1"),
+        node("c", "v1.32.1").eks_pool("static"),
+        gke_kube_proxy("c", "v1.29.1"),
+    ];
+    for (nodes, names, count, pools, released) in [
+        (1, "", "0", "kube-proxy", "spark"),
+        (2, "node/b\n", "1", "kube-proxy, gpu", "gpu, spark"),
+        (
+            3,
+            "node/b\nnode/c\n",
+            "2",
+            "kube-proxy, gpu, static",
+            "gpu, spark",
+        ),
+    ] {
+        let shown = |flags| {
+            let ran = on_dump(&objects[..=2 * nodes], &format!("-t 1.33 {flags}"));
+            ran.ends(2);
+            ran.stdout
+        };
+        assert_eq!(shown("-o name"), names);
+        let page = shown("--each -o markdown");
+        assert!(
+            page.contains(&format!("blocked | {count} |")) && page.contains(&format!("| `{pools}` |")),
+            "{page}"
+        );
+        let sheet = shown("--each -o csv");
+        assert!(
+            sheet.contains(&format!("blocked,{nodes},")) && sheet.contains(released),
+            "{sheet}"
+        );
+    }
+}
+
+#[test]
+fn a_dead_node_is_named_once_and_so_is_a_cluster_in_a_line_for_people() {
+    let objects = [
+        control_plane_pod("kube-apiserver", "a", "v1.36.1"),
+        node("a", "v1.36.1"),
+        kube_proxy("a", "v1.36.1"),
+        node("dead-1", "v1.36.1").switched_off(),
+    ];
+    for format in ["table", "markdown", "html"] {
+        let ran = on_dump(&objects, &format!("-t 1.36 --verify --each -o {format}"));
+        ran.ends(2);
+        assert_eq!(ran.stdout.matches("dead-1").count(), 1, "{}", ran.stdout);
+        assert!(
+            ran.stdout.contains("Gate fails: node/not-ready"),
+            "{}",
+            ran.stdout
+        );
+        // In its row, before its verdict, and before that cause.
+        assert_eq!(ran.stdout.matches(".json").count(), 3, "{}", ran.stdout);
+    }
+    let line = on_dump(&objects, "-t 1.37 --each -q").stdout;
+    assert_eq!(line.matches(".json").count(), 2, "{line}");
 }

@@ -79,6 +79,7 @@ fn a_mistake_is_one_line_with_the_nearest_word_and_exit_one() {
         ),
         ("version", "use --version"),
         ("plan", "--target next shows the plan"),
+        ("verify", "--target VERSION --verify"),
         ("check", "without a command checks the cluster"),
         #[cfg(not(feature = "server"))]
         ("serve", "this build lacks the feature server"),

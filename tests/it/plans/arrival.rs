@@ -104,4 +104,8 @@ fn what_is_out_of_policy_today_is_not_hidden_by_what_is_left() {
     assert!(line.contains("the upgrade to 1.32 is not finished"), "{line}");
     let line = cluster("1.31.4", "1.28.0").first_line("--target 1.32 --finish-nodes");
     assert!(line.contains("out of policy today"), "{line}");
+    assert!(
+        line.contains("kube-controller-manager and 2 more run 1.31"),
+        "{line}"
+    );
 }

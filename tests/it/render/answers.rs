@@ -477,3 +477,29 @@ fn a_risk_is_counted_in_the_first_line_and_has_a_line_above_the_plan() {
     }
     assert!(!piped(&prod(to("1.36"))).to_lowercase().contains("risk"));
 }
+
+#[test]
+fn a_long_pool_name_gives_way_to_the_kubelet() {
+    let names: Vec<String> = (0..14)
+        .map(|number| format!("payments-general-purpose-arm64-v{number:03}"))
+        .collect();
+    let pools: Vec<Pool<'_>> = names.iter().map(|name| (name.as_str(), 3, "1.32.9")).collect();
+    for pools in [&pools[..1], &pools] {
+        let screen = screen(&cluster("1.35.3", pools, to("1.38")));
+        assert!(
+            screen.contains("KUBELET  ") && screen.contains("PROXY  "),
+            "{screen}"
+        );
+    }
+}
+
+#[test]
+fn without_the_pods_good_until_is_an_upper_bound() {
+    for (kube_proxy, bounds) in [(None, 3), (Some("1.36.2"), 0)] {
+        let page = piped(&read(
+            &objects(&HEALTHY, kube_proxy),
+            &to("1.37").server_version("1.36"),
+        ));
+        assert_eq!(page.matches("≤1.39").count(), bounds, "{page}");
+    }
+}

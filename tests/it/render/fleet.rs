@@ -79,3 +79,21 @@ fn no_two_names_look_alike_at_any_width() {
         assert!(table.contains("us-east-1"), "{table}");
     }
 }
+
+#[test]
+fn an_arn_keeps_only_what_tells_it_from_the_others() {
+    let names = [
+        ("eu-west-1:111122223333:cluster/payments-eu", "…payments-eu "),
+        ("us-east-1:444455556666:cluster/payments-us", "…payments-us "),
+        ("eu-west-1:111122223333:cluster/search", "…eu-west-1…search "),
+        ("us-east-1:444455556666:cluster/search", "…us-east-1…search "),
+        ("us-east-1:111122223333:cluster/shop", "…111122223333…shop "),
+        ("us-east-1:444455556666:cluster/shop", "…444455556666…shop "),
+    ];
+    let arns = names.map(|(name, _)| format!("arn:aws:eks:{name}"));
+    let table = table(&clusters(&arns, "1.32.9"), Some(80));
+    for (_, shown) in names {
+        assert!(table.contains(&format!("\n{shown}")), "{table}");
+    }
+    assert!(table.contains("SERVER") && table.contains("batch"), "{table}");
+}

@@ -92,3 +92,18 @@ fn next_keeps_its_meaning_when_the_control_plane_moves() {
     let screen = seen(&mut app, SIZE);
     assert!(screen.contains("for 1.35, which is not finished"), "{screen}");
 }
+
+#[test]
+fn the_first_connection_is_no_outage() {
+    let mut app = open(mixed(), Some("1.37"), SIZE);
+    app.update(Update::Stale("connecting".to_owned()));
+    app.update(Update::Changed(
+        mixed(),
+        Instant::now() + Duration::from_secs(3_600),
+    ));
+    let screen = seen(&mut app, SIZE);
+    assert!(
+        screen.contains("  live") && !screen.contains("connecting"),
+        "{screen}"
+    );
+}

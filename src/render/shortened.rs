@@ -1,0 +1,41 @@
+//! Shortens a name or a cell to a number of columns.
+
+use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+
+/// `text`, with its middle left out if it is too wide.
+pub(crate) fn shortened(text: &str, width: usize, dots: &str) -> String {
+    if text.width() <= width {
+        return text.to_owned();
+    }
+    let room = width.saturating_sub(dots.width());
+    let head = taken(text.chars(), room.div_ceil(2));
+    let tail: String = taken(text.chars().rev(), room / 2).chars().rev().collect();
+    // A combining mark without its letter would be combined with the dots.
+    let tail = tail.trim_start_matches(|c: char| c.width() == Some(0));
+    format!("{head}{dots}{tail}")
+}
+
+fn taken(chars: impl Iterator<Item = char>, room: usize) -> String {
+    let mut used = 0;
+    chars
+        .take_while(|c| {
+            used += c.width().unwrap_or(0);
+            used <= room
+        })
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_shortened_text_never_passes_its_width_and_keeps_both_ends() {
+        assert_eq!(shortened("spot-arm-1 +12", 10, "…"), "spot-… +12");
+        assert_eq!(shortened("節点節点節点", 7, "…"), "節…点");
+        assert_eq!(shortened("abcdefe\u{301}", 4, "…"), "ab…e\u{301}");
+        for width in 1..30 {
+            assert!(shortened("節点-node-🚀-e\u{301}-name", width, "…").width() <= width);
+        }
+    }
+}
