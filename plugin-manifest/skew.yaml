@@ -19,6 +19,7 @@ spec:
 
         kubectl skew completion kubectl --install
 
+    Before you uninstall, delete kubectl_complete-skew from krew's bin directory.
     On Windows, kubectl cannot complete plugins.
   platforms:
   - selector:

@@ -146,14 +146,23 @@ jobs:
           for arch in amd64 arm64; do
             krew/package "binaries/server_linux_$arch/kubectl-skew" linux "$arch" dist
           done
+      # The size that Docker reports for an image depends on its store, so the limit is on the binary.
+      - name: Check that the server has at most 20 MB
+        run: |
+          for binary in binaries/server_linux_*/kubectl-skew; do
+            size=$(stat --format %s "$binary")
+            if [ "$size" -gt 20000000 ]; then
+              echo "::error::$binary has $size bytes, more than 20 MB: look for a new dependency, or raise this limit"
+              exit 1
+            fi
+          done
       # The Containerfile only copies files, so the other architecture needs no emulator.
-      - name: Build the image, which must run, hold the licences and have at most 20 MB
+      - name: Build the image, which must run and hold the licences
         run: |
           krew/licences .
           for arch in amd64 arm64; do
             docker build --platform "linux/$arch" --file plugin-manifest/Containerfile \
               --build-arg "BINARY=binaries/server_linux_$arch/kubectl-skew" --tag "$IMAGE:$TAG-$arch" .
-            test "$(docker image inspect --format '{{.Size}}' "$IMAGE:$TAG-$arch")" -le 20000000
           done
           docker run --rm --read-only "$IMAGE:$TAG-amd64" agent crd | diff - plugin-manifest/kustomize/crd.yaml
           docker cp "$(docker create "$IMAGE:$TAG-amd64"):/licenses" "$RUNNER_TEMP/licenses"

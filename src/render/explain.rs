@@ -206,12 +206,12 @@ const WAIVER_EXAMPLE: &str = "\
 # A YAML list. key, until and reason are what a reader needs; nodes or pool make it smaller.
 - key: version-skew/kubelet-current
   nodes: [gpu-1, gpu-2]
-  until: 2026-12-31
-  reason: the pool is replaced before the end of the year
+  until: 2099-12-31  # the last day; choose a near one
+  reason: the pool is being replaced
   by: platform team
 - key: version-skew/kube-proxy-behind
   pool: gpu
-  until: 2026-12-31
+  until: 2099-12-31
   reason: the same
 ";
 

@@ -167,21 +167,21 @@ fn the_outputs_and_tables_of_the_pages_are_those_of_the_program() {
 }
 
 #[test]
-fn the_waiver_file_of_the_manual_is_read() {
-    let text = std::fs::read_to_string(path("docs/pipelines.md")).unwrap();
-    let (_, block) = text.split_once("```yaml\n").unwrap();
-    let (waivers, _) = block.split_once("```").unwrap();
-    let file = tempfile::NamedTempFile::new().unwrap();
-    std::fs::write(&file, waivers).unwrap();
-    let name = file.path().to_str().unwrap();
-    let ran = skew(["demo", "-o", "json", "--accept", name]);
-    let report: serde_json::Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
-    let accepted = report["accepted"].as_array().unwrap();
-    assert_eq!(accepted.len(), waivers.matches("- key:").count());
-    assert!(
-        accepted.iter().all(|it| it["until"] == "2027-03-31"),
-        "{accepted:?}"
-    );
+fn the_examples_of_waivers_are_read_and_do_not_expire() {
+    let manual = std::fs::read_to_string(path("docs/pipelines.md")).unwrap();
+    for (text, end) in [(manual, "```"), (skew(["explain", "waivers"]).stdout, "\n\n")] {
+        let (waivers, _) = text[text.find("- key:").unwrap()..].split_once(end).unwrap();
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, waivers).unwrap();
+        let ran = skew(["demo", "-o", "json", "--accept", file.path().to_str().unwrap()]);
+        let report: serde_json::Value = serde_json::from_str(&ran.stdout).expect(&ran.stderr);
+        let accepted = report["accepted"].as_array().unwrap();
+        assert_eq!(accepted.len(), waivers.matches("- key:").count());
+        assert!(
+            accepted.iter().all(|it| it["until"].as_str() > Some("2099")),
+            "{accepted:?}"
+        );
+    }
 }
 
 #[test]
