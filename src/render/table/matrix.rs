@@ -297,7 +297,7 @@ impl<'a> Matrix<'a> {
             self.cells.short_headings,
         ) {
             (Column::Kubelet, true, true) if self.cells.pool_width > SHORT_NAME => {
-                self.cells.pool_width = SHORT_NAME
+                self.cells.pool_width = SHORT_NAME;
             }
             (Column::Pair, ..) | (Column::Status, true, _) | (_, true, true) => {
                 self.hidden.push(self.columns.remove(index));

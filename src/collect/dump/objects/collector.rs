@@ -13,7 +13,6 @@ use crate::collect::cap::Cap;
 use crate::collect::dump::DumpRequest;
 use crate::collect::dump::copies::{ControlNode, Copies};
 use crate::collect::dump::error::{At, DumpError, Escaped};
-use crate::collect::dump::signs;
 use crate::collect::dump::unpack::Unpacking;
 use crate::collect::json_error::cause;
 use crate::collect::save::Saved;
@@ -260,14 +259,8 @@ impl<'q> ObjectCollector<'q> {
                     }
                 }
             }
-            Seen::Other | Seen::Refusal(_) if kind::may_be_misspelt(parts) => {
-                // An annotation may quote anything.
-                if parts
-                    .around_metadata(text)
-                    .any(|piece| !signs::of(piece.as_bytes()).is_empty())
-                {
-                    self.unknown_form(text, at)?;
-                }
+            Seen::Other | Seen::Refusal(_) if kind::may_be_misspelt(parts, text) => {
+                self.unknown_form(text, at)?;
             }
             // An object whose `status` is misspelt may look like a manifest.
             Seen::Shapeless | Seen::Manifest(..) => self.unknown_form(text, at)?,

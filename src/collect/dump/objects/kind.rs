@@ -6,6 +6,7 @@ use serde_json::value::RawValue;
 use crate::collect::dump::DumpRequest;
 use crate::collect::dump::copies::ControlNode;
 use crate::collect::dump::error::At;
+use crate::collect::dump::signs;
 use crate::collect::dump::uids::is_uid;
 use crate::collect::wire::json::Parts;
 use crate::collect::wire::{SeenLease, SeenNode, SeenPod};
@@ -124,12 +125,15 @@ fn shape(parts: &Parts<'_>) -> Option<Kind> {
     }
 }
 
-/// Whether signs in an object of another kind would show a damaged Node or Pod: it is of their group, and holds no free
-/// text that may quote one.
-pub(super) fn may_be_misspelt(parts: &Parts<'_>) -> bool {
+/// Whether an object of another kind seems to be a damaged Node or Pod: it is of their group, and has their signs outside
+/// of free text and annotations, which may quote one.
+pub(super) fn may_be_misspelt(parts: &Parts<'_>, text: &str) -> bool {
     parts.api_version.as_deref() == Some("v1")
         && !matches!(parts.kind.as_deref(), None | Some("ConfigMap" | "Secret"))
         && parts.message().is_none()
+        && parts
+            .around_metadata(text)
+            .any(|piece| !signs::of(piece.as_bytes()).is_empty())
 }
 
 /// What `kubectl get --output-watch-events` prints around an object.
