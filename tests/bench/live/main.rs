@@ -6,9 +6,10 @@
 //! ```
 //!
 //! Starts a real kube-apiserver, fills it, and runs the programs in turn, so that what slows one slows the others.
-//! First on three nodes, then on many, then over slow lines. 5,000 nodes and 40,000 pods take four minutes to make.
+//! First on three nodes, then on many, then over slow lines, then without the server's cache.
+//! 5,000 nodes and 40,000 pods take four minutes to make.
 //! `--more` also measures fleets, watches and, with the feature `server`, the gate and the agent. `--hold` keeps the
-//! cluster running at the end, for a profiler.
+//! cluster running with its cache, for a profiler.
 
 #![expect(clippy::unwrap_used, reason = "a benchmark ends if its setup fails")]
 #![expect(clippy::print_stdout, reason = "the figures are what it is for")]
@@ -58,7 +59,11 @@ fn main() {
     let more = position("--more").is_some();
 
     let size = bytes_in_mib(fs::metadata(plugin()).unwrap().len());
-    let plane = ControlPlane::start(&[Server::of(OPTIMISED)]);
+    let server = Server {
+        is_replaceable: true,
+        ..Server::of(OPTIMISED)
+    };
+    let plane = ControlPlane::start(&[server]);
     println!(
         "a binary of {size:.1} MiB, kube-apiserver {}",
         cluster::server_version(&plane)
@@ -94,6 +99,14 @@ fn main() {
         println!("\nKUBECONFIG={} until Ctrl-C", plane.admin().path.display());
         std::thread::park();
     }
+    plane.replace(
+        0,
+        Server {
+            flags: &["--watch-cache=false"],
+            ..server
+        },
+    );
+    compare("the same, listed from etcd", &plane.admin(), runs);
 }
 
 /// The plugin beside kubectl, and beside a reader that fetches the same lists and throws them away.
