@@ -92,7 +92,8 @@ pub(crate) fn run(command: &mut Command) -> Sample {
             .ok()
             .and_then(|text| high_water(&text))
         {
-            peak = now.max(peak);
+            // The last reading counts, because the first may still show the memory of the benchmark itself.
+            peak = now;
             thread::sleep(Duration::from_millis(2));
         }
         peak

@@ -14,12 +14,12 @@ use std::time::Duration;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
+use crate::support::usage;
+
 /// The highest allowed memory use, in KiB.
 const MAX_PEAK: u64 = 100 << 10;
 /// The CPU time after which a run counts as hung. Work that grows faster than the input would take hours.
 const MAX_TIME: Duration = Duration::from_secs(300);
-/// The kernel counts CPU time in hundredths of a second.
-const TICK: Duration = Duration::from_millis(10);
 
 #[derive(Debug, Default)]
 struct Run {
@@ -49,19 +49,11 @@ fn measure(path: &Path, flags: &[&str]) -> Run {
         let _ = stderr.read_to_string(&mut text);
         text
     });
-    let process = format!("/proc/{}", child.id());
     let mut run = Run::default();
     loop {
         // The kernel counts both values; only the last moment is missed.
-        let status = fs::read_to_string(format!("{process}/status")).unwrap_or_default();
-        let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
-        let peak = peak.and_then(|line| line.trim().trim_end_matches(" kB").parse().ok());
-        run.peak = run.peak.max(peak.unwrap_or(0));
-        let stat = fs::read_to_string(format!("{process}/stat")).unwrap_or_default();
-        let fields = stat.rsplit_once(')').map_or("", |(_, fields)| fields);
-        let ticks = fields.split_ascii_whitespace().skip(11).take(2);
-        let ticks: u32 = ticks.filter_map(|ticks| ticks.parse::<u32>().ok()).sum();
-        run.time = run.time.max(TICK * ticks);
+        run.peak = run.peak.max(usage::peak(child.id()));
+        run.time = run.time.max(usage::cpu_time(child.id()));
         if let Some(exit) = child.try_wait().unwrap() {
             run.exit = exit.code();
             run.stderr = reader.join().unwrap();

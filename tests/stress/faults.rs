@@ -10,6 +10,7 @@ use std::time::Duration;
 use crate::support::fake_apiserver::{
     Encoding, Place, Read, Reply, Server, cluster, envelope, field, page_of,
 };
+use crate::support::usage;
 
 const MOST_MEMORY: u64 = 100 << 20;
 /// The CPU time after which a run counts as hung. Work that grows faster than the input would take hours.
@@ -50,28 +51,10 @@ fn run(server: &Server, kept: Kept) -> (Option<i32>, Duration, u64, String) {
         .stderr(stderr.reopen().unwrap())
         .spawn()
         .unwrap();
-    let (status, stat) = (
-        format!("/proc/{}/status", child.id()),
-        format!("/proc/{}/stat", child.id()),
-    );
     let (mut peak, mut computed) = (0, Duration::ZERO);
     loop {
-        let text = std::fs::read_to_string(&status).unwrap_or_default();
-        let mark = text.lines().find_map(|line| line.strip_prefix("VmHWM:"));
-        let kilobytes: Option<u64> = mark.and_then(|line| line.trim().strip_suffix(" kB")?.parse().ok());
-        peak = kilobytes.map_or(peak, |now| peak.max(now << 10));
-        // User and system time, in hundredths of a second, are the 14th and 15th field; the program's name is the 2nd.
-        let text = std::fs::read_to_string(&stat).unwrap_or_default();
-        let fields = text
-            .rsplit_once(')')
-            .map_or("", |(_, fields)| fields)
-            .split_whitespace();
-        let ticks: u64 = fields
-            .skip(11)
-            .take(2)
-            .filter_map(|field| field.parse::<u64>().ok())
-            .sum();
-        computed = computed.max(Duration::from_millis(10 * ticks));
+        peak = peak.max(usage::peak(child.id()) << 10);
+        computed = computed.max(usage::cpu_time(child.id()));
         if let Some(status) = child.try_wait().unwrap() {
             return (
                 status.code(),

@@ -46,6 +46,7 @@ pub(crate) mod running;
 pub(crate) mod servers;
 #[cfg(feature = "tui")]
 pub(crate) mod shell;
+pub(crate) mod usage;
 #[cfg(feature = "tui")]
 pub(crate) mod view;
 pub(crate) mod waiting;

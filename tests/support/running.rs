@@ -60,12 +60,9 @@ impl Running {
         self.until(|running| running.stderr().contains(text));
     }
 
-    /// A memory figure of `/proc/PID/status` in KiB: `VmHWM` is the peak, `VmRSS` the current use. 0 after the end.
-    pub(crate) fn memory(&self, name: &str) -> u64 {
-        let status = std::fs::read_to_string(format!("/proc/{}/status", self.child.id())).unwrap_or_default();
-        let line = status.lines().find(|line| line.starts_with(name));
-        line.and_then(|line| line.split_whitespace().nth(1)?.parse().ok())
-            .unwrap_or(0)
+    /// The highest memory use so far, in MiB; 0 after the end.
+    pub(crate) fn peak(&self) -> u64 {
+        super::usage::peak(self.child.id()) >> 10
     }
 
     pub(crate) fn has_ended(&mut self) -> bool {
@@ -77,10 +74,10 @@ impl Running {
     pub(crate) fn end(&mut self) -> (Option<i32>, u64) {
         let mut peak = 0;
         self.until(|running| {
-            peak = running.memory("VmHWM").max(peak);
+            peak = running.peak().max(peak);
             running.has_ended()
         });
-        (self.child.wait().unwrap().code(), peak >> 10)
+        (self.child.wait().unwrap().code(), peak)
     }
 
     /// Sends Ctrl-C; returns the exit code.

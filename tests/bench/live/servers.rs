@@ -55,10 +55,7 @@ pub(crate) fn measure(plane: &ControlPlane) {
         let (median, p99) = (times[times.len() / 2], times[times.len() * 99 / 100]);
         println!("{name:12} {size:8} bytes, {rate:3}/s  median {median:.1?}, p99 {p99:.1?}");
     }
-    println!(
-        "peak of the gate                    {} MiB",
-        gate.memory("VmHWM") >> 10
-    );
+    println!("peak of the gate                    {} MiB", gate.peak());
     drop(gate);
 
     for file in ["crd", "clusterskew"] {
@@ -75,7 +72,7 @@ pub(crate) fn measure(plane: &ControlPlane) {
     let reads = agent.stderr().matches("\"Response\"").count();
     println!(
         "a round of the agent                {reads} reads and 2 requests for its resource, peak {} MiB",
-        agent.memory("VmHWM") >> 10
+        agent.peak()
     );
 }
 
