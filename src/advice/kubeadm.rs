@@ -65,9 +65,8 @@ pub(super) fn servers(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
     }
     servers.sort_by_key(|node| {
         (
-            quorum::state(cluster, *node) != quorum::State::Down,
-            !apiservers.contains_key(node),
             quorum::state(cluster, *node),
+            !apiservers.contains_key(node),
             apiservers.get(node) < Some(&Some(step.to)),
         )
     });

@@ -91,7 +91,7 @@ fn upgrade_node_comes_only_after_an_apply_of_the_same_runbook() {
 }
 
 #[test]
-fn apply_runs_on_a_host_whose_kube_apiserver_was_seen() {
+fn the_only_kube_apiserver_restarts_only_after_the_missing_one_is_back() {
     let mut dump = hosts(2, &[]).dump();
     let items = dump["items"].as_array_mut().unwrap();
     items.retain(|it| it["metadata"]["name"] != "kube-apiserver-cp-1");
@@ -99,10 +99,12 @@ fn apply_runs_on_a_host_whose_kube_apiserver_was_seen() {
     let page = Page(String::from_utf8(ran.stdout).unwrap());
     assert_eq!(
         upgrades(&page),
-        ["ssh cp-2 apply v1.34.3 --yes", "ssh cp-1 node"],
+        ["ssh cp-1 apply v1.34.3 --yes", "ssh cp-2 node"],
         "{}",
         page.0
     );
+    page.step(1)
+        .has("kubectl skew wait control-plane,node/cp-1=1.33 ");
 }
 
 #[test]

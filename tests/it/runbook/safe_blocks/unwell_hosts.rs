@@ -11,6 +11,7 @@ use crate::support::random;
 enum Fault {
     Off,
     Crashes(&'static str),
+    Lacks(&'static str),
 }
 
 #[derive(Clone, Copy)]
@@ -45,6 +46,9 @@ fn ask(hosts: [Host; 3], suffix: &str, words: &str) -> std::process::Output {
             "kube-controller-manager",
             "kube-scheduler",
         ] {
+            if host.fault == Some(Fault::Lacks(component)) {
+                continue;
+            }
             let mut own = match component {
                 "etcd" => {
                     pod(&format!("etcd-{name}"), &name, "etcd", "etcd:3.6.5-0").label("component", "etcd")
@@ -133,6 +137,7 @@ fn two_faults() -> impl Strategy<Value = Vec<Option<Fault>>> {
             Fault::Crashes("etcd"),
             Fault::Crashes("kube-scheduler"),
             Fault::Crashes("kube-apiserver"),
+            Fault::Lacks("kube-apiserver"),
         ][..],
     );
     prop::array::uniform2(fault)
@@ -149,6 +154,8 @@ proptest! {
         suffix in prop::sample::select(&["", "+rke2r1"][..]),
         flags in prop::sample::select(&["", "--exclude node/cp-1"][..]),
     ) {
+        // On RKE2 an absent pod is no fault: its servers need not all run the same pods.
+        prop_assume!(suffix.is_empty() || !faults.contains(&Some(Fault::Lacks("kube-apiserver"))));
         follow(&faults, suffix, flags);
     }
 }
