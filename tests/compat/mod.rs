@@ -22,6 +22,7 @@ mod outputs;
 mod release_00a9beb;
 mod release_275039e;
 mod release_5116c160;
+mod release_6050dc79;
 mod release_663f3206;
 mod saved_dumps;
 mod small_files;
