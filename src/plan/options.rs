@@ -7,7 +7,7 @@ use super::rest::Rest;
 use crate::inventory::details::Details;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::{Inventory, Node};
-use crate::platforms::{self, Loss, Spec};
+use crate::platforms::{self, KubeProxy, Loss, Spec};
 
 /// The options from the command line; `None` means the default of the platform.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -77,6 +77,8 @@ pub(super) struct Settings {
     pub(super) lockstep: bool,
     /// An upgrade that is under way is finished before any roll that it does not need.
     pub(super) finishes_first: bool,
+    /// The update of a kube-proxy also replaces the nodes of its pool, as on Gardener.
+    pub(super) updates_replace_nodes: bool,
 }
 
 /// Which pools are rolled as a whole.
@@ -116,6 +118,7 @@ impl PlanFlags {
             keep_rollback: self.keep_rollback,
             lockstep,
             finishes_first: Spec::of(inventory).habits.sets_one_version,
+            updates_replace_nodes: matches!(Spec::of(inventory).kube_proxy, KubeProxy::WithPool),
         }
     }
 

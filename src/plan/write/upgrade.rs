@@ -3,7 +3,7 @@
 use super::batches::{self, Batch, Versions, apply, apply_hop, versions_today};
 use super::reason::{self, LaterStep, LaterSteps};
 use super::step::{Roll, StepWriter};
-use super::unfinished;
+use super::{order, unfinished};
 use crate::inventory::version::Minor;
 use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{NodeClass, NodeGroup, PlannedVersion};
@@ -98,10 +98,12 @@ impl<'a> UpgradeWriter<'a> {
                 managers.filter(|step| hop.is_some() || !matches!(step.reason, Reason::BeforeHop { .. }));
             actions.extend(managers.map(|step| (slot, Action::Managers(step.clone()))));
             let moves: Vec<_> = schedules.iter().map(|schedule| &schedule[slot][..]).collect();
-            for batch in batches::batches(self.model, slot, &moves, &versions) {
-                apply(&mut versions, &batch);
-                actions.push((slot, Action::Moves(batch)));
+            let mut steps = batches::batches(self.model, slot, &moves, &versions);
+            for at in 0..steps.len() {
+                order::updates_first(self.model, &versions, &mut steps[at..]);
+                apply(&mut versions, &steps[at]);
             }
+            actions.extend(steps.into_iter().map(|batch| (slot, Action::Moves(batch))));
             apply_hop(self.model, &mut versions, slot);
             actions.extend(hop.map(|_| (slot, Action::Hop)));
         }

@@ -193,6 +193,18 @@ fn an_interrupted_kubeadm_upgrade_with_a_kubelet_that_is_out_of_policy() {
 }
 
 #[test]
+fn a_forgotten_kube_proxy_is_updated_before_nodes_move_away_from_it() {
+    let worlds = (world(3, 5, 2), 5..=7u16).prop_map(|(mut world, lag)| {
+        for node in &mut world.nodes {
+            node.proxies.truncate(1);
+            node.proxies.push((world.lo - lag, Some(1)));
+        }
+        world
+    });
+    verify(60, worlds);
+}
+
+#[test]
 fn up_to_six_nodes_over_eight_hops() {
     verify(1, world(6, 4, 8));
 }

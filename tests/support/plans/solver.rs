@@ -339,6 +339,19 @@ impl World {
             .collect()
     }
 
+    /// The pods of a DaemonSet that are too far from their kubelet: the node, and whether the pod is the older one.
+    pub(crate) fn apart(&self, state: &State, unit: usize) -> Vec<(usize, bool)> {
+        let (broken, mut apart) = (self.broken_now(state), Vec::new());
+        for (index, node) in self.nodes.iter().enumerate() {
+            for (at, proxy) in node.proxies.iter().enumerate() {
+                if proxy.1 == Some(unit) && broken.proxies[index][at] & APART != 0 {
+                    apart.push((index, state.proxies[index][at] < state.kubelets[index]));
+                }
+            }
+        }
+        apart
+    }
+
     /// Whether a roll of a node cannot be later: it corrects a violation, it reaches the target, or the next hop would
     /// leave the node or one of its DaemonSets behind.
     fn is_needed(&self, state: &State, broken: &Broken, node: usize) -> bool {

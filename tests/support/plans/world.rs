@@ -54,6 +54,12 @@ impl World {
 
     /// The cost of the steps; `None` if one of them is not allowed or they do not reach the target.
     fn replay<'a>(&self, steps: impl IntoIterator<Item = &'a Step>) -> Option<Cost> {
+        let (state, cost) = self.after(steps)?;
+        Some(cost + self.end(&state)?)
+    }
+
+    /// The state after the steps, and their cost so far; `None` if one of them is not allowed.
+    fn after<'a>(&self, steps: impl IntoIterator<Item = &'a Step>) -> Option<(State, Cost)> {
         let mut state = self.start();
         let mut cost = 0;
         for step in steps {
@@ -78,7 +84,26 @@ impl World {
                 return None;
             }
         }
-        Some(cost + self.end(&state)?)
+        Some((state, cost))
+    }
+
+    /// Whether the node step at `roll` leaves a kubelet too far ahead of this DaemonSet, although its next update in the
+    /// window could go first with all its pairs within the limit.
+    fn outruns(&self, steps: &[Step], roll: usize, unit: usize) -> bool {
+        let apart = |steps: &[Step]| self.after(steps).map(|(state, _)| self.apart(&state, unit));
+        let is_update = |&at: &usize| {
+            steps[at].window == steps[roll].window
+                && steps[at].workloads == [Workload::Owned(daemon_set(unit))]
+        };
+        let Some(update) = (roll..steps.len()).find(is_update) else {
+            return false;
+        };
+        let mut moved = steps.to_vec();
+        moved[roll..=update].rotate_right(1);
+        let mut left = apart(&steps[..=roll]).into_iter().flatten();
+        left.any(|(node, is_older)| is_older && steps[roll].nodes.contains(&name(node)))
+            && apart(&moved[..=roll]) == Some(Vec::new())
+            && self.after(&moved).is_some()
     }
 
     /// Whether a hop lists its minor and the nodes and kube-proxies that move with it correctly.
@@ -202,6 +227,10 @@ impl World {
             .expect("enough was read");
         let shown = || format!("{self:?}\n{}\n{:?}", summary(&made).join("\n"), made.obstacle);
         assert!(made.proved, "{}", shown());
+        for roll in (0..made.steps.len()).filter(|&at| made.steps[at].kind == StepKind::Kubelets) {
+            let outrun = (0..self.units()).find(|&unit| self.outruns(&made.steps, roll, unit));
+            assert_eq!(outrun, None, "step {} outruns a DaemonSet: {}", roll + 1, shown());
+        }
         let least = self.least();
         if let Some(obstacle) = &made.obstacle {
             assert_eq!(least, None, "{}", shown());
