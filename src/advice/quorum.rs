@@ -77,9 +77,8 @@ pub(super) fn protect(
         }
         draft.others_run.names_excluded_host |= own.excluded;
     }
-    if !draft.row.precautions.checks_other_hosts {
-        draft.others_run.settle();
-    }
+    // A host that has just gone down still shows as Ready, and kubeadm itself asks only for a quorum.
+    draft.others_run.settle();
     draft
         .notes
         .extend((!draft.others_run.is_empty()).then_some(general::OTHERS_RUN));

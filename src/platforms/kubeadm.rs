@@ -106,7 +106,6 @@ static REWRITES_MANIFESTS: Precautions = Precautions {
 #! If `--encryption-provider-config` is lost, encrypted Secrets cannot be read.",
     preview: Some(&DIFF),
     needs_backup: true,
-    checks_other_hosts: true,
 };
 
 static REWRITES_KUBELET: Precautions = Precautions {

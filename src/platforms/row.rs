@@ -37,15 +37,12 @@ pub(crate) struct Precautions {
     pub(crate) warning: &'static str,
     /// It has the words of the command's task.
     pub(crate) preview: Option<&'static Row>,
-    /// Whether the command itself refuses to go on while another member of etcd is down.
-    pub(crate) checks_other_hosts: bool,
     pub(crate) needs_backup: bool,
 }
 
 pub(super) const NO_PRECAUTIONS: Precautions = Precautions {
     warning: "",
     preview: None,
-    checks_other_hosts: false,
     needs_backup: false,
 };
 

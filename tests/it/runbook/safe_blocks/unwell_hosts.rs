@@ -108,7 +108,7 @@ fn follow(faults: &[Option<Fault>], suffix: &str, flags: &str) {
                 !hosts.iter().any(|it| it.is_out_of_quorum()) && holds(hosts, check),
                 "{check:?}:\n{page}"
             );
-            assert_eq!(check.contains(&"--settle".to_owned()), !is_kubeadm);
+            assert!(check.contains(&"--settle".to_owned()), "{check:?}");
             for other in (0..3).filter(|&other| other != at) {
                 let (mut off, mut skipped) = (hosts, hosts);
                 off[other].fault = Some(Fault::Off);
