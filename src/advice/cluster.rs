@@ -8,7 +8,6 @@ use foldhash::{HashMap, HashSet};
 
 use super::hosts::{Hosts, Packages};
 use super::model::Patch;
-use super::quorum::Host;
 use crate::inventory::component::Component;
 use crate::inventory::details::{Details, NodeDetails};
 use crate::inventory::release::Release;
@@ -63,6 +62,14 @@ pub(super) struct Cluster<'a> {
     /// All nodes of each of the managers' groups, excluded ones too.
     groups: HashMap<(&'static Manager, &'a str), Vec<usize>>,
     workloads: Vec<(Workload, Moved)>,
+}
+
+/// A control-plane host, with the minors that the earlier steps leave on it.
+pub(super) struct Host {
+    pub(super) node: usize,
+    /// `None` if a version is not shown: no condition would hold.
+    pub(super) control_plane: Option<Minor>,
+    pub(super) kubelet: Option<Minor>,
 }
 
 struct Member<'a> {

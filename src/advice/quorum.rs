@@ -1,12 +1,11 @@
 //! A block that restarts a part of one control-plane host needs the other hosts to serve meanwhile. `--exclude` does not
 //! apply: an excluded host is still a member of etcd.
 
-use super::cluster::Cluster;
+use super::cluster::{Cluster, Host};
 use super::draft::Draft;
 use super::script::Script;
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
-use crate::inventory::version::Minor;
 use crate::platforms::general;
 
 /// Hosts get their blocks in this order.
@@ -16,14 +15,6 @@ pub(super) enum State {
     Down,
     Unwell,
     Healthy,
-}
-
-/// A control-plane host, with the minors that the earlier steps leave on it.
-pub(super) struct Host {
-    node: usize,
-    /// `None` if a version is not shown: no condition would hold.
-    control_plane: Option<Minor>,
-    kubelet: Option<Minor>,
 }
 
 /// The hosts at the beginning of a step.
