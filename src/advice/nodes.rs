@@ -259,7 +259,11 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
     draft.packages = cluster.packages(nodes[0]);
     draft.stays_cordoned = first.cordoned;
     if first.cordoned && draft.row.reach == Reach::DrainedHosts {
-        draft.note(general::STAYS_CORDONED, []);
+        draft.notes.push(if cluster.health.is_leaving(first) {
+            general::LEAVES_CORDONED
+        } else {
+            general::STAYS_CORDONED
+        });
     }
     if draft.row.reach == Reach::DrainedHosts {
         draft.note(general::DRAIN_MAY_HANG, []);

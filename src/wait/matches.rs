@@ -152,6 +152,12 @@ impl Matcher<'_> {
         })
     }
 
+    pub(super) fn names_ready_node(&self) -> bool {
+        self.condition.is_about_nodes()
+            && self.condition.is_about_one_node()
+            && self.nodes().any(|node| !node.is_not_ready())
+    }
+
     /// The NotReady nodes with a pod of a DaemonSet that the condition is about. They stall its update, also if they
     /// are excluded or in another pool.
     pub(super) fn stalling(&self) -> impl Iterator<Item = &Node> {

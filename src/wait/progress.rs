@@ -51,6 +51,9 @@ pub(crate) struct Progress {
     pub(crate) stalling: Vec<String>,
     /// The workers that need not run, sorted.
     pub(crate) leaving: Vec<String>,
+    /// Whether the condition is for one node by its name, and that is Ready. It then counts although it is marked as
+    /// leaving: the autoscaler can forget its taint on a host that stays.
+    names_ready_node: bool,
 }
 
 /// Why the matches may not be all that count.
@@ -67,7 +70,7 @@ pub(crate) enum Doubt {
 
 impl Progress {
     pub(crate) fn holds(&self) -> bool {
-        !self.matches.iter().all(|it| self.is_leaving(it))
+        (self.names_ready_node || !self.matches.iter().all(|it| self.is_leaving(it)))
             && self.pending().next().is_none()
             && self.doubt.is_none()
     }
@@ -164,6 +167,7 @@ impl Wait {
                     .filter(|then| condition.is_about_nodes() && *then > matches.len()),
                 stalling: stalling.map(|node| node.name.clone()).collect(),
                 leaving: matcher.leaving().map(|node| node.name.clone()).collect(),
+                names_ready_node: matcher.names_ready_node(),
                 matches,
             });
         }

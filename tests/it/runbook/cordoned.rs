@@ -90,3 +90,18 @@ fn nothing_is_said_of_nodes_that_a_provider_cordons_or_that_are_excluded() {
         page.lacks(UNLESS);
     }
 }
+
+#[test]
+fn a_block_promises_a_checkbox_only_for_a_host_that_gets_one() {
+    let mut held = node("x", "v1.34.3").cordoned();
+    let stays = of("kubeadm").with([held.clone()]).runbook(FINISH);
+    stays
+        .has_in_order(&["a checkbox below does", "kubectl uncordon x "])
+        .lacks("marked for removal");
+    held.json["spec"]["taints"] = serde_json::json!([{"key": "ToBeDeletedByClusterAutoscaler"}]);
+    let leaves = of("kubeadm").with([held]).runbook(FINISH);
+    leaves
+        .has("marked for removal")
+        .lacks("a checkbox below does")
+        .lacks("kubectl uncordon x ");
+}

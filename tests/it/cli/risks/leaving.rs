@@ -29,7 +29,7 @@ fn spot(version: &str) -> Object {
 }
 
 #[test]
-fn the_kubelet_of_a_leaving_node_counts_and_alone_it_satisfies_no_wait() {
+fn the_kubelet_of_a_leaving_node_counts_and_alone_it_satisfies_no_wait_for_its_pool() {
     let old = beside([spot(OLD).terminating()]);
     for words in ["-t 1.35 --finish-nodes --verify", "wait nodes=1.35"] {
         says(&old, words, 2, "start, remove or --exclude");
@@ -43,6 +43,33 @@ fn the_kubelet_of_a_leaving_node_counts_and_alone_it_satisfies_no_wait() {
         "-t 1.35 --verify",
         2,
         "no node is Ready",
+    );
+}
+
+#[test]
+fn a_leaving_node_that_is_ready_satisfies_only_a_wait_for_its_exact_name() {
+    let tainted = |node: Object| {
+        beside([
+            node.tainted("ToBeDeletedByClusterAutoscaler"),
+            kube_proxy("b", NEW).static_pod(),
+        ])
+    };
+    let ready = tainted(node("b", NEW).eks_pool("spot"));
+    says(&ready, "wait node/b=1.35", 0, "leaving: b");
+    says(&ready, "wait node/b=1.36", 2, "b runs kubelet");
+    for selector in ["node/b*", "pool/spot", "kube-proxy,node/b"] {
+        says(
+            &ready,
+            &format!("wait {selector}=1.35"),
+            2,
+            "only leaving nodes match",
+        );
+    }
+    says(
+        &tainted(spot(NEW)),
+        "wait node/b=1.35",
+        2,
+        "only leaving nodes match",
     );
 }
 
