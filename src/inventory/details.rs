@@ -53,6 +53,7 @@ pub(crate) struct NodeDetails {
     pub(crate) owner: Owner,
     pub(crate) has_server_taint: bool,
     pub(super) is_being_removed: bool,
+    /// The taint stays until the node is Ready again, so it counts only while the kubelet reports nothing.
     pub(super) is_shut_down: bool,
 }
 
@@ -118,7 +119,8 @@ impl NodeDetails {
                     .any(|key| node.meta.has_annotation(key)),
             has_server_taint: node.taints.iter().any(|key| is_server_taint(key)),
             is_being_removed: node.meta.deleting || node.taints.iter().any(|key| key == SCALE_DOWN_TAINT),
-            is_shut_down: node.taints.iter().any(|key| key == SHUTDOWN_TAINT),
+            is_shut_down: node.taints.iter().any(|key| key == SHUTDOWN_TAINT)
+                && node.ready.as_deref() == Some("Unknown"),
             kubelet: kubelet.as_ref().map(Version::minor),
         }
     }

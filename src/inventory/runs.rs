@@ -46,7 +46,7 @@ impl<'a> Runs<'a> {
         let deallocates = detected.any(|it| it.platform == Platform::Aks);
         let leaving = inventory.nodes.iter().filter(|node| {
             let own = details.node(&node.name);
-            own.is_some_and(|it| it.is_being_removed || deallocates && it.is_shut_down && node.is_not_ready())
+            own.is_some_and(|it| it.is_being_removed || deallocates && it.is_shut_down)
                 && !servers.contains(node.name.as_str())
         });
         let unread = |why| inventory.unread.iter().filter(move |pod| pod.why == why);

@@ -20,6 +20,7 @@ enum Machine {
     Deleted,
     ScaledDown,
     ShutDown,
+    Restarted,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -34,7 +35,7 @@ enum Proxy {
     Stopping,
 }
 
-use Machine::{Dead, Deleted, Draining, Joining, Ready, ScaledDown, ShutDown};
+use Machine::{Dead, Deleted, Draining, Joining, Ready, Restarted, ScaledDown, ShutDown};
 use Proxy::{BesideEvicted, Crashing, Evicted, Pending, Runs, Starting, Stopping, Unready};
 
 impl Machine {
@@ -49,6 +50,7 @@ impl Machine {
             ShutDown => node
                 .switched_off()
                 .tainted("node.cloudprovider.kubernetes.io/shutdown"),
+            Restarted => Joining.apply(ShutDown.apply(node)),
         }
     }
 
@@ -177,6 +179,7 @@ fn the_closing_wait_and_verify_fail_exactly_if_something_that_stays_does_not_run
 #[test]
 fn only_aks_stops_nodes_on_purpose_and_an_evicted_pod_needs_a_replacement() {
     assert!(check("aks", &[(ShutDown, Stopping), (Ready, BesideEvicted)], ""));
+    assert!(!check("aks", &[(Restarted, Runs)], ""));
     for state in [
         (ShutDown, Runs),
         (Ready, Evicted),
