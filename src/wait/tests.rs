@@ -186,7 +186,7 @@ fn warnings(states: &[Option<&ObservedNode>]) -> Vec<u64> {
         });
         let now = Duration::from_secs(60 * minute);
         alarms.set(
-            render::wait::stuck(&all[0], &wait, inventory, "").into_iter(),
+            all.iter().map(|it| render::wait::stuck(it, &wait, inventory, "")),
             now,
         );
         minutes.extend(alarms.due(now).map(|_| minute));

@@ -130,10 +130,12 @@ impl Printer {
         }
         // After a single look, the last line says that nothing matches.
         let stuck = (all.iter().filter(|it| self.is_watching || !it.matches.is_empty()))
-            .flat_map(|it| render::wait::stuck(it, &self.wait, &inventory, &cluster.source.kubectl_flags))
-            .map(|alarm| Alarm {
-                line: masker.mask(&alarm.line),
-                ..alarm
+            .map(|it| render::wait::stuck(it, &self.wait, &inventory, &cluster.source.kubectl_flags))
+            .map(|own| {
+                own.into_iter().map(|alarm| Alarm {
+                    line: masker.mask(&alarm.line),
+                    ..alarm
+                })
             });
         self.alarms.set(stuck, self.begun.elapsed());
         self.warn();

@@ -627,3 +627,12 @@ fn the_names_that_the_table_prints_are_selectors() {
         "node a.example.com: 1 of 1 node runs 1.35",
     );
 }
+
+#[test]
+fn each_condition_has_its_own_ten_warnings_and_none_is_given_twice() {
+    let mut objects = upgraded("kube-scheduler-cp-1", Object::crash_looping);
+    objects.extend((0..12).map(|it| not_ready(node(&format!("off-{it}"), "v1.37.0"))));
+    let said = on_dump(&objects, "wait nodes=1.37 kubelet=1.37 control-plane=1.37").stderr;
+    assert_eq!(said.matches("kubectl describe node/off-").count(), 10, "{said}");
+    assert!(said.contains("kubectl logs pod/kube-scheduler-cp-1"), "{said}");
+}
