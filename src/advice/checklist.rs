@@ -236,11 +236,15 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
             && cluster.direction == Direction::Up
             && cluster.control_plane >= NO_CGROUP_V1
             && cluster.real().any(is_refused);
+    // Karpenter's item for a new minor points to the budgets, also if no step moves a node.
+    let may_raise_pin = cluster.direction == Direction::Up
+        && !script.is_patching
+        && cluster.managers().contains(&&platforms::karpenter::NODES);
     let texts = [
         (uses_ssh, SSH),
         (meets_cgroups, CGROUPS),
         (true, EMPTY_POOLS),
-        (!moved.is_empty(), BUDGETS),
+        (!moved.is_empty() || may_raise_pin, BUDGETS),
     ];
     let texts = texts.into_iter().filter(|(applies, _)| *applies);
     let mut tasks: Vec<Task> = texts

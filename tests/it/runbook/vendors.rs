@@ -394,3 +394,14 @@ fn the_table_and_the_runbook_have_one_name_for_a_platform() {
         assert!(table.contains(&format!("· {title} ·")), "{table}");
     }
 }
+
+#[test]
+fn the_budgets_are_listed_where_a_sentence_points_to_them() {
+    let (pointer, list) = ("disruption budgets below", "kubectl get poddisruptionbudgets");
+    of("karpenter")
+        .runbook("--target 1.35")
+        .has_in_order(&[pointer, list, "## Step 1"]);
+    for (platform, words) in [("karpenter", "--target 1.34.9"), ("eks", "--target 1.35")] {
+        of(platform).runbook(words).lacks(pointer).lacks(list);
+    }
+}
