@@ -51,6 +51,8 @@ pub(super) struct Cluster<'a> {
     pub(super) hosts: Vec<Host>,
     /// The minor of the last step that runs `kubeadm upgrade` on them.
     pub(super) last_kubeadm: Option<Minor>,
+    /// Whether the image tag that an earlier upgrade gave etcd stays until the end of the first such step.
+    pub(super) keeps_etcd_tag: bool,
     /// The upgrades of nodes that the head of the runbook counts so far, each with its minor.
     counted: HashSet<(usize, Minor)>,
     /// How many other nodes the tasks of this step may replace, because they act on whole pools.
@@ -121,6 +123,7 @@ impl<'a> Cluster<'a> {
             restarted: BTreeSet::new(),
             hosts: Vec::new(),
             last_kubeadm: None,
+            keeps_etcd_tag: false,
             counted: HashSet::default(),
             rest_of_pools: 0,
             members: Vec::with_capacity(inventory.nodes.len()),

@@ -92,7 +92,13 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
             first.words.extend(draft.words);
         }
         if is_kubeadm {
-            etcd::around(drafts, cluster, script, step.to)
+            etcd::around(
+                drafts,
+                kubeadm::skips_a_host(cluster, &servers),
+                cluster,
+                script,
+                step.to,
+            )
         } else {
             drafts.into_iter().map(|draft| script.task(draft)).collect()
         }
@@ -352,7 +358,13 @@ fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option
     let tasks = if cluster.is_on(&platforms::kubeadm::SPEC) {
         let servers = Some(kubeadm::servers(cluster, step)).filter(|it| !it.is_empty())?;
         let drafts = kubeadm::on_servers(cluster, script, step, &servers, wait);
-        etcd::around(drafts, cluster, script, step.to)
+        etcd::around(
+            drafts,
+            kubeadm::skips_a_host(cluster, &servers),
+            cluster,
+            script,
+            step.to,
+        )
     } else if cluster.platform.habits.sets_one_version && !cluster.would_go_back(step.to) {
         let row = cluster.platform.control_plane;
         let mut draft = Draft::new(row, Subject::ControlPlane, step.to);

@@ -13,6 +13,7 @@ use crate::policy::apiservers::Apiservers;
 /// The tasks of the `hosts` that run `kubeadm upgrade` to `to`, between those for etcd.
 pub(super) fn around(
     hosts: Vec<Draft>,
+    skips_a_host: bool,
     cluster: &mut Cluster<'_>,
     script: &mut Script,
     to: Minor,
@@ -23,16 +24,20 @@ pub(super) fn around(
         .iter()
         .filter(|it| it.comes_with(Some(to)) && !it.comes_with(earlier))
     {
+        let takes_tag = to.number() <= step.last_with_tag;
         let may_have_tag = if may_lack_patch(cluster, step) {
-            let takes_tag = to.number() <= step.last_with_tag;
             let mut preview = draft(step.preview, step, to);
             preview
                 .notes
                 .push(if takes_tag { PATCH_BY_TAG } else { PATCH_FIRST });
             before.push(preview);
             takes_tag
+        } else if step.comes_with(running(cluster)) {
+            // Without the tag of the earlier upgrade, only the hosts of this step would get the next minor of etcd.
+            cluster.keeps_etcd_tag = is_behind(cluster, step) && skips_a_host && takes_tag;
+            cluster.keeps_etcd_tag
         } else {
-            is_behind(cluster, step) && !step.comes_with(running(cluster))
+            is_behind(cluster, step)
         };
         after = may_have_tag.then(|| draft(&REMOVE_TAG, step, to)).or(after);
     }
@@ -43,7 +48,8 @@ pub(super) fn around(
 /// The checkbox for the tag of an earlier upgrade, unless a step still needs that tag. `cluster` shows the end of the plan.
 pub(super) fn left_over(cluster: &Cluster<'_>, script: &mut Script) -> Option<Task> {
     let step = STEPS.iter().rfind(|it| it.comes_with(running(cluster)))?;
-    let is_in_step = cluster.last_kubeadm.is_some() && may_lack_patch(cluster, step);
+    let is_in_step =
+        cluster.keeps_etcd_tag || cluster.last_kubeadm.is_some() && may_lack_patch(cluster, step);
     (cluster.is_on(&kubeadm::SPEC) && is_behind(cluster, step) && !is_in_step)
         .then(|| script.task(draft(&REMOVE_TAG, step, cluster.control_plane)))
 }

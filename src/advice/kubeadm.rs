@@ -73,6 +73,11 @@ pub(super) fn servers(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
     servers
 }
 
+/// Whether a control-plane host is not among the [`servers`] of a step, as after an interruption.
+pub(super) fn skips_a_host(cluster: &Cluster<'_>, servers: &[usize]) -> bool {
+    apiservers(cluster).keys().any(|node| !servers.contains(node))
+}
+
 /// The nodes with a kube-apiserver, each with its minor of today.
 fn apiservers(cluster: &Cluster<'_>) -> BTreeMap<usize, Option<Minor>> {
     let instances = cluster.inventory.instances.iter();

@@ -5,11 +5,16 @@ use crate::support::objects::pod;
 
 /// In order, what the runbook for three hosts at `minor` says: the advice on the tag, and each `apply`.
 fn advice(minor: u16, tags: &[&str], target: &str) -> String {
+    advice_with(&[], minor, tags, target)
+}
+
+/// The same if these pods run another version: component, node and version.
+fn advice_with(differing: &[[&'static str; 3]], minor: u16, tags: &[&str], target: &str) -> String {
     let version = format!("v1.{minor}.3");
     let hosts = ["cp-1", "cp-2", "cp-3"];
-    let mut dump = cluster(&version, hosts.map(|it| node(it, &version).control_plane()))
-        .kubeadm()
-        .dump();
+    let mut cluster = cluster(&version, hosts.map(|it| node(it, &version).control_plane())).kubeadm();
+    cluster.differing = differing.to_vec();
+    let mut dump = cluster.dump();
     let members = hosts.iter().zip(tags).map(|(host, tag)| {
         pod(
             &format!("etcd-{host}"),
@@ -60,6 +65,40 @@ fn a_tag_is_advised_only_if_kubeadm_can_start_it_and_is_always_taken_back() {
             advice(minor, &[tag; 3], target),
             expected,
             "1.{minor} with {tag} to {target}"
+        );
+    }
+}
+
+#[test]
+fn the_tag_outlasts_a_first_step_that_skips_a_host_but_never_meets_kubeadm_1_36() {
+    let scheduler = |version| vec![["kube-scheduler", "cp-2", version]];
+    let host = |version| {
+        Vec::from(
+            ["kube-apiserver", "kube-controller-manager", "kube-scheduler"].map(|it| [it, "cp-1", version]),
+        )
+    };
+    let everywhere = ["cp-1", "cp-2", "cp-3"].map(|it| ["kube-scheduler", it, "v1.33.3"]);
+    for (differing, minor, tag, target, expected) in [
+        (scheduler("v1.33.3"), 34, "3.5.26-0", "1.34", "apply remove"),
+        (
+            scheduler("v1.33.3"),
+            34,
+            "3.5.26-0",
+            "1.36",
+            "apply remove apply apply",
+        ),
+        (scheduler("v1.34.3"), 35, "3.5.26-0", "1.36", "apply remove apply"),
+        (scheduler("v1.36.3"), 37, "3.6.11-0", "1.38", "apply remove apply"),
+        (host("v1.34.9"), 34, "3.5.26-0", "1.34.9", "apply remove"),
+        (host("v1.35.3"), 34, "3.5.26-0", "1.36", "apply remove apply"),
+        (host("v1.36.3"), 35, "3.5.26-0", "1.36", "remove apply"),
+        (everywhere.into(), 34, "3.5.26-0", "1.34", "remove apply"),
+        (scheduler("v1.33.3"), 34, "3.6.5-0", "1.34", "apply"),
+    ] {
+        let advice = advice_with(&differing, minor, &[tag; 3], target);
+        assert_eq!(
+            advice, expected,
+            "1.{minor} with {differing:?} and {tag} to {target}"
         );
     }
 }
