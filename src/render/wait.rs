@@ -32,6 +32,14 @@ pub(crate) fn progress(progress: &Progress) -> String {
         .iter()
         .filter(|it| it.state == State::Reached && !it.has_arrived())
         .count();
+    // The version of a pod is not read until it has started. On a node that is joining, the node is given as the cause.
+    let not_started = matches.iter().filter(|it| {
+        matches!(
+            (&it.state, &it.down),
+            (State::Unread(_), Some(Down::Container(_))) | (State::Unread(Component::KubeProxy), Some(_))
+        )
+    });
+    let not_started = not_started.count();
     let mut parts = vec![match number(|state| *state != State::Etcd) {
         0 => format!("no {noun} matches"),
         all => format!(
@@ -44,11 +52,11 @@ pub(crate) fn progress(progress: &Progress) -> String {
     }];
     let others = [
         (number(|state| *state == State::NotReady), "not Ready"),
-        (not_running, "not running"),
+        (not_running + not_started, "not running"),
         (number(|state| *state == State::Etcd), "etcd not running"),
         (number(|state| *state == State::Missing), "missing"),
         (
-            number(|state| matches!(state, State::Unread(_))),
+            number(|state| matches!(state, State::Unread(_))) - not_started,
             "with an unknown version",
         ),
         (

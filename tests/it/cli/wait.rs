@@ -503,7 +503,7 @@ fn a_component_that_does_not_run_has_not_arrived_and_is_named_with_its_command()
         (
             upgraded("kube-proxy-w-1", Object::never_pulled),
             "ds/kube-proxy=1.37",
-            "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.37; 1 with an unknown version",
+            "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.37; 1 not running",
             "kube-proxy-w-1 does not run (ImagePullBackOff); see: kubectl describe pod/kube-proxy-w-1",
         ),
     ] {
@@ -635,4 +635,13 @@ fn each_condition_has_its_own_ten_warnings_and_none_is_given_twice() {
     let said = on_dump(&objects, "wait nodes=1.37 kubelet=1.37 control-plane=1.37").stderr;
     assert_eq!(said.matches("kubectl describe node/off-").count(), 10, "{said}");
     assert!(said.contains("kubectl logs pod/kube-scheduler-cp-1"), "{said}");
+}
+
+#[test]
+fn a_kube_proxy_that_is_starting_is_counted_as_not_running() {
+    for host in [node("a", "v1.37.0"), not_ready(node("a", "v1.37.0"))] {
+        let objects = [host, kube_proxy("a", "v1.37.0").starting()];
+        let line = "kube-proxy: 0 of 1 kube-proxy runs 1.37; 1 not running";
+        wait(&objects, "kube-proxy=1.37", 2, line);
+    }
 }
