@@ -73,6 +73,10 @@ pub(super) fn protect(
     draft
         .notes
         .extend((!draft.others_run.is_empty()).then_some(general::OTHERS_RUN));
+    // The block of a host that is down has no check, but is the first that can fail.
+    draft
+        .notes
+        .extend((cluster.hosts.len() > 1).then_some(general::GONE_FOR_GOOD));
 }
 
 /// As it is today, unless a block has brought it back. A worker counts as healthy.

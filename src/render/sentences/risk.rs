@@ -243,6 +243,11 @@ fn nodes(risk: &Risk) -> String {
 
 /// What to do before the step, or in its place.
 pub fn remediation(risk: &Risk) -> String {
+    let step = if risk.steps().is_empty() {
+        "the next step"
+    } else {
+        "this step"
+    };
     match &risk.evidence {
         Evidence::ImageEnds { instead, .. } | Evidence::Unmanaged { instead, .. } => (*instead).to_owned(),
         Evidence::KarpenterStops { .. } => "Change the image of their node class to Amazon Linux 2023 or Bottlerocket \
@@ -290,13 +295,12 @@ pub fn remediation(risk: &Risk) -> String {
         }
         .to_owned(),
         Evidence::ControlPlaneNodeNotReady => {
-            "Repair these hosts before the next step, so that the control plane keeps serving while another host restarts."
-                .to_owned()
+            format!("Repair these hosts before {step}, so that the control plane keeps serving while another host restarts.")
         }
         Evidence::ControllerDown => START_CONTROLLER.to_owned(),
         Evidence::Missing(own) => format!(
             "On that host, look at {}: the kubelet removes a static pod whose manifest it cannot read. Bring it back \
-             before the next step.",
+             before {step}.",
             own.look_at
         ),
         Evidence::KubeProxy { first, .. } if !first.has_failed() => {
@@ -305,10 +309,10 @@ pub fn remediation(risk: &Risk) -> String {
         Evidence::NotRunning { container: Some(container), .. } | Evidence::KubeProxy { first: container, .. }
             if container.has_log =>
         {
-            "Find the cause in its log, and repair it before the next step.".to_owned()
+            format!("Find the cause in its log, and repair it before {step}.")
         }
         Evidence::NotRunning { .. } | Evidence::KubeProxy { .. } => {
-            "Find the cause in the events, and repair it before the next step.".to_owned()
+            format!("Find the cause in the events, and repair it before {step}.")
         }
         Evidence::Operator(operator) => match operator.state {
             OperatorState::Unavailable | OperatorState::Degraded => "Repair what the operator reports first; an update does not finish until then.",

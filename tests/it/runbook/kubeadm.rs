@@ -313,3 +313,21 @@ fn removed_feature_gates_are_asked_for_where_the_operator_sets_them() {
         }
     }
 }
+
+#[test]
+fn the_repair_and_the_way_out_stand_above_the_block_of_a_dead_host() {
+    let mut cluster = of("kubeadm");
+    cluster.nodes[2] = dead(cluster.nodes[2].clone());
+    let page = cluster.runbook(FINISH);
+    page.step(1).lacks("before the next step").has_in_order(&[
+        "Repair these hosts before this step",
+        "If a host is gone for good",
+        "join a new host first",
+        "ssh cp-3 sudo kubeadm upgrade apply",
+    ]);
+    assert_eq!(page.0.matches("If a host is gone for good").count(), 1);
+    cluster
+        .runbook("--target 1.34 --verify")
+        .has("before the next step");
+    hosts(1, &[]).runbook(FINISH).lacks("gone for good");
+}
