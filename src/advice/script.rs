@@ -403,6 +403,7 @@ impl Script {
             "to" | "version" => self.version(to, draft.newest),
             "minor" => to.to_string(),
             "new-minor" => (!self.is_patching).then(|| to.to_string())?,
+            "new-patch" => self.is_patching.then(|| self.version(to, draft.newest))?,
             "tag" => match self.releases.to_install(to, None) {
                 Some(release) => release.without_build().to_string(),
                 None => self.version(to, None),

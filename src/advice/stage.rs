@@ -149,16 +149,19 @@ fn step_advice(
         StepKind::Kubelets => own.iter().any(|&node| cluster.is_vendors_choice(Some(node))),
         _ => cluster.is_vendors_choice(None),
     };
+    // On DOKS, only the nodes show the build from which the control plane starts.
+    let is_shown_by_nodes =
+        step.kind == StepKind::Kubelets || step.kind == StepKind::Hop && !cluster.control_plane_lacks_patch;
     let mut advice = StepAdvice {
         pools: pools.collect(),
         release: cluster
             .typed(step.to)
             .filter(|_| is_of_cluster(step) && !is_vendors_choice)
             .map(ToString::to_string),
-        patch: match step.kind {
-            StepKind::Kubelets => cluster.patch(own.iter().flat_map(|&node| cluster.releases(node))),
-            _ if cluster.is_patching => cluster.patch(cluster.control_plane_releases()),
-            _ => None,
+        patch: if is_shown_by_nodes {
+            cluster.patch(own.iter().flat_map(|&node| cluster.releases(node)))
+        } else {
+            cluster.patch(cluster.control_plane_releases())
         },
         ..StepAdvice::default()
     };

@@ -11,6 +11,7 @@
 //! | `{version}`, `{tag}` | `{minor}` with a patch in any case; `{tag}` has no suffix |
 //! | `{a-release}`, `{a-version}` | "a release of `{to}`", or only `{to}` where that is exact |
 //! | `{new-minor}` | `{minor}`; a line with it is left out where only the patch changes |
+//! | `{new-patch}` | `{version}`; a line with it is printed only there |
 //! | `{node}` | a host; a block with this word is repeated for each |
 //! | `{group}` | the name that the manager has for the pool |
 //! | `{others-run}` | the check of the other control-plane hosts, with which every block for one of several begins anyway |

@@ -405,3 +405,16 @@ fn the_budgets_are_listed_where_a_sentence_points_to_them() {
         of(platform).runbook(words).lacks(pointer).lacks(list);
     }
 }
+
+#[test]
+fn ibm_patches_its_masters_by_itself_but_installs_no_minor() {
+    for cluster in ["iks", "roks"].map(of) {
+        let patch = [
+            "IBM installs patches",
+            "cluster master update",
+            "wait control-plane=1.34.9",
+        ];
+        cluster.runbook("--target 1.34.9").has_in_order(&patch);
+        cluster.runbook("--target 1.35.9").lacks(patch[0]);
+    }
+}

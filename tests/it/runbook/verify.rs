@@ -358,6 +358,7 @@ fn on_doks_the_label_of_a_node_shows_its_build() {
     labelled([old, old])
         .runbook(target)
         .step(1)
+        .has("1.34.3-do.0 → 1.34.3-do.2")
         .has("Upgrade the cluster to 1.34.3-do.2")
         .has("nodes=1.34.3-do.2");
     labelled([old, new])
