@@ -31,6 +31,7 @@ pub(crate) fn steps(inventory: &Inventory, policy: &Policy, target: Minor) -> Pl
         keep_rollback: false,
         lockstep: false,
         finishes_first: false,
+        updates_replace_nodes: false,
     };
     let problem = Problem::of(inventory, &options, settings);
     let (Some(problem), Some(newest)) = (problem, Apiservers::newest_binary(inventory)) else {
