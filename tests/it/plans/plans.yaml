@@ -346,7 +346,7 @@
   nodes: [a 1.32 kube-proxy=1.28]
   flags: --target 1.36
   plan: |
-    window 1: kubeProxy 1.28 → 1.35 [a], mendToday kube-proxy
+    window 1: kubeProxy 1.28 → 1.35 [a], mendToday kube-proxy-behind
     window 1: kubelets 1.32 → 1.35 [a], beforeHop 1.36 kubelet-post-upgrade
     hop 1.35 → 1.36, target 1.36, back 0 nodes 0 updates
 
@@ -355,7 +355,7 @@
   nodes: [a 1.34 kube-proxy=1.32, b 1.34 second=1.30]
   flags: --target 1.35 --lockstep
   plan: |
-    window 1: kubeProxy 1.30 → 1.35 [b], mendToday kube-proxy
+    window 1: kubeProxy 1.30 → 1.35 [b], mendToday kube-proxy-behind
     window 1: kubelets 1.34 → 1.35 [a b], finishNodes 1.35
     window 1: kubeProxy 1.32 → 1.35 [a], finishNodes 1.35
 
@@ -364,16 +364,16 @@
   nodes: [a 1.31 kube-proxy=1.27, b 1.34 kube-proxy=1.27]
   flags: --target 1.35 --finish-nodes
   plan: |
-    window 1: kubelets 1.31 → 1.35 [a b], mendToday kubelet
-    window 1: kubeProxy 1.27 → 1.35 [a b], mendToday kube-proxy
+    window 1: kubelets 1.31 → 1.35 [a b], mendToday kubelet-current
+    window 1: kubeProxy 1.27 → 1.35 [a b], mendToday kube-proxy-behind
 
 - why: One minor at a time, the update comes as soon as the kubelet is near enough to it.
   server: "1.35"
   nodes: [a 1.31 kube-proxy=1.27]
   flags: --target 1.35 --lockstep --node-step one
   plan: |
-    window 1: kubelets 1.31 → 1.32 [a], mendToday kubelet
-    window 1: kubeProxy 1.27 → 1.35 [a], mendToday kube-proxy
+    window 1: kubelets 1.31 → 1.32 [a], mendToday kubelet-current
+    window 1: kubeProxy 1.27 → 1.35 [a], mendToday kube-proxy-behind
     window 1: kubelets 1.32 → 1.33 [a], finishNodes 1.35
     window 1: kubelets 1.33 → 1.34 [a], finishNodes 1.35
     window 1: kubelets 1.34 → 1.35 [a], finishNodes 1.35
@@ -384,4 +384,4 @@
   flags: --target 1.35 --finish-nodes
   plan: |
     window 1: kubelets 1.34 → 1.35 [a], finishNodes 1.35
-    window 1: kubeProxy 1.30 → 1.35 [a], mendToday kube-proxy
+    window 1: kubeProxy 1.30 → 1.35 [a], mendToday kube-proxy-behind

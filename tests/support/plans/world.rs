@@ -87,6 +87,12 @@ impl World {
         Some((state, cost))
     }
 
+    /// The index of the first node step that outruns a DaemonSet.
+    fn outrunning(&self, steps: &[Step]) -> Option<usize> {
+        let mut rolls = (0..steps.len()).filter(|&at| steps[at].kind == StepKind::Kubelets);
+        rolls.find(|&roll| (0..self.units()).any(|unit| self.outruns(steps, roll, unit)))
+    }
+
     /// Whether the node step at `roll` leaves a kubelet too far ahead of this DaemonSet, although its next update in the
     /// window could go first with all its pairs within the limit.
     fn outruns(&self, steps: &[Step], roll: usize, unit: usize) -> bool {
@@ -104,6 +110,26 @@ impl World {
         left.any(|(node, is_older)| is_older && steps[roll].nodes.contains(&name(node)))
             && apart(&moved[..=roll]) == Some(Vec::new())
             && self.after(&moved).is_some()
+    }
+
+    /// The cost before updates were moved ahead of the rolls that would outrun them. With `--keep-rollback` such a roll
+    /// counts as needed because its node is out of policy, which it no longer is after the update.
+    fn cost_as_searched(&self, steps: &[Step]) -> Option<Cost> {
+        let cost = self.replay(steps)?;
+        let updates =
+            (0..steps.len()).filter(|&at| self.ways.keep_rollback && steps[at].kind == StepKind::KubeProxy);
+        for update in updates {
+            for place in (update + 1..steps.len()).filter(|&at| steps[at].window == steps[update].window) {
+                let mut searched = steps.to_vec();
+                searched[update..=place].rotate_left(1);
+                if self.replay(&searched).is_some_and(|own| own < cost)
+                    && self.outrunning(&searched).is_some()
+                {
+                    return self.cost_as_searched(&searched);
+                }
+            }
+        }
+        Some(cost)
     }
 
     /// Whether a hop lists its minor and the nodes and kube-proxies that move with it correctly.
@@ -227,10 +253,7 @@ impl World {
             .expect("enough was read");
         let shown = || format!("{self:?}\n{}\n{:?}", summary(&made).join("\n"), made.obstacle);
         assert!(made.proved, "{}", shown());
-        for roll in (0..made.steps.len()).filter(|&at| made.steps[at].kind == StepKind::Kubelets) {
-            let outrun = (0..self.units()).find(|&unit| self.outruns(&made.steps, roll, unit));
-            assert_eq!(outrun, None, "step {} outruns a DaemonSet: {}", roll + 1, shown());
-        }
+        assert_eq!(self.outrunning(&made.steps), None, "{}", shown());
         let least = self.least();
         if let Some(obstacle) = &made.obstacle {
             assert_eq!(least, None, "{}", shown());
@@ -245,7 +268,7 @@ impl World {
             assert!(obstacle.object.is_some(), "{}", shown());
             return;
         }
-        let cost = self.replay(&made.steps);
+        let cost = self.cost_as_searched(&made.steps);
         let repeats_later = self.repeats_later();
         if repeats_later {
             let is_least = |cost| cost <= least.unwrap_or(Cost::MAX) || self.is_least_once_updated(&made);
