@@ -339,13 +339,13 @@ fn what_is_unread_and_could_match_never_counts_as_done() {
         (
             with(&[b(), kube_proxy("b", "v1.36.0").never_pulled()]),
             "ds/kube-proxy",
-            unknown,
+            "1 not running",
             "nodes",
         ),
         (
             with(&[b(), kube_proxy("b", "v1.36.0").evicted()]),
             "kube-proxy",
-            unknown,
+            "1 not running",
             "kube-proxy,node/a",
         ),
         (
