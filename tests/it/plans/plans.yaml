@@ -385,3 +385,35 @@
   plan: |
     window 1: kubelets 1.34 → 1.35 [a], finishNodes 1.35
     window 1: kubeProxy 1.30 → 1.35 [a], mendToday kube-proxy-behind
+
+- why: Two DaemonSets that are too old both go before the nodes, and keep their order.
+  server: "1.35"
+  nodes: [a 1.34 kube-proxy=1.30, b 1.34 second=1.30]
+  flags: --target 1.35 --finish-nodes
+  plan: |
+    window 1: kubeProxy 1.30 → 1.35 [a], mendToday kube-proxy-behind
+    window 1: kubeProxy 1.30 → 1.35 [b], mendToday kube-proxy-behind
+    window 1: kubelets 1.34 → 1.35 [a b], finishNodes 1.35
+
+- why: Only its own kubelets hold an update back. That of c comes once c runs 1.32, although a is still at 1.30.
+  server: "1.35"
+  nodes: [a 1.28 second=1.27, b 1.26 second=1.22, c 1.29 kube-proxy=1.24]
+  flags: --target 1.35 --finish-nodes --node-step one
+  plan: |
+    window 1: kubelets 1.26 → 1.27 [b], finishNodes 1.35
+    window 1: kubelets 1.27 → 1.28 [b], finishNodes 1.35
+    window 1: kubelets 1.28 → 1.29 [a b], finishNodes 1.35
+    window 1: kubelets 1.29 → 1.30 [a b c], makesWay
+    window 1: kubeProxy 1.22 → 1.33 [a b], mendToday kube-proxy-behind
+    window 1: kubelets 1.30 → 1.31 [b c], finishNodes 1.35
+    window 1: kubelets 1.31 → 1.32 [b c], mendToday kubelet-current
+    window 1: kubeProxy 1.24 → 1.35 [c], mendToday kube-proxy-behind
+    window 1: kubelets 1.32 → 1.33 [b c], finishNodes 1.35
+    window 1: kubelets 1.33 → 1.34 [b c], finishNodes 1.35
+    window 1: kubelets 1.34 → 1.35 [b c], finishNodes 1.35
+    window 1: kubelets 1.30 → 1.31 [a], finishNodes 1.35
+    window 1: kubelets 1.31 → 1.32 [a], mendToday kubelet-current
+    window 1: kubelets 1.32 → 1.33 [a], finishNodes 1.35
+    window 1: kubelets 1.33 → 1.34 [a], finishNodes 1.35
+    window 1: kubelets 1.34 → 1.35 [a], finishNodes 1.35
+    window 1: kubeProxy 1.33 → 1.35 [a b], finishNodes 1.35
