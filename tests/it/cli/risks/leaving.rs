@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::Dump;
-use crate::support::objects::{Object, k0s_controller, kube_proxy, node};
+use crate::support::objects::{Object, control_plane_pod, k0s_controller, kube_proxy, node};
 
 const OLD: &str = "v1.34.1";
 const NEW: &str = "v1.35.1";
@@ -82,6 +82,28 @@ fn a_control_plane_node_never_leaves() {
         "wait nodes=1.35",
     ] {
         says(&dump, words, 2, "node b is NotReady");
+    }
+}
+
+#[test]
+fn a_node_with_a_kube_apiserver_never_leaves_even_without_the_role() {
+    let dump = beside([
+        spot(NEW).terminating(),
+        control_plane_pod("kube-apiserver", "b", NEW),
+    ]);
+    says(&dump, "wait nodes=1.35", 2, "node b is NotReady");
+}
+
+#[test]
+fn the_pod_of_a_removed_node_need_not_run_but_its_version_counts() {
+    for (pod, code, text) in [
+        (kube_proxy("gone", NEW).starting(), 0, "1 of 1"),
+        (kube_proxy("gone", NEW).unready().terminating(), 0, "2 of 2"),
+        (kube_proxy("gone", OLD).terminating(), 2, "1 of 2"),
+        // One of two nodes is too many to have been removed just now: the dump lacks it.
+        (kube_proxy("gone", NEW).unready(), 2, "1 not running"),
+    ] {
+        says(&beside([pod]), "wait kube-proxy=1.35", code, text);
     }
 }
 
