@@ -11,6 +11,7 @@ mod deadlines;
 mod etcd;
 mod interrupted;
 mod kubeadm;
+mod losses;
 mod patches;
 mod precautions;
 mod progress;

@@ -1,0 +1,64 @@
+//! The warnings on what an upgrade erases, resets or uninstalls. Each stands once, before the change that it concerns.
+
+use super::clusters::{Page, all_runbooks, node, of};
+
+const DISKS: &str = "`hostPath`";
+
+#[track_caller]
+fn warns(page: &Page, warning: &str, change: &str) {
+    assert_eq!(page.0.matches(warning).count(), 1, "{}", page.0);
+    assert!(page.0.find(warning) < page.0.find(change), "{}", page.0);
+}
+
+#[test]
+fn disks_are_named_directly_after_the_owner_unless_the_nodes_keep_them_or_have_none() {
+    for (name, page) in all_runbooks() {
+        let is_said = match name.split(' ').next().unwrap() {
+            "fargate" | "openshift" | "k0s" | "k3s" | "rke2" | "rancher" | "harvester" | "talos"
+            | "kubeadm" => false,
+            "gardener" if name.contains("1.34.9") => false,
+            _ => !page.steps().is_empty(),
+        };
+        assert_eq!(
+            page.0.matches(DISKS).count(),
+            usize::from(is_said),
+            "{name}:\n{}",
+            page.0
+        );
+        let mut items = page
+            .0
+            .split("\n- [ ] ")
+            .skip_while(|it| !it.contains("If a tool owns"));
+        assert_eq!(
+            items.nth(1).is_some_and(|it| it.contains(DISKS)),
+            is_said,
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn a_step_of_the_control_plane_names_disks_only_if_nodes_may_follow_it() {
+    warns(&of("karpenter").runbook("-t 1.35"), DISKS, "pinned alias");
+    for platform in ["autopilot", "eks-auto", "doks", "gardener", "kops"] {
+        warns(&of(platform).runbook("-t 1.35"), DISKS, "## Step 1");
+    }
+    for platform in ["aks", "eks", "gke", "kubeadm", "unknown"] {
+        of(platform).runbook("-t 1.35").has("## Step 1").lacks(DISKS);
+    }
+    for platform in ["karpenter", "autopilot"] {
+        of(platform).runbook("-t 1.34.9").has("## Step 1").lacks(DISKS);
+    }
+}
+
+#[test]
+fn a_host_loses_its_disks_only_if_its_step_says_to_replace_it() {
+    let lagging = of("kubeadm").with([node("old", "v1.31.4")]);
+    warns(&lagging.runbook("-t 1.35"), DISKS, "join a new node");
+    let mixed = of("kubeadm").with([node("win", "v1.34.3").windows()]);
+    mixed
+        .runbook("-t 1.35 --finish-nodes")
+        .has("drain win")
+        .lacks(DISKS);
+    warns(&mixed.runbook("--rollback"), DISKS, "replace it by one");
+}
