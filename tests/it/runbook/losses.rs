@@ -62,3 +62,23 @@ fn a_host_loses_its_disks_only_if_its_step_says_to_replace_it() {
         .lacks(DISKS);
     warns(&mixed.runbook("--rollback"), DISKS, "replace it by one");
 }
+
+#[test]
+fn kubeadm_resets_its_add_ons_only_with_the_control_plane() {
+    let (reset, apply) = ("resets the Deployment of CoreDNS", "sudo kubeadm upgrade apply");
+    let late = of("kubeadm").proxied("registry.k8s.io/kube-proxy:v1.33.4");
+    for page in [
+        of("kubeadm").runbook("-t 1.37"),
+        of("kubeadm").runbook("-t 1.34.9"),
+        late.runbook("-t 1.34"),
+    ] {
+        for text in [reset, "Corefile stay", "`corednsdeployment`", "make them again"] {
+            warns(&page, text, apply);
+        }
+    }
+    of("kubeadm")
+        .with([node("old", "v1.33.4")])
+        .runbook("-t 1.34 --finish-nodes")
+        .has("ssh old sudo kubeadm upgrade node")
+        .lacks(reset);
+}
