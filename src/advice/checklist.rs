@@ -11,7 +11,7 @@ use super::{cordoned, etcd, kubeadm, nodes};
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::plan::steps::{Direction, Plan, StepKind};
-use crate::platforms::{self, Follows, Spec, general};
+use crate::platforms::{self, Follows, general};
 use crate::policy::skew_policy::Policy;
 
 /// From this minor on a kubelet does not start on cgroup v1 by default.
@@ -152,7 +152,7 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
     let mut texts: Vec<&'static str> = Vec::new();
     if cluster.direction == Direction::Up {
         texts.extend(cluster.platform.before);
-        let by_minor = distribution(cluster).before_minor.iter();
+        let by_minor = cluster.distribution().before_minor.iter();
         let by_minor =
             by_minor.filter(|(minor, _)| hops.contains(&Minor::new(*minor)) && !script.is_patching);
         texts.extend(by_minor.map(|(_, text)| text));
@@ -208,17 +208,10 @@ fn of_versions(
     tasks
 }
 
-/// The platform whose releases the cluster runs, which an installer such as Cluster API is not.
-fn distribution(cluster: &Cluster<'_>) -> &'static Spec {
-    let own = cluster.inventory.distribution.as_ref();
-    let own = own.filter(|_| cluster.platform.only_upgrades);
-    own.map_or(cluster.platform, |it| it.platform.spec())
-}
-
 /// A link for each of the minors. Those that share a page share the link.
 fn release_notes(cluster: &Cluster<'_>, minors: &BTreeSet<Minor>) -> String {
     let pages = minors.iter().map(|minor| {
-        let own = distribution(cluster).release_notes;
+        let own = cluster.distribution().release_notes;
         let notes = own.filter(|notes| notes.from <= minor.number());
         let name = minor.to_string();
         (

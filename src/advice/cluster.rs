@@ -189,6 +189,13 @@ impl<'a> Cluster<'a> {
         self.platform == platform
     }
 
+    /// The platform whose releases the cluster runs, which an installer such as Cluster API is not.
+    pub(super) fn distribution(&self) -> &'static Spec {
+        let own = self.inventory.distribution.as_ref();
+        let own = own.filter(|_| self.platform.only_upgrades);
+        own.map_or(self.platform, |it| it.platform.spec())
+    }
+
     pub(super) fn node(&self, node: usize) -> &'a Node {
         &self.inventory.nodes[node]
     }

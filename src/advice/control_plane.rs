@@ -88,6 +88,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
         };
         // What is said of the whole step is said once, before its first command.
         if let Some(first) = drafts.first_mut() {
+            first.warning = draft.warning;
             first.notes.extend(draft.notes);
             first.words.extend(draft.words);
         }
@@ -221,6 +222,7 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: &[usize]
 
 /// Adds what the platform and the managers say of this upgrade. `cluster` already shows its result.
 fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &Step, moved: &[usize]) {
+    draft.warning = cluster.distribution().server_warning;
     let own = cluster.platform.notes.iter();
     let own = own.filter(|(minors, _)| minors.contains(&step.to.number()) && !cluster.is_patching);
     draft.notes.extend(own.map(|(_, note)| note));

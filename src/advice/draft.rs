@@ -13,6 +13,8 @@ pub(super) struct Draft {
     pub(super) subject: Subject,
     pub(super) moves: Option<PoolMove>,
     pub(super) to: Minor,
+    /// Caveats above the row, besides those of its command.
+    pub(super) warning: &'static str,
     /// More instructions, after those at the beginning of the row.
     pub(super) notes: Vec<&'static str>,
     /// More lines after those of the row.
@@ -46,6 +48,7 @@ impl Draft {
             subject,
             moves: None,
             to,
+            warning: "",
             notes: Vec::new(),
             ending: "",
             words: Vec::new(),

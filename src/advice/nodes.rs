@@ -187,6 +187,9 @@ fn task(
         .push(("control-plane", cluster.control_plane.to_string()));
     let group = cluster.group_name(first).or(own.pool.as_deref());
     draft.words.extend(group.map(|name| ("group", script.name(name))));
+    if is_up && cluster.is_control_plane(first) {
+        draft.warning = cluster.distribution().server_warning;
+    }
     if to != planned {
         draft.note(general::ALWAYS_LATEST, [("planned", planned.to_string())]);
     }

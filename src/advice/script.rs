@@ -195,7 +195,8 @@ impl Script {
             .filter(|line| *line != OTHERS_RUN || !draft.others_run.is_empty());
         let leading = own.clone().take_while(|line| line.starts_with('#')).count();
         let notes = draft.notes.iter().flat_map(|note| note.lines());
-        let lines = warning.lines().chain(own.clone().take(leading)).chain(notes);
+        let warnings = warning.lines().chain(draft.warning.lines());
+        let lines = warnings.chain(own.clone().take(leading)).chain(notes);
         let lines: Vec<&str> = lines
             .chain(own.skip(leading))
             .chain(draft.ending.lines())

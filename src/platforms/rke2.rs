@@ -21,6 +21,7 @@ pub(crate) static SPEC: Spec = Spec {
 };
 
 static UNDER_RANCHER: Spec = Spec {
+    server_warning: PLAIN.server_warning,
     before_minor: PLAIN.before_minor,
     release_notes: PLAIN.release_notes,
     servers_take_pods: true,
@@ -40,6 +41,7 @@ const PLAIN: Spec = Spec {
     signs: &[Sign::Version("+rke2r")],
     servers_take_pods: true,
     managers: &[&NODES],
+    server_warning: "#! An upgraded RKE2 server also upgrades the packaged charts. If that fails for a chart, RKE2 may uninstall it, even the CNI: that depends on the chart's [`failurePolicy`](https://docs.rke2.io/add-ons/helm).",
     before_minor: &[(
         37,
         "# No server has `ingress-controller: ingress-nginx` as the only value: from 1.37 on it does not start with that, even if the chart is disabled.

@@ -57,6 +57,8 @@ pub(crate) struct Spec {
     pub(crate) control_plane_below: Option<(u16, &'static Row)>,
     /// More instructions for that step, if it goes to one of these minors.
     pub(crate) notes: &'static [(RangeInclusive<u16>, &'static str)],
+    /// A caveat above the first upgrade of a server of this distribution, whichever tool does that, and also in a patch.
+    pub(crate) server_warning: &'static str,
     /// The words of its rows whose value the operator gives, unless the cluster shows it.
     pub(crate) asks: &'static [Asked],
     /// What that step moves by itself. Each [`Manager`] says whether its nodes follow.
@@ -137,6 +139,7 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     patches_itself: None,
     control_plane_below: None,
     notes: &[],
+    server_warning: "",
     asks: &[],
     habits: NO_HABITS,
     emulation: &general::EMULATION,

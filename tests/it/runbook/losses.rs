@@ -1,8 +1,9 @@
 //! The warnings on what an upgrade erases, resets or uninstalls. Each stands once, before the change that it concerns.
 
-use super::clusters::{Page, all_runbooks, node, of};
+use super::clusters::{Page, all_runbooks, cluster, node, of};
 
 const DISKS: &str = "`hostPath`";
+const CHARTS: &str = "[`failurePolicy`](https://docs.rke2.io/add-ons/helm)";
 
 #[track_caller]
 fn warns(page: &Page, warning: &str, change: &str) {
@@ -81,4 +82,47 @@ fn kubeadm_resets_its_add_ons_only_with_the_control_plane() {
         .runbook("-t 1.34 --finish-nodes")
         .has("ssh old sudo kubeadm upgrade node")
         .lacks(reset);
+}
+
+#[test]
+fn rke2_warns_of_its_charts_before_the_first_server_whatever_upgrades_it() {
+    let version = "v1.34.3+rke2r1";
+    let server = node("cp", version).control_plane();
+    for (cluster, change) in [
+        (of("rke2"), "install RKE2"),
+        (of("rancher"), "In Rancher, set"),
+        (cluster(version, [server.clone()]), "install RKE2"),
+        (
+            cluster(version, [server.owned("RKE2ControlPlane", "cp")]),
+            "In the management cluster",
+        ),
+        (
+            cluster(version, [node("w", version)]),
+            "Upgrade the control plane",
+        ),
+    ] {
+        for words in ["-t 1.36", "-t 1.34.9"] {
+            warns(&cluster.runbook(words), CHARTS, change);
+        }
+    }
+    let etcd = node("etcd", "v1.33.4+rke2r1").label("node-role.kubernetes.io/etcd", "true");
+    warns(
+        &of("rke2").with([etcd]).runbook("-t 1.34 --finish-nodes"),
+        CHARTS,
+        "install RKE2",
+    );
+}
+
+#[test]
+fn the_charts_are_not_named_for_agents_or_other_platforms() {
+    for platform in ["rke2", "rancher"] {
+        of(platform)
+            .with([node("old", "v1.33.4+rke2r1")])
+            .runbook("-t 1.34 --finish-nodes")
+            .has("## Step 1")
+            .lacks(CHARTS);
+    }
+    for platform in ["harvester", "k3s", "cluster-api"] {
+        of(platform).runbook("-t 1.35").has("## Step 1").lacks(CHARTS);
+    }
 }
