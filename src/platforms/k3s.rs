@@ -20,6 +20,7 @@ pub(crate) static SPEC: Spec = Spec {
 };
 
 static UNDER_RANCHER: Spec = Spec {
+    before_minor: PLAIN.before_minor,
     release_notes: PLAIN.release_notes,
     servers_take_pods: true,
     ..rancher::SPEC
@@ -38,6 +39,11 @@ const PLAIN: Spec = Spec {
     signs: &[Sign::Version("+k3s")],
     servers_take_pods: true,
     managers: &[&NODES],
+    before_minor: &[(
+        32,
+        "# k3s 1.32 takes its packaged Traefik from v2 to v3. Routes in the API group `traefik.containo.us`, or with rules in the syntax of v2, can then stop working.
+# Unless that Traefik is disabled, [prepare the migration](https://docs.k3s.io/upgrades) first.",
+    )],
     release_notes: Some(ReleaseNotes {
         url: RELEASES,
         from: 0,

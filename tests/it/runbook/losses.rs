@@ -126,3 +126,27 @@ fn the_charts_are_not_named_for_agents_or_other_platforms() {
         of(platform).runbook("-t 1.35").has("## Step 1").lacks(CHARTS);
     }
 }
+
+#[test]
+fn k3s_warns_of_traefik_only_on_the_way_to_1_32() {
+    for label in [
+        "plain",
+        "rke.cattle.io/machine",
+        "plan.upgrade.cattle.io/k3s-server",
+    ] {
+        let at = |version| cluster(version, [node("cp", version).control_plane().label(label, "a")]);
+        for words in ["-t 1.32", "-t 1.33"] {
+            let page = at("v1.30.5+k3s1").runbook(words);
+            warns(&page, "Traefik from v2 to v3", "## Step 1");
+            page.has("(https://docs.k3s.io/upgrades)").lacks(CHARTS);
+        }
+        for (version, words) in [
+            ("v1.30.5+k3s1", "-t 1.31"),
+            ("v1.32.5+k3s1", "-t 1.32.9"),
+            ("v1.32.5+k3s1", "-t 1.33"),
+            ("v1.31.5+rke2r1", "-t 1.32"),
+        ] {
+            at(version).runbook(words).has("## Step 1").lacks("Traefik");
+        }
+    }
+}
