@@ -306,12 +306,14 @@ pub fn remediation(risk: &Risk) -> String {
         Evidence::KubeProxy { first, .. } if !first.has_failed() => {
             "If it is only starting, check again in a minute. Otherwise find the cause, and repair it.".to_owned()
         }
-        Evidence::NotRunning { container: Some(container), .. } | Evidence::KubeProxy { first: container, .. }
-            if container.has_log =>
-        {
+        Evidence::KubeProxy { first, .. } => {
+            let place = if first.has_log { "its log" } else { "the events" };
+            format!("Find the cause in {place}. Repair it first, unless a step of this plan is the repair.")
+        }
+        Evidence::NotRunning { container: Some(container), .. } if container.has_log => {
             format!("Find the cause in its log, and repair it before {step}.")
         }
-        Evidence::NotRunning { .. } | Evidence::KubeProxy { .. } => {
+        Evidence::NotRunning { .. } => {
             format!("Find the cause in the events, and repair it before {step}.")
         }
         Evidence::Operator(operator) => match operator.state {

@@ -59,6 +59,26 @@ fn kube_proxies_that_do_not_run_are_one_risk_that_fails_the_check_afterwards() {
 }
 
 #[test]
+fn a_step_may_be_the_repair_of_kube_proxy_but_not_of_the_control_plane() {
+    let changes: [fn(Object) -> Object; 2] = [Object::crash_looping, Object::never_pulled];
+    for (change, place) in changes.into_iter().zip(["its log", "the events"]) {
+        for (pod, repair) in [
+            (
+                "kube-proxy-w-1",
+                ". Repair it first, unless a step of this plan is the repair.",
+            ),
+            ("kube-scheduler-cp-1", ", and repair it before this step."),
+        ] {
+            let report = with(pod, change).report("--target 1.35");
+            assert_eq!(
+                texts(&report["risks"], "remediation"),
+                [format!("Find the cause in {place}{repair}")]
+            );
+        }
+    }
+}
+
+#[test]
 fn a_kube_proxy_that_starts_or_stops_is_no_risk() {
     let changes: [fn(Object) -> Object; 4] = [
         |pod| waiting(pod, "ContainerCreating"),
