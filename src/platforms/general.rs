@@ -154,7 +154,7 @@ pub(crate) const ONLY_WORKER: &str = "#! No other node takes the pods of this on
 pub(crate) const OTHERS_RUN: &str = "#! A block for a control-plane host first waits until the other hosts run, excluded ones too. A host shows as down only after a minute or two, so leave that time after you reboot one.";
 
 pub(crate) const GONE_FOR_GOOD: &str = "#! If a host is gone for good, remove its member of etcd and its Node as your platform describes it, and print the runbook again.
-#! If that leaves two members, they have no quorum while one restarts: join a new host first, or expect the API to be away for about a minute in each block that restarts etcd.";
+#! If that leaves two members, they have no quorum while one restarts: join a new host after the removal, or expect the API to be away for about a minute in each block that restarts etcd.";
 
 pub(crate) const THESE_NODES: &str = "# The nodes are {nodes}.";
 

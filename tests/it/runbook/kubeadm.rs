@@ -322,7 +322,7 @@ fn the_repair_and_the_way_out_stand_above_the_block_of_a_dead_host() {
     page.step(1).lacks("before the next step").has_in_order(&[
         "Repair these hosts before this step",
         "If a host is gone for good",
-        "join a new host first",
+        "join a new host after the removal",
         "ssh cp-3 sudo kubeadm upgrade apply",
     ]);
     assert_eq!(page.0.matches("If a host is gone for good").count(), 1);
