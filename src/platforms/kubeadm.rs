@@ -102,12 +102,13 @@ ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgra
 
 /// For every `kubeadm upgrade` on a control-plane host, also at the version that it runs already.
 /// The target `corednsdeployment`: <https://github.com/kubernetes/kubernetes/pull/124820>
+/// The Corefile: <https://github.com/kubernetes/kubernetes/blob/master/cmd/kubeadm/app/phases/addons/dns/dns.go>
 static REWRITES_MANIFESTS: Precautions = Precautions {
     warning: "#! kubeadm writes the static pod manifests and `/var/lib/kubelet/config.yaml` anew from its ConfigMaps. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.
 #! If `--encryption-provider-config` is lost, encrypted Secrets cannot be read.
 #! kubeadm also resets the Deployment of CoreDNS and the DaemonSet of kube-proxy, and its preview shows neither: a raised memory limit of CoreDNS goes back to the default, for example.
-#! The number of replicas and a changed Corefile stay. From kubeadm 1.31 on, a patch for the target `corednsdeployment` in `--patches` keeps your edits of that Deployment.
-#! Note your edits of kube-proxy's DaemonSet now, and make them again after each upgrade of the control plane.",
+#! kubeadm can also reset a Corefile that is close to the default. Save the Deployment, the DaemonSet and the Corefile now. After each step of the control plane, compare them and make lost edits again.
+#! From kubeadm 1.31 on, a patch for the target `corednsdeployment` in `--patches` keeps your edits of that Deployment.",
     preview: Some(&DIFF),
     needs_backup: true,
 };

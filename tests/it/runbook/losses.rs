@@ -3,6 +3,12 @@
 use super::clusters::{Page, all_runbooks, cluster, node, of};
 
 const DISKS: &str = "`hostPath`";
+const ADD_ONS: [&str; 4] = [
+    "the Deployment of CoreDNS and the DaemonSet of kube-proxy",
+    "reset a Corefile that is close to the default",
+    "Save the Deployment, the DaemonSet and the Corefile now",
+    "make lost edits again",
+];
 const CHARTS: &str = "[`failurePolicy`](https://docs.rke2.io/add-ons/helm)";
 
 #[track_caller]
@@ -66,22 +72,23 @@ fn a_host_loses_its_disks_only_if_its_step_says_to_replace_it() {
 
 #[test]
 fn kubeadm_resets_its_add_ons_only_with_the_control_plane() {
-    let (reset, apply) = ("resets the Deployment of CoreDNS", "sudo kubeadm upgrade apply");
     let late = of("kubeadm").proxied("registry.k8s.io/kube-proxy:v1.33.4");
     for page in [
         of("kubeadm").runbook("-t 1.37"),
         of("kubeadm").runbook("-t 1.34.9"),
         late.runbook("-t 1.34"),
     ] {
-        for text in [reset, "Corefile stay", "`corednsdeployment`", "make them again"] {
-            warns(&page, text, apply);
+        for text in ADD_ONS.into_iter().chain(["`corednsdeployment`"]) {
+            warns(&page, text, "sudo kubeadm upgrade apply");
         }
+        page.lacks("Corefile stay");
     }
     of("kubeadm")
         .with([node("old", "v1.33.4")])
         .runbook("-t 1.34 --finish-nodes")
         .has("ssh old sudo kubeadm upgrade node")
-        .lacks(reset);
+        .lacks(ADD_ONS[0])
+        .lacks("Corefile");
 }
 
 #[test]
