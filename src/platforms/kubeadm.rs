@@ -106,7 +106,7 @@ ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgra
 static REWRITES_MANIFESTS: Precautions = Precautions {
     warning: "#! kubeadm writes the static pod manifests and `/var/lib/kubelet/config.yaml` anew from its ConfigMaps. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.
 #! If `--encryption-provider-config` is lost, encrypted Secrets cannot be read.
-#! kubeadm also resets the Deployment of CoreDNS and the DaemonSet of kube-proxy, and its preview shows neither: a raised memory limit of CoreDNS goes back to the default, for example.
+#! kubeadm also resets the Deployment of CoreDNS and the DaemonSet of kube-proxy, and `kubeadm upgrade diff` shows neither: a raised memory limit of CoreDNS goes back to the default, for example.
 #! kubeadm can also reset a Corefile that is close to the default. Save the Deployment, the DaemonSet and the Corefile now. After each step of the control plane, compare them and make lost edits again.
 #! From kubeadm 1.31 on, a patch for the target `corednsdeployment` in `--patches` keeps your edits of that Deployment.",
     preview: Some(&DIFF),
@@ -149,7 +149,9 @@ pub(crate) const INSTALL_BY_HAND: &str = "# Install kubeadm `{version}` on this 
 pub(crate) const UNDER_WAY: &str = "# `apply` finishes an upgrade that has begun, and may be repeated with the flags of the first one. Do not use `kubeadm upgrade node` here: until an `apply` has ended, it installs the old version again.";
 
 pub(crate) const VENDORS_BUILD: &str = "# These nodes run a vendor's build, so use that vendor's kubeadm and versions: `kubeadm upgrade apply` on one node, also after an interruption, and then `kubeadm upgrade node` on the others.
-# Both write the manifests and the kubelet's configuration anew: look at `kubeadm upgrade diff` first, and give patches again.";
+# Both write the manifests and the kubelet's configuration anew: look at `kubeadm upgrade diff` first, and give patches again.
+#! kubeadm also resets the Deployment of CoreDNS and the DaemonSet of kube-proxy, and can reset a Corefile that is close to the default. The diff shows none of these.
+#! Save the Deployment, the DaemonSet and the Corefile now. After each step of the control plane, compare them and make lost edits again.";
 
 pub(crate) const WOULD_GO_BACK: &str = "# A part of the control plane is newer than {to}, and `kubeadm upgrade` could take it back. Set the image in each older manifest in `/etc/kubernetes/manifests` instead.";
 
@@ -241,7 +243,8 @@ static APPLY_BACK: Row = instruction(
 # Its certificates are then not renewed until the next upgrade, and the API stops when they expire: see `kubeadm certs check-expiration`.
 # kubeadm supports no downgrade, so try this on a copy of the cluster first.
 {wait}",
-);
+)
+.with(&REWRITES_MANIFESTS);
 
 pub(crate) static COMPONENT_BACK: Row = instruction(
     "https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/",

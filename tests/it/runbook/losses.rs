@@ -92,6 +92,39 @@ fn kubeadm_resets_its_add_ons_only_with_the_control_plane() {
 }
 
 #[test]
+fn a_rollback_with_kubeadm_has_the_warning_of_an_upgrade_but_no_preview() {
+    let page = of("kubeadm").runbook("--rollback");
+    let others = [
+        "Edits by hand are lost",
+        "`--encryption-provider-config`",
+        "`kubeadm upgrade diff` shows neither",
+    ];
+    for text in ADD_ONS.into_iter().chain(others) {
+        warns(&page, text, "`--etcd-upgrade=false`");
+    }
+    page.lacks("sudo kubeadm upgrade diff");
+    of("unknown")
+        .runbook("--rollback")
+        .has("## Step 1")
+        .lacks("Corefile");
+}
+
+#[test]
+fn a_vendors_kubeadm_also_resets_its_add_ons_only_with_the_control_plane() {
+    let version = "v1.34.2+vmware.1";
+    let hosts = [node("cp", version).control_plane(), node("w", "v1.33.4+vmware.1")];
+    let vendors = cluster(version, hosts).kubeadm();
+    let page = vendors.runbook("-t 1.36");
+    for text in ADD_ONS {
+        warns(page.has("vendor's build"), text, "wait control-plane=1.35");
+    }
+    vendors
+        .runbook("-t 1.34 --finish-nodes")
+        .has("## Step 1")
+        .lacks("Corefile");
+}
+
+#[test]
 fn rke2_warns_of_its_charts_before_the_first_server_whatever_upgrades_it() {
     let version = "v1.34.3+rke2r1";
     let server = node("cp", version).control_plane();
