@@ -11,7 +11,7 @@ use super::{cordoned, etcd, kubeadm, nodes};
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::plan::steps::{Direction, Plan, StepKind};
-use crate::platforms::{self, Follows, general};
+use crate::platforms::{self, general};
 use crate::policy::skew_policy::Policy;
 
 /// From this minor on a kubelet does not start on cgroup v1 by default.
@@ -23,9 +23,11 @@ const OWNER_SHOWN: &str = "# Labels of its nodes show that {owner} manages this 
 const OWNER: &str = "# If a tool owns the versions (Terraform, eksctl, Kubespray, Rancher, GitOps), make each change with that tool, and run only the waits from here.
 # After a change by hand the tool may undo it, and Terraform may replace the whole cluster.";
 
+/// On every platform: a cluster does not show who will replace its nodes.
 /// <https://github.com/longhorn/longhorn/issues/3873>
-const LOCAL_DISKS: &str = "# Nodes may be replaced or reimaged. That erases their own disks: `hostPath` data, local volumes, and the replicas of storage such as Longhorn.
-# First move or back up the data that must stay.";
+const LOCAL_DISKS: &str = "# A node that is replaced or reimaged loses its own disks: `hostPath` data, local volumes, and the replicas of storage such as Longhorn.
+# Most providers change a node's version that way, and some do so by themselves after the control plane.
+# Unless your nodes keep their disks, first move or back up the data that must stay.";
 
 const BACKUP: &str =
     "# A backup of etcd, or of the datastore in its place, was taken, and restoring it was tried.";
@@ -88,9 +90,7 @@ pub(super) fn before(
         .any(|step| step.kind.moves_apiservers() && step.from != step.to);
     let mut before = vec![owner(cluster, script)];
     // A later item can already replace nodes, as Karpenter's pin does.
-    if may_erase_disks(cluster, is_up && changes_minor) {
-        before.push(item(script, LOCAL_DISKS, cluster.control_plane));
-    }
+    before.push(item(script, LOCAL_DISKS, cluster.control_plane));
     before.extend(of_this_cluster(cluster, script, policy, &hops));
     before.extend(tag);
     // Nodes may change their minor while the control plane keeps its own.
@@ -111,17 +111,6 @@ fn owner(cluster: &Cluster<'_>, script: &mut Script) -> Task {
     }
     draft.note(OWNER, []);
     script.task(draft)
-}
-
-/// Whether a node with disks of its own may be replaced. `raises_minor` is whether the control plane goes up a minor.
-fn may_erase_disks(cluster: &Cluster<'_>, raises_minor: bool) -> bool {
-    let by_manager = |node: usize| {
-        let (own, manager) = (cluster.node(node), cluster.manager(node));
-        let is_in_place = manager.patches_in_place && own.kubelet_minor() == cluster.runs(node);
-        let is_replaced = cluster.has_moved(node) && manager.replaces_nodes() && !is_in_place;
-        is_replaced && !own.fargate || raises_minor && manager.follows == Follows::Maybe
-    };
-    cluster.may_replace_hosts || cluster.real().any(by_manager)
 }
 
 /// What the state of the cluster calls for. `hops` are the minors that the control plane goes to.

@@ -23,10 +23,6 @@ use crate::policy::goal::{Goal, Running};
 /// For a node of an inventory that comes without its objects. It gets more instructions and fewer commands.
 static UNSEEN: LazyLock<NodeDetails> = LazyLock::new(NodeDetails::default);
 
-#[expect(
-    clippy::struct_excessive_bools,
-    reason = "each is a separate fact about the steps so far"
-)]
 pub(super) struct Cluster<'a> {
     pub(super) inventory: &'a Inventory,
     pub(super) details: &'a Details,
@@ -47,8 +43,6 @@ pub(super) struct Cluster<'a> {
     pub(super) repaired: Option<Minor>,
     /// The hosts that the steps so far drain, as their first drain names them.
     pub(super) drained: Vec<Hosts>,
-    /// Whether a step so far tells the operator to replace hosts, or offers that.
-    pub(super) may_replace_hosts: bool,
     /// How many steps for nodes have begun.
     pub(super) node_steps: usize,
     /// The control-plane hosts that have had a block.
@@ -125,7 +119,6 @@ impl<'a> Cluster<'a> {
             control_plane_lacks_patch: false,
             repaired: None,
             drained: Vec::new(),
-            may_replace_hosts: false,
             node_steps: 0,
             restarted: BTreeSet::new(),
             hosts: Vec::new(),

@@ -206,9 +206,6 @@ fn task(
         kubeadm::node_notes(&mut draft, cluster, nodes);
     }
     k0s::name_left_out(&mut draft, cluster, script);
-    cluster.may_replace_hosts |= *row == crate::platforms::kubeadm::JOIN
-        || *row == general::NODES_BACK
-        || draft.ending == general::OR_REPLACED;
     cluster.advance(nodes, planned);
     let others = if is_only_wait {
         Vec::new()

@@ -1,6 +1,6 @@
 //! The warnings on what an upgrade erases, resets or uninstalls. Each stands once, before the change that it concerns.
 
-use super::clusters::{Page, all_runbooks, cluster, node, of};
+use super::clusters::{MANAGED, Page, SELF_MANAGED, all_runbooks, cluster, node, of};
 
 const DISKS: &str = "`hostPath`";
 const ADD_ONS: [&str; 4] = [
@@ -18,14 +18,9 @@ fn warns(page: &Page, warning: &str, change: &str) {
 }
 
 #[test]
-fn disks_are_named_directly_after_the_owner_unless_the_nodes_keep_them_or_have_none() {
+fn disks_are_named_directly_after_the_owner_in_every_runbook_with_a_step() {
     for (name, page) in all_runbooks() {
-        let is_said = match name.split(' ').next().unwrap() {
-            "fargate" | "openshift" | "k0s" | "k3s" | "rke2" | "rancher" | "harvester" | "talos"
-            | "kubeadm" => false,
-            "gardener" if name.contains("1.34.9") => false,
-            _ => !page.steps().is_empty(),
-        };
+        let is_said = !page.steps().is_empty();
         assert_eq!(
             page.0.matches(DISKS).count(),
             usize::from(is_said),
@@ -45,29 +40,22 @@ fn disks_are_named_directly_after_the_owner_unless_the_nodes_keep_them_or_have_n
 }
 
 #[test]
-fn a_step_of_the_control_plane_names_disks_only_if_nodes_may_follow_it() {
+fn disks_are_named_even_if_the_plan_moves_no_node() {
     warns(&of("karpenter").runbook("-t 1.35"), DISKS, "pinned alias");
-    for platform in ["autopilot", "eks-auto", "doks", "gardener", "kops"] {
-        warns(&of(platform).runbook("-t 1.35"), DISKS, "## Step 1");
-    }
-    for platform in ["aks", "eks", "gke", "kubeadm", "unknown"] {
-        of(platform).runbook("-t 1.35").has("## Step 1").lacks(DISKS);
-    }
-    for platform in ["karpenter", "autopilot"] {
-        of(platform).runbook("-t 1.34.9").has("## Step 1").lacks(DISKS);
+    for platform in MANAGED.into_iter().chain(SELF_MANAGED) {
+        for words in ["-t 1.35", "-t 1.34.9"] {
+            let page = of(platform).runbook(words);
+            warns(&page, DISKS, "## Step 1");
+            page.has("Unless your nodes keep their disks");
+        }
     }
 }
 
 #[test]
-fn a_host_loses_its_disks_only_if_its_step_says_to_replace_it() {
-    let lagging = of("kubeadm").with([node("old", "v1.31.4")]);
-    warns(&lagging.runbook("-t 1.35"), DISKS, "join a new node");
-    let mixed = of("kubeadm").with([node("win", "v1.34.3").windows()]);
-    mixed
-        .runbook("-t 1.35 --finish-nodes")
-        .has("drain win")
-        .lacks(DISKS);
-    warns(&mixed.runbook("--rollback"), DISKS, "replace it by one");
+fn a_runbook_without_a_step_does_not_name_disks() {
+    for (platform, words) in [("kubeadm", "-t 1.34"), ("aks", "-t 1.34"), ("aks", "--rollback")] {
+        of(platform).runbook(words).lacks("## Step").lacks(DISKS);
+    }
 }
 
 #[test]
