@@ -29,6 +29,11 @@ pub(crate) static SPEC: Spec = Spec {
     ],
     only_upgrades: true,
     may_be_managed: true,
+    // https://github.com/aws/eks-anywhere/blob/main/designs/isolate-cluster-upgrades.md
+    before: &[
+        "# If a product such as EKS Anywhere creates the objects of Cluster API, it may overwrite your edits of them. In each step, set the version in that product instead, and run only the waits.
+# On EKS Anywhere, the minor version is `kubernetesVersion` in the cluster's spec.",
+    ],
     control_plane: &UPGRADE,
     notes: &[general::ETCD_3_6],
     // Only a kubeadm control plane updates kube-proxy. With any other, the distribution decides.

@@ -113,6 +113,19 @@ fn a_vendors_kubeadm_also_resets_its_add_ons_only_with_the_control_plane() {
 }
 
 #[test]
+fn only_cluster_api_warns_of_a_product_that_overwrites_its_objects() {
+    let product = "a product such as EKS Anywhere";
+    for (name, page) in all_runbooks() {
+        if name.starts_with("cluster-api --target") {
+            warns(page, product, "## Step 1");
+            warns(page, "`kubernetesVersion`", "## Step 1");
+        } else {
+            page.lacks(product);
+        }
+    }
+}
+
+#[test]
 fn rke2_warns_of_its_charts_before_the_first_server_whatever_upgrades_it() {
     let version = "v1.34.3+rke2r1";
     let server = node("cp", version).control_plane();
