@@ -60,7 +60,7 @@ const SSH: &str = "# `ssh NODE sudo …` works for each node by its name, withou
 
 const CGROUPS: &str = "# The nodes use cgroup v2: from 1.35 on, Kubernetes refuses cgroup v1 by default. On a node, `stat -fc %T /sys/fs/cgroup` prints `cgroup2fs`.";
 
-const EMPTY_POOLS: &str = "# Pools that are scaled to zero have no nodes, so this plan does not see them. Look up their versions, and upgrade them with the others.";
+const EMPTY_POOLS: &str = "# Pools that are scaled to zero have no nodes, so this plan does not see them. Look up their versions, and move them with the others.";
 
 const PAUSE_CREATORS: &str = "# Everything that creates nodes of the newer minor version is paused: autoscalers and automatic upgrades. They add no node for pending pods until you resume them after the last step.";
 

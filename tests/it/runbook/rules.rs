@@ -130,6 +130,15 @@ fn json_has_the_blocks_of_the_runbook_and_instructions_as_comments() {
 }
 
 #[test]
+fn empty_pools_move_with_the_others_in_both_directions() {
+    for words in ["--target 1.35", "--rollback"] {
+        of("eks")
+            .runbook(words)
+            .has_in_order(&["scaled to zero", "move them with the others", "## Step 1"]);
+    }
+}
+
+#[test]
 fn the_list_before_the_start_fits_the_platform() {
     for (name, page) in all_runbooks().iter().filter(|(name, _)| name.contains("1.37")) {
         page.has("pluto detect-all-in-cluster --target-versions k8s=v1.37.0")
