@@ -106,7 +106,7 @@ ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgra
 static REWRITES_MANIFESTS: Precautions = Precautions {
     warning: "#! kubeadm writes the static pod manifests and `/var/lib/kubelet/config.yaml` anew from its ConfigMaps. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.
 #! If `--encryption-provider-config` is lost, encrypted Secrets cannot be read.
-#! kubeadm also resets the Deployment of CoreDNS and the DaemonSet of kube-proxy, and `kubeadm upgrade diff` shows neither: a raised memory limit of CoreDNS goes back to the default, for example.
+#! kubeadm also resets the Deployment of CoreDNS and the DaemonSet of kube-proxy, and `kubeadm upgrade diff` shows neither. A raised memory limit of CoreDNS goes back to the default, for example.
 #! kubeadm can also reset a Corefile that is close to the default. Save the Deployment, the DaemonSet and the Corefile now. After each step of the control plane, compare them and make lost edits again.
 #! From kubeadm 1.31 on, a patch for the target `corednsdeployment` in `--patches` keeps your edits of that Deployment.",
     preview: Some(&DIFF),
