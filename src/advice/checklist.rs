@@ -84,10 +84,6 @@ pub(super) fn before(
     }
     let hops = plan.steps.iter().filter(|step| step.kind.moves_apiservers());
     let hops: BTreeSet<Minor> = hops.map(|step| step.to).collect();
-    let changes_minor = plan
-        .steps
-        .iter()
-        .any(|step| step.kind.moves_apiservers() && step.from != step.to);
     let mut before = vec![owner(cluster, script)];
     // A later item can already replace nodes, as Karpenter's pin does.
     before.push(item(script, LOCAL_DISKS, cluster.control_plane));
@@ -95,7 +91,10 @@ pub(super) fn before(
     before.extend(tag);
     // Nodes may change their minor while the control plane keeps its own.
     let is_minor = !script.is_patching;
-    script.is_patching = !changes_minor;
+    script.is_patching = !plan
+        .steps
+        .iter()
+        .any(|step| step.kind.moves_apiservers() && step.from != step.to);
     before.extend(of_platform(cluster, script, &hops));
     before.extend(of_versions(cluster, script, &hops, is_minor));
     before.extend(of_nodes(cluster, script, steps, &before));
