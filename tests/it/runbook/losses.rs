@@ -53,8 +53,16 @@ fn disks_are_named_even_if_the_plan_moves_no_node() {
 
 #[test]
 fn a_runbook_without_a_step_does_not_name_disks() {
-    for (platform, words) in [("kubeadm", "-t 1.34"), ("aks", "-t 1.34"), ("aks", "--rollback")] {
-        of(platform).runbook(words).lacks("## Step").lacks(DISKS);
+    for (platform, words, text) in [
+        ("kubeadm", "-t 1.34", "Verify the whole cluster"),
+        ("aks", "-t 1.34", "Verify the whole cluster"),
+        ("aks", "--rollback", "does not offer a rollback"),
+    ] {
+        of(platform)
+            .runbook(words)
+            .has(text)
+            .lacks("## Step")
+            .lacks(DISKS);
     }
 }
 
