@@ -100,15 +100,28 @@ ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgra
 .on(Reach::Hosts)
 .preview();
 
+/// What any kubeadm does to its add-ons. It is a macro because `concat!` takes no constant.
+/// The Corefile: <https://github.com/kubernetes/kubernetes/blob/master/cmd/kubeadm/app/phases/addons/dns/dns.go>
+/// `proxy.disabled`: <https://github.com/kubernetes/kubernetes/pull/129429>
+macro_rules! add_ons {
+    () => {
+        "#! kubeadm also resets the Deployment of CoreDNS (a raised memory limit, for example), the Service `kube-dns`, the DaemonSet of kube-proxy, and the `server` in the ConfigMap `kube-proxy`. It can reset a Corefile that is close to the default.
+#! `kubeadm upgrade diff` shows none of these. Save them now, and make lost edits again after each step of the control plane.
+#! From 1.32 on, kubeadm installs kube-proxy even where Cilium or kube-router has replaced it. There, set `proxy.disabled` to `true` in the ConfigMap `kubeadm-config` just before such a step; kubeadm 1.32.0 ignores it."
+    };
+}
+
 /// For every `kubeadm upgrade` on a control-plane host, also at the version that it runs already.
 /// The target `corednsdeployment`: <https://github.com/kubernetes/kubernetes/pull/124820>
-/// The Corefile: <https://github.com/kubernetes/kubernetes/blob/master/cmd/kubeadm/app/phases/addons/dns/dns.go>
 static REWRITES_MANIFESTS: Precautions = Precautions {
-    warning: "#! kubeadm writes the static pod manifests and `/var/lib/kubelet/config.yaml` anew from its ConfigMaps. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.
+    warning: concat!(
+        "#! kubeadm writes the static pod manifests and `/var/lib/kubelet/config.yaml` anew from its ConfigMaps. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.
 #! If `--encryption-provider-config` is lost, encrypted Secrets cannot be read.
-#! kubeadm also resets the Deployment of CoreDNS and the DaemonSet of kube-proxy, and `kubeadm upgrade diff` shows neither. A raised memory limit of CoreDNS goes back to the default, for example.
-#! kubeadm can also reset a Corefile that is close to the default. Save the Deployment, the DaemonSet and the Corefile now. After each step of the control plane, compare them and make lost edits again.
-#! From kubeadm 1.31 on, a patch for the target `corednsdeployment` in `--patches` keeps your edits of that Deployment.",
+",
+        add_ons!(),
+        "
+#! From kubeadm 1.31 on, a patch for the target `corednsdeployment` in `--patches` keeps your edits of the Deployment of CoreDNS."
+    ),
     preview: Some(&DIFF),
     needs_backup: true,
 };
@@ -148,14 +161,16 @@ pub(crate) const INSTALL_BY_HAND: &str = "# Install kubeadm `{version}` on this 
 
 pub(crate) const UNDER_WAY: &str = "# `apply` finishes an upgrade that has begun, and may be repeated with the flags of the first one. Do not use `kubeadm upgrade node` here: until an `apply` has ended, it installs the old version again.";
 
-pub(crate) const VENDORS_BUILD: &str = "# These nodes run a vendor's build, so use that vendor's kubeadm and versions: `kubeadm upgrade apply` on one node, also after an interruption, and then `kubeadm upgrade node` on the others.
+pub(crate) const VENDORS_BUILD: &str = concat!(
+    "# These nodes run a vendor's build, so use that vendor's kubeadm and versions: `kubeadm upgrade apply` on one node, also after an interruption, and then `kubeadm upgrade node` on the others.
 # Both write the manifests and the kubelet's configuration anew: look at `kubeadm upgrade diff` first, and give patches again.
-#! kubeadm also resets the Deployment of CoreDNS and the DaemonSet of kube-proxy, and can reset a Corefile that is close to the default. The diff shows none of these.
-#! Save the Deployment, the DaemonSet and the Corefile now. After each step of the control plane, compare them and make lost edits again.";
+",
+    add_ons!()
+);
 
 pub(crate) const WOULD_GO_BACK: &str = "# A part of the control plane is newer than {to}, and `kubeadm upgrade` could take it back. Set the image in each older manifest in `/etc/kubernetes/manifests` instead.";
 
-pub(crate) const MAYBE_UNFINISHED: &str = "# kube-proxy is older than the control plane, as after an interrupted `kubeadm upgrade apply`. This must show {to}; if not, run `apply` for {to} again before anything else.
+pub(crate) const MAYBE_UNFINISHED: &str = "# kube-proxy is older than the control plane, as after an interrupted `kubeadm upgrade apply`. This must show {to}; if not, first follow the runbook for `--target {to}`.
 kubectl -n kube-system get configmap kubeadm-config -o yaml | sed -n '/kubernetesVersion/p'";
 
 pub(crate) const REFUSES_OLD_KUBELETS: &str = "# kubeadm {minor} refuses kubelets older than {from}, and this cluster has some by then. Plan again with `--policy kubeadm`, which upgrades them first.";

@@ -184,7 +184,7 @@ fn the_block_with_apply_explains_create_job() {
 #[test]
 fn a_lagging_kube_proxy_alone_raises_the_question_whether_apply_has_ended() {
     interrupted(3).runbook("--target 1.35").has_in_order(&[
-        "This must show 1.34",
+        "This must show 1.34; if not, first follow the runbook for `--target 1.34`.",
         "configmap kubeadm-config",
         "## Step 1",
     ]);

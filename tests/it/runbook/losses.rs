@@ -3,11 +3,15 @@
 use super::clusters::{MANAGED, Page, SELF_MANAGED, all_runbooks, cluster, node, of};
 
 const DISKS: &str = "`hostPath`";
-const ADD_ONS: [&str; 4] = [
-    "the Deployment of CoreDNS and the DaemonSet of kube-proxy",
+const ADD_ONS: [&str; 8] = [
+    "resets the Deployment of CoreDNS",
+    "the Service `kube-dns`, the DaemonSet of kube-proxy, and the `server` in the ConfigMap `kube-proxy`",
     "reset a Corefile that is close to the default",
-    "Save the Deployment, the DaemonSet and the Corefile now",
-    "make lost edits again",
+    "`kubeadm upgrade diff` shows none of these",
+    "Save them now, and make lost edits again",
+    "From 1.32 on, kubeadm installs kube-proxy",
+    "set `proxy.disabled` to `true`",
+    "kubeadm 1.32.0 ignores it",
 ];
 const CHARTS: &str = "[`failurePolicy`](https://docs.rke2.io/add-ons/helm)";
 
@@ -90,11 +94,7 @@ fn kubeadm_resets_its_add_ons_only_with_the_control_plane() {
 #[test]
 fn a_rollback_with_kubeadm_has_the_warning_of_an_upgrade_but_no_preview() {
     let page = of("kubeadm").runbook("--rollback");
-    let others = [
-        "Edits by hand are lost",
-        "`--encryption-provider-config`",
-        "`kubeadm upgrade diff` shows neither",
-    ];
+    let others = ["Edits by hand are lost", "`--encryption-provider-config`"];
     for text in ADD_ONS.into_iter().chain(others) {
         warns(&page, text, "`--etcd-upgrade=false`");
     }
