@@ -1,4 +1,4 @@
-//! The bottom lines: the legend, and the keys of the pane, the filter or a message.
+//! The bottom lines: the legend or a warning, and the keys of the pane, the filter or a message.
 
 use std::collections::BTreeSet;
 
@@ -32,6 +32,13 @@ pub(super) fn legend(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
         &entries.flatten().collect::<Line<'_>>(),
         area.width,
     );
+}
+
+/// The warning for a command of a step that was just copied. Only the runbook has the checklist.
+pub(super) fn checklist_first(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
+    let text = "First do \"Before you start\" of -o runbook: a step can erase data";
+    let text = view.theme.clip(text, usize::from(area.width));
+    buffer.set_string(area.x, area.y, text, view.theme.ink(Some(Paint::Limit)));
 }
 
 pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {

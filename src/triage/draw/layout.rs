@@ -37,6 +37,7 @@ struct Places {
     detail: Option<Rect>,
     /// The pools below the plan.
     under: Option<Rect>,
+    /// The line above the last one: the legend, or the warning for a copied command.
     legend: Option<Rect>,
 }
 
@@ -46,11 +47,12 @@ fn places(view: &View<'_>, area: Rect) -> Places {
     let is_detail = state.level().screen == Screen::Detail;
     let is_table = matches!(state.tab, Tab::Pools | Tab::Nodes);
     let has_signs = (is_table || state.tab == Tab::Plan) && !is_detail;
-    let legend = (has_signs && area.height >= head + 6).then(|| Rect {
-        y: area.bottom() - 2,
-        height: 1,
-        ..area
-    });
+    let legend =
+        (has_signs && area.height >= head + 6 || state.copies > 0 && area.height >= head + 2).then(|| Rect {
+            y: area.bottom() - 2,
+            height: 1,
+            ..area
+        });
     let body = Rect {
         y: area.y + head.min(area.height),
         height: area.height.saturating_sub(head + 1 + u16::from(legend.is_some())),
@@ -186,8 +188,10 @@ pub(in crate::triage) fn draw(view: &View<'_>, buffer: &mut Buffer) {
             .hinting(hint)
             .draw(area, buffer, &view.theme);
     }
-    if let Some(area) = places.legend {
-        foot::legend(view, area, buffer);
+    match places.legend {
+        Some(area) if view.state.copies > 0 => foot::checklist_first(view, area, buffer),
+        Some(area) => foot::legend(view, area, buffer),
+        None => {}
     }
     foot::draw(view, area, buffer);
     overlay::draw(view, area, buffer);

@@ -77,6 +77,33 @@ fn the_first_screen_has_the_reason_then_the_step_then_the_command_which_y_copies
 }
 
 #[test]
+fn a_copied_command_of_a_step_comes_with_the_checklist_until_the_next_key() {
+    const WARNING: &str = "First do \"Before you start\" of -o runbook: a step can erase data";
+    for size in SIZES {
+        for (keys, is_of_step) in [
+            (&[][..], true),
+            (&["i"], true),
+            (&["w", "Enter"], true),
+            (&["3", "Down"], true),
+            (&["3", "Down", "i"], true),
+            // A pool without a step, and the name of a node.
+            (&["End"], false),
+            (&["2"], false),
+        ] {
+            let mut app = open(lagging(), Some("1.36"), size);
+            press(&mut app, keys);
+            assert!(!seen(&mut app, size).contains(WARNING), "{keys:?}");
+            press(&mut app, &["y"]);
+            let screen = seen(&mut app, size);
+            let above_message = screen.lines().nth_back(1).unwrap().trim_end();
+            assert_eq!(above_message == WARNING, is_of_step, "{keys:?}:\n{screen}");
+            press(&mut app, &["Up"]);
+            assert!(!seen(&mut app, size).contains(WARNING), "{keys:?}");
+        }
+    }
+}
+
+#[test]
 fn y_never_copies_the_command_of_another_pool_or_of_a_later_step() {
     let mut app = open(lagging(), Some("1.39"), SMALL);
     for _ in 0..3 {
