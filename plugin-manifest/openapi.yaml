@@ -67,6 +67,14 @@ components:
       name: fail-on-risk
       schema:
         type: boolean
+    fail-on-skip:
+      description: >-
+        Exit 2 if the target is more than one minor version above the oldest
+        kube-apiserver
+      in: query
+      name: fail-on-skip
+      schema:
+        type: boolean
     finish-nodes:
       description: "Plan until every node and kube-proxy runs the target [default: on k0s, ACK and Cluster API]"
       in: query
@@ -405,7 +413,7 @@ components:
             type: string
           type: array
         moveFirst:
-          description: The nodes that must be upgraded first.
+          description: The nodes whose kubelet or kube-proxy must be upgraded first.
           items:
             type: string
           type: array
@@ -514,6 +522,7 @@ paths:
       - $ref: "#/components/parameters/exclude"
       - $ref: "#/components/parameters/fail-on"
       - $ref: "#/components/parameters/fail-on-risk"
+      - $ref: "#/components/parameters/fail-on-skip"
       - $ref: "#/components/parameters/finish-nodes"
       - $ref: "#/components/parameters/fold"
       - $ref: "#/components/parameters/group-by"
@@ -573,6 +582,7 @@ paths:
       - $ref: "#/components/parameters/exclude"
       - $ref: "#/components/parameters/fail-on"
       - $ref: "#/components/parameters/fail-on-risk"
+      - $ref: "#/components/parameters/fail-on-skip"
       - $ref: "#/components/parameters/finish-nodes"
       - $ref: "#/components/parameters/fold"
       - $ref: "#/components/parameters/group-by"
@@ -648,6 +658,7 @@ paths:
       - $ref: "#/components/parameters/exclude"
       - $ref: "#/components/parameters/fail-on"
       - $ref: "#/components/parameters/fail-on-risk"
+      - $ref: "#/components/parameters/fail-on-skip"
       - $ref: "#/components/parameters/finish-nodes"
       - $ref: "#/components/parameters/fold"
       - $ref: "#/components/parameters/group-by"

@@ -151,7 +151,7 @@ spec:
                       description: The verdict in one line.
                       type: string
                     moveFirst:
-                      description: The nodes that must be upgraded first.
+                      description: The nodes whose kubelet or kube-proxy must be upgraded first.
                       properties:
                         nodes:
                           description: The number of nodes.

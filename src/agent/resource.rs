@@ -123,7 +123,7 @@ pub(super) struct TargetStatus {
     pub(super) reason: String,
     /// The verdict in one line.
     pub(super) message: String,
-    /// The nodes that must be upgraded first.
+    /// The nodes whose kubelet or kube-proxy must be upgraded first.
     pub(super) move_first: MoveFirst,
     /// The number of maintenance windows for node upgrades in the plan.
     pub(super) windows: i64,
@@ -131,7 +131,7 @@ pub(super) struct TargetStatus {
     pub(super) node_rolls: i64,
 }
 
-/// The nodes that must be upgraded first.
+/// The nodes whose kubelet or kube-proxy must be upgraded first.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct MoveFirst {

@@ -238,6 +238,9 @@ pub(super) struct GateFlags {
     /// Exit 2 if there is a risk: something that would stop a step of the plan
     #[arg(long, global = true, switch())]
     pub(super) fail_on_risk: bool,
+    /// Exit 2 if the target is more than one minor version above the oldest kube-apiserver
+    #[arg(long, global = true, switch())]
+    pub(super) fail_on_skip: bool,
     /// A waiver file: findings that are accepted until a date and do not count in the gate; see explain waivers
     #[arg(long, global = true, value_name = "FILE")]
     pub(super) accept: Vec<PathBuf>,

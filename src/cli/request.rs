@@ -273,6 +273,7 @@ pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
         allow_reached: flags.gate.allow_reached || flags.gate.verify,
         fail_on_risk: flags.gate.fail_on_risk || flags.gate.verify,
         verify: flags.gate.verify,
+        fail_on_skip: flags.gate.fail_on_skip,
         check_drains: flags.reading.check_drains == Some(true),
         is_one_of_many: flags.fleet.is_asked_for(),
     })

@@ -40,7 +40,7 @@ pub(super) fn serve(
 /// The flags that a request may set. None of them names a file, a server or a terminal of the machine that serves it.
 const QUERY: &str = "target rollback policy rollout node-step finish-nodes lockstep whole-pools keep-rollback \
     fail-on allow-incomplete allow-reached output selector only sort-by group-by view details fold no-fold no-headers quiet \
-    assume exclude namespace pool-label kubectl-version server-version fail-on-risk check-drains";
+    assume exclude namespace pool-label kubectl-version server-version fail-on-risk fail-on-skip check-drains";
 
 fn query_flags() -> impl Iterator<Item = &'static clap::Arg> {
     let flags = command().get_arguments();

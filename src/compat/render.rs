@@ -59,9 +59,9 @@ pub fn going_back(going_back: &GoingBack) -> String {
 
 /// The exit code, and the flags that decided it.
 pub fn exit_code(report: &Report) -> String {
-    sentences::exit_code_of(report.gate, false)
+    sentences::exit_code_of(report, false)
 }
 
 pub fn gate(report: &Report) -> String {
-    sentences::gate_of(report.gate, false)
+    sentences::gate_of(report, false)
 }

@@ -33,6 +33,7 @@ pub struct Options {
     pub(crate) fail_on_risk: bool,
     /// `--verify`, which also sets the two before.
     pub(crate) verify: bool,
+    pub(crate) fail_on_skip: bool,
     /// Whether the user asked for the check, and must be told if it was not made.
     pub(crate) check_drains: bool,
     /// Of many clusters, one that runs the target or is past it is always done.
@@ -116,6 +117,14 @@ impl Options {
     #[must_use]
     pub fn fail_on_risk(mut self, fail: bool) -> Self {
         self.fail_on_risk = fail;
+        self
+    }
+
+    /// Fails the gate if the target is more than one minor above the oldest kube-apiserver, unless a waiver covers
+    /// `version-skew/upgrade-path`. For a caller that installs the target in one move.
+    #[must_use]
+    pub fn fail_on_skip(mut self, fail: bool) -> Self {
+        self.fail_on_skip = fail;
         self
     }
 

@@ -92,7 +92,7 @@ impl Seen {
         judgement.settle_progress(rest, inventory, &self.details);
         risks::add(&mut judgement, (inventory, &self.details, &self.extras), options);
         advice::add(&mut judgement, (inventory, &self.details), &policy, options);
-        judgement.settle_gate(&failing_today);
+        judgement.settle_gate(&failing_today, options.fail_on_skip);
         Ok(judgement)
     }
 }

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::judgement::{Expects, Judgement, Outcome};
-use super::model::FindingRow;
+use super::model::{FindingRow, Report};
 use crate::inventory::gap::Gap;
 use crate::plan::rest::Rest;
+use crate::policy::evidence::{Evidence, Path};
 use crate::policy::gate::Gate;
 use crate::policy::verdict::Severity;
 use crate::risks::Risk;
@@ -38,6 +39,21 @@ impl<'a> GateCause<'a> {
             Self::Gap(_) | Self::UnknownPatch(_) => "not-assessed",
             Self::Risk(risk) => risk.key(),
         }
+    }
+}
+
+impl Report {
+    /// The path of this finding, if `--fail-on-skip` makes it fail the gate.
+    pub(crate) fn skip_of<'a>(&self, finding: &'a FindingRow) -> Option<&'a Path> {
+        match &finding.evidence {
+            Evidence::Path(path) if finding.fails_gate && !self.gate.fails_on(finding.severity) => Some(path),
+            _ => None,
+        }
+    }
+
+    /// The path to the target, if `--fail-on-skip` is among the reasons why the gate fails.
+    pub(crate) fn failing_skip(&self) -> Option<&Path> {
+        self.findings.iter().find_map(|finding| self.skip_of(finding))
     }
 }
 
@@ -86,10 +102,13 @@ impl Judgement {
     }
 
     /// The last stage: the gate passes exactly if there is no cause. With `--verify`, the findings that fail without a
-    /// target are causes too.
-    pub(crate) fn settle_gate(&mut self, failing_today: &BTreeSet<String>) {
-        if self.expects == Expects::End {
-            for finding in &mut self.report.findings {
+    /// target are causes too, and with `--fail-on-skip` a path over several minors.
+    pub(crate) fn settle_gate(&mut self, failing_today: &BTreeSet<String>, fail_on_skip: bool) {
+        for finding in &mut self.report.findings {
+            if fail_on_skip && matches!(finding.evidence, Evidence::Path(_)) {
+                let mut waivers = self.report.accepted.iter();
+                finding.fails_gate = !waivers.any(|it| it.is_about(finding.rule, &finding.key));
+            } else if self.expects == Expects::End {
                 finding.fails_gate |=
                     finding.severity > Severity::Info && failing_today.contains(&finding.key);
             }

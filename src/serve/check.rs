@@ -43,7 +43,7 @@ pub(super) struct CheckAnswer<'a> {
     lagging_kubelets: Vec<Lagging<'a>>,
     /// The nodes that are older than the target and not part of the rollout.
     left_behind: Vec<String>,
-    /// The nodes that must be upgraded first.
+    /// The nodes whose kubelet or kube-proxy must be upgraded first.
     move_first: Vec<&'a str>,
 }
 

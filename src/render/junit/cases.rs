@@ -108,7 +108,7 @@ fn verdict(report: &Judgement) -> Case {
         outcome,
         output: vec![
             line,
-            sentences::gate_of(report.gate, report.fails_on_risk()),
+            sentences::gate_of(report, report.fails_on_risk()),
             sentences::SCOPE.to_owned(),
         ],
         object: None,
@@ -268,9 +268,10 @@ fn hop_case(report: &Report, hop: &PathHop, pools: &Pools<'_>) -> Case {
             pools.describe(&hop.move_first, NAMES)
         ));
     }
+    let fails = |finding: &FindingRow| finding.fails_gate && report.skip_of(finding).is_none();
     let outcome = match hop.verdict {
         Verdict::Unknown => unread(report, Capability::Versions, "not everything was assessed"),
-        Verdict::Blocked if report.findings.iter().any(|finding| finding.fails_gate) => Outcome::Failed {
+        Verdict::Blocked if report.findings.iter().any(fails) => Outcome::Failed {
             kind: "blocked".to_owned(),
             message: output.join("; "),
         },

@@ -102,6 +102,7 @@ pub(super) fn all<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> LazyLi
             });
         let parts: Vec<Cow<'_, FindingRow>> = parts.collect();
         result(
+            report,
             locator,
             *place,
             &parts.iter().map(AsRef::as_ref).collect::<Vec<_>>(),
@@ -109,8 +110,13 @@ pub(super) fn all<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> LazyLi
     })
 }
 
-/// One result for several findings of the same rule.
-fn result(locator: &Locator<'_>, place: Place<'_>, findings: &[&FindingRow]) -> SarifResult {
+/// One result for several findings of the same rule. A skipped minor is an error with `--fail-on-skip`.
+fn result(
+    report: &Judgement,
+    locator: &Locator<'_>,
+    place: Place<'_>,
+    findings: &[&FindingRow],
+) -> SarifResult {
     let first = &findings[0];
     let rule = first.rule;
     let severity = findings.iter().map(|finding| finding.severity).max();
@@ -126,7 +132,7 @@ fn result(locator: &Locator<'_>, place: Place<'_>, findings: &[&FindingRow]) -> 
             .iter()
             .position(|listed| *listed == rule)
             .unwrap_or_default(),
-        level: level(severity),
+        level: level(report.skip_of(first).map_or(severity, |_| Severity::Blocker)),
         message: text(&format!("{}{}", place.words(), message(findings))),
         locations: locator.location(&object, objects(findings, &nodes).iter()),
         partial_fingerprints: Fingerprints {

@@ -238,7 +238,7 @@ pub(super) fn source(report: &Judgement) -> Vec<Fact<'_>> {
         Some(Fact::Link("source", &report.policy.source)),
         text(
             "gate",
-            Some(sentences::exit_code_of(report.gate, report.fails_on_risk())),
+            Some(sentences::exit_code_of(report, report.fails_on_risk())),
         ),
     ];
     facts.into_iter().flatten().collect()

@@ -26,8 +26,17 @@ pub(in crate::render) fn dump_advice(report: &Report) -> Vec<[String; 3]> {
     said.collect()
 }
 
-/// What decided the gate, if the first line does not show it: a waiver, or a stricter `--fail-on`.
+/// What decided the gate, if the first line does not show it: a waiver, or a flag that makes it stricter.
 pub fn gate_outcome(report: &Judgement) -> Option<String> {
+    let skip = report.failing_skip().map(|path| {
+        let first = path.from.next();
+        format!("Gate fails: a skipped minor version with --fail-on-skip; {first} must come first")
+    });
+    let parts: Vec<String> = skip.into_iter().chain(outcome_beside_skip(report)).collect();
+    (!parts.is_empty()).then(|| parts.join(" · "))
+}
+
+fn outcome_beside_skip(report: &Judgement) -> Option<String> {
     let has_waivers = in_force(report).next().is_some();
     let counts = |finding: &&FindingRow| report.gate.fails_on(finding.severity);
     let (failing, accepted): (Vec<_>, Vec<_>) = report
@@ -57,7 +66,10 @@ pub fn gate_outcome(report: &Judgement) -> Option<String> {
         ));
     }
     if failing.is_empty() {
-        let is_incomplete = report.not_assessed.iter().any(|gap| gap.required);
+        let is_incomplete = report
+            .not_assessed
+            .iter()
+            .any(|gap| report.gate.fails_on_gap(gap));
         return (has_waivers && is_incomplete)
             .then(|| "Gate fails: what was not assessed cannot be accepted".to_owned());
     }

@@ -8,7 +8,7 @@ use super::waivers::{acceptances, in_force};
 use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::render::escape::visible;
-use crate::report::{Assumed, Excluded, Gate, OutToday, Report, Severity, Summary};
+use crate::report::{Assumed, Excluded, OutToday, Report, Severity, Summary};
 
 pub const SCOPE: &str = "only version skew is checked; removed APIs, webhooks and add-ons are not checked";
 
@@ -145,19 +145,21 @@ pub(super) fn seen_today(report: &Report) -> Option<String> {
 }
 
 /// The exit code, and the flags that decided it.
-pub(crate) fn exit_code_of(gate: Gate, fails_on_risk: bool) -> String {
+pub(crate) fn exit_code_of(report: &Report, fails_on_risk: bool) -> String {
+    let gate = report.gate;
     let threshold = gate.fail_on.map_or("never", Severity::name);
     let switches = [
         (gate.allow_incomplete, " --allow-incomplete"),
         (fails_on_risk, " --fail-on-risk"),
+        (report.failing_skip().is_some(), " --fail-on-skip"),
     ];
     let switches: String = switches.iter().filter(|it| it.0).map(|it| it.1).collect();
     format!("exit code {} (--fail-on {threshold}{switches})", gate.exit_code)
 }
 
-pub(crate) fn gate_of(gate: Gate, fails_on_risk: bool) -> String {
-    let outcome = if gate.passed { "passes" } else { "fails" };
-    format!("gate {outcome}, {}", exit_code_of(gate, fails_on_risk))
+pub(crate) fn gate_of(report: &Report, fails_on_risk: bool) -> String {
+    let outcome = if report.gate.passed { "passes" } else { "fails" };
+    format!("gate {outcome}, {}", exit_code_of(report, fails_on_risk))
 }
 
 pub fn assumed(assumed: &Assumed) -> String {

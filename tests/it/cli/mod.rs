@@ -10,6 +10,7 @@ mod reached;
 mod risks;
 mod rollback;
 mod rollout;
+mod skips;
 mod small_files;
 mod streams;
 mod wait;
