@@ -35,7 +35,7 @@ jobs:
         run: |
           umask 077
           printf '%s' "$CLUSTER_KUBECONFIG" >"$RUNNER_TEMP/kubeconfig"
-          ./kubectl-skew --kubeconfig "$RUNNER_TEMP/kubeconfig" --target "$SKEW_TARGET" --allow-reached \
+          ./kubectl-skew --kubeconfig "$RUNNER_TEMP/kubeconfig" --target "$SKEW_TARGET" --allow-reached --fail-on-skip \
             --output-file "markdown=$GITHUB_STEP_SUMMARY" --output-file sarif=skew.sarif
       - name: List the findings
         if: ${{ !cancelled() && hashFiles('skew.sarif') != '' }}

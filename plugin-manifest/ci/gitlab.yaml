@@ -18,7 +18,7 @@ version-skew:
     - sha256sum --check "${archive}.sha256"
     - tar --extract --gzip --file "${archive}" kubectl-skew
   script:
-    - ./kubectl-skew --target "$SKEW_TARGET" --allow-reached --output-file junit=skew.xml --output-file html=skew.html
+    - ./kubectl-skew --target "$SKEW_TARGET" --allow-reached --fail-on-skip --output-file junit=skew.xml --output-file html=skew.html
   artifacts:
     when: always
     paths: [skew.xml, skew.html]

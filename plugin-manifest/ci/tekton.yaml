@@ -1,4 +1,5 @@
-# A Tekton task that fails when the gate fails, and passes again after the upgrade. Its service account needs rbac.yaml.
+# A Tekton task that fails when the gate fails. With a fixed target it passes again after the upgrade; the default,
+# `next`, then asks about the following minor. Its service account needs rbac.yaml.
 #
 # The arguments were run on kube-apiserver 1.37.2. Not checked with any version of Tekton.
 apiVersion: tekton.dev/v1
@@ -22,6 +23,7 @@ spec:
     args:
     - --target=$(params.target)
     - --allow-reached
+    - --fail-on-skip
     - --output=wide
     - --color=never
     - --output-file=junit=$(workspaces.reports.path)/skew.xml

@@ -2,6 +2,10 @@
 # plane already runs that minor. The API server checks this itself, without a webhook. It rejects a Plan if the verdict
 # is blocked, unknown, missing or out of date, and a Plan for an older minor than the server's, which may be a downgrade.
 #
+# It also rejects a Plan that is more than one minor above the server. It sees only the version of one server: while the
+# servers run two minors, it can admit a Plan with which the older ones skip a minor. The check in
+# system-upgrade-controller.yaml stops that.
+#
 # List every minor that a Plan names in spec.targets of clusterskew/cluster, the running one too. `next` matches no Plan.
 #
 # Not checked: a Plan that follows a channel (use system-upgrade-controller.yaml for it), a Plan whose version is not a
@@ -58,12 +62,17 @@ spec:
   - expression: "size(variables.answers) == 0 || variables.answers[0].ready || variables.answers[0].reason == 'Reached'"
     messageExpression: >-
       'kubectl-skew: ' + variables.answers[0].message
-      + ' (nodes that must be upgraded first: ' + string(variables.answers[0].moveFirst.nodes) + ')'
+      + ' (nodes whose kubelet or kube-proxy must move first: ' + string(variables.answers[0].moveFirst.nodes) + ')'
   # Every minor up to the running one is Reached.
   - expression: "size(variables.answers) == 0 || variables.answers[0].reason != 'Reached' || variables.minor == variables.running"
     messageExpression: >-
       'kubectl-skew: ' + variables.minor + ' is not the minor of the control plane, which runs ' + params.status.serverVersion
       + ': to go back, check it with kubectl skew --rollback and label the Plan kubectl-skew.github.io/check=false'
+  # A ready target may take several upgrades, but a Plan installs its version in one move.
+  - expression: "size(variables.answers) == 0 || int(variables.minor.substring(2)) <= int(variables.running.substring(2)) + 1"
+    messageExpression: >-
+      'kubectl-skew: ' + variables.minor + ' skips a minor: the control plane runs ' + params.status.serverVersion
+      + ', so 1.' + string(int(variables.running.substring(2)) + 1) + ' must come first'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

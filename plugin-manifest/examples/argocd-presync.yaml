@@ -1,6 +1,8 @@
-# Argo CD runs this Job before every sync, and stops the sync if the Job fails. Change --target in the commit that
+# Argo CD runs this Job before a sync, and stops the sync if the Job fails. Change --target in the commit that
 # changes the cluster's version. After the upgrade, --allow-reached lets syncs pass again. The service account is the
 # one of kustomize/rbac.yaml.
+#
+# A selective sync, of only some resources, runs no hook and so is not checked.
 #
 # Read against the documentation of Argo CD 3.5. The Job is accepted by kube-apiserver 1.37.2, and its arguments were
 # run there. Argo CD was not run.
@@ -27,7 +29,7 @@ spec:
       - name: gate
         # This address is a placeholder: use an image that you built (docs/server.md).
         image: ghcr.io/kubectl-skew/kubectl-skew:v0.1.0
-        args: ["--target=1.37", --allow-reached, --color=never]
+        args: ["--target=1.37", --allow-reached, --fail-on-skip, --color=never]
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

@@ -1,6 +1,7 @@
 # Checks the cluster before each server is cordoned. Any exit code except 0 stops the Plan. The target is the Plan's own
 # version, also that of a channel. The controller runs `prepare` again after it has restarted k3s, so the check must
-# also pass when the target is reached.
+# also pass when the target is reached. A Plan installs its version in one move, so --fail-on-skip stops one that would
+# skip a minor.
 #
 # The Plan's service account needs the roles of kustomize/rbac.yaml:
 #
@@ -25,7 +26,7 @@ spec:
     # Without a tag, the controller would use the Plan's version as the tag.
     # This address is a placeholder: use an image that you built (docs/server.md).
     image: ghcr.io/kubectl-skew/kubectl-skew:v0.1.0
-    args: ["--target=$(SYSTEM_UPGRADE_PLAN_LATEST_VERSION)", --allow-reached, --color=never]
+    args: ["--target=$(SYSTEM_UPGRADE_PLAN_LATEST_VERSION)", --allow-reached, --fail-on-skip, --color=never]
   upgrade:
     image: rancher/k3s-upgrade
   version: v1.37.2+k3s1

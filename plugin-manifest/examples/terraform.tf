@@ -1,4 +1,7 @@
-# The plan fails if the gate fails, and shows the verdict. After the upgrade, allow-reached lets plans pass again.
+# The plan fails if the gate fails, and shows the verdict and the causes. The cause version-skew/upgrade-path is a
+# skipped minor. After the upgrade, allow-reached lets plans pass again.
+#
+# Give the cluster's resource `depends_on = [data.http.skew]`. Without it, a run with -target skips this check.
 #
 # If the gate cannot read the cluster (503), the provider tries again and then fails without the gate's reason: it is in
 # the gate's log.
@@ -20,7 +23,7 @@ variable "skew_ca_cert_pem" {
 variable "kubernetes_version" { type = string }
 
 data "http" "skew" {
-  url                = "${var.skew_gate}/v1/gate?allow-reached=true&target=${urlencode(var.kubernetes_version)}"
+  url                = "${var.skew_gate}/v1/gate?allow-reached=true&fail-on-skip=true&target=${urlencode(var.kubernetes_version)}"
   request_headers    = { Authorization = "Bearer ${var.skew_token}" }
   ca_cert_pem        = var.skew_ca_cert_pem
   request_timeout_ms = 90000
@@ -31,8 +34,12 @@ data "http" "skew" {
 
   lifecycle {
     postcondition {
-      condition     = self.status_code == 200
-      error_message = try(jsondecode(self.response_body).summary.text, self.response_body)
+      condition = self.status_code == 200
+      error_message = try(format(
+        "Gate fails: %s · %s",
+        join(", ", jsondecode(self.response_body).gateCauses),
+        jsondecode(self.response_body).summary.text,
+      ), self.response_body)
     }
   }
 }

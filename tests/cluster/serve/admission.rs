@@ -48,7 +48,7 @@ fn write_status(scenario: &Scenario<'_>, generation: i64, ready: bool, valid_unt
     let target = json!({"target": "1.38", "ready": ready, "verdict": if ready { "ready" } else { "blocked" },
         "reason": "x", "message": "BLOCKED for 1.38", "moveFirst": {"nodes": 2, "pools": []}, "windows": 0, "nodeRolls": 0});
     let status = json!({"observedGeneration": generation, "validUntil": valid_until, "evaluatedAt": PAST,
-        "serverVersion": "", "conditions": [], "targets": [target], "laggingKubelets": [], "laggingKubeletsTotal": 0});
+        "serverVersion": "v1.37.2+k3s1", "conditions": [], "targets": [target], "laggingKubelets": [], "laggingKubeletsTotal": 0});
     let patch = json!({"status": status}).to_string();
     kubectl(
         scenario,
@@ -98,7 +98,7 @@ fn a_plan_is_admitted_only_if_its_verdict_is_ready_and_up_to_date() {
     write_status(&scenario, 1, false, FUTURE);
     expect(
         &next,
-        Some("BLOCKED for 1.38 (nodes that must be upgraded first: 2)"),
+        Some("BLOCKED for 1.38 (nodes whose kubelet or kube-proxy must move first: 2)"),
     );
     write_status(&scenario, 0, true, FUTURE);
     expect(&next, Some("has changed since the last verdict"));
@@ -138,16 +138,22 @@ fn a_plan_is_admitted_only_if_its_verdict_is_ready_and_up_to_date() {
     expect(&k3s("stable"), Some("names no Kubernetes minor"));
 
     // With a real agent, a patch of the running minor is admitted while the next minor is blocked.
-    apply(&scenario, &resource(&json!(["1.36", "1.37", "1.38"]))).success();
+    apply(&scenario, &resource(&json!(["1.36", "1.37", "1.38", "1.39"]))).success();
     let agent = agent(&account("kubectl-skew-agent"));
     expect(&k3s("v1.37.3+k3s1"), None);
     expect(
         &k3s("v1.36.9+k3s1"),
         Some("1.36 is not the minor of the control plane, which runs v1.37."),
     );
-    expect(&next, Some("nodes that must be upgraded first: 1"));
+    expect(
+        &next,
+        Some("nodes whose kubelet or kube-proxy must move first: 1"),
+    );
     scenario.api().upgrade("old-1", "v1.37.0");
     expect(&next, None);
+    for words in ["1.39 skips a minor", "so 1.38 must come first"] {
+        expect(&k3s("v1.39.1+k3s1"), Some(words));
+    }
     drop(agent);
     expect(&next, Some("the verdict ran out at"));
     kubectl(&scenario, "delete -f", &policy).success();

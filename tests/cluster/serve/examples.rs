@@ -7,7 +7,7 @@ use regex_lite::Regex;
 use serde_json::json;
 
 use crate::serve::installed::{
-    account, agent, apply, installed, shipped, shipped_field, shipped_text, strings,
+    account, agent, apply, gate, installed, shipped, shipped_field, shipped_text, strings,
 };
 use crate::support::Kubeconfig;
 use crate::support::gate::wait_until;
@@ -48,7 +48,7 @@ fn run_job(file: &str, pointer: &str, kubeconfig: &Kubeconfig, target: &str) -> 
 }
 
 #[test]
-fn the_jobs_stop_a_blocked_upgrade_and_pass_after_it() {
+fn the_jobs_stop_a_blocked_or_skipping_upgrade_and_pass_after_it() {
     let scenario = installed(&json!(["1.38"]));
     scenario
         .kubectl()
@@ -60,6 +60,7 @@ fn the_jobs_stop_a_blocked_upgrade_and_pass_after_it() {
     for (kubelet, target, code) in [
         ("v1.34.0", "1.38", 2),
         ("v1.37.0", "1.38", 0),
+        ("v1.37.0", "1.39", 2),
         ("v1.34.0", "1.37", 0),
     ] {
         scenario.api().upgrade("old-1", kubelet);
@@ -77,6 +78,9 @@ fn the_jobs_stop_a_blocked_upgrade_and_pass_after_it() {
             ("fleet/github.yaml", "/jobs/version-skew/steps/1/run"),
         ] {
             let outcome = run_job(file, pointer, &account, target);
+            // The jobs for fleets change no version, and may look further ahead.
+            let looks_ahead = file.starts_with("fleet/") && target == "1.39";
+            let code = if looks_ahead { 0 } else { code };
             assert_eq!(outcome.code, Some(code), "{file}, {target}: {outcome:#?}");
         }
     }
@@ -87,6 +91,27 @@ fn the_jobs_stop_a_blocked_upgrade_and_pass_after_it() {
     ] {
         let outcome = run_job(file, &format!("{pod}/{containers}/0/args"), &account, "next");
         assert_eq!(outcome.code, Some(code), "{file}: {outcome:#?}");
+    }
+}
+
+#[test]
+fn the_request_of_terraform_refuses_two_minors_and_passes_one() {
+    let scenario = installed(&json!(["1.38"]));
+    scenario.api().upgrade("old-1", "v1.37.0");
+    let gate = gate(&account("kubectl-skew-gate"), &[]);
+    let text = shipped_text("examples/terraform.tf");
+    let request = Regex::new(r"/v1/gate[^$]*")
+        .unwrap()
+        .find(&text)
+        .unwrap()
+        .as_str();
+    for (target, status, causes) in [
+        ("1.37", 200, json!([])),
+        ("1.38", 200, json!([])),
+        ("1.39", 422, json!(["version-skew/upgrade-path"])),
+    ] {
+        let answer = gate.get(&format!("{request}{target}"));
+        assert_eq!((answer.status, &answer.json()["gateCauses"]), (status, &causes));
     }
 }
 
@@ -137,13 +162,19 @@ fn the_plan_passes_at_every_point_of_an_upgrade_of_three_servers() {
             let pods = json!({"apiVersion": "v1", "kind": "PodList", "items": [dns.json]});
             fs::write(&dump, format!("{nodes}\n{pods}\n")).unwrap();
             let args = strings(&shipped_field(PLAN, "/spec/prepare/args"));
-            // The controller replaces the plus sign.
-            let args = args
-                .iter()
-                .map(|arg| arg.replace(PLAN_VERSION, &new.replace('+', "-")));
-            let program = Program::skew_alone().args(args).arg("-f").arg(&dump);
-            // Any of the servers may answer /version.
-            program.args(["--server-version", version(1)]).run().success();
+            let prepare = |target: &str| {
+                // The controller replaces the plus sign.
+                let args = args
+                    .iter()
+                    .map(|arg| arg.replace(PLAN_VERSION, &target.replace('+', "-")));
+                let program = Program::skew_alone().args(args).arg("-f").arg(&dump);
+                // Any of the servers may answer /version.
+                program.args(["--server-version", version(1)]).run()
+            };
+            prepare(new).success();
+            // The next Plan is stopped until the last server has left 1.36.
+            let code = if version(2).starts_with("v1.36") { 2 } else { 0 };
+            assert_eq!(prepare("v1.38.1+k3s1").code, Some(code), "{old}, {done}");
         }
     }
 }

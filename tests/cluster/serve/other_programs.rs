@@ -206,6 +206,7 @@ fn a_terraform_plan_fails_with_the_verdict_and_passes_after_the_upgrade() {
     plan("1.37").success();
     scenario.api().upgrade("old-1", "v1.37.0");
     plan("1.38").success();
+    fails_with("1.39", "Gate fails: version-skew/upgrade-path");
     scenario.kill(0);
     fails_with("1.38", "giving up after 6 attempt");
     scenario.replace(0, APISERVER);
