@@ -44,6 +44,8 @@ pub(super) struct Signs {
     pod: Option<(String, String)>,
     /// Whether the last key was `containerStatuses`, and its value has not begun.
     awaits_item: bool,
+    /// Whether the last key was the `type` of Talos's status of a static pod, whose `id` is `NAMESPACE/NAME`.
+    awaits_id: bool,
     versions: VersionTable,
     /// The last `apiVersion` and `kind`, and whether they said that the last `metadata` is a Pod's.
     api_version: String,
@@ -125,6 +127,7 @@ impl Signs {
     /// Takes a key, and what follows it on its line.
     fn member(&mut self, key: &[u8], value: &[u8]) -> Option<Sign> {
         self.awaits_item = false;
+        let awaits_id = std::mem::take(&mut self.awaits_id);
         match key {
             b"apiVersion" => self.api_version = word(value),
             b"kind" => self.kind = word(value),
@@ -148,6 +151,13 @@ impl Signs {
             }
             b"namespace" if self.pod.is_none() => {
                 self.pod = self.names.last().map(|name| (word(value), name.clone()));
+            }
+            b"type" => self.awaits_id = value.starts_with(b"StaticPodStatuses.kubernetes.talos.dev"),
+            b"id" if awaits_id => {
+                let id = word(value);
+                self.pod = id
+                    .split_once('/')
+                    .map(|(namespace, name)| (namespace.to_owned(), name.to_owned()));
             }
             b"kubeletVersion" if is_version(value) => {
                 return Some(Sign::Node(std::mem::take(&mut self.names)));

@@ -314,3 +314,37 @@ fn a_log_without_an_ending_that_quotes_a_pod_does_not_stop_a_bundle() {
     let (observed, source) = read(beside_nodes("podlogs/kube-apiserver", log)).unwrap();
     assert_eq!((gaps(&observed), source.skipped), (vec![], 1));
 }
+
+#[test]
+fn only_the_id_of_a_static_pods_status_of_talos_names_a_pod() {
+    const TALOS: &str = "StaticPodStatuses.kubernetes.talos.dev";
+    let status = |kind: &str, id: &str| {
+        format!(
+            "metadata:\n  namespace: k8s\n  type: {kind}\n  id: {id}\nspec:\n  containerStatuses:\n  - name: c\n"
+        )
+    };
+    let lost = |statuses: &[String]| {
+        let bundle = plain_zip(&[
+            (
+                "a/resources/staticpodstatuses.kubernetes.talos.dev.yaml",
+                statuses.join("---\n"),
+            ),
+            ("kubernetesResources/nodes.yaml", nodes()),
+            (
+                "kubernetesResources/systemPods.yaml",
+                with_kind("Pod", &proxy("listed", "a", "v1.36.2")),
+            ),
+        ]);
+        reasons(&read(bundle).unwrap().0).concat()
+    };
+    let listed = || status(TALOS, "kube-system/listed");
+    assert_eq!(lost(&[listed(), status(TALOS, "default/no-component")]), "");
+    assert!(lost(&[listed(), status(TALOS, "kube-system/unlisted")]).contains("unlisted"));
+    for other in [
+        status(TALOS, "listed"),
+        status("Other", "kube-system/listed"),
+        status("Other", "default/no-component"),
+    ] {
+        assert_ne!(lost(&[listed(), other.clone()]), "", "{other}");
+    }
+}
