@@ -68,6 +68,32 @@ pub(super) fn is_named_for_objects(name: &str) -> bool {
 /// The endings of compressed files.
 const PACKED: [&str; 4] = [".gz", ".xz", ".zst", ".bz2"];
 
+fn without_packing(name: &str) -> &str {
+    let unpacked = PACKED.iter().find_map(|ending| name.strip_suffix(ending));
+    unpacked.unwrap_or(name)
+}
+
+/// Whether a collector writes this beside its lists of Nodes and Pods. Such a file may be empty or cut, or show the
+/// cluster at another time, so it counts as a log. `path` begins inside an archive, or a directory that `-f` names.
+pub(super) fn is_side_file(path: &str) -> bool {
+    let parts: Vec<&str> = path.split(['/', '\\']).collect();
+    let is_rotation = |c: char| c.is_ascii_digit() || matches!(c, '.' | '-');
+    match parts[..] {
+        // must-gather: the Insights archives of earlier days, the details of a host, and `oc adm top pods`.
+        [ref folders @ .., _] if folders.contains(&"insights-data") => true,
+        [.., "nodes", _, "sysinfo.tgz" | "pods_info.json"] => true,
+        [.., file] if file.ends_with("_top_pods") => true,
+        // `cilium sysdump`: the state of an agent, as a folder or an archive.
+        _ if path.contains("-bugtool-") => true,
+        // Longhorn and EKS Anywhere: the logs of a host, also as `syslog.2.gz` or `messages-20260301`.
+        [.., file] => is_one_of(
+            "syslog messages",
+            without_packing(file).trim_end_matches(is_rotation),
+        ),
+        [] => false,
+    }
+}
+
 impl FileKind {
     /// The kind of a file by its name; a compression ending is ignored.
     pub(super) fn of(name: &str) -> Self {
@@ -75,8 +101,7 @@ impl FileKind {
             return Self::Other;
         }
         let name = base_name(name);
-        let unpacked = PACKED.iter().find_map(|ending| name.strip_suffix(ending));
-        let name = unpacked.unwrap_or(&name);
+        let name = without_packing(&name);
         let Some(extension) = Path::new(name)
             .extension()
             .and_then(|extension| extension.to_str())

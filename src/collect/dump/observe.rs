@@ -220,6 +220,10 @@ impl FileVisitor for Reading<'_> {
         is_wanted
     }
 
+    fn side_file(&mut self, name: &str) {
+        self.by_name.add(name, "");
+    }
+
     fn text(&mut self, found: FoundFile<'_>) -> Result<(), DumpError> {
         let FoundFile { name, text, is_named } = found;
         self.objects.text_begins();

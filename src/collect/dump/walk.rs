@@ -7,7 +7,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use super::error::DumpError;
-use super::file_kind::FileKind;
+use super::file_kind::{FileKind, is_side_file};
 use super::request::Input;
 use super::unpack::{Unpacked, Unpacking, Unread};
 use crate::inventory::cause::Skipped;
@@ -23,6 +23,8 @@ pub(super) trait FileVisitor {
     fn text(&mut self, found: FoundFile<'_>) -> Result<(), DumpError>;
     /// Whether a file with this name in a directory or an archive is opened at all.
     fn wants(&mut self, name: &str) -> bool;
+    /// Reports a side file of a collector, which is not opened.
+    fn side_file(&mut self, name: &str);
     /// Reports something that is neither a file nor a directory, or that could not be unpacked.
     fn passed_over(&mut self, name: &str, skipped: Skipped, why: &str);
     /// Reports an archive that other bytes follow.
@@ -92,10 +94,10 @@ impl Walk<'_> {
     }
 
     /// All files below a directory, sorted by name.
-    fn directory(&mut self, path: &Path) -> Result<(), DumpError> {
-        let root = path.canonicalize().map_err(|error| unreadable(path, error))?;
+    fn directory(&mut self, named: &Path) -> Result<(), DumpError> {
+        let root = named.canonicalize().map_err(|error| unreadable(named, error))?;
         let mut files = 0;
-        let mut open_directories = vec![path.to_owned()];
+        let mut open_directories = vec![named.to_owned()];
         while let Some(directory) = open_directories.pop() {
             let entries = fs::read_dir(&directory).map_err(|error| unreadable(&directory, error))?;
             let mut paths = Vec::new();
@@ -106,9 +108,14 @@ impl Walk<'_> {
             let mut inner = Vec::new();
             for path in paths {
                 let name = path.display().to_string();
+                let below = path.strip_prefix(named).unwrap_or(&path);
                 match file_of(&path, &root) {
                     Ok(Entry::Directory) => inner.push(path),
                     _ if path.canonicalize().is_ok_and(|real| self.wanted.contains(&real)) => files += 1,
+                    _ if is_side_file(&below.to_string_lossy()) => {
+                        files += 1;
+                        self.visitor.side_file(&name);
+                    }
                     Ok(Entry::File(real)) => {
                         files += 1;
                         if self.visitor.wants(&name) && self.found.insert(real) {
@@ -126,7 +133,7 @@ impl Walk<'_> {
         }
         if files == 0 {
             return Err(DumpError::NoFile {
-                directory: path.display().to_string(),
+                directory: named.display().to_string(),
             });
         }
         Ok(())
@@ -171,6 +178,10 @@ impl Walk<'_> {
                 }
                 Some(Unread::AfterEnd) => {
                     visitor.has_rest(&name);
+                    Ok(())
+                }
+                Some(Unread::SideFile) => {
+                    visitor.side_file(&name);
                     Ok(())
                 }
                 _ if is_member && !visitor.wants(&name) => Ok(()),

@@ -12,6 +12,7 @@ mod losses;
 mod mutations;
 mod properties;
 mod redaction;
+mod side_files;
 mod snapshot;
 mod support;
 mod tables;

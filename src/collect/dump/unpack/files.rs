@@ -8,6 +8,7 @@ use super::bound::{Bounded, Counted, Unpacking, broken};
 use super::utf16::Utf16;
 use super::{tar, zip};
 use crate::collect::dump::error::DumpError;
+use crate::collect::dump::file_kind::is_side_file;
 use crate::collect::dump::stray_bytes::is_utf16;
 
 /// The deepest nesting, such as gzip in tar in gzip in zip.
@@ -35,6 +36,8 @@ pub(in crate::collect::dump) enum Unread {
     NotRegular,
     /// It follows the end of the zip archive of this name, and is no other zip archive.
     AfterEnd,
+    /// It is a side file of a collector, and stays packed.
+    SideFile,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -96,12 +99,15 @@ impl Unpacking {
 
     fn member(
         &self,
+        archive: &str,
         name: String,
         text: Result<Box<dyn Read + '_>, Unread>,
         level: usize,
         each: &mut Each<'_>,
     ) -> Result<(), DumpError> {
+        let path = name.strip_prefix(archive).and_then(|it| it.strip_prefix(':'));
         let (text, unread) = match text {
+            _ if path.is_some_and(is_side_file) => (Box::new(io::empty()) as _, Some(Unread::SideFile)),
             Ok(text) => (text, None),
             Err(unread) => (Box::new(io::empty()) as _, Some(unread)),
         };
@@ -149,24 +155,24 @@ impl Unpacking {
                 return self.open(file, level + 1, each);
             }
             Packing::Tar => {
-                return tar::members(&name, whole, &mut |name, text| {
-                    self.member(name, text, level, each)
+                return tar::members(&name, whole, &mut |member, text| {
+                    self.member(&name, member, text, level, each)
                 });
             }
             Packing::Zip => {
-                return zip::members(&name, whole, &mut |name, text| {
+                return zip::members(&name, whole, &mut |member, text| {
                     let inner = match text {
                         Ok(text) => text,
-                        unread => return self.member(name, unread, level, each),
+                        unread => return self.member(&name, member, unread, level, each),
                     };
                     let mut text = Bounded {
                         inner,
                         unpacking: self.clone(),
                     };
-                    self.member(name.clone(), Ok(Box::new(&mut text)), level, each)?;
+                    self.member(&name, member.clone(), Ok(Box::new(&mut text)), level, each)?;
                     // The next member starts where this one ends, also if it is not read.
                     let rest = io::copy(&mut text, &mut io::sink());
-                    rest.map(drop).map_err(|error| broken(&name, error))
+                    rest.map(drop).map_err(|error| broken(&member, error))
                 });
             }
             Packing::Unread(packing) => {
