@@ -22,8 +22,11 @@ use crate::collect::connect::{Connection, ReadLimits};
 /// The number of attempts for one request.
 const TRIES: u32 = 4;
 
-/// A request with a longer `Retry-After` is not repeated.
-const LONGEST_PAUSE: Duration = Duration::from_secs(30);
+/// The same while the server answers with a `Retry-After`: kubectl then asks ten times more.
+const BUSY_TRIES: u32 = 11;
+
+/// A request with a longer `Retry-After` is not repeated. API Priority and Fairness asks for at most this.
+const LONGEST_PAUSE: Duration = Duration::from_secs(32);
 
 /// Everything that a request needs.
 #[derive(Clone)]
@@ -43,7 +46,22 @@ pub(super) struct Requests {
 /// Counts the attempts of one request.
 #[derive(Debug, Default)]
 pub(super) struct Tries {
-    made: u32,
+    busy: u32,
+    other: u32,
+}
+
+impl Tries {
+    /// Counts a failed attempt. Returns the pause before the next one, if there is a next one.
+    fn pause_after(&mut self, fault: &RequestError) -> Option<Duration> {
+        let (made, most) = match fault.retry_after() {
+            Some(_) => (&mut self.busy, BUSY_TRIES),
+            None => (&mut self.other, TRIES),
+        };
+        *made += 1;
+        let backoff = Duration::from_millis(100) * 2_u32.pow((*made).min(3));
+        let pause = fault.retry_after().unwrap_or_default().max(backoff);
+        (fault.is_transient() && *made < most && pause <= LONGEST_PAUSE).then_some(pause)
+    }
 }
 
 impl Requests {
@@ -122,13 +140,10 @@ impl Requests {
 
     /// Waits before a retry, or returns the error if a retry cannot help.
     pub(super) async fn pause(&self, fault: RequestError, tries: &mut Tries) -> Result<(), RequestError> {
-        tries.made += 1;
-        let backoff = Duration::from_millis(100) * 2_u32.pow(tries.made.min(8));
-        let pause = fault.retry_after().unwrap_or_default().max(backoff);
-        let in_time = || Instant::now() + pause < self.deadline;
-        if !fault.is_transient() || tries.made >= TRIES || pause > LONGEST_PAUSE || !in_time() {
+        let is_in_time = |pause: &Duration| Instant::now() + *pause < self.deadline;
+        let Some(pause) = tries.pause_after(&fault).filter(is_in_time) else {
             return Err(fault);
-        }
+        };
         self.console.log(
             6,
             &format!("\"Asking again\" after={pause:?} because=\"{fault}\""),
@@ -210,6 +225,38 @@ fn warning_text(value: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::collect::connect::request_error::StatusError;
+
+    /// The pauses in milliseconds while a server repeats one answer.
+    fn pauses(tries: &mut Tries, code: u16, retry_after: Option<u64>) -> Vec<u128> {
+        let fault = RequestError::Status(StatusError {
+            code,
+            retry_after: retry_after.map(Duration::from_secs),
+            ..StatusError::default()
+        });
+        let pauses = std::iter::from_fn(|| tries.pause_after(&fault)).take(20);
+        pauses.map(|pause| pause.as_millis()).collect()
+    }
+
+    #[test]
+    fn only_a_retry_after_of_up_to_32_seconds_gets_ten_retries() {
+        for (code, retry_after, expected) in [
+            (429, Some(32), &[32_000; 10][..]),
+            (503, Some(0), &[200, 400, 800, 800, 800, 800, 800, 800, 800, 800]),
+            (429, Some(33), &[]),
+            (429, None, &[200, 400, 800]),
+            (403, Some(1), &[]),
+        ] {
+            assert_eq!(pauses(&mut Tries::default(), code, retry_after), expected);
+        }
+    }
+
+    #[test]
+    fn a_busy_server_does_not_use_up_the_tries_for_other_faults() {
+        let mut tries = Tries::default();
+        pauses(&mut tries, 429, Some(1));
+        assert_eq!(pauses(&mut tries, 500, None), [200, 400, 800]);
+    }
 
     #[test]
     fn a_token_is_encoded_for_the_query() {

@@ -140,6 +140,27 @@ fn a_server_that_asks_to_wait_is_waited_for_but_not_for_long() {
 }
 
 #[test]
+fn a_busy_server_is_asked_ten_times_more_and_then_leaves_a_gap() {
+    in_parallel(vec![(1, 10), (2, 10), (1, 11), (2, 11)], |(page, refusals)| {
+        let asked = AtomicUsize::new(0);
+        let server = Server::start(move |request| {
+            let is_page = Place::of(request) == Some(Place::Nodes(page));
+            if is_page && asked.fetch_add(1, Ordering::SeqCst) < refusals {
+                status(429).with("retry-after", "0")
+            } else {
+                cluster(request, Encoding::Protobuf)
+            }
+        });
+        let observed = read(&server).unwrap();
+        if refusals == 10 {
+            assert_whole(&observed, "at the eleventh try");
+        } else {
+            assert!(gap_reason(&nodes_gap(&observed).unwrap().reason).contains("429"));
+        }
+    });
+}
+
+#[test]
 fn a_server_that_names_a_date_is_asked_again_when_it_has_come() {
     let first = AtomicUsize::new(1);
     let server = Server::start(move |request| {
