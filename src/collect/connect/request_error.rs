@@ -168,7 +168,9 @@ impl RequestError {
             Self::TimedOut(_) => {
                 "allow more time with --request-timeout, or see whether \"kubectl get --raw /readyz\" answers"
             }
-            Self::RunTimedOut(_) => "allow more time with --request-timeout",
+            Self::RunTimedOut(_) => {
+                "allow more time with --request-timeout, or for many clusters with --cluster-timeout"
+            }
             Self::Garbled(_) | Self::Cut | Self::Expired(_) => "try again",
             Self::NoConnection(fault) => fault.hint(),
         })
