@@ -12,6 +12,8 @@ mod api {
     mod release_325f262;
 #[rustfmt::skip]
     mod release_5116c160;
+    #[rustfmt::skip]
+    mod release_617c43fb;
     #[cfg(feature = "tui")]
     mod traits;
 }
@@ -23,6 +25,7 @@ mod release_00a9beb;
 mod release_275039e;
 mod release_5116c160;
 mod release_6050dc79;
+mod release_617c43fb;
 mod release_663f3206;
 mod saved_dumps;
 mod small_files;
