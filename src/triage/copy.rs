@@ -12,18 +12,24 @@ use crate::render::sentences;
 /// Copies the text of the row to the clipboard.
 pub(super) fn copy<H: Host>(app: &mut App<H>) -> Effect {
     let cursor = app.state.list().cursor;
+    let work = of_row(app, cursor);
+    let blocks = work.iter().flatten().flat_map(Work::blocks);
+    let commands = blocks.map(|(_, text)| text.to_owned()).collect();
+    let command = work.map(|work| block(app, &work?));
+    // A live update can put another step under the cursor, or take commands out of this one.
+    let before = app.state.commands.replace(commands);
+    if before.is_some() && before != app.state.commands {
+        app.state.copies = 0;
+        app.fail("nothing copied: the plan has changed. Read the step, then press y");
+        return Effect::None;
+    }
+    if let Some(command) = command {
+        return next_command(app, command);
+    }
     let text = match &app.rows {
         _ if !app.state.selected.is_empty() => {
             let names: Vec<&str> = app.state.selected.iter().map(String::as_str).collect();
             names.join("\n")
-        }
-        Rows::Pools(rows) if cursor < rows.len() => {
-            let command = of_pool(app, rows[cursor].0);
-            return next_command(app, command);
-        }
-        Rows::Steps(_) if cursor > 0 => {
-            let command = of_step(app, cursor);
-            return next_command(app, command);
         }
         Rows::Gaps(_) => {
             let report = &app.shown().report;
@@ -58,24 +64,30 @@ fn next_command<H: Host>(app: &mut App<H>, command: Copied) -> Effect {
     }
 }
 
-fn of_pool<H: Host>(app: &App<H>, place: usize) -> Copied {
-    let pool = &app.shown().pools[place];
-    if let Some(work) = work::for_what_if((&app.real, &app.base), pool, &app.state) {
-        return block(app, &work?);
-    }
-    match work::of_pool(&app.base.report, pool.row.name.as_deref(), app.state.walk).next() {
-        Some(work) => block(app, &work),
-        None => Err(format!(
-            "no step of the plan is for pool {}, so there is no command",
-            pool.name
-        )),
+/// The step whose commands `y` copies in this row, or why there is none. `None` if `y` copies something else there.
+fn of_row<H: Host>(app: &App<H>, cursor: usize) -> Option<Result<Work<'_>, String>> {
+    match &app.rows {
+        _ if !app.state.selected.is_empty() => None,
+        Rows::Pools(rows) => rows.get(cursor).map(|row| of_pool(app, row.0)),
+        Rows::Steps(_) if cursor > 0 => Some(of_step(app, cursor)),
+        _ => None,
     }
 }
 
-fn of_step<H: Host>(app: &App<H>, number: usize) -> Copied {
+fn of_pool<H: Host>(app: &App<H>, place: usize) -> Result<Work<'_>, String> {
+    let pool = &app.shown().pools[place];
+    if let Some(work) = work::for_what_if((&app.real, &app.base), pool, &app.state) {
+        return work;
+    }
+    let next = work::of_pool(&app.base.report, pool.row.name.as_deref(), app.state.walk).next();
+    let name = &pool.name;
+    next.ok_or_else(|| format!("no step of the plan is for pool {name}, so there is no command"))
+}
+
+fn of_step<H: Host>(app: &App<H>, number: usize) -> Result<Work<'_>, String> {
     let report = &app.base.report;
     let step = report.whole_plan().and_then(|plan| plan.steps.get(number - 1));
-    block(app, &Work::whole(report, step.ok_or("there is no such step")?))
+    Ok(Work::whole(report, step.ok_or("there is no such step")?))
 }
 
 /// One block of a step, and the next block each time. Between two of them there may be work by hand, and between two

@@ -172,7 +172,9 @@ pub(super) struct State {
     pub(super) sorts: [Option<Sort>; 3],
     /// The place of each pool of the real cluster. A what-if or a walk through the plan does not move the rows.
     pub(super) pool_order: BTreeMap<Option<String>, usize>,
-    /// How often `y` was pressed in a row. Each time it copies the next command of a pool or step.
+    /// The commands that the row had at the last key, if that key was `y`.
+    pub(super) commands: Option<Vec<String>>,
+    /// How often `y` has copied one of them. Each time it copies the next.
     pub(super) copies: usize,
     /// The names of the selected nodes.
     pub(super) selected: BTreeSet<String>,
@@ -218,6 +220,7 @@ impl State {
             only_problems: start.only_problems,
             sorts: [None; 3],
             pool_order: BTreeMap::new(),
+            commands: None,
             copies: 0,
             selected: BTreeSet::new(),
             overlay: None,

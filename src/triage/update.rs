@@ -40,7 +40,7 @@ fn press<H: Host>(app: &mut App<H>, key: KeyEvent) -> Effect {
     app.state.message = None;
     let action = keys::action(key);
     if action != Some(Action::Yank) {
-        app.state.copies = 0;
+        (app.state.commands, app.state.copies) = (None, 0);
     }
     match action {
         Some(Action::Interrupt) => return Effect::Interrupt,

@@ -104,7 +104,7 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
         let subject = work::subject(task, view.base.unpooled).filter(|_| work.moves.is_none());
         let hints = [
             subject.map(|name| format!("for {name}")),
-            (is_copied && number == 1).then(|| "y copies it".to_owned()),
+            (is_copied && number == 1 && view.state.copies == 0).then(|| "y copies it".to_owned()),
             (!names.is_empty()).then(|| format!("set {} first", names.join(", "))),
             (number == 1 && notes > Some(0)).then(|| "see note".to_owned()),
         ];

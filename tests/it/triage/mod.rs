@@ -1,6 +1,7 @@
 //! Tests of the full-screen view: its screens as text, the keys, and hostile names.
 
 mod clusters;
+mod copying;
 mod hostile;
 mod keys;
 mod large;

@@ -1,0 +1,121 @@
+//! `y` while the cluster is being upgraded.
+
+use kubectl_skew::inventory::Inventory;
+use kubectl_skew::triage::{App, Effect, Start};
+
+use super::pools::copied;
+use crate::support::objects::{control_plane, kube_proxy, list, node};
+use crate::support::view::{Engine, changed, of_dump, press, seen};
+
+const SIZE: (u16, u16) = (80, 50);
+const OLD: &str = "v1.33.4";
+const NEW: &str = "v1.34.3";
+/// The keys to the workers' commands: in the pools, in the plan, and in the details of each.
+const PLACES: [&[&str]; 4] = [&[], &["i"], &["3", "Down"], &["3", "Down", "i"]];
+
+/// kubeadm 1.34 with a worker at each of these versions. Every second one runs Windows, so their step has two commands.
+fn kubeadm(workers: &[&str]) -> Inventory {
+    let endpoint = "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint";
+    let mut items = vec![node("cp-1", NEW).control_plane(), kube_proxy("cp-1", NEW)];
+    let pods = control_plane("cp-1", NEW).into_iter();
+    items.extend(pods.map(|pod| pod.annotation(endpoint, "192.0.2.1:6443")));
+    for (index, version) in workers.iter().enumerate() {
+        let (name, system) = (format!("w-{index}"), ["linux", "windows"][index % 2]);
+        let worker = node(&name, version).label("kubernetes.io/os", system);
+        items.push(worker.with("/status/nodeInfo/operatingSystem", system.into()));
+        items.push(kube_proxy(&name, NEW));
+    }
+    of_dump(list(&items).to_string())
+}
+
+fn at(place: &[&str], workers: &[&str]) -> App<Engine> {
+    let mut engine = Engine::on(kubeadm(workers));
+    engine.options = engine.options.finish_nodes(true);
+    let start = Start {
+        target: "1.35".parse().ok(),
+        size: SIZE,
+        ..Start::default()
+    };
+    let mut app = App::new(engine, start).unwrap();
+    press(&mut app, place);
+    app
+}
+
+#[track_caller]
+fn y_is_refused(app: &mut App<Engine>) {
+    assert_eq!(press(app, &["y"]), Effect::None);
+    let screen = seen(app, SIZE);
+    assert!(
+        screen.ends_with("nothing copied: the plan has changed. Read the step, then press y"),
+        "{screen}"
+    );
+}
+
+#[test]
+fn after_each_change_of_the_commands_y_copies_nothing_and_then_the_first() {
+    for place in PLACES {
+        let mut app = at(place, &[OLD; 4]);
+        copied(press(&mut app, &["y"]));
+        for workers in [[NEW, OLD, OLD, OLD], [NEW, NEW, OLD, OLD]] {
+            changed(&mut app, kubeadm(&workers));
+            y_is_refused(&mut app);
+        }
+        let first = copied(press(&mut at(place, &[NEW, NEW, OLD, OLD]), &["y"]));
+        assert_eq!(copied(press(&mut app, &["y"])), first, "{place:?}");
+        // The step is done, and the row has another one.
+        changed(&mut app, kubeadm(&[NEW; 4]));
+        y_is_refused(&mut app);
+    }
+}
+
+#[test]
+fn a_step_that_moves_under_the_cursor_begins_with_its_check() {
+    for place in &PLACES[2..] {
+        let mut app = at(place, &[OLD, OLD]);
+        copied(press(&mut app, &["y", "y"]));
+        changed(&mut app, kubeadm(&[NEW, NEW]));
+        y_is_refused(&mut app);
+        for part in ["etcd", "kubeadm upgrade diff"] {
+            let command = copied(press(&mut app, &["y"]));
+            assert!(command.contains(part) && !command.contains("--yes"), "{command}");
+        }
+    }
+}
+
+#[test]
+fn an_update_that_leaves_the_commands_alone_interrupts_nothing() {
+    for place in PLACES {
+        let second = copied(press(&mut at(place, &[OLD, OLD]), &["y", "y"]));
+        let mut app = at(place, &[OLD, OLD]);
+        assert_ne!(copied(press(&mut app, &["y"])), second);
+        changed(&mut app, kubeadm(&[OLD, OLD, NEW]));
+        assert!(seen(&mut app, SIZE).contains("Before you start"), "{place:?}");
+        assert_eq!(copied(press(&mut app, &["y"])), second, "{place:?}");
+    }
+}
+
+#[test]
+fn after_another_key_y_begins_at_once() {
+    for place in PLACES {
+        let mut app = at(place, &[OLD, OLD]);
+        copied(press(&mut app, &["y"]));
+        changed(&mut app, kubeadm(&[NEW, OLD]));
+        let first = copied(press(&mut at(place, &[NEW, OLD]), &["y"]));
+        assert_eq!(copied(press(&mut app, &["?", "?", "y"])), first, "{place:?}");
+    }
+}
+
+#[test]
+fn the_details_offer_the_first_command_only_until_it_is_copied() {
+    for place in [PLACES[0], PLACES[1], PLACES[3]] {
+        let mut app = at(place, &[OLD, OLD]);
+        let offers = |app: &mut App<Engine>| seen(app, SIZE).contains("y copies it");
+        assert!(offers(&mut app), "{place:?}");
+        press(&mut app, &["y"]);
+        assert!(!offers(&mut app), "{place:?}");
+        changed(&mut app, kubeadm(&[NEW, OLD]));
+        assert!(!offers(&mut app), "{place:?}");
+        y_is_refused(&mut app);
+        assert!(offers(&mut app), "{place:?}");
+    }
+}
