@@ -63,6 +63,8 @@ spec:
     messageExpression: >-
       'kubectl-skew: ' + variables.answers[0].message
       + ' (nodes whose kubelet or kube-proxy must move first: ' + string(variables.answers[0].moveFirst.nodes) + ')'
+  - expression: "size(variables.answers) == 0 || variables.running != ''"
+    message: "kubectl-skew: clusterskew/cluster has no serverVersion: try again when the agent can read /version"
   # Every minor up to the running one is Reached.
   - expression: "size(variables.answers) == 0 || variables.answers[0].reason != 'Reached' || variables.minor == variables.running"
     messageExpression: >-

@@ -23,3 +23,5 @@ spec:
   # The same names as the query parameters of the gate.
   settings:
     fail-on: blocker
+    # Without it, the hook waits without end for a version that already runs, as after a provider's own upgrade.
+    allow-reached: "true"

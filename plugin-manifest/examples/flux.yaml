@@ -22,4 +22,4 @@ spec:
   - apiVersion: kubectl-skew.github.io/v1alpha1
     kind: ClusterSkew
     current: "status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')"
-    failed: "status.conditions.exists(c, c.type == 'Ready' && c.status == 'False')"
+    failed: "status.conditions.exists(c, c.type == 'Ready' && (c.status == 'False' || c.reason == 'GateFailed'))"

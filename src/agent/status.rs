@@ -104,6 +104,7 @@ pub(super) fn withdrawn(
 }
 
 const REACHED: &str = "Reached";
+const GATE_FAILED: &str = "GateFailed";
 const READ_FAILED: &str = "ReadFailed";
 
 fn target_status(judged: &Judged) -> TargetStatus {
@@ -129,8 +130,12 @@ fn target_status(judged: &Judged) -> TargetStatus {
     let (ready, reason) = match report.verdict {
         Verdict::Blocked => (false, "Blocked"),
         Verdict::Unknown if !(report.gate.allow_incomplete && report.gate.passed) => (false, "NotAssessed"),
-        Verdict::Ready if !report.gate.passed => (false, "GateFailed"),
+        Verdict::Ready if !report.gate.passed => (false, GATE_FAILED),
         Verdict::Ready | Verdict::Unknown => (true, "Ready"),
+    };
+    let line = match reason {
+        GATE_FAILED => sentences::verdict_with_causes(report),
+        _ => sentences::verdict(report),
     };
     let move_first = report.path.last().map_or(&[][..], |hop| &hop.move_first);
     let rows = report
@@ -146,7 +151,7 @@ fn target_status(judged: &Judged) -> TargetStatus {
         verdict: report.verdict.name().to_owned(),
         ready,
         reason: reason.to_owned(),
-        message: with_unseen(&sentences::verdict(report), report),
+        message: with_unseen(&line, report),
         move_first: MoveFirst {
             nodes: count(move_first.len()),
             pools,

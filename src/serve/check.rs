@@ -68,13 +68,7 @@ pub(super) fn refuse_skipped_minor(report: &mut Report) {
 }
 
 fn reason(report: &Judgement) -> String {
-    let causes = sentences::gate_causes(report)
-        .into_iter()
-        .map(|cause| report.masker.mask(&cause));
-    let verdict = std::iter::once(sentences::verdict(report))
-        .chain(causes)
-        .collect::<Vec<_>>()
-        .join(" · ");
+    let verdict = sentences::verdict_with_causes(report);
     let Some(PathHop { from, to, .. }) = skipped(report) else {
         return verdict;
     };

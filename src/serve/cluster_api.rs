@@ -137,7 +137,7 @@ pub(super) fn of_report(hook: &str, report: &Judgement) -> Vec<u8> {
     answer(
         hook,
         "Success",
-        &with_unseen(&sentences::verdict(report), report),
+        &with_unseen(&sentences::verdict_with_causes(report), report),
         retry,
     )
 }

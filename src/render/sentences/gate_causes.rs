@@ -62,6 +62,14 @@ pub(in crate::render) fn causes_beside_verdict(report: &Judgement) -> impl Itera
     })
 }
 
+/// The verdict and why the gate fails, for a caller that shows one line and no report.
+#[cfg(feature = "server")]
+pub(crate) fn verdict_with_causes(report: &Judgement) -> String {
+    let mut parts = vec![super::verdict(report)];
+    parts.extend(gate_causes(report).iter().map(|cause| report.masker.mask(cause)));
+    parts.join(" · ")
+}
+
 fn lines<'a>(
     mut causes: impl Iterator<Item = GateCause<'a>>,
     text: impl Fn(GateCause<'a>) -> String,

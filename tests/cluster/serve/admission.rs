@@ -137,6 +137,15 @@ fn a_plan_is_admitted_only_if_its_verdict_is_ready_and_up_to_date() {
     expect(&json!({"version": "v1.39.0"}), Some("1.39 was not judged"));
     expect(&k3s("stable"), Some("names no Kubernetes minor"));
 
+    // An agent that cannot read /version judges by the nodes.
+    kubectl(
+        &scenario,
+        "patch csk cluster --subresource=status --type=merge -p",
+        r#"{"status": {"serverVersion": ""}}"#,
+    )
+    .success();
+    expect(&next, Some("has no serverVersion: try again"));
+
     // With a real agent, a patch of the running minor is admitted while the next minor is blocked.
     apply(&scenario, &resource(&json!(["1.36", "1.37", "1.38", "1.39"]))).success();
     let agent = agent(&account("kubectl-skew-agent"));

@@ -7,15 +7,12 @@ use regex_lite::Regex;
 use serde_json::json;
 
 use crate::serve::installed::{
-    account, agent, apply, gate, installed, shipped, shipped_field, shipped_text, strings,
+    account, apply, gate, installed, resource, shipped, shipped_field, shipped_text, status, strings,
 };
+use crate::serve::upgrade_controller::prepare;
 use crate::support::Kubeconfig;
-use crate::support::gate::wait_until;
-use crate::support::objects::{node, pod};
+use crate::support::gate::{Server, skew, wait_until};
 use crate::support::outcome::{Outcome, Program};
-
-const PLAN: &str = "examples/system-upgrade-controller.yaml";
-const PLAN_VERSION: &str = "$(SYSTEM_UPGRADE_PLAN_LATEST_VERSION)";
 
 /// Runs the arguments of a container, or the script of a CI job, with what its platform would fill in.
 fn run_job(file: &str, pointer: &str, kubeconfig: &Kubeconfig, target: &str) -> Outcome {
@@ -38,7 +35,6 @@ fn run_job(file: &str, pointer: &str, kubeconfig: &Kubeconfig, target: &str) -> 
         arg.replace("=1.37", &format!("={target}"))
             .replace("=/kubeconfig/", &format!("={work}/"))
             .replace("=/report/", &format!("={work}/"))
-            .replace(PLAN_VERSION, &format!("v{target}.2-k3s1"))
             .replace("$(params.target)", target)
             .replace("$(params.contexts)", "*")
             .replace("$(workspaces.reports.path)", work)
@@ -64,12 +60,13 @@ fn the_jobs_stop_a_blocked_or_skipping_upgrade_and_pass_after_it() {
         ("v1.34.0", "1.37", 0),
     ] {
         scenario.api().upgrade("old-1", kubelet);
+        let outcome = prepare(Program::skew(&account), &format!("v{target}.2+k3s1"));
+        assert_eq!(outcome.code, Some(code), "prepare, {target}: {outcome:#?}");
         for (file, pointer) in [
             (
                 "examples/argocd-presync.yaml",
                 "/spec/template/spec/containers/0/args",
             ),
-            (PLAN, "/spec/prepare/args"),
             ("ci/tekton.yaml", "/spec/steps/0/args"),
             ("ci/gitlab.yaml", "/version-skew/script/0"),
             ("ci/github.yaml", "/jobs/version-skew/steps/1/run"),
@@ -112,70 +109,6 @@ fn the_request_of_terraform_refuses_two_minors_and_passes_one() {
     ] {
         let answer = gate.get(&format!("{request}{target}"));
         assert_eq!((answer.status, &answer.json()["gateCauses"]), (status, &causes));
-    }
-}
-
-#[test]
-fn the_commands_above_the_plan_give_its_account_the_rights() {
-    let scenario = installed(&json!(["1.38"]));
-    scenario.api().upgrade("old-1", "v1.37.0");
-    for words in [
-        "create namespace system-upgrade",
-        "-n system-upgrade create serviceaccount system-upgrade",
-    ] {
-        scenario.kubectl().args(words.split(' ')).run().success();
-    }
-    let user = json!({"token": scenario.token("system-upgrade", "system-upgrade")});
-    let account = (scenario.admin()).changed("system-upgrade", |config| config["users"][0]["user"] = user);
-    let prepare = || run_job(PLAN, "/spec/prepare/args", &account, "1.38").code;
-    assert_eq!(prepare(), Some(2));
-    for command in shipped_text(PLAN)
-        .lines()
-        .filter_map(|line| line.strip_prefix("#   "))
-    {
-        Program::shell(command, &scenario.admin()).run().success();
-    }
-    wait_until("the roles apply", || prepare() == Some(0));
-}
-
-/// The controller runs `prepare` for each server, and again after that server has restarted.
-#[test]
-fn the_plan_passes_at_every_point_of_an_upgrade_of_three_servers() {
-    let directory = tempfile::tempdir().unwrap();
-    let dump = directory.path().join("dump.json");
-    for (old, new) in [("v1.37.2+k3s1", "v1.37.3+k3s1"), ("v1.36.5+k3s1", "v1.37.3+k3s1")] {
-        for done in 0..=3 {
-            let version = |index| if index < done { new } else { old };
-            let servers =
-                (0..3).map(|index| node(&format!("server-{index}"), version(index)).control_plane());
-            let nodes: Vec<_> = servers
-                .chain([node("agent", old)])
-                .map(|node| node.json)
-                .collect();
-            let nodes = json!({"apiVersion": "v1", "kind": "NodeList", "items": nodes});
-            let dns = pod(
-                "coredns",
-                "agent",
-                "coredns",
-                "rancher/mirrored-coredns-coredns:1.12.1",
-            );
-            let pods = json!({"apiVersion": "v1", "kind": "PodList", "items": [dns.json]});
-            fs::write(&dump, format!("{nodes}\n{pods}\n")).unwrap();
-            let args = strings(&shipped_field(PLAN, "/spec/prepare/args"));
-            let prepare = |target: &str| {
-                // The controller replaces the plus sign.
-                let args = args
-                    .iter()
-                    .map(|arg| arg.replace(PLAN_VERSION, &target.replace('+', "-")));
-                let program = Program::skew_alone().args(args).arg("-f").arg(&dump);
-                // Any of the servers may answer /version.
-                program.args(["--server-version", version(1)]).run()
-            };
-            prepare(new).success();
-            // The next Plan is stopped until the last server has left 1.36.
-            let code = if version(2).starts_with("v1.36") { 2 } else { 0 };
-            assert_eq!(prepare("v1.38.1+k3s1").code, Some(code), "{old}, {done}");
-        }
     }
 }
 
@@ -277,7 +210,9 @@ fn the_health_expressions_of_flux_follow_the_verdict() {
             scenario.kubectl().args(words).run().stderr.contains(health)
         });
     };
-    let _agent = agent(&account("kubectl-skew-agent"));
+    let mut command = skew();
+    command.env("KUBECONFIG", account("kubectl-skew-agent").path);
+    let _agent = Server::start_agent(command, &["--interval=1s", "--fail-on-skip"]);
     for (kubelet, health) in [
         ("v1.34.0", "health failed"),
         ("unreadable", "health unknown"),
@@ -285,5 +220,15 @@ fn the_health_expressions_of_flux_follow_the_verdict() {
     ] {
         scenario.api().upgrade("old-1", kubelet);
         has_health(health);
+        assert!(!status(&scenario).to_string().contains("Gate fails"), "{health}");
     }
+    apply(&scenario, &resource(&json!(["1.39"]))).success();
+    has_health("health failed");
+    let condition = &status(&scenario)["conditions"][0];
+    let message = condition["message"].as_str().unwrap();
+    assert_eq!(condition["reason"], "GateFailed");
+    assert!(
+        message.starts_with("READY for 1.39") && message.contains("Gate fails: version-skew/upgrade-path"),
+        "{message}"
+    );
 }

@@ -5,11 +5,12 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use crate::serve::installed::{APISERVER, account, agent, gate, installed, shipped, status};
+use crate::serve::installed::{APISERVER, account, agent, gate, installed, shipped, shipped_field, status};
 use crate::support::gate::wait_until;
 use crate::support::objects::pod;
 
 const ASK: &str = "/v1/gate?target=1.38";
+const HOOKS: &str = "/hooks.runtime.cluster.x-k8s.io/v1alpha1";
 
 #[test]
 fn watches_feed_the_gate_and_a_lost_apiserver_is_never_ready() {
@@ -204,7 +205,6 @@ fn each_rule_that_is_removed_is_named() {
 
 #[test]
 fn cluster_api_waits_until_the_next_hop_is_ready() {
-    const HOOKS: &str = "/hooks.runtime.cluster.x-k8s.io/v1alpha1";
     let scenario = installed(&json!(["1.38"]));
     let kubeconfig = account("kubectl-skew-gate").changed("cluster-api", |config| {
         config["contexts"][0]["name"] = "team/prod".into();
@@ -267,4 +267,37 @@ fn cluster_api_waits_until_the_next_hop_is_ready() {
             assert_eq!(call(name), answer, "the same state gives the same message");
         }
     }
+}
+
+#[test]
+fn the_shipped_hook_passes_a_version_that_runs_and_says_why_it_waits() {
+    let scenario = installed(&json!(["1.38"]));
+    let kubeconfig = account("kubectl-skew-gate").changed("hook", |config| {
+        config["contexts"][0]["name"] = "team/prod".into();
+    });
+    let gate = gate(&kubeconfig, &["--allow-context=team/prod", "--max-age=0s"]);
+    let expect = |settings: &Value, version: &str, cause: Option<&str>| {
+        let request = json!({"settings": settings, "toKubernetesVersion": version,
+            "cluster": {"metadata": {"namespace": "team", "name": "prod"}}});
+        let path = format!("{HOOKS}/beforeclusterupgrade/cluster-skew");
+        let answer = gate.post(&path, request.to_string()).json();
+        assert_eq!(answer["status"], "Success", "{answer}");
+        assert_eq!(answer["retryAfterSeconds"] != 0, cause.is_some(), "{answer}");
+        let message = answer["message"].as_str().unwrap();
+        let named = message.split(" · Gate fails: ").nth(1);
+        assert_eq!(named.and_then(|it| it.split(':').next()), cause, "{answer}");
+    };
+    let settings = shipped_field("examples/cluster-api.yaml", "/spec/settings");
+    expect(&settings, "v1.37.2", None);
+    expect(&settings, "v1.36.5", Some("not-assessed"));
+    expect(&settings, "v1.38.1", Some("version-skew/kubelet-post-upgrade"));
+
+    let mut strict = settings.clone();
+    strict["fail-on-risk"] = "true".into();
+    scenario.api().upgrade("old-1", "v1.37.0");
+    expect(&strict, "v1.38.1", None);
+    let dead = json!({"status": {"conditions": [{"type": "Ready", "status": "Unknown"}]}});
+    scenario.api().patch("/api/v1/nodes/cp-1/status", &dead);
+    expect(&settings, "v1.38.1", None);
+    expect(&strict, "v1.38.1", Some("control-plane/not-ready"));
 }

@@ -8,3 +8,4 @@ mod installed;
 mod k0s;
 mod live;
 mod other_programs;
+mod upgrade_controller;
