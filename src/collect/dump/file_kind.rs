@@ -48,6 +48,12 @@ pub(super) fn begins_with_objects(name: &str) -> bool {
     matches!(words.find(|word| !word.is_empty()), Some("nodes" | "pods"))
 }
 
+/// Whether it is a JSON or YAML file directly in `core/nodes`, where a must-gather has one for each Node.
+pub(super) fn is_file_of_node(name: &str) -> bool {
+    let folders = name.rsplit(['/', '\\', ':']).skip(1).take(2);
+    folders.eq(["nodes", "core"]) && FileKind::of(name) == FileKind::Manifest
+}
+
 /// Whether the name of a file says that it holds Nodes or Pods, and not something about them or another resource.
 pub(super) fn is_named_for_objects(name: &str) -> bool {
     let base = base_name(name);
@@ -62,7 +68,7 @@ pub(super) fn is_named_for_objects(name: &str) -> bool {
     // Support bundles have `nodes-errors.json`, which holds `null` if all was read.
     let is_about_them =
         has("errors err stderr") || matches!(FileKind::of(name), FileKind::Other | FileKind::Log);
-    has("nodes pods") && !has_group && !is_about_them
+    has("nodes pods") && !has_group && !is_about_them || is_file_of_node(name)
 }
 
 /// The endings of compressed files.

@@ -4,7 +4,9 @@
 use std::io::{self, Read};
 
 use super::error::{At, DumpError, Escaped};
-use super::file_kind::{FileKind, base_name, begins_with_objects, is_named_for_objects, is_of_macos};
+use super::file_kind::{
+    FileKind, base_name, begins_with_objects, is_file_of_node, is_named_for_objects, is_of_macos,
+};
 use super::objects::{ObjectCollector, Unread};
 use super::request::{DumpRequest, DumpSource, Input};
 use super::signs::{Sign, Signs};
@@ -167,6 +169,7 @@ impl Reading<'_> {
         let is_manifest = FileKind::of(name) == FileKind::Manifest;
         // A failed kubectl leaves an empty file, an error, or a text that ends before its first Node or Pod.
         let has_failed = objects.has_error
+            || is_file_of_node(name) && (read.is_err() || !objects.has_kind)
             || match &read {
                 Ok(()) => !held.any || is_manifest && !held.has_document && !held.has_yaml,
                 Err(DumpError::NotObjects { .. }) => is_manifest,

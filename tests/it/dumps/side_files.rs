@@ -117,3 +117,35 @@ fn an_old_copy_does_not_stand_in_for_a_missing_empty_or_cut_list() {
         );
     }
 }
+
+#[test]
+fn an_empty_or_broken_file_is_a_lost_node_only_directly_in_core_nodes() {
+    let expect = |name: &str, text: &[u8], losses: usize| {
+        for result in in_each_form(&[("core/nodes/a.yaml", &named_node("a")), (name, text)]) {
+            let gaps = gaps(&result.unwrap().0);
+            assert_eq!(gaps.len(), losses, "{name}, {}: {gaps:?}", text.escape_ascii());
+        }
+    };
+    for (name, losses) in [
+        ("core/nodes/b.yaml", 1),
+        ("image/cluster-scoped-resources/core/nodes/b.json", 1),
+        ("core/nodes/errors-1.nodes.example.com.yml", 1),
+        ("core/nodes/._a.yaml", 0),
+        ("core/nodes/notes.txt", 0),
+        ("core/nodes/a/metrics.json", 0),
+        ("core/persistentvolumes/b.yaml", 0),
+        ("config.openshift.io/nodes/cluster.yaml", 0),
+        ("multicore/nodes/b.yaml", 0),
+    ] {
+        for text in ["", "---\n", "---\napiVer", "{", r#"{"a": ]"#, "\0\0\0\0"] {
+            expect(name, text.as_bytes(), losses);
+        }
+    }
+    for whole in [
+        &named_node("a")[..],
+        &named_node("b"),
+        b"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: b\n",
+    ] {
+        expect("core/nodes/b.yaml", whole, 0);
+    }
+}
