@@ -28,6 +28,9 @@ const BUSY_TRIES: u32 = 11;
 /// A request with a longer `Retry-After` is not repeated. API Priority and Fairness asks for at most this.
 const LONGEST_PAUSE: Duration = Duration::from_secs(32);
 
+/// A longer pause gets a warning. Only a `Retry-After` leads to one.
+const LONGEST_SILENCE: Duration = Duration::from_secs(1);
+
 /// Everything that a request needs.
 #[derive(Clone)]
 pub(super) struct Requests {
@@ -144,6 +147,10 @@ impl Requests {
         let Some(pause) = tries.pause_after(&fault).filter(is_in_time) else {
             return Err(fault);
         };
+        if pause > LONGEST_SILENCE {
+            self.console
+                .warn("the server is busy and asks to wait; trying again");
+        }
         self.console.log(
             6,
             &format!("\"Asking again\" after={pause:?} because=\"{fault}\""),

@@ -1,5 +1,6 @@
 //! Tests of temporary faults: retries, lists that start again, and waiting.
 
+use kubectl_skew::collect::connect::Console;
 use kubectl_skew::inventory::gap::GapReason;
 use kubectl_skew::inventory::observed::Listing;
 use kubectl_skew::inventory::read_gap::{ReadFault, ReadGap, Resource};
@@ -8,7 +9,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
-use crate::faults::{PLACES, assert_whole, in_parallel, nodes_gap, read, status};
+use crate::faults::{PLACES, assert_whole, in_parallel, nodes_gap, read, read_with_console, status};
 use crate::support::fake_apiserver::{self, Encoding, Place, Reply, Server, cluster, proto_status};
 
 #[test]
@@ -157,6 +158,32 @@ fn a_busy_server_is_asked_ten_times_more_and_then_leaves_a_gap() {
         } else {
             assert!(gap_reason(&nodes_gap(&observed).unwrap().reason).contains("429"));
         }
+    });
+}
+
+#[test]
+fn only_pauses_of_more_than_a_second_warn_and_only_once() {
+    let warning = "Warning: the server is busy and asks to wait; trying again\n";
+    let busy = |code, seconds| status(code).with("retry-after", seconds);
+    let cases = vec![
+        (vec![busy(429, "2"), busy(503, "3")], warning),
+        (vec![busy(429, "1"); 2], ""),
+        (vec![status(429); 3], ""),
+        // It is not asked again, and the gap has the reason.
+        (vec![busy(429, "33")], ""),
+    ];
+    in_parallel(cases, |(refusals, expected)| {
+        let asked = AtomicUsize::new(0);
+        let server = Server::start(move |request| {
+            let is_page = Place::of(request) == Some(Place::Nodes(2));
+            let refusal = is_page.then(|| refusals.get(asked.fetch_add(1, Ordering::SeqCst)).cloned());
+            refusal
+                .flatten()
+                .unwrap_or_else(|| cluster(request, Encoding::Protobuf))
+        });
+        let log = tempfile::NamedTempFile::new().unwrap();
+        read_with_console(&server, 2, Console::to(0, Box::new(log.reopen().unwrap()))).unwrap();
+        assert_eq!(std::fs::read_to_string(&log).unwrap(), expected);
     });
 }
 
