@@ -121,7 +121,7 @@ fn of_this_cluster(
 ) -> Vec<Task> {
     let (is_up, has_hop) = (cluster.direction == Direction::Up, !hops.is_empty());
     let mut tasks = Vec::new();
-    if is_up {
+    if is_up && has_hop {
         let unfinished = kubeadm::maybe_unfinished(cluster);
         tasks.extend(unfinished.map(|today| item(script, platforms::kubeadm::MAYBE_UNFINISHED, today)));
     } else if has_hop && cluster.is_on(&platforms::kubeadm::SPEC) {

@@ -192,6 +192,20 @@ fn a_lagging_kube_proxy_alone_raises_the_question_whether_apply_has_ended() {
 }
 
 #[test]
+fn no_runbook_says_to_follow_itself_first() {
+    let mut cluster = interrupted(3);
+    for node in &mut cluster.nodes {
+        node.version.push_str("+acme.1");
+    }
+    let advice = "first follow the runbook for `--target 1.34`";
+    cluster.runbook("--target 1.35").has(advice);
+    cluster
+        .runbook("--target 1.34")
+        .has("kubeadm upgrade apply")
+        .lacks(advice);
+}
+
+#[test]
 fn hand_edits_are_shown_before_they_are_lost() {
     let page = of("kubeadm").runbook("--target 1.36 --lockstep");
     page.step(1).has_in_order(&[
