@@ -6,13 +6,19 @@
 # servers run two minors, it can admit a Plan with which the older ones skip a minor. The check in
 # system-upgrade-controller.yaml stops that.
 #
+# Risks, such as a NotReady server, pass. An agent with --fail-on-risk stops them for a new minor, but not for a patch.
+#
+# It takes every Plan for one of the servers. So it admits a Plan that takes workers one minor above the servers, and
+# rejects one that upgrades them to a minor below the servers'.
+#
 # List every minor that a Plan names in spec.targets of clusterskew/cluster, the running one too. `next` matches no Plan.
 #
 # Not checked: a Plan that follows a channel (use system-upgrade-controller.yaml for it), a Plan whose version is not a
-# Kubernetes version, and a Plan with the label kubectl-skew.github.io/check: "false".
+# Kubernetes version, and a Plan with the label kubectl-skew.github.io/check: "false". Add that label to an existing Plan
+# in a request of its own: it counts only from the next one.
 #
-# Needs Kubernetes 1.30 or newer. Run on kube-apiserver 1.37.2, with Plans shaped as those of
-# system-upgrade-controller 0.20.1. The controller was not run.
+# Needs Kubernetes 1.30 or newer. Run on kube-apiserver 1.37.2, and with system-upgrade-controller 0.20.1 on 1.34.3.
+# The nodes and their upgrades were simulated.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

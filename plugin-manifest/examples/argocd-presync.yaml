@@ -2,7 +2,8 @@
 # changes the cluster's version. After the upgrade, --allow-reached lets syncs pass again. The service account is the
 # one of kustomize/rbac.yaml.
 #
-# A selective sync, of only some resources, runs no hook and so is not checked.
+# A selective sync, of only some resources, runs no hook and so is not checked. Self-heal is such a sync: if this Job
+# has failed and somebody then syncs one unrelated resource, self-heal applies the blocked version.
 #
 # Read against the documentation of Argo CD 3.5. The Job is accepted by kube-apiserver 1.37.2, and its arguments were
 # run there. Argo CD was not run.

@@ -6,7 +6,15 @@
 # controller a client certificate with --runtime-extension-client-cert-file and --runtime-extension-client-key-file.
 # The gate's certificate must have the name kubectl-skew-gate.kubectl-skew.svc.
 #
-# Only read, against the source of Cluster API 1.14. The tests send requests of its shape to the gate.
+# Nothing is guarded until Cluster API has discovered the gate, so end the setup with:
+#
+#   kubectl wait extensionconfig/kubectl-skew --for=condition=Discovered
+#
+# Cluster API's manager does not start while a registered gate is down, which stops the Clusters of all namespaces.
+# Delete this ExtensionConfig before you remove the gate, or to get the manager started.
+#
+# Run with the core manager of Cluster API 1.14 on kube-apiserver 1.34.3, with a URL in place of the Service. The
+# providers, and all workload clusters but one, were simulated.
 apiVersion: runtime.cluster.x-k8s.io/v1beta2
 kind: ExtensionConfig
 metadata:

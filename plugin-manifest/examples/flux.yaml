@@ -2,8 +2,13 @@
 # resource has no status, or the status of an older spec. It cannot check the age of a verdict: use the alerts in
 # prometheus-rules.yaml for that.
 #
-# Read against the source of kustomize-controller 1.9. The expressions were run by the CEL of kube-apiserver 1.37.2.
-# Flux was not run.
+# Give each dependent the same sourceRef, and no readyExpr: otherwise the Ready of the previous commit lets it through.
+#
+# Name the minor in the ClusterSkew's spec.targets, and change it in the commit that changes the version. With `next`,
+# Flux takes the verdict from before that commit, and a blocked next minor stops even a dependent that upgrades nodes.
+#
+# The expressions were run by Flux's evaluator (pkg/runtime 0.111.0), on statuses that the agent wrote. Flux's
+# controllers were not run: the rest was read against the source of kustomize-controller 1.9.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:

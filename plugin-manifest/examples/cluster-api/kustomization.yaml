@@ -7,7 +7,8 @@
 #   client-ca.crt     the authority of Cluster API's client certificate
 #   kubeconfig        a context NAMESPACE/NAME for each Cluster, with the rights of rbac.yaml
 #
-# Run: built by kubectl 1.37.2, and the gate started with these arguments. Cluster API was not run.
+# Run: built by kubectl 1.37.2, and the gate started with these arguments. ../cluster-api.yaml says what ran
+# with Cluster API.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
