@@ -120,6 +120,12 @@ fn the_plan_stops_only_while_etcd_may_lose_its_quorum() {
             NEW,
             &["control-plane/not-ready"],
         ),
+        (
+            OLD,
+            server(2, OLD).switched_off(),
+            "v1.36.6+k3s1",
+            &["control-plane/not-ready"],
+        ),
         (OLD, node("agent", OLD).switched_off(), NEW, &[]),
     ] {
         let nodes = [server(0, running), server(1, running), third];
