@@ -30,18 +30,10 @@ pub(crate) fn shipped_text(name: &str) -> String {
     std::fs::read_to_string(shipped(name)).unwrap()
 }
 
-/// A part of a shipped YAML or JSON file, from the first document that has it.
+/// A part of a shipped YAML or JSON file.
 pub(crate) fn shipped_field(name: &str, pointer: &str) -> Value {
-    let documents = shipped_documents(name);
-    documents
-        .iter()
-        .find_map(|it| it.pointer(pointer))
-        .unwrap()
-        .clone()
-}
-
-pub(crate) fn shipped_documents(name: &str) -> Vec<Value> {
-    serde_saphyr::from_multiple(&shipped_text(name)).unwrap()
+    let document: Value = serde_saphyr::from_str(&shipped_text(name)).unwrap();
+    document.pointer(pointer).unwrap().clone()
 }
 
 pub(crate) fn strings(list: &Value) -> Vec<String> {

@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use serde_json::json;
+use serde_json::{Value, json};
 
-use crate::serve::installed::{apply, installed, shipped_documents, shipped_text, strings};
+use crate::serve::installed::{apply, installed, shipped_text, strings};
 use crate::support::gate::wait_until;
 use crate::support::objects::{Object, list, node, pod};
 use crate::support::outcome::{Outcome, Program};
@@ -13,9 +13,14 @@ const PLAN: &str = "examples/system-upgrade-controller.yaml";
 const OLD: &str = "v1.36.5+k3s1";
 const NEW: &str = "v1.37.3+k3s1";
 
+fn secret_and_plan() -> [Value; 2] {
+    let documents = serde_saphyr::from_multiple::<Value>(&shipped_text(PLAN));
+    documents.unwrap().try_into().unwrap()
+}
+
 /// Runs the arguments as the controller fills them in. A folder takes the place of the Secret's volume.
 pub(super) fn prepare(program: Program, version: &str) -> Outcome {
-    let [secret, plan] = shipped_documents(PLAN).try_into().unwrap();
+    let [secret, plan] = secret_and_plan();
     let mount = &plan["spec"]["secrets"][0];
     assert_eq!(secret["metadata"]["name"], mount["name"]);
     assert_eq!(secret["metadata"]["namespace"], plan["metadata"]["namespace"]);
@@ -58,7 +63,7 @@ fn the_commands_above_the_plan_give_its_account_the_rights() {
     ] {
         scenario.kubectl().args(words.split(' ')).run().success();
     }
-    apply(&scenario, &shipped_documents(PLAN)[0].to_string()).success();
+    apply(&scenario, &secret_and_plan()[0].to_string()).success();
     let user = json!({"token": scenario.token("system-upgrade", "system-upgrade")});
     let account = (scenario.admin()).changed("system-upgrade", |config| config["users"][0]["user"] = user);
     let prepare = || prepare(Program::skew(&account), "v1.38.2+k3s1").code;
@@ -130,7 +135,7 @@ fn the_plan_stops_only_while_etcd_may_lose_its_quorum() {
     ] {
         let nodes = [server(0, running), server(1, running), third];
         let outcome = prepare_on(&nodes, running, target, "json");
-        let report: serde_json::Value = serde_json::from_str(&outcome.stdout).unwrap();
+        let report: Value = serde_json::from_str(&outcome.stdout).unwrap();
         assert_eq!(report["gateCauses"], json!(causes), "{running} to {target}");
         assert_eq!(outcome.code, Some(if causes.is_empty() { 0 } else { 2 }));
     }
@@ -138,7 +143,7 @@ fn the_plan_stops_only_while_etcd_may_lose_its_quorum() {
 
 #[test]
 fn the_runbook_knows_the_label_that_the_plan_gives_a_server() {
-    let name = &shipped_documents(PLAN)[1]["metadata"]["name"];
+    let name = &secret_and_plan()[1]["metadata"]["name"];
     let label = format!("plan.upgrade.cattle.io/{}", name.as_str().unwrap());
     let runbook = prepare_on(&[server(0, OLD).label(&label, "hash")], OLD, NEW, "runbook").success();
     assert!(

@@ -42,6 +42,12 @@ fn at(place: &[&str], workers: &[&str]) -> App<Engine> {
 }
 
 #[track_caller]
+fn y_copies_the_command_of(node: &str, app: &mut App<Engine>) {
+    let command = copied(press(app, &["y"]));
+    assert!(command.contains(&format!("kubectl drain {node} ")), "{command}");
+}
+
+#[track_caller]
 fn y_is_refused(app: &mut App<Engine>) {
     assert_eq!(press(app, &["y"]), Effect::None);
     let screen = seen(app, SIZE);
@@ -60,8 +66,7 @@ fn after_each_change_of_the_commands_y_copies_nothing_and_then_the_first() {
             changed(&mut app, kubeadm(&workers));
             y_is_refused(&mut app);
         }
-        let first = copied(press(&mut at(place, &[NEW, NEW, OLD, OLD]), &["y"]));
-        assert_eq!(copied(press(&mut app, &["y"])), first, "{place:?}");
+        y_copies_the_command_of("w-2", &mut app);
         // The step is done, and the row has another one.
         changed(&mut app, kubeadm(&[NEW; 4]));
         y_is_refused(&mut app);
@@ -85,12 +90,11 @@ fn a_step_that_moves_under_the_cursor_begins_with_its_check() {
 #[test]
 fn an_update_that_leaves_the_commands_alone_interrupts_nothing() {
     for place in PLACES {
-        let second = copied(press(&mut at(place, &[OLD, OLD]), &["y", "y"]));
         let mut app = at(place, &[OLD, OLD]);
-        assert_ne!(copied(press(&mut app, &["y"])), second);
+        y_copies_the_command_of("w-0", &mut app);
         changed(&mut app, kubeadm(&[OLD, OLD, NEW]));
         assert!(seen(&mut app, SIZE).contains("Before you start"), "{place:?}");
-        assert_eq!(copied(press(&mut app, &["y"])), second, "{place:?}");
+        y_copies_the_command_of("w-1", &mut app);
     }
 }
 
@@ -99,9 +103,9 @@ fn after_another_key_y_begins_at_once() {
     for place in PLACES {
         let mut app = at(place, &[OLD, OLD]);
         copied(press(&mut app, &["y"]));
-        changed(&mut app, kubeadm(&[NEW, OLD]));
-        let first = copied(press(&mut at(place, &[NEW, OLD]), &["y"]));
-        assert_eq!(copied(press(&mut app, &["?", "?", "y"])), first, "{place:?}");
+        changed(&mut app, kubeadm(&[NEW, NEW, OLD, OLD]));
+        press(&mut app, &["?", "?"]);
+        y_copies_the_command_of("w-2", &mut app);
     }
 }
 
