@@ -27,7 +27,7 @@ fn gate_cause(cause: GateCause<'_>, report: &Judgement) -> String {
 }
 
 /// A line for each cause; none if the gate passes.
-pub(crate) fn gate_causes(report: &Judgement) -> Vec<String> {
+pub(in crate::render) fn gate_causes(report: &Judgement) -> Vec<String> {
     lines(report.gate_causes(), |cause| gate_cause(cause, report))
 }
 

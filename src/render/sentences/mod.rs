@@ -55,10 +55,11 @@ pub(crate) use finding::reasons;
 pub(super) use first_line::whole_headline;
 pub(crate) use first_line::{below_headline, summary_lines, verdict_line};
 pub(super) use gap::{command_for_dump, is_said_elsewhere};
-pub(crate) use gate_causes::gate_causes;
 #[cfg(feature = "server")]
 pub(crate) use gate_causes::verdict_with_causes;
-pub(super) use gate_causes::{causes_beside_verdict, gate_causes_below, gate_causes_beside_verdict};
+pub(super) use gate_causes::{
+    causes_beside_verdict, gate_causes, gate_causes_below, gate_causes_beside_verdict,
+};
 pub(super) use headline::{headline_gap, is_in_headline};
 pub(super) use last_lines::{dump_advice, is_always_shown, next};
 pub(super) use limit::stricter_limit;
