@@ -8,7 +8,7 @@
 #
 # Risks, such as a NotReady server, pass. An agent with --fail-on-risk stops them for a new minor, but not for a patch.
 #
-# It takes every Plan for one of the servers. So it admits a Plan that takes workers one minor above the servers, and
+# It takes every Plan for one of the servers. So it can admit a Plan that takes workers one minor above the servers, and
 # rejects one that upgrades them to a minor below the servers'.
 #
 # List every minor that a Plan names in spec.targets of clusterskew/cluster, the running one too. `next` matches no Plan.

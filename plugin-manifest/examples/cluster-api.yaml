@@ -11,9 +11,9 @@
 #   kubectl wait extensionconfig/kubectl-skew --for=condition=Discovered
 #
 # Cluster API's manager does not start while a registered gate is down, which stops the Clusters of all namespaces.
-# Delete this ExtensionConfig before you remove the gate, or to get the manager started.
+# Delete this ExtensionConfig before you remove the gate, or to get the manager started; upgrades are then unguarded.
 #
-# Run with the core manager of Cluster API 1.14 on kube-apiserver 1.34.3, with a URL in place of the Service. The
+# Tested with the core manager of Cluster API 1.14 on kube-apiserver 1.34.3, with a URL in place of the Service. The
 # providers, and all workload clusters but one, were simulated.
 apiVersion: runtime.cluster.x-k8s.io/v1beta2
 kind: ExtensionConfig
