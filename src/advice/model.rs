@@ -20,6 +20,8 @@ pub struct Advice {
     pub(super) left_behind: Vec<String>,
     /// How many nodes of older minors get their steps only when the control plane has the patch.
     pub(crate) postponed: usize,
+    /// Whether a host is cordoned today that the runbook has a checkbox for.
+    pub(crate) has_cordoned_host: bool,
     pub(super) offer: Option<&'static Offer>,
     pub(super) way_back: Option<WayBack>,
     pub(super) is_refused: bool,

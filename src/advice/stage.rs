@@ -8,7 +8,7 @@ use super::cluster::Cluster;
 use super::deadline::Deadlines;
 use super::model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::script::Script;
-use super::{checklist, closing, control_plane, fargate, kube_proxy, nodes, quorum};
+use super::{checklist, closing, control_plane, cordoned, fargate, kube_proxy, nodes, quorum};
 use crate::inventory::component::Component;
 use crate::inventory::details::Details;
 use crate::inventory::version::Minor;
@@ -101,6 +101,7 @@ pub(crate) fn advise(
     let mut advice = Advice {
         platform: cluster.platform.known_title(),
         postponed: request.map_or(0, |request| closing::postponed(&cluster, request, plan)),
+        has_cordoned_host: !cordoned::hosts(&cluster).is_empty(),
         left_behind: left_behind(&cluster, plan),
         offer: Offer::for_cluster(inventory),
         way_back,

@@ -15,12 +15,16 @@ pub(super) fn copy<H: Host>(app: &mut App<H>) -> Effect {
     let work = of_row(app, cursor);
     let blocks = work.iter().flatten().flat_map(Work::blocks);
     let commands = blocks.map(|(_, text)| text.to_owned()).collect();
+    let reason = work.iter().flatten().find_map(Work::out_of_turn);
     let command = work.map(|work| block(app, &work?));
     // A live update can put another step under the cursor, or take commands out of this one.
     let before = app.state.commands.replace(commands);
-    if before.is_some() && before != app.state.commands {
+    if before != app.state.commands && (before.is_some() || reason.is_some()) {
         app.state.copies = 0;
-        app.fail("nothing copied: the plan has changed. Read the step, then press y");
+        match reason {
+            Some(reason) => app.fail(format!("nothing copied: {reason}. y copies anyway")),
+            None => app.fail("nothing copied: the plan has changed. Read the step, then press y"),
+        }
         return Effect::None;
     }
     if let Some(command) = command {

@@ -54,6 +54,24 @@ impl<'a> Work<'a> {
         });
         blocks.collect()
     }
+
+    /// Why today's runbook may put something else before its commands, if it has any.
+    pub(super) fn out_of_turn(&self) -> Option<&'static str> {
+        let blocks = self.blocks();
+        let drains = || blocks.iter().any(|(_, block)| block.contains("kubectl drain "));
+        if blocks.is_empty() {
+            None
+        } else if !self.report.assumed.is_empty() {
+            Some("this step is of a what-if")
+        } else if self.step.number > 1 {
+            Some("step 1 of pane 3 comes first")
+        } else if self.report.advice().has_cordoned_host && drains() {
+            // The evicted pods may need that host, and its uncordon may be in the checklist, which no pane has.
+            Some("a host is cordoned; follow a new -o runbook")
+        } else {
+            None
+        }
+    }
 }
 
 /// The name of the pool or node that a task is for.

@@ -87,6 +87,7 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
     if let Some(notes) = notes {
         parts[..=notes].rotate_right(1);
     }
+    let is_offered = is_copied && view.state.copies == 0 && work.out_of_turn().is_none();
     let (all, mut number) = (work.blocks().len(), 0);
     for (task, part) in parts {
         let block = match part {
@@ -104,7 +105,7 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
         let subject = work::subject(task, view.base.unpooled).filter(|_| work.moves.is_none());
         let hints = [
             subject.map(|name| format!("for {name}")),
-            (is_copied && number == 1 && view.state.copies == 0).then(|| "y copies it".to_owned()),
+            (is_offered && number == 1).then(|| "y copies it".to_owned()),
             (!names.is_empty()).then(|| format!("set {} first", names.join(", "))),
             (number == 1 && notes > Some(0)).then(|| "see note".to_owned()),
         ];

@@ -2,3 +2,4 @@
 
 mod story;
 mod terminal;
+mod turns;

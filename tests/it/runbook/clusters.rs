@@ -7,8 +7,8 @@ use serde_json::Value;
 use crate::support::objects::{self, Object};
 
 #[derive(Clone)]
-pub(super) struct Cluster {
-    pub(super) server: String,
+pub(crate) struct Cluster {
+    pub(crate) server: String,
     pub(super) nodes: Vec<Node>,
     /// The name and the image of a kube-proxy DaemonSet with a pod on every node.
     pub(super) kube_proxy: Option<(String, String)>,
@@ -119,7 +119,7 @@ impl Cluster {
         self
     }
 
-    pub(super) fn dump(&self) -> Value {
+    pub(crate) fn dump(&self) -> Value {
         let dns = "registry.k8s.io/coredns/coredns:v1.12.0";
         let mut items = vec![objects::pod("coredns-1", &self.nodes[0].name, "coredns", dns)];
         for Node { name, version, json } in &self.nodes {
@@ -280,7 +280,7 @@ pub(super) const COMPUTE_TYPE: &str = "eks.amazonaws.com/compute-type";
 pub(super) const EKS: &str = "v1.34.1-eks-113cf36";
 
 /// A cluster at 1.34 of the platform with this name.
-pub(super) fn of(platform: &str) -> Cluster {
+pub(crate) fn of(platform: &str) -> Cluster {
     let plain = "v1.34.3";
     let pooled = |key: &str, version: &str| cluster(version, pool(key, "a", 2, version));
     let hosts = |version: &str| {
@@ -368,7 +368,7 @@ pub(super) fn of(platform: &str) -> Cluster {
     }
 }
 
-pub(super) const MANAGED: [&str; 18] = [
+pub(crate) const MANAGED: [&str; 18] = [
     "eks",
     "eks-self-managed",
     "eks-auto",
@@ -389,7 +389,7 @@ pub(super) const MANAGED: [&str; 18] = [
     "hypershift",
 ];
 
-pub(super) const SELF_MANAGED: [&str; 12] = [
+pub(crate) const SELF_MANAGED: [&str; 12] = [
     "eks-anywhere",
     "openshift",
     "kops",

@@ -4,7 +4,7 @@
 #[cfg(unix)] // It runs the blocks in sh.
 mod blocks;
 mod churn;
-mod clusters;
+pub(crate) mod clusters;
 mod cordoned;
 mod dangers;
 mod deadlines;

@@ -4,6 +4,7 @@ use kubectl_skew::inventory::Inventory;
 use kubectl_skew::triage::{App, Effect, Start};
 
 use super::pools::copied;
+use super::turns::{LATER, y_stops};
 use crate::support::objects::{control_plane, kube_proxy, list, node};
 use crate::support::view::{Engine, changed, of_dump, press, seen};
 
@@ -11,7 +12,7 @@ const SIZE: (u16, u16) = (80, 50);
 const OLD: &str = "v1.33.4";
 const NEW: &str = "v1.34.3";
 /// The keys to the workers' commands: in the pools, in the plan, and in the details of each.
-const PLACES: [&[&str]; 4] = [&[], &["i"], &["3", "Down"], &["3", "Down", "i"]];
+pub(super) const PLACES: [&[&str]; 4] = [&[], &["i"], &["3", "Down"], &["3", "Down", "i"]];
 
 /// kubeadm 1.34 with a worker at each of these versions. Every second one runs Windows, so their step has two commands.
 fn kubeadm(workers: &[&str]) -> Inventory {
@@ -67,9 +68,14 @@ fn after_each_change_of_the_commands_y_copies_nothing_and_then_the_first() {
             y_is_refused(&mut app);
         }
         y_copies_the_command_of("w-2", &mut app);
-        // The step is done, and the row has another one.
+        // The step is done, and the row has another one. That of the pool comes after the control plane's.
         changed(&mut app, kubeadm(&[NEW; 4]));
-        y_is_refused(&mut app);
+        if place.contains(&"3") {
+            y_is_refused(&mut app);
+        } else {
+            y_stops(LATER, &mut app);
+        }
+        copied(press(&mut app, &["y"]));
     }
 }
 

@@ -6,6 +6,7 @@ use kubectl_skew::triage::Effect;
 use super::keys::line;
 use super::pools::{copied, cursor};
 use super::screens::snapshot;
+use super::turns::{LATER, y_stops};
 use crate::render::six_hundred;
 use crate::support::view::{mixed, of_dump, open, press, seen, types};
 
@@ -120,12 +121,16 @@ fn the_pane_of_a_node_has_the_first_minor_that_it_blocks() {
 #[test]
 fn after_a_what_if_y_copies_the_command_that_makes_it_true_and_no_other() {
     let mut app = open(eks(), Some("1.37"), SMALL);
-    let before = copied(press(&mut app, &["Down", "y"]));
+    press(&mut app, &["Down"]);
+    y_stops(LATER, &mut app);
+    let before = copied(press(&mut app, &["y"]));
     assert!(
         before.contains("name web") && before.contains("version 1.35"),
         "{before}"
     );
-    assert_eq!(copied(press(&mut app, &["w", "Enter", "y"])), before);
+    press(&mut app, &["w", "Enter"]);
+    y_stops(LATER, &mut app);
+    assert_eq!(copied(press(&mut app, &["y"])), before);
     line(&seen(&mut app, SMALL), "--nodegroup-name web");
     for (keys, refusal) in [
         (
@@ -169,6 +174,7 @@ fn long_names_neither_push_the_command_off_a_small_screen_nor_look_alike() {
 #[test]
 fn a_wait_stays_behind_the_instruction_that_it_waits_for() {
     let mut app = open(mixed(), Some("1.37"), (120, 40));
+    y_stops(LATER, &mut app);
     press(&mut app, &["y"]);
     let screen = seen(&mut app, (120, 40));
     assert!(

@@ -9,5 +9,6 @@ mod patch;
 mod pools;
 mod recording;
 mod screens;
+mod turns;
 mod updates;
 mod walk;

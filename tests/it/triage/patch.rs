@@ -5,6 +5,7 @@ use kubectl_skew::triage::{App, Start};
 
 use super::keys::line;
 use super::pools::copied;
+use super::turns::{LATER, y_stops};
 use crate::render::patch::gke;
 use crate::support::view::{Engine, of_dump, open, press, seen};
 
@@ -54,7 +55,9 @@ fn a_pool_has_its_step_to_the_patch_and_its_command() {
         ..Start::default()
     };
     let mut app = App::new(engine, start).unwrap();
-    let command = copied(press(&mut app, &["Down", "y"]));
+    press(&mut app, &["Down"]);
+    y_stops(LATER, &mut app);
+    let command = copied(press(&mut app, &["y"]));
     assert!(command.contains("--node-pool web"), "{command}");
     assert!(line(&seen(&mut app, SIZE), "step 2 ").contains("1.35.1"));
 }
