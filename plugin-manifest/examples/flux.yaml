@@ -7,8 +7,8 @@
 # Name the minor in the ClusterSkew's spec.targets, and change it in the commit that changes the version. With `next`,
 # Flux takes the verdict from before that commit, and a blocked next minor stops even a dependent that upgrades nodes.
 #
-# The expressions were run by Flux's evaluator (pkg/runtime 0.111.0), on statuses that the agent wrote. Flux's
-# controllers were not run: the rest was read against the source of kustomize-controller 1.9.
+# Run under kustomize-controller 1.9 with the agent, on kube-apiserver 1.34.3. The source-controller, the nodes, the
+# server's version and the status of the Deployments were simulated, and a ConfigMap stood for the upgrade.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -16,6 +16,8 @@ metadata:
   namespace: flux-system
 spec:
   interval: 10m
+  # Without this, Flux repeats a failed check only after `interval`, which adds to the agent's own ten minutes.
+  retryInterval: 1m
   path: ./kubectl-skew
   prune: true
   wait: true
