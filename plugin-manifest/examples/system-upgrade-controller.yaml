@@ -2,6 +2,7 @@
 # version, also that of a channel. The controller runs `prepare` again after it has restarted k3s, so the check must
 # also pass when the target is reached. A Plan installs its version in one move, so --fail-on-skip stops one that would
 # skip a minor. --fail-on-risk stops it at a risk without a waiver, such as a NotReady server or a missing patch of etcd.
+# To check the agents' risks too, such as cgroup v1, add --finish-nodes. A NotReady agent then also stops the servers.
 #
 # If the servers already have a Plan, under any name, apply only the Secret, and copy `prepare` and `secrets` into that
 # Plan. Never add a second one: the first would go on unchecked, and the two can restart two servers at once.

@@ -40,12 +40,16 @@ pub(super) fn prepare(program: Program, version: &str) -> Outcome {
 
 /// The same on a dump of these nodes. `running` is the answer to /version.
 fn prepare_on(nodes: &[Object], running: &str, version: &str, format: &str) -> Outcome {
+    prepare_with(&["-o", format], nodes, running, version)
+}
+
+fn prepare_with(flags: &[&str], nodes: &[Object], running: &str, version: &str) -> Outcome {
     let image = "rancher/mirrored-coredns-coredns:1.12.1";
     let dns = pod("coredns", nodes[0].name(), "coredns", image);
     let dump = tempfile::NamedTempFile::new().unwrap();
     fs::write(&dump, list(&[nodes, &[dns]].concat()).to_string()).unwrap();
-    let program = Program::skew_alone().args(["--server-version", running, "-o", format, "-f"]);
-    prepare(program.arg(dump.path()), version)
+    let program = Program::skew_alone().args(["--server-version", running, "-f"]);
+    prepare(program.arg(dump.path()).args(flags), version)
 }
 
 fn server(index: usize, version: &str) -> Object {
@@ -138,6 +142,27 @@ fn the_plan_stops_only_while_etcd_may_lose_its_quorum() {
         let report: Value = serde_json::from_str(&outcome.stdout).unwrap();
         assert_eq!(report["gateCauses"], json!(causes), "{running} to {target}");
         assert_eq!(outcome.code, Some(if causes.is_empty() { 0 } else { 2 }));
+    }
+}
+
+#[test]
+fn the_risks_of_an_agent_stop_the_plan_only_with_finish_nodes() {
+    let (running, target) = ("v1.34.3+k3s1", "v1.35.1+k3s1");
+    let agent = || node("agent", running);
+    let old_system = json!("Rocky Linux 8.10 (Green Obsidian)");
+    for (agent, causes) in [
+        (agent(), &[][..]),
+        (
+            agent().with("/status/nodeInfo/osImage", old_system),
+            &["node-image/cgroup-v1"],
+        ),
+        (agent().switched_off(), &["node/not-ready"]),
+    ] {
+        let nodes = [server(0, running), agent];
+        prepare_on(&nodes, running, target, "table").success();
+        let outcome = prepare_with(&["--finish-nodes", "-o", "json"], &nodes, running, target);
+        let report: Value = serde_json::from_str(&outcome.stdout).unwrap();
+        assert_eq!(report["gateCauses"], json!(causes));
     }
 }
 
