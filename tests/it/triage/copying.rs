@@ -1,45 +1,27 @@
 //! `y` while the cluster is being upgraded.
 
 use kubectl_skew::inventory::Inventory;
-use kubectl_skew::triage::{App, Effect, Start};
+use kubectl_skew::triage::{App, Effect};
 
 use super::pools::copied;
-use super::turns::{LATER, y_stops};
-use crate::support::objects::{control_plane, kube_proxy, list, node};
-use crate::support::view::{Engine, changed, of_dump, press, seen};
+use super::turns::{self, LATER, NEW, OLD, PLACES, y_stops};
+use crate::support::objects::node;
+use crate::support::view::{Engine, changed, press, seen};
 
 const SIZE: (u16, u16) = (80, 50);
-const OLD: &str = "v1.33.4";
-const NEW: &str = "v1.34.3";
-/// The keys to the workers' commands: in the pools, in the plan, and in the details of each.
-pub(super) const PLACES: [&[&str]; 4] = [&[], &["i"], &["3", "Down"], &["3", "Down", "i"]];
 
 /// kubeadm 1.34 with a worker at each of these versions. Every second one runs Windows, so their step has two commands.
 fn kubeadm(workers: &[&str]) -> Inventory {
-    let endpoint = "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint";
-    let mut items = vec![node("cp-1", NEW).control_plane(), kube_proxy("cp-1", NEW)];
-    let pods = control_plane("cp-1", NEW).into_iter();
-    items.extend(pods.map(|pod| pod.annotation(endpoint, "192.0.2.1:6443")));
-    for (index, version) in workers.iter().enumerate() {
+    let workers = workers.iter().enumerate().map(|(index, version)| {
         let (name, system) = (format!("w-{index}"), ["linux", "windows"][index % 2]);
         let worker = node(&name, version).label("kubernetes.io/os", system);
-        items.push(worker.with("/status/nodeInfo/operatingSystem", system.into()));
-        items.push(kube_proxy(&name, NEW));
-    }
-    of_dump(list(&items).to_string())
+        worker.with("/status/nodeInfo/operatingSystem", system.into())
+    });
+    turns::kubeadm(&workers.collect::<Vec<_>>())
 }
 
 fn at(place: &[&str], workers: &[&str]) -> App<Engine> {
-    let mut engine = Engine::on(kubeadm(workers));
-    engine.options = engine.options.finish_nodes(true);
-    let start = Start {
-        target: "1.35".parse().ok(),
-        size: SIZE,
-        ..Start::default()
-    };
-    let mut app = App::new(engine, start).unwrap();
-    press(&mut app, place);
-    app
+    turns::at(place, kubeadm(workers), &[])
 }
 
 #[track_caller]

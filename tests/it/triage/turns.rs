@@ -4,22 +4,23 @@ use kubectl_skew::inventory::Inventory;
 use kubectl_skew::triage::{App, Ask, Effect, Host as _, Start};
 use serde_json::json;
 
-use super::copying::PLACES;
 use super::pools::copied;
 use crate::runbook::clusters::{self, MANAGED, SELF_MANAGED};
 use crate::support::objects::{Object, control_plane, kube_proxy, list, node};
 use crate::support::view::{Engine, changed, demo, mixed, of_dump, open, press, seen};
 
 const SIZE: (u16, u16) = (80, 60);
-const OLD: &str = "v1.33.4";
-const NEW: &str = "v1.34.3";
+pub(super) const OLD: &str = "v1.33.4";
+pub(super) const NEW: &str = "v1.34.3";
+/// The keys to the workers' commands: in the pools, in the plan, and in the details of each.
+pub(super) const PLACES: [&[&str]; 4] = [&[], &["i"], &["3", "Down"], &["3", "Down", "i"]];
 const WHAT_IF: &str = "this step is of a what-if";
 pub(super) const LATER: &str = "step 1 of pane 3 comes first";
 const CORDONED: &str = "a host is cordoned; follow a new -o runbook";
 const OFFER: &str = "y copies it";
 
 /// kubeadm 1.34 with these workers.
-fn kubeadm(workers: &[Object]) -> Inventory {
+pub(super) fn kubeadm(workers: &[Object]) -> Inventory {
     let endpoint = "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint";
     let mut items = vec![node("cp-1", NEW).control_plane(), kube_proxy("cp-1", NEW)];
     let pods = control_plane("cp-1", NEW).into_iter();
@@ -31,7 +32,7 @@ fn kubeadm(workers: &[Object]) -> Inventory {
 }
 
 /// `--target 1.35 --finish-nodes` with these assumptions, after these keys.
-fn at(place: &[&str], inventory: Inventory, assume: &[&str]) -> App<Engine> {
+pub(super) fn at(place: &[&str], inventory: Inventory, assume: &[&str]) -> App<Engine> {
     let mut engine = Engine::on(inventory);
     engine.options = engine.options.finish_nodes(true);
     let start = Start {
