@@ -305,9 +305,16 @@ pub(crate) struct ClusterEntry {
     pub(crate) proxy_url: Option<String>,
     #[serde(deserialize_with = "or_default")]
     pub(crate) disable_compression: bool,
-    /// Extensions; the exec plugin may get one of them.
     #[serde(deserialize_with = "or_default")]
     pub(crate) extensions: Vec<Extension>,
+}
+
+impl ClusterEntry {
+    /// The extension that an exec plugin may get.
+    pub(crate) fn for_plugins(&self) -> Option<&serde_json::Value> {
+        const NAME: &str = "client.authentication.k8s.io/exec";
+        Some(&self.extensions.iter().find(|it| it.name == NAME)?.extension)
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -317,7 +324,7 @@ pub(crate) struct Extension {
     pub(crate) extension: serde_json::Value,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(default, rename_all = "kebab-case")]
 pub(crate) struct UserEntry {
     #[serde(deserialize_with = "text")]
@@ -353,7 +360,7 @@ pub(crate) struct UserEntry {
     pub(crate) exec: Option<Exec>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(default)]
 pub(crate) struct AuthProvider {
     pub(crate) name: String,
@@ -361,7 +368,7 @@ pub(crate) struct AuthProvider {
     pub(crate) config: BTreeMap<String, SecretString>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct Exec {
     #[serde(deserialize_with = "text")]
@@ -380,7 +387,7 @@ pub(crate) struct Exec {
     pub(crate) provide_cluster_info: bool,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(default)]
 pub(crate) struct EnvVar {
     pub(crate) name: String,

@@ -12,7 +12,7 @@ const MASK: &str = "<masked>";
 const MASK_IN_REPORT: &str = "[masked]";
 
 /// A credential; `Debug` and `Display` hide it.
-#[derive(Clone, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(transparent)]
 pub(crate) struct SecretString(String);
 

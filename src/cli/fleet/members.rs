@@ -124,7 +124,7 @@ fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failu
             "no context is left: the kubeconfig has none, or all are left out".to_owned(),
         ));
     }
-    // Contexts of the same cluster are one member. A context without a cluster is a member of its own.
+    // Contexts of the same cluster and user are one member. A context without a cluster is a member of its own.
     let mut members: Vec<Member> = Vec::new();
     let mut known = BTreeMap::new();
     for name in chosen {

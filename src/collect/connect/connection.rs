@@ -237,11 +237,11 @@ impl Contexts {
         self.kubeconfig.contexts.keys().map(String::as_str)
     }
 
-    /// The server and the certificate authority of a context; they are equal for contexts of the same cluster. `None`
-    /// if the context names no server.
+    /// A key that is equal only for contexts of the same cluster. It includes the content of the user entry, because a
+    /// proxy may choose the cluster by the credential. `None` if the context names no server.
     pub fn cluster_of(&self, context: &str) -> Option<impl Ord + use<>> {
-        let cluster = self.kubeconfig.contexts.get(context)?.cluster.as_ref()?;
-        let cluster = self.kubeconfig.clusters.get(cluster)?;
+        let context = self.kubeconfig.contexts.get(context)?;
+        let cluster = self.kubeconfig.clusters.get(context.cluster.as_ref()?)?;
         let address = Address::parse(cluster.server.as_deref()?, "the server").ok()?;
         Some((
             address.uri.to_string(),
@@ -249,6 +249,8 @@ impl Contexts {
             cluster.certificate_authority.clone(),
             cluster.tls_server_name.clone(),
             cluster.proxy_url.clone(),
+            cluster.for_plugins().map(ToString::to_string),
+            (context.user.as_ref()).map(|name| self.kubeconfig.users.get(name).cloned()),
         ))
     }
 

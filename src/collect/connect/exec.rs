@@ -249,8 +249,6 @@ pub(crate) struct ClusterInfo {
 
 impl ClusterInfo {
     pub(crate) fn new(cluster: &ClusterEntry, authority: Option<&[u8]>) -> Self {
-        const FOR_PLUGINS: &str = "client.authentication.k8s.io/exec";
-        let extension = cluster.extensions.iter().find(|it| it.name == FOR_PLUGINS);
         Self {
             server: cluster.server.clone().unwrap_or_default(),
             tls_server_name: cluster.tls_server_name.clone(),
@@ -258,7 +256,7 @@ impl ClusterInfo {
             certificate_authority_data: authority.map(|pem| STANDARD.encode(pem)),
             proxy_url: cluster.proxy_url.clone(),
             disable_compression: cluster.disable_compression,
-            config: extension.map(|it| it.extension.clone()),
+            config: cluster.for_plugins().cloned(),
         }
     }
 }

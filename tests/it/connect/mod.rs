@@ -1,4 +1,6 @@
-//! Tests of connecting that need no kubectl to compare with: other programs, and credentials.
+//! Tests of connecting that need no kubectl to compare with: other programs, credentials, and which cluster is meant.
 
+mod access_proxy;
+mod contexts;
 mod programs;
 mod secrets;

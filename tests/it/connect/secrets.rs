@@ -196,7 +196,7 @@ fn nothing_is_sent_over_plain_http_and_it_is_said_once() {
 /// A token that must not appear in the output, also not in part.
 const REPEATED: &str = "k8s-aBcDeFgHiJkLmNoPqRsTuVwXyZ-0123456789-zYxWvUtSrQpOnMlKjIhGfEdCbA";
 
-fn http(status: &str, headers: &str, body: &str) -> String {
+pub(super) fn http(status: &str, headers: &str, body: &str) -> String {
     let length = body.len();
     format!("HTTP/1.1 {status}\r\n{headers}\r\ncontent-length: {length}\r\n\r\n{body}")
 }
