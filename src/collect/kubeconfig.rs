@@ -29,6 +29,17 @@ pub(crate) struct Kubeconfig {
     pub(crate) files: Vec<PathBuf>,
     /// Whether none of the files exists.
     pub(crate) all_missing: bool,
+    pub(crate) hidden: Vec<HiddenCluster>,
+}
+
+/// A cluster that the merge drops, because an earlier file has its name with another server.
+#[derive(Clone, Debug, thiserror::Error)]
+#[error("cluster \"{}\" of {} is hidden: an earlier file of KUBECONFIG has that name with another server", .name.escape_debug(), .file.display())]
+pub(crate) struct HiddenCluster {
+    pub(crate) name: String,
+    pub(crate) file: PathBuf,
+    /// The contexts that come from its file and name it. They lead to the other server.
+    pub(crate) contexts: Vec<String>,
 }
 
 /// The files that the environment and `--kubeconfig` name.
@@ -143,11 +154,21 @@ impl Kubeconfig {
         let users = list(file.users.iter().map(|it| &it.name).collect(), "users");
         clusters.and(contexts).and(users)?;
         self.current_context = self.current_context.take().or(file.current_context);
-        for named in file.clusters {
-            self.clusters.entry(named.name).or_insert(named.cluster);
+        file.contexts.retain(|it| !self.contexts.contains_key(&it.name));
+        for NamedCluster { name, cluster } in file.clusters {
+            let server = cluster.server.clone();
+            let kept = self.clusters.entry(name.clone()).or_insert(cluster);
+            if server.is_some() && server != kept.server {
+                let own = (file.contexts.iter()).filter(|it| it.context.cluster.as_ref() == Some(&name));
+                self.hidden.push(HiddenCluster {
+                    contexts: own.map(|it| it.name.clone()).collect(),
+                    name,
+                    file: path.to_owned(),
+                });
+            }
         }
         for named in file.contexts {
-            self.contexts.entry(named.name).or_insert(named.context);
+            self.contexts.insert(named.name, named.context);
         }
         for named in file.users {
             self.users.entry(named.name).or_insert(named.user);

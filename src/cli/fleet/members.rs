@@ -12,7 +12,7 @@ use crate::collect::connect::Contexts;
 use crate::collect::dump::Input;
 use crate::judge::{Origin, Reading};
 #[cfg(feature = "live")]
-use crate::typed_words::nearest;
+use crate::typed_words::{nearest, shell_word};
 
 pub(in crate::cli) struct Member {
     /// The contexts of the cluster, beginning with the one that is used to read it; or its dump.
@@ -128,6 +128,18 @@ fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failu
     let mut members: Vec<Member> = Vec::new();
     let mut known = BTreeMap::new();
     for name in chosen {
+        if let Some(hidden) = contexts.hidden_cluster_of(name) {
+            return Err(Failure::from_error(hidden).hint(format!(
+                "rename the cluster and its user in {}, or leave its context out with --contexts {}{}",
+                hidden.file.display(),
+                shell_word(&format!("^{name}")),
+                if flags.fleet.all_contexts {
+                    " in place of --all-contexts"
+                } else {
+                    ""
+                }
+            )));
+        }
         let cluster = contexts.cluster_of(name);
         if let Some(index) = cluster.as_ref().and_then(|cluster| known.get(cluster)) {
             let member: &mut Member = &mut members[*index];

@@ -19,7 +19,7 @@ use super::options::{ConnectOptions, ReadLimits, Shared};
 use super::settings::Settings;
 use super::{in_cluster, proxy, tls};
 use crate::collect::cap::Cap;
-use crate::collect::kubeconfig::{Kubeconfig, UserEntry};
+use crate::collect::kubeconfig::{HiddenCluster, Kubeconfig, UserEntry};
 use crate::collect::masking::Masker;
 
 /// A prepared client and its runtime.
@@ -139,6 +139,12 @@ fn settings(options: &ConnectOptions, console: &Console) -> Result<Settings, Con
         console.warn(&format!("no file of KUBECONFIG exists: {}", names.join(", ")));
     }
     if let Some(settings) = Settings::choose(&kubeconfig, options)? {
+        let hidden = kubeconfig.hidden.iter();
+        for hidden in hidden.filter(|it| settings.cluster_name.as_ref() == Some(&it.name)) {
+            console.warn(&format!(
+                "{hidden}. To check the hidden one, give its file with --kubeconfig"
+            ));
+        }
         return Ok(settings);
     }
     match in_cluster::settings(options, |name| std::env::var(name).ok()) {
@@ -252,6 +258,12 @@ impl Contexts {
             cluster.for_plugins().map(ToString::to_string),
             (context.user.as_ref()).map(|name| self.kubeconfig.users.get(name).cloned()),
         ))
+    }
+
+    /// The cluster that a context means, if it leads to another one.
+    pub(crate) fn hidden_cluster_of(&self, context: &str) -> Option<&HiddenCluster> {
+        let mut hidden = self.kubeconfig.hidden.iter();
+        hidden.find(|it| it.contexts.iter().any(|own| own == context))
     }
 
     /// The connection flags for that context, with everything that the clusters share.

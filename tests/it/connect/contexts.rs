@@ -1,5 +1,7 @@
 //! No context gets the verdict of another cluster in silence.
 
+use std::sync::atomic::Ordering;
+
 use serde_json::{Value, json};
 
 use super::access_proxy::{AccessProxy, BLOCKED, READY, kubeconfig};
@@ -59,4 +61,50 @@ fn an_extension_of_another_tool_makes_no_row() {
         (cluster, json!({"token": READY}))
     });
     assert_eq!(fleet(&proxy, entries), (Some(0), json!(["ready"])));
+}
+
+const HIDDEN: &str = "cluster \"kubernetes\" of 2.conf is hidden";
+
+/// A file with the same names for the cluster and the user as every other.
+fn admin_conf(context: &str, proxy: &AccessProxy) -> Value {
+    kubeconfig(context, "kubernetes", &proxy.cluster, &json!({"token": READY}))
+}
+
+#[test]
+fn a_hidden_cluster_stops_a_fleet_with_its_context_and_warns_otherwise() {
+    let (first, second) = (AccessProxy::start(), AccessProxy::start());
+    let dev = admin_conf("dev", &first);
+    let refused = first.skew(&[&dev, &admin_conf("prod", &second)], "--all-contexts");
+    refused.fails(HIDDEN);
+    refused.fails("rename the cluster and its user in 2.conf");
+    refused.fails("--contexts '^prod' in place of --all-contexts");
+    assert_eq!(first.requests.load(Ordering::SeqCst), 0);
+    for (later, words) in [
+        ("prod", "--contexts ^prod"),
+        ("prod", "--context prod"),
+        ("prod", "--context dev"),
+        ("dev", "--all-contexts"),
+    ] {
+        let ran = first.skew(&[&dev, &admin_conf(later, &second)], words);
+        ran.ends(0);
+        assert_eq!(ran.stderr.matches(HIDDEN).count(), 1, "{words}: {}", ran.stderr);
+    }
+    assert_eq!(second.requests.load(Ordering::SeqCst), 0);
+}
+
+#[test]
+fn a_repeated_cluster_and_one_beside_a_hidden_cluster_are_quiet() {
+    let (first, second) = (AccessProxy::start(), AccessProxy::start());
+    let dev = admin_conf("dev", &first);
+    let other = kubeconfig("other", "other", &second.cluster, &json!({"token": READY}));
+    for (later, words) in [
+        (&first, "--all-contexts"),
+        (&first, "--context prod"),
+        (&second, "--contexts other"),
+        (&second, "--context other"),
+        (&second, "--kubeconfig 2.conf"),
+    ] {
+        let ran = first.skew(&[&dev, &admin_conf("prod", later), &other], words);
+        assert_eq!((ran.code, ran.stderr.as_str()), (Some(0), ""), "{words}");
+    }
 }
