@@ -116,11 +116,17 @@ pub(crate) async fn gather(
         if let Some(token) = given.token {
             found.bearer(token, "the exec plugin")?;
         }
-        found
-            .secrets
-            .extend(exec.env.iter().map(|variable| variable.value.clone()));
+        let secret = exec.env.iter().filter(|variable| is_secret(&variable.name));
+        found.secrets.extend(secret.map(|it| it.value.clone()));
     }
     Ok(found)
+}
+
+/// Whether a plugin's variable holds a credential. Others, such as `AWS_PROFILE`, often have a part of the cluster's name,
+/// which must stay whole in commands.
+fn is_secret(variable: &str) -> bool {
+    let name = variable.to_ascii_uppercase();
+    (["SECRET", "TOKEN", "PASSWORD", "KEY"].iter()).any(|end| name.ends_with(end))
 }
 
 fn static_credentials(

@@ -2,5 +2,6 @@
 
 mod access_proxy;
 mod contexts;
+mod eks;
 mod programs;
 mod secrets;

@@ -204,7 +204,7 @@ pub(super) fn run<'a>(dump: &Value, server: &str, words: impl IntoIterator<Item 
 }
 
 /// A runbook, or a part of one.
-pub(super) struct Page(pub(super) String);
+pub(crate) struct Page(pub(crate) String);
 
 impl Page {
     /// The text as Markdown shows it: paragraphs and continued commands are on one line.
@@ -217,13 +217,13 @@ impl Page {
     }
 
     #[track_caller]
-    pub(super) fn has(&self, text: &str) -> &Self {
+    pub(crate) fn has(&self, text: &str) -> &Self {
         assert!(self.joined().contains(text), "no {text:?} in:\n{}", self.0);
         self
     }
 
     #[track_caller]
-    pub(super) fn lacks(&self, text: &str) -> &Self {
+    pub(crate) fn lacks(&self, text: &str) -> &Self {
         assert!(!self.joined().contains(text), "{text:?} in:\n{}", self.0);
         self
     }
