@@ -177,15 +177,15 @@ impl Gap {
         self.reason.objects()
     }
 
-    /// The RBAC rule that would allow the refused read.
+    /// The RBAC rule that would allow the refused read; `None` for a user who is not logged in.
     pub fn grant(&self) -> Option<Grant> {
         match &self.reason {
             GapReason::Read(ReadGap::Failed {
                 resource,
                 namespace,
-                fault: ReadFault::Status { code: 403, user, .. },
+                fault: fault @ ReadFault::Status { code: 403, user, .. },
                 ..
-            }) if *resource != Resource::Version => Some(Grant {
+            }) if *resource != Resource::Version && !fault.is_anonymous() => Some(Grant {
                 group: resource.group(),
                 resource: resource.name(),
                 namespace: namespace.clone(),

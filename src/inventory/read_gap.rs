@@ -255,6 +255,21 @@ pub enum ReadFault {
     },
 }
 
+impl ReadFault {
+    /// Whether the server refused a user who is not logged in. A grant to that user would be one to everybody.
+    pub(crate) fn is_anonymous(&self) -> bool {
+        // A saved dump has only the message.
+        matches!(self, Self::Status { code: 403, user, message, .. }
+            if user.as_deref() == Some("system:anonymous")
+                || message.as_ref().is_some_and(|it| it.contains("User \"system:anonymous\"")))
+    }
+
+    /// What to do about it, as the end of a sentence; empty if that is not known.
+    pub(crate) fn remedy(&self) -> &'static str {
+        if self.is_anonymous() { "; log in first" } else { "" }
+    }
+}
+
 /// The words for a failed read, in a gap and in an error alike. Texts from the server are not escaped.
 impl fmt::Display for ReadFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -306,7 +321,7 @@ impl fmt::Display for ReadFault {
                 format!("there was no connection{}", detailed(detail.as_deref()))
             }
         };
-        f.write_str(&text)
+        write!(f, "{text}{}", self.remedy())
     }
 }
 

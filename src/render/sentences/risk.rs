@@ -461,15 +461,17 @@ pub fn unchecked_verify(unchecked: &Unchecked, flags: &str) -> String {
     }
 }
 
-/// The commands that grant the missing right, if the request was forbidden.
+/// The commands that grant the missing right, if the request was forbidden to a user who is logged in.
 pub fn unchecked_grant(unchecked: &Unchecked) -> Option<String> {
-    let Why::Failed(list, ReadFault::Status { code: 403, user, .. }) = &unchecked.0 else {
+    let Why::Failed(list, fault @ ReadFault::Status { code: 403, user, .. }) = &unchecked.0 else {
         return None;
     };
-    Some(grant(&Grant {
-        user: user.clone(),
-        ..rights(*list)
-    }))
+    (!fault.is_anonymous()).then(|| {
+        grant(&Grant {
+            user: user.clone(),
+            ..rights(*list)
+        })
+    })
 }
 
 fn rights(list: ExtraList) -> Grant {

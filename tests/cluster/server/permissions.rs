@@ -207,3 +207,40 @@ fn the_shipped_rules_are_enough_and_none_is_too_many() {
         patch(all.iter().collect());
     }
 }
+
+#[test]
+fn only_a_user_who_is_logged_out_is_told_to_log_in_and_gets_no_grant() {
+    let cluster = SINGLE.scenario(cluster());
+    let known = cluster.user("without-rights");
+    // As `oc logout` leaves it.
+    let logged_out = known.changed("logged-out", |config| config["users"][0]["user"] = json!({}));
+    for (user, is_known) in [(known, true), (logged_out, false)] {
+        let saved = user.path.with_extension("saved.json");
+        Program::skew(&user)
+            .args(["save", "--check-drains"])
+            .arg(&saved)
+            .run();
+        for input in [&[][..], &["-f", saved.to_str().unwrap()]] {
+            let skew = || {
+                Program::skew(&user)
+                    .args(input)
+                    .args(["--target", "1.38", "--check-drains"])
+            };
+            for format in [
+                "table", "wide", "runbook", "json", "markdown", "html", "junit", "sarif",
+            ] {
+                let outcome = skew().args(["-o", format]).run();
+                let text = outcome.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+                let told = (
+                    outcome.code,
+                    text.contains("kubectl create"),
+                    text.contains("log in"),
+                );
+                assert_eq!(told, (Some(2), is_known, !is_known), "{outcome:#?}");
+            }
+            let json = skew().report().json.to_string();
+            assert!(json.contains("cannot list poddisruptionbudgets"), "{json}");
+            assert_eq!(json.contains("--resource=poddisruptionbudgets"), is_known);
+        }
+    }
+}

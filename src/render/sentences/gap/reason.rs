@@ -95,13 +95,13 @@ pub fn gap_brief(reason: &GapReason) -> String {
             resource,
             namespace,
             read: 0,
-            fault: ReadFault::Status { code, reason, .. },
+            fault: fault @ ReadFault::Status { code, reason, .. },
         }) => {
             let (what, _) = of_resource(*resource, namespace.as_deref());
             let reason = reason
                 .as_deref()
                 .map_or_else(String::new, |reason| format!(" {reason}"));
-            format!("{what}: the server answered {code}{reason}")
+            format!("{what}: the server answered {code}{reason}{}", fault.remedy())
         }
         whole => gap_reason(whole),
     }
