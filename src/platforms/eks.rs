@@ -24,6 +24,11 @@ pub(crate) const FARGATE_NAME: &str = "fargate-ip-";
 /// <https://eksctl.io/usage/nodegroups/>
 const OF_EKSCTL: &str = "alpha.eksctl.io/nodegroup-name";
 
+/// Behind a proxy, the endpoint is not the address in the kubeconfig.
+/// <https://github.com/aws/aws-cli/blob/develop/awscli/examples/eks/describe-cluster.rst>
+const SAME_CLUSTER: &str = "# `aws` must use the account and the region of this cluster. It does not take `AWS_PROFILE` and `AWS_REGION` from the kubeconfig, so set them in each shell.
+# `aws eks describe-cluster --name {cluster}{region} --query cluster.endpoint` shows which cluster it would change.";
+
 pub(crate) static SPEC: Spec = Spec {
     variants: &[
         (Variant::OwnApiservers, &ANYWHERE),
@@ -64,8 +69,8 @@ const PLAIN: Spec = Spec {
     asks: &[Asked { word: "cluster", variable: "CLUSTER", meaning: "the name of the EKS cluster" }],
     managers: &[&NODE_GROUPS, &OWN_NODES],
     before: &[
-        "# `aws` uses the account and the region of this cluster.
-# On the way to {new-minor}, its upgrade insights show no error but for the skew of kubelets and kube-proxy, which the steps mend.",
+        SAME_CLUSTER,
+        "# On the way to {new-minor}, the cluster's upgrade insights show no error but for the skew of kubelets and kube-proxy, which the steps mend.",
     ],
     release_notes: Some(ReleaseNotes {
         url: "https://docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions.html",
@@ -82,6 +87,7 @@ const PLAIN: Spec = Spec {
         date: "2026-07",
     }),
     before_back: &[
+        SAME_CLUSTER,
         "# The cluster was upgraded to its version less than 7 days ago, and not created at it or upgraded at the end of extended support. Otherwise EKS refuses, after the nodes have gone back.",
         "# If {to} is in extended support, the cluster's upgrade policy is `EXTENDED`; read [the terms](https://docs.aws.amazon.com/eks/latest/userguide/rollback-cluster.html) before you change it.",
         "# No insight on the rollback has the status ERROR or UNKNOWN, but for the skew of kubelets and kube-proxy, which the steps mend. Add-ons that do not support {to} go back first.

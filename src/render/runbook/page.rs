@@ -271,6 +271,9 @@ fn before(judgement: &Judgement, flags: &str, out: &mut dyn Write) -> io::Result
         .into_iter()
         .chain(advice.variables());
     shell(&variables.collect::<Vec<_>>(), out)?;
+    if let (Some(_), Some(server)) = (&judgement.source.context, &judgement.source.api_server) {
+        same_server(server, flags, out)?;
+    }
     for gap in gaps {
         let gap = sentences::gap(gap, flags);
         let weight = if gap.required { "required" } else { "optional" };
@@ -291,6 +294,21 @@ fn before(judgement: &Judgement, flags: &str, out: &mut dyn Write) -> io::Result
         }
     }
     advice.before().iter().try_for_each(|task| item(task, out))
+}
+
+/// In another shell, the context's name may mean another cluster. `cluster-info` prints the address as the kubeconfig has
+/// it, which is often without the usual port.
+/// <https://github.com/kubernetes/kubectl/blob/master/pkg/cmd/clusterinfo/clusterinfo.go>
+fn same_server(server: &str, flags: &str, out: &mut dyn Write) -> io::Result<()> {
+    let server = code(server.strip_suffix(":443").unwrap_or(server));
+    let command = code(&format!("kubectl cluster-info{flags}"));
+    let remedy = if flags.contains(" --kubeconfig ") {
+        "check the file that `--kubeconfig` names"
+    } else {
+        "set `KUBECONFIG` to this cluster's file"
+    };
+    let check = format!("In each shell, {command} must show that server. If it does not, {remedy}.");
+    checkbox(&format!("This runbook is for {server}. {check}"), out)
 }
 
 /// The nodes that a rollout list forgets.
@@ -384,4 +402,19 @@ fn afterwards(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Re
     writeln!(out, "\n## Afterwards")?;
     advice.afterwards().iter().try_for_each(|task| item(task, out))?;
     rest.iter().try_for_each(|line| paragraph(line, out))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_server_is_named_without_the_usual_port() {
+        for (server, named) in [
+            ("https://k.example:443", "`https://k.example`"),
+            ("https://k.example:6443", "`https://k.example:6443`"),
+        ] {
+            let mut out = Vec::new();
+            super::same_server(server, "", &mut out).unwrap();
+            assert!(String::from_utf8(out).unwrap().contains(named), "{server}");
+        }
+    }
 }

@@ -23,3 +23,4 @@ mod unreachable;
 mod upgrade_under_way;
 mod wait;
 mod watch;
+mod which_cluster;

@@ -26,6 +26,8 @@ fn a_profile_leaves_the_commands_whole() {
         runbook("AWS_PROFILE", profile)
             .lacks("masked")
             .lacks("Administrator")
+            .has(&format!("`kubectl cluster-info --context {ARN}` must show"))
+            .has("`aws eks describe-cluster --name platform-production --region eu-west-1 --query cluster.endpoint`")
             .has("aws eks update-cluster-version --name platform-production --kubernetes-version 1.35 --region eu-west-1")
             .has(&format!("kubectl skew wait pool/gpu=1.34 --context {ARN}"));
     }

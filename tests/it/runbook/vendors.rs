@@ -418,3 +418,22 @@ fn ibm_patches_its_masters_by_itself_but_installs_no_minor() {
         cluster.runbook("--target 1.35.9").lacks(patch[0]);
     }
 }
+
+#[test]
+fn only_on_eks_a_sentence_says_how_to_see_which_cluster_aws_would_change() {
+    for words in ["--target 1.35", "--target 1.34.9 --finish-nodes", "--rollback"] {
+        let page = of("eks").runbook(words);
+        page.has_in_order(&[
+            "Set `CLUSTER`",
+            "does not take `AWS_PROFILE` and `AWS_REGION` from the kubeconfig",
+            "`aws eks describe-cluster --name $CLUSTER --query cluster.endpoint`",
+            "## Step 1",
+        ]);
+        assert!(!page.blocks().concat().contains("cluster.endpoint"));
+        // A dump has no server to name.
+        page.lacks("cluster-info");
+        for other in ["eks-anywhere", "kubeadm"] {
+            of(other).runbook(words).lacks("AWS_PROFILE");
+        }
+    }
+}
