@@ -43,7 +43,8 @@ impl Access {
         shell::block(&[shell::wrapped(command, 0)], |name| name == "CONTEXT")
     }
 
-    /// The flags for a live cluster, with its context even if that was the current one; `None` for a dump.
+    /// The flags for a live cluster, with its context even if that was the current one; `None` for a dump, and for a
+    /// pod's own cluster, which no flag names.
     pub(super) fn connection(&self) -> Option<String> {
         let mut flags = self.kubectl_flags.clone();
         if let Some(context) = &self.context
@@ -60,16 +61,19 @@ impl Access {
         }
         let is_printable =
             !flags.contains(char::is_control) && shell::words(&flags).iter().all(|word| word.len() <= 160);
-        (self.is_live && is_printable).then_some(flags)
+        let is_named = self.context.is_some() || self.is_redirected();
+        (self.is_live && is_named && is_printable).then_some(flags)
+    }
+
+    /// Whether a flag names the cluster. The context may then belong to another one.
+    fn is_redirected(&self) -> bool {
+        (shell::words(&self.kubectl_flags).iter()).any(|word| ["--cluster", "--server"].contains(word))
     }
 
     /// The provider's names for the cluster: from a context that `aws` or `gcloud` has named, or from eksctl's label.
     pub(super) fn names(&self, inventory: &Inventory) -> BTreeMap<&'static str, String> {
         let context = self.context.as_deref().filter(|_| self.is_live);
-        // With these flags the context may belong to another cluster.
-        let is_redirected =
-            (shell::words(&self.kubectl_flags).iter()).any(|word| ["--cluster", "--server"].contains(word));
-        let context = context.filter(|_| !is_redirected).unwrap_or_default();
+        let context = context.filter(|_| !self.is_redirected()).unwrap_or_default();
         let (arn, gke): (Vec<&str>, Vec<&str>) = (context.split(':').collect(), context.split('_').collect());
         let words = match (arn.as_slice(), gke.as_slice()) {
             (["arn", _, "eks", region, _, cluster], _) => {

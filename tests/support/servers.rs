@@ -122,30 +122,23 @@ pub(super) fn apiserver(directory: &Path, server: Server, port: u16, etcd: u16) 
     command
 }
 
-/// The command prefix for another host name; panics if this machine does not support it.
+/// The command prefix for another host name.
 fn other_host_name(name: &str) -> Vec<String> {
-    // Without root, a host name can still be set in a user namespace.
-    for namespaces in [vec!["--uts"], vec!["--user", "--map-root-user", "--uts"]] {
-        let words: Vec<String> = ["unshare"]
-            .into_iter()
-            .chain(namespaces)
-            .chain([
-                "--",
-                "sh",
-                "-c",
-                "hostname \"$1\" && shift && exec \"$@\"",
-                "sh",
-                name,
-            ])
-            .map(str::to_owned)
-            .collect();
-        let tried = Command::new(&words[0]).args(&words[1..]).arg("true").output();
+    unshared("--uts", &format!("hostname {name}"))
+}
+
+/// The command prefix for a new namespace in which `setup` has run; panics if this machine does not support it.
+pub(crate) fn unshared(namespace: &str, setup: &str) -> Vec<String> {
+    let script = format!("{setup} && exec \"$@\"");
+    // Without root, it can still be made in a user namespace.
+    for user in [&[][..], &["--user", "--map-root-user"]] {
+        let words = [&["unshare"], user, &[namespace, "--", "sh", "-c", &script, "sh"]].concat();
+        let tried = Command::new(words[0]).args(&words[1..]).arg("true").output();
         if tried.is_ok_and(|tried| tried.status.success()) {
-            return words;
+            return words.into_iter().map(str::to_owned).collect();
         }
     }
     panic!(
-        "two kube-apiservers on one machine need two host names, and `unshare --uts` gives none here: \
-         run the tests on Linux as root, or where user namespaces are allowed"
+        "`unshare {namespace}` fails here: run the tests on Linux as root, or where user namespaces are allowed"
     );
 }

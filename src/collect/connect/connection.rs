@@ -148,7 +148,12 @@ fn settings(options: &ConnectOptions, console: &Console) -> Result<Settings, Con
         return Ok(settings);
     }
     match in_cluster::settings(options, |name| std::env::var(name).ok()) {
-        Some(settings) => Ok(settings?),
+        Some(settings) => {
+            if !kubeconfig.all_missing {
+                console.warn("the kubeconfig selects no cluster, so this pod's own cluster is checked; choose another with --context");
+            }
+            Ok(settings?)
+        }
         None => Err(Settings::missing(&kubeconfig, options).into()),
     }
 }
