@@ -34,6 +34,9 @@ enum ReadWhole {
     Failed(RequestError),
     #[error("a pod cannot be read")]
     Unreadable,
+    /// Teleport drops the rows of a table that have no object, and reports no error.
+    #[error("the table of names is incomplete")]
+    NamesMissing,
     #[error(transparent)]
     TooMany(#[from] TooMany),
 }
@@ -82,6 +85,7 @@ impl ClusterReader<'_> {
             return components(first);
         };
         let selected = match others {
+            Ok((names, _)) if names.len() < first.items.len().max(1) => Err(ReadWhole::NamesMissing),
             Ok((names, labelled)) => self.selected(first, names, labelled).await,
             Err(why) => Err(why),
         };

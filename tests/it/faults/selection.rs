@@ -217,6 +217,25 @@ fn whatever_a_read_of_the_selection_meets_the_whole_list_is_read_without_a_word(
 }
 
 #[test]
+fn a_table_of_names_that_a_proxy_has_filtered_leads_to_the_whole_list() {
+    // The first page has five pods.
+    for (rows, is_filtered) in [(0, true), (4, true), (18, false)] {
+        let all = kube_system();
+        let server = Server::start(move |target| {
+            let is_table = Read::of(target) == Some(Read::Names);
+            answer(
+                target,
+                Encoding::Protobuf,
+                if is_table { &all[..rows] } else { &all },
+            )
+        });
+        let (observed, printed) = read_verbosely(&server, 5, 6);
+        assert_eq!(shown(&observed), whole(&kube_system()), "{rows}");
+        assert_eq!(printed.contains("Reading every pod"), is_filtered, "{printed}");
+    }
+}
+
+#[test]
 fn more_stems_than_are_asked_for_are_read_with_the_whole_list() {
     let name = |index: u8| {
         format!(
