@@ -4,7 +4,7 @@
 # Names are arguments of the script, so the shell never runs a part of one. k9s splits a context's name at its last
 # slash into $NAMESPACE and $NAME, and the script joins them again.
 #
-# Read against the source of k9s 0.51.0. The tests run the scripts; k9s was not run.
+# Run with k9s 0.50.18, and read against the source of 0.51.0. The tests run the scripts.
 plugins:
   skew:
     shortCut: Shift-W

@@ -34,7 +34,7 @@ jobs:
           CLUSTER_KUBECONFIG: ${{ secrets.CLUSTER_KUBECONFIG }}
         run: |
           umask 077
-          printf '%s' "$CLUSTER_KUBECONFIG" >"$RUNNER_TEMP/kubeconfig"
+          printf '%s' "${CLUSTER_KUBECONFIG:?the secret is missing or empty}" >"$RUNNER_TEMP/kubeconfig"
           ./kubectl-skew --kubeconfig "$RUNNER_TEMP/kubeconfig" --target "$SKEW_TARGET" --allow-reached --fail-on-skip \
             --output-file "markdown=$GITHUB_STEP_SUMMARY" --output-file sarif=skew.sarif
       - name: List the findings

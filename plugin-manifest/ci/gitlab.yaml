@@ -1,5 +1,6 @@
 # A GitLab job that stops a pipeline before the control plane is upgraded, and passes again after the upgrade. The test
 # report has a case for each node and minor. KUBECONFIG is a file variable of the project, or comes from GitLab's agent.
+# Set the variable SKEW_CONTEXT to the cluster's context: the agent's kubeconfig has no current one.
 #
 # The kubectl-skew command was run on kube-apiserver 1.37.2. Not checked with any version of GitLab.
 version-skew:
@@ -18,7 +19,8 @@ version-skew:
     - sha256sum --check "${archive}.sha256"
     - tar --extract --gzip --file "${archive}" kubectl-skew
   script:
-    - ./kubectl-skew --target "$SKEW_TARGET" --allow-reached --fail-on-skip --output-file junit=skew.xml --output-file html=skew.html
+    - ./kubectl-skew --context "${SKEW_CONTEXT:?set it to the context of the cluster}"
+      --target "$SKEW_TARGET" --allow-reached --fail-on-skip --output-file junit=skew.xml --output-file html=skew.html
   artifacts:
     when: always
     paths: [skew.xml, skew.html]

@@ -1,5 +1,6 @@
 # A Tekton task that fails when the gate fails. With a fixed target it passes again after the upgrade; the default,
 # `next`, then asks about the following minor. Its service account needs rbac.yaml.
+# Set `fsGroup: 65532` in the run's `podTemplate.securityContext`: the task cannot write to a workspace that belongs to root.
 #
 # The arguments were run on kube-apiserver 1.37.2. Not checked with any version of Tekton.
 apiVersion: tekton.dev/v1

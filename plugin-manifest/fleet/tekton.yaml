@@ -1,4 +1,5 @@
 # A Tekton task that checks the clusters of a kubeconfig. It fails if one of them fails its gate or cannot be read.
+# Set `fsGroup: 65532` in the run's `podTemplate.securityContext`: the task cannot write to a workspace that belongs to root.
 #
 # The arguments were run on kube-apiserver 1.37.2. Not checked with any version of Tekton.
 apiVersion: tekton.dev/v1

@@ -13,6 +13,7 @@ use crate::serve::upgrade_controller::prepare;
 use crate::support::Kubeconfig;
 use crate::support::gate::{Server, skew, wait_until};
 use crate::support::outcome::{Outcome, Program};
+use crate::support::process::write_script;
 
 /// Runs the arguments of a container, or the script of a CI job, with what its platform would fill in.
 fn run_job(file: &str, pointer: &str, kubeconfig: &Kubeconfig, target: &str) -> Outcome {
@@ -24,6 +25,7 @@ fn run_job(file: &str, pointer: &str, kubeconfig: &Kubeconfig, target: &str) -> 
         let secret = fs::read_to_string(&kubeconfig.path).unwrap();
         return Program::shell(&format!("cd {work} && {script}"), kubeconfig)
             .env("SKEW_TARGET", target)
+            .env("SKEW_CONTEXT", "test")
             .env("CLUSTER_KUBECONFIG", &secret)
             .env("FLEET_KUBECONFIG", &secret)
             .env("RUNNER_TEMP", work)
@@ -88,6 +90,37 @@ fn the_jobs_stop_a_blocked_or_skipping_upgrade_and_pass_after_it() {
     ] {
         let outcome = run_job(file, &format!("{pod}/{containers}/0/args"), &account, "next");
         assert_eq!(outcome.code, Some(code), "{file}: {outcome:#?}");
+    }
+}
+
+#[test]
+fn a_job_stops_before_the_check_if_nothing_names_its_cluster() {
+    for (file, pointer, variable) in [
+        ("ci/gitlab.yaml", "/version-skew/script/0", "SKEW_CONTEXT"),
+        (
+            "ci/github.yaml",
+            "/jobs/version-skew/steps/1/run",
+            "CLUSTER_KUBECONFIG",
+        ),
+    ] {
+        let work = tempfile::tempdir().unwrap();
+        write_script(&work.path().join("kubectl-skew"), "echo checked");
+        let script = format!(
+            "cd \"$RUNNER_TEMP\" && {}",
+            shipped_field(file, pointer).as_str().unwrap()
+        );
+        let job = || {
+            Program::new("sh".as_ref())
+                .args(["-c", &script])
+                .env("RUNNER_TEMP", work.path())
+        };
+        for stopped in [job().run(), job().env(variable, "").run()] {
+            assert!(
+                stopped.code != Some(0) && stopped.stdout.is_empty() && stopped.stderr.contains(variable),
+                "{stopped:#?}"
+            );
+        }
+        assert_eq!(job().env(variable, "test").run().success(), "checked\n");
     }
 }
 
