@@ -58,7 +58,10 @@ fn places(view: &View<'_>, area: Rect) -> Places {
         height: area.height.saturating_sub(head + 1 + u16::from(legend.is_some())),
         ..area
     };
-    let (mut list, detail) = if area.width >= if is_table { TWO_WIDE_PANES } else { TWO_PANES } {
+    let (mut list, detail) = if is_detail {
+        // The mouse selects whole rows, so nothing may stand beside a command.
+        (Rect { height: 0, ..body }, Some(body))
+    } else if area.width >= if is_table { TWO_WIDE_PANES } else { TWO_PANES } {
         let width = area.width * 58 / 100;
         let beside = Rect {
             x: body.x + width + 3,
@@ -66,8 +69,6 @@ fn places(view: &View<'_>, area: Rect) -> Places {
             ..body
         };
         (Rect { width, ..body }, Some(beside))
-    } else if is_detail {
-        (Rect { height: 0, ..body }, Some(body))
     } else if let Some(above) = height_above_details(view, body.height) {
         let (list, below) = split(body, above);
         // One line divides them.

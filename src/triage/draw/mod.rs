@@ -7,6 +7,7 @@ mod bars;
 mod cells;
 mod clusters;
 mod columns;
+mod command;
 mod detail;
 mod findings;
 mod foot;

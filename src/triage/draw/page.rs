@@ -7,7 +7,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget as _};
 
-use super::Theme;
+use super::{Theme, command};
 use crate::render::terminal_style::Paint;
 
 const LABEL: usize = 10;
@@ -93,23 +93,11 @@ impl Writer {
 
     /// A command as it is typed, on one or several lines.
     pub(super) fn command(&mut self, run: &str) {
-        for line in run.lines() {
-            // A line that is too long goes on before a flag, indented.
-            let indent = line.len() - line.trim_start().len();
-            let (mut label, mut text) = (" ".repeat(2 + indent), String::new());
-            for (place, part) in line.trim_start().split(" --").enumerate() {
-                let part = if place == 0 {
-                    part.to_owned()
-                } else {
-                    format!(" --{part}")
-                };
-                if place > 0 && label.len() + text.len() + part.len() > self.width {
-                    self.wrapped(&label, text.trim_start(), None);
-                    (label, text) = (" ".repeat(6 + indent), String::new());
-                }
-                text.push_str(&part);
-            }
-            self.wrapped(&label, text.trim_start(), None);
+        // The block's own breaks are for another width.
+        let parts: Vec<&str> = run.split(" \\\n").map(str::trim_start).collect();
+        for line in parts.join(" ").lines() {
+            let rows = command::rows(&self.theme.plain(line), self.width);
+            self.lines.extend(rows.into_iter().map(Line::from));
         }
     }
 

@@ -5,6 +5,8 @@ mod copying;
 mod hostile;
 mod keys;
 mod large;
+#[cfg(unix)] // It runs the blocks in bash.
+mod pasting;
 mod patch;
 mod pools;
 mod recording;

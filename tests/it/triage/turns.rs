@@ -214,7 +214,7 @@ fn a_row_without_a_command_keeps_its_message() {
     }
 }
 
-fn of_platform(name: &str) -> Inventory {
+pub(super) fn of_platform(name: &str) -> Inventory {
     let cluster = clusters::of(name);
     let version = json!({"serverVersion": {"gitVersion": cluster.server}});
     of_dump(format!("{version}\n{}", cluster.dump()))

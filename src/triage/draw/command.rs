@@ -1,0 +1,121 @@
+//! Breaks a line of the shell into rows that, selected with the mouse and pasted, are that line.
+
+use unicode_width::UnicodeWidthStr as _;
+
+const INDENT: usize = 2;
+/// How much further the later rows are indented.
+const HANGING: usize = 4;
+
+/// A character, with the backslash that escapes it.
+struct Sign {
+    text: String,
+    /// Whether a single quote is open after it. A backslash would be text there.
+    is_quoted: bool,
+}
+
+/// The rows of a line. Each that goes on has `\` in the last column, because a terminal would copy the blanks after an
+/// earlier one.
+pub(super) fn rows(line: &str, width: usize) -> Vec<String> {
+    let indent = INDENT + line.len() - line.trim_start().len();
+    let signs = signs(line.trim());
+    let words: Vec<&[Sign]> = signs.split(|it| it.text == " " && !it.is_quoted).collect();
+    let texts: Vec<String> = (words.iter())
+        .map(|word| word.iter().map(|it| &*it.text).collect())
+        .collect();
+    let mut rows: Vec<String> = Vec::new();
+    for (place, (word, text)) in words.iter().zip(&texts).enumerate() {
+        let next = texts.get(place + 1);
+        let room = width - next.map_or(0, |_| " \\".len());
+        let value =
+            next.filter(|next| text.starts_with('-') && !text.contains('=') && !next.starts_with('-'));
+        let pair = value.map(|value| text.width() + 1 + value.width());
+        let needed = pair
+            .filter(|pair| indent + HANGING + pair <= room)
+            .unwrap_or(text.width());
+        match rows.last_mut() {
+            Some(row) if row.width() + 1 + needed <= room => row.extend([" ", text]),
+            Some(_) => rows.extend(begun(word, indent + HANGING, width - 1)),
+            None => rows = begun(word, indent, width - 1),
+        }
+    }
+    for row in rows.iter_mut().rev().skip(1) {
+        let blanks = " ".repeat(width.saturating_sub(row.width() + 1));
+        row.extend([&blanks, "\\"]);
+    }
+    rows
+}
+
+fn signs(line: &str) -> Vec<Sign> {
+    let (mut signs, mut quote, mut chars) = (Vec::new(), None, line.chars());
+    while let Some(c) = chars.next() {
+        let mut text = c.to_string();
+        match (quote, c) {
+            (None | Some('"'), '\\') => text.extend(chars.next()),
+            (None, '\'' | '"') => quote = Some(c),
+            (Some(open), _) if open == c => quote = None,
+            _ => {}
+        }
+        let is_quoted = quote == Some('\'');
+        signs.push(Sign { text, is_quoted });
+    }
+    signs
+}
+
+/// The rows of a word that begins one. It is indented less if that saves a row, or if a row before a cut would not be
+/// full: the blank there would end the word.
+fn begun(word: &[Sign], indent: usize, room: usize) -> Vec<String> {
+    let has_gap = |rows: &[String]| rows.iter().rev().skip(1).any(|row| row.width() < room);
+    let layouts = (1..=indent).rev().map(|indent| cut(word, indent, room));
+    layouts
+        .min_by_key(|rows| (has_gap(rows), rows.len()))
+        .unwrap_or_default()
+}
+
+/// A word that goes on in the first column wherever a row is full.
+fn cut(word: &[Sign], indent: usize, room: usize) -> Vec<String> {
+    let (mut rows, mut row, mut quote) = (Vec::new(), " ".repeat(indent), "");
+    for sign in word {
+        if row.width() + sign.text.width() + usize::from(sign.is_quoted) > room {
+            rows.push(std::mem::replace(&mut row, quote.to_owned()) + quote);
+        }
+        row += &sign.text;
+        quote = if sign.is_quoted { "'" } else { "" };
+    }
+    rows.push(row);
+    rows
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_flag_stays_with_its_value_and_only_a_word_longer_than_a_row_is_cut() {
+        let line = "kubectl drain w-1 --context prod -l 'zone in (north, east, south, west)' a-name-that-just-fits-a-row";
+        let expected = [
+            r"  kubectl drain w-1          \",
+            r"      --context prod -l      \",
+            r"      'zone in (north, east,'\",
+            r"' south, west)'              \",
+            r"  a-name-that-just-fits-a-row",
+        ];
+        assert_eq!(rows(line, 30), expected);
+        assert_eq!(rows(line, line.len() + 2), [format!("  {line}")]);
+    }
+
+    #[test]
+    fn a_cut_may_meet_a_quote_an_escape_or_a_wide_character() {
+        for end in ["='a b'", r#""it's\"\$""#, r"'a'\''b'", "'東京'"] {
+            for length in 0..70 {
+                let line = format!("kubectl {}{end} last", "x".repeat(length));
+                let rows = rows(&line, 20);
+                assert!(
+                    rows.iter().rev().skip(1).all(|row| row.width() == 20),
+                    "{rows:#?}"
+                );
+                let pasted = rows.join("\n").replace("\\\n", "");
+                assert_eq!(shlex::split(&pasted), shlex::split(&line), "{rows:#?}");
+            }
+        }
+    }
+}
