@@ -9,6 +9,9 @@ use super::update::names;
 use super::work::{self, Work};
 use crate::render::sentences;
 
+/// How the message begins until a clipboard program has taken the text.
+pub(super) const SENT: &str = "sent to the terminal";
+
 /// Copies the text of the row to the clipboard.
 pub(super) fn copy<H: Host>(app: &mut App<H>) -> Effect {
     let cursor = app.state.list().cursor;
@@ -58,7 +61,7 @@ fn next_command<H: Host>(app: &mut App<H>, command: Copied) -> Effect {
     match command {
         Ok((text, description)) => {
             app.state.copies += 1;
-            app.say(format!("copied: {description}"));
+            app.say(format!("{SENT}: {description}"));
             Effect::Copy(text)
         }
         Err(why) => {

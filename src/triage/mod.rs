@@ -7,10 +7,11 @@
 //! dialogs. [`draw`] draws the screen from reports and state. [`session`] runs the view, and [`terminal`] restores the
 //! terminal at the end. [`progress`] counts the changes of a live cluster, and [`clusters`] is the list of many.
 //! [`reports`] prepares the reports for the next keys. [`why`] and [`work`] find the reason and the steps of one pool,
-//! and [`copy`] copies its command.
+//! and [`copy`] chooses its command for the [`clipboard`].
 
 mod app;
 mod choices;
+mod clipboard;
 mod clusters;
 mod copy;
 mod draw;

@@ -5,6 +5,7 @@ use std::path::Path;
 use crossterm::event::{KeyCode, KeyEvent};
 
 use super::app::App;
+use super::copy::SENT;
 use super::host::{Host, Saved, Written};
 use super::keys::{self, Action};
 use super::session::Effect;
@@ -191,6 +192,6 @@ pub(super) fn copied<H: Host>(app: &mut App<H>, text: String) -> Effect {
         1 => text.clone(),
         lines => crate::render::sentences::count(lines, "line"),
     };
-    app.say(format!("copied: {what}"));
+    app.say(format!("{SENT}: {what}"));
     Effect::Copy(text)
 }

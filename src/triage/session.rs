@@ -10,6 +10,7 @@ use std::time::Duration;
 use crossterm::event::{KeyEvent, KeyEventKind};
 use ratatui::buffer::Buffer;
 
+use super::clipboard;
 use super::draw::Theme;
 use super::terminal::{Screen, copy};
 use crate::collect::update::Update;
@@ -22,6 +23,9 @@ pub trait FullScreen<F> {
     fn press(&mut self, key: KeyEvent) -> Effect;
     fn receive(&mut self, update: Update<F>);
     fn show(&mut self, theme: &Theme, buffer: &mut Buffer);
+
+    /// Follows an [`Effect::Copy`] if a clipboard program has taken the text.
+    fn confirm_copy(&mut self) {}
 }
 
 /// An action that the view itself cannot do.
@@ -29,7 +33,7 @@ pub trait FullScreen<F> {
 pub enum Effect {
     /// Only draw the screen.
     None,
-    /// Copy a text to the clipboard of the terminal.
+    /// Send a text to the terminal and to a clipboard program.
     Copy(String),
     /// Open the cluster with this index.
     Open(usize),
@@ -138,7 +142,12 @@ fn handle<F>(event: Event<F>, view: &mut dyn FullScreen<F>, screen: &mut Screen)
     match event {
         Event::Key(key) => match view.press(key) {
             Effect::None => {}
-            Effect::Copy(text) => copy(&text)?,
+            Effect::Copy(text) => {
+                copy(&text)?;
+                if clipboard::give(&text) {
+                    view.confirm_copy();
+                }
+            }
             Effect::Open(index) => return Ok(Some(End::Open(index))),
             Effect::Back => return Ok(Some(End::Back)),
             Effect::Quit => return Ok(Some(End::Quit)),

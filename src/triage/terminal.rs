@@ -80,7 +80,7 @@ fn give_back_in_a_panic() {
     });
 }
 
-/// Copies a text to the clipboard of the user's own terminal, also over SSH.
+/// Asks the user's own terminal to copy a text, also over SSH.
 pub(super) fn copy(text: &str) -> io::Result<()> {
     let text = base64::engine::general_purpose::STANDARD.encode(text);
     let mut out = stdout().lock();

@@ -34,6 +34,12 @@ impl<H: Host> FullScreen<H::Fresh> for App<H> {
         self.tick();
         self.draw(theme, buffer);
     }
+
+    fn confirm_copy(&mut self) {
+        if let Some(message) = &mut self.state.message {
+            message.text = message.text.replacen(copy::SENT, "copied", 1);
+        }
+    }
 }
 
 fn press<H: Host>(app: &mut App<H>, key: KeyEvent) -> Effect {

@@ -45,7 +45,7 @@ impl Shell {
         shell
     }
 
-    fn tmux(&self, words: &[&str]) -> String {
+    pub(crate) fn tmux(&self, words: &[&str]) -> String {
         let output = self.try_tmux(words);
         assert!(output.status.success(), "{words:?}: {output:?}");
         String::from_utf8(output.stdout).unwrap()
@@ -57,7 +57,11 @@ impl Shell {
             .args(words)
             .current_dir(self.directory.path())
             .env("LC_ALL", "C.UTF-8")
+            // With these, `y` reaches neither the tmux nor the clipboard of the person who runs the tests.
             .env_remove("TMUX")
+            .env_remove("DISPLAY")
+            .env_remove("WAYLAND_DISPLAY")
+            .env("SSH_CONNECTION", "test")
             .stdin(Stdio::null())
             .output()
             .expect("these tests need tmux on PATH")

@@ -20,7 +20,7 @@ fn y_stops_for_a_cordoned_host_and_for_assume_but_not_for_a_leaving_host() {
         (
             held().tainted("ToBeDeletedByClusterAutoscaler"),
             "",
-            "copied: command 1 of 2 of step 1 for w-2",
+            "sent to the terminal: command 1 of 2 of step 1 for w-2",
         ),
     ] {
         let mut items = control_plane_node("cp-1", "v1.34.3");

@@ -155,7 +155,7 @@ fn in_the_plan_y_copies_one_command_at_a_time() {
     for command in commands {
         assert_eq!(command.matches("--node-pool").count(), 1, "{command}");
     }
-    line(&seen(&mut app, SMALL), "copied: command 2 of ");
+    line(&seen(&mut app, SMALL), "sent to the terminal: command 2 of ");
 }
 
 #[test]
@@ -181,5 +181,5 @@ fn a_wait_stays_behind_the_instruction_that_it_waits_for() {
         screen.find("Karpenter manages").unwrap() < screen.find("kubectl skew wait").unwrap(),
         "{screen}"
     );
-    line(&screen, "copied: only the wait of step 2 for gpu");
+    line(&screen, "sent to the terminal: only the wait of step 2 for gpu");
 }
