@@ -14,6 +14,8 @@ pub(super) struct Work<'a> {
     pub(super) step: &'a Step,
     pub(super) moves: Option<&'a PoolMove>,
     pub(super) tasks: Vec<&'a Task>,
+    /// Whether an earlier task of the step has notes and is left out. A warning stands only at the first pool.
+    pub(super) lacks_notes: bool,
 }
 
 impl<'a> Work<'a> {
@@ -24,6 +26,7 @@ impl<'a> Work<'a> {
             step,
             moves: None,
             tasks: advice.iter().flat_map(|advice| advice.tasks()).collect(),
+            lacks_notes: false,
         }
     }
 
@@ -32,8 +35,17 @@ impl<'a> Work<'a> {
         let mut work = Self::whole(report, step);
         // A DaemonSet or a control plane is upgraded for all pools at once, and a task without nodes is for all of them.
         if step.kind == StepKind::Kubelets {
-            work.tasks
-                .retain(|task| task.moves().is_none_or(|moves| moves.name() == pool));
+            let is_own = |task: &Task| task.moves().map(|moves| moves.name() == pool);
+            let earlier = work
+                .tasks
+                .iter()
+                .rev()
+                .skip_while(|task| is_own(task) != Some(true));
+            let mut left_out = earlier
+                .filter(|task| is_own(task) == Some(false))
+                .flat_map(|task| task.parts());
+            work.lacks_notes = left_out.any(|part| matches!(part, Part::Instruction(_)));
+            work.tasks.retain(|task| is_own(task) != Some(false));
         }
         let advice = report.advice().step(step.number);
         work.moves = advice.and_then(|advice| advice.pools().iter().find(|moves| moves.name() == pool));

@@ -87,6 +87,11 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
     if let Some(notes) = notes {
         parts[..=notes].rotate_right(1);
     }
+    let see = if work.lacks_notes {
+        Some("see the notes in pane 3")
+    } else {
+        (notes > Some(0)).then_some("see note")
+    };
     let is_offered = is_copied && view.state.copies == 0 && work.out_of_turn().is_none();
     let (all, mut number) = (work.blocks().len(), 0);
     for (task, part) in parts {
@@ -107,7 +112,7 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
             subject.map(|name| format!("for {name}")),
             (is_offered && number == 1).then(|| "y copies it".to_owned()),
             (!names.is_empty()).then(|| format!("set {} first", names.join(", "))),
-            (number == 1 && notes > Some(0)).then(|| "see note".to_owned()),
+            see.filter(|_| number == 1).map(str::to_owned),
         ];
         let hints: Vec<String> = hints.into_iter().flatten().collect();
         let label = match all {

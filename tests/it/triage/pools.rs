@@ -5,6 +5,7 @@ use kubectl_skew::inventory::Inventory;
 use kubectl_skew::triage::{Effect, FullScreen as _};
 
 use super::keys::line;
+use super::turns::{OLD, at, kubeadm};
 use crate::support::objects::{kube_proxy_image, list, node};
 use crate::support::view::{demo, mixed, of_dump, open, press, seen, types};
 
@@ -243,5 +244,30 @@ fn the_footer_has_the_keys_of_the_pane() {
         let footer = screen.lines().last().unwrap();
         assert!(footer.contains(has) && !footer.contains(lacks), "{footer}");
         assert!(footer.trim_end().ends_with("? help  q quit"), "{footer}");
+    }
+}
+
+#[test]
+fn only_a_later_pool_points_to_the_notes_of_its_step() {
+    let workers =
+        ["db", "gpu"].map(|pool| node(pool, OLD).label(&format!("node-role.kubernetes.io/{pool}"), ""));
+    for (keys, title, is_later) in [
+        (&["i"][..], "pool db ·", false),
+        (&["Down", "i"], "pool gpu ·", true),
+        (&["3", "Down", "i"], "step 1 ·", false),
+    ] {
+        let screen = seen(&mut at(keys, kubeadm(&workers), &[]), (120, 200));
+        line(&screen, title);
+        let hint = if is_later {
+            "; see the notes in pane 3"
+        } else {
+            "; see note"
+        };
+        assert!(line(&screen, "y copies it").ends_with(hint), "{screen}");
+        assert_eq!(
+            screen.contains("/var/lib/kubelet/config.yaml"),
+            !is_later,
+            "{screen}"
+        );
     }
 }
