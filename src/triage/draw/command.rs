@@ -113,8 +113,10 @@ mod tests {
                     rows.iter().rev().skip(1).all(|row| row.width() == 20),
                     "{rows:#?}"
                 );
-                let pasted = rows.join("\n").replace("\\\n", "");
-                assert_eq!(shlex::split(&pasted), shlex::split(&line), "{rows:#?}");
+                let mut pasted = shlex::split(&rows.join("\n")).unwrap();
+                // Unlike a shell, shlex makes an empty word of a break between blanks.
+                pasted.retain(|word| !word.is_empty());
+                assert_eq!(Some(pasted), shlex::split(&line), "{rows:#?}");
             }
         }
     }

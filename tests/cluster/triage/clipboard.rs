@@ -2,12 +2,9 @@
 
 use std::fs;
 
-use kubectl_skew::triage::Effect;
-
 use crate::support::objects::{list, node};
 use crate::support::process::{signal, try_signal, write_script};
 use crate::support::shell::Shell;
-use crate::support::view::{demo, open, press};
 use crate::support::waiting::wait_until;
 
 const DEMO: &str = "demo -i --target 1.37";
@@ -25,12 +22,13 @@ const FAILS: &str = "exit 1";
 const HANGS: &str = "echo $$ >pid; exec sleep 600";
 const MISSING: &str = "";
 
-fn first_command() -> String {
-    match press(&mut open(demo(), Some("1.37"), (80, 24)), &["y"]) {
-        Effect::Copy(text) => text,
-        other => panic!("{other:?}"),
-    }
-}
+const FIRST_COMMAND: &str = r#": "${CONTEXT:?}" &&
+( for node in gpu-1 gpu-2; do
+  kubectl drain "$node" --ignore-daemonsets --context "$CONTEXT" &&
+  echo Upgrade "$node" now. &&
+  kubectl skew wait "node/$node=1.34" --context "$CONTEXT" &&
+  kubectl uncordon "$node" --context "$CONTEXT" || exit 1
+done )"#;
 
 /// A shell whose folder has these stand-ins for [`PROGRAMS`].
 fn desk(scripts: [&str; 4]) -> Shell {
@@ -63,7 +61,7 @@ fn the_command_is_in_the_buffer_of_tmux_and_still_goes_to_the_terminal() {
     shell.until("q quit");
     shell.keys(&["y"]);
     shell.until(SENT);
-    assert_eq!(shell.tmux(&["show-buffer"]), first_command());
+    assert_eq!(shell.tmux(&["show-buffer"]), FIRST_COMMAND);
     wait_until("OSC 52", || file(&shell, "output").contains("\u{1b}]52;c;"));
 }
 
@@ -85,7 +83,7 @@ fn the_programs_of_the_desktop_are_tried_in_order_until_one_succeeds() {
         assert!(!shell.until(message).contains("noise"));
         let called: Vec<&str> = called.iter().map(|place| PROGRAMS[*place]).collect();
         assert_eq!(file(&shell, "calls").lines().collect::<Vec<_>>(), called);
-        assert_eq!(file(&shell, "clipboard") == first_command(), message == COPIED);
+        assert_eq!(file(&shell, "clipboard") == FIRST_COMMAND, message == COPIED);
         shell.keys(&["q"]);
         shell.ended(0);
     }
