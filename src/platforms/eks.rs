@@ -26,7 +26,7 @@ const OF_EKSCTL: &str = "alpha.eksctl.io/nodegroup-name";
 
 /// Behind a proxy, the endpoint is not the address in the kubeconfig.
 /// <https://github.com/aws/aws-cli/blob/develop/awscli/examples/eks/describe-cluster.rst>
-const SAME_CLUSTER: &str = "# `aws` must use the account and the region of this cluster. It does not take `AWS_PROFILE` and `AWS_REGION` from the kubeconfig, so set them in each shell.
+const SAME_CLUSTER: &str = "# `aws` must use the account and the region of this cluster. It does not take `AWS_PROFILE` and `AWS_REGION` from the kubeconfig, so check them in each shell.
 # `aws eks describe-cluster --name {cluster}{region} --query cluster.endpoint` shows which cluster it would change.";
 
 pub(crate) static SPEC: Spec = Spec {
