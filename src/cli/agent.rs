@@ -7,12 +7,13 @@ use clap::ArgMatches;
 
 use super::flags::CommandLine;
 use super::message::Failure;
-use super::request;
 use super::serve::program;
 use super::server_flags::{AgentAction, AgentFlags};
 use super::{output, usage};
 use crate::agent::{AgentOptions, definition, run};
-use crate::judge::Origin;
+use crate::collect::connect::ConnectError;
+use crate::collect::connect::settings::SettingsError;
+use crate::judge::{Origin, Unread};
 
 /// The shortest interval between two rounds.
 const SHORTEST: Duration = Duration::from_secs(1);
@@ -42,15 +43,19 @@ pub(super) fn agent(
             "the agent does not take --target: set spec.targets in the ClusterSkew resource".to_owned(),
         ));
     }
-    let Origin::Live { connect, .. } = request::reading(flags, matches, false)?.origin else {
+    let program = program(flags, matches, words)?;
+    let Origin::Live { connect, .. } = (program.parse)(&[], None)?.reading.origin else {
         return Err(usage::usage("the agent reads a live cluster".to_owned()));
     };
+    if let Err(error @ ConnectError::Settings(SettingsError::Hidden { .. })) = connect.select() {
+        return Err(Unread::from(error).into_error());
+    }
     let options = AgentOptions {
         name: typed.name.clone(),
         interval: typed.interval,
         probes: typed.probe_listen,
         connect: *connect,
     };
-    run(program(flags, matches, words)?, options).map_err(|error| Failure::from_error(&error))?;
+    run(program, options).map_err(|error| Failure::from_error(&error))?;
     Ok(0)
 }

@@ -2,6 +2,7 @@
 //! are parsed by the same definition, after the words that the server was started with.
 
 use std::ffi::OsString;
+use std::sync::Arc;
 
 use clap::parser::ValueSource;
 use clap::{ArgAction, ArgMatches, FromArgMatches as _};
@@ -11,6 +12,7 @@ use super::flags::CommandLine;
 use super::message::{self, Failure};
 use super::server_flags::{ServeAction, ServeFlags};
 use super::{output, request, usage};
+use crate::judge::Origin;
 use crate::render::Style;
 use crate::serve::openapi::{self, Parameter};
 use crate::serve::question::{Program, Question};
@@ -77,11 +79,21 @@ pub(super) fn program(
             "{flag} is for a single run and cannot be used with a server"
         )));
     }
-    request::reading(flags, matches, false)?;
+    let (started_with, kept_context) = (words.to_vec(), Some(Arc::default()));
+    if let Origin::Live { mut connect, .. } = request::reading(flags, matches, false)?.origin {
+        connect.shared.kept_context.clone_from(&kept_context);
+        // A server without a cluster still checks dumps, so only a request for the cluster gets this error.
+        let _ = connect.select();
+    }
     request::options(flags)?;
-    let started_with = words.to_vec();
     Ok(Program {
-        parse: Box::new(move |query, context| question(words_of(&started_with, query, context)?)),
+        parse: Box::new(move |query, context| {
+            let mut question = question(words_of(&started_with, query, context)?)?;
+            if let Origin::Live { connect, .. } = &mut question.reading.origin {
+                connect.shared.kept_context.clone_from(&kept_context);
+            }
+            Ok(question)
+        }),
         log: |line| message::note(line, true),
     })
 }

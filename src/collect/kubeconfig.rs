@@ -29,17 +29,8 @@ pub(crate) struct Kubeconfig {
     pub(crate) files: Vec<PathBuf>,
     /// Whether none of the files exists.
     pub(crate) all_missing: bool,
-    pub(crate) hidden: Vec<HiddenCluster>,
-}
-
-/// A cluster that the merge drops, because an earlier file has its name with another server.
-#[derive(Clone, Debug, thiserror::Error)]
-#[error("cluster \"{}\" of {} is hidden: an earlier file of KUBECONFIG has that name with another server", .name.escape_debug(), .file.display())]
-pub(crate) struct HiddenCluster {
-    pub(crate) name: String,
-    pub(crate) file: PathBuf,
-    /// The contexts that come from its file and name it. They lead to the other server.
-    pub(crate) contexts: Vec<String>,
+    /// Each file by itself, in the order of the merge.
+    pub(crate) unmerged: Vec<(PathBuf, Kubeconfig)>,
 }
 
 /// The files that the environment and `--kubeconfig` name.
@@ -154,26 +145,31 @@ impl Kubeconfig {
         let users = list(file.users.iter().map(|it| &it.name).collect(), "users");
         clusters.and(contexts).and(users)?;
         self.current_context = self.current_context.take().or(file.current_context);
-        file.contexts.retain(|it| !self.contexts.contains_key(&it.name));
-        for NamedCluster { name, cluster } in file.clusters {
-            let server = cluster.server.clone();
-            let kept = self.clusters.entry(name.clone()).or_insert(cluster);
-            if server.is_some() && server != kept.server {
-                let own = (file.contexts.iter()).filter(|it| it.context.cluster.as_ref() == Some(&name));
-                self.hidden.push(HiddenCluster {
-                    contexts: own.map(|it| it.name.clone()).collect(),
-                    name,
-                    file: path.to_owned(),
-                });
-            }
-        }
-        for named in file.contexts {
-            self.contexts.insert(named.name, named.context);
-        }
-        for named in file.users {
-            self.users.entry(named.name).or_insert(named.user);
-        }
+        let own = Self {
+            clusters: file
+                .clusters
+                .into_iter()
+                .map(|it| (it.name, it.cluster))
+                .collect(),
+            contexts: file
+                .contexts
+                .into_iter()
+                .map(|it| (it.name, it.context))
+                .collect(),
+            users: file.users.into_iter().map(|it| (it.name, it.user)).collect(),
+            ..Self::default()
+        };
+        add_new(&mut self.clusters, &own.clusters);
+        add_new(&mut self.contexts, &own.contexts);
+        add_new(&mut self.users, &own.users);
+        self.unmerged.push((path.to_owned(), own));
         Ok(())
+    }
+}
+
+fn add_new<T: Clone>(merged: &mut BTreeMap<String, T>, later: &BTreeMap<String, T>) {
+    for (name, entry) in later {
+        merged.entry(name.clone()).or_insert_with(|| entry.clone());
     }
 }
 

@@ -129,7 +129,7 @@ fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failu
     let mut known = BTreeMap::new();
     for name in chosen {
         if let Some(hidden) = contexts.hidden_cluster_of(name) {
-            return Err(Failure::from_error(hidden).hint(format!(
+            return Err(Failure::from_error(&hidden).hint(format!(
                 "rename the cluster and its user in {}, or leave its context out with --contexts {}{}",
                 hidden.file.display(),
                 shell_word(&format!("^{name}")),

@@ -94,6 +94,11 @@ impl Address {
         self.uri.to_string().trim_end_matches('/').to_owned()
     }
 
+    /// A form that is the same for all spellings of one address.
+    pub(super) fn normalized(&self) -> String {
+        self.origin().to_ascii_lowercase() + self.uri.path().trim_end_matches('/')
+    }
+
     /// Scheme, host and port, for messages and the report.
     pub(crate) fn origin(&self) -> String {
         let scheme = self.uri.scheme_str().unwrap_or("https");

@@ -13,13 +13,15 @@ use super::address::{Address, Login};
 use super::client::{Clients, Prepared};
 use super::console::Console;
 use super::credentials::{self, Credentials};
+use super::endpoint::Endpoint;
 use super::error::ConnectError;
 use super::exec::{ClusterInfo, PluginRuns};
+use super::hidden::HiddenCluster;
 use super::options::{ConnectOptions, ReadLimits, Shared};
 use super::settings::Settings;
 use super::{in_cluster, proxy, tls};
 use crate::collect::cap::Cap;
-use crate::collect::kubeconfig::{HiddenCluster, Kubeconfig, UserEntry};
+use crate::collect::kubeconfig::{Kubeconfig, UserEntry};
 use crate::collect::masking::Masker;
 
 /// A prepared client and its runtime.
@@ -51,7 +53,16 @@ impl Connection {
         options: &ConnectOptions,
         console: impl Into<Arc<Console>>,
     ) -> Result<Self, ConnectError> {
-        let (console, begun) = (console.into(), Instant::now());
+        Self::open_at(options, console.into(), &mut None)
+    }
+
+    /// The same for a run that connects again and again. The first call sets `first`, and later ones must lead there.
+    pub(crate) fn open_at(
+        options: &ConnectOptions,
+        console: Arc<Console>,
+        first: &mut Option<Endpoint>,
+    ) -> Result<Self, ConnectError> {
+        let begun = Instant::now();
         let options = options.clone().given();
         let limits = ReadLimits::new(options.request_timeout.as_deref(), &options.shared)?;
         let settings = settings(&options, &console)?;
@@ -71,6 +82,11 @@ impl Connection {
             cluster.certificate_authority.as_deref(),
             cluster.certificate_authority_data.as_deref(),
         )?;
+        let endpoint = Endpoint {
+            address: address.clone(),
+            authority: authority.clone(),
+        };
+        first.get_or_insert_with(|| endpoint.clone()).check(&endpoint)?;
         let runtime = tokio::runtime::Builder::new_current_thread()
             .enable_all()
             .build()
@@ -122,11 +138,26 @@ impl Connection {
     }
 }
 
+#[cfg(feature = "server")]
+impl ConnectOptions {
+    /// Selects the cluster as a connection would. No plugin runs, and nothing is printed.
+    pub(crate) fn select(&self) -> Result<(), ConnectError> {
+        settings(&self.clone().given(), &Console::to(0, Box::new(std::io::sink()))).map(drop)
+    }
+}
+
 fn settings(options: &ConnectOptions, console: &Console) -> Result<Settings, ConnectError> {
-    let kubeconfig = match &options.shared.kubeconfig {
+    let mut kubeconfig = match &options.shared.kubeconfig {
         Some(read) => Arc::clone(read),
         None => Arc::new(Kubeconfig::of_this_run(options.kubeconfig.as_deref())?),
     };
+    let of_pod = || in_cluster::settings(options, |name| std::env::var(name).ok());
+    if let Some(kept) = &options.shared.kept_context
+        && (kept.get().is_some() || kubeconfig.current_context.is_some() || of_pod().is_some())
+    {
+        let kept = kept.get_or_init(|| kubeconfig.current_context.clone());
+        Arc::make_mut(&mut kubeconfig).current_context.clone_from(kept);
+    }
     if kubeconfig.all_missing
         && !kubeconfig.files.is_empty()
         && std::env::var_os("KUBECONFIG").is_some_and(|list| !list.is_empty())
@@ -139,15 +170,15 @@ fn settings(options: &ConnectOptions, console: &Console) -> Result<Settings, Con
         console.warn(&format!("no file of KUBECONFIG exists: {}", names.join(", ")));
     }
     if let Some(settings) = Settings::choose(&kubeconfig, options)? {
-        let hidden = kubeconfig.hidden.iter();
-        for hidden in hidden.filter(|it| settings.cluster_name.as_ref() == Some(&it.name)) {
+        for hidden in (settings.cluster_name.iter()).flat_map(|name| HiddenCluster::named(&kubeconfig, name))
+        {
             console.warn(&format!(
                 "{hidden}. To check the hidden one, give its file with --kubeconfig"
             ));
         }
         return Ok(settings);
     }
-    match in_cluster::settings(options, |name| std::env::var(name).ok()) {
+    match of_pod() {
         Some(settings) => {
             if !kubeconfig.all_missing {
                 console.warn("the kubeconfig selects no cluster, so this pod's own cluster is checked; choose another with --context");
@@ -238,6 +269,7 @@ impl Contexts {
         let shared = Shared {
             cap: Cap::default(),
             kubeconfig: Some(Arc::clone(&kubeconfig)),
+            kept_context: None,
             plugins: PluginRuns::within(longest),
             longest: Some(longest),
         };
@@ -266,9 +298,8 @@ impl Contexts {
     }
 
     /// The cluster that a context means, if it leads to another one.
-    pub(crate) fn hidden_cluster_of(&self, context: &str) -> Option<&HiddenCluster> {
-        let mut hidden = self.kubeconfig.hidden.iter();
-        hidden.find(|it| it.contexts.iter().any(|own| own == context))
+    pub(crate) fn hidden_cluster_of(&self, context: &str) -> Option<HiddenCluster> {
+        HiddenCluster::meant_by(&self.kubeconfig, context)
     }
 
     /// The connection flags for that context, with everything that the clusters share.

@@ -1,7 +1,7 @@
 //! The connection flags, what the connections of one run share, and the time limits for reading.
 
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use jiff::SignedDuration;
@@ -124,6 +124,8 @@ impl ReadLimits {
 pub struct Shared {
     /// The kubeconfig, if it was already read.
     pub(super) kubeconfig: Option<Arc<Kubeconfig>>,
+    /// For `serve` and `agent`: the current context when a cluster was first selected, which a pod may lack.
+    pub(crate) kept_context: Option<Arc<OnceLock<Option<String>>>>,
     pub(super) plugins: PluginRuns,
     /// The time limit for one cluster.
     pub(super) longest: Option<Duration>,

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use super::ConnectOptions;
+use super::hidden::HiddenCluster;
 use crate::collect::kubeconfig::{ClusterEntry, Kubeconfig, UserEntry};
 use crate::collect::masking::SecretString;
 use crate::typed_words::{nearest, shell_word};
@@ -39,6 +40,12 @@ impl Settings {
                 found => found,
             },
         };
+        if let (Some(name), None, None) = (&context_name, &options.cluster, &options.server)
+            && let Some(source) = HiddenCluster::meant_by(kubeconfig, name)
+        {
+            let context = name.clone();
+            return Err(SettingsError::Hidden { context, source });
+        }
         let cluster_name = options.cluster.clone().or_else(|| context?.cluster.clone());
         let cluster = cluster_name
             .as_ref()
@@ -288,6 +295,12 @@ pub enum SettingsError {
     NoContext { place: String, known: Vec<String> },
     #[error("context \"{}\" names no cluster in {place}", .name.escape_debug())]
     NoCluster { name: String, place: String },
+    #[error("context \"{}\" leads to the cluster of another file", .context.escape_debug())]
+    Hidden { context: String, source: HiddenCluster },
+    #[error(
+        "the kubeconfig now names another server, which may be another cluster: {now} in place of {first}"
+    )]
+    Moved { first: String, now: String },
     #[error("no kubeconfig was found: {place}")]
     Nothing { place: String },
     #[error("cluster \"{}\" has no server address", .0.escape_debug())]
@@ -328,6 +341,13 @@ impl SettingsError {
                  \"kubectl config view\" shows what kubectl uses"
                     .to_owned(),
             ),
+            Self::Hidden { source, .. } => Some(format!(
+                "add --kubeconfig {}, or rename the cluster and its user in that file",
+                value(&name_of(&source.file))
+            )),
+            Self::Moved { .. } => {
+                Some("restore the kubeconfig, or start again for the new server".to_owned())
+            }
             Self::NoServer(_) => Some("give its address with --server URL".to_owned()),
             Self::ImpersonateWhom => Some("add --as USER".to_owned()),
             Self::Both { .. } | Self::NoKey(_) | Self::Extra(_) => None,

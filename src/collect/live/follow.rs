@@ -9,7 +9,9 @@ use jiff::Timestamp;
 use super::doubts::{ASK_AGAIN, Doubts, FIRST_PAUSE};
 use super::reader::{LiveRequest, LiveSource, read};
 use super::watch::{WatchError, Watches};
-use crate::collect::connect::{ConnectError, ConnectErrorKind, ConnectOptions, Connection, Console};
+use crate::collect::connect::{
+    ConnectError, ConnectErrorKind, ConnectOptions, Connection, Console, Endpoint,
+};
 use crate::collect::masking::Masker;
 use crate::collect::update::Update;
 use crate::inventory::extras::Extras;
@@ -35,6 +37,7 @@ pub struct Follower {
     console: Arc<Console>,
     state: FollowState,
     connection: Option<Connection>,
+    endpoint: Option<Endpoint>,
     /// The source of the first read, which stays the same over later connections.
     source: Option<LiveSource>,
     /// The pause after the last failure; zero after a success.
@@ -67,6 +70,7 @@ impl Follower {
             console: Arc::new(console),
             state: FollowState::List(Duration::ZERO),
             connection: None,
+            endpoint: None,
             source: None,
             backoff: Duration::ZERO,
             failed_watches: 0,
@@ -174,7 +178,7 @@ impl Follower {
 
     fn connect(&mut self) -> Result<Connection, ConnectError> {
         self.expires = None;
-        let connection = Connection::open_with(&self.options, Arc::clone(&self.console))?;
+        let connection = Connection::open_at(&self.options, Arc::clone(&self.console), &mut self.endpoint)?;
         // If the plugin gives a credential that has expired already, running it again would not help.
         self.expires = connection.expires.filter(|_| !is_past(connection.expires));
         Ok(connection)

@@ -1,8 +1,9 @@
 //! One address with two clusters of EKS 1.34 behind it, of which the token chooses one.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -12,8 +13,8 @@ use tempfile::TempDir;
 use super::secrets::http;
 use crate::cli::command::Ran;
 use crate::support::connect::world::{Certificates, repeating};
-use crate::support::connect::{Setup, run};
-use crate::support::fake_apiserver::Place;
+use crate::support::connect::{Setup, command};
+use crate::support::fake_apiserver::{Place, json_status};
 use crate::support::objects::{kube_proxy, list, node};
 use crate::support::process::write_script;
 
@@ -25,6 +26,8 @@ pub(super) struct AccessProxy {
     /// Its entry in a kubeconfig.
     pub(super) cluster: Value,
     pub(super) requests: Arc<AtomicUsize>,
+    /// While this is set, the token [`BLOCKED`] gets 401.
+    pub(super) is_revoked: Arc<AtomicBool>,
     folder: TempDir,
 }
 
@@ -32,8 +35,17 @@ impl AccessProxy {
     pub(super) fn start() -> Self {
         let (certificates, requests) = (Certificates::make(), Arc::new(AtomicUsize::new(0)));
         let counted = Arc::clone(&requests);
+        let is_revoked = Arc::new(AtomicBool::new(false));
+        let refuses = Arc::clone(&is_revoked);
         let address = repeating(&certificates, move |path, token| {
             counted.fetch_add(1, Ordering::SeqCst);
+            if token == BLOCKED && refuses.load(Ordering::SeqCst) {
+                return http(
+                    "401 Unauthorized",
+                    "content-type: application/json",
+                    &json_status(401, "Unauthorized", ""),
+                );
+            }
             http(
                 "200 OK",
                 "content-type: application/json",
@@ -47,6 +59,7 @@ impl AccessProxy {
         Self {
             cluster,
             requests,
+            is_revoked,
             folder: TempDir::new().unwrap(),
         }
     }
@@ -62,21 +75,37 @@ impl AccessProxy {
         json!({"apiVersion": version, "command": name})
     }
 
-    /// Runs the program with `KUBECONFIG=1.conf:2.conf…`.
+    pub(super) fn path(&self, name: &str) -> PathBuf {
+        self.folder.path().join(name)
+    }
+
+    /// Writes a file at once, because the program may be reading it.
+    pub(super) fn write(&self, name: &str, content: &impl ToString) {
+        std::fs::create_dir_all(self.path(name).parent().unwrap()).unwrap();
+        std::fs::write(self.path("new"), content.to_string()).unwrap();
+        std::fs::rename(self.path("new"), self.path(name)).unwrap();
+    }
+
     pub(super) fn skew(&self, kubeconfigs: &[&Value], words: &str) -> Ran {
+        Ran::of(self.command(kubeconfigs, words).output().unwrap())
+    }
+
+    /// The program with `KUBECONFIG=1.conf:2.conf…`.
+    pub(super) fn command(&self, kubeconfigs: &[&Value], words: &str) -> Command {
         let mut names = Vec::new();
         for (number, kubeconfig) in (1..).zip(kubeconfigs) {
             let name = format!("{number}.conf");
-            std::fs::write(self.folder.path().join(&name), kubeconfig.to_string()).unwrap();
+            self.write(&name, kubeconfig);
             names.push(name);
         }
         let setup = Setup {
             env: vec![("KUBECONFIG", names.join(":"))],
             ..Setup::default()
         };
-        let words: Vec<&str> = words.split(' ').chain(["--kubectl-version=v1.34.0"]).collect();
+        let version = (!words.starts_with("wait")).then_some("--kubectl-version=v1.34.0");
+        let words: Vec<&str> = words.split_whitespace().chain(version).collect();
         let skew = Path::new(env!("CARGO_BIN_EXE_kubectl-skew"));
-        Ran::of(run(skew, &words, &setup, self.folder.path()))
+        command(skew, &words, &setup, self.folder.path())
     }
 }
 

@@ -81,7 +81,7 @@ fn a_hidden_cluster_stops_a_fleet_with_its_context_and_warns_otherwise() {
     assert_eq!(first.requests.load(Ordering::SeqCst), 0);
     for (later, words) in [
         ("prod", "--contexts ^prod"),
-        ("prod", "--context prod"),
+        ("prod", "--context prod --cluster kubernetes"),
         ("prod", "--context dev"),
         ("dev", "--all-contexts"),
     ] {
@@ -107,4 +107,45 @@ fn a_repeated_cluster_and_one_beside_a_hidden_cluster_are_quiet() {
         let ran = first.skew(&[&dev, &admin_conf("prod", later), &other], words);
         assert_eq!((ran.code, ran.stderr.as_str()), (Some(0), ""), "{words}");
     }
+}
+
+#[test]
+fn no_command_takes_a_context_that_leads_to_another_files_cluster() {
+    let (first, second) = (AccessProxy::start(), AccessProxy::start());
+    let (dev, prod) = (admin_conf("dev", &first), admin_conf("prod", &second));
+    let other_user =
+        json!({"clusters": dev["clusters"], "users": [{"name": "kubernetes", "user": {"token": BLOCKED}}]});
+    let commands = [
+        "--target 1.35 --best-effort",
+        "--target 1.34 --verify",
+        "-w",
+        "wait nodes=1.34",
+        "save -",
+    ];
+    let agent = cfg!(feature = "server").then_some("agent --probe-listen=127.0.0.1:0");
+    for earlier in [&dev, &other_user] {
+        for words in commands.into_iter().chain(agent) {
+            let refused = first.skew(&[earlier, &prod], &format!("{words} --context prod"));
+            refused.fails(HIDDEN);
+            refused.fails("add --kubeconfig 2.conf");
+        }
+    }
+    assert_eq!(first.requests.load(Ordering::SeqCst), 0);
+    let server = first.cluster["server"].as_str().unwrap();
+    first
+        .skew(&[&dev, &prod], &format!("--context prod --server {server}"))
+        .ends(0);
+    assert_eq!(second.requests.load(Ordering::SeqCst), 0);
+}
+
+#[test]
+fn a_file_that_only_overrides_the_server_is_not_refused() {
+    let (tunnel, direct) = (AccessProxy::start(), AccessProxy::start());
+    let mut earlier = admin_conf("prod", &tunnel);
+    earlier["contexts"] = json!([]);
+    let (prod, second) = (admin_conf("prod", &direct), admin_conf("second", &direct));
+    for words in ["--context prod", "--context second", "--all-contexts"] {
+        tunnel.skew(&[&earlier, &prod, &second], words).ends(0);
+    }
+    assert_eq!(direct.requests.load(Ordering::SeqCst), 0);
 }

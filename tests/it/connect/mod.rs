@@ -3,5 +3,6 @@
 mod access_proxy;
 mod contexts;
 mod eks;
+mod long_runs;
 mod programs;
 mod secrets;

@@ -20,6 +20,11 @@ pub(crate) struct Setup {
 
 /// Runs a program with a separate environment.
 pub(crate) fn run(program: &Path, args: &[&str], setup: &Setup, folder: &Path) -> Output {
+    let output = command(program, args, setup, folder).output();
+    output.unwrap_or_else(|error| panic!("{}: {error}", program.display()))
+}
+
+pub(crate) fn command(program: &Path, args: &[&str], setup: &Setup, folder: &Path) -> Command {
     let mut command = Command::new(program);
     command
         .args(args)
@@ -37,8 +42,6 @@ pub(crate) fn run(program: &Path, args: &[&str], setup: &Setup, folder: &Path) -
         command.env(name, value);
     }
     command
-        .output()
-        .unwrap_or_else(|error| panic!("{}: {error}", program.display()))
 }
 
 /// A kubeconfig with this cluster and this user.

@@ -1,0 +1,65 @@
+//! Where a long run has found its cluster. It reads the kubeconfig again for new credentials, and by then that file may
+//! be another cluster's.
+
+use std::net::IpAddr;
+
+use super::address::Address;
+use super::settings::SettingsError;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Endpoint {
+    pub(super) address: Address,
+    /// The certificate authority of the kubeconfig.
+    pub(super) authority: Option<Vec<u8>>,
+}
+
+impl Endpoint {
+    /// Refuses another address. A local tunnel may come back on another port, where only the authority identifies it.
+    pub(super) fn check(&self, later: &Self) -> Result<(), SettingsError> {
+        let host = self.address.host();
+        let is_loopback =
+            host.eq_ignore_ascii_case("localhost") || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback());
+        let is_same_tunnel = is_loopback
+            && host.eq_ignore_ascii_case(later.address.host())
+            && self.address.uri.path() == later.address.uri.path()
+            && self.authority.is_some()
+            && self.authority == later.authority;
+        let (first, now) = (self.address.normalized(), later.address.normalized());
+        if first == now || is_same_tunnel {
+            return Ok(());
+        }
+        Err(SettingsError::Moved { first, now })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_tunnel_may_change_its_port() {
+        let endpoint = |(server, authority): (&str, Option<&str>)| Endpoint {
+            address: Address::parse(&format!("https://{server}"), "").unwrap(),
+            authority: authority.map(Into::into),
+        };
+        let (one, other) = (Some("one"), Some("other"));
+        for (first, later, is_same) in [
+            (("k.example", one), ("K.example:443/", other), true),
+            (("k.example", one), ("k.example:6443", one), false),
+            (("k.example/a", one), ("k.example/b", one), false),
+            (("127.0.0.1:1/a", one), ("127.0.0.1:2/a", one), true),
+            (("localhost:1", one), ("localhost:2", one), true),
+            (("[::1]:1", one), ("[::1]:2", one), true),
+            (("127.0.0.1:1/a", one), ("127.0.0.1:2/b", one), false),
+            (("127.0.0.1:1", one), ("127.0.0.1:2", other), false),
+            (("127.0.0.1:1", None), ("127.0.0.1:2", None), false),
+            (("127.0.0.1:1", one), ("k.example:1", one), false),
+        ] {
+            assert_eq!(
+                endpoint(first).check(&endpoint(later)).is_ok(),
+                is_same,
+                "{first:?} {later:?}"
+            );
+        }
+    }
+}

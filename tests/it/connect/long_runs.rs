@@ -1,0 +1,83 @@
+//! A long run stays with its cluster while the kubeconfig changes.
+
+use std::sync::atomic::Ordering;
+
+use serde_json::{Value, json};
+
+use super::access_proxy::{AccessProxy, BLOCKED, READY, kubeconfig};
+#[cfg(feature = "server")]
+use crate::support::gate::{Server, wait_until};
+use crate::support::running::Running;
+
+fn file(context: &str, proxy: &AccessProxy, token: &str) -> Value {
+    kubeconfig(context, context, &proxy.cluster, &json!({"token": token}))
+}
+
+#[test]
+fn new_credentials_are_taken_and_a_new_address_is_not() {
+    for words in ["wait nodes=1.34", "--target 1.35 -w --until ready"] {
+        let (first, second) = (AccessProxy::start(), AccessProxy::start());
+        let mut running = Running::start(first.command(&[&file("k", &first, BLOCKED)], words));
+        running.until(|running| !running.stdout().is_empty());
+        let user = json!({"exec": first.plugin("login", &format!("{READY}; touch ran"))});
+        first.write("1.conf", &kubeconfig("k", "k", &second.cluster, &user));
+        first.is_revoked.store(true, Ordering::SeqCst);
+        running.until_stderr("the kubeconfig now names another server");
+        assert!(!running.has_ended() && !first.path("ran").exists());
+        first.write("1.conf", &kubeconfig("k", "k", &first.cluster, &user));
+        assert_eq!(running.end().0, Some(0));
+        assert!(first.path("ran").exists());
+        assert_eq!(second.requests.load(Ordering::SeqCst), 0);
+    }
+}
+
+#[cfg(feature = "server")]
+#[test]
+fn the_gate_server_keeps_its_context_and_follows_its_address() {
+    let (first, second) = (AccessProxy::start(), AccessProxy::start());
+    let files = [
+        &json!({}),
+        &file("prod", &first, BLOCKED),
+        &file("dev", &second, READY),
+    ];
+    let server = Server::start_as(first.command(&files, ""), &[]);
+    let ask = || server.get("/v1/gate?target=1.35&maxAge=0s");
+    first.write("1.conf", &json!({"current-context": "dev"}));
+    assert_eq!(ask().status, 422);
+    first.write("2.conf", &file("prod", &second, READY));
+    wait_until("the new address", || ask().status == 200);
+    first.write("2.conf", &json!({}));
+    wait_until("the lost context", || {
+        ask().text().contains(r#"context \"prod\" does not exist"#)
+    });
+    assert_eq!(ask().status, 503);
+}
+
+#[cfg(feature = "server")]
+#[test]
+fn the_agent_fails_without_the_context_of_its_start() {
+    let (first, second) = (AccessProxy::start(), AccessProxy::start());
+    let agent = Server::start_agent(
+        first.command(&[&file("prod", &first, READY)], ""),
+        &["--interval=1s"],
+    );
+    first.write("1.conf", &file("dev", &second, READY));
+    agent.wait_for_log("context \"prod\" does not exist");
+    assert_eq!(second.requests.load(Ordering::SeqCst), 0);
+}
+
+#[cfg(feature = "server")]
+#[test]
+fn the_gate_server_refuses_a_context_that_leads_to_another_files_cluster() {
+    let (first, second) = (AccessProxy::start(), AccessProxy::start());
+    let prod = kubeconfig("prod", "dev", &second.cluster, &json!({"token": BLOCKED}));
+    let command = first.command(&[&file("dev", &first, READY), &prod], "");
+    let server = Server::start_as(command, &["--allow-context=prod"]);
+    let refused = server.get("/v1/gate?target=1.35&context=prod");
+    assert!(
+        refused.status == 503 && refused.text().contains("is hidden"),
+        "{}",
+        refused.text()
+    );
+    assert_eq!(server.get("/v1/gate?target=1.35").status, 200);
+}
