@@ -21,6 +21,8 @@ use crate::render::sentences;
 /// How long a message about the connection replaces the key hints.
 const NOTICE: Duration = Duration::from_secs(30);
 const CONNECTING: &str = "connecting";
+/// A credential plugin that waits for its user sends no error, and has no terminal to ask on.
+const SILENT: &str = "a login may be waiting; log in from another terminal";
 
 pub struct App<H: Host> {
     pub(super) host: H,
@@ -34,6 +36,8 @@ pub struct App<H: Host> {
     pub(super) rows: Rows,
     /// The reports contain every change of the cluster up to this time.
     as_of: Instant,
+    /// When the last update arrived.
+    updated: Instant,
     reports: Reports,
 }
 
@@ -58,6 +62,7 @@ impl<H: Host> App<H> {
             walked: None,
             rows,
             as_of,
+            updated: Instant::now(),
             reports,
         };
         app.refresh();
@@ -226,6 +231,10 @@ impl<H: Host> App<H> {
 
     /// Applies an update of a live cluster.
     pub fn update(&mut self, update: Update<H::Fresh>) {
+        self.updated = Instant::now();
+        if matches!(&self.state.freshness, Freshness::Stale { why, .. } if why == SILENT) {
+            self.state.freshness = Freshness::Followed;
+        }
         let is_stale = matches!(self.state.freshness, Freshness::Stale { .. });
         match update {
             Update::Changed(fresh, as_of) => match self.replace(fresh) {
@@ -261,10 +270,14 @@ impl<H: Host> App<H> {
         }
     }
 
-    /// Updates what depends on the clock: the age of a stale cluster, and a message whose time is over.
+    /// Updates what depends on the clock: whether and how long a cluster is stale, and a message whose time is over.
     pub(super) fn tick(&mut self) {
         let is_over = |message: &mut Message| message.until.is_some_and(|until| until <= Instant::now());
         self.state.message.take_if(is_over);
+        if is_overdue(&self.state, self.updated.elapsed()) {
+            let why = SILENT.to_owned();
+            self.state.freshness = Freshness::Stale { seconds: 0, why };
+        }
         if let Freshness::Stale { seconds, .. } = &mut self.state.freshness {
             *seconds = self.as_of.elapsed().as_secs();
         }
@@ -334,6 +347,11 @@ impl<H: Host> App<H> {
     }
 }
 
+/// A watch sends an update every ten seconds, and polling pauses for at most a minute.
+fn is_overdue(state: &State, silence: Duration) -> bool {
+    state.freshness == Freshness::Followed && silence.as_secs() >= if state.is_polled { 90 } else { 30 }
+}
+
 fn wanted(state: &State, steps: usize) -> Wanted {
     Wanted {
         target: state.target.clone(),
@@ -347,5 +365,22 @@ fn unimagined(state: &State) -> Wanted {
     Wanted {
         target: state.target.clone(),
         ..Wanted::default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_live_cluster_is_overdue_and_a_polled_one_later() {
+        let first = |freshness, is_polled| {
+            let mut state = State::new(Start::default());
+            (state.freshness, state.is_polled) = (freshness, is_polled);
+            (0..1_000).find(|&seconds| is_overdue(&state, Duration::from_secs(seconds)))
+        };
+        assert_eq!(first(Freshness::Followed, false), Some(30));
+        assert_eq!(first(Freshness::Followed, true), Some(90));
+        assert_eq!(first(Freshness::Once, false), None);
     }
 }

@@ -14,6 +14,8 @@ use crate::judge::{Reading, Snapshot, Unread, Updates};
 
 /// The time that the first read gets even if the timeout is shorter.
 const FIRST_READ: Duration = Duration::from_secs(10);
+/// A longer login is a break in the time to settle. A token that renews itself takes less.
+const LONGEST_LOGIN: Duration = Duration::from_secs(5);
 
 /// A cluster that is out of reach is tried again from the start, because the step may have restarted its
 /// kube-apiserver already. Any other failure ends the wait only if nothing was read yet.
@@ -27,9 +29,15 @@ pub(super) fn watch(reading: Reading, flags: &WaitFlags, printer: &mut Printer) 
     let mut lost: Option<(Timestamp, String)> = None;
     let mut held_since: Option<Instant> = None;
     while let Some(left) = limit.checked_sub(begun.elapsed())
-        && let Ok(update) = updates.recv_timeout(left)
+        && let Ok((update, login)) = updates.recv_timeout(left)
     {
         limit = flags.timeout;
+        if login > LONGEST_LOGIN && held_since.take().is_some() {
+            message::note(
+                "the cluster was not watched during the login, so --settle begins again",
+                true,
+            );
+        }
         // Silence may be a dead connection, so the time to settle counts only as far as no change can be missing.
         let is_settled =
             |since: Instant, as_of: Instant| as_of.saturating_duration_since(since) >= flags.settle;
@@ -105,12 +113,13 @@ fn written(duration: Duration) -> String {
     )
 }
 
-/// A read blocks for many seconds, so it has a thread of its own and cannot delay the timeout.
-fn in_background(reading: Reading) -> Receiver<Result<Update<Snapshot>, Unread>> {
+/// A read blocks for many seconds, so it has a thread of its own and cannot delay the timeout. Each update comes with
+/// the time of its login.
+fn in_background(reading: Reading) -> Receiver<(Result<Update<Snapshot>, Unread>, Duration)> {
     let (sender, receiver) = sync_channel(0);
     std::thread::spawn(move || {
         let mut updates = Updates::of(&reading).expect("the cluster is live");
-        while sender.send(updates.read()).is_ok() {}
+        while sender.send((updates.read(), updates.follower.login)).is_ok() {}
     });
     receiver
 }

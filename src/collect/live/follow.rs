@@ -34,6 +34,8 @@ pub struct Follower {
     pub(crate) check_drains: bool,
     /// They belong to the last update.
     pub(crate) extras: Extras,
+    /// How long the last update has waited for credentials. Nothing was watched meanwhile.
+    pub(crate) login: Duration,
     console: Arc<Console>,
     state: FollowState,
     connection: Option<Connection>,
@@ -67,6 +69,7 @@ impl Follower {
             request,
             check_drains: false,
             extras: Extras::default(),
+            login: Duration::ZERO,
             console: Arc::new(console),
             state: FollowState::List(Duration::ZERO),
             connection: None,
@@ -85,6 +88,7 @@ impl Follower {
     /// Blocks until the next update; the first is always [`Update::Changed`]. After an error nothing could be read, and
     /// the next call tries again after a pause.
     pub fn update(&mut self) -> Result<NextStep, ConnectError> {
+        self.login = Duration::ZERO;
         if is_past(self.expires) && matches!(self.state, FollowState::Watch(_)) {
             self.state = FollowState::List(Duration::ZERO);
         }
@@ -178,7 +182,9 @@ impl Follower {
 
     fn connect(&mut self) -> Result<Connection, ConnectError> {
         self.expires = None;
+        let begun = Instant::now();
         let connection = Connection::open_at(&self.options, Arc::clone(&self.console), &mut self.endpoint)?;
+        self.login += begun.elapsed();
         // If the plugin gives a credential that has expired already, running it again would not help.
         self.expires = connection.expires.filter(|_| !is_past(connection.expires));
         Ok(connection)

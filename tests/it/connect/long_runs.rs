@@ -1,4 +1,4 @@
-//! A long run stays with its cluster while the kubeconfig changes.
+//! A long run stays with its cluster while the kubeconfig changes, and counts no time that it has not watched.
 
 use std::sync::atomic::Ordering;
 
@@ -7,7 +7,9 @@ use serde_json::{Value, json};
 use super::access_proxy::{AccessProxy, BLOCKED, READY, kubeconfig};
 #[cfg(feature = "server")]
 use crate::support::gate::{Server, wait_until};
+use crate::support::process::write_script;
 use crate::support::running::Running;
+use crate::support::waiting::with_growing_limit;
 
 fn file(context: &str, proxy: &AccessProxy, token: &str) -> Value {
     kubeconfig(context, context, &proxy.cluster, &json!({"token": token}))
@@ -80,4 +82,47 @@ fn the_gate_server_refuses_a_context_that_leads_to_another_files_cluster() {
         refused.text()
     );
     assert_eq!(server.get("/v1/gate?target=1.35").status, 200);
+}
+
+/// What `wait --settle` says until its second login, which runs this command, has led to a third. `lasts` is the life of
+/// a token in seconds.
+fn settling(second_login: &str, lasts: u64) -> String {
+    let proxy = AccessProxy::start();
+    let exec = proxy.plugin("login", "");
+    let script = format!(
+        "touch asked; while ! [ -e answer ]; do sleep 0.1; done; if [ -e first ]; then {second_login}; fi\n\
+         cat answer; mv answer first"
+    );
+    write_script(&proxy.path("login"), &script);
+    let file = kubeconfig("k", "k", &proxy.cluster, &json!({"exec": exec}));
+    let mut running = Running::start(proxy.command(&[&file], "wait nodes=1.34 --settle 1h"));
+    let is_asked = |_: &mut Running| std::fs::remove_file(proxy.path("asked")).is_ok();
+    for seconds in [lasts, lasts + 6] {
+        running.until(is_asked);
+        let expiry = jiff::Timestamp::now() + std::time::Duration::from_secs(seconds);
+        let status = json!({"token": READY, "expirationTimestamp": expiry.to_string()});
+        proxy.write(
+            "answer",
+            &json!({"apiVersion": exec["apiVersion"], "status": status}),
+        );
+    }
+    running.until(is_asked);
+    running.stderr()
+}
+
+#[test]
+fn the_time_to_settle_begins_again_after_a_long_login() {
+    with_growing_limit(3, |lasts| {
+        let said = settling("sleep 6", lasts);
+        assert!(said.contains("--settle begins again"), "{said}");
+        assert_eq!(said.matches("waiting 1h").count(), 2, "{said}");
+    });
+}
+
+#[test]
+fn the_time_to_settle_goes_on_after_a_token_has_renewed_itself() {
+    with_growing_limit(3, |lasts| {
+        let said = settling(":", lasts);
+        assert_eq!(said.matches("waiting 1h").count(), 1, "{said}");
+    });
 }

@@ -6,6 +6,7 @@ use kubectl_skew::collect::update::Update;
 use kubectl_skew::inventory::{Kubelet, Node};
 
 use crate::support::view::{changed, mixed, open, press, seen};
+use crate::support::waiting::wait_until;
 
 const SIZE: (u16, u16) = (220, 40);
 
@@ -106,4 +107,24 @@ fn the_first_connection_is_no_outage() {
         screen.contains("  live") && !screen.contains("connecting"),
         "{screen}"
     );
+}
+
+#[test]
+fn a_cluster_without_updates_is_stale_until_the_next_one() {
+    let size = (80, 24);
+    let [mut dump, mut live] = [(); 2].map(|()| open(mixed(), Some("1.37"), size));
+    live.update(Update::Unchanged(Instant::now()));
+    wait_until("STALE", || {
+        std::thread::sleep(Duration::from_secs(1));
+        seen(&mut live, size).contains("STALE")
+    });
+    let screen = seen(&mut live, size);
+    assert!(
+        screen.contains("a login may be waiting") && !screen.contains("  live"),
+        "{screen}"
+    );
+    assert!(!seen(&mut dump, size).contains("STALE"));
+    live.update(Update::Unchanged(Instant::now()));
+    let screen = seen(&mut live, size);
+    assert!(screen.contains("  live") && !screen.contains("STALE"), "{screen}");
 }
