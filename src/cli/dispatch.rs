@@ -31,7 +31,10 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     if arguments.first().is_some_and(|word| word == "__complete") {
         return completion::complete(&arguments[1..]);
     }
-    match dispatch(&arguments) {
+    let outcome = dispatch(&arguments);
+    #[cfg(feature = "live")]
+    crate::collect::connect::end_logins();
+    match outcome {
         Ok(code) => ExitCode::from(code),
         Err(failure) => {
             message::fail(&failure);

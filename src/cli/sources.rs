@@ -38,6 +38,7 @@ pub(super) fn exit_on_interrupt() {
         {
             // The reads handle Ctrl-C too and restore the terminal; this ends a run that is doing something else.
             std::thread::sleep(std::time::Duration::from_millis(100));
+            crate::collect::connect::end_logins();
             let _no_more_files = super::output::abandon();
             #[expect(clippy::exit, reason = "the main thread may be in any stage")]
             std::process::exit(i32::from(INTERRUPTED));

@@ -9,6 +9,7 @@ use super::Printer;
 use crate::cli::message::{self, Failure};
 use crate::cli::sources::{self, INTERRUPTED};
 use crate::cli::wait_flags::WaitFlags;
+use crate::collect::connect::end_logins;
 use crate::collect::update::Update;
 use crate::judge::{Reading, Snapshot, Unread, Updates};
 
@@ -85,6 +86,9 @@ pub(super) fn watch(reading: Reading, flags: &WaitFlags, printer: &mut Printer) 
             message::warn(&format!("{why}; trying again"));
             *last = why;
         }
+    }
+    if end_logins() {
+        message::warn("the credential plugin has not ended in time; log in, and then wait again");
     }
     if let Some(failure) = never_read {
         return Err(failure);

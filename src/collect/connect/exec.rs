@@ -19,9 +19,10 @@ use tokio::io::AsyncReadExt;
 use tokio::process::{Child, Command};
 use tokio::sync::Mutex;
 
+use super::logins::RunningLogin;
 use crate::collect::kubeconfig::{ClusterEntry, Exec};
 use crate::collect::masking::SecretString;
-use crate::collect::program::{self, LookupError, ProcessGroup};
+use crate::collect::program::{self, LookupError};
 
 const V1: &str = "client.authentication.k8s.io/v1";
 const V1BETA1: &str = "client.authentication.k8s.io/v1beta1";
@@ -122,9 +123,7 @@ impl<'a> Plugin<'a> {
 
     async fn run(&self, cluster: ClusterInfo, limit: Duration) -> Result<ExecCredential, ExecError> {
         let command = || self.command.clone();
-        let mut child = self.start(&cluster)?;
-        // When this is dropped, on a timeout or Ctrl-C, every process that the plugin started is ended.
-        let group = ProcessGroup::new(child.id().filter(|_| !self.interactive));
+        let (mut child, login) = self.start(&cluster)?;
         let work = async {
             let mut answer = Vec::new();
             if let Some(stdout) = child.stdout.take() {
@@ -153,20 +152,22 @@ impl<'a> Plugin<'a> {
                 what: format!("printed more than {} MiB", LARGEST >> 20),
             });
         };
-        group.release();
+        login.exited();
         if !status.success() {
             return Err(ExecError::Failed {
                 command: command(),
                 status,
             });
         }
-        credential(&answer, self.version).map_err(|what| ExecError::Answer {
+        let credential = credential(&answer, self.version).map_err(|what| ExecError::Answer {
             command: command(),
             what,
-        })
+        })?;
+        login.succeeded();
+        Ok(credential)
     }
 
-    fn start(&self, cluster: &ClusterInfo) -> Result<Child, ExecError> {
+    fn start(&self, cluster: &ClusterInfo) -> Result<(Child, RunningLogin), ExecError> {
         let not_found = |why| ExecError::NotFound {
             command: self.command.clone(),
             why,
@@ -198,12 +199,7 @@ impl<'a> Plugin<'a> {
                 Stdio::inherit()
             })
             .kill_on_drop(true);
-        // A plugin that uses the terminal must stay in the foreground, where Ctrl-C reaches it.
-        #[cfg(unix)]
-        if !self.interactive {
-            command.process_group(0);
-        }
-        command.spawn().map_err(|source| match source.kind() {
+        RunningLogin::start(&mut command, self.interactive).map_err(|source| match source.kind() {
             io::ErrorKind::NotFound => not_found(LookupError::Missing),
             _ => ExecError::Start {
                 command: self.command.clone(),

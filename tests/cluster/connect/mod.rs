@@ -4,6 +4,7 @@
 
 mod handshakes;
 
+mod prompts;
 mod rows;
 
 use std::path::{Path, PathBuf};
