@@ -34,6 +34,11 @@ const OF_OTHER_TOOLS: &[(&str, &str)] = &[
         "--for",
         "kubectl skew wait takes SELECTOR=MINOR, such as pool/gpu=1.36 or control-plane=1.36",
     ),
+    (
+        "--proxy-url",
+        "set HTTPS_PROXY, or proxy-url in the kubeconfig's cluster",
+    ),
+    ("--kuberc", "set KUBERC to that file"),
     ("--template", "use -o json and jq"),
     ("--pool", "use -l pool/NAME to show one pool"),
     (

@@ -37,14 +37,16 @@ pub(crate) struct Kubeconfig {
 pub(crate) fn files_of_this_run(explicit: Option<&Path>) -> Vec<PathBuf> {
     let variable = std::env::var_os("KUBECONFIG");
     // The folders of Windows may be on a network drive, so they are looked at only if they matter.
-    let home = || {
-        if cfg!(windows) {
-            windows_home(|name| std::env::var_os(name))
-        } else {
-            std::env::home_dir()
-        }
-    };
     files(explicit, variable.as_deref(), home)
+}
+
+/// The directory that has kubectl's `.kube`.
+pub(super) fn home() -> Option<PathBuf> {
+    if cfg!(windows) {
+        windows_home(|name| std::env::var_os(name))
+    } else {
+        dirs::home_dir()
+    }
 }
 
 /// The home directory on Windows, as client-go's `homedir` finds it: the first of three that has a kubeconfig. If none
@@ -275,7 +277,7 @@ pub fn context_names(text: &str) -> Option<Vec<String>> {
 }
 
 /// Go's YAML reads the first document and leaves what follows it alone.
-fn first_document(text: &str) -> &str {
+pub(super) fn first_document(text: &str) -> &str {
     let mut begun = false;
     let mut end = 0;
     for line in text.split_inclusive('\n') {
@@ -411,7 +413,7 @@ pub(crate) struct EnvVar {
     pub(crate) value: SecretString,
 }
 
-fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
+pub(super) fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
     Ok(Option::<String>::deserialize(deserializer)?.filter(|text| !text.is_empty()))
 }
 

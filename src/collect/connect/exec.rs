@@ -5,7 +5,6 @@
 //! [`Plugin`] runs a plugin, [`ClusterInfo`] is its input, and [`PluginRuns`] shares its result between clusters.
 
 use std::collections::BTreeMap;
-use std::ffi::OsStr;
 use std::io::{self, IsTerminal};
 use std::process::{ExitStatus, Stdio};
 use std::sync::{Arc, Mutex as Brief, PoisonError};
@@ -19,6 +18,7 @@ use tokio::io::AsyncReadExt;
 use tokio::process::{Child, Command};
 use tokio::sync::Mutex;
 
+use super::kuberc::{self, Forbidden};
 use super::logins::RunningLogin;
 use crate::collect::kubeconfig::{ClusterEntry, Exec};
 use crate::collect::masking::SecretString;
@@ -173,9 +173,13 @@ impl<'a> Plugin<'a> {
             why,
             hint: self.exec.install_hint.as_deref().map(lines_escaped),
         };
+        let name = kuberc::allowed(self.exec.command.as_deref().unwrap_or_default());
+        let name = name.map_err(|source| ExecError::Forbidden {
+            command: self.command.clone(),
+            source,
+        })?;
         // As in Go, a bare name is looked up in our own PATH, and not in one that the kubeconfig sets.
-        let name = self.exec.command.as_deref().unwrap_or_default();
-        let program = program::find(OsStr::new(name)).map_err(not_found)?;
+        let program = program::find(name.as_os_str()).map_err(not_found)?;
         let stdin = if self.interactive {
             Stdio::inherit()
         } else {
@@ -417,6 +421,8 @@ pub enum ExecError {
         /// `installHint` from the kubeconfig, escaped.
         hint: Option<String>,
     },
+    #[error("the exec plugin {command} may not run")]
+    Forbidden { command: String, source: Forbidden },
     #[error("the exec plugin {command} could not be run")]
     Start { command: String, source: io::Error },
     #[error("the exec plugin {command} failed with {status}")]
@@ -440,6 +446,7 @@ impl ExecError {
             }
             Self::NotFound { hint: Some(hint), .. } => format!("install it or put it on PATH: {hint}"),
             Self::NotFound { hint: None, .. } => "install it or put it on PATH".to_owned(),
+            Self::Forbidden { .. } => "if you trust the plugin, correct that file, or name another in KUBERC".to_owned(),
             Self::Failed { .. } => "log in again, then check that \"kubectl get nodes\" works".to_owned(),
             Self::Start { .. } if cfg!(windows) => "check that it can be run here, or install it again".to_owned(),
             Self::Start { .. } => "check that it can be run here: chmod +x FILE, or install it again".to_owned(),

@@ -4,6 +4,9 @@
 //! [`in_cluster`] provides the settings if nothing names a server; [`address`], [`proxy`], [`tls`] and [`credentials`]
 //! (with [`exec`]) prepare what [`client`] is built from. Failures before a request are an [`error`], and of a request a
 //! [`request_error`]; [`console`] writes to standard error meanwhile. Requests are made in [`super::live`].
+//!
+//! [`hidden`] and [`endpoint`] refuse another cluster than was meant. [`kuberc`] says which plugins may run, and [`logins`]
+//! ends them.
 
 mod address;
 mod client;
@@ -15,6 +18,7 @@ mod error;
 mod exec;
 mod hidden;
 mod in_cluster;
+mod kuberc;
 mod logins;
 mod options;
 mod proxy;

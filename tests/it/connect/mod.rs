@@ -3,6 +3,7 @@
 mod access_proxy;
 mod contexts;
 mod eks;
+mod kuberc;
 mod long_runs;
 mod programs;
 mod secrets;

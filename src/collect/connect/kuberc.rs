@@ -1,0 +1,156 @@
+//! kubectl's policy for credential plugins, from its file of preferences. kubectl does not hand it to its plugins, and
+//! has already printed its warnings about that file.
+//!
+//! <https://github.com/kubernetes/kubectl/tree/master/pkg/kuberc>
+
+use std::path::{Component, Path, PathBuf};
+
+use serde::Deserialize;
+use serde_saphyr::options::DuplicateKeyPolicy;
+
+use crate::collect::kubeconfig::{first_document, home, text};
+use crate::collect::{program, small_file};
+
+/// Why no plugin may run, or not this one.
+#[derive(Debug, thiserror::Error)]
+#[error("the kuberc file {} {why}", .file.display())]
+pub struct Forbidden {
+    file: PathBuf,
+    why: String,
+}
+
+/// The command in the form that the policy allows.
+pub(super) fn allowed(command: &str) -> Result<PathBuf, Forbidden> {
+    let named = std::env::var_os("KUBERC").filter(|file| !file.is_empty());
+    let is_off = named.as_ref().is_some_and(|file| file == "off")
+        || std::env::var_os("KUBECTL_KUBERC").is_some_and(|it| it.eq_ignore_ascii_case("false"));
+    let file = (named.as_ref().map(PathBuf::from)).or_else(|| Some(home()?.join(".kube").join("kuberc")));
+    let Some(file) = file.filter(|_| !is_off) else {
+        return Ok(command.into());
+    };
+    let read = small_file::read_text(&file).map_err(|error| format!("cannot be read: {error}"));
+    let outcome = match read.and_then(|text| Preference::first_in(&text)) {
+        Ok(preference) => preference.allowed(command),
+        Err(_) if named.is_none() => Ok(command.into()),
+        Err(why) => Err(why),
+    };
+    outcome.map_err(|why| Forbidden { file, why })
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Preference {
+    #[serde(rename = "credentialPluginPolicy", deserialize_with = "text")]
+    policy: Option<String>,
+    #[serde(rename = "credentialPluginAllowlist")]
+    allowlist: Option<Vec<Option<Entry>>>,
+    aliases: Option<Vec<Option<Unused>>>,
+    defaults: Option<Vec<Option<Unused>>>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Entry {
+    #[serde(deserialize_with = "text")]
+    command: Option<String>,
+    /// What kubectl 1.35 calls the command.
+    #[serde(deserialize_with = "text")]
+    name: Option<String>,
+}
+
+/// An alias, a default or one of their options. kubectl passes over a document in which any field has a wrong type.
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct Unused {
+    name: Option<String>,
+    command: Option<String>,
+    default: Option<String>,
+    prepend_args: Option<Vec<Option<String>>>,
+    append_args: Option<Vec<Option<String>>>,
+    options: Option<Vec<Option<Unused>>>,
+}
+
+impl Preference {
+    /// The first document that decodes.
+    fn first_in(mut text: &str) -> Result<Self, String> {
+        if text.lines().all(|line| matches!(line.trim(), "" | "---")) {
+            return Ok(Self::default());
+        }
+        while !text.is_empty() {
+            let document = first_document(text);
+            if let Some(preference) = Self::decode(document) {
+                return Ok(preference);
+            }
+            text = &text[document.len()..];
+        }
+        Err("has no valid Preference of kubectl.config.k8s.io".to_owned())
+    }
+
+    fn decode(document: &str) -> Option<Self> {
+        let options = serde_saphyr::options! { duplicate_keys: DuplicateKeyPolicy::LastWins };
+        // By way of JSON, as in kubectl, a number or a boolean is no text.
+        let json: serde_json::Value = serde_saphyr::from_str_with_options(document, options).ok()?;
+        let version = json["apiVersion"]
+            .as_str()?
+            .strip_prefix("kubectl.config.k8s.io/")?;
+        let own = match (json["kind"].as_str()?, version) {
+            ("Preference", "v1alpha1") => Self::default(),
+            ("Preference", "v1beta1" | "v1") => Self::deserialize(&json).ok()?,
+            _ => return None,
+        };
+        let is_clear = |it: &Entry| it.name.is_none() || it.command.is_none() || it.name == it.command;
+        let are_clear = own.allowlist.iter().flatten().flatten().all(is_clear);
+        are_clear.then_some(own)
+    }
+
+    fn allowed(self, command: &str) -> Result<PathBuf, String> {
+        let policy = self.policy.unwrap_or_default();
+        let refused = |why: &str| {
+            Err(format!(
+                "has credentialPluginPolicy \"{}\"{why}",
+                policy.escape_debug()
+            ))
+        };
+        let entries = match (policy.as_str(), self.allowlist) {
+            ("" | "AllowAll", None) => return Ok(command.into()),
+            ("DenyAll", None) => return refused(""),
+            ("Allowlist", Some(entries)) if !entries.is_empty() => entries,
+            ("Allowlist", _) => return refused(", and no entry in credentialPluginAllowlist"),
+            (_, Some(_)) => return refused(", and a credentialPluginAllowlist, which needs \"Allowlist\""),
+            (_, None) => return refused(", which is none of AllowAll, DenyAll and Allowlist"),
+        };
+        let entries = entries.into_iter().map(|entry| {
+            let path = entry.and_then(|it| it.command.or(it.name))?;
+            Some(shortest(Path::new(&path))).filter(|it| it.as_os_str() == path.as_str())
+        });
+        let Some(entries) = entries.collect::<Option<Vec<_>>>() else {
+            return refused(", and an entry that is empty or not the shortest form of its path");
+        };
+        // `./aws` beside a kubeconfig must not become the `aws` of PATH.
+        let whole = std::path::absolute(command)
+            .ok()
+            .filter(|_| command.contains(std::path::is_separator));
+        let command = whole.map_or_else(|| command.into(), |path| shortest(&path));
+        let found = |name: &Path| {
+            program::find(name.as_os_str()).map_or_else(|_| name.to_owned(), |it| shortest(&it))
+        };
+        if entries.iter().any(|entry| found(entry) == found(&command)) {
+            Ok(command)
+        } else {
+            refused(", and no entry for this command in credentialPluginAllowlist")
+        }
+    }
+}
+
+/// As Go's `filepath.Clean`, which follows no link.
+fn shortest(path: &Path) -> PathBuf {
+    let mut parts = Vec::new();
+    for part in path.components() {
+        match (part, parts.last()) {
+            (Component::CurDir, _) | (Component::ParentDir, Some(Component::RootDir)) => {}
+            (Component::ParentDir, Some(Component::Normal(_))) => parts.truncate(parts.len() - 1),
+            _ => parts.push(part),
+        }
+    }
+    parts.into_iter().collect()
+}
