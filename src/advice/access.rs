@@ -1,4 +1,4 @@
-//! How the commands name the cluster: the flags of `kubectl`, and what the context shows of the provider's names.
+//! How the commands name the cluster: the flags of `kubectl`, and what the kubeconfig shows of the provider's names.
 
 use std::collections::BTreeMap;
 
@@ -17,6 +17,8 @@ pub(crate) struct Access {
     /// Whether the cluster itself was read, and not a dump.
     pub(crate) is_live: bool,
     pub(crate) context: Option<String>,
+    /// The name of the context's cluster in the kubeconfig.
+    pub(crate) cluster_entry: Option<String>,
     /// The connection flags that were typed.
     pub(crate) kubectl_flags: String,
     /// The flags with which `kubectl skew wait` sees the same nodes and pools.
@@ -36,6 +38,15 @@ impl Access {
     /// The flags that make `kubectl` reach the cluster.
     pub(crate) fn flags(&self) -> String {
         self.connection().unwrap_or_else(|| ASKED_CONTEXT.to_owned())
+    }
+
+    /// Those of these flags that name the cluster, and not the user.
+    pub(crate) fn of_any_user(flags: &str) -> String {
+        let words = shell::words(flags);
+        let pairs = words.chunks_exact(2);
+        let pairs =
+            pairs.filter(|pair| ["--kubeconfig", "--context", "--cluster", "--server"].contains(&pair[0]));
+        pairs.flatten().flat_map(|word| [" ", word]).collect()
     }
 
     /// A command with these flags as a block.
@@ -70,33 +81,42 @@ impl Access {
         (shell::words(&self.kubectl_flags).iter()).any(|word| ["--cluster", "--server"].contains(word))
     }
 
-    /// The provider's names for the cluster: from a context that `aws` or `gcloud` has named, or from eksctl's label.
+    /// The provider's names for the cluster: from the kubeconfig, or from eksctl's label. People rename contexts, so the
+    /// cluster entry comes first.
     pub(super) fn names(&self, inventory: &Inventory) -> BTreeMap<&'static str, String> {
-        let context = self.context.as_deref().filter(|_| self.is_live);
-        let context = context.filter(|_| !self.is_redirected()).unwrap_or_default();
-        let (arn, gke): (Vec<&str>, Vec<&str>) = (context.split(':').collect(), context.split('_').collect());
-        let words = match (arn.as_slice(), gke.as_slice()) {
-            (["arn", _, "eks", region, _, cluster], _) => {
-                let cluster = cluster.strip_prefix("cluster/").unwrap_or_default();
-                vec![("cluster", cluster), ("region", *region)]
-            }
-            (_, ["gke", project, location, cluster]) => {
-                vec![
-                    ("project", *project),
-                    ("location", *location),
-                    ("cluster", *cluster),
-                ]
-            }
-            _ => {
-                let named = inventory.nodes.iter().find_map(|node| node.label(CLUSTER_NAME));
-                named.map(|name| ("cluster", name)).into_iter().collect()
-            }
-        };
+        let entries = self.cluster_entry.iter().chain(&self.context);
+        let mut entries = entries.filter(|_| self.is_live && !self.is_redirected());
+        let words = entries.find_map(|entry| names_in(entry)).unwrap_or_else(|| {
+            let named = inventory.nodes.iter().find_map(|node| node.label(CLUSTER_NAME));
+            named.map(|name| ("cluster", name)).into_iter().collect()
+        });
         let plain = words.into_iter().filter(|(_, value)| shell::is_plain(value));
         let words = plain.map(|(word, value)| match word {
             "region" => (word, format!(" --region {value}")),
             _ => (word, value.to_owned()),
         });
         words.collect()
+    }
+}
+
+/// The parts of a name that eksctl, `aws` or `gcloud` has written into a kubeconfig.
+fn names_in(entry: &str) -> Option<Vec<(&'static str, &str)>> {
+    if let Some(name) = entry.strip_suffix(".eksctl.io") {
+        // A context begins with `USER@`.
+        let (cluster, region) = name.rsplit('@').next()?.split_once('.')?;
+        return Some(vec![("cluster", cluster), ("region", region)]);
+    }
+    let (arn, gke): (Vec<&str>, Vec<&str>) = (entry.split(':').collect(), entry.split('_').collect());
+    match (arn.as_slice(), gke.as_slice()) {
+        (["arn", _, "eks", region, _, cluster], _) => Some(vec![
+            ("cluster", cluster.strip_prefix("cluster/")?),
+            ("region", region),
+        ]),
+        (_, ["gke", project, location, cluster]) => Some(vec![
+            ("project", project),
+            ("location", location),
+            ("cluster", cluster),
+        ]),
+        _ => None,
     }
 }

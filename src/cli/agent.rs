@@ -48,7 +48,7 @@ pub(super) fn agent(
         return Err(usage::usage("the agent reads a live cluster".to_owned()));
     };
     if let Err(error @ ConnectError::Settings(SettingsError::Hidden { .. })) = connect.select() {
-        return Err(Unread::from(error).into_error());
+        return Err(Unread::of(&error, &connect).into_error());
     }
     let options = AgentOptions {
         name: typed.name.clone(),

@@ -11,6 +11,7 @@ use crate::report::{Judgement, Mode, Source};
 pub(super) fn add(
     judgement: &mut Judgement,
     (inventory, details): (&Inventory, &Details),
+    cluster_entry: Option<String>,
     policy: &Policy,
     options: &Options,
 ) {
@@ -24,7 +25,10 @@ pub(super) fn add(
         planned: report.plan.as_ref().map_or(0, |plan| plan.steps.len()),
         flags: options.flags(report.source.mode == Mode::Live) + &reading_flags,
     };
-    let access = report.source.access(reading_flags);
+    let access = Access {
+        cluster_entry,
+        ..report.source.access(reading_flags)
+    };
     let stopping = judgement.risks.iter().filter(|risk| risk.replaces_commands());
     let ending_images: Vec<_> = stopping
         .map(|risk| (risk.steps(), &risk.open_nodes[..]))
@@ -51,6 +55,7 @@ impl Source {
         Access {
             is_live: self.mode == Mode::Live,
             context: self.context.clone(),
+            cluster_entry: None,
             kubectl_flags: self.kubectl_flags.clone(),
             reading_flags,
         }

@@ -32,16 +32,24 @@ impl Snapshot {
         scope: &Scope,
         console: Console,
     ) -> Result<Self, Unread> {
-        let connection = Connection::open_with(&capped(connect, scope), console)?;
+        let unread = |error| Unread::of(&error, connect);
+        let connection = Connection::open_with(&capped(connect, scope), console).map_err(unread)?;
         let request = live_request(chunk_size, scope);
-        let (read, extras) = live::observe_all(&connection, &request, scope.check_drains)?;
-        Ok(Self::of_answers(read, extras, connection.masker(), scope))
+        let (read, extras) = live::observe_all(&connection, &request, scope.check_drains).map_err(unread)?;
+        Ok(Self::of_answers(
+            read,
+            extras,
+            connection.masker(),
+            connection.cluster_entry,
+            scope,
+        ))
     }
 
     fn of_answers(
         (observed, live): (Observed, LiveSource),
         extras: Extras,
         masker: Masker,
+        cluster_entry: Option<String>,
         scope: &Scope,
     ) -> Self {
         let source = Source {
@@ -53,6 +61,7 @@ impl Snapshot {
         Self {
             extras,
             masker,
+            cluster_entry,
             nodes_out_of_reach: live.nodes_out_of_reach,
             ..Self::new(observed, source, scope)
         }
@@ -87,15 +96,15 @@ fn live_request(chunk_size: Option<u32>, scope: &Scope) -> LiveRequest {
     }
 }
 
-impl From<ConnectError> for Unread {
-    fn from(error: ConnectError) -> Self {
-        let mut failure = Error::from_error(&error);
-        if let Some(hint) = error.hint() {
+impl Unread {
+    pub(crate) fn of(error: &ConnectError, connect: &ConnectOptions) -> Self {
+        let mut failure = Error::from_error(error);
+        if let Some(hint) = error.hint_with(&connect.kubectl_flags()) {
             failure = failure.hint(hint);
         }
         // A wrong certificate or proxy is the user's mistake, although no connection comes about.
         let is_out_of_reach =
-            matches!(&error, ConnectError::Unreachable { source, .. } if source.is_out_of_reach());
+            matches!(error, ConnectError::Unreachable { source, .. } if source.is_out_of_reach());
         match error.kind() {
             ConnectErrorKind::Interrupted => Self::Interrupted,
             ConnectErrorKind::Unreachable if is_out_of_reach => Self::Unreachable(failure),
@@ -141,10 +150,18 @@ impl Updates {
 
     /// The next update, or why the cluster could not be read. The call after a failure tries again.
     pub(crate) fn read(&mut self) -> Result<Update<Snapshot>, Unread> {
-        let update = self.follower.update()?;
+        let update = self.follower.update();
         let follower = &self.follower;
-        Ok(update
-            .map(|read| Snapshot::of_answers(read, follower.extras.clone(), follower.masker(), &self.scope)))
+        let update = update.map_err(|error| Unread::of(&error, &follower.options))?;
+        Ok(update.map(|read| {
+            Snapshot::of_answers(
+                read,
+                follower.extras.clone(),
+                follower.masker(),
+                follower.cluster_entry(),
+                &self.scope,
+            )
+        }))
     }
 }
 

@@ -21,6 +21,7 @@ pub(crate) struct Seen {
     pub(super) excluded: Vec<Excluded>,
     pub(super) unmatched_excludes: Vec<String>,
     pub(super) masker: Masker,
+    pub(super) cluster_entry: Option<String>,
 }
 
 impl Seen {
@@ -32,7 +33,7 @@ impl Seen {
         let inventory = inventory::read_with(snapshot.observed, controllers, &ReadOptions { pool_label });
         Ok(Self {
             details,
-
+            cluster_entry: snapshot.cluster_entry,
             masker: snapshot.masker,
             ..Self::without_excluded(inventory, Arc::new(snapshot.extras), snapshot.source, options)?
         })
@@ -67,6 +68,7 @@ impl Seen {
             excluded,
             unmatched_excludes,
             masker: Masker::default(),
+            cluster_entry: None,
         })
     }
 }

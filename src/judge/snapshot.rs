@@ -30,6 +30,8 @@ pub struct Snapshot {
     pub(crate) source: Source,
     /// The credentials that were used. Where a server repeats them, they are masked.
     pub(crate) masker: Masker,
+    /// The name of a live cluster in the kubeconfig.
+    pub(super) cluster_entry: Option<String>,
     pub(super) scope: Scope,
     pub(super) warnings: Vec<String>,
     /// Whether the cluster answered, but could not list its nodes.
@@ -70,6 +72,7 @@ impl Snapshot {
             extras: Extras::default(),
             source,
             masker: Masker::default(),
+            cluster_entry: None,
             scope: scope.clone(),
             warnings: Vec::new(),
             nodes_out_of_reach: false,

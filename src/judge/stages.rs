@@ -91,7 +91,13 @@ impl Seen {
         judgement.show_controllers(inventory, &self.extras.controllers);
         judgement.settle_progress(rest, inventory, &self.details);
         risks::add(&mut judgement, (inventory, &self.details, &self.extras), options);
-        advice::add(&mut judgement, (inventory, &self.details), &policy, options);
+        advice::add(
+            &mut judgement,
+            (inventory, &self.details),
+            self.cluster_entry,
+            &policy,
+            options,
+        );
         judgement.settle_gate(&failing_today, options.fail_on_skip);
         Ok(judgement)
     }

@@ -36,6 +36,8 @@ pub struct Connection {
     pub(crate) spent: Duration,
     pub(crate) address: Address,
     pub(crate) context: Option<String>,
+    /// The name of its cluster in the kubeconfig.
+    pub(crate) cluster_entry: Option<String>,
     /// The connection flags in kubectl's form, for the commands that verify a gap by hand.
     pub(crate) flags: String,
     /// When the credential of a plugin expires.
@@ -106,8 +108,6 @@ impl Connection {
             let _guard = runtime.enter();
             clients.client()?
         };
-        let server = options.server.as_ref().map(|_| address.without_login());
-        let flags = options.kubectl_flags(server.as_deref());
         let counts = options.shared.longest.is_some() && !credentials.is_prompted;
         Ok(Self {
             client,
@@ -118,7 +118,8 @@ impl Connection {
             limits,
             address,
             context: settings.context,
-            flags,
+            cluster_entry: settings.cluster_name,
+            flags: options.kubectl_flags(),
             expires: credentials.expires,
         })
     }

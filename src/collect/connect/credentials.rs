@@ -38,7 +38,7 @@ impl CredentialError {
                 _ => "use an exec plugin or a token instead",
             },
             Self::OidcMissing(_) => {
-                "run \"kubectl get nodes\" once: kubectl refreshes the token and keeps it"
+                "run \"kubectl get nodes{flags}\" once: kubectl refreshes the token and keeps it"
             }
             Self::TokenFile { .. } | Self::EmptyTokenFile(_) | Self::BadToken(_) => {
                 "give another with --token TOKEN, for example \"$(kubectl create token NAME)\""

@@ -67,6 +67,15 @@ impl ConnectError {
     }
 
     pub fn hint(&self) -> Option<String> {
+        self.hint_with("")
+    }
+
+    /// The hint, whose command reaches the cluster by these flags of kubectl.
+    pub(crate) fn hint_with(&self, flags: &str) -> Option<String> {
+        Some(self.hint_template()?.replace("{flags}", flags))
+    }
+
+    fn hint_template(&self) -> Option<String> {
         match self {
             Self::Settings(error) => error.hint(),
             Self::Credentials(error) => Some(error.hint()),

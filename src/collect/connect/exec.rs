@@ -447,7 +447,7 @@ impl ExecError {
             Self::NotFound { hint: Some(hint), .. } => format!("install it or put it on PATH: {hint}"),
             Self::NotFound { hint: None, .. } => "install it or put it on PATH".to_owned(),
             Self::Forbidden { .. } => "if you trust the plugin, correct that file, or name another in KUBERC".to_owned(),
-            Self::Failed { .. } => "log in again, then check that \"kubectl get nodes\" works".to_owned(),
+            Self::Failed { .. } => "log in again, then check that \"kubectl get nodes{flags}\" works".to_owned(),
             Self::Start { .. } if cfg!(windows) => "check that it can be run here, or install it again".to_owned(),
             Self::Start { .. } => "check that it can be run here: chmod +x FILE, or install it again".to_owned(),
             Self::NotInteractive { .. } => {
@@ -455,7 +455,7 @@ impl ExecError {
             }
             Self::Version { .. } => "update the plugin and let it write the kubeconfig again".to_owned(),
             Self::TimedOut { .. } | Self::Answer { .. } => {
-                "run it by hand, and check that \"kubectl get nodes\" works".to_owned()
+                "run it by hand, and check that \"kubectl get nodes{flags}\" works".to_owned()
             }
             Self::Incomplete { .. } => "see the kubeconfig: \"kubectl config view --minify\"".to_owned(),
         }

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use jiff::SignedDuration;
 
+use super::address::Address;
 use super::exec::PluginRuns;
 use crate::collect::cap::Cap;
 use crate::collect::kubeconfig::Kubeconfig;
@@ -66,7 +67,11 @@ impl ConnectOptions {
     }
 
     /// The flags with which kubectl connects to the same cluster as the same user. They contain no credentials.
-    pub(super) fn kubectl_flags(&self, server: Option<&str>) -> String {
+    pub(crate) fn kubectl_flags(&self) -> String {
+        let server = self
+            .server
+            .as_ref()
+            .and_then(|it| Some(Address::parse(it, "").ok()?.without_login()));
         let kubeconfig = self.kubeconfig.as_ref().map(|path| path.to_string_lossy());
         let mut flags = String::new();
         for (name, value) in [
@@ -74,11 +79,11 @@ impl ConnectOptions {
             ("context", self.context.as_deref()),
             ("cluster", self.cluster.as_deref()),
             ("user", self.user.as_deref()),
-            ("server", server),
+            ("server", server.as_deref()),
             ("as", self.impersonate.as_deref()),
             ("as-uid", self.impersonate_uid.as_deref()),
         ] {
-            if let Some(value) = value {
+            if let Some(value) = value.filter(|it| !it.is_empty()) {
                 flags.extend([" --", name, " ", &shell_word(value)]);
             }
         }
@@ -195,10 +200,11 @@ mod tests {
             user: Some(String::new()),
             impersonate: Some("ann".to_owned()),
             token: Some("s3cret".to_owned()),
+            server: Some("https://ann:s3cret@k.example/prefix".to_owned()),
             ..ConnectOptions::default()
         };
         assert_eq!(
-            options.given().kubectl_flags(Some("https://k.example/prefix")),
+            options.kubectl_flags(),
             " --context 'my prod' --server https://k.example/prefix --as ann"
         );
     }

@@ -151,7 +151,7 @@ impl RequestError {
                 {
                     "write https:// in the server's address"
                 }
-                401 => "log in again, then check that \"kubectl get nodes\" works",
+                401 => "log in again, then check that \"kubectl get nodes{flags}\" works",
                 404 => {
                     "check that the server's address is that of a Kubernetes API server: \"kubectl config view --minify\""
                 }

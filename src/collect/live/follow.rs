@@ -29,7 +29,7 @@ const WATCH_AGAIN: Duration = Duration::from_secs(300);
 type NextStep = Update<(Observed, LiveSource)>;
 
 pub struct Follower {
-    options: ConnectOptions,
+    pub(crate) options: ConnectOptions,
     request: LiveRequest,
     pub(crate) check_drains: bool,
     /// They belong to the last update.
@@ -116,6 +116,11 @@ impl Follower {
     /// Masks all credentials that were used so far.
     pub(crate) fn masker(&self) -> Masker {
         self.console.masker()
+    }
+
+    /// The name of the cluster in the kubeconfig, while there is a connection.
+    pub(crate) fn cluster_entry(&self) -> Option<String> {
+        self.connection.as_ref()?.cluster_entry.clone()
     }
 
     /// Stops using the terminal, for messages and for the prompts of credential plugins.

@@ -290,7 +290,9 @@ fn gap_case(report: &Report, gap: &Gap) -> Case {
     let more = (text.more_objects > 0).then(|| sentences::more(text.more_objects, "object"));
     let objects = (!text.objects.is_empty()).then(|| text.objects.join(", "));
     let verify = text.verify.map(|verify| format!("verify: {verify}"));
-    let grant = text.grant.map(|grant| format!("grant: {grant}"));
+    let grant = text
+        .grant
+        .map(|grant| format!("an administrator must run this grant: {grant}"));
     let parts: Vec<String> = [Some(text.reason.clone()), objects, more, verify, grant]
         .into_iter()
         .flatten()

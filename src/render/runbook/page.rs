@@ -278,9 +278,7 @@ fn before(judgement: &Judgement, flags: &str, out: &mut dyn Write) -> io::Result
         let gap = sentences::gap(gap, flags);
         let weight = if gap.required { "required" } else { "optional" };
         checkbox(&format!("Not assessed ({weight}): {}", text(&gap.reason)), out)?;
-        for command in gap.verify.iter().chain(&gap.grant) {
-            lines::block(&Access::block(command), out)?;
-        }
+        verify_and_grant(gap.verify, gap.grant, out)?;
     }
     left_behind(judgement, out)?;
     for risk in risks {
@@ -289,11 +287,21 @@ fn before(judgement: &Judgement, flags: &str, out: &mut dyn Write) -> io::Result
     for own in unchecked {
         checkbox(&text(&capitalized(&sentences::risk::unchecked(own))), out)?;
         let verify = sentences::risk::unchecked_verify(own, flags);
-        for command in [verify].into_iter().chain(sentences::risk::unchecked_grant(own)) {
-            lines::block(&Access::block(&command), out)?;
-        }
+        verify_and_grant(Some(verify), sentences::risk::unchecked_grant_on(own, flags), out)?;
     }
     advice.before().iter().try_for_each(|task| item(task, out))
+}
+
+fn verify_and_grant(verify: Option<String>, grant: Option<String>, out: &mut dyn Write) -> io::Result<()> {
+    let block = |command: String| Part::Block(Access::block(&command));
+    let who = grant
+        .as_ref()
+        .map(|_| Part::Instruction(vec![sentences::WHO_GRANTS.to_owned()]));
+    let parts: Vec<Part> = [verify.map(block), who, grant.map(block)]
+        .into_iter()
+        .flatten()
+        .collect();
+    lines::parts(&parts, out)
 }
 
 /// In another shell, the context's name may mean another cluster. `cluster-info` prints the address as the kubeconfig has

@@ -115,7 +115,9 @@ fn notification(locator: &Locator<'_>, gap: &Gap, flags: &str) -> Notification {
         grant,
     } = sentences::gap(gap, flags);
     let verify = verify.map_or_else(String::new, |verify| format!(" Verify: {verify}"));
-    let grant = grant.map_or_else(String::new, |grant| format!(" Grant: {grant}"));
+    let grant = grant.map_or_else(String::new, |grant| {
+        format!(" Grant (an administrator must run it): {grant}")
+    });
     let shown = objects
         .iter()
         .take(sentences::named(objects.len() + more_objects, NAMES))

@@ -193,15 +193,15 @@ impl<'a> Context<'a, '_> {
     }
 
     fn unchecked(&self, unchecked: &Unchecked) -> Item<'a> {
-        let verify = sentences::risk::unchecked_verify(unchecked, &self.report.source.kubectl_flags);
-        let commands = [
-            ("verify", Some(verify)),
-            ("grant", sentences::risk::unchecked_grant(unchecked)),
-        ];
-        let commands = commands.into_iter().filter(|_| !self.depth.is_brief());
-        let facts = commands
-            .filter_map(|(label, command)| Some(Fact::Command(label, command?.into())))
-            .collect();
+        let flags = &self.report.source.kubectl_flags;
+        let verify = Fact::Command(
+            "verify",
+            sentences::risk::unchecked_verify(unchecked, flags).into(),
+        );
+        let facts = [verify]
+            .into_iter()
+            .chain(grant(sentences::risk::unchecked_grant_on(unchecked, flags)));
+        let facts = facts.filter(|_| !self.depth.is_brief()).collect();
         Item {
             mark: Mark::Optional,
             text: sentences::risk::unchecked(unchecked),
@@ -242,10 +242,10 @@ impl<'a> Context<'a, '_> {
             Some(command) => Some(Fact::Command("add", command.into())),
             None => text.verify.map(|command| Fact::Command("verify", command.into())),
         };
-        let grant = text.grant.map(|command| Fact::Command("grant", command.into()));
         if self.depth == Depth::Screen {
             // An optional gap changes nothing, so its command is a detail.
-            let facts = grant.or(verify).filter(|_| gap.required).into_iter().collect();
+            let verify = verify.filter(|_| text.grant.is_none());
+            let facts = grant(text.grant).chain(verify).filter(|_| gap.required).collect();
             return Item {
                 mark,
                 text: sentences::gap_brief(&gap.reason),
@@ -256,7 +256,11 @@ impl<'a> Context<'a, '_> {
         let objects = (!text.objects.is_empty()).then(|| Fact::Names("objects", text.objects.into()));
         let more =
             (text.more_objects > 0).then(|| Fact::Text("and", sentences::more(text.more_objects, "object")));
-        let facts = [objects, more, verify, grant].into_iter().flatten().collect();
+        let facts = [objects, more, verify]
+            .into_iter()
+            .flatten()
+            .chain(grant(text.grant))
+            .collect();
         Item {
             mark,
             text: text.reason,
@@ -264,4 +268,13 @@ impl<'a> Context<'a, '_> {
             facts,
         }
     }
+}
+
+fn grant<'a>(commands: Option<String>) -> impl Iterator<Item = Fact<'a>> {
+    commands.into_iter().flat_map(|commands| {
+        [
+            Fact::Text("fix", sentences::WHO_GRANTS.to_owned()),
+            Fact::Command("grant", commands.into()),
+        ]
+    })
 }

@@ -183,7 +183,9 @@ fn outlook(report: &Judgement, pools: &Pools<'_>) -> String {
         who[..1].make_ascii_uppercase();
     }
     let blocks = if is_plural { "block" } else { "blocks" };
-    format!(" {who} {blocks} {minor}: kubectl skew --target {minor}")
+    // With the target first, the first row of a wrapped line would ask the same of another cluster.
+    let flags = &report.source.kubectl_flags;
+    format!(" {who} {blocks} {minor}: kubectl skew{flags} --target {minor}")
 }
 
 /// " even if gpu ran 1.35 without node/db-1": what makes this another cluster than the real one.

@@ -54,6 +54,7 @@ pub(crate) use cluster::cluster_parts;
 pub(crate) use finding::reasons;
 pub(super) use first_line::whole_headline;
 pub(crate) use first_line::{below_headline, summary_lines, verdict_line};
+pub(crate) use gap::WHO_GRANTS;
 pub(super) use gap::{command_for_dump, is_said_elsewhere};
 #[cfg(feature = "server")]
 pub(crate) use gate_causes::verdict_with_causes;

@@ -1,6 +1,6 @@
 //! Texts for risks, and for what was not checked.
 
-use super::gap::grant;
+use super::gap::grant_on;
 use super::health::{START_CONTROLLER, log_command, missing, node_command, unwell};
 use super::numbers::{count, names, numbers, of};
 use crate::inventory::component::COMPONENT_NAMESPACE;
@@ -463,15 +463,19 @@ pub fn unchecked_verify(unchecked: &Unchecked, flags: &str) -> String {
 
 /// The commands that grant the missing right, if the request was forbidden to a user who is logged in.
 pub fn unchecked_grant(unchecked: &Unchecked) -> Option<String> {
+    unchecked_grant_on(unchecked, "")
+}
+
+/// The same for the cluster that these flags of kubectl name.
+pub(in crate::render) fn unchecked_grant_on(unchecked: &Unchecked, flags: &str) -> Option<String> {
     let Why::Failed(list, fault @ ReadFault::Status { code: 403, user, .. }) = &unchecked.0 else {
         return None;
     };
-    (!fault.is_anonymous()).then(|| {
-        grant(&Grant {
-            user: user.clone(),
-            ..rights(*list)
-        })
-    })
+    let grant = Grant {
+        user: user.clone(),
+        ..rights(*list)
+    };
+    (!fault.is_anonymous()).then(|| grant_on(&grant, flags))
 }
 
 fn rights(list: ExtraList) -> Grant {

@@ -1,11 +1,15 @@
 //! The commands that verify a gap by hand and grant missing access.
 
+use crate::advice::Access;
 use crate::inventory::component::{COMPONENT_NAMESPACE, Component, OPENSHIFT_PROXY_NAMESPACE};
 use crate::inventory::gap::{GapReason, Grant, UnreadKind, UnreadPod};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::typed_words::shell_word;
 
 pub const GRANTED_VERBS: &[&str] = &["list"];
+
+/// The line above a grant.
+pub(crate) const WHO_GRANTS: &str = "An administrator must run these commands:";
 
 /// The namespaces of all components, given that of kube-apiserver. OpenShift has one for each.
 pub(super) fn component_namespaces(of_apiserver: &str) -> Vec<&str> {
@@ -121,6 +125,12 @@ fn verify_pod(component: Component, kind: UnreadKind, pod: &UnreadPod, flags: &s
 /// Commands that grant access. The names of the role and its binding contain the user, so that the commands for two
 /// users do not conflict.
 pub fn grant(grant: &Grant) -> String {
+    grant_on(grant, "")
+}
+
+/// The same for the cluster that these flags of kubectl name.
+pub(in crate::render) fn grant_on(grant: &Grant, flags: &str) -> String {
+    let flags = Access::of_any_user(flags);
     let Grant {
         group,
         resource,
@@ -141,13 +151,13 @@ pub fn grant(grant: &Grant) -> String {
         Some(namespace) => {
             let namespace = shell_word(namespace);
             format!(
-                "kubectl create role {name} -n {namespace} {rule} && \
-                 kubectl create rolebinding {name} -n {namespace} --role={name} {subject}"
+                "kubectl create role {name} -n {namespace} {rule}{flags} && \
+                 kubectl create rolebinding {name} -n {namespace} --role={name} {subject}{flags}"
             )
         }
         None => format!(
-            "kubectl create clusterrole {name} {rule} && \
-             kubectl create clusterrolebinding {name} --clusterrole={name} {subject}"
+            "kubectl create clusterrole {name} {rule}{flags} && \
+             kubectl create clusterrolebinding {name} --clusterrole={name} {subject}{flags}"
         ),
     }
 }

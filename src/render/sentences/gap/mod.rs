@@ -11,6 +11,8 @@ mod summary;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use commands::WHO_GRANTS;
+pub(super) use commands::grant_on;
 pub use commands::{GRANTED_VERBS, grant};
 pub use reason::{GapText, gap, gap_brief, gap_reason};
 pub(in crate::render) use summary::{command_for_dump, dump_command, gap_headline, is_said_elsewhere};
