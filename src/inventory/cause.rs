@@ -29,6 +29,8 @@ pub(crate) enum Cause {
     UnlistedNodes { nodes: Vec<String>, required: bool },
     /// A limit of a policy file names the minor `1.{minor}`, which is what YAML makes of an unquoted `1.{minor}0`.
     LostZero { key: String, minor: u16 },
+    /// No kube-apiserver is seen on a node, and these control-plane hosts have an older kubelet than another; sorted.
+    OlderHosts { nodes: Vec<String> },
 }
 
 /// Why a file was not read.
@@ -62,14 +64,16 @@ impl Cause {
             Self::TableLines { .. } | Self::SavedNodesLost { .. } | Self::UnlistedNodes { .. } => {
                 wanted == Resource::Nodes && self.is_required()
             }
-            Self::LostZero { .. } => false,
+            Self::LostZero { .. } | Self::OlderHosts { .. } => false,
         }
     }
 
     /// The affected objects, `node/NAME`.
     pub(super) fn objects(&self) -> Vec<String> {
         match self {
-            Self::UnlistedNodes { nodes, .. } => nodes.iter().map(|name| format!("node/{name}")).collect(),
+            Self::UnlistedNodes { nodes, .. } | Self::OlderHosts { nodes } => {
+                nodes.iter().map(|name| format!("node/{name}")).collect()
+            }
             _ => Vec::new(),
         }
     }

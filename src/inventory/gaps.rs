@@ -3,11 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::cause::Cause;
 use super::cluster::Inventory;
 use super::component::{COMPONENT_NAMESPACE, Component, Instance, InstanceSource};
 use super::gap::{Gap, GapReason, UnreadKind, UnreadPod, WhyUnread};
 use super::node::Node;
 use super::read_gap::Resource;
+use crate::platforms::Spec;
 
 /// Adds the derived gaps, and sorts all gaps: required ones first.
 pub(super) fn add_derived(inventory: &mut Inventory) {
@@ -39,6 +41,7 @@ pub(super) fn derive(inventory: &Inventory) -> Vec<Gap> {
     reasons.extend(unread_pods(inventory));
     reasons.extend(no_server_version(inventory));
     reasons.extend(too_few_apiservers(inventory));
+    reasons.extend(older_hosts(inventory));
     reasons.extend(absent_managers(inventory));
     reasons.into_iter().map(Gap::of).collect()
 }
@@ -157,6 +160,32 @@ fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
         seen,
         by_answers: pods == 0,
     })
+}
+
+/// Where kube-apiserver is no pod, as on RKE1, `/version` may come from the only host that is upgraded. If no kubelet of
+/// the control plane has that minor, they are upgraded apart from it, and show nothing.
+fn older_hosts(inventory: &Inventory) -> Option<GapReason> {
+    let is_assumed = apiservers(inventory).any(|it| it.from == InstanceSource::Assumed);
+    if is_assumed || inventory.hosts_its_apiservers() || inventory.leaves_out(Resource::Pods) {
+        return None;
+    }
+    let answered: BTreeSet<_> = apiservers(inventory).filter_map(Instance::binary).collect();
+    let oldest = *answered.first()?;
+    let hosts = inventory
+        .nodes
+        .iter()
+        .filter(|it| it.is_control_plane() && it.virtual_node.is_none());
+    // An assumed version has no patch.
+    let mut hosts = hosts.filter_map(|node| {
+        let version = node.kubelet.version.as_ref()?;
+        version.patch().map(|_| (node, version.minor()))
+    });
+    let older = hosts
+        .clone()
+        .filter(|(node, minor)| !node.excluded && *minor < oldest);
+    let nodes: Vec<String> = older.map(|(node, _)| node.name.clone()).collect();
+    let is_mixed = !nodes.is_empty() && hosts.any(|(_, minor)| answered.contains(&minor));
+    (is_mixed && Spec::of(inventory).known_title().is_none()).then(|| Cause::OlderHosts { nodes }.into())
 }
 
 /// Where kube-apiservers are found, a controller-manager and a scheduler must be running too.

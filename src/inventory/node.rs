@@ -46,7 +46,7 @@ impl Node {
     /// Whether it has a control-plane role.
     pub fn is_control_plane(&self) -> bool {
         let mut roles = self.roles.iter();
-        roles.any(|role| matches!(role.as_str(), "control-plane" | "master"))
+        roles.any(|role| matches!(role.as_str(), "control-plane" | "master" | "controlplane"))
     }
 
     /// Whether it has the role of the members of etcd on RKE2 and k3s.

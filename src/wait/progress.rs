@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use super::condition::{Condition, Subject};
 use super::matches::{Match, Matcher, State, runs_apiserver};
+use crate::inventory::cause::Cause;
 use crate::inventory::component::Component;
 use crate::inventory::details::Details;
 use crate::inventory::extras::Controller;
@@ -101,7 +102,11 @@ impl Wait {
     /// The progress of each condition. The first state without a failed read counts as the start.
     pub(crate) fn check(&mut self, cluster: Cluster<'_>) -> Vec<Progress> {
         let now = cluster.inventory;
-        let is_failed_read = |gap: &Gap| gap.required && matches!(gap.reason, GapReason::Read(_));
+        let is_failed_read = |gap: &Gap| {
+            gap.required
+                && matches!(gap.reason, GapReason::Read(_))
+                && !matches!(gap.reason.cause(), Some(Cause::OlderHosts { .. }))
+        };
         if self
             .start
             .as_ref()

@@ -19,6 +19,7 @@ mod redacted;
 mod rules;
 mod safe_blocks;
 mod steps;
+mod unseen_hosts;
 mod vendors;
 mod verify;
 mod waits;

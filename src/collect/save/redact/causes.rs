@@ -26,6 +26,9 @@ impl RedactedNames {
                 nodes: nodes.iter().map(|name| self.node_name(name)).collect(),
                 required: *required,
             },
+            Cause::OlderHosts { nodes } => Cause::OlderHosts {
+                nodes: nodes.iter().map(|name| self.node_name(name)).collect(),
+            },
             Cause::LostZero { key, minor } => Cause::LostZero {
                 key: one_of(&["from", "to", "serverFrom", "serverTo"], key, "key"),
                 minor: *minor,

@@ -26,6 +26,7 @@ const WORDS: &[&str] = &[
     "master",
     "worker",
     "control-plane",
+    "controlplane",
     "etcd",
     "infra",
     "linux",

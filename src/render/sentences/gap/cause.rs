@@ -40,6 +40,11 @@ pub(super) fn reason(cause: &Cause) -> String {
             count(nodes.len(), "node"),
             names(nodes, NAMED)
         ),
+        Cause::OlderHosts { nodes } => format!(
+            "kube-apiserver is not seen on {}, and may be as old as the kubelet there: finish the upgrade, or add \
+             --exclude node/NAME for each host whose kube-apiserver is upgraded",
+            names(nodes, NAMED)
+        ),
         Cause::LostZero { key, minor } => format!(
             "the policy file has {key}: 1.{minor}, which is what YAML makes of an unquoted 1.{minor}0: quote it, \
              \"1.{minor}0\""
@@ -104,6 +109,10 @@ pub(super) fn headline(cause: &Cause) -> String {
             )
         }
         Cause::UnlistedNodes { nodes, .. } => format!("the dump lacks {}", count(nodes.len(), "node")),
+        Cause::OlderHosts { nodes } => format!(
+            "{} may run an older kube-apiserver",
+            count(nodes.len(), "control-plane host")
+        ),
         Cause::LostZero { minor, .. } => format!("the policy file has 1.{minor} for \"1.{minor}0\""),
     }
 }
@@ -111,9 +120,10 @@ pub(super) fn headline(cause: &Cause) -> String {
 /// The kubectl command that shows what is missing, if it is in the cluster.
 pub(super) const fn verify(cause: &Cause) -> Option<&'static str> {
     match cause {
-        Cause::TableLines { .. } | Cause::SavedNodesLost { .. } | Cause::UnlistedNodes { .. } => {
-            Some("kubectl get nodes")
-        }
+        Cause::TableLines { .. }
+        | Cause::SavedNodesLost { .. }
+        | Cause::UnlistedNodes { .. }
+        | Cause::OlderHosts { .. } => Some("kubectl get nodes"),
         Cause::ListFailed { .. } | Cause::FilesSkipped { .. } => Some("kubectl get nodes,pods -A -o json"),
         Cause::LostZero { .. } => None,
     }
