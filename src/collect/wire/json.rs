@@ -70,6 +70,7 @@ pub struct Parts<'a> {
     has_git_version: bool,
     #[serde(deserialize_with = "is_there", rename = "major")]
     has_major: bool,
+    verbs: Option<IgnoredAny>,
 }
 
 impl<'a> Parts<'a> {
@@ -113,6 +114,11 @@ impl<'a> Parts<'a> {
     /// Whether its form is a Pod's.
     pub fn looks_like_pod(&self) -> bool {
         has_key(self.spec, "containers")
+    }
+
+    /// Whether it is an entry of a list of API resources, whose `kind` is that of the objects which it describes.
+    pub(crate) const fn is_api_resource(&self) -> bool {
+        self.verbs.is_some() && self.metadata.is_none() && self.spec.is_none() && self.status.is_none()
     }
 
     pub(crate) const fn has_metadata(&self) -> bool {

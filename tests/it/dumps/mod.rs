@@ -1,6 +1,7 @@
 //! Tests of dumps in every format and with every kind of damage. They are read completely, or rejected with the place
 //! and what to do.
 
+mod api_resources;
 mod broken;
 mod bundles;
 mod bystanders;

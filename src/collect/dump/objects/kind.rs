@@ -220,6 +220,9 @@ fn k0s_object(kind: Option<&str>, api_version: Option<&str>, parts: &Parts<'_>) 
 }
 
 fn read_as(kind: Kind, request: &DumpRequest, parts: &Parts<'_>, type_meta: &TypeMeta) -> Seen {
+    if parts.is_api_resource() {
+        return Seen::Other;
+    }
     if kind.is_judged()
         && !type_meta.is_saved
         && let Some(name) = parts.members().manifest()
