@@ -11,7 +11,7 @@ use super::{cordoned, etcd, kubeadm, nodes};
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::plan::steps::{Direction, Plan, StepKind};
-use crate::platforms::{self, general};
+use crate::platforms::{self, cluster_api, general, others};
 use crate::policy::skew_policy::Policy;
 
 /// From this minor on a kubelet does not start on cgroup v1 by default.
@@ -140,6 +140,16 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
     let mut texts: Vec<&'static str> = Vec::new();
     if cluster.direction == Direction::Up {
         texts.extend(cluster.platform.before);
+        let inventory = cluster.inventory;
+        let must_be_level = !script.is_patching && platforms::joins_only_if_level(inventory);
+        texts.extend(must_be_level.then_some(cluster_api::LEVEL_FIRST));
+        let kubelets = cluster
+            .real()
+            .filter_map(|node| cluster.node(node).kubelet.raw.as_ref());
+        let is_tke = kubelets
+            .chain(&inventory.server_version)
+            .any(|it| it.contains(others::TKE_BUILD));
+        texts.extend(is_tke.then_some(others::TKE_EVEN_MINORS));
         let by_minor = cluster.distribution().before_minor.iter();
         let by_minor =
             by_minor.filter(|(minor, _)| hops.contains(&Minor::new(*minor)) && !script.is_patching);
@@ -180,7 +190,11 @@ fn of_versions(
             RELEASE_NOTES,
             [(
                 "release-notes",
-                release_notes(cluster, if is_minor { hops } else { &patched }),
+                release_notes(
+                    cluster,
+                    if is_minor { hops } else { &patched },
+                    script.is_patching,
+                ),
             )],
         );
         tasks.push(script.task(notes));
@@ -192,18 +206,34 @@ fn of_versions(
         (script.needs_backup || has_hop && !is_managed, BACKUP),
     ];
     let others = others.into_iter().filter(|(applies, _)| *applies);
-    tasks.extend(others.map(|(_, text)| item(script, text, cluster.control_plane)));
+    let (minor, of_etcd) = platforms::kubeadm_etcd::EXPERIMENTAL_FLAGS;
+    let meets_etcd = cluster.is_on(&platforms::kubeadm::SPEC)
+        && !script.is_patching
+        && hops.last() >= Some(&Minor::new(minor));
+    tasks.extend(others.map(|(_, text)| {
+        let mut draft = check(cluster);
+        draft.notes.push(text);
+        draft
+            .notes
+            .extend((meets_etcd && text == REMOVED_FLAGS).then_some(of_etcd));
+        script.task(draft)
+    }));
     tasks
 }
 
 /// A link for each of the minors. Those that share a page share the link.
-fn release_notes(cluster: &Cluster<'_>, minors: &BTreeSet<Minor>) -> String {
+fn release_notes(cluster: &Cluster<'_>, minors: &BTreeSet<Minor>, is_patch: bool) -> String {
     let pages = minors.iter().map(|minor| {
         let own = cluster.distribution().release_notes;
         let notes = own.filter(|notes| notes.from <= minor.number());
         let name = minor.to_string();
+        let url = notes.unwrap_or(general::RELEASE_NOTES).url.replace("{to}", &name);
+        if notes.is_some() || is_patch {
+            return (url, name);
+        }
+        // The file begins with its latest patch. This heading is that of the minor's first release.
         (
-            notes.unwrap_or(general::RELEASE_NOTES).url.replace("{to}", &name),
+            format!("{url}#changelog-since-v1{}0", minor.older_by(1).number()),
             name,
         )
     });

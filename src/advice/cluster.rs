@@ -111,7 +111,7 @@ impl<'a> Cluster<'a> {
             inventory,
             details,
             health: Runs::of(inventory, details),
-            platform: Spec::of(inventory),
+            platform: Spec::advised(inventory),
             direction,
             control_plane: oldest.unwrap_or(Minor::new(0)),
             patched,

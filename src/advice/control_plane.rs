@@ -13,7 +13,7 @@ use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
-use crate::platforms::{self, Back, Carried, Follows, Manager, Reach, Row, ack, cluster_api, general};
+use crate::platforms::{self, Back, Carried, Follows, Manager, Reach, Row, Spec, ack, cluster_api, general};
 
 /// The most pools that a note names.
 const POOLS: usize = 5;
@@ -65,6 +65,9 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     cluster.advance(&planned, step.to);
     cluster.carry(&moved, step.to);
     cluster.advance_workloads(&step.workloads, step.to);
+    if is_own_row && Spec::local(cluster.inventory).is_some() {
+        cluster.carry_kube_proxy(step.to);
+    }
     cluster.control_plane = to;
     cluster.control_plane_lacks_patch &= !cluster.has_typed_patch(to);
     if is_up && !is_done {

@@ -193,6 +193,10 @@ fn task(
     if to != planned {
         draft.note(general::ALWAYS_LATEST, [("planned", planned.to_string())]);
     }
+    let (minor, note) = general::WINDOWS_FLAG;
+    if *row == general::WINDOWS && moves.lowest.number() < minor && minor <= to.number() {
+        draft.note(note, []);
+    }
     if row.is_by_host() {
         on_hosts(&mut draft, cluster, script, nodes);
         if cluster.is_control_plane(first) {

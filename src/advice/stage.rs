@@ -12,10 +12,10 @@ use super::{checklist, closing, control_plane, cordoned, fargate, kube_proxy, no
 use crate::inventory::component::Component;
 use crate::inventory::details::Details;
 use crate::inventory::version::Minor;
-use crate::inventory::{Instance, Inventory, selector};
+use crate::inventory::{BindingKind, Instance, Inventory, selector};
 
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Keeps, Purpose, Tested, eks};
+use crate::platforms::{self, Back, Follows, Keeps, Purpose, Tested, eks, general};
 use crate::policy::rollback::offers::{Offer, Offered};
 use crate::policy::skew_policy::Policy;
 
@@ -207,7 +207,17 @@ fn step_advice(
     let keeps = replaced.iter().map(|&node| {
         let manager = cluster.manager(node);
         let is_in_place = manager.patches_in_place && cluster.node(node).kubelet_minor() == Some(step.to);
-        if is_in_place { Keeps::Node } else { manager.keeps }
+        // A snap is refreshed in place, unless a platform such as Cluster API replaces its machine.
+        let is_snap = cluster.is_on(&general::UNKNOWN)
+            && cluster
+                .node(node)
+                .binding
+                .is_some_and(|it| it.kind == BindingKind::OneBinary);
+        if is_in_place || is_snap {
+            Keeps::Node
+        } else {
+            manager.keeps
+        }
     });
     advice.replaced = keeps.max().map(|keeps| Replaced {
         pools: cluster

@@ -144,7 +144,7 @@ pub(super) struct TargetFlags {
     #[arg(long, global = true, optional_switch())]
     pub(super) finish_nodes: Option<bool>,
     /// Upgrade all nodes after each control plane upgrade; implies --finish-nodes [default: with --finish-nodes on
-    /// kubeadm]
+    /// kubeadm, and on Cluster API with Canonical Kubernetes]
     #[arg(long, global = true, optional_switch())]
     pub(super) lockstep: Option<bool>,
     /// Upgrade all nodes of a pool if one of them must be upgraded [default: for node groups of EKS, GKE, AKS, ACK and LKE]

@@ -17,6 +17,7 @@ use crate::platforms::{Owner, cluster_api, oke};
 
 /// The keys of the fields in `collect::wire::kept`.
 pub(crate) mod key {
+    pub(crate) const PROVIDER: &str = "spec.providerID";
     pub(crate) const OS_IMAGE: &str = "status.nodeInfo.osImage";
     pub(crate) const KERNEL: &str = "status.nodeInfo.kernelVersion";
     pub(crate) const NOT_RUNNING: &str = "status.containerStatuses.ready";

@@ -93,6 +93,7 @@ const POD_LABELS: [&str; 8] = [
 static LABELS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
     (NODE_LABELS.into_iter())
         .chain(POD_LABELS)
+        .chain(crate::platforms::local::MINIKUBE_LABELS)
         .chain(pool::keys())
         .chain(platform::node_label_keys())
         .collect()

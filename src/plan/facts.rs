@@ -58,7 +58,8 @@ pub(crate) struct Outrun {
 impl Outrun {
     /// The workers that `plan` outruns on the way from `today`, the minor of the oldest apiserver.
     pub(super) fn of(inventory: &Inventory, plan: &Plan, today: Minor) -> Option<Self> {
-        let loses = Spec::of(inventory).habits.lagging_workers?;
+        let platform = Spec::advised(inventory);
+        let loses = platform.habits.lagging_workers?;
         let is_worker = |node: &&Node| node.is_judged() && !node.is_control_plane();
         let workers = inventory.nodes.iter().filter(is_worker);
         let workers = workers.filter_map(|node| {

@@ -105,11 +105,11 @@ impl PlanFlags {
     /// The options for `inventory`.
     pub(super) fn settle(&self, inventory: &Inventory) -> Settings {
         let habits = platforms::upgrade(inventory);
-        let lockstep = self.lockstep == Some(true)
-            || self.finish_nodes == Some(true) && self.finishes_in_lockstep(inventory);
+        let finish_nodes = self.finish_nodes.unwrap_or(habits.lag_only_under_way);
+        let lockstep = self.lockstep == Some(true) || finish_nodes && self.finishes_in_lockstep(inventory);
         Settings {
             node_step_one: self.node_step_one.unwrap_or(habits.one_minor_a_roll),
-            finish_nodes: lockstep || self.finish_nodes.unwrap_or(habits.lag_only_under_way),
+            finish_nodes: lockstep || finish_nodes,
             whole_pools: match self.whole_pools {
                 None => WholePools::NodeGroups,
                 Some(true) => WholePools::Labelled,
@@ -131,10 +131,12 @@ impl PlanFlags {
     }
 
     /// Whether `--finish-nodes` means lockstep. The least work would take a worker from 1.31 to 1.34 at once, which
-    /// kubeadm cannot do in place.
+    /// kubeadm cannot do in place, and with which Canonical Kubernetes admits no new control-plane machine.
     pub(super) fn finishes_in_lockstep(&self, inventory: &Inventory) -> bool {
         let would_replace = Spec::of(inventory).habits.lagging_workers == Some(Loss::InPlaceUpgrade);
-        would_replace && !self.keep_rollback && self.lockstep != Some(false)
+        (would_replace || platforms::joins_only_if_level(inventory))
+            && !self.keep_rollback
+            && self.lockstep != Some(false)
     }
 
     /// The names in the rollout list.

@@ -106,3 +106,6 @@ pub(crate) static UPGRADE_POOL: Row = instruction(
 # If its infrastructure object names an image, change that too. With a ClusterClass, only wait.
 {wait}",
 );
+
+/// <https://github.com/canonical/k8sd/blob/main/pkg/k8sd/app/hooks_join.go>
+pub(crate) const LEVEL_FIRST: &str = "# With Canonical Kubernetes, no control-plane machine of the next minor version joins until all nodes run one version, with the same patch. That is why `--lockstep` is the default here.";

@@ -2,8 +2,9 @@
 
 use super::manager::{Follows, Manager, Owner};
 use super::spec::{Sign, Spec, Variant, WayBack};
-use super::{ALL, cluster_api, eks, general};
-use crate::inventory::details::NodeDetails;
+use super::{ALL, cluster_api, eks, general, kubeadm, local};
+use crate::inventory::details::{NodeDetails, key};
+use crate::inventory::labels::CANONICAL_ROLE;
 use crate::inventory::platform::{Detected, Mark, Upgrade};
 use crate::inventory::{BindingKind, Inventory, Node};
 use crate::policy::rollback::offers::Offered;
@@ -69,6 +70,25 @@ impl Spec {
             has_own_apiservers: inventory.hosts_its_apiservers(),
         };
         shown.upgrader()
+    }
+
+    /// The platform whose procedure the operator follows.
+    pub(crate) fn advised(inventory: &Inventory) -> &'static Self {
+        Self::local(inventory).unwrap_or_else(|| Self::of(inventory))
+    }
+
+    /// minikube or kind, if one of them has made this cluster.
+    pub(crate) fn local(inventory: &Inventory) -> Option<&'static Self> {
+        if ![&kubeadm::SPEC, &general::UNKNOWN].contains(&Self::of(inventory)) {
+            return None;
+        }
+        inventory.nodes.iter().find_map(|node| {
+            let is_minikube = local::MINIKUBE_LABELS.iter().any(|key| node.label(key).is_some());
+            let is_kind = node.label(key::PROVIDER) == Some(local::KIND_PROVIDER);
+            is_minikube
+                .then_some(&local::MINIKUBE)
+                .or(is_kind.then_some(&local::KIND))
+        })
     }
 
     /// Its title, unless it is not recognised.
@@ -143,10 +163,21 @@ pub(crate) fn upgrade(inventory: &Inventory) -> Upgrade {
     habits.into()
 }
 
+/// Whether a control-plane machine of the next minor joins only while all nodes run one version, as on Cluster API with
+/// Canonical Kubernetes.
+pub(crate) fn joins_only_if_level(inventory: &Inventory) -> bool {
+    *Spec::of(inventory) == cluster_api::SPEC
+        && inventory
+            .nodes
+            .iter()
+            .any(|node| node.label(CANONICAL_ROLE).is_some())
+}
+
 /// Whether the control plane of this cluster can go back; `None` if its platform is not recognised.
 pub(crate) fn way_back(inventory: &Inventory) -> Option<WayBack> {
     let of_platform = || inventory.platform.as_ref()?.platform.spec().way_back;
-    Spec::of(inventory).way_back.or_else(of_platform)
+    let spec = Spec::advised(inventory);
+    spec.way_back.or_else(of_platform)
 }
 
 /// Whether the platform with this [`WayBack::name`] supports the way back that it has, and does not only accept it.

@@ -29,7 +29,7 @@ pub(super) static WINDOWS_HOSTS: Manager = Manager {
 };
 
 pub(crate) const RELEASE_NOTES: ReleaseNotes = ReleaseNotes {
-    url: "https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-{to}.md#urgent-upgrade-notes",
+    url: "https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-{to}.md",
     from: 0,
 };
 
@@ -89,6 +89,12 @@ echo Upgrade {node} now.
 kubectl uncordon {node}",
 )
 .on(Reach::DrainedHosts);
+
+/// For a step of [`WINDOWS`] that reaches this minor. <https://github.com/kubernetes/kubernetes/pull/133779>
+pub(crate) const WINDOWS_FLAG: (u16, &str) = (
+    35,
+    "# From 1.35 on, a kubelet does not start with `--pod-infra-container-image`. Remove that flag before you start it: with kubeadm, from `kubeadm-flags.env` and from `StartKubelet.ps1`.",
+);
 
 /// For a pool whose image ends. Each platform has its own procedure for it.
 pub(super) const NEW_POOL: &str = "# The image of this pool is not built for {to}, so its usual upgrade would fail. Move its nodes to an image that is, and drain each old node before it is removed.

@@ -5,8 +5,8 @@ use super::hazards::{ETCD_3_6, EmbeddedEtcd, Source};
 use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command};
-use super::spec::{Asked, Habits, NO_HABITS, SELF_MANAGED, Sign, Spec, WayBack};
+use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command, instruction};
+use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, SELF_MANAGED, Sign, Spec, WayBack};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
@@ -31,6 +31,7 @@ pub(crate) static SPEC: Spec = Spec {
         variable: "K0SCTL_CONFIG",
         meaning: "the path of this cluster's `k0sctl.yaml`",
     }],
+    kube_proxy: KubeProxy::All(&UNPIN),
     managers: &[&NODES],
     has_control_nodes: true,
     embedded_etcd: &ETCD,
@@ -107,5 +108,12 @@ k0sctl apply --config {k0sctl-config}
 )
 .on(Reach::AllNodes)
 .with(&APPLIES_CONFIGURATION);
+
+static UNPIN: Row = instruction(
+    "https://docs.k0sproject.io/stable/configuration/#specimages",
+    "# k0s manages kube-proxy and would undo a change of its image. It stays behind if `spec.images.kubeproxy` in the k0s configuration pins a version, which k0s may have written by itself with dynamic configuration.
+# Set that version to {a-release}. Remove the pin before the next upgrade of the control plane, so that kube-proxy follows it.
+{wait}",
+);
 
 pub(crate) const LEFT_OUT: &str = "#! An earlier upgrade has left out {hosts}. Make sure that your k0sctl configuration lists every controller and worker.";

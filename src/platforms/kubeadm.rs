@@ -95,7 +95,10 @@ static DIFF: Row = command(
     "# Below, a flag or a volume in a line with `-` would be lost: move it into the ConfigMap `kubeadm-config` first.
 #! The kubelet's configuration is not compared, and neither is the manifest of etcd before 1.38.
 echo Manifests of {node}
-ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgrade diff v{running} ;; *) echo Not compared: kubeadm is not {from} ;; esac\"",
+ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgrade diff v{running} ;; *) echo Not compared: kubeadm is not {from} ;; esac\"
+# `DATA` below is the directory of etcd's volume `etcd-data`. It must be `etcd.local.dataDir` in `kubeadm-config`, by default `/var/lib/etcd`, because kubeadm goes back to that directory.
+#! If they differ, as after a restore of etcd into another directory, do not go on until `dataDir` has the current data on every host. An external etcd has no such pod.
+kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,DATA:.spec.volumes[?(@.name==\"etcd-data\")].hostPath.path'",
 )
 .on(Reach::Hosts)
 .preview();

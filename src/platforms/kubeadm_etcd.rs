@@ -70,3 +70,11 @@ pub(crate) static REMOVE_TAG: Row = command(
 /// The end of each of these rows.
 pub(crate) const MEMBERS: &str = "#! An external etcd is not listed, and stays as it is.
 kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image'";
+
+/// For a step to this minor or a later one. <https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/>
+pub(crate) const EXPERIMENTAL_FLAGS: (u16, &str) = (
+    37,
+    "# etcd 3.7, which comes with kubeadm 1.37, does not start with an `--experimental-` flag. kubeadm replaces its own two, `--experimental-initial-corrupt-check` and `--experimental-watch-progress-notify-interval`.
+# Replace any that you have set in `etcd.local.extraArgs` of the ConfigMap `kubeadm-config` before that step.
+kubectl -n kube-system get pods -l component=etcd -o yaml | sed -n '/--experimental-/p'",
+);

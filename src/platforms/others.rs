@@ -1,4 +1,4 @@
-//! Platforms of which only a pool label or a limit is known. Their clusters get the general instructions.
+//! Platforms of which only a pool label, a limit or a warning is known. Their clusters get the general instructions.
 
 use super::limits::{Limits, kubelet};
 use super::spec::PoolLabel;
@@ -36,3 +36,8 @@ pub(super) const KUBEONE_LIMITS: Limits = Limits {
     )
     .unconfirmed()],
 };
+
+pub(crate) const TKE_BUILD: &str = "-tke.";
+
+/// <https://www.tencentcloud.com/document/product/457/47894>
+pub(crate) const TKE_EVEN_MINORS: &str = "# TKE has only even minor versions, and upgrades a control plane only while all nodes run its version. Plan with `--lockstep` and an even target, and leave out the steps to odd minor versions.";

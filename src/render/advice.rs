@@ -124,7 +124,9 @@ pub(crate) fn rollback_cost(step: &Step, advice: &StepAdvice) -> Option<String> 
                 .replaced()
                 .is_some_and(|replaced| [0, replaced.nodes()].contains(&nodes)) =>
         {
-            "can be rolled back, which replaces its nodes again".to_owned()
+            let is_in_place = advice.replaced().is_some_and(Replaced::is_in_place);
+            let part = if is_in_place { "the kubelet of " } else { "" };
+            format!("can be rolled back, which replaces {part}its nodes again")
         }
         (0, 0) => "can be rolled back without touching nodes".to_owned(),
         (_, 0) => format!("can be rolled back after {of_nodes}"),

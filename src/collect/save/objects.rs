@@ -105,7 +105,9 @@ pub(super) fn node(node: &ObservedNode) -> Item {
     let spec = NodeSpec {
         unschedulable: node.cordoned,
         taints: node.taints.iter().map(|key| Taint { key: bytes(key) }).collect(),
+        ..NodeSpec::default()
     };
+    let spec = kept::written(&kept::NODE_SPEC, &node.meta, spec);
     let status = kept::written(&kept::NODE, &node.meta, status);
     Item {
         api_version: "v1",

@@ -4,16 +4,17 @@
 
 use bytes::Bytes;
 
-use super::objects::{NodeStatus, OperatorCondition, OperatorStatus, PodStatus};
+use super::objects::{NodeSpec, NodeStatus, OperatorCondition, OperatorStatus, PodStatus};
 use super::read::lossy;
 use crate::inventory::details::key;
 use crate::inventory::health::{NotRunning, OperatorState, Trouble};
 use crate::inventory::observed::Meta;
 use crate::inventory::os_image::{OsImage, Release};
+use crate::platforms::local::KIND_PROVIDER;
 
 pub(crate) struct Field<Status> {
     key: &'static str,
-    /// What is kept of a status. `None` for the usual case, which then costs no memory.
+    /// What is kept of a status or a spec. `None` for the usual case, which then costs no memory.
     read: fn(&Status) -> Option<String>,
     /// Puts it back, so that `read` gives it again.
     write: fn(&mut Status, &str),
@@ -35,6 +36,13 @@ pub(crate) static NODE: [Field<NodeStatus>; 2] = [
         shared: release_numbers,
     },
 ];
+
+pub(crate) static NODE_SPEC: [Field<NodeSpec>; 1] = [Field {
+    key: key::PROVIDER,
+    read: |spec| known_provider(&spec.provider_id),
+    write: |spec, kept| spec.provider_id = bytes(kept),
+    shared: |kept| known_provider(kept.as_bytes()),
+}];
 
 pub(crate) static POD: [Field<PodStatus>; 1] = [Field {
     key: key::NOT_RUNNING,
@@ -90,6 +98,7 @@ pub(crate) fn shared<S>(fields: &[Field<S>], original: &Meta, mut redacted: Meta
 /// Whether an annotation with this key is one of these fields, and not one of the cluster.
 pub(crate) fn is_kept(key: &str) -> bool {
     let keys = NODE.iter().map(|field| field.key);
+    let keys = keys.chain(NODE_SPEC.iter().map(|field| field.key));
     let keys = keys.chain(POD.iter().map(|field| field.key));
     keys.chain(OPERATOR.iter().map(|field| field.key))
         .any(|own| own == key)
@@ -105,6 +114,11 @@ fn add<S>(fields: &[Field<S>], meta: &mut Meta, value: impl Fn(&Field<S>) -> Opt
 
 fn bytes(text: &str) -> Bytes {
     Bytes::copy_from_slice(text.as_bytes())
+}
+
+fn known_provider(id: &[u8]) -> Option<String> {
+    id.starts_with(KIND_PROVIDER.as_bytes())
+        .then(|| KIND_PROVIDER.to_owned())
 }
 
 fn known_system(text: &str) -> Option<String> {

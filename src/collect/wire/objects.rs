@@ -93,6 +93,9 @@ pub(crate) struct Status {
 #[derive(Clone, PartialEq, Message, Deserialize, Serialize)]
 #[serde(default)]
 pub(crate) struct NodeSpec {
+    #[prost(bytes = "bytes", tag = "3")]
+    #[serde(rename = "providerID", with = "text", skip_serializing_if = "Bytes::is_empty")]
+    pub(crate) provider_id: Bytes,
     #[prost(bool, tag = "4")]
     #[serde(deserialize_with = "or_default", skip_serializing_if = "is_false")]
     pub(crate) unschedulable: bool,

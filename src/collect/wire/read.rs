@@ -104,10 +104,13 @@ impl<E: Encoded> Members<E> {
     pub fn node(self, wanted: &Wanted) -> Result<SeenNode, Box<UnreadableObject>> {
         let mut object = self.begin()?;
         let mut meta = object.meta(wanted)?;
+        let spec = object.spec()?;
+        kept::read(&kept::NODE_SPEC, &spec, &mut meta);
         let NodeSpec {
             unschedulable,
             taints,
-        } = object.spec()?;
+            provider_id: _,
+        } = spec;
         let status = object.status()?;
         kept::read(&kept::NODE, &status, &mut meta);
         let NodeStatus {

@@ -1,6 +1,7 @@
 //! Turns a Node object into a node of the inventory. Recognises virtual nodes, and control-plane nodes whose kubelet is
 //! upgraded together with the kube-apiserver: both are in one binary, or each upgrade replaces the machine.
 
+use crate::inventory::details::key;
 use crate::inventory::node::{Binding, BindingKind, Kubelet, Node, VirtualNode};
 use crate::inventory::observed::{Meta, ObservedNode, non_empty};
 use crate::inventory::version::Version;
@@ -54,6 +55,13 @@ pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
 
 fn sorted_labels(meta: &Meta) -> Vec<(String, String)> {
     let mut labels = meta.labels.clone();
+    // Platforms are found from the inventory, whose released node has no other place for this.
+    labels.extend(
+        meta.annotations
+            .iter()
+            .find(|(own, _)| own == key::PROVIDER)
+            .cloned(),
+    );
     labels.sort();
     labels
 }

@@ -2,7 +2,7 @@
 
 use crate::inventory::Inventory;
 use crate::inventory::platform::Platform;
-use crate::platforms::{Spec, eks, offer};
+use crate::platforms::{Spec, eks, local, offer};
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct Offer {
@@ -50,16 +50,20 @@ pub const OFFERS: &[Offer] = &[
     offer(Platform::Gardener.spec()),
 ];
 
-static EKS_ANYWHERE: Offer = offer(&eks::ANYWHERE);
+/// Products that count as one of those platforms, and have another way back.
+static OF_PRODUCTS: [(&Spec, Offer); 3] = [
+    (&eks::ANYWHERE, offer(&eks::ANYWHERE)),
+    (&local::MINIKUBE, offer(&local::MINIKUBE)),
+    (&local::KIND, offer(&local::KIND)),
+];
 
 impl Offer {
     /// The offer of the platform that upgrades this cluster.
     pub(crate) fn for_cluster(inventory: &Inventory) -> Option<&'static Self> {
         let platform = inventory.platform.as_ref()?.platform;
-        if *Spec::of(inventory) == eks::ANYWHERE {
-            return Some(&EKS_ANYWHERE);
-        }
-        Self::of(platform)
+        let spec = Spec::advised(inventory);
+        let own = OF_PRODUCTS.iter().find(|(product, _)| *product == spec);
+        own.map(|(_, offer)| offer).or_else(|| Self::of(platform))
     }
 
     pub fn of(platform: Platform) -> Option<&'static Self> {

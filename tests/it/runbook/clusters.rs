@@ -66,6 +66,11 @@ impl Node {
         self
     }
 
+    pub(super) fn provider(mut self, id: &str) -> Self {
+        self.json["spec"]["providerID"] = id.into();
+        self
+    }
+
     pub(super) fn windows(mut self) -> Self {
         self.json["status"]["nodeInfo"]["operatingSystem"] = "windows".into();
         self.label("kubernetes.io/os", "windows")
@@ -363,6 +368,8 @@ pub(crate) fn of(platform: &str) -> Cluster {
             node.system("Talos (v1.14.0)")
         }),
         "kubeadm" => hosts(plain).kubeadm(),
+        "minikube" => each(of("kubeadm"), &|node| node.label("minikube.k8s.io/name", "demo")),
+        "kind" => each(of("kubeadm"), &|node| node.provider("kind://docker/demo/node")),
         "unknown" => hosts(plain).proxied(kube_proxy),
         _ => panic!("no platform {platform}"),
     }

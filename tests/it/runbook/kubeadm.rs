@@ -223,21 +223,16 @@ fn hand_edits_are_shown_before_they_are_lost() {
 #[test]
 fn the_step_to_etcd_3_6_asks_for_the_patch_of_etcd() {
     let page = hosts(1, &[]).runbook("--target 1.35");
-    page.step(1)
-        .has_in_order(&["3.5.26", "component=etcd", "**Node cp-1**"]);
+    page.step(1).has_in_order(&["3.5.26", "IMAGE:", "**Node cp-1**"]);
     page.step(2).lacks("3.5.26");
 }
 
 #[test]
 fn the_step_to_etcd_3_7_has_the_same_preview_and_way_out() {
     let page = of("kubeadm").runbook("--target 1.37");
-    page.step(2).lacks("component=etcd");
-    page.step(3).has_in_order(&[
-        "3.6.11",
-        "--etcd-upgrade=false",
-        "component=etcd",
-        "**Node cp-1**",
-    ]);
+    page.step(2).lacks("IMAGE:").lacks("3.6.11");
+    page.step(3)
+        .has_in_order(&["3.6.11", "--etcd-upgrade=false", "IMAGE:", "**Node cp-1**"]);
 }
 
 #[test]

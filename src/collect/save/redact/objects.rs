@@ -143,8 +143,9 @@ impl RedactedNames {
             hostname,
             images,
         } = node;
+        let shared = kept::shared(&kept::NODE, meta, self.meta(meta, self.node_name(&meta.name)));
         ObservedNode {
-            meta: kept::shared(&kept::NODE, meta, self.meta(meta, self.node_name(&meta.name))),
+            meta: kept::shared(&kept::NODE_SPEC, meta, shared),
             cordoned: *cordoned,
             taints: taints
                 .iter()

@@ -28,7 +28,7 @@ impl Versions {
         };
         let rest = &raw[numbers.len()..];
         let mut rebuilt = numbers.to_owned();
-        for suffix in version_suffixes(raw).chain([VIRTUAL_KUBELET]) {
+        for suffix in version_suffixes(raw).chain([VIRTUAL_KUBELET, crate::platforms::others::TKE_BUILD]) {
             if let Some(at) = rest.find(suffix)
                 && !rebuilt.contains(suffix)
             {

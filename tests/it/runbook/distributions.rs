@@ -1,0 +1,78 @@
+//! What Canonical Kubernetes, `MicroK8s`, TKE and k0s need beyond the general advice.
+
+use super::clusters::{Cluster, Node, cluster, node, of};
+
+const ROLE: &str = "k8sd.io/role";
+const LEVEL: &str = "joins until all nodes run one version";
+
+fn canonical(made: fn(Node, &str) -> Node) -> Cluster {
+    let server = node("cp-1", "v1.34.3")
+        .control_plane()
+        .label(ROLE, "control-plane");
+    let worker = node("w-1", "v1.33.3").label(ROLE, "worker");
+    cluster(
+        "v1.34.3",
+        [made(server, "CK8sControlPlane"), made(worker, "MachineSet")],
+    )
+}
+
+#[test]
+fn machines_of_canonical_kubernetes_go_in_lockstep() {
+    let machines = canonical(|node, kind| node.owned(kind, &kind.to_lowercase()));
+    machines.runbook("--target 1.35").has_in_order(&[
+        LEVEL,
+        "Step 1: nodes to 1.34",
+        "Step 2: control plane",
+        "also replaces 1 node",
+    ]);
+    assert_eq!(machines.plan("--target 1.35")["lockstep"], true);
+    for flag in ["--keep-rollback", "--finish-nodes=false", "--lockstep=false"] {
+        assert_eq!(
+            machines.plan(&format!("--target 1.35 {flag}"))["lockstep"],
+            false,
+            "{flag}"
+        );
+    }
+    for other in [of("cluster-api"), canonical(|node, _| node)] {
+        assert_eq!(other.plan("--target 1.35 --finish-nodes")["lockstep"], false);
+        other.runbook("--target 1.35").lacks(LEVEL);
+    }
+}
+
+#[test]
+fn a_snap_keeps_its_node() {
+    let microk8s = node("cp-1", "v1.34.3").label(
+        "node.kubernetes.io/microk8s-controlplane",
+        "microk8s-controlplane",
+    );
+    for snaps in [cluster("v1.34.3", [microk8s]), canonical(|node, _| node)] {
+        snaps
+            .runbook("--target 1.35")
+            .has("also replaces the kubelet of 1 node")
+            .has("replaces the kubelet of its nodes again");
+    }
+}
+
+#[test]
+fn tke_has_only_even_minors() {
+    let (tke, plain, even) = ("v1.32.2-tke.1", "v1.32.2", "TKE has only even minor versions");
+    let page = |server, kubelet| cluster(server, [node("w-1", kubelet)]).runbook("--target 1.34");
+    page(tke, plain).has(even).has("Step 1: control plane to 1.33");
+    page(plain, tke).has(even);
+    page(plain, plain).lacks(even);
+    let redacted = cluster(tke, [node("w-1", tke)])
+        .run(["save", "-", "--redact"])
+        .stdout;
+    assert!(String::from_utf8(redacted).unwrap().contains(tke));
+}
+
+#[test]
+fn a_kube_proxy_that_blocks_k0s_is_pinned() {
+    let pinned = of("k0s").proxied("registry.example/kube-proxy:v1.31.2");
+    pinned
+        .runbook("--target 1.35")
+        .step(1)
+        .has("kube-proxy to")
+        .has("spec.images.kubeproxy")
+        .lacks("add-on settings");
+}
