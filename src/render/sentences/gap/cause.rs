@@ -41,8 +41,8 @@ pub(super) fn reason(cause: &Cause) -> String {
             names(nodes, NAMED)
         ),
         Cause::OlderHosts { nodes } => format!(
-            "kube-apiserver is not seen on {}, and may be as old as the kubelet there: finish the upgrade, or add \
-             --exclude node/NAME for each host whose kube-apiserver is upgraded",
+            "kube-apiserver is not seen on {}, and may be as old as the kubelet there: finish the upgrade; if it \
+             is upgraded there, add --assume kube-apiserver=1.NN, or with --verify, --exclude node/NAME for each",
             names(nodes, NAMED)
         ),
         Cause::LostZero { key, minor } => format!(
