@@ -110,7 +110,7 @@ components:
       schema:
         type: string
     lockstep:
-      description: "Upgrade all nodes after each control plane upgrade; implies --finish-nodes [default: with --finish-nodes on kubeadm]"
+      description: "Upgrade all nodes after each control plane upgrade; implies --finish-nodes [default: with --finish-nodes on kubeadm, and on Cluster API with Canonical Kubernetes]"
       in: query
       name: lockstep
       schema:

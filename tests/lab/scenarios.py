@@ -167,6 +167,8 @@ def patch(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     cluster.start("1.34", control_planes=1, workers=1, release="1.34.0")
     flags = ("--target", cluster.releases["1.34"], "--finish-nodes")
     expect_left(flags, "the control plane and all 2 nodes need it")
+    operator.do(operator.follow_until(operator.runbook(*flags), "etcd-data"))
+    expect("/var/lib/etcd" in operator.output(), f"the preview lacks the directory of etcd:\n{operator.output()}")
     operator.do(operator.follow_until(operator.runbook(*flags), "kubeadm upgrade apply"))
     processes.expect_all_at("1.34", ("kube-apiserver", *MANAGERS, "kube-proxy"))
     expect_left(flags, "1.34.0")

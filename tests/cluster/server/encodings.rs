@@ -11,6 +11,7 @@ use crate::server::mixed;
 use crate::support::Kubeconfig;
 use crate::support::control_plane::Scenario;
 use crate::support::front::JsonOnly;
+use crate::support::objects::node;
 use crate::support::outcome::Program;
 use crate::support::servers::binaries;
 
@@ -187,4 +188,15 @@ pub(crate) fn save(cluster: &Scenario<'_>, name: &str, program: Program) -> Stri
     let path = cluster.directory().join(name);
     std::fs::write(&path, program.run().success()).unwrap();
     path.to_str().unwrap().to_owned()
+}
+
+#[test]
+fn the_provider_of_a_node_is_read_from_protobuf() {
+    let node = node("n1", "v1.37.0").with("/spec/providerID", "kind://docker/demo/n1".into());
+    let cluster = SINGLE.scenario([node]);
+    let outcome = cluster
+        .kubectl()
+        .args(["skew", "--target=next", "-orunbook"])
+        .run();
+    assert!(outcome.stdout.contains("kind has no upgrade"), "{outcome:?}");
 }
