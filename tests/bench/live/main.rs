@@ -1,4 +1,5 @@
-//! What reading a live cluster costs, beside `kubectl get nodes` and beside the least that the same lists can cost.
+//! What reading a live cluster costs, beside `kubectl get nodes`, beside the JSON of nodes and pods that a script would
+//! need, and beside the least that the same lists can cost.
 //!
 //! ```text
 //! tests/control-plane/build --optimised
@@ -78,6 +79,7 @@ fn main() {
     }
     let _full = plane.scenario(cluster::objects(&plane, nodes, pods));
     compare(&format!("{nodes} nodes and {pods} pods"), &plane.admin(), runs);
+    compare_with_script(&plane.admin(), runs.div_ceil(3));
     for (millis, megabits) in [(100, 100), (20, 10)] {
         let speed = Speed {
             round_trip: Duration::from_millis(millis),
@@ -128,6 +130,25 @@ fn compare(title: &str, admin: &Kubeconfig, runs: usize) {
     println!(
         "ratio to kubectl get nodes   {:.2} of the time, {memory:.2} of the memory",
         ratio(&skew, &nodes)
+    );
+}
+
+/// The plugin beside a kubectl that reads the pods too. That takes a minute, so it has fewer runs and no slow line.
+fn compare_with_script(admin: &Kubeconfig, runs: usize) {
+    const GET: &str = "get nodes,pods -n kube-system -o json";
+    let [skew, peer] = contest(
+        runs,
+        [&mut || run(&mut skew(admin)), &mut || {
+            run(kubectl(admin).args(GET.split(' ')))
+        }],
+    );
+    let memory = bytes_in_mib(skew.peak()) / bytes_in_mib(peer.peak());
+    println!("\nthe same beside kubectl {GET}, {runs} runs");
+    println!("kubectl skew                 {skew}");
+    println!("kubectl get nodes,pods       {peer}");
+    println!(
+        "ratio                        {:.3} of the time, {memory:.3} of the memory",
+        ratio(&skew, &peer)
     );
 }
 
