@@ -1,6 +1,7 @@
 //! The texts around the flags on the help pages: what the program does, and the examples of each command.
 
-pub(super) const ABOUT: &str = "Checks whether the control plane may be upgraded, and which nodes must be upgraded \
+pub(super) const ABOUT: &str = "Shows each node's kubelet and kube-proxy against every minor version on the way, and \
+the path to the target. Says whether the control plane may be upgraded, and which nodes must go \
 first, by the Kubernetes version skew policy. It only reads.";
 
 pub(super) const EXAMPLES: &str = "\
@@ -39,7 +40,9 @@ Every switch also takes =false, as in kubectl.
 
 Exit codes:
   0  the gate passes        1  error, no verdict: a wrong flag, no cluster, an unreadable file
-  2  the gate fails: a finding at or above --fail-on, or something required was not assessed";
+  2  the gate fails: a finding at or above --fail-on, something required was not assessed,
+     a target that is refused, a risk with --fail-on-risk, a skipped minor version with
+     --fail-on-skip, something left or not running with --verify, or one of many clusters not read";
 
 pub(super) const DEMO: &str = "\
 Examples:

@@ -100,7 +100,7 @@ pub(super) enum Command {
         #[arg(long)]
         install: bool,
     },
-    /// Answer the gate over HTTP, for a live cluster or for posted dumps
+    /// Run the gate server: check a live cluster or posted dumps over HTTP
     #[cfg(feature = "server")]
     #[command(after_help = examples::SERVE, override_usage = "kubectl-skew serve [flags]\n       kubectl-skew serve openapi")]
     Serve(super::server_flags::ServeFlags),
@@ -363,7 +363,7 @@ pub(super) struct ConnectionFlags {
     /// Do not check the server's certificate
     #[arg(long, global = true, optional_switch())]
     pub(super) insecure_skip_tls_verify: Option<bool>,
-    /// How long one request may take: 30s, 2m; 0 for no end
+    /// How long one request may take: 30s, 2m; with 0 the whole read still ends after 10m [default: 30s]
     #[arg(long, global = true, value_name = "DURATION")]
     pub(super) request_timeout: Option<String>,
     /// Do not ask for compressed answers

@@ -99,7 +99,8 @@ fn plain_switch(flag: Arg) -> Arg {
 
 /// `-h`, with the flags that most runs need.
 const SHORT: &str = "\
-Checks whether the control plane may be upgraded, and which nodes go first.
+Shows each node's kubelet and kube-proxy against every minor version on the way,
+and the path to the target: may the control plane go there, and what goes first?
 
 Examples:
   kubectl skew                           # is anything out of policy today?

@@ -11,7 +11,7 @@ use crate::typed_words::duration;
 
 #[derive(Args, Debug)]
 pub(super) struct ServeFlags {
-    /// Where the gate listens; anything but loopback needs --token-file or --client-ca-file
+    /// Where the gate server listens; anything but loopback needs --token-file or --client-ca-file
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:8080")]
     listen: SocketAddr,
     /// Where /healthz, /readyz and /metrics are answered

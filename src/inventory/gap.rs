@@ -155,7 +155,13 @@ impl Gap {
 
     /// Sorts gaps for display: required ones first.
     pub fn sort(gaps: &mut [Self]) {
-        gaps.sort_by(|a, b| b.required.cmp(&a.required).then_with(|| a.cmp(b)));
+        let weight = |gap: &Self| (gap.required, gap.is_wrong_namespace());
+        gaps.sort_by(|a, b| weight(b).cmp(&weight(a)).then_with(|| a.cmp(b)));
+    }
+
+    /// Whether `-n` names no control plane, which is then the cause of the other gaps.
+    pub(crate) const fn is_wrong_namespace(&self) -> bool {
+        matches!(self.reason, GapReason::NoComponentPods { .. })
     }
 
     pub fn capability(&self) -> Capability {

@@ -16,6 +16,7 @@ use crate::plan::{self, PlanFlags, walk};
 use crate::policy::goal::Goal;
 use crate::policy::rules::rollout::RolloutScope;
 use crate::policy::{self, platforms};
+use crate::report::good_until::GoodUntil;
 use crate::report::{self, AsRead, Judgement, ReportParts, Source};
 
 /// Checks a cluster against the version skew policy, and plans the way to the target.
@@ -80,6 +81,7 @@ impl Seen {
             .and_then(|rest| plan::patch::with_patch(report.plan.as_ref(), rest, inventory));
         let mut judgement = Judgement {
             patched,
+            good_until: GoodUntil::of(&report.nodes, &policy),
             masker: self.masker,
             plan_facts: plan_facts.unwrap_or_default(),
             reached,

@@ -8,7 +8,7 @@ use super::node_rows::{self, Shown};
 use super::patch::{self, Patch};
 use super::sentences::thousands;
 
-use crate::report::{Cell, CellState, Judgement, NodeRow, PoolRow, Report};
+use crate::report::{Cell, CellState, Judgement, NodeRow, PoolRow};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Column {
@@ -120,7 +120,7 @@ impl Column {
             Self::Now => state(&row.now),
             Self::Patch => of_patch(report, std::iter::once(row)),
             Self::Minor(index) => row.hops.get(index).map_or(Value::Words(String::new()), state),
-            Self::GoodUntil => Value::Words(node_rows::good_until(row)),
+            Self::GoodUntil => Value::Words(node_rows::good_until(row, report)),
             Self::Roles if !row.roles.is_empty() => Value::Read(row.roles.join(",").into()),
             Self::Os => read(row.os.as_deref()),
             Self::Zone => read(row.zone.as_deref()),
@@ -200,12 +200,12 @@ fn versions<V: ToString + Copy>(by_minor: &BTreeMap<Option<V>, usize>) -> Value<
 }
 
 /// The newest control-plane minor that all nodes of the pool support.
-fn good_until(report: &Report, pool: &PoolRow) -> String {
+fn good_until(report: &Judgement, pool: &PoolRow) -> String {
     match (pool.good_until, report.control_plane.newest) {
         _ if pool.judged == 0 => node_rows::meaning(CellState::NotJudged).to_owned(),
         (None, _) => "?".to_owned(),
         (Some(minor), Some(newest)) if minor < newest => "out today".to_owned(),
         (Some(minor), _) if pool.half_unread => format!("≤{minor}"),
-        (Some(minor), _) => minor.to_string(),
+        (Some(minor), _) => report.good_until.of_pool(pool, minor).to_string(),
     }
 }

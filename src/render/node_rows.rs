@@ -8,7 +8,7 @@ use super::{GroupBy, SortBy, Style, sentences};
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::selector::{Member, unpooled_name};
 use crate::inventory::version::{Minor, Version};
-use crate::report::{Cell, CellState, Half, NodeRow, ProxyRow, Report};
+use crate::report::{Cell, CellState, Half, Judgement, NodeRow, ProxyRow, Report};
 
 pub(crate) struct Shown<'a> {
     /// Several groups with headings if grouping was requested, else a single one.
@@ -218,13 +218,11 @@ pub(crate) fn pair(row: &NodeRow) -> String {
 }
 
 /// The newest control-plane minor that the node supports.
-pub(crate) fn good_until(row: &NodeRow) -> String {
-    match row.good_until {
-        _ if !is_judged(row) => meaning(CellState::NotJudged).to_owned(),
-        None => "?".to_owned(),
-        Some(_) if row.is_out_today => "out today".to_owned(),
-        Some(minor) if row.half_unread => format!("≤{minor}"),
-        Some(minor) => minor.to_string(),
+pub(crate) fn good_until(row: &NodeRow, report: &Judgement) -> String {
+    match report.good_until.nodes.get(&row.name) {
+        Some(until) => until.to_string(),
+        None if is_judged(row) => good_until_field(row),
+        None => meaning(CellState::NotJudged).to_owned(),
     }
 }
 
@@ -233,10 +231,12 @@ pub(crate) const NOT_JUDGED: &str = "not judged";
 
 /// [`good_until`] for programs.
 pub(crate) fn good_until_field(row: &NodeRow) -> String {
-    if is_judged(row) {
-        good_until(row)
-    } else {
-        NOT_JUDGED.to_owned()
+    match row.good_until {
+        _ if !is_judged(row) => NOT_JUDGED.to_owned(),
+        None => "?".to_owned(),
+        Some(_) if row.is_out_today => "out today".to_owned(),
+        Some(minor) if row.half_unread => format!("≤{minor}"),
+        Some(minor) => minor.to_string(),
     }
 }
 
@@ -309,6 +309,13 @@ pub(crate) fn distances_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> O
         Half::Unread => format!("kubelet {}, kube-proxy unknown", behind(kubelet)),
     };
     Some(format!("{}: {meaning}", distances(cell)?))
+}
+
+/// Explains why the kubelets of some of these rows never fall behind.
+pub(crate) fn moving_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> Option<String> {
+    let moving = rows.filter(|row| row.bound && is_judged(row)).count();
+    let nodes = sentences::count(moving, "control-plane node");
+    (moving > 0).then(|| format!("on {nodes} the kubelet moves with the control plane"))
 }
 
 pub(crate) const fn meaning(state: CellState) -> &'static str {

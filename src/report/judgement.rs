@@ -4,6 +4,7 @@
 use std::ops::Deref;
 
 use super::as_read::AsRead;
+use super::good_until::GoodUntil;
 use super::model::Report;
 use crate::policy::question::Target;
 
@@ -50,6 +51,7 @@ pub(crate) enum Expects {
 pub struct Judgement {
     pub(crate) report: Report,
     pub(crate) plan_facts: PlanFacts,
+    pub(crate) good_until: GoodUntil,
     /// The steps of the plan and then those of a patch, if a patch has steps.
     pub(crate) patched: Option<Plan>,
     pub(crate) advice: Advice,
@@ -79,6 +81,7 @@ impl Judgement {
     pub(crate) fn new(report: Report) -> Self {
         Self {
             report,
+            good_until: GoodUntil::default(),
             plan_facts: PlanFacts::default(),
             patched: None,
             advice: Advice::default(),

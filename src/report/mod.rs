@@ -7,6 +7,7 @@ mod controllers;
 #[doc(hidden)]
 pub mod fleet;
 mod gate_causes;
+pub(crate) mod good_until;
 mod judgement;
 mod mending;
 mod model;

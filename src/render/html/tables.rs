@@ -75,6 +75,7 @@ pub(super) fn pools(report: &Judgement, shown: &Shown<'_>) -> Markup {
                     li { span class=(state.name()) { (node_rows::sign(state)) } " " (node_rows::meaning(state)) }
                 }
                 @if let Some(limit) = sentences::stricter_limit(report) { li { (visible(&limit)) } }
+                @if let Some(moving) = node_rows::moving_legend(shown.rows()) { li { (moving) } }
             }
         }
     }

@@ -99,6 +99,9 @@ impl Page {
             .map(|state| format!("{} {}", sign(state), node_rows::meaning(state)));
         let signs = signs.chain(sentences::stricter_limit(report).map(|limit| prose(&limit)));
         self.line(&format!("\n{}", signs.collect::<Vec<_>>().join(", ")));
+        if let Some(moving) = node_rows::moving_legend(shown.rows()) {
+            self.line(&format!("\n{moving}"));
+        }
     }
 
     fn section(&mut self, section: &Section<'_>) {

@@ -371,6 +371,7 @@ pub(in crate::render) fn headline_gap(report: &Report) -> Option<&Gap> {
     required.min_by_key(|gap| {
         let is_failed_read = matches!(gap.reason, GapReason::Read(_));
         (
+            !gap.is_wrong_namespace(),
             gap.capability() != Capability::Target,
             !is_failed_read,
             gap.component() != Some(Component::KubeApiserver),

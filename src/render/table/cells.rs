@@ -112,7 +112,7 @@ impl<'a> Cells<'a> {
                 plain(&Vec::from_iter(versions).join(","))
             }
             Column::GoodUntil if first.is_out_today && first.is_judged() => {
-                (node_rows::good_until(first), Some(Paint::Bad))
+                (node_rows::good_until(first, self.report), Some(Paint::Bad))
             }
             Column::GoodUntil if self.is_stable => plain(&node_rows::good_until_field(first)),
             _ => match column.of_node(first, self.report, self.unpooled) {

@@ -435,6 +435,19 @@ impl<'a> Matrix<'a> {
         Ok(())
     }
 
+    /// On a terminal, a single node is named as in its row, which saves a line. In a pipe, only its row may have its name.
+    fn moving_legend(&self) -> Option<String> {
+        let nodes = self.rows().flatten().copied();
+        let moving: Row<'a> = nodes.filter(|node| node.bound && node.is_judged()).collect();
+        match moving[..] {
+            [only] if !self.cells.is_stable && only.kube_proxy.iter().all(|it| it.workload.is_none()) => {
+                let (name, _) = self.cells.cell(Column::Node, &moving);
+                Some(format!("{name} moves with the control plane"))
+            }
+            _ => node_rows::moving_legend(moving.into_iter()),
+        }
+    }
+
     /// The meaning of the signs, and unless lines are scarce, of the numbers.
     fn write_legend(&self, page: &mut Page<'_>, is_tight: bool) -> io::Result<()> {
         if page.style.no_headers || self.rows().next().is_none() {
@@ -465,6 +478,7 @@ impl<'a> Matrix<'a> {
             .filter(|_| !is_tight);
         let legend = signs
             .chain(limit)
+            .chain(self.moving_legend())
             .chain(details)
             .map(|part| page.theme.paint(&part, Paint::Faint));
         page.filled(0, 0, &legend.collect::<Vec<_>>(), "  ")

@@ -203,7 +203,10 @@ fn of_pool(view: &View<'_>, pool: &Pool, shown: usize, column: Column, width: us
                 _ if row.judged == 0 => ("-".to_owned(), Some(Paint::Faint)),
                 _ if is_out => ("out today".to_owned(), Some(Paint::Bad)),
                 Some(minor) if row.half_unread => (view.theme.plain(&format!("≤{minor}")), None),
-                Some(minor) => (minor.to_string(), None),
+                Some(minor) => (
+                    view.tables.report.good_until.of_pool(row, minor).to_string(),
+                    None,
+                ),
                 None => ("?".to_owned(), Some(Paint::Newer)),
             }
         }
@@ -267,7 +270,8 @@ fn of_node(view: &View<'_>, node: &NodeRow, column: Column, width: usize) -> Tex
         Column::GoodUntil => {
             let is_out = node.is_out_today && node.is_judged();
             (
-                view.theme.plain(&node_rows::good_until(node)),
+                view.theme
+                    .plain(&node_rows::good_until(node, &view.tables.report)),
                 is_out.then_some(Paint::Bad),
             )
         }

@@ -257,7 +257,8 @@ pub(super) fn write(view: &View<'_>, index: usize, page: &mut Writer) {
         Some(node_rows::status(node).to_owned()),
         node.os.clone(),
         (!node.roles.is_empty()).then(|| node.roles.join(",")),
-        node.bound.then(|| "moves with its kube-apiserver".to_owned()),
+        node.bound
+            .then(|| "its kubelet moves with the control plane".to_owned()),
     ];
     page.text(&facts.into_iter().flatten().collect::<Vec<_>>().join(" · "), None);
     pool::why(view, &[index], false, page);
@@ -274,7 +275,11 @@ pub(super) fn write(view: &View<'_>, index: usize, page: &mut Writer) {
         let apart = sentences::count(usize::from(distance), "minor version");
         page.field("pair", &format!("{apart} apart"), None);
     }
-    page.field("good until", &node_rows::good_until(node), None);
+    page.field(
+        "good until",
+        &node_rows::good_until(node, &view.tables.report),
+        None,
+    );
     let report = &view.tables.report;
     let heading = node_rows::now_heading(report);
     let later = report

@@ -8,9 +8,9 @@ use super::{View, bars, detail};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::policy::rules::{Rule, post_upgrade};
-use crate::render::sentences;
 use crate::render::terminal_style::Paint;
-use crate::report::{CellState, Evidence, FindingRow, NodeRow, Report, Severity};
+use crate::render::{node_rows, sentences};
+use crate::report::{CellState, Evidence, FindingRow, Judgement, NodeRow, Report, Severity};
 use crate::risks::Risk;
 use crate::triage::tables::{FEW, Pool};
 use crate::triage::work;
@@ -29,6 +29,9 @@ pub(super) fn write(view: &View<'_>, pool: &Pool, width: usize, page: &mut Write
     }
     if !why(view, &pool.nodes, true, page) {
         page.field("why", &without_finding(report, pool), None);
+    }
+    if let Some(moving) = node_rows::moving_legend(pool.nodes.iter().map(|index| &report.nodes[*index])) {
+        page.field("skew", &moving, None);
     }
     let names = || pool.nodes.iter().map(|index| &report.nodes[*index].name);
     let is_own = |risk: &&Risk| match &row.name {
@@ -180,9 +183,13 @@ fn preview(
     })
 }
 
-fn without_finding(report: &Report, pool: &Pool) -> String {
+fn without_finding(report: &Judgement, pool: &Pool) -> String {
     let is_incomplete = report.not_assessed.iter().any(|gap| gap.required);
-    match (&report.target, pool.row.good_until) {
+    let until = pool
+        .row
+        .good_until
+        .map(|own| report.good_until.of_pool(&pool.row, own));
+    match (&report.target, until) {
         _ if pool.row.judged == 0 => "not checked: its nodes are virtual or excluded".to_owned(),
         (target, Some(until)) if !is_incomplete && !pool.row.half_unread => match target {
             Some(target) => format!("does not block {}; good until {until}", target.text),

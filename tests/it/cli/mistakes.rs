@@ -285,3 +285,28 @@ fn what_a_kubectl_user_types_is_answered_with_what_serves_instead() {
         skew(words.split(' ')).fails(line);
     }
 }
+
+#[test]
+fn a_namespace_out_of_habit_is_to_be_left_out() {
+    let fine = super::command::dump("fine.json");
+    for words in [
+        "",
+        "--target next",
+        "--target 1.37 --verify",
+        "--details",
+        "-q",
+        "-o runbook",
+    ] {
+        let ran = skew(
+            ["-f", &fine, "-n", "default"]
+                .into_iter()
+                .chain(words.split_whitespace()),
+        );
+        let said = (ran.stdout + &ran.stderr).to_lowercase();
+        let (before, _) = said.split_once("leave -n out").expect(&said);
+        assert!(
+            !before.contains("that cluster's") && !before.contains("--server-version"),
+            "{said}"
+        );
+    }
+}

@@ -14,6 +14,7 @@ mod interrupted;
 mod kubeadm;
 mod local;
 mod losses;
+mod moving;
 mod patches;
 mod precautions;
 mod progress;

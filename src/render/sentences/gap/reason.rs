@@ -128,7 +128,7 @@ pub fn gap_reason(reason: &GapReason) -> String {
             format!("there are no pods of {namespaces}, so kube-proxy and control-plane skew were not assessed")
         }
         GapReason::NoComponentPods { namespace } => {
-            format!("namespace {namespace} has no pod of a control-plane component: check the name given with -n")
+            format!("namespace {namespace} has no pod of a control-plane component: leave -n out, unless you mean a hosted control plane")
         }
         GapReason::NoServerVersion { reported, namespace } => no_server_version(reported.as_deref(), namespace.as_deref()),
         GapReason::FewerApiservers {

@@ -22,7 +22,6 @@ pub(in crate::render) fn gap_headline(gap: &Gap, report: &Report) -> String {
         (GapReason::NoPods { .. }, ..) => seen.unwrap_or_else(|| "kube-proxy not seen".to_owned()),
         (GapReason::NoNodes | GapReason::HostedNodes, ..) => "no node was seen".to_owned(),
         (GapReason::NoNodeToJudge { .. }, ..) => "there is no node to check".to_owned(),
-        (GapReason::NoComponentPods { .. }, ..) => "no control plane component was seen".to_owned(),
         (GapReason::CompatibilityUnreported { .. }, ..) => {
             "kube-apiserver reports no minCompatibility".to_owned()
         }
@@ -56,6 +55,9 @@ fn with_remedy(gap: &Gap, report: &Report) -> Option<String> {
                 "the server version is unknown"
             };
             format!("{lack}. Add --server-version 1.NN")
+        }
+        GapReason::NoComponentPods { namespace } => {
+            format!("namespace {namespace} has no control plane. Leave -n out, unless you mean a hosted one")
         }
         GapReason::TargetRefused { why, target } => match why {
             TargetRefusal::NotBelow { .. } if has_patch(target) => {

@@ -289,7 +289,7 @@ fn what_follows_from_an_inventory() {
             GapReason::NoComponentPods {
                 namespace: namespace(),
             },
-            "namespace tenants has no pod of a control-plane component: check the name given with -n",
+            "namespace tenants has no pod of a control-plane component: leave -n out, unless you mean a hosted control plane",
             "kubectl get pods -n tenants -o wide --context c",
         ),
         (

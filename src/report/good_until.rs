@@ -1,0 +1,69 @@
+//! How long a node lasts whose kubelet moves with the control plane. The released `good_until` of its row is that of a
+//! kubelet that stays, and programs keep it.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use super::model::{NodeRow, PoolRow};
+use crate::inventory::component::Component;
+use crate::inventory::version::Minor;
+use crate::policy::skew_policy::Policy;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Until {
+    Minor(Minor),
+    Any,
+}
+
+impl fmt::Display for Until {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Minor(minor) => minor.fmt(f),
+            Self::Any => f.write_str("any"),
+        }
+    }
+}
+
+/// Such nodes and their pools, by name. One with an unread version, or that is out of policy today, is not here.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct GoodUntil {
+    pub(crate) nodes: BTreeMap<String, Until>,
+    pools: BTreeMap<Option<String>, Until>,
+}
+
+impl GoodUntil {
+    pub(crate) fn of(rows: &[NodeRow], policy: &Policy) -> Self {
+        let until = |row: &NodeRow| {
+            let own = row.good_until.filter(|_| !row.half_unread && !row.is_out_today)?;
+            if !row.bound {
+                return Some(Until::Minor(own));
+            }
+            let staying = row.kube_proxy.iter().filter(|it| it.workload.is_some());
+            let limits = staying.filter_map(|it| Some(policy.good_until(Component::KubeProxy, it.minor?)));
+            Some(limits.min().map_or(Until::Any, Until::Minor))
+        };
+        let (judged, mut all) = (|| rows.iter().filter(|row| row.is_judged()), Self::default());
+        let mut pools = BTreeMap::new();
+        for row in judged().filter(|row| row.bound) {
+            all.nodes.extend(until(row).map(|it| (row.name.clone(), it)));
+            pools.entry(&row.pool).or_insert_with(|| {
+                judged()
+                    .filter(|it| it.pool == row.pool)
+                    .map(until)
+                    .min()
+                    .flatten()
+            });
+        }
+        all.pools.extend(
+            pools
+                .into_iter()
+                .filter_map(|(name, until)| Some((name.clone(), until?))),
+        );
+        all
+    }
+
+    /// For any pool, whose row has the minor `own`.
+    pub(crate) fn of_pool(&self, pool: &PoolRow, own: Minor) -> Until {
+        self.pools.get(&pool.name).copied().unwrap_or(Until::Minor(own))
+    }
+}
