@@ -1,5 +1,5 @@
 # The port of probes and metrics needs no credentials, so this opens it only to the namespace of Prometheus. The
-# kubelet's probes come from the pod's own node, which a NetworkPolicy does not block. The gate's port stays open.
+# kubelet's probes come from the pod's own node, which a NetworkPolicy does not block. The gate server's port stays open.
 #
 # Accepted by kube-apiserver 1.37.2. Not run with a network plugin.
 apiVersion: networking.k8s.io/v1

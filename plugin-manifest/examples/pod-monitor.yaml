@@ -1,4 +1,4 @@
-# Lets the Prometheus operator scrape the agent and the gate. prometheus-rules.yaml and grafana-dashboard.json need the
+# Lets the Prometheus operator scrape the agent and the gate server. prometheus-rules.yaml and grafana-dashboard.json need the
 # agent's metrics. Add the labels that the podMonitorSelector of your Prometheus asks for.
 #
 # Only read, against the CRD of prometheus-operator 0.93.0.

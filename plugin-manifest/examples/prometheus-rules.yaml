@@ -1,4 +1,4 @@
-# Alerts on the metrics of the agent; pod-monitor.yaml has it scraped. The gate exports a last success too, so the rules
+# Alerts on the metrics of the agent; pod-monitor.yaml has it scraped. The gate server exports a last success too, so the rules
 # recognise the agent by kubectl_skew_agent_interval_seconds. If one Prometheus holds several clusters, copy the last
 # rule for each and select the cluster by its label.
 #

@@ -3,12 +3,12 @@
 #
 # Give the cluster's resource `depends_on = [data.http.skew]`. Without it, a run with -target skips this check.
 #
-# If the gate cannot read the cluster (503), the provider tries again and then fails without the gate's reason: it is in
-# the gate's log.
+# If the gate server cannot read the cluster (503), the provider tries again and then fails without the gate server's reason: it is in
+# the gate server's log.
 #
 # Needs the provider hashicorp/http 3.3 or newer. Run with OpenTofu 1.11.5 and the provider 3.6.0.
 variable "skew_gate" {
-  description = "The address of the gate, such as https://kubectl-skew-gate.kubectl-skew.svc"
+  description = "The address of the gate server, such as https://kubectl-skew-gate.kubectl-skew.svc"
   type        = string
 }
 variable "skew_token" {
@@ -16,7 +16,7 @@ variable "skew_token" {
   sensitive = true
 }
 variable "skew_ca_cert_pem" {
-  description = "The authority of the gate's certificate, if the system does not trust it"
+  description = "The authority of the gate server's certificate, if the system does not trust it"
   type        = string
   default     = null
 }

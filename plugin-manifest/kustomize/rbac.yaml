@@ -1,4 +1,4 @@
-# The least rights. The gate reads what the plugin reads; the agent also reads one ClusterSkew and writes its status,
+# The least rights. The gate server reads what the plugin reads; the agent also reads one ClusterSkew and writes its status,
 # which is the only thing that is ever written. Neither reads Secrets.
 apiVersion: v1
 kind: ServiceAccount
@@ -130,7 +130,7 @@ subjects:
   name: kubectl-skew-agent
   namespace: kubectl-skew
 ---
-# Only the gate watches. Without these two roles it lists again whenever its inventory is older than --max-age.
+# Only the gate server watches. Without these two roles it lists again whenever its inventory is older than --max-age.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -161,9 +161,12 @@ fn the_outputs_and_tables_of_the_pages_are_those_of_the_program() {
         }
     }
     let rules = std::fs::read_to_string(path("docs/rules.md")).unwrap();
-    let made = with_section(&rules, "rules", &rule_table());
-    let made = with_section(&made, "platforms", &platform_table());
-    hold("docs/rules.md", &made);
+    hold("docs/rules.md", &with_section(&rules, "rules", &rule_table()));
+    let platforms = std::fs::read_to_string(path("docs/platforms.md")).unwrap();
+    hold(
+        "docs/platforms.md",
+        &with_section(&platforms, "platforms", &platform_table()),
+    );
 }
 
 #[test]

@@ -1,13 +1,13 @@
-# The base, with a gate for Cluster API: callers show a client certificate instead of a token, and the gate reads the
+# The base, with a gate server for Cluster API: callers show a client certificate instead of a token, and the gate server reads the
 # workload clusters. Apply kustomize/crd.yaml first, then this directory, then ../cluster-api.yaml.
 #
 # The Secret kubectl-skew-gate needs these keys:
-#   tls.crt, tls.key  the gate's certificate, for the name kubectl-skew-gate.kubectl-skew.svc
+#   tls.crt, tls.key  the gate server's certificate, for the name kubectl-skew-gate.kubectl-skew.svc
 #   ca.crt            the authority of that certificate
 #   client-ca.crt     the authority of Cluster API's client certificate
 #   kubeconfig        a context NAMESPACE/NAME for each Cluster, with the rights of rbac.yaml
 #
-# Run: built by kubectl 1.37.2, and the gate started with these arguments. ../cluster-api.yaml says what ran
+# Run: built by kubectl 1.37.2, and the gate server started with these arguments. ../cluster-api.yaml says what ran
 # with Cluster API.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
