@@ -107,6 +107,8 @@ fn settling(second_login: &str, lasts: u64) -> String {
         );
     }
     running.until(is_asked);
+    // This also ends the plugin, which would wait for ever.
+    running.interrupt();
     running.stderr()
 }
 
