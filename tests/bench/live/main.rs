@@ -133,7 +133,7 @@ fn compare(title: &str, admin: &Kubeconfig, runs: usize) {
     );
 }
 
-/// The plugin beside a kubectl that reads the pods too. That takes a minute, so it has fewer runs and no slow line.
+/// The plugin beside a kubectl that reads the pods too. That takes minutes, so it has fewer runs and no slow line.
 fn compare_with_script(admin: &Kubeconfig, runs: usize) {
     const GET: &str = "get nodes,pods -n kube-system -o json";
     let [skew, peer] = contest(
