@@ -140,10 +140,7 @@ fn mistaken(error: &clap::Error, words: &[OsString]) -> Result<u8, Failure> {
 }
 
 fn manual() -> Result<u8, Failure> {
-    let mut page = Vec::new();
-    clap_mangen::Man::new(help::long())
-        .title("KUBECTL-SKEW")
-        .render(&mut page)
+    let page = help::man_page()
         .map_err(|error| Failure::new("cannot write the man page").because(error.to_string()))?;
     output::print(&page)
 }

@@ -3,8 +3,11 @@
 
 use clap::builder::PossibleValue;
 use clap::{Arg, ArgAction, Command, CommandFactory as _};
+use clap_mangen::Man;
+use clap_mangen::roff::{Roff, bold, roman};
 
 use super::definition::without_foreign_flags;
+use super::examples::EXAMPLES;
 use super::flags::{CommandLine, group};
 
 /// The definition for `--help` and the man page. It only prints: its switches do not take `=false`.
@@ -31,6 +34,33 @@ pub(super) fn short() -> Command {
         .collect();
     let template = format!("{}\n\nCommands: {}\n{MORE}", SHORT, names.join(", "));
     command.help_template(template)
+}
+
+/// The one man page. The generator would refer to a page for each command, and reflow the examples.
+pub(super) fn man_page() -> std::io::Result<Vec<u8>> {
+    let (command, mut page) = (long(), Vec::new());
+    let man = Man::new(command.clone()).title("KUBECTL-SKEW");
+    man.render_title(&mut page)?;
+    man.render_name_section(&mut page)?;
+    man.render_synopsis_section(&mut page)?;
+    man.render_description_section(&mut page)?;
+    man.render_options_section(&mut page)?;
+    let mut rest = Roff::new();
+    rest.control("SH", ["COMMANDS"]);
+    rest.text([roman(
+        "For the flags of a command, run: kubectl skew help COMMAND",
+    )]);
+    for sub in command.get_subcommands().filter(|sub| !sub.is_hide_set()) {
+        let about = sub.get_about().map(ToString::to_string).unwrap_or_default();
+        rest.control("TP", [])
+            .text([bold(sub.get_name())])
+            .text([roman(about)]);
+    }
+    rest.control("SH", ["EXAMPLES"]).control("nf", []);
+    rest.text([roman(EXAMPLES.trim_start_matches("Examples:\n"))]);
+    rest.control("fi", []).to_writer(&mut page)?;
+    man.render_version_section(&mut page)?;
+    Ok(page)
 }
 
 /// The flags as Markdown tables for the manual: those that all commands share, then those of the named commands.

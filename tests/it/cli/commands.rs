@@ -480,6 +480,8 @@ fn every_shell_has_its_script() {
     let man = skew(["man"]);
     man.ends(0);
     assert!(man.stdout.contains(".TH KUBECTL-SKEW 1"));
+    assert!(man.stdout.contains("help COMMAND") && !man.stdout.contains("(1)"));
+    assert!(man.stdout.contains(".SH EXAMPLES\n.nf\n"));
 }
 
 /// bash splits words at `=` and `:`, with and without bash-completion, and replaces only the last part.
