@@ -1,5 +1,7 @@
 //! What must be true before the first step and is not checked by this tool, and what remains after the last. Whatever
 //! the first list pauses, the second resumes.
+//!
+//! Only the runbook has checkboxes, so what was not observed is worded as an instruction: a statement would read as a result.
 
 use std::collections::BTreeSet;
 
@@ -30,39 +32,38 @@ const LOCAL_DISKS: &str = "# A node that is replaced or reimaged loses its own d
 # Unless your nodes keep their disks, first move or back up the data that must stay.";
 
 const BACKUP: &str =
-    "# A backup of etcd, or of the datastore in its place, was taken, and restoring it was tried.";
+    "# Back up etcd, or the datastore in its place, and check that the backup can be restored.";
 
-const REMOVED_APIS: &str = "# No workload or client uses an API that {to} removes. For workloads, with this cluster as the current context: `pluto detect-all-in-cluster --target-versions k8s=v{to}.0`.
+const REMOVED_APIS: &str = "# Check that no workload or client uses an API that {to} removes. For workloads, with this cluster as the current context: `pluto detect-all-in-cluster --target-versions k8s=v{to}.0`.
 # For clients, see `removed_release` below: these are the deprecated APIs that one kube-apiserver has served since it started.
 kubectl get --raw /metrics | sed -n '/^apiserver_requested_deprecated_apis/p'";
 
 const NEWER_APIS: &str =
-    "# No workload, webhook or CustomResourceDefinition uses an API that {to} does not serve.";
+    "# Check that no workload, webhook or CustomResourceDefinition uses an API that {to} does not serve.";
 
-const ADD_ONS: &str =
-    "# The admission webhooks, CNI, CoreDNS and other add-ons support each minor version on the way to {to}.";
+const ADD_ONS: &str = "# Check that the admission webhooks, CNI, CoreDNS and other add-ons support each minor version on the way to {to}.";
 
 const RELEASE_NOTES: &str = "# Read the release notes of {release-notes}.";
 
-const BUDGETS: &str = "# Every PodDisruptionBudget allows a disruption, and there is room for the pods and the new nodes (quota, addresses).
+const BUDGETS: &str = "# Check that every PodDisruptionBudget allows a disruption, and that there is room for the pods and the new nodes (quota, addresses).
 kubectl get poddisruptionbudgets --all-namespaces";
 
-const DRAINS: &str = "# This dry run of the drains cordons nothing. A drain stops at a pod with an `emptyDir` volume or without a controller. Add `--delete-emptydir-data` or `--force` to the drains only if that data or that pod may be lost.";
+const DRAINS: &str = "# Try the drains with this dry run, which cordons nothing. A drain stops at a pod with an `emptyDir` volume or without a controller. Add `--delete-emptydir-data` or `--force` to the drains only if that data or that pod may be lost.";
 
-const REMOVED_FLAGS: &str = "# No component or kubelet has a flag or a [feature gate](https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates-removed/) that is removed on the way to {to}: it would not start. This shows the gates of pods; those of kubelets and services are in the hosts' configuration.
+const REMOVED_FLAGS: &str = "# Check that no component or kubelet has a flag or a [feature gate](https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates-removed/) that is removed on the way to {to}: it would not start. This shows the gates of pods; those of kubelets and services are in the hosts' configuration.
 kubectl -n kube-system get pods -o yaml | sed -n '/--feature-gates/p'";
 
 const EXCLUDED_OLD: &str = "# `--exclude` hides nodes only from this plan, not from kubeadm or a provider. These are too old for {to}, so the upgrade may be refused until they are upgraded or removed: {nodes}.";
 
 const EXCLUDED_DEAD: &str = "# `--exclude` hides nodes only from this plan. These are NotReady, and can stall the update of kube-proxy or the blocks for the control plane until they are repaired or removed: {nodes}.";
 
-const SSH: &str = "# `ssh NODE sudo …` works for each node by its name, without a password. After Ctrl-C, such a command may still run on the node: let it end before you go on.";
+const SSH: &str = "# Check that `ssh NODE sudo …` works for each node by its name, without a password. After Ctrl-C, such a command may still run on the node: let it end before you go on.";
 
-const CGROUPS: &str = "# The nodes use cgroup v2: from 1.35 on, Kubernetes refuses cgroup v1 by default. On a node, `stat -fc %T /sys/fs/cgroup` prints `cgroup2fs`.";
+const CGROUPS: &str = "# Check that the nodes use cgroup v2: from 1.35 on, Kubernetes refuses cgroup v1 by default. On a node, `stat -fc %T /sys/fs/cgroup` prints `cgroup2fs`.";
 
-const EMPTY_POOLS: &str = "# Pools that are scaled to zero have no nodes, so this plan does not see them. Look up their versions, and move them with the others.";
+const EMPTY_POOLS: &str = "# Look up the versions of any pools that are scaled to zero, and move them with the others. They have no nodes, so this plan does not see them.";
 
-const PAUSE_CREATORS: &str = "# Everything that creates nodes of the newer minor version is paused: autoscalers and automatic upgrades. They add no node for pending pods until you resume them after the last step.";
+const PAUSE_CREATORS: &str = "# Pause everything that creates nodes of the newer minor version: autoscalers and automatic upgrades. They add no node for pending pods until you resume them after the last step.";
 
 const RESUME_CREATORS: &str = "# Point the autoscalers' templates at {to}, then resume them. Resume automatic upgrades only when the cause of the rollback is fixed.";
 

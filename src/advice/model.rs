@@ -18,6 +18,8 @@ pub struct Advice {
     pub(super) again: Option<Task>,
     pub(super) afterwards: Vec<Task>,
     pub(super) left_behind: Vec<String>,
+    /// Whether some of them may reach the target all the same: by themselves, or with the rest of their pool.
+    pub(crate) older_may_move: bool,
     /// How many nodes of older minors get their steps only when the control plane has the patch.
     pub(crate) postponed: usize,
     /// Whether a host is cordoned today that the runbook has a checkbox for.
@@ -111,6 +113,8 @@ pub struct StepAdvice {
     pub(super) replaced: Option<Replaced>,
     pub(super) is_final: bool,
     pub(super) without_downgrade: Option<&'static str>,
+    /// Whether the platform's terms for a rollback are unknown, so that it may offer none.
+    pub(crate) lacks_terms: bool,
     /// Whether nodes may follow this upgrade of the control plane by themselves, as those of Karpenter do.
     pub(crate) may_be_followed: bool,
     /// How many do, besides those whose upgrade to this minor is counted elsewhere.

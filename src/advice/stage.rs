@@ -76,6 +76,7 @@ pub(crate) fn advise(
             newest = newest.max(step.to);
             // The command for GKE is the upgrade in one step.
             advice.is_final = way_back.is_some_and(|way| way.offered != Offered::Yes);
+            advice.lacks_terms = way_back.is_none();
             let unsupported = way_back.filter(|way| !platforms::supports_downgrade(way.name));
             advice.without_downgrade = unsupported.map(|way| way.name);
             let may_follow = |&node: &usize| {
@@ -98,11 +99,17 @@ pub(crate) fn advise(
         }
         steps.push(advice);
     }
+    let left_behind = left_behind(&cluster, plan);
+    let mut older = left_behind.iter().filter_map(|name| cluster.find(name));
+    let takes_pool =
+        |(step, own): (&Step, &StepAdvice)| step.to == cluster.control_plane && own.rest_of_pools > 0;
     let mut advice = Advice {
+        older_may_move: older.any(|node| cluster.manager(node).follows == Follows::Maybe)
+            || plan.steps.iter().zip(&steps).any(takes_pool),
         platform: cluster.platform.known_title(),
         postponed: request.map_or(0, |request| closing::postponed(&cluster, request, plan)),
         has_cordoned_host: !cordoned::hosts(&cluster).is_empty(),
-        left_behind: left_behind(&cluster, plan),
+        left_behind,
         offer: Offer::for_cluster(inventory),
         way_back,
         is_refused: refusal.is_some(),

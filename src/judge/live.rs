@@ -11,7 +11,7 @@ use crate::collect::masking::Masker;
 use crate::collect::update::Update;
 use crate::inventory::extras::Extras;
 use crate::inventory::observed::Observed;
-use crate::report::{Mode, Source};
+use crate::report::{Mode, ReadAt, Source};
 
 impl Snapshot {
     /// Reads the cluster of a kubeconfig context, or with `None` of the current one, as kubectl would.
@@ -62,6 +62,7 @@ impl Snapshot {
             extras,
             masker,
             cluster_entry,
+            read_at: ReadAt(Some(jiff::Timestamp::now())),
             nodes_out_of_reach: live.nodes_out_of_reach,
             ..Self::new(observed, source, scope)
         }

@@ -9,7 +9,7 @@ use crate::collect::masking::Masker;
 use crate::inventory::details::Details;
 use crate::inventory::extras::Extras;
 use crate::inventory::{self, Inventory, ReadOptions, assumption};
-use crate::report::{Excluded, Source};
+use crate::report::{Excluded, ReadAt, Source};
 
 /// A cluster as it was read, without the nodes that `--exclude` names. The full screen asks it many questions.
 #[derive(Clone)]
@@ -22,6 +22,7 @@ pub(crate) struct Seen {
     pub(super) unmatched_excludes: Vec<String>,
     pub(super) masker: Masker,
     pub(super) cluster_entry: Option<String>,
+    pub(super) read_at: ReadAt,
 }
 
 impl Seen {
@@ -34,6 +35,7 @@ impl Seen {
         Ok(Self {
             details,
             cluster_entry: snapshot.cluster_entry,
+            read_at: snapshot.read_at,
             masker: snapshot.masker,
             ..Self::without_excluded(inventory, Arc::new(snapshot.extras), snapshot.source, options)?
         })
@@ -69,6 +71,7 @@ impl Seen {
             unmatched_excludes,
             masker: Masker::default(),
             cluster_entry: None,
+            read_at: ReadAt::default(),
         })
     }
 }

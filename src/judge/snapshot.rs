@@ -16,7 +16,7 @@ use crate::inventory::gap::GapReason;
 use crate::inventory::observed::{Listing, Observed};
 use crate::inventory::read_gap::Resource;
 use crate::render::sentences;
-use crate::report::{Mode, Source};
+use crate::report::{Mode, ReadAt, Source};
 
 /// A stream may unpack to this size whatever its compression ratio. Above it, the ratio is limited.
 const UNPACKED_FREELY: u64 = 64 << 20;
@@ -32,6 +32,7 @@ pub struct Snapshot {
     pub(crate) masker: Masker,
     /// The name of a live cluster in the kubeconfig.
     pub(super) cluster_entry: Option<String>,
+    pub(super) read_at: ReadAt,
     pub(super) scope: Scope,
     pub(super) warnings: Vec<String>,
     /// Whether the cluster answered, but could not list its nodes.
@@ -73,6 +74,7 @@ impl Snapshot {
             source,
             masker: Masker::default(),
             cluster_entry: None,
+            read_at: ReadAt::default(),
             scope: scope.clone(),
             warnings: Vec::new(),
             nodes_out_of_reach: false,

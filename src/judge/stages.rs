@@ -83,6 +83,7 @@ impl Seen {
             patched,
             good_until: GoodUntil::of(&report.nodes, &policy),
             masker: self.masker,
+            read_at: self.read_at,
             plan_facts: plan_facts.unwrap_or_default(),
             reached,
             expects: options.expects(),

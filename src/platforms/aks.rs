@@ -43,9 +43,9 @@ pub(crate) static SPEC: Spec = Spec {
     managers: &[&NODE_POOLS],
     karpenter: &AUTO_PROVISIONING,
     before: &[
-        "# `az` uses the subscription of this cluster, and `az aks get-upgrades` offers the next version of the control plane, if a step upgrades it.",
-        "# The cluster's version is still supported, or the cluster has LTS. If not, these steps do not apply: AKS takes it only in one upgrade, pools included, to the oldest supported version. Then plan again.",
-        "# The cluster's upgrade channel is `none`: with any other, AKS rejects an upgrade of only the control plane. Turning a channel off stops its upgrades until you set it again. AKS Automatic always has a channel, so there let it upgrade the cluster, and run only the waits.",
+        "# Check that `az` uses the subscription of this cluster, and that `az aks get-upgrades` offers the next version of the control plane, if a step upgrades it.",
+        "# Check that the cluster's version is still supported, or that the cluster has LTS. If not, these steps do not apply: AKS takes it only in one upgrade, pools included, to the oldest supported version. Then plan again.",
+        "# Check that the cluster's upgrade channel is `none`: with any other, AKS rejects an upgrade of only the control plane. Turning a channel off stops its upgrades until you set it again. AKS Automatic always has a channel, so there let it upgrade the cluster, and run only the waits.",
     ],
     release_notes: Some(ReleaseNotes {
         url: "https://learn.microsoft.com/azure/aks/supported-kubernetes-versions#aks-components-breaking-changes-by-version",

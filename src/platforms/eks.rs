@@ -26,7 +26,7 @@ const OF_EKSCTL: &str = "alpha.eksctl.io/nodegroup-name";
 
 /// Behind a proxy, the endpoint is not the address in the kubeconfig.
 /// <https://github.com/aws/aws-cli/blob/develop/awscli/examples/eks/describe-cluster.rst>
-const SAME_CLUSTER: &str = "# `aws` must use the account and the region of this cluster. It does not take `AWS_PROFILE` and `AWS_REGION` from the kubeconfig, so check them in each shell.
+const SAME_CLUSTER: &str = "# Check that `aws` uses the account and the region of this cluster. It does not take `AWS_PROFILE` and `AWS_REGION` from the kubeconfig, so check them in each shell.
 # `aws eks describe-cluster --name {cluster}{region} --query cluster.endpoint` shows which cluster it would change.";
 
 pub(crate) static SPEC: Spec = Spec {
@@ -70,7 +70,7 @@ const PLAIN: Spec = Spec {
     managers: &[&NODE_GROUPS, &OWN_NODES],
     before: &[
         SAME_CLUSTER,
-        "# On the way to {new-minor}, the cluster's upgrade insights show no error but for the skew of kubelets and kube-proxy, which the steps mend.",
+        "# Check that the cluster's upgrade insights show no error on the way to {new-minor}, except for the skew of kubelets and kube-proxy, which the steps fix.",
     ],
     release_notes: Some(ReleaseNotes {
         url: "https://docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions.html",
@@ -88,9 +88,9 @@ const PLAIN: Spec = Spec {
     }),
     before_back: &[
         SAME_CLUSTER,
-        "# The cluster was upgraded to its version less than 7 days ago, and not created at it or upgraded at the end of extended support. Otherwise EKS refuses, after the nodes have gone back.",
-        "# If {to} is in extended support, the cluster's upgrade policy is `EXTENDED`; read [the terms](https://docs.aws.amazon.com/eks/latest/userguide/rollback-cluster.html) before you change it.",
-        "# No insight on the rollback has the status ERROR or UNKNOWN, but for the skew of kubelets and kube-proxy, which the steps mend. Add-ons that do not support {to} go back first.
+        "# Check that the cluster was upgraded to its version less than 7 days ago, and not created at it or upgraded at the end of extended support. Otherwise EKS refuses, after the nodes have gone back.",
+        "# If {to} is in extended support, check that the cluster's upgrade policy is `EXTENDED`; read [the terms](https://docs.aws.amazon.com/eks/latest/userguide/rollback-cluster.html) before you change it.",
+        "# Check that no insight on the rollback has the status ERROR or UNKNOWN, except for the skew of kubelets and kube-proxy, which the steps fix. First downgrade any add-on that does not support {to}.
 aws eks list-insights --cluster-name {cluster} --filter categories=ROLLBACK_READINESS{region}",
     ],
     control_plane_back: &ROLL_BACK,

@@ -40,7 +40,7 @@ pub(crate) static SPEC: Spec = Spec {
     ],
     managers: &[&AUTOPILOT, &NODE_POOLS],
     before: &[
-        "# The cluster's release channel offers the version of each step: see its `validVersions` below.
+        "# Check that the cluster's release channel offers the version of each step: see its `validVersions` below.
 # Otherwise GKE refuses a step on the way to {new-minor}, and the earlier ones are final.
 gcloud container get-server-config --project {project} --location {location}",
     ],
@@ -83,8 +83,8 @@ static NODE_POOLS: Manager = Manager {
     to_control_plane: Some(&POOL_TO_CONTROL_PLANE),
     back: Back::By(&POOL_BACK),
     before: &[
-        "# A maintenance exclusion with the scope `no_minor_or_node_upgrades` keeps GKE from upgrading node pools between the steps.",
-        "# No workload counts on a disruption budget to hold an upgrade: GKE waits 60 minutes for it, and then deletes the pods.",
+        "# Check that a maintenance exclusion with the scope `no_minor_or_node_upgrades` keeps GKE from upgrading node pools between the steps.",
+        "# Check that no workload counts on a disruption budget to hold an upgrade: GKE waits 60 minutes for it, and then deletes the pods.",
     ],
     afterwards: &[
         "# If you added a maintenance exclusion for this upgrade, remove it. Keep a standing one: without it GKE may upgrade the node pools, and take the control plane to the next minor version.",

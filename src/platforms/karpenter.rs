@@ -27,16 +27,16 @@ pub(crate) static NODES: Manager = Manager {
     back: Back::By(&DRIFT_BACK),
     with_control_plane: Some(MAY_FOLLOW),
     as_add_on: Some(
-        "# So does [your release of Karpenter](https://karpenter.sh/docs/upgrading/compatibility/).",
+        "# Check the same for [your release of Karpenter](https://karpenter.sh/docs/upgrading/compatibility/).",
     ),
     if_patch: Some(
         "#! A patch of the control plane changes no image. Raise a pinned alias to a release that has kubelet {to}; `@latest` takes that when it appears. Karpenter then begins at once to replace the nodes of every pool with that class.",
     ),
     before: &[
-        "# Each [pinned alias](https://karpenter.sh/docs/tasks/managing-amis/) in Karpenter's node classes names a release that is built for every minor version on the way to {new-minor}. Otherwise Karpenter finds no image, and adds no node. Raising a pin begins at once to replace the nodes of that class, so check the disruption budgets below first. The new pin can stay.",
+        "# Check that each [pinned alias](https://karpenter.sh/docs/tasks/managing-amis/) in Karpenter's node classes names a release that is built for every minor version on the way to {new-minor}. Otherwise Karpenter finds no image, and adds no node. Raising a pin begins at once to replace the nodes of that class, so check the disruption budgets below first. The new pin can stay.",
     ],
     before_back: &[
-        "# Karpenter itself keeps running, because it replaces its nodes in the steps below. Only the other creators of nodes are paused.",
+        "# Keep Karpenter itself running, because it replaces its nodes in the steps below. Pause only the other tools that create nodes.",
     ],
     afterwards_back: &[
         "# If you selected a fixed image in a node class of Karpenter for this rollback, put its alias back, or its nodes will miss the next upgrade. If the alias selects another image, Karpenter replaces them again at once.",

@@ -44,8 +44,8 @@ const PLAIN: Spec = Spec {
     managers: &[&INSTANCE_GROUPS],
     karpenter: &KARPENTER_GROUPS,
     before: &[
-        "# `KOPS_STATE_STORE` names the state store of this cluster. For each step you have a kOps of that minor version or a little newer: each release drops old ones (1.36 takes 1.31 and later).",
-        "# `kops update cluster` shows no pending change, but for those of an interrupted step. For Terraform, the procedure has a section of its own.",
+        "# Check that `KOPS_STATE_STORE` names the state store of this cluster. For each step, get a kOps of that minor version or a little newer: each release drops old ones (1.36 takes 1.31 and later).",
+        "# Check that `kops update cluster` shows no pending change, except for those of an interrupted step. For Terraform, the procedure has a section of its own.",
     ],
     release_notes: Some(ReleaseNotes {
         url: "https://kops.sigs.k8s.io/releases/{to}-notes/",

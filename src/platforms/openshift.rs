@@ -24,8 +24,8 @@ pub(crate) static SPEC: Spec = Spec {
     control_plane: &UPGRADE,
     managers: &[&MACHINE_CONFIG_POOLS],
     before: &[
-        "# `oc adm upgrade` shows no `Upgradeable=False` on the way to {new-minor}, but for old kubelets, which the steps mend. If it does, do what its message says: a missing acknowledgement by an administrator also blocks a minor update.",
-        "# No machine config pool is paused, but for one that a step below resumes. Resuming a pool applies its pending changes at once, which drains and restarts its nodes. The steps below pause none, so each one restarts all nodes.
+        "# Check that `oc adm upgrade` shows no `Upgradeable=False` on the way to {new-minor}, except for old kubelets, which the steps fix. If it does, do what its message says: a missing acknowledgement by an administrator also blocks a minor update.",
+        "# Check that no machine config pool is paused, except for one that a step below resumes. Resuming a pool applies its pending changes at once, which drains and restarts its nodes. The steps below pause none, so each one restarts all nodes.
 # On the way to {new-minor}, the exception is a Control Plane Only update between two even releases: keep its worker pools paused until the second release, and resume them then. Until then skip their steps, and wait only for `control-plane`.",
     ],
     picks_image: true,

@@ -44,7 +44,7 @@ const PLAIN: Spec = Spec {
     server_warning: "#! An upgraded RKE2 server also upgrades the packaged charts. If that fails for a chart, RKE2 may uninstall it, even the CNI: that depends on the chart's [`failurePolicy`](https://docs.rke2.io/add-ons/helm).",
     before_minor: &[(
         37,
-        "# No server has `ingress-controller: ingress-nginx` as the only value: from 1.37 on it does not start with that, even if the chart is disabled.
+        "# Check that no server has `ingress-controller: ingress-nginx` as the only value: from 1.37 on it does not start with that, even if the chart is disabled.
 # Set `traefik`, `none`, or both controllers while you [migrate](https://docs.rke2.io/reference/ingress_migration).",
     )],
     release_notes: Some(ReleaseNotes {

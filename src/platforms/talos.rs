@@ -29,7 +29,7 @@ pub(crate) static SPEC: Spec = Spec {
     }],
     managers: &[&NODES],
     before: &[
-        "# The Talos release of every node supports Kubernetes {to}, and `talosctl` uses this cluster's configuration.",
+        "# Check that the Talos release of every node supports Kubernetes {to}, and that `talosctl` uses this cluster's configuration.",
         "# If the images come from a registry of your own, add the `--kubelet-image`, `--apiserver-image` and other image flags to `upgrade-k8s`.",
     ],
     afterwards: &[

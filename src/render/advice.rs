@@ -2,7 +2,7 @@
 //! whether there is a way back. They contain text from the cluster unchanged.
 
 use super::sentences::{count, list};
-use crate::advice::{Patch, PoolMove, Replaced, StepAdvice};
+use crate::advice::{Advice, Patch, PoolMove, Replaced, StepAdvice};
 use crate::plan::steps::{GoingBack, Reason, Step};
 
 /// `1.32 → 1.35`, or `1.33–1.34 → 1.35`.
@@ -115,9 +115,9 @@ pub(crate) fn rollback_cost(step: &Step, advice: &StepAdvice) -> Option<String> 
         count(nodes, "node downgrade"),
         count(updates, "kube-proxy downgrade"),
     );
-    Some(match (nodes, updates) {
+    let cost = match (nodes, updates) {
         (0, 0) if advice.may_be_followed => {
-            "can be rolled back, but nodes that were replaced since must go back first".to_owned()
+            ", but nodes that were replaced since must go back first".to_owned()
         }
         (_, 0)
             if advice
@@ -126,11 +126,24 @@ pub(crate) fn rollback_cost(step: &Step, advice: &StepAdvice) -> Option<String> 
         {
             let is_in_place = advice.replaced().is_some_and(Replaced::is_in_place);
             let part = if is_in_place { "the kubelet of " } else { "" };
-            format!("can be rolled back, which replaces {part}its nodes again")
+            format!(", which replaces {part}its nodes again")
         }
-        (0, 0) => "can be rolled back without touching nodes".to_owned(),
-        (_, 0) => format!("can be rolled back after {of_nodes}"),
-        (0, _) => format!("can be rolled back after {of_proxies}"),
-        _ => format!("can be rolled back after {of_nodes} and {of_proxies}"),
-    })
+        (0, 0) => " without touching nodes".to_owned(),
+        (_, 0) => format!(" after {of_nodes}"),
+        (0, _) => format!(" after {of_proxies}"),
+        _ => format!(" after {of_nodes} and {of_proxies}"),
+    };
+    let condition = if advice.lacks_terms {
+        " (if your platform offers a rollback)"
+    } else {
+        ""
+    };
+    Some(format!("can be rolled back{condition}{cost}"))
+}
+
+/// The platform's terms, if this step may be rolled back. They belong wherever its [`rollback_cost`] is shown.
+pub(crate) fn rollback_terms(advice: &Advice, step: &Step) -> Option<String> {
+    let is_possible =
+        matches!(step.going_back?, GoingBack::Possible { .. }) && !advice.step(step.number)?.is_final();
+    advice.way_back().filter(|_| is_possible).map(ToString::to_string)
 }

@@ -18,6 +18,7 @@ mod junit;
 mod lazy_list;
 mod locations;
 mod markdown;
+pub(crate) mod markup;
 mod name;
 pub(crate) mod node_rows;
 pub(crate) mod patch;

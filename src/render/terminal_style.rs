@@ -167,6 +167,8 @@ impl TerminalStyle {
         let options = textwrap::Options::new(width.max(margin + hanging + 20))
             .initial_indent(&first)
             .subsequent_indent(&rest)
+            // A terminal wraps a long URL by itself, and it can then still be clicked or copied.
+            .break_words(!text.contains("https://"))
             .word_splitter(textwrap::WordSplitter::NoHyphenation);
         textwrap::fill(text, options).replace(NO_BREAK, " ")
     }

@@ -46,6 +46,16 @@ pub(crate) enum Expects {
     End,
 }
 
+/// When a live cluster was read. All are equal, because a later read of the same state is no change for `--until changed`.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct ReadAt(pub(crate) Option<jiff::Timestamp>);
+
+impl PartialEq for ReadAt {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
 /// The answer about one cluster. It dereferences to its [`Report`]: `verdict`, `gate`, `nodes`, `findings`, `plan` …
 #[derive(Clone, Debug, PartialEq)]
 pub struct Judgement {
@@ -74,6 +84,7 @@ pub struct Judgement {
     /// The judged workers that need not run, sorted.
     pub(crate) leaving: Vec<String>,
     pub(crate) as_read: Option<AsRead>,
+    pub(crate) read_at: ReadAt,
 }
 
 impl Judgement {
@@ -98,6 +109,7 @@ impl Judgement {
             cordoned_hosts: Vec::new(),
             leaving: Vec::new(),
             as_read: None,
+            read_at: ReadAt::default(),
         }
     }
 

@@ -29,7 +29,7 @@ pub use as_read::AsRead;
 pub use assemble::{ReportParts, assemble};
 pub(crate) use gate_causes::{GateCause, Verified};
 pub use judgement::Judgement;
-pub(crate) use judgement::{Expects, Outcome};
+pub(crate) use judgement::{Expects, Outcome, ReadAt};
 pub use model::{
     ControlPlane, FindingRow, InstanceRow, Mode, NodeRow, OutToday, PolicyInForce, PoolRow, ProxyRow,
     ReadVersion, Report, Source, StrayProxy, Summary,

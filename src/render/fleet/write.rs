@@ -115,7 +115,7 @@ fn csv(fleet: &JudgedFleet, style: &Style, out: &mut dyn Write) -> io::Result<()
 }
 
 fn markdown(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "## {}\n", prose(&row::summary(fleet)))?;
+    writeln!(out, "## {}\n\n{}\n", prose(&row::summary(fleet)), scope(fleet))?;
     let columns = Column::of(fleet);
     let mut line = |cell: &dyn Fn(&Column) -> String| {
         let cells: Vec<String> = columns.iter().map(cell).collect();
@@ -137,6 +137,10 @@ fn markdown(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
+fn scope(fleet: &JudgedFleet) -> String {
+    sentences::scope(fleet.rows.iter().any(|row| row.report.lacks_drain_check))
+}
+
 fn capitalized(head: &str) -> String {
     let lower = head.to_lowercase();
     let mut chars = lower.chars();
@@ -150,7 +154,9 @@ const CSS: &str = "\
 :root{color-scheme:light dark}body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;max-width:70rem;padding:0 1rem}\
 table{border-collapse:collapse;width:100%}th,td{padding:.3rem .6rem;text-align:left;border-bottom:1px solid #8886}\
 td.n{text-align:right;font-variant-numeric:tabular-nums}.blocked{color:#d0342c;font-weight:bold}\
-.unknown{color:#a648a6;font-weight:bold}.ready{color:#2f74c0}.wide{overflow-x:auto}";
+.unknown{color:#a648a6;font-weight:bold}.ready{color:#2f74c0}.wide{overflow-x:auto}li{overflow-wrap:anywhere}\
+@media print{body{font-size:8pt;margin:0;padding:0}.wide{overflow:visible}th,td{padding:.2rem}tr{break-inside:avoid}\
+td.name{overflow-wrap:anywhere;min-width:7rem}}";
 
 /// One page that needs no other file and no script.
 fn html(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
@@ -166,15 +172,18 @@ fn html(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
                 title { "kubectl skew: " (summary) }
                 style { (maud::PreEscaped(CSS)) }
             }
-            body {
+            body { main {
                 h1 { (summary) }
-                div class="wide" { table {
+                p { (scope(fleet)) }
+                div class="wide" tabindex="0" role="region" aria-label="Clusters" { table {
                     thead { tr { @for column in &columns { th scope="col" { (column.head()) } } } }
                     tbody { @for row in &fleet.rows { tr {
                         @for column in &columns {
                             @let cell = column.cell(row);
                             @if *column == Column::Verdict {
                                 td class=(row::weight(row).name()) { (sign_of(row::weight(row))) " " (visible(&cell)) }
+                            } @else if matches!(column, Column::Cluster | Column::BlockingPools) {
+                                td class="name" { (visible(&cell)) }
                             } @else {
                                 td class=[column.is_count().then_some("n")] { (visible(&cell)) }
                             }
@@ -183,7 +192,7 @@ fn html(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
                 } }
                 h2 { "Verdicts" }
                 ul { @for line in fleet.rows.iter().flat_map(row::lines) { li { (visible(&line)) } } }
-            }
+            } }
         }
     };
     writeln!(out, "{}", page.into_string())

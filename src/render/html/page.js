@@ -21,8 +21,12 @@ function apply() {
 function rank(cell) {
   return WORST_FIRST.findIndex((state) => cell.classList.contains(state));
 }
+// Under "good until", "out today" comes before every version, and "≤1.36" belongs with 1.36.
+function key(cell) {
+  return cell.textContent.replace(/^out today$|^≤/, "");
+}
 function compare(one, other) {
-  return rank(one) - rank(other) || one.textContent.localeCompare(other.textContent, "en", { numeric: true });
+  return rank(one) - rank(other) || key(one).localeCompare(key(other), "en", { numeric: true });
 }
 function sort(table, heading, column) {
   const descending = heading.getAttribute("aria-sort") === "ascending";
@@ -60,6 +64,9 @@ for (const command of document.querySelectorAll("pre")) {
   button.addEventListener("blur", () => (button.textContent = "Copy"));
   command.before(button);
 }
+const nodes = document.querySelector("#to-nodes");
+document.querySelector("a[href='#to-nodes']").addEventListener("click", () => (nodes.open = true));
+nodes.open ||= location.hash === "#to-nodes";
 // What is folded on the screen is part of what is printed.
 addEventListener("beforeprint", () => {
   for (const folded of document.querySelectorAll("details")) folded.open = true;

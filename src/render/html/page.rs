@@ -10,6 +10,7 @@ use super::style;
 use super::tables::{self, anchor};
 use crate::render::columns::Column;
 use crate::render::escape::visible;
+use crate::render::markup::{self, Span};
 use crate::render::node_rows::Shown;
 use crate::render::sections::{self, Depth, Fact, PlanStep, Section};
 use crate::render::terminal_style::Paint;
@@ -23,12 +24,14 @@ const NAMES: usize = 12;
 pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let shown = Shown::new(report, style);
     let headline = sentences::headline(report);
-    let cluster = sentences::cluster_parts(report);
+    let mut cluster = sentences::undated_parts(report);
+    cluster.extend(sentences::dump_time(report).or_else(|| sentences::read_time(report)));
     let sections = sections::all(report, &shown, Depth::Page);
     let has_instances = !report.control_plane.instances.is_empty();
-    let tables = ["Pools", "Nodes"].into_iter().filter(|_| shown.count > 0);
-    let titles = tables.chain(sections.iter().map(|it| it.title));
+    let [pools, nodes] = ["Pools", "Nodes"].map(|title| (shown.count > 0).then_some(title));
+    let titles = pools.into_iter().chain(sections.iter().map(|it| it.title));
     let titles = titles
+        .chain(nodes)
         .chain(has_instances.then_some("Control plane"))
         .chain(["Source"]);
     let has_checklist = sections.iter().any(|it| it.title == sections::BEFORE);
@@ -52,16 +55,17 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
             body {
                 main {
                     h1 class=(class(Paint::of_headline(report))) { (sections::sign(report)) " " (visible(&headline)) }
+                    p { (sentences::scope(report.lacks_drain_check)) }
                     p { (visible(&cluster.join(" · "))) }
                     @for notice in sections::notices(report) { p class="note newer" { (visible(&notice)) } }
                     nav aria-label="Sections" { @for title in titles { (link_to(title)) " " } }
                     (tables::pools(report, &shown))
-                    (tables::nodes(report, &shown))
                     @for it in &sections { (section(it, has_checklist)) "\n" }
+                    (tables::nodes(report, &shown))
                     (tables::control_plane(report))
                     h2 id=(anchor("Source")) { "Source" }
                     (facts(&sections::source(report)))
-                    p class="faint" { (sentences::next(report, false).join(" · ")) }
+                    @for next in sentences::next(report, false) { p class="faint" { (next) } }
                 }
                 @if shown.count > 0 {
                     script { (PreEscaped(SCRIPT)) }
@@ -177,24 +181,29 @@ fn fact(fact: &Fact<'_>) -> (&'static str, Markup) {
             label,
             html! { h3 class="subject" { (label) " " (visible(name)) } },
         ),
-        Fact::Instruction(label, text) => {
-            let text = visible(text);
-            let content = html! {
-                p {
-                    @if *label == "set" { "Set " }
-                    @for (index, part) in text.split('`').enumerate() {
-                        @if index % 2 == 1 { code { (part) } } @else { (part) }
-                    }
-                }
-            };
-            (label, content)
-        }
+        Fact::Instruction(label, text) => (
+            label,
+            html! { p { @if *label == "set" { "Set " } (instruction(&visible(text))) } },
+        ),
         Fact::Names(label, list) => (label, names(list)),
         Fact::Link(label, address) => (label, link(address)),
         Fact::Command(label, command) => (
             label,
             html! { pre { (command.lines().map(visible).collect::<Vec<_>>().join("\n")) } },
         ),
+    }
+}
+
+fn instruction(text: &str) -> Markup {
+    html! {
+        @for span in markup::spans(text) {
+            @match span {
+                Span::Text(text) => (text),
+                Span::Code(text) => code { (text) },
+                Span::Bold(text) => b { (text) },
+                Span::Link { label, url } => a href=(url) rel="noreferrer noopener" { (instruction(label)) },
+            }
+        }
     }
 }
 

@@ -50,7 +50,7 @@ output! {
         node_rolls: usize,
         /// How many kube-proxy workloads are updated.
         kube_proxy_updates: usize,
-        /// Nodes that still run older, supported versions after the upgrade.
+        /// Nodes that no step takes to the target. They keep older, supported versions, unless the platform upgrades them.
         optional: Vec<Text>,
         /// Nodes that could not be planned for.
         unplanned: Vec<Text>,

@@ -25,10 +25,9 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
         page.section(&section);
     }
     page.matrix(report, &shown);
-    page.line(&format!(
-        "\n{}",
-        prose(&sentences::next(report, false).join(" · "))
-    ));
+    for next in sentences::next(report, false) {
+        page.line(&format!("\n{}", prose(&next)));
+    }
     out.write_all(page.0.as_bytes())
 }
 
@@ -72,8 +71,10 @@ impl Page {
             sections::sign(report),
             prose(&sentences::headline(report))
         ));
-        let cluster = sentences::cluster_parts(report)
+        self.line(&format!("{}\n", sentences::scope(report.lacks_drain_check)));
+        let cluster = sentences::undated_parts(report)
             .into_iter()
+            .chain(sentences::dump_time(report))
             .chain(shown.partial());
         self.line(&prose(&cluster.collect::<Vec<_>>().join(" · ")));
         let notices = sections::notices(report);

@@ -25,6 +25,9 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
         None => text(&facts(judgement)),
     };
     paragraph(&head, out)?;
+    if let Some(time) = sentences::dump_time(judgement) {
+        paragraph(&format!("{}.", capitalized(&time)), out)?;
+    }
     let causes = sentences::gate_causes_beside_verdict(judgement);
     for line in standing(judgement).into_iter().chain(causes) {
         paragraph(&text(&line), out)?;
@@ -160,30 +163,12 @@ fn facts(judgement: &Judgement) -> String {
         let counted = if step.kind == StepKind::Hop { counted } else { 0 };
         advice.by_platform.saturating_sub(counted)
     };
-    let steps = advice.all_steps();
-    let more = [
-        (
-            plan.steps.iter().zip(steps).map(besides).sum(),
-            "",
-            "by the platform",
-        ),
-        (
-            steps.iter().map(|it| it.rest_of_pools).sum(),
-            "up to ",
-            "in the same pools",
-        ),
-        (
-            steps.iter().map(|it| it.may_follow).sum(),
-            "up to ",
-            "where nodes follow the control plane",
-        ),
-    ];
-    for (number, bound, place) in more.into_iter().filter(|it| it.0 > 0) {
-        facts.push(format!(
-            "{bound}{} {place}",
-            sentences::more(number, &format!("node {noun}"))
-        ));
+    let by_platform = plan.steps.iter().zip(advice.all_steps()).map(besides).sum();
+    if by_platform > 0 {
+        let more = sentences::more(by_platform, &format!("node {noun}"));
+        facts.push(format!("{more} by the platform"));
     }
+    facts.extend(sentences::possible_moves(judgement, plan));
     if let Some(least) = plan.lower_bound.filter(|_| !plan.proved) {
         facts.push(format!(
             "not proved to be the fewest: at least {}",
@@ -378,8 +363,9 @@ fn afterwards(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Re
     let older = advice.left_behind();
     if !older.is_empty() {
         let nodes = pools.describe(older, NAMES);
+        let may = if advice.older_may_move { "may " } else { "" };
         rest.push(format!(
-            "After the last step these nodes, or their kube-proxies, still run older, supported versions: {}.",
+            "After the last step these nodes, or their kube-proxies, {may}still run older, supported versions: {}.",
             text(&nodes)
         ));
         let target = judgement.rest.as_ref().map(|rest| text(&rest.goal.to_string()));

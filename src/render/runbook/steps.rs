@@ -32,7 +32,7 @@ pub(super) fn write(judgement: &Judgement, plan: &Plan, flags: &str, out: &mut d
                 out,
             )?;
         }
-        effects(step, advice, all.way_back().is_some(), out)?;
+        effects(step, advice, out)?;
         judgement
             .risks_at(step.number)
             .try_for_each(|own| risk(own, flags, out))?;
@@ -93,7 +93,7 @@ fn heading(plan: &Plan, step: &Step, advice: &StepAdvice) -> String {
 }
 
 /// What the step does besides its tasks, and whether it can be undone.
-fn effects(step: &Step, advice: &StepAdvice, has_terms: bool, out: &mut dyn Write) -> io::Result<()> {
+fn effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> io::Result<()> {
     if step.reason == Reason::FinishHop {
         paragraph("This completes an upgrade that is under way.", out)?;
     }
@@ -106,11 +106,7 @@ fn effects(step: &Step, advice: &StepAdvice, has_terms: bool, out: &mut dyn Writ
     let is_final = advice.is_final() || matches!(step.going_back, Some(GoingBack::NotPossible { .. }));
     match rollback_cost(step, advice) {
         Some(cost) if is_final => paragraph(&format!("**This step {cost}.**"), out)?,
-        Some(cost) if has_terms => paragraph(&format!("This step {cost}."), out)?,
-        Some(cost) => paragraph(
-            &format!("If your platform offers a rollback, this step {cost}."),
-            out,
-        )?,
+        Some(cost) => paragraph(&format!("This step {cost}."), out)?,
         None => {}
     }
     // The tasks of these nodes say the same.

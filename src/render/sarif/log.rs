@@ -13,7 +13,7 @@ use crate::inventory::gap::Gap;
 use crate::policy::rules::{self, Rule};
 use crate::render::escape::{self, visible};
 use crate::render::sentences;
-use crate::report::{Judgement, Severity};
+use crate::report::{GateCause, Judgement, Severity};
 use crate::risks::{CHECKS, Check};
 
 pub(in crate::render) fn write(report: &Judgement, out: &mut dyn Write) -> io::Result<()> {
@@ -45,6 +45,7 @@ fn log<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> Log<'a> {
                     .not_assessed
                     .iter()
                     .map(|gap| notification(locator, gap, &report.source.kubectl_flags))
+                    .chain(unverified(report, locator))
                     .collect(),
             }],
             results: results::all(report, locator),
@@ -99,6 +100,16 @@ fn risk_descriptor(check: &Check) -> Descriptor {
             level: level(Severity::Warning),
         },
     }
+}
+
+/// A failed `--verify` can have a cause that is neither a result nor a gap.
+fn unverified(report: &Judgement, locator: &Locator<'_>) -> Option<Notification> {
+    let is_such = |cause| matches!(cause, GateCause::Left(_) | GateCause::UnknownPatch(_));
+    report.gate_causes().any(is_such).then(|| Notification {
+        level: "error",
+        message: text(&sentence(&sentences::whole_headline(report))),
+        locations: locator.location("cluster", std::iter::empty::<&String>()),
+    })
 }
 
 fn notification(locator: &Locator<'_>, gap: &Gap, flags: &str) -> Notification {

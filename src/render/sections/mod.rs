@@ -93,7 +93,7 @@ pub(super) enum Fact<'a> {
     Text(&'static str, String),
     /// The pool or node that the next facts are about.
     Subject(&'static str, String),
-    /// A text of the runbook, in which backticks mark code.
+    /// A text of the runbook, with its [markup](super::markup).
     Instruction(&'static str, String),
     /// A complete list; the format shortens it.
     Names(&'static str, Cow<'a, [String]>),
@@ -171,7 +171,7 @@ pub(super) fn all<'a>(report: &'a Judgement, shown: &Shown<'_>, depth: Depth) ->
     let (risks, before, after) = (context.risks(), context.before(), context.afterwards());
     let sections = match depth {
         Depth::Screen | Depth::Details => [path, findings, gaps, risks, before, plan, after],
-        Depth::Comment | Depth::Page => [path, risks, plan, before, after, gaps, findings],
+        Depth::Comment | Depth::Page => [path, risks, before, plan, after, gaps, findings],
     };
     sections.into_iter().flatten().collect()
 }

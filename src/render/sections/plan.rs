@@ -3,10 +3,10 @@
 use super::{BEFORE, Context, Depth, Fact, Note, PATH, Part, PlanStep, Section};
 use crate::advice::{self, StepAdvice, Subject, Task};
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
-use crate::render::advice::rollback_cost;
+use crate::render::advice::{rollback_cost, rollback_terms};
 use crate::render::sentences::{self, Blockers};
 use crate::render::terminal_style::Paint;
-use crate::report::{PathHop, Verdict};
+use crate::report::{PathHop, Verdict, Verified};
 
 const NAMES: usize = 8;
 
@@ -45,6 +45,7 @@ impl<'a> Context<'a, '_> {
                     .into_iter()
                     .map(|warning| Part::from(format!("({warning})"))),
             );
+            summary.extend(self.possible_moves(plan));
         }
         if self.depth == Depth::Details {
             notes.extend(path.iter().flat_map(changes).map(Note::from));
@@ -139,21 +140,30 @@ impl<'a> Context<'a, '_> {
             text: format!("{} of other nodes not shown", sentences::count(left_out, "step")),
             paint: Some(Paint::Faint),
         });
+        let mut summary = vec![sentences::plan_heading(plan, &report.plan_facts).into()];
+        summary.extend(self.possible_moves(plan));
         Some(Section {
             title: "Plan",
-            summary: vec![sentences::plan_heading(plan, &report.plan_facts).into()],
+            summary,
             steps,
             notes: left_out.into_iter().chain(self.plan_end(plan)).collect(),
             ..Section::default()
         })
     }
 
+    fn possible_moves(&self, plan: &Plan) -> impl Iterator<Item = Part> {
+        sentences::possible_moves(self.report, plan).map(|more| format!("· {more}").into())
+    }
+
     /// What the commands of the steps need: the variables, and the runbook's list.
     pub(super) fn before(&self) -> Option<Section<'a>> {
         let advice = self.report.advice();
         let variables = advice.variables().iter();
-        let variables =
-            variables.map(|it| Fact::Instruction("set", format!("`{}`: {}", it.name(), it.meaning())));
+        let variables = variables.flat_map(|it| {
+            let set = Fact::Instruction("set", format!("`{}`: {}", it.name(), it.meaning()));
+            let name = it.unsafe_name().map(|name| Fact::Text("name", name.to_owned()));
+            [set].into_iter().chain(name)
+        });
         self.checklist(
             BEFORE,
             variables.chain(tasks(advice.before(), self.shown.unpooled)),
@@ -169,7 +179,8 @@ impl<'a> Context<'a, '_> {
     }
 
     fn checklist(&self, title: &'static str, facts: impl Iterator<Item = Fact<'a>>) -> Option<Section<'a>> {
-        let facts: Vec<Fact<'_>> = facts.filter(|_| self.depth.is_complete()).collect();
+        let is_shown = self.depth.is_complete() && self.report.verified() != Some(Verified::Done);
+        let facts: Vec<Fact<'_>> = facts.filter(|_| is_shown).collect();
         (!facts.is_empty()).then(|| Section {
             title,
             facts,
@@ -281,9 +292,14 @@ impl<'a> Context<'a, '_> {
         if !plan.optional.is_empty() && (plan.direction == Direction::Up || !self.depth.is_brief()) {
             let target = self.report.target.as_ref().map(|target| target.text.as_str());
             let target = target.or(self.report.reached()).unwrap_or("the target");
-            notes.push(sentences::afterwards(plan, target, self.report.summary().judged).into());
+            notes.push(sentences::afterwards(self.report, plan, target).into());
         }
         if self.depth.is_complete() {
+            let terms = plan
+                .steps
+                .iter()
+                .find_map(|step| rollback_terms(self.report.advice(), step));
+            notes.extend(terms.map(Note::from));
             notes.extend(sentences::other_plans(plan).into_iter().map(Note::from));
         }
         notes

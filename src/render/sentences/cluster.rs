@@ -1,5 +1,7 @@
 //! Texts for the source of a report, versions and instances.
 
+use jiff::Timestamp;
+
 use super::numbers::{age, count, names};
 use crate::inventory::component::Component;
 use crate::inventory::platform::Mark;
@@ -7,7 +9,9 @@ use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::policy::platforms::PolicyChoice;
 
-use crate::report::{InstanceRow, Mode, Report, Source};
+use crate::report::{InstanceRow, Judgement, Mode, Report, Source};
+
+const TIME: &str = "%Y-%m-%d %H:%M UTC";
 
 pub const fn mode(mode: Mode) -> &'static str {
     match mode {
@@ -36,6 +40,26 @@ pub fn cluster(source: &Source) -> String {
 
 /// The second line of a report: "prod-eu · EKS · control plane 1.35.3 · 14 nodes".
 pub(crate) fn cluster_parts(report: &Report) -> Vec<String> {
+    let taken = report
+        .source
+        .age_seconds
+        .map(|seconds| format!("taken {}", age(seconds)));
+    undated_parts(report).into_iter().chain(taken).collect()
+}
+
+/// "dump taken 2026-11-03 09:30 UTC". A document is read later, when an age would be wrong.
+pub(in crate::render) fn dump_time(report: &Report) -> Option<String> {
+    let taken: Timestamp = report.source.captured_at.as_ref()?.parse().ok()?;
+    Some(format!("dump taken {}", taken.strftime(TIME)))
+}
+
+/// The same for a live cluster.
+pub(in crate::render) fn read_time(report: &Judgement) -> Option<String> {
+    Some(format!("read {}", report.read_at.0?.strftime(TIME)))
+}
+
+/// [`cluster_parts`] without the age of a dump.
+pub(in crate::render) fn undated_parts(report: &Report) -> Vec<String> {
     let (source, control_plane) = (&report.source, &report.control_plane);
     let platform = report.platform.as_ref().map(|found| found.platform);
     let version = match (control_plane.oldest, control_plane.newest) {
@@ -59,9 +83,6 @@ pub(crate) fn cluster_parts(report: &Report) -> Vec<String> {
         version.map(|version| format!("control plane {version}")),
         (!report.nodes.is_empty()).then(|| count(report.nodes.len(), "node")),
         policy,
-        source
-            .age_seconds
-            .map(|seconds| format!("taken {}", age(seconds))),
     ];
     parts.into_iter().flatten().collect()
 }

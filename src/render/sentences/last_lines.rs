@@ -107,7 +107,7 @@ fn not_accepted(report: &Report, failing: &[&FindingRow]) -> String {
     format!("{} {are} not accepted", pools.sized(&nodes))
 }
 
-/// The next thing to type, and what is never checked. With `is_brief`, info findings were left out.
+/// The next thing to type. With `is_brief`, info findings were left out.
 pub(in crate::render) fn next(report: &Judgement, is_brief: bool) -> Vec<String> {
     let has_steps = report.whole_plan().is_some_and(|plan| !plan.steps.is_empty());
     let typed = match (&report.target, report.in_policy, next_minor(report)) {
@@ -134,9 +134,20 @@ pub(in crate::render) fn next(report: &Judgement, is_brief: bool) -> Vec<String>
         .filter(|it| !is_always_shown(it))
         .count();
     let notes = (is_brief && notes > 0).then(|| format!("{}: --details", count(notes, "note")));
-    let drains = if report.lacks_drain_check { ", drains" } else { "" };
-    let scope = format!("Not checked: removed APIs, webhooks, add-ons{drains}");
-    typed.into_iter().chain(notes).chain([scope]).collect()
+    typed.into_iter().chain(notes).collect()
+}
+
+pub(in crate::render) fn not_checked(lacks_drain_check: bool) -> String {
+    let drains = if lacks_drain_check { ", drains" } else { "" };
+    format!("Not checked: removed APIs, webhooks, add-ons{drains}")
+}
+
+/// The same below the headline of a document, whose reader may not know what the verdict is about.
+pub(in crate::render) fn scope(lacks_drain_check: bool) -> String {
+    format!(
+        "Only version skew is checked. {}.",
+        not_checked(lacks_drain_check)
+    )
 }
 
 /// Whether a finding is shown without `--details`. Whoever goes back must know what the platform offers.

@@ -50,6 +50,7 @@ pub use waivers::{acceptance, acceptances, waiver_notes};
 
 pub(super) use blockers::Blockers;
 pub(crate) use cluster::cluster_parts;
+pub(super) use cluster::{dump_time, read_time, undated_parts};
 #[cfg(feature = "tui")]
 pub(crate) use finding::reasons;
 pub(super) use first_line::whole_headline;
@@ -62,12 +63,12 @@ pub(super) use gate_causes::{
     causes_beside_verdict, gate_causes, gate_causes_below, gate_causes_beside_verdict,
 };
 pub(super) use headline::{headline_gap, is_in_headline};
-pub(super) use last_lines::{dump_advice, is_always_shown, next};
+pub(super) use last_lines::{dump_advice, is_always_shown, next, not_checked, scope};
 pub(super) use limit::stricter_limit;
 pub(super) use numbers::grouped;
 pub(crate) use numbers::named;
 pub(super) use plan::{afterwards, followers, other_plans, why_no_plan};
-pub(crate) use plan::{outrun, plan_heading};
+pub(crate) use plan::{outrun, plan_heading, possible_moves};
 pub(super) use progress::is_plainly_done;
 pub(super) use rest::{outside_goal, postponed};
 pub(super) use step_lines::{hop_warnings, lines_of, runs, step_reasons};

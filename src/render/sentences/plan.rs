@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::numbers::{count, names};
+use super::numbers::{count, more, names};
 use super::pools::Pools;
 use crate::inventory::component::Component;
 use crate::inventory::gap::GapReason;
@@ -13,7 +13,7 @@ use crate::plan::steps::{
 };
 use crate::platforms::Keeps;
 use crate::policy::rules::{Allows, Rule, Side};
-use crate::report::{Mode, Report};
+use crate::report::{Judgement, Mode, Report};
 
 /// What a step does, to be written after its number.
 pub fn step(step: &Step, pools: &Pools<'_>, at_most: usize) -> String {
@@ -215,6 +215,24 @@ pub(crate) fn plan_heading(plan: &Plan, facts: &PlanFacts) -> String {
     }
 }
 
+/// What the counts of a plan leave out: "up to 5 more node upgrades in the same pools".
+pub(crate) fn possible_moves(report: &Judgement, plan: &Plan) -> impl Iterator<Item = String> {
+    let noun = match plan.direction {
+        Direction::Up => "node upgrade",
+        Direction::Down => "node downgrade",
+    };
+    let steps = || report.advice().all_steps().iter();
+    let counts = [
+        (steps().map(|it| it.rest_of_pools).sum(), "in the same pools"),
+        (
+            steps().map(|it| it.may_follow).sum(),
+            "where nodes follow the control plane",
+        ),
+    ];
+    let counts = counts.into_iter().filter(|(number, _)| *number > 0);
+    counts.map(move |(number, place)| format!("up to {} {place}", more(number, noun)))
+}
+
 /// "EKS replaces 3 nodes in each", to follow the number of control plane upgrades.
 pub(in crate::render) fn followers(plan: &Plan, facts: &PlanFacts) -> Option<String> {
     let followers = facts.followers.as_ref()?;
@@ -259,15 +277,16 @@ fn in_windows(work: String, windows: usize) -> String {
     }
 }
 
-/// The nodes that a plan leaves below the `target`, of `all`, and how to upgrade them too.
-pub(in crate::render) fn afterwards(plan: &Plan, target: &str, all: usize) -> String {
-    let left = plan.optional.len();
+/// The nodes that a plan leaves below the `target`, and how to upgrade them too.
+pub(in crate::render) fn afterwards(report: &Judgement, plan: &Plan, target: &str) -> String {
+    let (left, all) = (plan.optional.len(), report.summary().judged);
     let every = if left == all && all > 1 { "All " } else { "" };
-    let (stay, them) = if left == 1 {
-        ("stays", "it")
-    } else {
-        ("stay", "them")
+    let stay = match left {
+        _ if report.advice().older_may_move => "may stay",
+        1 => "stays",
+        _ => "stay",
     };
+    let them = if left == 1 { "it" } else { "them" };
     let hint = if plan.direction == Direction::Up && !plan.finish_nodes {
         format!(" To upgrade {them}: --finish-nodes")
     } else {
@@ -319,8 +338,8 @@ pub fn no_plan(why: NoPlan) -> &'static str {
 pub fn plan_rest(plan: &Plan, pools: &Pools<'_>, at_most: usize) -> Vec<String> {
     let mut rest: Vec<String> = plan.obstacle.iter().map(obstacle).collect();
     let after = match plan.direction {
-        Direction::Up => "after the upgrade these nodes still run older, supported versions",
-        Direction::Down => "after the rollback these nodes run older, supported versions",
+        Direction::Up => "after the upgrade these nodes may still run older, supported versions",
+        Direction::Down => "after the rollback these nodes may run older, supported versions",
     };
     let left = [
         (after, &plan.optional),

@@ -5,10 +5,10 @@ use std::io::{self, Write};
 use textwrap::core::display_width;
 
 use super::layout::Layout;
-use crate::render::Style;
 use crate::render::sections::{Fact, Item, Mark, PlanStep, Section};
 use crate::render::sentences::{self, StepLine};
 use crate::render::terminal_style::{Paint, TerminalStyle};
+use crate::render::{Style, markup};
 use crate::report::Severity;
 
 /// The assumed height of a terminal whose height is unknown, and of a pipe.
@@ -256,9 +256,8 @@ impl<'a> Page<'a> {
         };
         for fact in facts {
             match fact {
-                Fact::Text(label, text) | Fact::Subject(label, text) | Fact::Instruction(label, text) => {
-                    self.labelled(margin, label, text)?;
-                }
+                Fact::Text(label, text) | Fact::Subject(label, text) => self.labelled(margin, label, text)?,
+                Fact::Instruction(label, text) => self.instruction(margin, label, text)?,
                 Fact::Names(label, names) => {
                     self.labelled(margin, label, &sentences::names(names, at_most))?;
                 }
@@ -272,6 +271,19 @@ impl<'a> Page<'a> {
     fn labelled(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
         let width = if label.is_empty() { 0 } else { LABEL };
         self.line(margin, width, &format!("{label:width$}{text}"))
+    }
+
+    fn instruction(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
+        let mut line = format!("{label:LABEL$}");
+        for span in markup::spans(text) {
+            let text = self.theme.plain(&span.plain());
+            line += &if span.is_bold() {
+                self.theme.paint(&text, Paint::Strong)
+            } else {
+                text
+            };
+        }
+        self.put(&self.theme.wrapped(&line, margin, LABEL))
     }
 
     /// A command or an address. Its lines are not broken, so that they can be copied.

@@ -86,7 +86,9 @@ pub(in crate::render) fn write(
             },
         )?;
     }
-    parts(&mut page, &sentences::next(report, depth.is_brief()))?;
+    let mut last = sentences::next(report, depth.is_brief());
+    last.push(sentences::not_checked(report.lacks_drain_check));
+    parts(&mut page, &last)?;
     if page.has_scrolled() {
         page.painted(0, &headline, paint)?;
     }

@@ -6,7 +6,7 @@ use super::findings::{commands, findings, own_findings, risks, step_heading, ste
 use super::page::Writer;
 use super::{View, pool};
 use crate::plan::steps::{Plan, Step};
-use crate::render::advice::rollback_cost;
+use crate::render::advice::{rollback_cost, rollback_terms};
 use crate::render::terminal_style::Paint;
 use crate::render::{node_rows, sentences};
 use crate::report::{Cell, CellState, Evidence, FindingRow, NodeRow};
@@ -153,8 +153,8 @@ fn step(view: &View<'_>, plan: &Plan, row: usize, page: &mut Writer) {
         page.text(&sentences::plan_heading(plan, &report.plan_facts), None);
         let pools = sentences::Pools::new(&report.nodes);
         let outrun = sentences::outrun(&report.plan_facts, &pools);
-        for line in outrun
-            .into_iter()
+        for line in sentences::possible_moves(report, plan)
+            .chain(outrun)
             .chain(sentences::plan_rest(plan, &pools, NAMES))
         {
             page.text(&line, None);
@@ -182,6 +182,11 @@ fn step(view: &View<'_>, plan: &Plan, row: usize, page: &mut Writer) {
         .step(step.number)
         .and_then(|advice| rollback_cost(step, advice));
     page.field("rollback", &cost.unwrap_or_default(), None);
+    page.field(
+        "terms",
+        &rollback_terms(report.advice(), step).unwrap_or_default(),
+        None,
+    );
     let mut sources: Vec<&str> = work.tasks.iter().map(|task| task.source()).collect();
     sources.dedup();
     page.field("source", sources.join(" ").trim(), Some(Paint::Faint));
@@ -332,7 +337,7 @@ pub(super) fn steps_of(view: &View<'_>, node: &NodeRow, page: &mut Writer) {
     if optional.contains(&node.name) {
         page.field(
             "not moved",
-            "still runs an older, supported version after the upgrade",
+            "may still run an older, supported version after the upgrade",
             None,
         );
     }

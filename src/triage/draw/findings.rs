@@ -5,6 +5,7 @@ use super::page::Writer;
 use crate::advice::{Part, Variable};
 use crate::plan::steps::{Step, StepKind};
 use crate::render::advice::{pool_need, pool_versions};
+use crate::render::markup::{self, Span};
 use crate::render::sentences::{self, StepLine};
 use crate::render::terminal_style::Paint;
 use crate::report::{FindingRow, Judgement, NodeRow};
@@ -98,7 +99,7 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
         let block = match part {
             Part::Block(block) => block,
             Part::Instruction(lines) => {
-                page.field("note", &lines.join(" ").replace('`', ""), None);
+                note(&lines.join(" "), page);
                 continue;
             }
         };
@@ -125,6 +126,19 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
         } else {
             page.command(block);
         }
+    }
+}
+
+/// An instruction. A bold sentence in it has lines of its own.
+fn note(text: &str, page: &mut Writer) {
+    let mut label = "note";
+    for run in markup::spans(text).chunk_by(|one, next| one.is_bold() == next.is_bold()) {
+        let text = run.iter().map(Span::plain).collect::<String>().replace('`', "");
+        page.field(
+            std::mem::take(&mut label),
+            text.trim(),
+            run[0].is_bold().then_some(Paint::Strong),
+        );
     }
 }
 

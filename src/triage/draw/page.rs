@@ -6,6 +6,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget as _};
+use unicode_width::UnicodeWidthStr as _;
 
 use super::{Theme, command};
 use crate::render::terminal_style::Paint;
@@ -109,16 +110,26 @@ impl Writer {
             .word_separator(textwrap::WordSeparator::AsciiSpace)
             .word_splitter(textwrap::WordSplitter::NoHyphenation);
         let plain = self.theme.plain(text);
-        for (place, line) in textwrap::wrap(&plain, options).into_iter().enumerate() {
+        // A long URL gets a whole row. Only one that is wider than the pane needs a second.
+        let mut lines = Vec::new();
+        for line in textwrap::wrap(&plain, options.clone().break_words(!plain.contains("https://"))) {
+            if line.width() > self.width {
+                lines.extend(textwrap::wrap(&line, &options).into_iter().map(String::from));
+            } else {
+                lines.extend((lines.is_empty() && line.width() > room).then(String::new));
+                lines.push(line.into_owned());
+            }
+        }
+        for (place, line) in lines.into_iter().enumerate() {
             let before = if place == 0 {
                 label.clone()
             } else {
                 self.continued.push(self.lines.len());
-                " ".repeat(indent)
+                " ".repeat(if line.width() > room { 0 } else { indent })
             };
             self.lines.push(Line::from(vec![
                 Span::styled(before, self.theme.faint()),
-                Span::styled(line.into_owned(), self.theme.ink(paint)),
+                Span::styled(line, self.theme.ink(paint)),
             ]));
         }
     }

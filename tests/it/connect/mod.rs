@@ -8,3 +8,4 @@ mod kuberc;
 mod long_runs;
 mod programs;
 mod secrets;
+mod time;

@@ -28,7 +28,7 @@ fn the_matrix_reads_whole_without_a_script() {
 }
 
 #[test]
-fn pools_come_first_and_the_nodes_are_folded_below_them() {
+fn pools_come_first_and_the_nodes_are_folded_below_the_sections() {
     let text = rendered(&samples::blocked(), Format::Html, &piped());
     let page = Html::parse_document(&text);
     let names = select(&page, "#pools tbody th");
@@ -43,9 +43,9 @@ fn pools_come_first_and_the_nodes_are_folded_below_them() {
     let order = [
         "<h1",
         "id=\"pools\"",
-        "id=\"nodes\"",
         ">Plan</h2>",
         ">Findings</h2>",
+        "id=\"nodes\"",
     ]
     .map(place);
     assert!(order.is_sorted(), "{order:?}");
@@ -69,12 +69,12 @@ fn every_link_to_a_section_has_its_section() {
 }
 
 #[test]
-fn the_plan_comes_before_the_checklist_and_each_of_its_pools_has_a_heading() {
+fn the_plan_comes_after_the_checklist_and_each_of_its_pools_has_a_heading() {
     let text = written(&prod(to("1.37")), Format::Html, &piped());
     let page = Html::parse_document(&text);
     assert_eq!(
         select(&page, "h2")[..4],
-        ["Pools", "Path", "Plan", "Before you start"]
+        ["Pools", "Path", "Before you start", "Plan"]
     );
     assert_eq!(select(&page, ".steps h3"), ["pool gpu", "pool kafka"]);
     assert!(

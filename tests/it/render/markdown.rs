@@ -100,10 +100,7 @@ fn it_fits_a_comment_and_counts_what_it_leaves_out() {
     let left = 5_000 - rows;
     let left = format!("and {},{:03} more nodes", left / 1_000, left % 1_000);
     assert!(text.contains(&left), "{left}");
-    assert!(
-        text.trim_end()
-            .ends_with("Not checked: removed APIs, webhooks, add-ons")
-    );
+    assert!(text.trim_end().ends_with("</details>\n\nCommands: -o runbook"));
 
     let mut crowded = samples::hostile();
     let is_single = |finding: &&FindingRow| !matches!(finding.evidence, Evidence::Pair(_));

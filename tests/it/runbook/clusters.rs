@@ -164,7 +164,7 @@ impl Cluster {
         run(&self.dump(), &self.server, words)
     }
 
-    fn printed(&self, words: &str, format: &str) -> String {
+    pub(super) fn printed(&self, words: &str, format: &str) -> String {
         let ran = self.run(words.split(' ').chain(["-o", format]));
         assert!(matches!(ran.status.code(), Some(0 | 2)), "{ran:?}");
         String::from_utf8(ran.stdout).unwrap()
@@ -213,7 +213,7 @@ pub(crate) struct Page(pub(crate) String);
 
 impl Page {
     /// The text as Markdown shows it: paragraphs and continued commands are on one line.
-    fn joined(&self) -> String {
+    pub(super) fn joined(&self) -> String {
         self.0
             .replace("\\\n", " ")
             .split_whitespace()

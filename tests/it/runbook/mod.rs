@@ -10,6 +10,7 @@ mod dangers;
 mod deadlines;
 mod distributions;
 mod etcd;
+mod formats;
 mod interrupted;
 mod kubeadm;
 mod local;

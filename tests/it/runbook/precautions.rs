@@ -12,7 +12,7 @@ fn the_apply_that_only_finishes_kube_proxy_has_backup_warning_and_preview() {
     let late = of("kubeadm").proxied("registry.k8s.io/kube-proxy:v1.33.4");
     late.runbook("--target 1.34").has_in_order(&[
         "run it again on that host",
-        "A backup",
+        "Back up etcd",
         "--patches",
         "upgrade diff v1.34.3",
         "upgrade apply v1.34.3",
@@ -110,8 +110,8 @@ fn the_head_has_the_whole_size_and_the_pools_follow_their_deadlines() {
         "2 node upgrades",
         "up to 2 more node upgrades in the same pools",
         "up to 6 more node upgrades where nodes follow",
-        "- [ ] Each [pinned alias]",
-        "- [ ] Pools that are scaled to zero",
+        "- [ ] Check that each [pinned alias]",
+        "- [ ] Look up the versions of any pools that are scaled to zero",
         "**Pool z**",
         "**Pool a**",
     ]);
@@ -129,7 +129,7 @@ fn the_vendors_exceptions_are_named() {
     of("karpenter")
         .runbook(PATCH)
         .has("Raise a pinned alias")
-        .lacks("Each [pinned alias]");
+        .lacks("Check that each [pinned alias]");
     of("openshift")
         .runbook("--target 1.35")
         .has("Control Plane Only")
@@ -182,7 +182,7 @@ fn what_is_true_only_of_a_new_minor_is_not_said_of_a_patch() {
         .with(pool(NODE_GROUP, "old", 1, "v1.33.1-eks-1"))
         .runbook(PATCH)
         .lacks("pluto")
-        .lacks("Each [pinned alias]");
+        .lacks("Check that each [pinned alias]");
 }
 
 #[test]

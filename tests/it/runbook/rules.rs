@@ -147,7 +147,7 @@ fn the_list_before_the_start_fits_the_platform() {
         if MANAGED.contains(&name.split(' ').next().unwrap()) {
             page.lacks("etcd");
         } else {
-            page.has("backup of etcd");
+            page.has("Back up etcd");
         }
     }
     of("kubeadm")
@@ -167,7 +167,7 @@ fn what_the_first_list_holds_the_last_releases() {
     ]);
     of("eks")
         .runbook("--rollback")
-        .has_in_order(&["is paused", "## Afterwards", "resume them"]);
+        .has_in_order(&["Pause everything", "## Afterwards", "resume them"]);
 }
 
 #[test]

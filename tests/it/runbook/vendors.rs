@@ -150,7 +150,7 @@ fn a_rollback_on_eks_asks_what_can_refuse_it_before_any_node_goes_back() {
         "list-insights",
         "## Step 1",
     ]);
-    page.has("Karpenter itself keeps running");
+    page.has("Keep Karpenter itself running");
     page.step(1).has("by its id or its name");
 }
 

@@ -10,7 +10,7 @@ use super::clusters::{MANAGED, Page, SELF_MANAGED};
 use super::waits::waits;
 use super::world::{Case, World, installed, names, on_each, release, steps};
 
-const BACKUP: &str = "A backup of etcd";
+const BACKUP: &str = "Back up etcd";
 
 /// The commands that can do harm, with what must stand once above the first of each.
 const PRECAUTIONS: [(&str, &[&str]); 11] = [
@@ -32,7 +32,7 @@ const PRECAUTIONS: [(&str, &[&str]); 11] = [
     ("restart k3s &&", &[BACKUP]),
     (
         "--ignore-daemonsets --context",
-        &["Cannot evict pod", "This dry run of the drains"],
+        &["Cannot evict pod", "Try the drains with this dry run"],
     ),
     ("aws eks update-cluster-version", &["upgrade insights"]),
     ("aws eks update-nodegroup-version", &["gives up after 40 minutes"]),
