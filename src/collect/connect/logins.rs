@@ -89,15 +89,19 @@ mod terminal {
     use std::io::stdin;
 
     use rustix::process::{Pid, Signal, getpgrp, kill_process};
-    use rustix::termios::{OptionalActions, Termios, tcgetattr, tcgetpgrp, tcsetattr};
+    use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcgetpgrp, tcsetattr};
 
     /// In the background the modes are those of another program, and setting them would stop this one.
     fn is_foreground() -> bool {
         tcgetpgrp(stdin()) == Ok(getpgrp())
     }
 
+    /// Modes without echo or line input are those of a program such as `watch`, which restores the terminal by itself.
     pub(super) fn modes() -> Option<Termios> {
-        tcgetattr(stdin()).ok().filter(|_| is_foreground())
+        let is_plain = |it: &Termios| it.local_modes.contains(LocalModes::ECHO | LocalModes::ICANON);
+        tcgetattr(stdin())
+            .ok()
+            .filter(|it| is_plain(it) && is_foreground())
     }
 
     /// Errors are ignored: the plugin may have ended, or the terminal may be closed.

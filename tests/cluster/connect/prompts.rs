@@ -9,6 +9,10 @@ use crate::support::waiting::wait_until;
 
 /// A shell in which this command shows the prompt. The plugin ignores Ctrl-C, and accepts only the code `good`.
 fn at_prompt(words: &str) -> Shell {
+    at_prompt_after(":", words)
+}
+
+fn at_prompt_after(command: &str, words: &str) -> Shell {
     let shell = Shell::open((160, 24));
     let (folder, version) = (shell.directory.path(), "client.authentication.k8s.io/v1beta1");
     let credential = json!({"apiVersion": version, "status": {"token": "t0ken"}});
@@ -23,7 +27,7 @@ fn at_prompt(words: &str) -> Shell {
         &json!({"exec": {"apiVersion": version, "command": "./login"}}),
     );
     shell.line(&format!(
-        "HOME=$PWD $SKEW --kubeconfig config {words}; echo en''ded"
+        "{command}; HOME=$PWD $SKEW --kubeconfig config {words}; echo en''ded"
     ));
     shell.until("MFA code:");
     shell
@@ -61,4 +65,20 @@ fn after_a_good_login_the_modes_are_not_touched() {
     shell.until("ended");
     shell.line("stty -g | cmp -s before - || echo still''-off");
     shell.until("still-off");
+}
+
+/// At Ctrl-C, `watch` restores the terminal before the program that it has started ends.
+#[test]
+fn the_modes_of_another_program_are_not_brought_back() {
+    for modes in ["-echo", "-icanon"] {
+        let shell = at_prompt_after(&format!("tty >tty; stty {modes}"), "");
+        let restored = std::process::Command::new("sh")
+            .args(["-c", r#"stty "$(cat before)" <"$(cat tty)""#])
+            .current_dir(&shell.directory)
+            .status();
+        assert!(restored.unwrap().success());
+        shell.keys(&["C-c"]);
+        shell.until("ended");
+        shell.is_as_it_was();
+    }
 }
