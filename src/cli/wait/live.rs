@@ -11,21 +11,23 @@ use crate::cli::sources::{self, INTERRUPTED};
 use crate::cli::wait_flags::WaitFlags;
 use crate::collect::connect::end_logins;
 use crate::collect::update::Update;
-use crate::judge::{Reading, Snapshot, Unread, Updates};
+use crate::judge::{Origin, Reading, Snapshot, Unread, Updates};
 
 /// The time that the first read gets even if the timeout is shorter.
 const FIRST_READ: Duration = Duration::from_secs(10);
-/// A longer login is a break in the time to settle. A token that renews itself takes less.
-const LONGEST_LOGIN: Duration = Duration::from_secs(5);
 
 /// A cluster that is out of reach is tried again from the start, because the step may have restarted its
 /// kube-apiserver already. Any other failure ends the wait only if nothing was read yet.
 pub(super) fn watch(reading: Reading, flags: &WaitFlags, printer: &mut Printer) -> Result<u8, Failure> {
     sources::exit_on_interrupt();
+    let connection = match &reading.origin {
+        Origin::Live { connect, .. } => connect.kubectl_flags(),
+        Origin::Files(_) | Origin::Example(_) => String::new(),
+    };
+    let hint = format!("check it with \"kubectl version{connection}\"");
     let (begun, updates) = (Instant::now(), in_background(reading));
     let mut limit = flags.timeout.max(FIRST_READ);
-    let mut never_read =
-        Some(Failure::new("the cluster did not answer in time").hint("check it with 'kubectl version'"));
+    let mut never_read = Some(Failure::new("the cluster did not answer in time").hint(hint));
     // Since when the cluster cannot be read, and the last reason.
     let mut lost: Option<(Timestamp, String)> = None;
     let mut held_since: Option<Instant> = None;
@@ -33,12 +35,8 @@ pub(super) fn watch(reading: Reading, flags: &WaitFlags, printer: &mut Printer) 
         && let Ok((update, login)) = updates.recv_timeout(left)
     {
         limit = flags.timeout;
-        if login > LONGEST_LOGIN && held_since.take().is_some() {
-            message::note(
-                "the cluster was not watched during the login, so --settle begins again",
-                true,
-            );
-        }
+        // Nothing is watched during a login, so the clock stops.
+        held_since = held_since.map(|since| since + login);
         // Silence may be a dead connection, so the time to settle counts only as far as no change can be missing.
         let is_settled =
             |since: Instant, as_of: Instant| as_of.saturating_duration_since(since) >= flags.settle;

@@ -6,10 +6,10 @@ use serde_json::{Value, json};
 
 use super::access_proxy::{AccessProxy, BLOCKED, READY, kubeconfig};
 #[cfg(feature = "server")]
-use crate::support::gate::{Server, wait_until};
+use crate::support::gate::Server;
 use crate::support::process::write_script;
 use crate::support::running::Running;
-use crate::support::waiting::with_growing_limit;
+use crate::support::waiting::{wait_until, with_growing_limit};
 
 fn file(context: &str, proxy: &AccessProxy, token: &str) -> Value {
     kubeconfig(context, context, &proxy.cluster, &json!({"token": token}))
@@ -84,47 +84,50 @@ fn the_gate_server_refuses_a_context_that_leads_to_another_files_cluster() {
     assert_eq!(server.get("/v1/gate?target=1.35").status, 200);
 }
 
-/// What `wait --settle` says until its second login, which runs this command, has led to a third. `lasts` is the life of
-/// a token in seconds.
-fn settling(second_login: &str, lasts: u64) -> String {
+/// Runs `wait --settle` with tokens that last so many seconds, and returns how many it took. Each login after the first runs
+/// this command.
+fn logins_to_settle(later_login: &str, lasts: u64, settle: u64) -> usize {
     let proxy = AccessProxy::start();
     let exec = proxy.plugin("login", "");
     let script = format!(
-        "touch asked; while ! [ -e answer ]; do sleep 0.1; done; if [ -e first ]; then {second_login}; fi\n\
-         cat answer; mv answer first"
+        "if [ -e used ]; then {later_login}; fi; touch asked; while ! [ -e answer ]; do sleep 0.1; done\n\
+         cat answer; mv answer used"
     );
     write_script(&proxy.path("login"), &script);
     let file = kubeconfig("k", "k", &proxy.cluster, &json!({"exec": exec}));
-    let mut running = Running::start(proxy.command(&[&file], "wait nodes=1.34 --settle 1h"));
-    let is_asked = |_: &mut Running| std::fs::remove_file(proxy.path("asked")).is_ok();
-    for seconds in [lasts, lasts + 6] {
-        running.until(is_asked);
-        let expiry = jiff::Timestamp::now() + std::time::Duration::from_secs(seconds);
-        let status = json!({"token": READY, "expirationTimestamp": expiry.to_string()});
-        proxy.write(
-            "answer",
-            &json!({"apiVersion": exec["apiVersion"], "status": status}),
-        );
-    }
-    running.until(is_asked);
-    // This also ends the plugin, which would wait for ever.
-    running.interrupt();
-    running.stderr()
+    let mut running = Running::start(proxy.command(&[&file], &format!("wait nodes=1.34 --settle {settle}s")));
+    let mut logins = 0;
+    wait_until("the end of the wait", || {
+        if std::fs::remove_file(proxy.path("asked")).is_ok() {
+            let expiry = jiff::Timestamp::now() + std::time::Duration::from_secs(lasts);
+            let status = json!({"token": READY, "expirationTimestamp": expiry.to_string()});
+            proxy.write(
+                "answer",
+                &json!({"apiVersion": exec["apiVersion"], "status": status}),
+            );
+            logins += 1;
+        }
+        running.has_ended()
+    });
+    let said = running.stderr();
+    assert_eq!(
+        (running.end().0, said.matches("to settle").count()),
+        (Some(0), 1),
+        "{said}"
+    );
+    logins
 }
 
+/// If the second login counted, it would end the wait. If a login restarted the clock, the wait would never end.
 #[test]
-fn the_time_to_settle_begins_again_after_a_long_login() {
-    with_growing_limit(3, |lasts| {
-        let said = settling("sleep 6", lasts);
-        assert!(said.contains("--settle begins again"), "{said}");
-        assert_eq!(said.matches("waiting 1h").count(), 2, "{said}");
+fn a_login_stops_the_time_to_settle() {
+    with_growing_limit(2, |lasts| {
+        let settle = 4 * lasts;
+        assert!(logins_to_settle(&format!("sleep {settle}"), lasts, settle) > 2);
     });
 }
 
 #[test]
-fn the_time_to_settle_goes_on_after_a_token_has_renewed_itself() {
-    with_growing_limit(3, |lasts| {
-        let said = settling(":", lasts);
-        assert_eq!(said.matches("waiting 1h").count(), 1, "{said}");
-    });
+fn a_token_that_lasts_settles_with_one_login() {
+    assert_eq!(logins_to_settle("exit 1", 3600, 1), 1);
 }
