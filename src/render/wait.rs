@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::sentences::health::{
     LEFT_AND_LEAVING, START_CONTROLLER, log_command, missing, node_command, unwell,
 };
-use super::sentences::{count, gap_reason, names, risk, thousands};
+use super::sentences::{count, gap_reason, list, names, risk, thousands};
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
 use crate::inventory::runs::Down;
@@ -15,6 +15,8 @@ use crate::wait::{Alarm, Condition, Doubt, Match, Progress, State, Subject, Wait
 
 /// How many objects or pools a line names.
 const NAMED: usize = 5;
+/// How many of the nodes at the old version it names.
+const AWAITED: usize = 3;
 
 /// `pool gpu: 1 of 2 nodes run 1.35`, and whatever else keeps the condition from holding.
 pub(crate) fn progress(progress: &Progress) -> String {
@@ -87,6 +89,28 @@ pub(crate) fn progress(progress: &Progress) -> String {
             .map(|then| format!("{} matched when the wait began", count(then, noun))),
     );
     format!("{}: {}", title(condition), parts.join("; "))
+}
+
+/// `waiting for gpu-2 (cordoned)`. Among many nodes at the old version, a stuck drain is on a cordoned one.
+pub(crate) fn awaited(progress: &Progress, inventory: &Inventory) -> Option<String> {
+    if !progress.condition.is_about_nodes() || progress.condition.is_about_one_node() {
+        return None;
+    }
+    let old = progress
+        .pending()
+        .filter(|it| matches!(it.state, State::Runs { .. }));
+    let old: Vec<_> = old.filter_map(|it| inventory.node(&it.name)).collect();
+    let named = old.iter().filter(|node| node.cordoned || old.len() <= AWAITED);
+    let named: Vec<String> = named
+        .take(AWAITED)
+        .map(|node| node.name.clone() + if node.cordoned { " (cordoned)" } else { "" })
+        .collect();
+    (!named.is_empty()).then(|| {
+        format!(
+            "waiting for {}",
+            list(named.iter().map(String::as_str), old.len())
+        )
+    })
 }
 
 fn title(condition: &Condition) -> String {

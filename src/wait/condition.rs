@@ -146,7 +146,7 @@ impl Condition {
     }
 
     /// Whether it names one node, and not a group.
-    pub(super) fn is_about_one_node(&self) -> bool {
+    pub(crate) fn is_about_one_node(&self) -> bool {
         let is_name = |term: &NodeSelector| matches!(term, NodeSelector::Node(name) if !name.ends_with('*'));
         self.nodes.iter().any(is_name)
     }

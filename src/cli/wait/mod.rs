@@ -19,6 +19,7 @@ use crate::inventory::selector::NodeSelector;
 use crate::inventory::{self, ReadOptions};
 use crate::judge::{Origin, Reading, Snapshot};
 use crate::render::{self, escape::visible};
+use crate::report::Mode;
 use crate::risks;
 use crate::wait::{Alarm, Alarms, Cluster, Condition, Progress, Wait};
 
@@ -121,7 +122,11 @@ impl Printer {
         });
         self.lines.resize(all.len(), String::new());
         for (progress, last) in all.iter().zip(&mut self.lines) {
-            let line = format!("{}\n", visible(&masker.mask(&render::wait::progress(progress))));
+            let mut parts = vec![render::wait::progress(progress)];
+            parts.extend(
+                render::wait::awaited(progress, &inventory).filter(|_| cluster.source.mode == Mode::Live),
+            );
+            let line = format!("{}\n", visible(&masker.mask(&parts.join("; "))));
             if line != *last {
                 // A closed pipe does not end the wait: the exit code is what the next command depends on.
                 output::stdout(without_commands(&line, Escapes::SHOWN).as_bytes())?;

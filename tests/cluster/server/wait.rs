@@ -31,12 +31,12 @@ fn not_ready(node: Object) -> Object {
 fn it_prints_each_count_once_and_ends_when_the_last_node_has_moved() {
     let mut cluster = SINGLE.scenario([gpu("a", "v1.34.0"), gpu("b", "v1.34.0"), node("other", "v1.34.0")]);
     let mut running = cluster.kubectl().args(["skew", "wait", "pool/gpu=1.35"]).start();
-    shows(&mut running, "pool gpu: 0 of 2 nodes run 1.35");
+    shows(&mut running, "pool gpu: 0 of 2 nodes run 1.35; waiting for a, b");
     cluster.api().upgrade("other", "v1.35.0");
     cluster.api().upgrade("a", "v1.35.0");
-    shows(&mut running, "pool gpu: 1 of 2 nodes run 1.35");
+    shows(&mut running, "pool gpu: 1 of 2 nodes run 1.35; waiting for b");
     cluster.add([gpu("c", "v1.36.0")]);
-    shows(&mut running, "pool gpu: 2 of 3 nodes run 1.35");
+    shows(&mut running, "pool gpu: 2 of 3 nodes run 1.35; waiting for b");
     cluster.api().delete(&[gpu("b", "")]);
     shows(&mut running, "pool gpu: 2 of 2 nodes run 1.35");
     assert_eq!((running.end().0, running.stderr().as_str()), (Some(0), ""));
@@ -52,7 +52,7 @@ fn it_gives_up_after_the_timeout_and_stops_at_ctrl_c() {
             (outcome.code, outcome.stdout.as_str(), outcome.stderr.as_str()),
             (
                 Some(2),
-                "pool gpu: 0 of 1 node runs 1.35\n",
+                "pool gpu: 0 of 1 node runs 1.35; waiting for a\n",
                 "pool/gpu=1.35 is not reached: a runs kubelet v1.34.0\n"
             )
         );
@@ -60,7 +60,7 @@ fn it_gives_up_after_the_timeout_and_stops_at_ctrl_c() {
     gives_up("0");
     with_growing_limit(2, |seconds| gives_up(&format!("{seconds}s")));
     let mut running = wait(&cluster.admin(), "pool/gpu=1.35").start();
-    shows(&mut running, "pool gpu: 0 of 1 node runs 1.35");
+    shows(&mut running, "pool gpu: 0 of 1 node runs 1.35; waiting for a");
     assert_eq!(running.interrupt(), Some(130));
 }
 
@@ -75,7 +75,10 @@ fn only_a_node_of_a_group_that_was_broken_before_may_stay_not_ready() {
     };
     let [mut group, mut one] =
         ["pool/gpu=1.35", "node/broken=1.35"].map(|it| wait(&cluster.admin(), it).start());
-    shows(&mut group, "pool gpu: 0 of 2 nodes run 1.35");
+    shows(
+        &mut group,
+        "pool gpu: 0 of 2 nodes run 1.35; waiting for broken, sound",
+    );
     shows(&mut one, "node broken: 0 of 1 node runs 1.35");
     set_ready("sound", "False");
     cluster.api().upgrade("sound", "v1.35.0");
@@ -201,7 +204,7 @@ fn until_ready_ends_at_a_reached_target_only_with_the_flag() {
 fn the_last_line_says_that_fewer_nodes_match_than_at_the_start() {
     let cluster = SINGLE.scenario([gpu("a", "v1.35.0"), gpu("b", "v1.34.0")]);
     let mut running = wait(&cluster.admin(), "pool/gpu=1.35").start();
-    shows(&mut running, "pool gpu: 1 of 2 nodes run 1.35");
+    shows(&mut running, "pool gpu: 1 of 2 nodes run 1.35; waiting for b");
     cluster.api().delete(&[gpu("b", "")]);
     assert_eq!(running.end().0, Some(0));
     shows(
@@ -240,7 +243,7 @@ fn a_break_begins_the_time_to_settle_again() {
     assert_eq!(short.end().0, Some(0));
     long.until_stderr("all conditions hold; waiting 1h for them to settle");
     cluster.api().upgrade("a", "v1.34.0");
-    shows(&mut long, "pool gpu: 0 of 1 node runs 1.35");
+    shows(&mut long, "pool gpu: 0 of 1 node runs 1.35; waiting for a");
     cluster.api().upgrade("a", "v1.35.0");
     long.until(|running| running.stderr().matches("all conditions hold").count() == 2);
     assert!(!long.has_ended());
@@ -254,7 +257,7 @@ fn the_last_line_says_since_when_the_cluster_could_not_be_read() {
     let cluster = BREAKABLE.scenario([gpu("a", "v1.34.0")]);
     with_growing_limit(4, |seconds| {
         let mut running = wait(&cluster.admin(), &format!("pool/gpu=1.35 --timeout {seconds}s")).start();
-        shows(&mut running, "pool gpu: 0 of 1 node runs 1.35");
+        shows(&mut running, "pool gpu: 0 of 1 node runs 1.35; waiting for a");
         cluster.kill(0);
         let code = running.end().0;
         cluster.replace(0, UNCACHED);
@@ -312,8 +315,14 @@ fn a_pool_is_replaced_without_a_warning_and_verified_while_one_more_node_is_dele
             .patch(&format!("/api/v1/nodes/{name}/status"), &patch);
     };
     let mut running = wait(&cluster.admin(), "pool/gpu=1.37").start();
-    shows(&mut running, "pool gpu: 0 of 2 nodes run 1.37");
-    for number in 1..=2 {
+    shows(
+        &mut running,
+        "pool gpu: 0 of 2 nodes run 1.37; waiting for old-1, old-2",
+    );
+    for (number, during, after) in [
+        (1, "old-1 (cordoned), old-2", "; waiting for old-2"),
+        (2, "old-2 (cordoned)", ""),
+    ] {
         let (old, new) = (format!("old-{number}"), format!("new-{number}"));
         cluster.api().patch(
             &format!("/api/v1/nodes/{old}"),
@@ -323,11 +332,14 @@ fn a_pool_is_replaced_without_a_warning_and_verified_while_one_more_node_is_dele
         cluster.add([not_ready(gpu(&new, "v1.37.0")), kube_proxy(&new, "v1.37.0")]);
         shows(
             &mut running,
-            &format!("pool gpu: {number} of 3 nodes run 1.37; 1 not Ready"),
+            &format!("pool gpu: {number} of 3 nodes run 1.37; 1 not Ready; waiting for {during}"),
         );
         set_ready(&new, "True");
         cluster.api().delete(&[gpu(&old, "")]);
-        shows(&mut running, &format!("pool gpu: {number} of 2 nodes run 1.37"));
+        shows(
+            &mut running,
+            &format!("pool gpu: {number} of 2 nodes run 1.37{after}"),
+        );
     }
     assert_eq!((running.end().0, running.stderr().as_str()), (Some(0), ""));
 
@@ -348,4 +360,37 @@ fn a_pool_is_replaced_without_a_warning_and_verified_while_one_more_node_is_dele
     );
     set_ready("new-1", "False");
     assert_eq!(verify().code, Some(2));
+}
+
+#[test]
+fn it_names_the_cordoned_nodes_and_the_last_three() {
+    let mut cluster = SINGLE.scenario(["a", "b", "c", "d"].map(|name| gpu(name, "v1.34.0")));
+    cluster.add([gpu("done", "v1.35.0").cordoned()]);
+    let cordon = |name| {
+        cluster.api().patch(
+            &format!("/api/v1/nodes/{name}"),
+            &json!({"spec": {"unschedulable": true}}),
+        )
+    };
+    let mut running = wait(&cluster.admin(), "pool/gpu=1.35").start();
+    shows(&mut running, "pool gpu: 1 of 5 nodes run 1.35");
+    cordon("b");
+    shows(
+        &mut running,
+        "pool gpu: 1 of 5 nodes run 1.35; waiting for b (cordoned) and 3 more",
+    );
+    cluster.api().upgrade("a", "v1.35.0");
+    shows(
+        &mut running,
+        "pool gpu: 2 of 5 nodes run 1.35; waiting for b (cordoned), c, d",
+    );
+    shows(
+        &mut wait(&cluster.admin(), "node/b=1.35").start(),
+        "node b: 0 of 1 node runs 1.35",
+    );
+    cluster.add(["e", "f", "g"].map(|name| gpu(name, "v1.34.0").cordoned()));
+    shows(
+        &mut running,
+        "pool gpu: 2 of 8 nodes run 1.35; waiting for b (cordoned), e (cordoned), f (cordoned) and 3 more",
+    );
 }
