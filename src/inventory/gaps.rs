@@ -9,6 +9,7 @@ use super::component::{COMPONENT_NAMESPACE, Component, Instance, InstanceSource}
 use super::gap::{Gap, GapReason, UnreadKind, UnreadPod, WhyUnread};
 use super::node::Node;
 use super::read_gap::Resource;
+use super::release::Release;
 use crate::platforms::Spec;
 
 /// Adds the derived gaps, and sorts all gaps: required ones first.
@@ -162,15 +163,36 @@ fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
     })
 }
 
-/// Where kube-apiserver is no pod, as on RKE1, `/version` may come from the only host that is upgraded. If no kubelet of
-/// the control plane has that minor, they are upgraded apart from it, and show nothing.
+/// If no kubelet of the control plane has the minor that was answered, they are upgraded apart from it, and show nothing.
 fn older_hosts(inventory: &Inventory) -> Option<GapReason> {
+    let answered: BTreeSet<_> = apiservers(inventory).filter_map(Instance::binary).collect();
+    let oldest = *answered.first()?;
+    mixed_hosts(
+        inventory,
+        |it| it.minor < oldest,
+        |it| answered.contains(&it.minor),
+    )
+}
+
+/// The same for a patch. Mixed patches are ordinary, so this gap is not derived: it only keeps that patch from being done.
+pub(crate) fn unpatched_hosts(inventory: &Inventory, goal: Release) -> Option<Gap> {
+    let reason = mixed_hosts(inventory, |it| it.is_below(goal), |it| !it.is_below(goal))?;
+    Some(Gap {
+        partial: true,
+        ..Gap::of(reason)
+    })
+}
+
+/// Where kube-apiserver is no pod, as on RKE1, `/version` may come from the only host that is upgraded.
+fn mixed_hosts(
+    inventory: &Inventory,
+    is_old: impl Fn(Release) -> bool,
+    is_new: impl Fn(Release) -> bool,
+) -> Option<GapReason> {
     let is_assumed = apiservers(inventory).any(|it| it.from == InstanceSource::Assumed);
     if is_assumed || inventory.hosts_its_apiservers() || inventory.leaves_out(Resource::Pods) {
         return None;
     }
-    let answered: BTreeSet<_> = apiservers(inventory).filter_map(Instance::binary).collect();
-    let oldest = *answered.first()?;
     let hosts = inventory
         .nodes
         .iter()
@@ -178,13 +200,13 @@ fn older_hosts(inventory: &Inventory) -> Option<GapReason> {
     // An assumed version has no patch.
     let mut hosts = hosts.filter_map(|node| {
         let version = node.kubelet.version.as_ref()?;
-        version.patch().map(|_| (node, version.minor()))
+        version.patch().map(|_| (node, Release::of(version)))
     });
     let older = hosts
         .clone()
-        .filter(|(node, minor)| !node.excluded && *minor < oldest);
+        .filter(|(node, kubelet)| !node.excluded && is_old(*kubelet));
     let nodes: Vec<String> = older.map(|(node, _)| node.name.clone()).collect();
-    let is_mixed = !nodes.is_empty() && hosts.any(|(_, minor)| answered.contains(&minor));
+    let is_mixed = !nodes.is_empty() && hosts.any(|(_, kubelet)| is_new(kubelet));
     (is_mixed && Spec::of(inventory).known_title().is_none()).then(|| Cause::OlderHosts { nodes }.into())
 }
 

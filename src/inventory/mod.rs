@@ -14,7 +14,7 @@ pub mod component_pod;
 pub(crate) mod details;
 pub(crate) mod extras;
 pub mod gap;
-mod gaps;
+pub(crate) mod gaps;
 pub(crate) mod health;
 pub mod image;
 pub(crate) mod k0s;

@@ -1,6 +1,6 @@
 //! The program in short: the objects are read into an inventory and judged, path and plan are made, the report is put
-//! together, and the risks of the plan and the advice for its steps are added. The stages meet only here; each of them
-//! takes values and returns values.
+//! together, and the risks of the plan and the advice for its steps are added. The stages meet only here. The first ones
+//! return values, and the last ones add to the [`Judgement`].
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use super::options::Options;
 use super::seen::Seen;
 use super::snapshot::Snapshot;
 use super::{advice, risks};
-use crate::inventory::{Inventory, assumption};
+use crate::inventory::{Inventory, assumption, gaps};
 use crate::plan::rest::Rest;
 use crate::plan::steps::{Planned, Step};
 use crate::plan::{self, PlanFlags, walk};
@@ -40,7 +40,22 @@ pub fn judge_inventory(
 
 impl Seen {
     /// Runs the stages on the cluster as it would be with the assumptions of `options`, and after the steps `done`.
-    pub(crate) fn judge(self, options: &Options, done: &[Step]) -> Result<Judgement, Error> {
+    pub(crate) fn judge(mut self, options: &Options, done: &[Step]) -> Result<Judgement, Error> {
+        let goal = Goal::of(&options.question, &self.inventory, true);
+        let patch = goal.filter(|it| it.release.has_patch() && !options.question.rollback);
+        let Some(gap) = patch.and_then(|it| gaps::unpatched_hosts(&self.inventory, it.release)) else {
+            return self.stages(options, done);
+        };
+        // With any other answer than DONE, the gap would stop the job that finishes the patch.
+        let judgement = self.clone().stages(options, done)?;
+        if !judgement.is_done() {
+            return Ok(judgement);
+        }
+        self.inventory.gaps.insert(0, gap);
+        self.stages(options, done)
+    }
+
+    fn stages(self, options: &Options, done: &[Step]) -> Result<Judgement, Error> {
         let as_read = (!options.assume.is_empty()).then(|| as_read(&self.inventory, options));
         let (inventory, mut assumed) = assumption::assume(self.inventory, &options.assume)
             .map_err(|error| Error::unmatched("--assume", &error))?;

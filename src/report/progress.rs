@@ -1,7 +1,7 @@
 //! Where an upgrade stands. It is settled here, once, and the renderers only word it.
 
 use super::judgement::{Expects, Judgement, Outcome};
-use super::{Evidence, Severity, TargetKind};
+use super::{Evidence, Severity, TargetKind, Verified};
 use crate::inventory::component::Component;
 use crate::inventory::details::Details;
 use crate::inventory::gap::Capability;
@@ -52,6 +52,15 @@ impl Judgement {
             for row in &mut report.nodes {
                 row.is_problem |= rest.is_left(&row.name);
             }
+        }
+    }
+
+    /// Whether the answer is DONE.
+    pub(crate) fn is_done(&self) -> bool {
+        let is_expected = self.expects != Expects::Move || self.reached.is_some();
+        match self.verified() {
+            Some(verified) => verified == Verified::Done,
+            None => is_expected && self.outcome.has_nothing_left() && self.in_policy == Some(true),
         }
     }
 

@@ -13,7 +13,7 @@ use super::risk;
 use crate::inventory::component::Component;
 use crate::inventory::gap::Capability;
 use crate::plan::rest::Rest;
-use crate::report::{Expects, GateCause, Judgement, Outcome, Verdict, Verified};
+use crate::report::{GateCause, Judgement, Outcome, Verdict, Verified};
 use crate::risks::Risk;
 
 /// `None` if the line is that of a target that is still ahead, or of today.
@@ -40,8 +40,7 @@ pub(super) fn line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
                 .with(outside_goal(report)),
         });
     }
-    let is_expected = report.expects != Expects::Move || report.reached().is_some();
-    if is_expected && report.outcome.has_nothing_left() && report.in_policy == Some(true) {
+    if report.is_done() {
         return Some(done(report, pools));
     }
     let is_here = |rest: &&Rest| {

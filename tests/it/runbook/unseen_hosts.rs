@@ -68,3 +68,48 @@ fn a_known_platform_or_a_seen_kube_apiserver_leaves_no_gap() {
         assert_eq!(cluster.report("--target 1.35")["verdict"], verdict);
     }
 }
+
+/// A server at 1.34.3, and a host for each of these patches of the kubelet.
+fn patched(patches: [u8; 3]) -> Cluster {
+    let hosts = (1..)
+        .zip(patches)
+        .map(|(number, patch)| node(&format!("cp-{number}"), &format!("v1.34.{patch}")).control_plane());
+    cluster("v1.34.3", hosts.chain([node("w-1", "v1.34.1")]))
+}
+
+#[test]
+fn a_patch_on_one_host_is_not_done() {
+    for flag in ["--verify", "--allow-reached", "--each"] {
+        let ran = patched([3, 1, 1]).run(["-t", "1.34.3", "--details", flag]);
+        assert_eq!(ran.status.code(), Some(2), "{flag}");
+        Page(String::from_utf8(ran.stdout).unwrap())
+            .has("not seen on cp-2, cp-3")
+            .lacks("DONE");
+    }
+}
+
+#[test]
+fn mixed_patches_stop_nothing_else() {
+    let begun = || patched([3, 1, 1]);
+    for (cluster, words) in [
+        (
+            begun(),
+            "-t 1.34.3 --verify --exclude node/cp-2 --exclude node/cp-3",
+        ),
+        (begun(), "-t 1.34.3 --allow-reached --finish-nodes"),
+        (begun(), "-t 1.34.3 --finish-nodes"),
+        (begun(), "-t 1.34.3 --rollback --verify"),
+        (begun(), "-t 1.34.5 --allow-reached"),
+        (begun(), "-t 1.34 --verify"),
+        (begun(), "-t 1.35"),
+        (
+            begun().with([node("old", "v1.30.1")]),
+            "-t 1.34.3 --allow-reached",
+        ),
+        (begun().with_static_pods(), "-t 1.34.3 --verify"),
+        (patched([3, 3, 3]), "-t 1.34.3 --verify"),
+        (patched([1, 2, 1]), "-t 1.34.3 --verify"),
+    ] {
+        assert_eq!(cluster.report(words)["gate"]["exitCode"], 0, "{words}");
+    }
+}

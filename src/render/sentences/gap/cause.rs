@@ -42,7 +42,7 @@ pub(super) fn reason(cause: &Cause) -> String {
         ),
         Cause::OlderHosts { nodes } => format!(
             "kube-apiserver is not seen on {}, and may be as old as the kubelet there: finish the upgrade; if it \
-             is upgraded there, add --assume kube-apiserver=1.NN, or with --verify, --exclude node/NAME for each",
+             is upgraded there, add --assume kube-apiserver=1.NN, or with --verify or a patch, --exclude node/NAME for each",
             names(nodes, NAMED)
         ),
         Cause::LostZero { key, minor } => format!(
