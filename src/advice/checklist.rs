@@ -142,8 +142,13 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
     if cluster.direction == Direction::Up {
         texts.extend(cluster.platform.before);
         let inventory = cluster.inventory;
-        let must_be_level = !script.is_patching && platforms::joins_only_if_level(inventory);
-        texts.extend(must_be_level.then_some(cluster_api::LEVEL_FIRST));
+        if platforms::joins_only_if_level(inventory) && !hops.is_empty() {
+            texts.push(if script.is_patching {
+                cluster_api::REFUSES_PATCH
+            } else {
+                cluster_api::LEVEL_FIRST
+            });
+        }
         let kubelets = cluster
             .real()
             .filter_map(|node| cluster.node(node).kubelet.raw.as_ref());

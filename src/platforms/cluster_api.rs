@@ -109,3 +109,6 @@ pub(crate) static UPGRADE_POOL: Row = instruction(
 
 /// <https://github.com/canonical/k8sd/blob/main/pkg/k8sd/app/hooks_join.go>
 pub(crate) const LEVEL_FIRST: &str = "# With Canonical Kubernetes, no control-plane machine of the next minor version joins until all nodes run one version, with the same patch. That is why `--lockstep` is the default here.";
+
+/// From the same source.
+pub(crate) const REFUSES_PATCH: &str = "# By default, Canonical Kubernetes refuses a control-plane machine that differs from the cluster only in its patch, so this rollout would stall. Look up its procedure for a patch before you change the version.";

@@ -2,8 +2,8 @@
 
 use super::manager::{Follows, Manager, Owner};
 use super::spec::{Sign, Spec, Variant, WayBack};
-use super::{ALL, cluster_api, eks, general, kubeadm, local};
-use crate::inventory::details::{NodeDetails, key};
+use super::{ALL, cluster_api, eks, general, local};
+use crate::inventory::details::NodeDetails;
 use crate::inventory::labels::CANONICAL_ROLE;
 use crate::inventory::platform::{Detected, Mark, Upgrade};
 use crate::inventory::{BindingKind, Inventory, Node};
@@ -43,6 +43,11 @@ impl<'a, Nodes: Iterator<Item = Labelled<'a>> + Clone> Shown<'a, Nodes> {
         variant.map_or(spec, |(_, own)| own)
     }
 
+    /// The product for laptops, such as minikube, if one has made this cluster.
+    pub(crate) fn local(&self) -> Option<&'static Spec> {
+        local::find(self.upgrader(), &self.nodes)
+    }
+
     fn mark(&self, sign: Sign) -> Option<Mark> {
         let Sign::Labels(keys) = sign else {
             return None;
@@ -60,16 +65,19 @@ fn has((_, labels): Labelled<'_>, key: &str) -> bool {
     labels.iter().any(|(own, _)| own == key)
 }
 
+fn shown(inventory: &Inventory) -> Shown<'_, impl Iterator<Item = Labelled<'_>> + Clone> {
+    let nodes = inventory.nodes.iter().filter(|node| node.virtual_node.is_none());
+    Shown {
+        detected: inventory.platform.as_ref(),
+        nodes: nodes.map(|node| (node.name.as_str(), node.labels.as_slice())),
+        has_own_apiservers: inventory.hosts_its_apiservers(),
+    }
+}
+
 impl Spec {
     /// What upgrades the control plane of this cluster, or else [`general::UNKNOWN`]. It looks at every node.
     pub(crate) fn of(inventory: &Inventory) -> &'static Self {
-        let nodes = inventory.nodes.iter().filter(|node| node.virtual_node.is_none());
-        let shown = Shown {
-            detected: inventory.platform.as_ref(),
-            nodes: nodes.map(|node| (node.name.as_str(), node.labels.as_slice())),
-            has_own_apiservers: inventory.hosts_its_apiservers(),
-        };
-        shown.upgrader()
+        shown(inventory).upgrader()
     }
 
     /// The platform whose procedure the operator follows.
@@ -77,18 +85,8 @@ impl Spec {
         Self::local(inventory).unwrap_or_else(|| Self::of(inventory))
     }
 
-    /// minikube or kind, if one of them has made this cluster.
     pub(crate) fn local(inventory: &Inventory) -> Option<&'static Self> {
-        if ![&kubeadm::SPEC, &general::UNKNOWN].contains(&Self::of(inventory)) {
-            return None;
-        }
-        inventory.nodes.iter().find_map(|node| {
-            let is_minikube = local::MINIKUBE_LABELS.iter().any(|key| node.label(key).is_some());
-            let is_kind = node.label(key::PROVIDER) == Some(local::KIND_PROVIDER);
-            is_minikube
-                .then_some(&local::MINIKUBE)
-                .or(is_kind.then_some(&local::KIND))
-        })
+        shown(inventory).local()
     }
 
     /// Its title, unless it is not recognised.

@@ -31,7 +31,7 @@ static WITH_CONTROLLER: Spec = Spec {
     ..PLAIN
 };
 
-const PLAIN: Spec = Spec {
+pub(super) const PLAIN: Spec = Spec {
     name: "k3s",
     title: "k3s",
     released: Some(Platform::K3s),

@@ -1,9 +1,12 @@
-//! minikube and kind. Both run kubeadm inside, so their verdict, plan and risks are those of kubeadm. Only the advice and
-//! the way back are their own, which is why they are not in [`ALL`](super::ALL).
+//! Clusters on a laptop. They run kubeadm or k3s inside, and have its verdict, plan and risks. Only the advice and the way
+//! back are their own, which is why they are not in [`ALL`](super::ALL).
 
+use super::find::Labelled;
 use super::manager::{AUTOMATIC, Keeps, Manager};
 use super::row::{Reach, Row, instruction};
 use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, SELF_MANAGED, Spec, WayBack};
+use super::{general, k3s, kubeadm};
+use crate::inventory::details::key;
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
@@ -13,6 +16,50 @@ pub(crate) const MINIKUBE_LABELS: [&str; 2] = ["minikube.k8s.io/name", "minikube
 /// The start of `spec.providerID`. Cluster API on Docker runs kind's images with another one.
 /// <https://github.com/kubernetes-sigs/kind/blob/main/pkg/cluster/internal/kubeadm/config.go>
 pub(crate) const KIND_PROVIDER: &str = "kind://";
+
+const DOCKER_IMAGE: &str = "Docker Desktop";
+/// k3s reports it in any container, also in one that k3d has not made.
+const K3S_IMAGE: &str = "K3s";
+/// On Windows. Elsewhere only the name of the node shows Rancher Desktop.
+const RANCHER_IMAGE: &str = "Rancher Desktop";
+
+/// The first words of an `osImage`, if they are one of these signs.
+pub(crate) fn known_image(text: &str) -> Option<&'static str> {
+    [DOCKER_IMAGE, K3S_IMAGE, RANCHER_IMAGE].into_iter().find(|sign| {
+        text.strip_prefix(sign)
+            .is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
+    })
+}
+
+/// The product that has made a cluster with these nodes, and with the platform `inside`.
+pub(super) fn find<'a>(
+    inside: &Spec,
+    nodes: &(impl Iterator<Item = Labelled<'a>> + Clone),
+) -> Option<&'static Spec> {
+    let label = |(_, labels): Labelled<'a>, key: &str| {
+        let found = labels.iter().find(|(own, _)| own == key);
+        found.map(|(_, value)| value.as_str())
+    };
+    let has_image = |node, image| label(node, key::OS_IMAGE) == Some(image);
+    let any = |shows: &dyn Fn(Labelled<'a>) -> bool| nodes.clone().any(shows);
+    // A real cluster can have one node with such an image or name, and must not get the advice to delete it.
+    let all = |shows: &dyn Fn(Labelled<'a>) -> bool| any(shows) && nodes.clone().all(shows);
+    let is_k3s = *inside == k3s::SPEC;
+    let may_be_kubeadm = [&kubeadm::SPEC, &general::UNKNOWN].contains(&inside);
+    if may_be_kubeadm && any(&|node| MINIKUBE_LABELS.iter().any(|key| label(node, key).is_some())) {
+        Some(&MINIKUBE)
+    } else if may_be_kubeadm && any(&|node| label(node, key::PROVIDER) == Some(KIND_PROVIDER)) {
+        Some(&KIND)
+    } else if may_be_kubeadm && all(&|node| has_image(node, DOCKER_IMAGE)) {
+        Some(&DOCKER_DESKTOP)
+    } else if is_k3s && all(&|node| node.0.starts_with("k3d-") && has_image(node, K3S_IMAGE)) {
+        Some(&K3D)
+    } else if is_k3s && all(&|node| node.0 == "lima-rancher-desktop" || has_image(node, RANCHER_IMAGE)) {
+        Some(&RANCHER_DESKTOP)
+    } else {
+        None
+    }
+}
 
 const LOCAL: Spec = Spec {
     released: Some(Platform::Kubeadm),
@@ -52,6 +99,7 @@ pub(crate) static MINIKUBE: Spec = Spec {
 static START: Row = instruction(
     "https://minikube.sigs.k8s.io/docs/handbook/controls/",
     "# Run `minikube start --kubernetes-version=v{version} --profile {profile}`. It upgrades the control plane and all nodes at once.
+#! If the upgrade fails, minikube resets the cluster without asking. **Everything in the cluster is then lost.**
 {wait}",
 )
 .on(Reach::AllNodes);
@@ -79,8 +127,92 @@ const QUICK_START: &str = "https://kind.sigs.k8s.io/docs/user/quick-start/";
 
 static CREATE: Row = instruction(
     QUICK_START,
-    "# kind has no upgrade. Delete the cluster, and create it anew under the same name, with the node image of {a-release} for all nodes. **Everything in the cluster is lost.**
+    "# kind has no upgrade. Delete the cluster, and recreate it under the same name, with the node image of {a-release} for all nodes. **Everything in the cluster is lost.**
 #! The new cluster may have the target's version at once. Then only the waits are left.
+{wait}",
+)
+.on(Reach::AllNodes);
+
+pub(crate) static DOCKER_DESKTOP: Spec = Spec {
+    title: "Docker Desktop",
+    control_plane: &RESET,
+    kube_proxy: KubeProxy::ToControlPlane(&RESET),
+    managers: &[&Manager {
+        name: "Docker Desktop",
+        upgrade: &RESET,
+        ..AUTOMATIC
+    }],
+    way_back: Some(WayBack {
+        name: "Docker Desktop",
+        offered: Offered::No,
+        terms: "another version needs a new cluster",
+        source: RESET.source,
+        date: "2027-01-01",
+    }),
+    ..LOCAL
+};
+
+static RESET: Row = instruction(
+    "https://docs.docker.com/desktop/use-desktop/kubernetes/",
+    "# Docker Desktop offers no choice of version for this type of cluster. Update Docker Desktop, and check which version of Kubernetes it ships.
+# Only if that is {to} or newer, select Reset cluster in its Kubernetes settings. **Everything in the cluster is lost.**
+#! The new cluster may have the target's version at once. Then only the waits are left.
+{wait}",
+)
+.on(Reach::AllNodes);
+
+pub(crate) static K3D: Spec = Spec {
+    title: "k3d",
+    control_plane: &RECREATE,
+    kube_proxy: KubeProxy::ToControlPlane(&RECREATE),
+    managers: &[&Manager {
+        name: "k3d",
+        upgrade: &RECREATE,
+        ..AUTOMATIC
+    }],
+    way_back: Some(WayBack {
+        name: "k3d",
+        offered: Offered::No,
+        terms: "another version needs a new cluster",
+        source: RECREATE.source,
+        date: "2027-01-01",
+    }),
+    habits: LOCAL.habits,
+    ..k3s::PLAIN
+};
+
+static RECREATE: Row = instruction(
+    "https://github.com/k3d-io/k3d/blob/main/docs/usage/commands/k3d_cluster_create.md",
+    "# k3d has no upgrade. Delete the cluster, and recreate it under the same name, with the k3s image of {a-release} as `--image`. **Everything in the cluster is lost.**
+#! The new cluster may have the target's version at once. Then only the waits are left.
+{wait}",
+)
+.on(Reach::AllNodes);
+
+pub(crate) static RANCHER_DESKTOP: Spec = Spec {
+    title: "Rancher Desktop",
+    control_plane: &CHOOSE,
+    kube_proxy: KubeProxy::ToControlPlane(&CHOOSE),
+    managers: &[&Manager {
+        name: "Rancher Desktop",
+        keeps: Keeps::Node,
+        upgrade: &CHOOSE,
+        ..AUTOMATIC
+    }],
+    way_back: Some(WayBack {
+        name: "Rancher Desktop",
+        offered: Offered::No,
+        terms: "choosing an older version removes the workloads",
+        source: CHOOSE.source,
+        date: "2027-01-01",
+    }),
+    habits: LOCAL.habits,
+    ..k3s::PLAIN
+};
+
+static CHOOSE: Row = instruction(
+    "https://docs.rancherdesktop.io/ui/preferences/kubernetes",
+    "# In the preferences of Rancher Desktop, choose {a-release} as the Kubernetes version. An upgrade keeps the workloads.
 {wait}",
 )
 .on(Reach::AllNodes);

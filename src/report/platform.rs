@@ -11,6 +11,11 @@ impl Report {
         self.shown().upgrader()
     }
 
+    /// The platform whose procedure the operator follows.
+    pub(crate) fn advised(&self) -> &'static Spec {
+        self.shown().local().unwrap_or_else(|| self.upgrader())
+    }
+
     /// The name of the platform in JSON, and its evidence.
     pub(crate) fn named_platform(&self) -> Option<(&'static str, Mark)> {
         let (spec, mark) = self.shown().platform()?;

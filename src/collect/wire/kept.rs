@@ -10,7 +10,7 @@ use crate::inventory::details::key;
 use crate::inventory::health::{NotRunning, OperatorState, Trouble};
 use crate::inventory::observed::Meta;
 use crate::inventory::os_image::{OsImage, Release};
-use crate::platforms::local::KIND_PROVIDER;
+use crate::platforms::local::{KIND_PROVIDER, known_image};
 
 pub(crate) struct Field<Status> {
     key: &'static str,
@@ -122,7 +122,8 @@ fn known_provider(id: &[u8]) -> Option<String> {
 }
 
 fn known_system(text: &str) -> Option<String> {
-    OsImage::parse(text).map(|image| image.to_string())
+    let system = OsImage::parse(text).map(|image| image.to_string());
+    system.or_else(|| known_image(text).map(str::to_owned))
 }
 
 fn release_numbers(text: &str) -> Option<String> {

@@ -6,7 +6,7 @@ use crate::inventory::node::{Binding, BindingKind, Kubelet, Node, VirtualNode};
 use crate::inventory::observed::{Meta, ObservedNode, non_empty};
 use crate::inventory::version::Version;
 use crate::inventory::{labels, platform, pool};
-use crate::platforms::{eks, kops, openshift};
+use crate::platforms::{eks, kops, local, openshift};
 
 /// The node, without its kube-proxies.
 pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
@@ -55,11 +55,13 @@ pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
 
 fn sorted_labels(meta: &Meta) -> Vec<(String, String)> {
     let mut labels = meta.labels.clone();
-    // Platforms are found from the inventory, whose released node has no other place for this.
+    // Platforms are found from the inventory, whose released node has no other place for these.
     labels.extend(
         meta.annotations
             .iter()
-            .find(|(own, _)| own == key::PROVIDER)
+            .filter(|(own, value)| {
+                own == key::PROVIDER || own == key::OS_IMAGE && local::known_image(value).is_some()
+            })
             .cloned(),
     );
     labels.sort();

@@ -51,10 +51,13 @@ pub const OFFERS: &[Offer] = &[
 ];
 
 /// Products that count as one of those platforms, and have another way back.
-static OF_PRODUCTS: [(&Spec, Offer); 3] = [
+static OF_PRODUCTS: [(&Spec, Offer); 6] = [
     (&eks::ANYWHERE, offer(&eks::ANYWHERE)),
     (&local::MINIKUBE, offer(&local::MINIKUBE)),
     (&local::KIND, offer(&local::KIND)),
+    (&local::DOCKER_DESKTOP, offer(&local::DOCKER_DESKTOP)),
+    (&local::K3D, offer(&local::K3D)),
+    (&local::RANCHER_DESKTOP, offer(&local::RANCHER_DESKTOP)),
 ];
 
 impl Offer {

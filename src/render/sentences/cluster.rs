@@ -79,7 +79,7 @@ pub(in crate::render) fn undated_parts(report: &Report) -> Vec<String> {
     };
     let parts = [
         Some(short_name(source)),
-        report.upgrader().known_title().map(str::to_owned),
+        report.advised().known_title().map(str::to_owned),
         version.map(|version| format!("control plane {version}")),
         (!report.nodes.is_empty()).then(|| count(report.nodes.len(), "node")),
         policy,

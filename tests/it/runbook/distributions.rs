@@ -76,3 +76,14 @@ fn a_kube_proxy_that_blocks_k0s_is_pinned() {
         .has("spec.images.kubeproxy")
         .lacks("add-on settings");
 }
+
+#[test]
+fn machines_of_canonical_kubernetes_refuse_a_patch() {
+    let (machines, refusal) = (
+        canonical(|node, kind| node.owned(kind, "prod")),
+        "only in its patch",
+    );
+    machines.runbook("--target 1.34.5").has(refusal);
+    machines.runbook("--target 1.35").lacks(refusal);
+    of("cluster-api").runbook("--target 1.34.5").lacks(refusal);
+}
