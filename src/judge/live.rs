@@ -100,7 +100,7 @@ fn live_request(chunk_size: Option<u32>, scope: &Scope) -> LiveRequest {
 impl Unread {
     pub(crate) fn of(error: &ConnectError, connect: &ConnectOptions) -> Self {
         let mut failure = Error::from_error(error);
-        if let Some(hint) = error.hint_with(&connect.kubectl_flags()) {
+        if let Some(hint) = error.hint_with(connect) {
             failure = failure.hint(hint);
         }
         // A wrong certificate or proxy is the user's mistake, although no connection comes about.

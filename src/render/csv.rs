@@ -26,7 +26,7 @@ const NODE_COLUMNS: [&str; 12] = [
 ];
 
 pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-    let shown = Shown::new(report, style);
+    let shown = Shown::for_programs(report, style);
     let mut sheet = Sheet {
         writer: Writer::from_writer(out),
         columns: NODE_COLUMNS.len() + 3 * report.columns.len() + 1,

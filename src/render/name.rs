@@ -19,7 +19,7 @@ pub(super) fn write(report: &Report, style: &Style, out: &mut dyn Write) -> io::
     };
     // Only the selected rows, not the rest of their pools: these names are drained.
     let selected: Option<HashSet<&str>> = style.selects_rows().then(|| {
-        Shown::new(report, style)
+        Shown::for_programs(report, style)
             .rows()
             .map(|row| row.name.as_str())
             .collect()

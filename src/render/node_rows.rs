@@ -8,6 +8,7 @@ use super::{GroupBy, SortBy, Style, sentences};
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::selector::{Member, unpooled_name};
 use crate::inventory::version::{Minor, Version};
+use crate::report::good_until::GoodUntil;
 use crate::report::{Cell, CellState, Half, Judgement, NodeRow, ProxyRow, Report};
 
 pub(crate) struct Shown<'a> {
@@ -37,7 +38,16 @@ pub(crate) struct Group<'a> {
 
 impl<'a> Shown<'a> {
     /// The rows that the style selects.
-    pub(crate) fn new(report: &'a Report, style: &Style) -> Self {
+    pub(crate) fn new(report: &'a Judgement, style: &Style) -> Self {
+        Self::with(report, style, &report.good_until)
+    }
+
+    /// The same where GOOD UNTIL is [`good_until_field`], which is never `any`.
+    pub(crate) fn for_programs(report: &'a Report, style: &Style) -> Self {
+        Self::with(report, style, &GoodUntil::default())
+    }
+
+    fn with(report: &'a Report, style: &Style, until: &GoodUntil) -> Self {
         let unpooled = unpooled(&report.nodes);
         let mut rows: Vec<&NodeRow> = report
             .nodes
@@ -58,7 +68,7 @@ impl<'a> Shown<'a> {
                 let release = raw.and_then(|raw| raw.parse::<Version>().ok());
                 (release.map(|version| version.release()), raw)
             }),
-            Some(SortBy::GoodUntil) => rows.sort_by_key(|row| row.good_until),
+            Some(SortBy::GoodUntil) => rows.sort_by_key(|row| until.of_node(row)),
         }
         Self {
             count: rows.len(),

@@ -62,6 +62,14 @@ impl GoodUntil {
         all
     }
 
+    /// For any node.
+    pub(crate) fn of_node(&self, row: &NodeRow) -> Option<Until> {
+        self.nodes
+            .get(&row.name)
+            .copied()
+            .or(row.good_until.map(Until::Minor))
+    }
+
     /// For any pool, whose row has the minor `own`.
     pub(crate) fn of_pool(&self, pool: &PoolRow, own: Minor) -> Until {
         self.pools.get(&pool.name).copied().unwrap_or(Until::Minor(own))

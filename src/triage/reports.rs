@@ -114,6 +114,17 @@ impl Entry {
         {
             report = judge(&Ask { target: None, ..ask })?;
         }
-        Ok(Arc::new(Tables::new(report)))
+        let mut tables = Tables::new(report);
+        // The new report has a plan of its own, which starts at 1 again. The screen lists the first one.
+        if let Some(base) = &base {
+            for pool in &mut tables.pools {
+                let steps = base
+                    .pool(pool.row.name.as_deref())
+                    .into_iter()
+                    .flat_map(|it| &it.row.steps);
+                pool.row.steps = steps.copied().filter(|step| *step > self.wanted.steps).collect();
+            }
+        }
+        Ok(Arc::new(tables))
     }
 }

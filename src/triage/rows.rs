@@ -7,6 +7,7 @@ use super::tables::{Pair, Pool, Tables};
 use super::why::Why;
 use crate::inventory::version::{Minor, Version};
 use crate::render::node_rows;
+use crate::report::good_until::Until;
 use crate::report::{CellState, NodeRow, Report};
 
 #[derive(Debug)]
@@ -139,7 +140,7 @@ fn nodes(
         }
     };
     if let Some((column, sort)) = by {
-        sort_by(&mut rows, sort, |index| node_key(&all[*index], column));
+        sort_by(&mut rows, sort, |index| node_key(tables, &all[*index], column));
     }
     rows
 }
@@ -288,6 +289,7 @@ enum Key {
     Number(usize),
     Why(Reverse<Why>),
     Minor(Option<Minor>),
+    Until(Option<Until>),
     Release(Option<semver::Version>, String),
     /// Rows without a value come last.
     Text(bool, String),
@@ -310,7 +312,7 @@ fn release(raw: &str) -> Key {
     Key::Release(version.map(|version| version.release()), raw.to_owned())
 }
 
-fn node_key(node: &NodeRow, column: Column) -> Key {
+fn node_key(tables: &Tables, node: &NodeRow, column: Column) -> Key {
     match column {
         Column::Pool => text(node.pool.as_deref()),
         Column::Zone => text(node.zone.as_deref()),
@@ -320,7 +322,7 @@ fn node_key(node: &NodeRow, column: Column) -> Key {
         Column::Pair => Key::Number(node.pair_distance.map_or(0, usize::from)),
         Column::Now => Key::State(Some(node.now.state)),
         Column::Hop(place) => Key::State(node.hops.get(place).map(|cell| cell.state)),
-        Column::GoodUntil => Key::Minor(node.good_until),
+        Column::GoodUntil => Key::Until(tables.report.good_until.of_node(node)),
         Column::Cordoned => Key::Number(usize::from(node.cordoned)),
         Column::NotReady => Key::Number(usize::from(node.ready == Some(false))),
         Column::Node | Column::Nodes | Column::ToUpgrade | Column::Steps | Column::Why => {
@@ -338,7 +340,11 @@ fn pool_key(tables: &Tables, place: usize, column: Column) -> Key {
         Column::Why => Key::Why(Reverse(pool.why)),
         Column::Now => Key::State(Some(pool.row.now)),
         Column::Hop(hop) => Key::State(pool.row.hops.get(hop).copied()),
-        Column::GoodUntil => Key::Minor(pool.row.good_until),
+        Column::GoodUntil => Key::Until(
+            pool.row
+                .good_until
+                .map(|own| tables.report.good_until.of_pool(&pool.row, own)),
+        ),
         Column::Patch => Key::Number(tables.below_patch(&pool.nodes).len()),
         Column::ToUpgrade => Key::Number(pool.to_upgrade),
         Column::Cordoned => Key::Number(pool.row.cordoned),
@@ -359,7 +365,7 @@ fn pair_key(tables: &Tables, pair: &Pair, column: Column) -> Key {
         _ => pair
             .nodes
             .first()
-            .map_or(Key::Number(0), |first| node_key(&all[*first], column)),
+            .map_or(Key::Number(0), |first| node_key(tables, &all[*first], column)),
     }
 }
 

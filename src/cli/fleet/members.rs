@@ -112,11 +112,10 @@ fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failu
             "no context matches --contexts {}",
             pattern.typed.escape_debug()
         ));
+        let all = format!("kubectl config get-contexts{} lists all", connect.config_flags());
         match nearest(&pattern.typed, names.iter().copied()) {
-            Some(near) => failure.hint(format!(
-                "did you mean {near}? kubectl config get-contexts lists all"
-            )),
-            None => failure.hint("kubectl config get-contexts lists all"),
+            Some(near) => failure.hint(format!("did you mean {near}? {all}")),
+            None => failure.hint(all),
         }
     })?;
     if chosen.is_empty() {

@@ -34,14 +34,14 @@ impl CredentialError {
         match self {
             Self::RemovedProvider { name, .. } => match name.as_str() {
                 "gcp" => "install gke-gcloud-auth-plugin and run \"gcloud container clusters get-credentials NAME\"",
-                "azure" => "install kubelogin and run \"kubelogin convert-kubeconfig\"",
+                "azure" => "install kubelogin and run \"kubelogin convert-kubeconfig{config}\"",
                 _ => "use an exec plugin or a token instead",
             },
             Self::OidcMissing(_) => {
                 "run \"kubectl get nodes{flags}\" once: kubectl refreshes the token and keeps it"
             }
             Self::TokenFile { .. } | Self::EmptyTokenFile(_) | Self::BadToken(_) => {
-                "give another with --token TOKEN, for example \"$(kubectl create token NAME)\""
+                "give another with --token TOKEN, for example \"$(kubectl create token NAME{flags})\""
             }
             Self::Exec(error) => return error.hint(),
             Self::Tls(error) => error.hint(),

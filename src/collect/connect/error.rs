@@ -5,7 +5,7 @@ use std::io;
 use super::address::AddressError;
 use super::credentials::CredentialError;
 use super::exec::ExecError;
-use super::options::TimeoutError;
+use super::options::{ConnectOptions, TimeoutError};
 use super::proxy::ProxyError;
 use super::request_error::{RequestError, TransportError};
 use super::settings::SettingsError;
@@ -67,12 +67,17 @@ impl ConnectError {
     }
 
     pub fn hint(&self) -> Option<String> {
-        self.hint_with("")
+        self.hint_with(&ConnectOptions::default())
     }
 
-    /// The hint, whose command reaches the cluster by these flags of kubectl.
-    pub(crate) fn hint_with(&self, flags: &str) -> Option<String> {
-        Some(self.hint_template()?.replace("{flags}", flags))
+    /// The hint, whose command is about the cluster of these options.
+    pub(crate) fn hint_with(&self, options: &ConnectOptions) -> Option<String> {
+        // `--minify` shows the entries of the context, also if these flags have replaced them.
+        let is_replaced = options.cluster.is_some() || options.server.is_some() || options.user.is_some();
+        let hint = (self.hint_template()?)
+            .replace("{minify}", if is_replaced { "" } else { " --minify" })
+            .replace("{config}", &options.config_flags());
+        Some(hint.replace("{flags}", &options.kubectl_flags()))
     }
 
     fn hint_template(&self) -> Option<String> {
@@ -84,7 +89,7 @@ impl ConnectError {
                 Some("name another file with --kubeconfig FILE, or set KUBECONFIG".to_owned())
             }
             Self::Kubeconfig(_) => {
-                Some("\"kubectl config view\" shows whether kubectl can read it".to_owned())
+                Some("\"kubectl config view{config}\" shows whether kubectl can read it".to_owned())
             }
             Self::Address(_) => Some("write it as https://HOST:PORT".to_owned()),
             Self::Unreachable { source, .. } | Self::Unauthorized { source, .. } => {

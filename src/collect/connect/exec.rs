@@ -457,7 +457,7 @@ impl ExecError {
             Self::TimedOut { .. } | Self::Answer { .. } => {
                 "run it by hand, and check that \"kubectl get nodes{flags}\" works".to_owned()
             }
-            Self::Incomplete { .. } => "see the kubeconfig: \"kubectl config view --minify\"".to_owned(),
+            Self::Incomplete { .. } => "see the kubeconfig: \"kubectl config view{minify}{config}\"".to_owned(),
         }
     }
 }

@@ -66,6 +66,16 @@ impl ConnectOptions {
         self
     }
 
+    /// Those of [`Self::kubectl_flags`] that `kubectl config` obeys.
+    pub(crate) fn config_flags(&self) -> String {
+        let obeyed = Self {
+            kubeconfig: self.kubeconfig.clone(),
+            context: self.context.clone(),
+            ..Self::default()
+        };
+        obeyed.kubectl_flags()
+    }
+
     /// The flags with which kubectl connects to the same cluster as the same user. They contain no credentials.
     pub(crate) fn kubectl_flags(&self) -> String {
         let server = self

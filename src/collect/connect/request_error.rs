@@ -153,10 +153,10 @@ impl RequestError {
                 }
                 401 => "log in again, then check that \"kubectl get nodes{flags}\" works",
                 404 => {
-                    "check that the server's address is that of a Kubernetes API server: \"kubectl config view --minify\""
+                    "check that the server's address is that of a Kubernetes API server: \"kubectl config view{minify}{config}\""
                 }
                 429 => "the server is busy: try again later",
-                500..=599 => "see whether \"kubectl get --raw /readyz\" answers",
+                500..=599 => "see whether \"kubectl get --raw /readyz{flags}\" answers",
                 _ => return None,
             },
             Self::NotKubernetes { .. } => {
@@ -166,7 +166,7 @@ impl RequestError {
                 "log in if that is a login page; give that address with --server URL if the API server is there"
             }
             Self::TimedOut(_) => {
-                "allow more time with --request-timeout, or see whether \"kubectl get --raw /readyz\" answers"
+                "allow more time with --request-timeout, or see whether \"kubectl get --raw /readyz{flags}\" answers"
             }
             Self::RunTimedOut(_) => {
                 "allow more time with --request-timeout, or for many clusters with --cluster-timeout"
@@ -281,17 +281,17 @@ impl TransportError {
     fn hint(&self) -> &'static str {
         match self {
             Self::Refused | Self::TimedOut | Self::Reset | Self::Other(_) => {
-                "is the server up and its address right? \"kubectl config view --minify\" shows it"
+                "is the server up and its address right? \"kubectl config view{minify}{config}\" shows the kubeconfig"
             }
             Self::UnknownHost => {
-                "is the address right, and the VPN up? \"kubectl config view --minify\" shows the address"
+                "is the address right, and the VPN up? \"kubectl config view{minify}{config}\" shows the kubeconfig"
             }
             Self::ProxyLogin => {
                 "write them into the proxy's address, http://NAME:PASSWORD@HOST:PORT, in proxy-url of the kubeconfig or HTTPS_PROXY"
             }
             Self::Proxy(_) => "see proxy-url of the kubeconfig, HTTPS_PROXY and NO_PROXY",
             Self::NoHttp => {
-                "write https:// in the server's address if its port uses TLS: \"kubectl config view --minify\" shows it"
+                "write https:// in the server's address if its port uses TLS: \"kubectl config view{minify}{config}\" shows the kubeconfig"
             }
             Self::NoTls => "write http:// in the server's address if it is meant to be unencrypted",
             Self::Tls(error) => error.hint(),

@@ -338,7 +338,7 @@ impl SettingsError {
             }
             Self::Nothing { .. } => Some(
                 "name one with --kubeconfig FILE, or a server with --server URL; \
-                 \"kubectl config view\" shows what kubectl uses"
+                 \"kubectl config view{config}\" shows what kubectl uses"
                     .to_owned(),
             ),
             Self::Hidden { source, .. } => Some(format!(
@@ -362,7 +362,7 @@ fn value(name: &str) -> String {
 
 fn list_hint(kind: &str, known: &[String]) -> String {
     if known.is_empty() {
-        return "\"kubectl config view\" shows the kubeconfig".to_owned();
+        return "\"kubectl config view{config}\" shows the kubeconfig".to_owned();
     }
     let shown: Vec<_> = known.iter().take(10).map(|name| value(name)).collect();
     let more = if known.len() > 10 { ", …" } else { "" };

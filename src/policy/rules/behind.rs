@@ -14,7 +14,7 @@ pub static KUBELET: Rule = Rule {
     why: "Kubernetes does not reject a node whose kubelet is out of support: it joins and runs until an API that it \
           needs is removed.",
     allows: Allows::ByTable(Component::KubeApiserver, Side::OlderToday),
-    remedy: "Upgrade the kubelets of these nodes now: drain each node, upgrade its kubelet, and uncordon it.",
+    remedy: "Upgrade the kubelets of these nodes now: upgrade or replace each node by the procedure of your platform.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: |rule, context| {
         found(

@@ -180,6 +180,17 @@ impl<'a> Blockers<'a> {
         and(&parts.into_iter().flatten().collect::<Vec<_>>())
     }
 
+    /// "pools gpu, kafka; kube-proxy"
+    pub(super) fn labelled(&self, pools: &Pools<'_>) -> String {
+        let parts = [
+            (!self.nodes.is_empty()).then(|| pools.labelled(&self.nodes)),
+            (!self.static_pods.is_empty())
+                .then(|| format!("kube-proxy on {}", pools.labelled(&self.static_pods))),
+            (!self.workloads.is_empty()).then(|| "kube-proxy".to_owned()),
+        ];
+        parts.into_iter().flatten().collect::<Vec<_>>().join("; ")
+    }
+
     /// "gpu, kafka, kube-proxy"
     pub(super) fn names(&self, pools: &Pools<'_>) -> String {
         self.names_besides(&Self::default(), pools).join(", ")

@@ -18,7 +18,8 @@ use crate::inventory::version::Minor;
 use crate::plan::steps::{Reason, Step, StepKind};
 use crate::policy::rollback::offers::Offered;
 use crate::report::{
-    AsRead, Assumed, Evidence, FindingRow, Judgement, Report, Severity, TargetAsked, TargetKind, Verdict,
+    AsRead, Assumed, Evidence, FindingRow, Judgement, Mode, Report, Severity, TargetAsked, TargetKind,
+    Verdict,
 };
 
 /// What is wrong with the control plane. The verdict is only about versions, and must not hide it.
@@ -183,6 +184,9 @@ fn outlook(report: &Judgement, pools: &Pools<'_>) -> String {
         who[..1].make_ascii_uppercase();
     }
     let blocks = if is_plural { "block" } else { "blocks" };
+    if report.source.mode != Mode::Live {
+        return format!(" {who} {blocks} {minor}: add --target {minor}");
+    }
     // With the target first, the first row of a wrapped line would ask the same of another cluster.
     let flags = &report.source.kubectl_flags;
     format!(" {who} {blocks} {minor}: kubectl skew{flags} --target {minor}")
@@ -322,7 +326,8 @@ fn blocked(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
         };
         Some(match far(report, &blockers, pools) {
             Some(far) => Clause::or_counted(far, format!("{verb} {} on the way", blockers.counted())),
-            None => Clause::or_counted(in_order(who), in_order(blockers.counted())),
+            None => Clause::or_counted(in_order(who), in_order(blockers.counted()))
+                .naming(format!("to {verb}: {}", blockers.labelled(pools))),
         })
     };
     let mut others = report
@@ -413,7 +418,7 @@ pub(super) fn out_today(report: &Judgement, pools: &Pools<'_>) -> Option<Clause>
             to.to_string()
         };
         let state = format!("out of policy until all hosts run {until}");
-        return Some(Clause::or_counted(format!("{state}: {progress}"), state));
+        return Some(Clause::or_counted(format!("{state}: {progress}"), state).naming(progress));
     }
     let (out, who) = (&report.out_today, counted_out_today(report));
     let state = match (report.assumed.is_empty(), out.nodes.len() + out.components.len()) {
@@ -430,7 +435,8 @@ pub(super) fn out_today(report: &Judgement, pools: &Pools<'_>) -> Option<Clause>
     Some(if out.nodes.is_empty() {
         counted.into()
     } else {
-        Clause::or_counted(format!("{counted}: {}", pools.labelled(&out.nodes)), counted)
+        let names = pools.labelled(&out.nodes);
+        Clause::or_counted(format!("{counted}: {names}"), counted).naming(format!("out of policy: {names}"))
     })
 }
 

@@ -8,23 +8,40 @@ pub(super) struct Clause {
     whole: String,
     /// The same with counts in place of names.
     counted: Option<String>,
+    /// What `counted` leaves out, if that is shorter than the whole.
+    names: Option<String>,
 }
 
 impl Clause {
     pub(super) fn or_counted(whole: String, counted: String) -> Self {
         let counted = Some(counted).filter(|it| it.len() < whole.len());
-        Self { whole, counted }
+        Self {
+            whole,
+            counted,
+            names: None,
+        }
+    }
+
+    pub(super) fn naming(self, names: String) -> Self {
+        Self {
+            names: Some(names),
+            ..self
+        }
     }
 
     /// The clause as the reason of `lead`, which alone is its short form.
     pub(super) fn after(self, lead: &str) -> Self {
-        Self::or_counted(format!("{lead}: {}", self.whole), lead.to_owned())
+        Self::or_counted(format!("{lead}: {}", self.whole), lead.to_owned()).naming(self.whole)
     }
 }
 
 impl From<String> for Clause {
     fn from(whole: String) -> Self {
-        Self { whole, counted: None }
+        Self {
+            whole,
+            counted: None,
+            names: None,
+        }
     }
 }
 
@@ -89,7 +106,8 @@ impl Line {
                 shown.push(counted.unwrap_or(&clause.whole).clone());
             }
             if place >= kept || counted.is_some() {
-                below.push(clause.whole.clone());
+                let names = clause.names.as_ref().filter(|_| place < kept);
+                below.push(names.unwrap_or(&clause.whole).clone());
             }
         }
         let more = self.clauses.len() - kept;

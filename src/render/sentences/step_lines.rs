@@ -119,7 +119,7 @@ pub(in crate::render) fn step_reasons(report: &Judgement, step: &Step) -> Vec<St
 fn hop_remarks(report: &Judgement, step: &Step) -> Vec<String> {
     let finishes = (step.reason == Reason::FinishHop).then(|| {
         format!(
-            "finishes the running upgrade; until then no node may run {}",
+            "finishes the running upgrade; until then, upgrade no further node to {}",
             step.to
         )
     });

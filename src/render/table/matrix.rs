@@ -38,6 +38,13 @@ pub(in crate::render) enum Breadth {
     Whole,
 }
 
+impl Breadth {
+    /// Whether programs may read the matrix.
+    pub(super) fn is_stable(self, style: &Style) -> bool {
+        style.width.is_none() || self == Self::Whole
+    }
+}
+
 struct Matrix<'a> {
     cells: Cells<'a>,
     columns: Vec<Column>,
@@ -164,7 +171,7 @@ impl<'a> Matrix<'a> {
                 report,
                 theme: page.theme,
                 view,
-                is_stable: page.style.width.is_none() || breadth == Breadth::Whole,
+                is_stable: breadth.is_stable(page.style),
                 short_versions: [false; 2],
                 minors_only: view == View::Pools,
                 short_now: false,

@@ -32,7 +32,11 @@ pub(in crate::render) fn write(
     } else {
         Depth::Screen
     };
-    let shown = Shown::new(report, style);
+    let shown = if breadth.is_stable(style) {
+        Shown::for_programs(report, style)
+    } else {
+        Shown::new(report, style)
+    };
     let headline = sentences::headline(report);
     page.painted(0, &headline, paint)?;
     for line in sentences::below_headline(report) {

@@ -40,7 +40,12 @@ pub(super) fn write(view: &View<'_>, pool: &Pool, width: usize, page: &mut Write
     };
     let risks: Vec<&Risk> = report.risks().iter().filter(is_own).collect();
     for risk in &risks {
-        page.field("risk", &sentences::risk::line(risk), Some(Paint::Limit));
+        // After a walked step, the numbers of a risk's steps are not those of the list.
+        let text = match view.state.walk {
+            0 => sentences::risk::line(risk),
+            _ => sentences::risk::title(risk),
+        };
+        page.field("risk", &text, Some(Paint::Limit));
     }
     match work::for_what_if((view.real, view.base), pool, view.state) {
         Some(Ok(own)) => {

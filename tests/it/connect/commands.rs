@@ -5,6 +5,7 @@ use std::sync::atomic::Ordering;
 use serde_json::json;
 
 use super::access_proxy::{AccessProxy, BLOCKED, kubeconfig};
+use crate::cli::command::skew;
 use crate::runbook::clusters::Page;
 use crate::support::fake_apiserver::{Encoding, Place, Reply, Server, cluster, json_status};
 
@@ -82,4 +83,49 @@ fn the_names_for_a_vendor_come_from_the_cluster_entry_first() {
             Page(proxy.skew(&[&file], words).stdout).has(names);
         }
     }
+}
+
+#[test]
+fn every_hint_has_the_flags_that_its_command_obeys() {
+    let proxy = AccessProxy::start();
+    let answering = |code| Server::start(move |_| Reply::json(code, json_status(code, "No", "no")));
+    let (foreign, failing) = (answering(404), answering(501));
+    let hint = |server: &Server, words: &str| {
+        let file = kubeconfig("down", "k", &json!({"server": server.address()}), &json!({}));
+        Page(proxy.skew(&[&file], words).stderr)
+    };
+    for (words, flags) in [
+        ("", " --minify"),
+        (
+            " --kubeconfig 1.conf --context down --as ann",
+            " --minify --kubeconfig 1.conf --context down",
+        ),
+        (" --context down --cluster k", " --context down"),
+        (" --user k", ""),
+    ] {
+        hint(&foreign, words).has(&format!("\"kubectl config view{flags}\""));
+        hint(&failing, words).has(&format!("\"kubectl get --raw /readyz{words}\""));
+    }
+    hint(&failing, &format!("--server {}", foreign.address())).has("\"kubectl config view\"");
+    hint(&failing, "--kubeconfig 1.conf --contexts up").has("get-contexts --kubeconfig 1.conf lists");
+    let file = kubeconfig(
+        "down",
+        "k",
+        &proxy.cluster,
+        &json!({"exec": proxy.plugin("login", "; sleep 100")}),
+    );
+    Page(
+        proxy
+            .skew(&[&file], "wait nodes=1.34 --timeout 1s --context down")
+            .stderr,
+    )
+    .has("\"kubectl version --context down\"");
+}
+
+#[test]
+fn the_first_line_of_a_dump_has_no_command_for_the_current_context() {
+    let dump = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/upgrade/today.yaml");
+    Page(skew(["-f", dump]).stdout)
+        .has("blocks 1.36: add --target 1.36")
+        .lacks("kubectl skew");
 }

@@ -130,7 +130,7 @@ fn the_first_line_is_the_answer_in_every_format_for_people() {
         (healthy(Options::new()), "IN POLICY today. No node blocks 1.37."),
         (
             prod(Options::new()),
-            "IN POLICY today. Pool gpu (2 nodes) blocks 1.36: kubectl skew --target 1.36",
+            "IN POLICY today. Pool gpu (2 nodes) blocks 1.36: add --target 1.36",
         ),
         (
             cluster("1.36.2", &PROD, Options::new()),
@@ -409,7 +409,7 @@ fn a_running_upgrade_is_finished_first_in_the_answer_the_path_and_the_plan() {
         text.contains("PATH  1.34 → 1.35 ✗ under way, already too new for gpu → 1.36 ✗ also by batch"),
         "{text}"
     );
-    let step = "1. control plane 1.34 → 1.35 finishes the running upgrade; until then no node may run 1.35";
+    let step = "1. control plane 1.34 → 1.35 finishes the running upgrade; until then, upgrade no further node to 1.35";
     assert!(words(&text).iter().any(|line| line.starts_with(step)), "{text}");
 }
 
@@ -502,4 +502,17 @@ fn without_the_pods_good_until_is_an_upper_bound() {
         ));
         assert_eq!(page.matches("≤1.39").count(), bounds, "{page}");
     }
+}
+
+#[test]
+fn what_the_first_line_counts_is_only_named_below_it() {
+    let text = crate::cli::command::mixed(["-t", "1.35"]).stdout;
+    let below: Vec<&str> = text.lines().skip(1).take(2).collect();
+    assert_eq!(
+        below,
+        [
+            "  to upgrade: pool gpu",
+            "  out of policy: pools control-plane, gpu"
+        ]
+    );
 }

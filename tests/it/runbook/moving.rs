@@ -18,6 +18,7 @@ fn shown(cluster: &Cluster, format: Format, width: Option<usize>) -> Page {
         Style {
             width,
             utf8: true,
+            sort_by: Some(kubectl_skew::render::SortBy::GoodUntil),
             ..Style::default()
         },
         Vec::new(),
@@ -45,6 +46,22 @@ fn people_read_any_and_programs_the_minor() {
             .lacks(" any");
     }
     shown(&k3s, Format::Csv, None).lacks(MOVES).lacks("any");
+}
+
+#[test]
+fn any_is_sorted_last_where_it_is_shown() {
+    let k3s = of("k3s").with([node("new", "v1.35.0+k3s1")]);
+    for (format, width) in [
+        (Format::Table, Some(120)),
+        (Format::Markdown, None),
+        (Format::Html, None),
+    ] {
+        let page = shown(&k3s, format, width).0;
+        assert!(page.rfind("1.38").unwrap() < page.rfind("any").unwrap(), "{page}");
+    }
+    for format in [Format::Table, Format::Csv] {
+        shown(&k3s, format, None).has_in_order(&["cp-3", "1.38"]);
+    }
 }
 
 #[test]

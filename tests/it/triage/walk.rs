@@ -72,3 +72,15 @@ fn after_each_step_what_it_moves_runs_its_minor() {
     );
     assert_eq!(walk::assumed(&plan.steps).len(), plan.steps.len());
 }
+
+#[test]
+fn the_pools_keep_the_numbers_of_the_list() {
+    let size = (200, 40);
+    let mut app = view::open(view::demo(), Some("1.37"), size);
+    for (key, steps) in [("3", "2–4"), ("Down", "2–4"), ("Down", "3, 4")] {
+        view::press(&mut app, &[key]);
+        let screen = view::seen(&mut app, size);
+        let pool = screen.lines().find(|line| line.starts_with("  cp ")).unwrap();
+        assert!(pool.contains(steps), "{screen}");
+    }
+}

@@ -43,7 +43,7 @@ impl TlsError {
     pub(crate) fn hint(&self) -> &'static str {
         match self {
             Self::KeyKind(_) => {
-                "run \"kubectl proxy\" beside it and give --server http://127.0.0.1:8001, or use a key of ECDSA P-256 or P-384, \
+                "run \"kubectl proxy{flags}\" beside it and give --server http://127.0.0.1:8001, or use a key of ECDSA P-256 or P-384, \
                  Ed25519, or RSA from 2048 bits on"
             }
             Self::NoSystemAuthority(_) => "give the authority with --certificate-authority FILE",
@@ -54,7 +54,7 @@ impl TlsError {
             | Self::Base64(_)
             | Self::NoCertificate(_)
             | Self::Certificate(..) => {
-                "check the files and data that the kubeconfig names: \"kubectl config view --minify\""
+                "check the files and data that the kubeconfig names: \"kubectl config view{minify}{config}\""
             }
         }
     }
@@ -165,13 +165,13 @@ impl HandshakeError {
             Self::Server(error) | Self::Authority(error) => certificate_hint(error),
             Self::OldProtocol => "enable TLS 1.2 or 1.3 on the server",
             Self::NothingInCommon => {
-                "where kubectl works, run \"kubectl proxy\" beside it and give --server http://127.0.0.1:8001; else give the server a \
+                "where kubectl works, run \"kubectl proxy{flags}\" beside it and give --server http://127.0.0.1:8001; else give the server a \
                  key of ECDSA P-256 or P-384, Ed25519 or RSA, and TLS 1.2 with ECDHE or 1.3"
             }
             Self::ClientRefused(_) => {
                 "log in again, or use a client certificate of this cluster: --client-certificate FILE --client-key FILE"
             }
-            Self::Other(_) => "check whether \"kubectl get --raw /version\" works",
+            Self::Other(_) => "check whether \"kubectl get --raw /version{flags}\" works",
         }
     }
 }
@@ -188,14 +188,14 @@ fn certificate_hint(error: &CertificateError) -> &'static str {
             "renew the certificate (kubeadm: \"kubeadm certs check-expiration\"), and check both clocks"
         }
         CertificateError::AuthorityAsServer => {
-            "give it with --certificate-authority FILE if it is the server's own; else run \"kubectl proxy\" beside it and give \
+            "give it with --certificate-authority FILE if it is the server's own; else run \"kubectl proxy{flags}\" beside it and give \
              --server http://127.0.0.1:8001, or do not verify with --insecure-skip-tls-verify"
         }
         _ if error.kubectl() == Kubectl::Refuses => {
             "issue another certificate, or do not verify with --insecure-skip-tls-verify"
         }
         _ => {
-            "where kubectl works, run \"kubectl proxy\" beside it and give --server http://127.0.0.1:8001, or do not verify with \
+            "where kubectl works, run \"kubectl proxy{flags}\" beside it and give --server http://127.0.0.1:8001, or do not verify with \
              --insecure-skip-tls-verify"
         }
     }
