@@ -1,19 +1,12 @@
 //! The two promises to users of earlier releases: their programs keep working, and what they stored opens whole.
 //!
 //! Nothing here is ever edited: a failure means that the product broke a promise. A later release adds files of its
-//! own. So these tests use only the binary, the released library and the helpers below, and assert no wording.
+//! own, and lines to `api/released.rs`. So these tests use only the binary, the released library and the helpers below, and
+//! assert no wording.
 
 mod api {
     #[rustfmt::skip]
-    mod release_00a9beb;
-    #[rustfmt::skip]
-    mod release_275039e;
-    #[rustfmt::skip]
-    mod release_325f262;
-#[rustfmt::skip]
-    mod release_5116c160;
-    #[rustfmt::skip]
-    mod release_617c43fb;
+    mod released;
     #[cfg(feature = "tui")]
     mod traits;
 }

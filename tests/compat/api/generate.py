@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Writes the public API of a release as Rust code that compiles only while that API is unchanged.
+"""Writes the released public API, with what this checkout adds, as Rust code that compiles only while that API is unchanged.
 
 `surface` runs it on this checkout. To pin a release:
 
-    tests/compat/api/surface --print RELEASE > tests/compat/api/release_RELEASE.rs
+    tests/compat/api/surface --pin
 
 Every lifetime is written as 'static, and a type parameter as one type that meets its bounds. A type that a caller cannot
 name is `_`.
@@ -236,12 +236,19 @@ def feature_of(path: str) -> str | None:
     return next((name for module, name in FEATURES.items() if f"{path}::".startswith(f"{module}::")), None)
 
 
+def merged(pin: str, new: str) -> str:
+    """The pin with the checks that it lacks, each at the end of the function for its module."""
+    start = pin.index("\nfn ")
+    functions: dict[str, dict[str, None]] = {}
+    for function in f"{pin[start:]}{new}".strip().split("\n\n"):
+        head, _, body = function.partition("() {\n")
+        functions.setdefault(head, {}).update(dict.fromkeys(body.removesuffix("}").splitlines(keepends=True)))
+    return pin[:start] + "".join(f"\n{head}() {{\n{''.join(checks)}}}\n" for head, checks in functions.items())
+
+
 def main() -> None:
-    release, file = sys.argv[1:]
-    print(f"//! The public API of {release}, written by generate.py. Never edit this file.\n")
-    print("#![allow(dead_code, deprecated, unused_imports, clippy::all, clippy::pedantic)]\n")
-    print("use kubectl_skew as k;")
-    print("\n".join(Api(json.loads(Path(file).read_text("utf-8"))).lines()))
+    pin, api = (Path(file).read_text("utf-8") for file in sys.argv[1:])
+    print(merged(pin, "\n".join(Api(json.loads(api)).lines())), end="")
 
 
 if __name__ == "__main__":

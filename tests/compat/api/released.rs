@@ -1,4 +1,4 @@
-//! The public API of 5116c160, written by generate.py. Never edit this file.
+//! The public API of all releases. `surface --pin` adds to it; never change or remove a line.
 
 #![allow(dead_code, deprecated, unused_imports, clippy::all, clippy::pedantic)]
 
@@ -40,6 +40,7 @@ fn k() {
     let _: fn(k::Options, bool) -> k::Options = <k::Options>::allow_incomplete;
     let _: fn(k::Options, bool) -> k::Options = <k::Options>::allow_reached;
     let _: fn(k::Options, bool) -> k::Options = <k::Options>::fail_on_risk;
+    let _: fn(k::Options, bool) -> k::Options = <k::Options>::fail_on_skip;
     let _: fn(k::Options, bool) -> k::Options = <k::Options>::check_drains;
     let _: fn(k::Options, String) -> k::Options = <k::Options>::server_version;
     let _: fn(k::Options, String) -> k::Options = <k::Options>::pool_label;
@@ -157,6 +158,7 @@ fn advice() {
     let _: fn(&'static k::advice::Variable) -> &'static str = <k::advice::Variable>::meaning;
     let _: fn(&'static k::advice::Variable) -> Option<&'static str> = <k::advice::Variable>::unsafe_name;
     { fn has<T: Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::advice::Variable>(); }
+    { fn has<T: Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::advice::Tested>(); }
 }
 
 fn cli() {
@@ -424,6 +426,11 @@ fn inventory() {
     let _: fn(&'static k::inventory::Workload, &'static [&'static str]) -> bool = <k::inventory::Workload>::is_one_of;
     { fn has<T: Clone + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug + std::fmt::Display + std::hash::Hash>() {} has::<k::inventory::Workload>(); }
     let _: fn(k::inventory::observed::Observed, &'static k::inventory::ReadOptions) -> k::inventory::Inventory = k::inventory::read;
+    let _: fn(k::inventory::component::Component, String, Option<String>, Option<k::inventory::version::Version>, Option<k::inventory::version::Minor>, k::inventory::InstanceSource, Option<String>, bool) -> k::inventory::Instance = |component, name, node, version, emulated, from, image, judged| k::inventory::Instance { component, name, node, version, emulated, from, image, judged };
+    let _: fn(&'static k::inventory::Instance) -> Option<k::inventory::version::Minor> = <k::inventory::Instance>::effective;
+    let _: fn(&'static k::inventory::Instance) -> Option<k::inventory::version::Minor> = <k::inventory::Instance>::binary;
+    let _: fn(k::inventory::observed::Origin, Option<String>, Option<String>, Vec<k::inventory::Instance>, Vec<k::inventory::Node>, Vec<k::inventory::KubeProxy>, Vec<k::inventory::gap::Gap>, Vec<k::inventory::SetAside>, Vec<k::inventory::unread::UnreadPod>, bool, Option<usize>, Option<k::inventory::observed::Connections>, Option<k::inventory::version::Minor>, Vec<k::inventory::version::Minor>, Option<k::inventory::version::Version>, Option<k::inventory::platform::Detected>, Option<k::inventory::platform::Detected>) -> k::inventory::Inventory = |origin, hosted, server_version, instances, nodes, stray_proxies, gaps, set_aside, unread, lacks_operators, running, connections, min_compatibility, compatibility_reported_by, kubectl, distribution, platform| k::inventory::Inventory { origin, hosted, server_version, instances, nodes, stray_proxies, gaps, set_aside, unread, lacks_operators, running, connections, min_compatibility, compatibility_reported_by, kubectl, distribution, platform };
+    let _: fn(String, Option<String>, Option<k::inventory::pool::PoolSource>, Vec<String>, Option<bool>, bool, Option<k::inventory::VirtualNode>, bool, Option<String>, Option<String>, bool, Vec<String>, Vec<(String, String)>, k::inventory::Kubelet, Vec<k::inventory::KubeProxy>, Option<String>, Option<k::inventory::binding::Binding>) -> k::inventory::Node = |name, pool, pool_source, roles, ready, cordoned, virtual_node, excluded, os, zone, fargate, aliases, labels, kubelet, proxies, runtime, binding| k::inventory::Node { name, pool, pool_source, roles, ready, cordoned, virtual_node, excluded, os, zone, fargate, aliases, labels, kubelet, proxies, runtime, binding };
 }
 
 fn inventory_assumption() {
@@ -445,12 +452,17 @@ fn inventory_assumption() {
     use k::inventory::assumption::moved as _;
     use k::inventory::assumption::Assumed as _;
     use k::inventory::assumption::Excluded as _;
+    let _: fn(k::inventory::selector::NodeSelector, k::inventory::version::Minor) -> k::inventory::assumption::Assumption = |selector, minor| k::inventory::assumption::Assumption { selector, minor };
 }
 
 fn inventory_binding() {
     use k::inventory::binding::Binding as _;
     use k::inventory::binding::BindingKind as _;
     use k::inventory::binding as _;
+    let _: fn(k::inventory::binding::BindingKind, Option<k::inventory::version::Minor>) -> k::inventory::binding::Binding = |kind, apiserver| k::inventory::binding::Binding { kind, apiserver };
+    { fn has<T: Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug + std::hash::Hash>() {} has::<k::inventory::binding::Binding>(); }
+    let _ = |it: k::inventory::binding::BindingKind| match it { k::inventory::binding::BindingKind::OneBinary { .. } | k::inventory::binding::BindingKind::KopsMachine { .. } | k::inventory::binding::BindingKind::ClusterApiMachine { .. } => {} };
+    { fn has<T: Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug + std::hash::Hash>() {} has::<k::inventory::binding::BindingKind>(); }
 }
 
 fn inventory_component() {
@@ -538,6 +550,10 @@ fn inventory_gap() {
     let _ = |it: k::inventory::gap::WhyUnread| match it { k::inventory::gap::WhyUnread::NoImage { .. } | k::inventory::gap::WhyUnread::NoTag { .. } | k::inventory::gap::WhyUnread::NotAVersion { .. } | k::inventory::gap::WhyUnread::ByDigest { .. } | k::inventory::gap::WhyUnread::OtherName { .. } | k::inventory::gap::WhyUnread::NeverRan { .. } | k::inventory::gap::WhyUnread::Ended { .. } | k::inventory::gap::WhyUnread::Emulation { .. } => {} };
     let _: fn(k::inventory::gap::WhyUnread) -> k::inventory::gap::UnreadKind = <k::inventory::gap::WhyUnread>::kind;
     { fn has<T: Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug + std::hash::Hash>() {} has::<k::inventory::gap::WhyUnread>(); }
+    let _: fn(k::inventory::component::Component, k::inventory::unread::UnreadKind, Vec<k::inventory::unread::UnreadPod>) -> k::inventory::gap::GapReason = |component, kind, pods| k::inventory::gap::GapReason::PodsUnread { component, kind, pods };
+    let _: fn(k::inventory::version::Minor) -> k::inventory::gap::TargetRefusal = |oldest| k::inventory::gap::TargetRefusal::BelowOldest { oldest };
+    let _: fn(k::inventory::version::Minor) -> k::inventory::gap::TargetRefusal = |newest| k::inventory::gap::TargetRefusal::NotBelow { newest };
+    let _: fn(k::inventory::version::Minor, u16) -> k::inventory::gap::TargetRefusal = |oldest, limit| k::inventory::gap::TargetRefusal::FarAboveOldest { oldest, limit };
 }
 
 fn inventory_image() {
@@ -592,6 +608,9 @@ fn inventory_moved() {
     let _: fn(&'static [k::inventory::Workload], k::Minor) -> k::inventory::moved::Move<'static> = k::inventory::moved::Move::Workloads;
     { fn has<T: Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::inventory::moved::Move<'static>>(); }
     let _: fn(k::inventory::Inventory, std::vec::IntoIter<k::inventory::moved::Move<'static>>) -> k::inventory::Inventory = k::inventory::moved::moved;
+    let _: fn(k::inventory::component::Component, k::inventory::version::Minor) -> k::inventory::moved::Move<'static> = k::inventory::moved::Move::Component;
+    let _: fn(&'static [String], k::inventory::version::Minor) -> k::inventory::moved::Move<'static> = k::inventory::moved::Move::Nodes;
+    let _: fn(&'static [k::inventory::Workload], k::inventory::version::Minor) -> k::inventory::moved::Move<'static> = k::inventory::moved::Move::Workloads;
 }
 
 fn inventory_namespace() {
@@ -599,6 +618,9 @@ fn inventory_namespace() {
     use k::inventory::namespace::OPENSHIFT_PROXY_NAMESPACE as _;
     use k::inventory::namespace::is_component_namespace as _;
     use k::inventory::namespace as _;
+    let _: &&'static str = &k::inventory::namespace::COMPONENT_NAMESPACE;
+    let _: &&'static str = &k::inventory::namespace::OPENSHIFT_PROXY_NAMESPACE;
+    let _: fn(Option<&'static str>, Option<&'static str>) -> bool = k::inventory::namespace::is_component_namespace;
 }
 
 fn inventory_observed() {
@@ -733,6 +755,7 @@ fn inventory_read_gap() {
     let _: fn(&'static k::inventory::read_gap::UnreadableObject, k::inventory::read_gap::Resource) -> Option<String> = <k::inventory::read_gap::UnreadableObject>::full_name;
     { fn has<T: Clone + Eq + Ord + PartialEq + PartialOrd + Send + Sync + serde::Serialize + std::fmt::Debug>() {} has::<k::inventory::read_gap::UnreadableObject>(); }
     let _: fn(&'static str) -> Option<String> = k::inventory::read_gap::bounded;
+    { fn has<T: Clone + Eq + Ord + PartialEq + PartialOrd + Send + Sync + serde::Serialize + std::fmt::Debug>() {} has::<k::inventory::read_gap::ReadFault>(); }
 }
 
 fn inventory_selector() {
@@ -762,6 +785,14 @@ fn inventory_unread() {
     use k::inventory::unread::UnreadPod as _;
     use k::inventory::unread::WhyUnread as _;
     use k::inventory::unread as _;
+    let _ = |it: k::inventory::unread::UnreadKind| match it { k::inventory::unread::UnreadKind::Image { .. } | k::inventory::unread::UnreadKind::NeverRan { .. } | k::inventory::unread::UnreadKind::Ended { .. } | k::inventory::unread::UnreadKind::Emulation { .. } => {} };
+    { fn has<T: Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug>() {} has::<k::inventory::unread::UnreadKind>(); }
+    let _: fn(k::inventory::component::Component, Option<String>, String, Option<String>, Option<String>, Option<String>, k::inventory::unread::WhyUnread, bool) -> k::inventory::unread::UnreadPod = |component, namespace, pod, node, container, image, why, required| k::inventory::unread::UnreadPod { component, namespace, pod, node, container, image, why, required };
+    let _: fn(&'static k::inventory::unread::UnreadPod) -> String = <k::inventory::unread::UnreadPod>::full_name;
+    { fn has<T: Clone + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug>() {} has::<k::inventory::unread::UnreadPod>(); }
+    let _ = |it: k::inventory::unread::WhyUnread| match it { k::inventory::unread::WhyUnread::NoImage { .. } | k::inventory::unread::WhyUnread::NoTag { .. } | k::inventory::unread::WhyUnread::NotAVersion { .. } | k::inventory::unread::WhyUnread::ByDigest { .. } | k::inventory::unread::WhyUnread::OtherName { .. } | k::inventory::unread::WhyUnread::NeverRan { .. } | k::inventory::unread::WhyUnread::Ended { .. } | k::inventory::unread::WhyUnread::Emulation { .. } => {} };
+    let _: fn(k::inventory::unread::WhyUnread) -> k::inventory::unread::UnreadKind = <k::inventory::unread::WhyUnread>::kind;
+    { fn has<T: Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug + std::hash::Hash>() {} has::<k::inventory::unread::WhyUnread>(); }
 }
 
 fn inventory_version() {
@@ -778,6 +809,16 @@ fn inventory_version() {
     let _: fn(String) -> k::inventory::version::VersionError = k::inventory::version::VersionError::Major;
     let _: fn(String) -> k::inventory::version::VersionError = k::inventory::version::VersionError::TooLarge;
     { fn has<T: Clone + Eq + PartialEq + Send + Sync + std::error::Error + std::fmt::Debug + std::fmt::Display>() {} has::<k::inventory::version::VersionError>(); }
+    let _: fn(u16) -> k::inventory::version::Minor = <k::inventory::version::Minor>::new;
+    let _: fn(k::inventory::version::Minor) -> u16 = <k::inventory::version::Minor>::number;
+    let _: fn(k::inventory::version::Minor) -> k::inventory::version::Minor = <k::inventory::version::Minor>::next;
+    let _: fn(k::inventory::version::Minor, u16) -> k::inventory::version::Minor = <k::inventory::version::Minor>::older_by;
+    let _: fn(k::inventory::version::Minor, u16) -> k::inventory::version::Minor = <k::inventory::version::Minor>::newer_by;
+    let _: fn(k::inventory::version::Minor, k::inventory::version::Minor) -> i32 = <k::inventory::version::Minor>::behind;
+    let _: fn(k::inventory::version::Minor, k::inventory::version::Minor) -> u16 = <k::inventory::version::Minor>::distance;
+    { fn has<T: Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug + std::fmt::Display + std::hash::Hash>() {} has::<k::inventory::version::Minor>(); }
+    let _: fn(&'static k::inventory::version::Version) -> k::inventory::version::Minor = <k::inventory::version::Version>::minor;
+    let _: fn(k::inventory::version::Minor) -> k::inventory::version::Version = <k::inventory::version::Version>::of_minor;
 }
 
 fn plan() {
@@ -791,6 +832,8 @@ fn plan() {
     { fn has<T: Send + std::fmt::Debug>() {} has::<k::plan::Work>(); }
     let _: fn(&'static k::inventory::Inventory, &'static k::policy::skew_policy::Policy, k::Minor, &'static k::plan::PlanOptions) -> k::plan::steps::Planned = k::plan::plan;
     let _: fn(&'static k::plan::Budget, &'static k::inventory::Inventory, &'static k::policy::skew_policy::Policy, k::Minor, &'static k::plan::PlanOptions) -> k::plan::steps::Planned = k::plan::plan_within;
+    let _: fn(&'static k::inventory::Inventory, &'static k::policy::skew_policy::Policy, k::inventory::version::Minor, &'static k::plan::PlanOptions) -> k::plan::steps::Planned = k::plan::plan;
+    let _: fn(&'static k::plan::Budget, &'static k::inventory::Inventory, &'static k::policy::skew_policy::Policy, k::inventory::version::Minor, &'static k::plan::PlanOptions) -> k::plan::steps::Planned = k::plan::plan_within;
 }
 
 fn plan_check() {
@@ -803,6 +846,8 @@ fn plan_check() {
     { fn has<T: Clone + Eq + PartialEq + Send + Sync + std::error::Error + std::fmt::Debug + std::fmt::Display>() {} has::<k::plan::check::Broken>(); }
     let _: fn(&'static k::inventory::Inventory, &'static k::policy::skew_policy::Policy, k::Minor, &'static k::plan::PlanOptions, &'static k::Plan) -> Result<(), k::plan::check::Broken> = k::plan::check::check;
     let _: fn(&'static k::inventory::Inventory, &'static k::policy::skew_policy::Policy, k::Minor, &'static k::Plan) -> Result<(), k::plan::check::Broken> = k::plan::check::check_rollback;
+    let _: fn(&'static k::inventory::Inventory, &'static k::policy::skew_policy::Policy, k::inventory::version::Minor, &'static k::plan::PlanOptions, &'static k::plan::steps::Plan) -> Result<(), k::plan::check::Broken> = k::plan::check::check;
+    let _: fn(&'static k::inventory::Inventory, &'static k::policy::skew_policy::Policy, k::inventory::version::Minor, &'static k::plan::steps::Plan) -> Result<(), k::plan::check::Broken> = k::plan::check::check_rollback;
 }
 
 fn plan_commands() {
@@ -819,6 +864,9 @@ fn plan_commands() {
     let _: &&'static [(&'static str, &'static str)] = &k::plan::commands::VARIABLES;
     let _: fn(Option<k::inventory::platform::Platform>, k::StepKind, k::plan::steps::Direction) -> Option<&'static str> = k::plan::commands::no_command;
     let _: fn(std::vec::IntoIter<&'static k::plan::steps::Command>) -> Vec<(&'static str, &'static str)> = k::plan::commands::variables;
+    let _: fn(Option<k::inventory::platform::Platform>, k::plan::steps::StepKind, k::plan::commands::Scope, &'static str, &'static str, &'static str) -> k::plan::commands::CommandRow = |platform, kind, scope, run, source, date| k::plan::commands::CommandRow { platform, kind, scope, run, source, date };
+    let _: fn(k::inventory::platform::Platform, k::plan::steps::StepKind, &'static str) -> k::plan::commands::NoCommand = |platform, kind, reason| k::plan::commands::NoCommand { platform, kind, reason };
+    let _: fn(Option<k::inventory::platform::Platform>, k::plan::steps::StepKind, k::plan::steps::Direction) -> Option<&'static str> = k::plan::commands::no_command;
 }
 
 fn plan_names() {
@@ -835,6 +883,7 @@ fn plan_path() {
 fn plan_rollback() {
     use k::plan::rollback as _;
     let _: fn(&'static k::inventory::Inventory, &'static k::policy::skew_policy::Policy, k::Minor) -> k::plan::steps::Planned = k::plan::rollback::plan;
+    let _: fn(&'static k::inventory::Inventory, &'static k::policy::skew_policy::Policy, k::inventory::version::Minor) -> k::plan::steps::Planned = k::plan::rollback::plan;
 }
 
 fn plan_steps() {
@@ -901,12 +950,40 @@ fn plan_steps() {
     let _ = |it: k::plan::steps::Way| match it { k::plan::steps::Way::Least { .. } | k::plan::steps::Way::NodeStepOne { .. } | k::plan::steps::Way::FinishNodes { .. } => {} };
     let _: fn(k::plan::steps::Way) -> &'static str = <k::plan::steps::Way>::name;
     { fn has<T: Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug + std::hash::Hash>() {} has::<k::plan::steps::Way>(); }
+    let _: fn(k::inventory::version::Minor) -> k::plan::steps::Cause = |newest| k::plan::steps::Cause::TargetBelowNewest { newest };
+    let _: fn(k::inventory::component::Component, k::inventory::version::Minor, k::inventory::version::Minor, k::plan::steps::Held) -> k::plan::steps::Cause = |component, minor, newest, held| k::plan::steps::Cause::TooOld { component, minor, newest, held };
+    let _: fn(k::inventory::component::Component, k::inventory::version::Minor, k::inventory::version::Minor, k::plan::steps::Held) -> k::plan::steps::Cause = |component, minor, target, held| k::plan::steps::Cause::TooNew { component, minor, target, held };
+    let _: fn(k::inventory::version::Minor) -> k::plan::steps::Cause = |newest| k::plan::steps::Cause::NoOrder { newest };
+    let _: fn(k::inventory::version::Minor) -> k::plan::steps::GoingBack = |min_compatibility| k::plan::steps::GoingBack::NotPossible { min_compatibility };
+    let _: fn(k::inventory::version::Minor) -> k::plan::steps::Held = |minor| k::plan::steps::Held::NewerPod { minor };
+    let _: fn(k::inventory::version::Minor) -> k::plan::steps::Held = |minor| k::plan::steps::Held::NewerKubelet { minor };
+    let _: fn(Option<k::inventory::version::Minor>, Option<String>, Option<&'static k::policy::rules::Rule>, k::plan::steps::Cause) -> k::plan::steps::Obstacle = |hop, object, rule, cause| k::plan::steps::Obstacle { hop, object, rule, cause };
+    let _: fn(k::plan::steps::Direction, Vec<k::plan::steps::Step>, usize, usize, usize, usize, Vec<String>, Vec<String>, Vec<k::plan::steps::Remaining>, Option<k::plan::steps::Obstacle>, bool, Option<usize>, Vec<k::plan::steps::Alternative>, bool, bool) -> k::plan::steps::Plan = |direction, steps, hops, windows, node_rolls, kube_proxy_updates, optional, unplanned, remaining, obstacle, proved, lower_bound, alternatives, finish_nodes, whole_pools| k::plan::steps::Plan { direction, steps, hops, windows, node_rolls, kube_proxy_updates, optional, unplanned, remaining, obstacle, proved, lower_bound, alternatives, finish_nodes, whole_pools };
+    { fn has<T: Clone + Default + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::plan::steps::Plan>(); }
+    let _: fn(Box<k::plan::steps::Plan>) -> k::plan::steps::Planned = k::plan::steps::Planned::Plan;
+    let _: fn(k::plan::steps::Planned) -> Option<k::plan::steps::Plan> = <k::plan::steps::Planned>::plan;
+    let _: fn(k::inventory::version::Minor) -> k::plan::steps::Reason = |target| k::plan::steps::Reason::Target { target };
+    let _: fn(&'static k::policy::rules::Rule, k::inventory::version::Minor, k::inventory::component::Component, k::inventory::version::Minor, u16) -> k::plan::steps::Reason = |rule, hop, component, minor, limit| k::plan::steps::Reason::BeforeHop { rule, hop, component, minor, limit };
+    let _: fn(k::inventory::version::Minor) -> k::plan::steps::Reason = |target| k::plan::steps::Reason::FinishNodes { target };
+    let _: fn(k::inventory::version::Minor) -> k::plan::steps::Reason = |target| k::plan::steps::Reason::Rollback { target };
+    let _: fn(&'static k::policy::rules::Rule, k::inventory::version::Minor) -> k::plan::steps::Reason = |rule, target| k::plan::steps::Reason::BeforeRollback { rule, target };
+    let _: fn(usize, Option<usize>, k::plan::steps::StepKind, k::inventory::version::Minor, k::inventory::version::Minor, k::plan::names::Names, Vec<k::plan::steps::StepPool>, k::plan::names::Names, Option<k::inventory::component::Component>, Vec<k::inventory::Workload>, bool, k::plan::steps::Reason, Vec<k::plan::steps::StepNote>, Vec<k::plan::steps::Command>, Option<k::plan::steps::GoingBack>) -> k::plan::steps::Step = |number, window, kind, from, to, nodes, pools, kube_proxy_of, component, workloads, drain, reason, notes, commands, going_back| k::plan::steps::Step { number, window, kind, from, to, nodes, pools, kube_proxy_of, component, workloads, drain, reason, notes, commands, going_back };
+    let _: fn(k::plan::steps::StepKind, k::inventory::version::Minor, k::inventory::version::Minor, k::plan::steps::Reason) -> k::plan::steps::Step = <k::plan::steps::Step>::new;
+    let _: fn(&'static k::plan::steps::Step) -> Option<&'static k::inventory::Workload> = <k::plan::steps::Step>::workload;
+    { fn has<T: Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::plan::steps::Step>(); }
+    let _ = |it: k::plan::steps::StepKind| match it { k::plan::steps::StepKind::Hop { .. } | k::plan::steps::StepKind::Kubelets { .. } | k::plan::steps::StepKind::KubeProxy { .. } | k::plan::steps::StepKind::ControlPlane { .. } | k::plan::steps::StepKind::Emulation { .. } => {} };
+    let _: fn(k::plan::steps::StepKind) -> &'static str = <k::plan::steps::StepKind>::name;
+    let _: fn(k::plan::steps::StepKind) -> bool = <k::plan::steps::StepKind>::moves_apiservers;
+    { fn has<T: Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug + std::hash::Hash>() {} has::<k::plan::steps::StepKind>(); }
+    let _: fn(&'static str, k::inventory::version::Minor, &'static str, Vec<String>) -> k::plan::steps::StepNote = |kind, kubelet, change, nodes| k::plan::steps::StepNote::Runtime { kind, kubelet, change, nodes };
 }
 
 fn plan_walk() {
     use k::plan::walk as _;
     let _: fn(k::inventory::Inventory, &'static [k::Step]) -> k::inventory::Inventory = k::plan::walk::after;
     let _: fn(&'static [k::Step]) -> Vec<k::report::Assumed> = k::plan::walk::assumed;
+    let _: fn(k::inventory::Inventory, &'static [k::plan::steps::Step]) -> k::inventory::Inventory = k::plan::walk::after;
+    let _: fn(&'static [k::plan::steps::Step]) -> Vec<k::report::Assumed> = k::plan::walk::assumed;
 }
 
 fn policy() {
@@ -922,6 +999,10 @@ fn policy_apiservers() {
     let _: fn(&'static k::inventory::Inventory) -> Option<k::policy::apiservers::Apiservers> = <k::policy::apiservers::Apiservers>::of;
     let _: fn(&'static k::inventory::Inventory) -> Option<k::Minor> = <k::policy::apiservers::Apiservers>::newest_binary;
     { fn has<T: Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug + std::hash::Hash>() {} has::<k::policy::apiservers::Apiservers>(); }
+    let _: fn(k::inventory::version::Minor, k::inventory::version::Minor) -> k::policy::apiservers::Apiservers = |lo, hi| k::policy::apiservers::Apiservers { lo, hi };
+    let _: fn(k::inventory::version::Minor) -> k::policy::apiservers::Apiservers = <k::policy::apiservers::Apiservers>::all_at;
+    let _: fn(std::vec::IntoIter<k::inventory::version::Minor>) -> Option<k::policy::apiservers::Apiservers> = <k::policy::apiservers::Apiservers>::span;
+    let _: fn(&'static k::inventory::Inventory) -> Option<k::inventory::version::Minor> = <k::policy::apiservers::Apiservers>::newest_binary;
 }
 
 fn policy_assessment() {
@@ -935,6 +1016,8 @@ fn policy_assessment() {
     use k::policy::assessment::CellState as _;
     use k::policy::assessment::Half as _;
     use k::policy::assessment::LaggingKubelet as _;
+    let _: fn(Option<u16>, Option<k::inventory::version::Minor>, bool, bool, bool, k::report::Cell, std::sync::Arc<[k::report::Cell]>) -> k::policy::assessment::AssessedNode = |pair_distance, good_until, lagging, left_behind, is_out_today, now, hops| k::policy::assessment::AssessedNode { pair_distance, good_until, lagging, left_behind, is_out_today, now, hops };
+    let _: fn(Option<k::policy::apiservers::Apiservers>, Option<k::report::TargetAsked>, Vec<k::inventory::version::Minor>, Vec<k::policy::finding::Finding>, k::policy::waivers::Acceptance, Vec<k::inventory::gap::Gap>, k::report::Verdict, Option<bool>, k::report::Gate, k::policy::rules::Rules, Vec<k::policy::assessment::AssessedNode>, Vec<k::report::LaggingKubelet>) -> k::policy::assessment::Assessment = |apiservers, target, columns, findings, accepted, gaps, verdict, in_policy, gate, rules, rows, lagging_kubelets| k::policy::assessment::Assessment { apiservers, target, columns, findings, accepted, gaps, verdict, in_policy, gate, rules, rows, lagging_kubelets };
 }
 
 fn policy_cell() {
@@ -990,6 +1073,18 @@ fn policy_evidence() {
     let _: fn(k::Minor, k::Minor, k::Minor) -> k::policy::evidence::TooFarBack = |target, newest, nearest| k::policy::evidence::TooFarBack { target, newest, nearest };
     { fn has<T: Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::policy::evidence::TooFarBack>(); }
     use k::policy::evidence::Evidence as _;
+    let _: fn(k::inventory::component::Component, k::inventory::version::Minor, bool, Vec<k::policy::evidence::Group>, usize, Vec<String>) -> k::policy::evidence::Behind = |component, apiserver, is_ahead, groups, judged, fargate| k::policy::evidence::Behind { component, apiserver, is_ahead, groups, judged, fargate };
+    let _: fn(String, k::inventory::version::Minor, k::inventory::version::Minor, k::inventory::version::Minor, k::policy::evidence::Limit, Option<(k::inventory::version::Minor, k::inventory::version::Minor)>) -> k::policy::evidence::Client = |version, minor, oldest, newest, limit, fitting| k::policy::evidence::Client { version, minor, oldest, newest, limit, fitting };
+    let _: fn(k::inventory::version::Minor, u16, k::policy::evidence::Limit, k::inventory::version::Minor, Option<k::inventory::version::Minor>, Vec<k::policy::evidence::Subject>, usize, Vec<String>) -> k::policy::evidence::Group = |minor, distance, limit, within, fails_from, subjects, count, versions| k::policy::evidence::Group { minor, distance, limit, within, fails_from, subjects, count, versions };
+    let _: fn(k::inventory::version::Minor, Vec<(k::inventory::version::Minor, Vec<String>)>, Vec<String>, usize, k::policy::evidence::SetBy, String) -> k::policy::evidence::LeftBehind = |target, refused, versions, judged, set_by, source| k::policy::evidence::LeftBehind { target, refused, versions, judged, set_by, source };
+    let _: fn(k::inventory::version::Minor, k::inventory::version::Minor) -> k::policy::evidence::Limit = |reported, oldest| k::policy::evidence::Limit::MinCompatibility { reported, oldest };
+    let _: fn(k::inventory::component::Component, k::inventory::version::Minor, k::inventory::version::Minor, Vec<k::policy::evidence::Group>, usize, Option<k::inventory::version::Minor>) -> k::policy::evidence::Newer = |component, oldest, newest, groups, judged, back_to| k::policy::evidence::Newer { component, oldest, newest, groups, judged, back_to };
+    let _: fn(Option<k::inventory::version::Minor>, Option<String>, Option<&'static str>) -> k::policy::evidence::NoLegalPlan = |before, object, rule| k::policy::evidence::NoLegalPlan { before, object, rule };
+    let _: fn(String, k::inventory::version::Minor, k::inventory::version::Minor, u16, k::policy::evidence::Limit, Vec<String>, Vec<String>) -> k::policy::evidence::Pair = |node, kubelet, kube_proxy, distance, limit, pods, versions| k::policy::evidence::Pair { node, kubelet, kube_proxy, distance, limit, pods, versions };
+    let _: fn(k::inventory::version::Minor, Vec<k::inventory::version::Minor>) -> k::policy::evidence::Path = |from, minors| k::policy::evidence::Path { from, minors };
+    let _: fn(bool, u16, k::policy::evidence::Limit, k::inventory::version::Minor, k::inventory::version::Minor, Vec<(k::inventory::version::Minor, Vec<k::policy::evidence::Subject>)>, Vec<String>) -> k::policy::evidence::Spread = |by_binary, distance, limit, oldest, newest, instances, versions| k::policy::evidence::Spread { by_binary, distance, limit, oldest, newest, instances, versions };
+    let _: fn(k::inventory::version::Minor, k::inventory::version::Minor, Vec<k::policy::evidence::Subject>) -> k::policy::evidence::TooCompatible = |target, reported, apiservers| k::policy::evidence::TooCompatible { target, reported, apiservers };
+    let _: fn(k::inventory::version::Minor, k::inventory::version::Minor, k::inventory::version::Minor) -> k::policy::evidence::TooFarBack = |target, newest, nearest| k::policy::evidence::TooFarBack { target, newest, nearest };
 }
 
 fn policy_file_error() {
@@ -1008,6 +1103,7 @@ fn policy_finding() {
     let _: fn(&'static k::policy::finding::Finding) -> Vec<String> = <k::policy::finding::Finding>::citations;
     let _: fn(&'static k::policy::finding::Finding) -> bool = <k::policy::finding::Finding>::is_out_of_policy_today;
     { fn has<T: Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::policy::finding::Finding>(); }
+    let _: fn(&'static k::policy::rules::Rule, k::report::Severity, k::report::Evidence) -> k::policy::finding::Finding = |rule, severity, evidence| k::policy::finding::Finding { rule, severity, evidence };
 }
 
 fn policy_gate() {
@@ -1024,6 +1120,9 @@ fn policy_limits() {
     let _: &&'static [k::policy::limits::SkewLimit] = &k::policy::limits::UPSTREAM;
     let _: fn(k::inventory::component::Component, k::Minor) -> Option<k::Minor> = k::policy::limits::floor;
     let _: fn(&'static [k::policy::limits::SkewLimit], k::inventory::component::Component, k::inventory::component::Component, k::Minor) -> Option<&'static k::policy::limits::SkewLimit> = k::policy::limits::limit;
+    let _: fn(k::inventory::component::Component, k::inventory::component::Component, u16, u16, k::inventory::version::Minor, Option<k::inventory::version::Minor>, std::borrow::Cow<'static, str>) -> k::policy::limits::SkewLimit = |component, reference, older, newer, from, to, source| k::policy::limits::SkewLimit { component, reference, older, newer, from, to, source };
+    let _: fn(k::inventory::component::Component, k::inventory::version::Minor) -> Option<k::inventory::version::Minor> = k::policy::limits::floor;
+    let _: fn(&'static [k::policy::limits::SkewLimit], k::inventory::component::Component, k::inventory::component::Component, k::inventory::version::Minor) -> Option<&'static k::policy::limits::SkewLimit> = k::policy::limits::limit;
 }
 
 fn policy_platforms() {
@@ -1072,6 +1171,23 @@ fn policy_question() {
     let _: fn(k::Minor, k::Minor, k::Minor) -> k::policy::question::TargetError = |target, newest, back| k::policy::question::TargetError::NotBelow { target, newest, back };
     let _: fn(String) -> k::policy::question::TargetError = k::policy::question::TargetError::TooManySteps;
     { fn has<T: Clone + Eq + PartialEq + Send + Sync + std::error::Error + std::fmt::Debug + std::fmt::Display>() {} has::<k::policy::question::TargetError>(); }
+    let _ = |it: k::policy::question::FailOn| match it { k::policy::question::FailOn::Severity { .. } | k::policy::question::FailOn::Never { .. } => {} };
+    let _: fn(k::report::Severity) -> k::policy::question::FailOn = k::policy::question::FailOn::Severity;
+    { fn has<T: Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::policy::question::FailOn>(); }
+    let _: &k::inventory::version::Minor = &k::policy::question::OLDEST_TARGET;
+    let _: fn(Option<k::policy::question::Target>, Option<k::policy::question::FailOn>, bool, k::policy::waivers::Waivers, Option<Vec<String>>, bool, bool) -> k::policy::question::Question = |target, fail_on, allow_incomplete, waivers, rollout, finish_nodes, rollback| k::policy::question::Question { target, fail_on, allow_incomplete, waivers, rollout, finish_nodes, rollback };
+    let _ = |it: k::policy::question::Target| match it { k::policy::question::Target::Minor { .. } | k::policy::question::Target::Patch { .. } | k::policy::question::Target::Build { .. } | k::policy::question::Target::Next { .. } | k::policy::question::Target::Plus { .. } => {} };
+    let _: fn(k::inventory::version::Minor) -> k::policy::question::Target = k::policy::question::Target::Minor;
+    let _: fn(k::inventory::version::Version) -> k::policy::question::Target = k::policy::question::Target::Patch;
+    let _: fn(k::inventory::version::Version, String) -> k::policy::question::Target = |version, suffix| k::policy::question::Target::Build { version, suffix };
+    let _: fn(u16) -> k::policy::question::Target = k::policy::question::Target::Plus;
+    let _: fn(&'static k::policy::question::Target, Option<k::policy::apiservers::Apiservers>) -> Result<(), k::policy::question::TargetError> = <k::policy::question::Target>::check_reach;
+    let _: fn(&'static k::policy::question::Target) -> Result<(), k::policy::question::TargetError> = <k::policy::question::Target>::check_rollback;
+    { fn has<T: Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug + std::str::FromStr>() {} has::<k::policy::question::Target>(); }
+    let _: fn(k::inventory::version::Minor, k::inventory::version::Minor) -> k::policy::question::TargetError = |typed, meant| k::policy::question::TargetError::LostZero { typed, meant };
+    let _: fn(k::inventory::version::Minor) -> k::policy::question::TargetError = k::policy::question::TargetError::TooOld;
+    let _: fn(k::inventory::version::Minor, k::inventory::version::Minor, k::inventory::version::Minor) -> k::policy::question::TargetError = |target, newest, furthest| k::policy::question::TargetError::TooFar { target, newest, furthest };
+    let _: fn(k::inventory::version::Minor, k::inventory::version::Minor, k::inventory::version::Minor) -> k::policy::question::TargetError = |target, newest, back| k::policy::question::TargetError::NotBelow { target, newest, back };
 }
 
 fn policy_rollback() {
@@ -1113,6 +1229,7 @@ fn policy_rules() {
     let _ = |it: k::policy::rules::Side| match it { k::policy::rules::Side::Older { .. } | k::policy::rules::Side::OlderToday { .. } | k::policy::rules::Side::Newer { .. } | k::policy::rules::Side::EitherWay { .. } => {} };
     { fn has<T: Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::policy::rules::Side>(); }
     let _: fn(&'static str) -> Option<&'static k::policy::rules::Rule> = k::policy::rules::named;
+    let _ = |it: k::policy::rules::Rule| { let _: &&'static [k::report::Severity] = &it.severities; };
 }
 
 fn policy_rules_apart() {
@@ -1125,6 +1242,7 @@ fn policy_rules_apart() {
 fn policy_rules_apiserver_ha_spread() {
     use k::policy::rules::apiserver_ha_spread::RULE as _;
     use k::policy::rules::apiserver_ha_spread as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::apiserver_ha_spread::RULE;
 }
 
 fn policy_rules_behind() {
@@ -1140,6 +1258,7 @@ fn policy_rules_behind() {
 fn policy_rules_kube_proxy_behind() {
     use k::policy::rules::kube_proxy_behind::RULE as _;
     use k::policy::rules::kube_proxy_behind as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::kube_proxy_behind::RULE;
 }
 
 fn policy_rules_kube_proxy_kubelet() {
@@ -1155,31 +1274,37 @@ fn policy_rules_kube_proxy_missing() {
 fn policy_rules_kube_proxy_newer() {
     use k::policy::rules::kube_proxy_newer as _;
     use k::policy::rules::kube_proxy_newer::RULE as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::kube_proxy_newer::RULE;
 }
 
 fn policy_rules_kube_proxy_post_upgrade() {
     use k::policy::rules::kube_proxy_post_upgrade as _;
     use k::policy::rules::kube_proxy_post_upgrade::RULE as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::kube_proxy_post_upgrade::RULE;
 }
 
 fn policy_rules_kubectl_client() {
     use k::policy::rules::kubectl_client::RULE as _;
     use k::policy::rules::kubectl_client as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::kubectl_client::RULE;
 }
 
 fn policy_rules_kubelet_current() {
     use k::policy::rules::kubelet_current::RULE as _;
     use k::policy::rules::kubelet_current as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::kubelet_current::RULE;
 }
 
 fn policy_rules_kubelet_newer() {
     use k::policy::rules::kubelet_newer as _;
     use k::policy::rules::kubelet_newer::RULE as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::kubelet_newer::RULE;
 }
 
 fn policy_rules_kubelet_post_upgrade() {
     use k::policy::rules::kubelet_post_upgrade as _;
     use k::policy::rules::kubelet_post_upgrade::RULE as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::kubelet_post_upgrade::RULE;
 }
 
 fn policy_rules_kubelet_unparseable() {
@@ -1193,6 +1318,10 @@ fn policy_rules_manager_behind() {
     use k::policy::rules::manager_behind::KUBE_SCHEDULER as _;
     use k::policy::rules::manager_behind::of as _;
     use k::policy::rules::manager_behind as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::manager_behind::CLOUD_CONTROLLER_MANAGER;
+    let _: &k::policy::rules::Rule = &k::policy::rules::manager_behind::KUBE_CONTROLLER_MANAGER;
+    let _: &k::policy::rules::Rule = &k::policy::rules::manager_behind::KUBE_SCHEDULER;
+    let _: fn(k::inventory::component::Component) -> &'static k::policy::rules::Rule = k::policy::rules::manager_behind::of;
 }
 
 fn policy_rules_manager_newer() {
@@ -1201,6 +1330,10 @@ fn policy_rules_manager_newer() {
     use k::policy::rules::manager_newer::KUBE_CONTROLLER_MANAGER as _;
     use k::policy::rules::manager_newer::KUBE_SCHEDULER as _;
     use k::policy::rules::manager_newer::of as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::manager_newer::CLOUD_CONTROLLER_MANAGER;
+    let _: &k::policy::rules::Rule = &k::policy::rules::manager_newer::KUBE_CONTROLLER_MANAGER;
+    let _: &k::policy::rules::Rule = &k::policy::rules::manager_newer::KUBE_SCHEDULER;
+    let _: fn(k::inventory::component::Component) -> &'static k::policy::rules::Rule = k::policy::rules::manager_newer::of;
 }
 
 fn policy_rules_manager_post_upgrade() {
@@ -1208,6 +1341,9 @@ fn policy_rules_manager_post_upgrade() {
     use k::policy::rules::manager_post_upgrade::CLOUD_CONTROLLER_MANAGER as _;
     use k::policy::rules::manager_post_upgrade::KUBE_CONTROLLER_MANAGER as _;
     use k::policy::rules::manager_post_upgrade::KUBE_SCHEDULER as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::manager_post_upgrade::CLOUD_CONTROLLER_MANAGER;
+    let _: &k::policy::rules::Rule = &k::policy::rules::manager_post_upgrade::KUBE_CONTROLLER_MANAGER;
+    let _: &k::policy::rules::Rule = &k::policy::rules::manager_post_upgrade::KUBE_SCHEDULER;
 }
 
 fn policy_rules_newer() {
@@ -1228,6 +1364,7 @@ fn policy_rules_no_legal_plan() {
 fn policy_rules_node_runtime() {
     use k::policy::rules::node_runtime as _;
     use k::policy::rules::node_runtime::RULE as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::node_runtime::RULE;
 }
 
 fn policy_rules_nodes() {
@@ -1269,11 +1406,13 @@ fn policy_rules_rollback() {
 fn policy_rules_rollback_kube_proxy_first() {
     use k::policy::rules::rollback_kube_proxy_first::RULE as _;
     use k::policy::rules::rollback_kube_proxy_first as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::rollback_kube_proxy_first::RULE;
 }
 
 fn policy_rules_rollback_kubelet_first() {
     use k::policy::rules::rollback_kubelet_first::RULE as _;
     use k::policy::rules::rollback_kubelet_first as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::rollback_kubelet_first::RULE;
 }
 
 fn policy_rules_rollback_manager_first() {
@@ -1282,21 +1421,28 @@ fn policy_rules_rollback_manager_first() {
     use k::policy::rules::rollback_manager_first::KUBE_SCHEDULER as _;
     use k::policy::rules::rollback_manager_first::of as _;
     use k::policy::rules::rollback_manager_first as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::rollback_manager_first::CLOUD_CONTROLLER_MANAGER;
+    let _: &k::policy::rules::Rule = &k::policy::rules::rollback_manager_first::KUBE_CONTROLLER_MANAGER;
+    let _: &k::policy::rules::Rule = &k::policy::rules::rollback_manager_first::KUBE_SCHEDULER;
+    let _: fn(k::inventory::component::Component) -> &'static k::policy::rules::Rule = k::policy::rules::rollback_manager_first::of;
 }
 
 fn policy_rules_rollback_min_compatibility() {
     use k::policy::rules::rollback_min_compatibility::RULE as _;
     use k::policy::rules::rollback_min_compatibility as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::rollback_min_compatibility::RULE;
 }
 
 fn policy_rules_rollback_platform() {
     use k::policy::rules::rollback_platform::RULE as _;
     use k::policy::rules::rollback_platform as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::rollback_platform::RULE;
 }
 
 fn policy_rules_rollback_too_far() {
     use k::policy::rules::rollback_too_far::RULE as _;
     use k::policy::rules::rollback_too_far as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::rollback_too_far::RULE;
 }
 
 fn policy_rules_rollout() {
@@ -1308,21 +1454,25 @@ fn policy_rules_rollout() {
 fn policy_rules_rollout_left_behind() {
     use k::policy::rules::rollout_left_behind::RULE as _;
     use k::policy::rules::rollout_left_behind as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::rollout_left_behind::RULE;
 }
 
 fn policy_rules_rollout_unknown_node() {
     use k::policy::rules::rollout_unknown_node::RULE as _;
     use k::policy::rules::rollout_unknown_node as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::rollout_unknown_node::RULE;
 }
 
 fn policy_rules_upgrade_path() {
     use k::policy::rules::upgrade_path::RULE as _;
     use k::policy::rules::upgrade_path as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::upgrade_path::RULE;
 }
 
 fn policy_rules_virtual_nodes() {
     use k::policy::rules::virtual_nodes::RULE as _;
     use k::policy::rules::virtual_nodes as _;
+    let _: &k::policy::rules::Rule = &k::policy::rules::virtual_nodes::RULE;
 }
 
 fn policy_runtimes() {
@@ -1331,6 +1481,8 @@ fn policy_runtimes() {
     let _: fn(&'static str, Option<(u32, u32)>, k::Minor, &'static str, &'static str, &'static str) -> k::policy::runtimes::RuntimeEnd = |kind, since, kubelet, what, source, date| k::policy::runtimes::RuntimeEnd { kind, since, kubelet, what, source, date };
     { fn has<T: Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::policy::runtimes::RuntimeEnd>(); }
     let _: fn(&'static k::inventory::Node, k::Minor) -> _ = k::policy::runtimes::ends_before;
+    let _: fn(&'static str, Option<(u32, u32)>, k::inventory::version::Minor, &'static str, &'static str, &'static str) -> k::policy::runtimes::RuntimeEnd = |kind, since, kubelet, what, source, date| k::policy::runtimes::RuntimeEnd { kind, since, kubelet, what, source, date };
+    let _: fn(&'static k::inventory::Node, k::inventory::version::Minor) -> _ = k::policy::runtimes::ends_before;
 }
 
 fn policy_skew_policy() {
@@ -1356,6 +1508,16 @@ fn policy_skew_policy() {
     { fn has<T: Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::policy::skew_policy::ServerMinors>(); }
     let _: fn(k::policy::limits::SkewLimit, k::policy::skew_policy::ServerMinors, std::borrow::Cow<'static, str>) -> k::policy::skew_policy::StricterLimit = |limit, server, date| k::policy::skew_policy::StricterLimit { limit, server, date };
     { fn has<T: Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::policy::skew_policy::StricterLimit>(); }
+    let _: fn(&'static k::policy::skew_policy::Policy, k::inventory::component::Component, k::inventory::component::Component, k::inventory::version::Minor, k::inventory::version::Minor) -> k::policy::skew_policy::BindingLimit<'static> = <k::policy::skew_policy::Policy>::older;
+    let _: fn(&'static k::policy::skew_policy::Policy, k::inventory::component::Component, k::inventory::version::Minor, k::inventory::version::Minor) -> bool = <k::policy::skew_policy::Policy>::is_behind;
+    let _: fn(&'static k::policy::skew_policy::Policy, k::inventory::component::Component, k::inventory::version::Minor, k::inventory::version::Minor, Option<k::inventory::version::Minor>) -> bool = <k::policy::skew_policy::Policy>::is_behind_today;
+    let _: fn(&'static k::policy::skew_policy::Policy, k::inventory::component::Component, k::inventory::version::Minor, k::inventory::version::Minor) -> bool = <k::policy::skew_policy::Policy>::is_newer;
+    let _: fn(&'static k::policy::skew_policy::Policy, k::inventory::version::Minor, k::inventory::version::Minor) -> k::policy::skew_policy::BindingLimit<'static> = <k::policy::skew_policy::Policy>::pair_limit;
+    let _: fn(&'static k::policy::skew_policy::Policy, k::inventory::version::Minor, k::inventory::version::Minor) -> bool = <k::policy::skew_policy::Policy>::is_pair_apart;
+    let _: fn(&'static k::policy::skew_policy::Policy, k::inventory::version::Minor, k::inventory::version::Minor) -> k::policy::skew_policy::BindingLimit<'static> = <k::policy::skew_policy::Policy>::spread_limit;
+    let _: fn(&'static k::policy::skew_policy::Policy, k::inventory::version::Minor, k::inventory::version::Minor) -> bool = <k::policy::skew_policy::Policy>::is_spread;
+    let _: fn(&'static k::policy::skew_policy::Policy, k::inventory::component::Component, k::inventory::version::Minor) -> k::inventory::version::Minor = <k::policy::skew_policy::Policy>::good_until;
+    let _: fn(k::inventory::version::Minor, Option<k::inventory::version::Minor>, u16, u16) -> k::policy::skew_policy::ServerMinors = |from, to, modulus, remainder| k::policy::skew_policy::ServerMinors::Every { from, to, modulus, remainder };
 }
 
 fn policy_target() {
@@ -1363,6 +1525,7 @@ fn policy_target() {
     let _: fn(&'static k::Target, &'static k::inventory::Inventory) -> bool = k::policy::target::is_done;
     use k::policy::target::TargetAsked as _;
     use k::policy::target::TargetKind as _;
+    let _: fn(&'static k::policy::question::Target, &'static k::inventory::Inventory) -> bool = k::policy::target::is_done;
 }
 
 fn policy_verdict() {
@@ -1404,6 +1567,14 @@ fn render() {
     { fn has<T: Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::render::View>(); }
     let _: fn(&'static k::Report, k::Format) -> Vec<String> = k::render::aside;
     let _: fn(&'static k::Report, k::Format, &'static k::Style, &'static mut dyn std::io::Write) -> std::io::Result<()> = k::render::render;
+    let _ = |it: k::render::Format| match it { k::render::Format::Table { .. } | k::render::Format::Wide { .. } | k::render::Format::Json { .. } | k::render::Format::Yaml { .. } | k::render::Format::Junit { .. } | k::render::Format::Sarif { .. } | k::render::Format::Markdown { .. } | k::render::Format::Csv { .. } | k::render::Format::Html { .. } | k::render::Format::Name { .. } | k::render::Format::Runbook { .. } => {} };
+    let _: &[k::render::Format; 11] = &<k::render::Format>::ALL;
+    let _: fn(k::render::Format) -> &'static str = <k::render::Format>::name;
+    { fn has<T: Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::str::FromStr>() {} has::<k::render::Format>(); }
+    let _: fn(Option<usize>, Option<usize>, bool, bool, Option<bool>, bool, bool, Option<k::render::SortBy>, Option<k::render::GroupBy>, Option<k::inventory::selector::Selector>, bool, Option<k::render::View>, bool, String) -> k::render::Style = |width, height, color, utf8, fold, no_headers, quiet, sort_by, group_by, selector, only_problems, view, details, reading_flags| k::render::Style { width, height, color, utf8, fold, no_headers, quiet, sort_by, group_by, selector, only_problems, view, details, reading_flags };
+    { fn has<T: Clone + Default + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::render::Style>(); }
+    let _: fn(&'static k::report::Report, k::render::Format) -> Vec<String> = k::render::aside;
+    let _: fn(&'static k::report::Report, k::render::Format, &'static k::render::Style, &'static mut dyn std::io::Write) -> std::io::Result<()> = k::render::render;
 }
 
 fn render_escape() {
@@ -1424,6 +1595,9 @@ fn render_explain() {
     let _: fn(&'static k::policy::rules::Rule, Option<&'static k::Report>, &'static k::Style, &'static mut dyn std::io::Write) -> std::io::Result<()> = k::render::explain::rule;
     let _: fn() -> String = k::render::explain::rule_table;
     let _: fn(&'static k::Style, &'static mut dyn std::io::Write) -> std::io::Result<()> = k::render::explain::waivers;
+    let _: fn(&'static k::render::Style, &'static mut dyn std::io::Write) -> std::io::Result<()> = k::render::explain::list;
+    let _: fn(&'static k::policy::rules::Rule, Option<&'static k::report::Report>, &'static k::render::Style, &'static mut dyn std::io::Write) -> std::io::Result<()> = k::render::explain::rule;
+    let _: fn(&'static k::render::Style, &'static mut dyn std::io::Write) -> std::io::Result<()> = k::render::explain::waivers;
 }
 
 fn render_fleet() {
@@ -1431,6 +1605,8 @@ fn render_fleet() {
     { fn has<T: Clone + Copy + Eq + PartialEq + Send + Sync + std::error::Error + std::fmt::Debug + std::fmt::Display>() {} has::<k::render::fleet::OfOneCluster>(); }
     let _: fn(k::Format) -> Result<(), k::render::fleet::OfOneCluster> = k::render::fleet::check;
     let _: fn(&'static k::report::fleet::Fleet, k::Format, &'static k::Style, &'static mut dyn std::io::Write) -> std::io::Result<()> = k::render::fleet::render;
+    let _: fn(k::render::Format) -> Result<(), k::render::fleet::OfOneCluster> = k::render::fleet::check;
+    let _: fn(&'static k::report::fleet::Fleet, k::render::Format, &'static k::render::Style, &'static mut dyn std::io::Write) -> std::io::Result<()> = k::render::fleet::render;
 }
 
 fn render_json() {
@@ -1525,6 +1701,21 @@ fn render_sentences() {
     let _: fn(&'static k::Report) -> String = k::render::sentences::verdict;
     let _: fn(&'static str) -> &'static str = k::render::sentences::version;
     let _: fn(std::vec::IntoIter<&'static k::Report>) -> Vec<String> = k::render::sentences::waiver_notes;
+    let _: fn(&'static k::report::Report) -> Vec<String> = k::render::sentences::acceptances;
+    let _: fn(&'static k::report::Report) -> String = k::render::sentences::exit_code;
+    let _: fn(&'static k::report::Report) -> String = k::render::sentences::gate;
+    let _: fn(&'static k::report::Report, &'static k::render::sentences::Pools<'static>, usize) -> Option<String> = k::render::sentences::lagging;
+    let _: fn(&'static k::report::Report) -> Option<String> = k::render::sentences::missing;
+    let _: fn(&'static k::plan::steps::Plan) -> String = k::render::sentences::plan_counts;
+    let _: fn(&'static k::plan::steps::Plan, &'static k::render::sentences::Pools<'static>, usize) -> Vec<String> = k::render::sentences::plan_rest;
+    let _: fn(&'static k::report::Report) -> String = k::render::sentences::server;
+    let _: fn(Option<k::inventory::version::Minor>, Option<k::inventory::version::Minor>) -> Option<String> = k::render::sentences::span;
+    let _: fn(&'static k::plan::steps::Step, &'static k::render::sentences::Pools<'static>, usize) -> String = k::render::sentences::step;
+    let _: fn(&'static k::report::Report) -> Vec<String> = k::render::sentences::summary;
+    let _: fn(&'static k::report::Report) -> Option<String> = k::render::sentences::target;
+    let _: fn(&'static k::report::Report) -> String = k::render::sentences::today;
+    let _: fn(&'static k::report::Report) -> String = k::render::sentences::verdict;
+    let _: fn(std::vec::IntoIter<&'static k::report::Report>) -> Vec<String> = k::render::sentences::waiver_notes;
 }
 
 fn render_sentences_risk() {
@@ -1644,6 +1835,38 @@ fn report() {
     let _: fn(k::report::WaiverState) -> &'static str = <k::report::WaiverState>::name;
     { fn has<T: Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::report::WaiverState>(); }
     let _: fn(k::report::ReportParts<'static>) -> k::Report = k::report::assemble;
+    let _: fn(String, k::inventory::version::Minor, Vec<String>) -> k::report::Assumed = |selector, minor, nodes| k::report::Assumed { selector, minor, nodes };
+    let _: fn(Option<k::inventory::version::Minor>, Option<k::inventory::version::Minor>, Option<usize>, Option<k::inventory::version::Minor>, Option<String>, Vec<k::report::InstanceRow>) -> k::report::ControlPlane = |oldest, newest, running, min_compatibility, answers, instances| k::report::ControlPlane { oldest, newest, running, min_compatibility, answers, instances };
+    let _: fn(&'static k::policy::rules::Rule, String, k::report::Severity, k::report::Evidence, Vec<String>, Vec<String>, Vec<String>, Option<u16>, Option<u16>, Vec<usize>, Vec<String>, bool) -> k::report::FindingRow = |rule, key, severity, evidence, nodes, pools, versions, limit, upstream_limit, steps, citations, fails_gate| k::report::FindingRow { rule, key, severity, evidence, nodes, pools, versions, limit, upstream_limit, steps, citations, fails_gate };
+    let _: fn(Option<k::report::Severity>, bool, bool, u8) -> k::report::Gate = |fail_on, allow_incomplete, passed, exit_code| k::report::Gate { fail_on, allow_incomplete, passed, exit_code };
+    let _: fn(bool) -> k::report::Severity = <k::report::Gate>::default_threshold;
+    let _: fn(Option<k::report::Severity>, bool, Option<k::report::Severity>, &'static [k::inventory::gap::Gap], k::report::Verdict) -> k::report::Gate = <k::report::Gate>::new;
+    let _: fn(&'static k::report::Gate, k::report::Severity) -> bool = <k::report::Gate>::fails_on;
+    let _: fn(k::inventory::component::Component, String, Option<String>, Option<String>, Option<k::inventory::version::Minor>, Option<k::inventory::version::Minor>, &'static str, Option<String>, bool) -> k::report::InstanceRow = |component, name, node, version, minor, emulated_minor, from, image, judged| k::report::InstanceRow { component, name, node, version, minor, emulated_minor, from, image, judged };
+    let _: fn(String, Option<String>, Option<String>, Vec<String>, Option<bool>, bool, bool, bool, bool, Option<String>, bool, bool, Vec<(String, String)>, k::report::ReadVersion, Vec<k::report::ProxyRow>, Option<u16>, Option<k::inventory::version::Minor>, bool, bool, bool, k::report::Cell, std::sync::Arc<[k::report::Cell]>) -> k::report::NodeRow = |name, pool, zone, roles, ready, cordoned, is_virtual, excluded, bound, os, lagging, left_behind, labels, kubelet, kube_proxy, pair_distance, good_until, is_out_today, is_problem, half_unread, now, hops| k::report::NodeRow { name, pool, zone, roles, ready, cordoned, is_virtual, excluded, bound, os, lagging, left_behind, labels, kubelet, kube_proxy, pair_distance, good_until, is_out_today, is_problem, half_unread, now, hops };
+    let _: fn(k::inventory::version::Minor, k::inventory::version::Minor, k::report::Verdict, Vec<String>, Vec<String>, usize, k::plan::names::Names) -> k::report::PathHop = |from, to, verdict, added, resolved, carried, move_first| k::report::PathHop { from, to, verdict, added, resolved, carried, move_first };
+    let _: fn(Option<String>, usize, usize, usize, usize, std::collections::BTreeMap<Option<k::inventory::version::Minor>, usize>, std::collections::BTreeMap<Option<k::inventory::version::Minor>, usize>, k::report::CellState, Vec<k::report::CellState>, Option<k::inventory::version::Minor>, bool, Vec<usize>) -> k::report::PoolRow = |name, nodes, judged, ready, cordoned, kubelets, kube_proxies, now, hops, good_until, half_unread, steps| k::report::PoolRow { name, nodes, judged, ready, cordoned, kubelets, kube_proxies, now, hops, good_until, half_unread, steps };
+    let _: fn(String, Option<String>, Option<k::inventory::version::Minor>, Option<String>, Option<k::inventory::Workload>) -> k::report::ProxyRow = |pod, version, minor, image, workload| k::report::ProxyRow { pod, version, minor, image, workload };
+    let _: fn(Option<String>, Option<k::inventory::version::Minor>) -> k::report::ReadVersion = |version, minor| k::report::ReadVersion { version, minor };
+    let _: fn(k::report::Source, k::report::PolicyInForce, Option<k::inventory::platform::Detected>, Option<String>, Option<k::report::TargetAsked>, k::report::Verdict, Option<bool>, k::report::OutToday, k::report::Gate, k::report::ControlPlane, Option<k::report::ReadVersion>, Vec<k::inventory::version::Minor>, Vec<k::report::NodeRow>, Vec<k::report::StrayProxy>, Vec<k::report::PathHop>, Option<k::plan::steps::Plan>, Option<k::plan::steps::NoPlan>, Vec<k::report::FindingRow>, Vec<k::inventory::gap::Gap>, Vec<k::report::LaggingKubelet>, Vec<k::report::Assumed>, Vec<k::report::Excluded>, Vec<k::report::Accepted>) -> k::report::Report = |source, policy, platform, server_version, target, verdict, in_policy, out_today, gate, control_plane, kubectl, columns, nodes, stray_kube_proxies, path, plan, no_plan, findings, not_assessed, lagging_kubelets, assumed, excluded, accepted| k::report::Report { source, policy, platform, server_version, target, verdict, in_policy, out_today, gate, control_plane, kubectl, columns, nodes, stray_kube_proxies, path, plan, no_plan, findings, not_assessed, lagging_kubelets, assumed, excluded, accepted };
+    let _: fn(&'static k::report::Report, &'static k::report::FindingRow) -> _ = <k::report::Report>::waivers_of;
+    let _: fn(&'static k::report::Report, &'static k::report::FindingRow, &'static str) -> bool = <k::report::Report>::is_accepted_on;
+    let _: fn(&'static k::report::Report) -> Vec<k::report::PoolRow> = <k::report::Report>::pools;
+    let _: fn(&'static k::report::Report) -> k::report::Gate = <k::report::Report>::default_gate;
+    let _: fn(&'static k::report::Report) -> k::report::Summary = <k::report::Report>::summary;
+    { fn has<T: Clone + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::report::Report>(); }
+    let _ = |it: k::report::Severity| match it { k::report::Severity::Info { .. } | k::report::Severity::Warning { .. } | k::report::Severity::Blocker { .. } => {} };
+    let _: fn(k::report::Severity) -> &'static str = <k::report::Severity>::name;
+    { fn has<T: Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug + std::hash::Hash>() {} has::<k::report::Severity>(); }
+    let _: fn(&'static k::report::TargetAsked) -> Option<k::inventory::version::Minor> = <k::report::TargetAsked>::hop;
+    let _: fn(&'static k::report::TargetAsked) -> Option<k::inventory::version::Minor> = <k::report::TargetAsked>::rollback;
+    let _: fn(k::inventory::version::Minor) -> k::report::TargetKind = k::report::TargetKind::Hop;
+    let _: fn(k::inventory::version::Minor) -> k::report::TargetKind = k::report::TargetKind::Nodes;
+    let _: fn(k::inventory::version::Minor) -> k::report::TargetKind = k::report::TargetKind::Rollback;
+    let _ = |it: k::report::Verdict| match it { k::report::Verdict::Blocked { .. } | k::report::Verdict::Unknown { .. } | k::report::Verdict::Ready { .. } => {} };
+    let _: fn(k::report::Verdict) -> &'static str = <k::report::Verdict>::name;
+    { fn has<T: Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug + std::fmt::Display>() {} has::<k::report::Verdict>(); }
+    let _: fn(k::report::ReportParts<'static>) -> k::report::Report = k::report::assemble;
 }
 
 fn report_fleet() {
@@ -1654,6 +1877,8 @@ fn report_fleet() {
     { fn has<T: Clone + Send + Sync + std::fmt::Debug>() {} has::<k::report::fleet::Fleet>(); }
     let _: fn(Vec<String>, bool, Option<String>, k::Report) -> k::report::fleet::FleetRow = |names, is_done, unjudged, report| k::report::fleet::FleetRow { names, is_done, unjudged, report };
     { fn has<T: Clone + Send + Sync + std::fmt::Debug>() {} has::<k::report::fleet::FleetRow>(); }
+    let _: fn(&'static k::report::fleet::Fleet, k::report::Verdict) -> usize = <k::report::fleet::Fleet>::count;
+    let _: fn(Vec<String>, bool, Option<String>, k::report::Report) -> k::report::fleet::FleetRow = |names, is_done, unjudged, report| k::report::fleet::FleetRow { names, is_done, unjudged, report };
 }
 
 fn risks() {
@@ -1707,4 +1932,7 @@ fn triage() {
     let _ = |it: k::triage::Written| match it { k::triage::Written::Done { .. } | k::triage::Written::Exists { .. } => {} };
     { fn has<T: Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug>() {} has::<k::triage::Written>(); }
     let _: fn() -> String = k::triage::key_table;
+    let _: fn(Option<k::policy::question::Target>, &'static [k::inventory::assumption::Assumption], &'static [k::plan::steps::Step]) -> k::triage::Ask<'static> = |target, assume, done| k::triage::Ask { target, assume, done };
+    let _: fn(&'static k::report::Report, k::render::Format) -> k::triage::Saved<'static> = k::triage::Saved::Report;
+    let _: fn(Option<k::policy::question::Target>, Vec<k::inventory::assumption::Assumption>, bool, (u16, u16), Option<std::time::Instant>, bool) -> k::triage::Start = |target, assume, only_problems, size, as_of, is_in_fleet| k::triage::Start { target, assume, only_problems, size, as_of, is_in_fleet };
 }
