@@ -1,5 +1,5 @@
-//! What reading a live cluster costs, beside `kubectl get nodes`, beside the JSON of nodes and pods that a script would
-//! need, and beside the least that the same lists can cost.
+//! What reading a live cluster costs, beside `kubectl get nodes`, beside a script that also lists the
+//! kube-proxies, and beside the least that the same lists can cost.
 //!
 //! ```text
 //! tests/control-plane/build --optimised
@@ -35,7 +35,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use line::{Line, Speed};
-use measure::{bytes_in_mib, contest, plugin, ratio, run};
+use measure::{Sample, bytes_in_mib, contest, plugin, ratio, run};
 use support::servers::binaries;
 use support::{ControlPlane, Kubeconfig, Server};
 
@@ -79,7 +79,6 @@ fn main() {
     }
     let _full = plane.scenario(cluster::objects(&plane, nodes, pods));
     compare(&format!("{nodes} nodes and {pods} pods"), &plane.admin(), runs);
-    compare_with_script(&plane.admin(), runs.div_ceil(3));
     for (millis, megabits) in [(100, 100), (20, 10)] {
         let speed = Speed {
             round_trip: Duration::from_millis(millis),
@@ -114,42 +113,36 @@ fn main() {
 /// The plugin beside kubectl, and beside a reader that fetches the same lists and throws them away.
 fn compare(title: &str, admin: &Kubeconfig, runs: usize) {
     let lists = needed(admin);
-    let [skew, least, nodes] = contest(
+    let [skew, least, nodes, script] = contest(
         runs,
         [
             &mut || run(&mut skew(admin)),
             &mut || run(&mut reader(admin, &lists)),
             &mut || run(kubectl(admin).args(["get", "nodes"])),
+            &mut || script(admin),
         ],
     );
-    let memory = bytes_in_mib(skew.peak()) / bytes_in_mib(nodes.peak());
     println!("\n{title}, {runs} runs");
     println!("kubectl skew                 {skew}");
     println!("the same lists, thrown away  {least}");
-    println!("kubectl get nodes            {nodes}");
-    println!(
-        "ratio to kubectl get nodes   {:.2} of the time, {memory:.2} of the memory",
-        ratio(&skew, &nodes)
-    );
+    for (name, peer) in [("kubectl get nodes", nodes), ("the script", script)] {
+        let (time, memory) = (
+            ratio(&skew, &peer),
+            bytes_in_mib(skew.peak()) / bytes_in_mib(peer.peak()),
+        );
+        println!("{name:29}{peer}  ratio {time:.2} of the time, {memory:.2} of the memory");
+    }
 }
 
-/// The plugin beside a kubectl that reads the pods too. That takes minutes, so it has fewer runs and no slow line.
-fn compare_with_script(admin: &Kubeconfig, runs: usize) {
-    const GET: &str = "get nodes,pods -n kube-system -o json";
-    let [skew, peer] = contest(
-        runs,
-        [&mut || run(&mut skew(admin)), &mut || {
-            run(kubectl(admin).args(GET.split(' ')))
-        }],
-    );
-    let memory = bytes_in_mib(skew.peak()) / bytes_in_mib(peer.peak());
-    println!("\nthe same beside kubectl {GET}, {runs} runs");
-    println!("kubectl skew                 {skew}");
-    println!("kubectl get nodes,pods       {peer}");
-    println!(
-        "ratio                        {:.3} of the time, {memory:.3} of the memory",
-        ratio(&skew, &peer)
-    );
+/// What a script for skew would ask: the nodes, and then the node and the image of each kube-proxy.
+fn script(admin: &Kubeconfig) -> Sample {
+    const PODS: &str = "get pods -n kube-system -l k8s-app=kube-proxy \
+        -o custom-columns=NODE:.spec.nodeName,IMAGE:.spec.containers[0].image";
+    let [nodes, pods] = ["get nodes", PODS].map(|words| run(kubectl(admin).args(words.split(' '))));
+    Sample {
+        wall: nodes.wall + pods.wall,
+        peak: nodes.peak.max(pods.peak),
+    }
 }
 
 fn skew(kubeconfig: &Kubeconfig) -> Command {
