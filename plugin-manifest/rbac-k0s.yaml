@@ -1,4 +1,4 @@
-# Additional rights for k0s clusters; apply rbac.yaml first. A controller without a Node is seen only by its
+# Additional permissions for k0s clusters; apply rbac.yaml first. A controller without a Node is seen only by its
 # ControlNode, which has its version, and by its Lease, which shows that it runs.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

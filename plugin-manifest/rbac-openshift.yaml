@@ -1,4 +1,4 @@
-# Additional rights for OpenShift clusters with kube-proxy, whose pods are in a separate namespace. Clusters with
+# Additional permissions for OpenShift clusters with kube-proxy, whose pods are in a separate namespace. Clusters with
 # OVN-Kubernetes have no kube-proxy.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -1,4 +1,4 @@
-# The least rights that `kubectl skew` needs to judge everything: it lists Nodes, and in kube-system the component Pods
+# The minimal permissions that `kubectl skew` needs to judge everything: it lists Nodes, and in kube-system the component Pods
 # and the apiservers' identity Leases. The report names the same rules if one is missing. Every authenticated user can
 # read `/version` (https://kubernetes.io/docs/reference/access-authn-authz/rbac/#discovery-roles). It never reads
 # Secrets and never writes. The last two objects are used only on OpenShift.

@@ -1,5 +1,5 @@
 # Checks all contexts of a kubeconfig every morning and keeps the report in Git. It needs two Secrets:
-#   fleet-kubeconfig  config: one context for each cluster, with the rights of rbac.yaml
+#   fleet-kubeconfig  config: one context for each cluster, with the permissions of rbac.yaml
 #   fleet-git         id: a deploy key that may push; known_hosts
 #
 # Accepted by kube-apiserver 1.37.2, and the arguments of the first container were run there. The second container was

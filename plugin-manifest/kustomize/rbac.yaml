@@ -1,4 +1,4 @@
-# The least rights. The gate server reads what the plugin reads; the agent also reads one ClusterSkew and writes its status,
+# The minimal permissions. The gate server reads what the plugin reads; the agent also reads one ClusterSkew and writes its status,
 # which is the only thing that is ever written. Neither reads Secrets.
 apiVersion: v1
 kind: ServiceAccount

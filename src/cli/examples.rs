@@ -1,8 +1,8 @@
 //! The texts around the flags on the help pages: what the program does, and the examples of each command.
 
-pub(super) const ABOUT: &str = "Shows each node's kubelet and kube-proxy against every minor version on the way, and \
-the path to the target. Says whether the control plane may be upgraded, and which nodes must go \
-first, by the Kubernetes version skew policy. It only reads.";
+pub(super) const ABOUT: &str = "Says whether the control plane can be upgraded, which pools go first, and what to run. \
+Shows each node's kubelet and kube-proxy against every minor version on the way, by the Kubernetes version skew policy. \
+It only reads.";
 
 pub(super) const EXAMPLES: &str = "\
 Examples:
@@ -12,8 +12,11 @@ Examples:
   # Is anything out of policy today?
   kubectl skew
 
-  # In a pipeline: exit code 2 unless the next minor is ready; also write a JUnit file
-  kubectl skew --target next --output-file junit=skew.xml
+  # In a pipeline: exit code 2 if 1.37 is blocked or skips a minor; also write a JUnit file
+  kubectl skew --target 1.37 --allow-reached --fail-on-skip --output-file junit=skew.xml
+
+  # After the upgrade: is it finished on every node, and is everything running?
+  kubectl skew --target 1.37 --verify --finish-nodes
 
   # Check a saved dump instead of a live cluster
   kubectl get nodes,pods -A -o json | kubectl skew -f - --server-version 1.36 --target 1.37

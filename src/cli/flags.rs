@@ -123,7 +123,7 @@ pub(super) struct TargetFlags {
     /// Check and plan a rollback of the control plane by one minor version
     #[arg(long, global = true, switch())]
     pub(super) rollback: bool,
-    /// The policy: auto finds the platform's own, upstream is Kubernetes'
+    /// The policy: auto detects the platform's limits, upstream ignores them
     #[arg(long, global = true, value_name = "NAME", default_value = "auto", value_parser = values::policy(),
           ignore_case = true)]
     pub(super) policy: PolicyChoice,
@@ -162,7 +162,7 @@ pub(super) struct ReadingFlags {
     /// Check the hosted control plane in this namespace, instead of the one in kube-system
     #[arg(short, long, global = true, value_name = "NAMESPACE", value_parser = values::namespace())]
     pub(super) namespace: Option<String>,
-    /// The node label that names the pool, where no known one does
+    /// The node label that names the pool, if none is detected
     #[arg(long, global = true, value_name = "KEY", value_parser = values::label_key())]
     pub(super) pool_label: Option<String>,
     /// Look for disruption budgets that would stop a drain of the plan [default: for a runbook]
@@ -183,7 +183,7 @@ pub(super) struct DumpFlags {
     /// A dump: a file, a directory, an archive, or - for standard input; repeatable
     #[arg(short, long, visible_alias = "files", global = true, value_name = "DUMP", action = ArgAction::Append)]
     pub(super) filename: Vec<PathBuf>,
-    /// The most memory for one cluster, live too; 0 for no limit
+    /// The memory limit for one cluster or dump; 0 for no limit
     #[arg(long, global = true, value_name = "MIB", default_value_t = Cap::DEFAULT_MEBIBYTES, value_parser = super::memory::parse)]
     pub(super) max_memory: usize,
 }
@@ -192,7 +192,7 @@ pub(super) struct DumpFlags {
 #[derive(Args, Debug)]
 #[command(next_help_heading = group::FLEET)]
 pub(super) struct FleetFlags {
-    /// Check the clusters of these contexts: a name, a glob or /REGEX/; ^ before it leaves out; repeatable
+    /// Check the clusters of these contexts: a name, a glob or /REGEX/; a leading ^ excludes; repeatable
     #[arg(long, global = true, value_name = "PATTERN", action = ArgAction::Append, value_parser = values::pattern())]
     pub(super) contexts: Vec<super::pattern::Pattern>,
     /// Check the clusters of all contexts of the kubeconfig
@@ -250,7 +250,7 @@ pub(super) struct GateFlags {
     /// If the control plane already runs the target, report that as done and check today's state
     #[arg(long, global = true, switch())]
     pub(super) allow_reached: bool,
-    /// After an upgrade: exit 0 only if nothing is left of it and all runs; implies --allow-reached and --fail-on-risk
+    /// After an upgrade: exit 0 only if it is finished and everything is running; implies --allow-reached and --fail-on-risk
     #[arg(long, global = true, switch())]
     pub(super) verify: bool,
     /// A cluster that cannot be reached is a warning and exit 0, so that a broken control plane can be upgraded

@@ -32,7 +32,7 @@ pub(super) fn short() -> Command {
         .map(Command::get_name)
         .filter(|name| *name != "help")
         .collect();
-    let template = format!("{}\n\nCommands: {}\n{MORE}", SHORT, names.join(", "));
+    let template = format!("{}\n\nCommands: {}. {MORE}", SHORT, names.join(", "));
     command.help_template(template)
 }
 
@@ -129,9 +129,8 @@ fn plain_switch(flag: Arg) -> Arg {
 
 /// `-h`, with the flags that most runs need.
 const SHORT: &str = "\
-Shows each node's kubelet and kube-proxy against every minor version on the way,
-and the path to the target: may the control plane go there, and what goes first?
-
+Says whether the control plane can be upgraded, which pools go first, and what
+to run. Shows each kubelet and kube-proxy against every minor on the way.
 Examples:
   kubectl skew                           # is anything out of policy today?
   kubectl skew --target 1.37             # may the control plane go to 1.37?

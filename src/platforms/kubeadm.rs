@@ -118,7 +118,7 @@ macro_rules! add_ons {
 /// The target `corednsdeployment`: <https://github.com/kubernetes/kubernetes/pull/124820>
 static REWRITES_MANIFESTS: Precautions = Precautions {
     warning: concat!(
-        "#! kubeadm writes the static pod manifests and `/var/lib/kubelet/config.yaml` anew from its ConfigMaps. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.
+        "#! kubeadm recreates the static pod manifests and `/var/lib/kubelet/config.yaml` from its ConfigMaps. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.
 #! If `--encryption-provider-config` is lost, encrypted Secrets cannot be read.
 ",
         add_ons!(),
@@ -130,7 +130,7 @@ static REWRITES_MANIFESTS: Precautions = Precautions {
 };
 
 static REWRITES_KUBELET: Precautions = Precautions {
-    warning: "#! kubeadm writes `/var/lib/kubelet/config.yaml` anew from the ConfigMap `kubelet-config`. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.",
+    warning: "#! kubeadm recreates `/var/lib/kubelet/config.yaml` from the ConfigMap `kubelet-config`. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.",
     ..NO_PRECAUTIONS
 };
 
@@ -166,7 +166,7 @@ pub(crate) const UNDER_WAY: &str = "# `apply` finishes an upgrade that has begun
 
 pub(crate) const VENDORS_BUILD: &str = concat!(
     "# These nodes run a vendor's build, so use that vendor's kubeadm and versions: `kubeadm upgrade apply` on one node, also after an interruption, and then `kubeadm upgrade node` on the others.
-# Both write the manifests and the kubelet's configuration anew: look at `kubeadm upgrade diff` first, and give patches again.
+# Both recreate the manifests and the kubelet's configuration: look at `kubeadm upgrade diff` first, and give patches again.
 ",
     add_ons!()
 );

@@ -91,7 +91,7 @@ pub(crate) fn platform(name: &str, style: &Style, out: &mut dyn Write) -> io::Re
 
 const K0S_CONTROLLERS: &str = "A controller without a Node or a pod counts as a kube-apiserver if its ControlNode has a \
     version (from k0s 1.30.11, 1.31.7 and 1.32.3) and its Lease is live. Otherwise the report says that it is not seen, \
-    and the verdict does not change. The rights are in plugin-manifest/rbac-k0s.yaml in the repository. For a dump, add \
+    and the verdict does not change. The RBAC permissions are in plugin-manifest/rbac-k0s.yaml in the repository. For a dump, add \
     both lists:";
 const K0S_LISTS: [&str; 2] = [
     "kubectl get controlnodes -o json > controlnodes.json",

@@ -322,7 +322,7 @@ pub fn remediation(risk: &Risk) -> String {
         }
         .to_owned(),
         Evidence::NotReady(why) => not_ready_remedy(why).to_owned(),
-        Evidence::AllCordoned | Evidence::NoWorkerLeft => "Run 'kubectl uncordon' for each of them that is well: an \
+        Evidence::AllCordoned | Evidence::NoWorkerLeft => "Run 'kubectl uncordon' for each of them that is healthy: an \
             interrupted drain leaves its node cordoned. If they must stay cordoned, add a worker before any drain."
             .to_owned(),
     }

@@ -215,7 +215,7 @@ fn hand_edits_are_shown_before_they_are_lost() {
         "kubeadm upgrade diff v1.34.3",
         "- [ ] **Node cp-1**",
     ]);
-    page.step(2).has("`/var/lib/kubelet/config.yaml` anew");
+    page.step(2).has("recreates `/var/lib/kubelet/config.yaml`");
     page.step(3)
         .has("in v1.35.*) sudo kubeadm upgrade diff v1.35.$PATCH_1_35 ;; *) echo Not compared");
 }

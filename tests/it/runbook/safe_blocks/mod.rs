@@ -18,7 +18,7 @@ const PRECAUTIONS: [(&str, &[&str]); 11] = [
         "sudo kubeadm upgrade apply",
         &[
             BACKUP,
-            "writes the static pod manifests",
+            "recreates the static pod manifests",
             "--encryption-provider-config",
             "has run 3.5.26",
         ],
