@@ -19,6 +19,7 @@ mod selection;
 mod smoke;
 #[cfg(feature = "tui")]
 mod triage;
+mod troubleshooting;
 mod unreachable;
 mod upgrade_under_way;
 mod wait;
