@@ -181,7 +181,7 @@ components:
         - runbook
         type: string
     policy:
-      description: "The policy: auto finds the platform's own, upstream is Kubernetes'"
+      description: "The policy: auto detects the platform's limits, upstream ignores them"
       in: query
       name: policy
       schema:
@@ -205,7 +205,7 @@ components:
         - kubeadm
         type: string
     pool-label:
-      description: The node label that names the pool, where no known one does
+      description: The node label that names the pool, if none is detected
       in: query
       name: pool-label
       schema:
