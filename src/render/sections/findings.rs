@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use super::{Context, Depth, Fact, Item, Mark, Note, Section};
 use crate::inventory::gap::Gap;
+use crate::policy::rollback::offers::Offered;
 use crate::render::sentences::{self, Blockers};
 use crate::render::terminal_style::Paint;
 use crate::report::{Evidence, FindingRow, Mode};
@@ -85,10 +86,13 @@ impl<'a> Context<'a, '_> {
         } else if !covered.is_empty() && !Blockers::describes(first) && !names_its_node {
             text = format!("{text}: {}", self.pools.brief(&covered, POOLS));
         }
-        let facts = if self.depth.is_brief() {
-            Vec::new()
-        } else {
-            self.finding_facts(run, nodes)
+        let facts = match first.evidence {
+            _ if !self.depth.is_brief() => self.finding_facts(run, nodes),
+            // An offer without its terms would promise too much.
+            Evidence::PlatformOffer(offer) if offer.control_plane != Offered::No => {
+                vec![Fact::Text("", sentences::detail(&first.evidence))]
+            }
+            _ => Vec::new(),
         };
         Item {
             mark: Mark::Finding(first.severity),

@@ -127,6 +127,12 @@ fn a_rollback_has_its_terms_or_its_condition() {
     let details = |platform| Page(of(platform).printed("-t 1.36 --details", "table"));
     details("eks").has("within 7 days").lacks(CONDITION);
     details("unknown").has(CONDITION);
+    for view in views(&of("eks"), "--rollback") {
+        view.has("within 7 days");
+    }
+    Page(of("aks").printed("--rollback", "table"))
+        .has("does not offer")
+        .lacks("within 7 days");
     details("aks").lacks("within 7 days").lacks(CONDITION);
 }
 
