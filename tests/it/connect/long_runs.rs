@@ -131,3 +131,8 @@ fn a_login_stops_the_time_to_settle() {
 fn a_token_that_lasts_settles_with_one_login() {
     assert_eq!(logins_to_settle("exit 1", 3600, 1), 1);
 }
+
+#[test]
+fn the_time_to_settle_goes_on_after_a_token_has_renewed_itself() {
+    with_growing_limit(2, |lasts| assert!(logins_to_settle(":", lasts, 4 * lasts) > 1));
+}
