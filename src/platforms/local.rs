@@ -18,7 +18,7 @@ pub(crate) const MINIKUBE_LABELS: [&str; 2] = ["minikube.k8s.io/name", "minikube
 pub(crate) const KIND_PROVIDER: &str = "kind://";
 
 const DOCKER_IMAGE: &str = "Docker Desktop";
-/// k3s reports it in any container, also in one that k3d has not made.
+/// The container image of k3s reports it, also without k3d.
 const K3S_IMAGE: &str = "K3s";
 /// On Windows. Elsewhere only the name of the node shows Rancher Desktop.
 const RANCHER_IMAGE: &str = "Rancher Desktop";
