@@ -14,7 +14,6 @@ use super::sign_of;
 use super::terminal_style::Paint;
 use crate::report::{Judgement, Severity, Verdict};
 
-pub(super) const PATH: &str = "Path";
 /// The title of the checklist that comes before the first step.
 pub(super) const BEFORE: &str = "Before you start";
 

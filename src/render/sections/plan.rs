@@ -1,6 +1,6 @@
 //! The path, with what blocks each minor, and the plan, with a line for each pool of a step.
 
-use super::{BEFORE, Context, Depth, Fact, Note, PATH, Part, PlanStep, Section};
+use super::{BEFORE, Context, Depth, Fact, Note, Part, PlanStep, Section};
 use crate::advice::{self, StepAdvice, Subject, Task};
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
 use crate::render::advice::{rollback_cost, rollback_terms};
@@ -51,7 +51,7 @@ impl<'a> Context<'a, '_> {
             notes.extend(path.iter().flat_map(changes).map(Note::from));
         }
         Some(Section {
-            title: PATH,
+            title: "Path",
             summary,
             notes,
             ..Section::default()

@@ -29,8 +29,6 @@ const WHOLE_NAME: usize = 40;
 const SHORT_NAME: usize = 16;
 /// How many rows an overview may have on any terminal.
 const ROWS: usize = 20;
-/// Up to this height, the plan of a large cluster and the usual notes would push all rows off the screen.
-const LOW: usize = 30;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::render) enum Breadth {
@@ -56,21 +54,19 @@ struct Matrix<'a> {
     rest: Option<Vec<String>>,
 }
 
-/// Returns whether lines are scarce, so that what follows must be short for rows to stay on the screen.
 pub(super) fn write(
     page: &mut Page<'_>,
     report: &Judgement,
     shown: &Shown<'_>,
     breadth: Breadth,
-) -> io::Result<bool> {
+) -> io::Result<()> {
     let style = page.style;
     if report.nodes.is_empty() {
-        return Ok(false);
+        return Ok(());
     }
     page.blank()?;
     if shown.count == 0 {
-        page.line(0, 2, &no_match(report, style, shown))?;
-        return Ok(false);
+        return page.line(0, 2, &no_match(report, style, shown));
     }
     let width = style.width.filter(|_| breadth == Breadth::Fitting);
     let fold = style.fold.unwrap_or(width.is_some());
@@ -94,17 +90,9 @@ pub(super) fn write(
             }
         }
     }
-    let is_tight = chosen.rest.is_some() && chosen.rows().next().is_some() && height <= LOW && !style.details;
-    // What is written first is the first to leave the screen.
-    if is_tight {
-        chosen.write_legend(page, true)?;
-    }
     chosen.write(page, &layout)?;
-    chosen.write_notes(page, shown, is_tight)?;
-    if !is_tight {
-        chosen.write_legend(page, false)?;
-    }
-    Ok(is_tight)
+    chosen.write_notes(page, shown)?;
+    chosen.write_legend(page)
 }
 
 /// "No nodes match -l pool=web-a (0 of 201)", and the pool that may be meant.
@@ -346,7 +334,8 @@ impl<'a> Matrix<'a> {
             Column::Pool | Column::Status if is_overview => Some((9, usize::from(column == Column::Status))),
             Column::Status => Some((2, 0)),
             Column::GoodUntil => Some((4, 0)),
-            Column::Now if minors > 0 => Some((5, 0)),
+            // Without a target, the answer is about today.
+            Column::Now if minors > 0 && !is_preview => Some((5, 0)),
             Column::Pool if self.cells.view == View::Nodes => Some((6, 0)),
             // The pair of versions is the point of the matrix.
             Column::Kubelet => Some((7, 0)),
@@ -418,13 +407,13 @@ impl<'a> Matrix<'a> {
     }
 
     /// What is not shown.
-    fn write_notes(&self, page: &mut Page<'_>, shown: &Shown<'_>, is_tight: bool) -> io::Result<()> {
+    fn write_notes(&self, page: &mut Page<'_>, shown: &Shown<'_>) -> io::Result<()> {
         for line in self.rest.iter().flatten() {
             page.line(0, 0, line)?;
         }
         let mut notes = Vec::from_iter(shown.partial());
         // PAIR is the difference of two numbers in the next cell, so it is not missed.
-        if !is_tight && self.hidden.iter().any(|column| *column != Column::Pair) {
+        if self.hidden.iter().any(|column| *column != Column::Pair) {
             let mut hidden: Vec<String> = self
                 .hidden
                 .iter()
@@ -455,8 +444,8 @@ impl<'a> Matrix<'a> {
         }
     }
 
-    /// The meaning of the signs, and unless lines are scarce, of the numbers.
-    fn write_legend(&self, page: &mut Page<'_>, is_tight: bool) -> io::Result<()> {
+    /// The meaning of the signs and of the numbers.
+    fn write_legend(&self, page: &mut Page<'_>) -> io::Result<()> {
         if page.style.no_headers || self.rows().next().is_none() {
             return Ok(());
         }
@@ -479,10 +468,7 @@ impl<'a> Matrix<'a> {
         let has_pair = !self.cells.is_stable && self.columns.contains(&Column::Pair);
         let pair = has_pair.then(|| "PAIR: kubelet to kube-proxy".to_owned());
         let limit = sentences::stricter_limit(self.cells.report).map(|limit| page.theme.plain(&limit));
-        let details = [folded, distances, pair]
-            .into_iter()
-            .flatten()
-            .filter(|_| !is_tight);
+        let details = [folded, distances, pair].into_iter().flatten();
         let legend = signs
             .chain(limit)
             .chain(self.moving_legend())

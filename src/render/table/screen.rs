@@ -54,25 +54,21 @@ pub(in crate::render) fn write(
         }
     }
     control_plane(&mut page, report)?;
-    let is_tight = matrix::write(&mut page, report, &shown, breadth)?;
+    matrix::write(&mut page, report, &shown, breadth)?;
     let mut sections = sections::all(report, &shown, depth);
     // A log keeps the findings, for their keys.
     sections.retain(|section| !section.is_repetition || style.width.is_none());
-    // The matrix and the deadlines of the plan say what the path does.
-    if is_tight && sections.iter().any(|section| !section.steps.is_empty()) {
-        sections.retain(|section| section.title != sections::PATH);
-    }
     let mut before: Option<&sections::Section<'_>> = None;
     for section in &sections {
         // The plan continues the path.
-        if !is_tight && (section.steps.is_empty() || !before.is_some_and(sections::Section::is_one_line)) {
+        if section.steps.is_empty() || !before.is_some_and(sections::Section::is_one_line) {
             page.blank()?;
         }
         page.section(section)?;
         before = Some(section);
     }
     let advice = sentences::dump_advice(report);
-    if !advice.is_empty() || !(is_tight || sections.last().is_some_and(sections::Section::is_one_line)) {
+    if !advice.is_empty() || !sections.last().is_some_and(sections::Section::is_one_line) {
         page.blank()?;
     }
     for advice in advice {

@@ -3,8 +3,9 @@
 use kubectl_skew::render::{Format, Style, View};
 use kubectl_skew::{Judgement, Options, Snapshot, judge};
 
-use super::answers::{Pool, cluster, has_line, piped, screen, small_terminal, to, written};
+use super::answers::{Pool, cluster, has_line, piped, read, screen, small_terminal, to, written};
 use super::six_hundred::{eks, gke};
+use crate::support::objects::{kube_proxy, list, node};
 
 fn judged(dump: &str, options: &Options) -> Judgement {
     judge(Snapshot::from_reader(dump.as_bytes(), options).unwrap(), options).unwrap()
@@ -31,6 +32,62 @@ fn teams(number: usize, kubelet: &str, options: Options) -> Judgement {
     cluster("1.35.3", &pools, options)
 }
 
+/// The screen at 80 × 24 of forty nodes with long names. The pool gpu blocks 1.35, and has a cordoned node.
+fn forty(options: Options) -> String {
+    let pools = [
+        ("gpu", 31),
+        ("batch", 32),
+        ("general", 33),
+        ("spot", 34),
+        ("system", 34),
+    ];
+    let objects = (0..40).flat_map(|number| {
+        let (pool, minor) = pools[number % pools.len()];
+        let name = format!("shop-prod-eu-{pool}-3f9a1c2e-{number:04}");
+        let own =
+            node(&name, &format!("v1.{minor}.3")).eks_pool(&format!("{pool}-20260311093012345600000001"));
+        [
+            if number == 0 { own.cordoned() } else { own },
+            kube_proxy(&name, "v1.34.3"),
+        ]
+    });
+    let text = screen(&read(
+        &list(&objects.collect::<Vec<_>>()),
+        &options.server_version("v1.34.3"),
+    ));
+    assert!(text.lines().all(|line| line.chars().count() <= 80), "{text}");
+    text
+}
+
+#[test]
+fn a_low_terminal_has_the_path_the_legend_and_the_names_of_hidden_columns() {
+    let text = forty(to("1.37"));
+    for part in [
+        "PATH  1.34 → 1.35 ✗",
+        "→ 1.36 ✗",
+        "→ 1.37 ✗",
+        "4/1: kubelet 4, kube-proxy 1",
+        "+6: 6 more nodes",
+    ] {
+        assert!(text.contains(part), "{part}: {text}");
+    }
+    assert!(!rows(&text, "NODE")[0].contains(&"1.36"), "{text}");
+    assert!(
+        rows(&text, "hidden at this width:")[0].contains(&"1.36,"),
+        "{text}"
+    );
+}
+
+#[test]
+fn without_a_target_the_column_for_today_stays() {
+    let text = forty(Options::new());
+    assert!(text.starts_with("IN POLICY today"), "{text}");
+    assert!(
+        rows(&text, "NODE")[0].contains(&"now") && text.contains("! 3/0"),
+        "{text}"
+    );
+}
+
 #[test]
 fn at_both_sizes() {
     for (name, dump) in [("eks", eks()), ("gke", gke())] {
@@ -38,9 +95,6 @@ fn at_both_sizes() {
         for (size, style) in [("80x24", small_terminal()), ("120x40", tall())] {
             let text = written(&judgement, Format::Table, &style);
             insta::assert_snapshot!(format!("{name}_{size}"), text);
-            // The prompt takes the last line.
-            let mut visible = text.lines().rev().take(style.height.unwrap() - 1);
-            assert!(visible.any(|line| line.contains("Ready  ")), "{text}");
         }
     }
 }
