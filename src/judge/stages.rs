@@ -100,6 +100,7 @@ impl Seen {
             masker: self.masker,
             read_at: self.read_at,
             plan_facts: plan_facts.unwrap_or_default(),
+            lacks_node_labels: self.extras.lacks_node_labels,
             reached,
             expects: options.expects(),
             unmatched_excludes: self.unmatched_excludes,

@@ -236,7 +236,7 @@ const LAUNCH_TEMPLATE: &str = "# This node group has a launch template. If the t
 
 pub(crate) static REPLACE_NODES: Row = instruction(
     "https://docs.aws.amazon.com/eks/latest/userguide/update-workers.html",
-    "# These nodes are not in a managed node group. Create nodes from an AMI for {to} with the tool that made them, such as eksctl or Terraform.
+    "# These nodes have no label of a managed node group. Create nodes from an AMI for {to} with the tool that made them, such as eksctl or Terraform.
 # Drain each old node before it is removed.
 {wait}",
 );

@@ -71,6 +71,8 @@ pub struct Judgement {
     pub(crate) unchecked: Vec<Unchecked>,
     /// Whether the plan drains nodes, and the disruption budgets were not read.
     pub(crate) lacks_drain_check: bool,
+    /// Whether nodes come from a table without labels.
+    pub(crate) lacks_node_labels: bool,
     pub(crate) reached: Option<String>,
     /// The goal and what is left of it; `None` if there is no goal.
     pub(crate) rest: Option<Rest>,
@@ -100,6 +102,7 @@ impl Judgement {
             risks: Vec::new(),
             unchecked: Vec::new(),
             lacks_drain_check: false,
+            lacks_node_labels: false,
             reached: None,
             rest: None,
             behind: None,

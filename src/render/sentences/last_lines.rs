@@ -9,7 +9,7 @@ use super::waivers::in_force;
 use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, TargetKind, Verdict};
 
 /// For each list that a dump lacks: a sentence, a command that writes the list, and the flag that reads it.
-pub(in crate::render) fn dump_advice(report: &Report) -> Vec<[String; 3]> {
+pub(in crate::render) fn dump_advice(report: &Judgement) -> Vec<[String; 3]> {
     let gaps = report
         .not_assessed
         .iter()

@@ -6,6 +6,7 @@ mod fleet;
 mod inputs;
 mod mistakes;
 mod partial;
+mod pasted;
 mod reached;
 mod risks;
 mod rollback;

@@ -28,7 +28,7 @@ fn each_pool_of_eks_gets_the_procedure_of_its_own_manager() {
         r#": "${CLUSTER:?}" "${CONTEXT:?}" && aws eks update-nodegroup-version --cluster-name "$CLUSTER" --nodegroup-name gpu --kubernetes-version 1.34 &&"#,
         r#"kubectl skew wait pool/gpu=1.34 --context "$CONTEXT" && aws eks wait nodegroup-active"#,
         "**Pool own**",
-        "not in a managed node group",
+        "no label of a managed node group",
         "**Pool spot**",
         "Karpenter manages",
         "**Pool t**",

@@ -6,7 +6,7 @@ use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::render::sentences::verdict::seen_today;
-use crate::report::{Mode, Report};
+use crate::report::{Judgement, Mode, Report};
 use crate::typed_words::shell_word;
 
 /// Why this gap leaves the verdict unknown, in few words.
@@ -86,7 +86,7 @@ fn with_remedy(gap: &Gap, report: &Report) -> Option<String> {
 }
 
 /// Whether the first or the last lines of the screen say all there is to say about this gap.
-pub(in crate::render) fn is_said_elsewhere(gap: &Gap, report: &Report, headline: Option<&Gap>) -> bool {
+pub(in crate::render) fn is_said_elsewhere(gap: &Gap, report: &Judgement, headline: Option<&Gap>) -> bool {
     let is_advised =
         gap.required && report.source.mode == Mode::Files && dump_command(&gap.reason, report).is_some();
     let remedy = with_remedy(gap, report);
@@ -96,10 +96,18 @@ pub(in crate::render) fn is_said_elsewhere(gap: &Gap, report: &Report, headline:
 /// What a dump lacks, the command whose output `-f` reads, and a name for its file.
 pub(in crate::render) fn dump_command(
     reason: &GapReason,
-    report: &Report,
+    report: &Judgement,
 ) -> Option<(&'static str, String, &'static str)> {
     let (lack, command, file) = match reason {
         GapReason::NoNodes => ("no nodes", "kubectl get nodes -o json".to_owned(), "nodes.json"),
+        GapReason::NoPods { namespace } if report.lacks_node_labels => {
+            let scope = match component_namespaces(namespace)[..] {
+                [only] => format!("-n {}", shell_word(only)),
+                _ => "-A".to_owned(),
+            };
+            let command = format!("kubectl get nodes,pods {scope} -o json");
+            ("no pods or node labels", command, "objects.json")
+        }
         GapReason::NoPods { namespace } => match component_namespaces(namespace)[..] {
             [only] => ("no pods", pods_of(only), "pods.json"),
             // A loop over the namespaces would not fit on one line.
@@ -133,7 +141,7 @@ fn pods_of(namespace: &str) -> String {
 
 /// For a dump: the command that closes this gap and whose output `-f` reads, where `verify` prints a table. A gap that
 /// shows in a list which the dump has gets none.
-pub(in crate::render) fn command_for_dump(reason: &GapReason, report: &Report) -> Option<String> {
+pub(in crate::render) fn command_for_dump(reason: &GapReason, report: &Judgement) -> Option<String> {
     match reason {
         GapReason::NoComponentPods { namespace } if !is_given("pods.json", report) => {
             Some(format!("{} > pods.json", pods_of(namespace)))

@@ -19,7 +19,7 @@ type Manager = (
 
 const MANAGERS: [Manager; 7] = [
     ("group", &[(NODE_GROUP, "group")], ["Pool group", ""]),
-    ("own", &[], ["Pool workers", "not in a managed node group"]),
+    ("own", &[], ["Pool workers", "no label of a managed node group"]),
     ("stack", &[(EKSCTL, "stack")], ["Pool stack", ""]),
     ("spot", &[(KARPENTER, "spot")], ["Pool spot", ""]),
     ("fargate-ip", &[(COMPUTE_TYPE, "fargate")], ["", "Fargate pod"]),
