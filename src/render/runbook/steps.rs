@@ -124,7 +124,10 @@ fn effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> io::Result<
 /// The subject of a task, with its own versions and deadline.
 fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> String {
     match (task.purpose(), task.subject()) {
-        (Purpose::Preview, _) => return "**Preview**: this changes nothing".to_owned(),
+        (Purpose::Preview, _) => {
+            return "**Check first**: the commands change nothing, but you may have to act on what they show"
+                .to_owned();
+        }
         (Purpose::Uncordon, Subject::Node(name)) => return format!("**Uncordon {}**", text(name)),
         (Purpose::Uncordon, _) => return "**Uncordon**".to_owned(),
         (Purpose::TakeBack, _) => return "**Clean up**".to_owned(),

@@ -209,7 +209,7 @@ fn no_runbook_says_to_follow_itself_first() {
 fn hand_edits_are_shown_before_they_are_lost() {
     let page = of("kubeadm").runbook("--target 1.36 --lockstep");
     page.step(1).has_in_order(&[
-        "- [ ] **Preview**",
+        "- [ ] **Check first**",
         "`--patches`",
         "for node in cp-1 cp-2 cp-3;",
         "kubeadm upgrade diff v1.34.3",

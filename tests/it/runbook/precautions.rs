@@ -215,3 +215,14 @@ fn a_node_that_the_rollout_list_forgets_is_named_before_the_first_step() {
             .has(": w-2 rollout/left-behind");
     }
 }
+
+#[test]
+fn a_preview_does_not_read_as_optional() {
+    for platform in ["kubeadm", "k0s", "talos"] {
+        of(platform)
+            .runbook("--target 1.35")
+            .has("**Check first**: the commands change nothing, but you may have to act")
+            .lacks("this changes nothing");
+    }
+    of("eks").runbook("--target 1.35").lacks("**Check first**");
+}

@@ -17,7 +17,7 @@ fn the_preview_lists_the_directory_of_etcd() {
     for target in ["--target 1.35", "--target 1.34.9"] {
         let column = r#"DATA:.spec.volumes[?(@.name=="etcd-data")].hostPath.path"#;
         of("kubeadm").runbook(target).step(1).has_in_order(&[
-            "Preview",
+            "Check first",
             "`etcd.local.dataDir`",
             column,
             "upgrade apply",

@@ -241,8 +241,8 @@ fn a_checkbox_is_one_pool_or_one_control_plane_node() {
     assert_eq!(
         titles(page.step(1)),
         [
-            "Preview",
-            "Preview",
+            "Check first",
+            "Check first",
             "Node cp-1",
             "Node cp-2",
             "Node cp-3",

@@ -200,7 +200,7 @@ fn an_agent_of_rke2_gets_its_release_only_after_its_drain() {
 #[test]
 fn k0sctl_has_a_dry_run_before_each_apply() {
     let order = [
-        "**Preview**",
+        "**Check first**",
         "resets",
         "--dry-run",
         "- [ ]",
