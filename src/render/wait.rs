@@ -42,11 +42,19 @@ pub(crate) fn progress(progress: &Progress) -> String {
         )
     });
     let not_started = not_started.count();
+    let counted = matches
+        .iter()
+        .filter(|it| it.has_arrived() || it.state == State::NotReady);
+    let beyond = match (counted.clone().any(|it| it.is_beyond), progress.is_rollback) {
+        (false, _) => "",
+        (true, false) => " or newer",
+        (true, true) => " or older",
+    };
     let mut parts = vec![match number(|state| *state != State::Etcd) {
         0 => format!("no {noun} matches"),
         all => format!(
-            "{} of {} {} {}",
-            thousands(number(|state| matches!(state, State::Reached | State::NotReady)) - not_running),
+            "{} of {} {} {}{beyond}",
+            thousands(counted.count()),
             count(all, noun),
             if all == 1 { "runs" } else { "run" },
             condition.goal

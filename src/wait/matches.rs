@@ -4,6 +4,7 @@ use super::condition::{Condition, Subject, is_named, selects};
 use crate::inventory::BindingKind;
 use crate::inventory::component::Component;
 use crate::inventory::extras::Controller;
+use crate::inventory::release::Order;
 use crate::inventory::runs::{Down, Runs};
 use crate::inventory::selector::NodeSelector;
 use crate::inventory::version::Minor;
@@ -18,6 +19,8 @@ pub(crate) struct Match {
     pub(crate) state: State,
     /// Why it does not run, whatever its version is.
     pub(crate) down: Option<Down>,
+    /// Whether its version is newer than the goal, or in a rollback older.
+    pub(crate) is_beyond: bool,
 }
 
 impl Match {
@@ -107,6 +110,11 @@ impl Matcher<'_> {
         }
     }
 
+    fn is_beyond(&self, running: Option<Running<'_>>) -> bool {
+        let beyond = if self.rollback { Order::Below } else { Order::Above };
+        running.is_some_and(|it| it.release.compare(self.condition.goal) == beyond)
+    }
+
     fn kubelet_state(&self, node: &Node) -> State {
         self.state(Component::Kubelet, Running::kubelet(node))
     }
@@ -117,6 +125,12 @@ impl Matcher<'_> {
 
     fn of_node(&self, node: &Node) -> Match {
         let mut own = self.on_node(node, self.node_state(node));
+        let proxies = self
+            .proxies_of(node)
+            .map(|it| Running::kube_proxy(it, self.carried));
+        own.is_beyond = proxies
+            .chain([Running::kubelet(node)])
+            .any(|it| self.is_beyond(it));
         own.down = match own.down {
             // It was broken before the step.
             Some(_) if own.state == State::Reached => None,
@@ -135,6 +149,7 @@ impl Matcher<'_> {
             node: Some(node.name.clone()),
             state,
             down: self.runs.node(node),
+            is_beyond: false,
         }
     }
 
@@ -224,6 +239,7 @@ impl Matcher<'_> {
             node: proxy.node.clone(),
             state: self.proxy_state(proxy),
             down: self.runs.kube_proxy(proxy),
+            is_beyond: self.is_beyond(Running::kube_proxy(proxy, self.carried)),
         };
         let mut matches = Vec::new();
         for node in self.nodes() {
@@ -275,6 +291,7 @@ impl Matcher<'_> {
                     node: None,
                     state: State::Missing,
                     down: Some(Down::Controller(controller.name.clone())),
+                    is_beyond: false,
                 });
             }
         }
@@ -286,6 +303,7 @@ impl Matcher<'_> {
                 node: member.node.clone(),
                 state: State::Etcd,
                 down: Some(down),
+                is_beyond: false,
             }));
         }
         matches.extend(self.missing());
@@ -302,6 +320,7 @@ impl Matcher<'_> {
                 node: Some(node.name.clone()),
                 state: State::Missing,
                 down: Some(Down::Missing(node.name.clone(), missing.clone())),
+                is_beyond: false,
             }));
         }
         matches
@@ -320,6 +339,7 @@ impl Matcher<'_> {
             node: instance.node.clone(),
             state: self.state(instance.component, running),
             down: self.runs.instance(instance),
+            is_beyond: self.is_beyond(running),
         })
     }
 

@@ -43,6 +43,7 @@ pub(crate) struct Wait {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Progress {
     pub(crate) condition: Condition,
+    pub(crate) is_rollback: bool,
     pub(crate) matches: Vec<Match>,
     pub(crate) doubt: Option<Doubt>,
     /// How many nodes matched when the wait began, if they were more. An autoscaler may have removed them, so the
@@ -165,6 +166,7 @@ impl Wait {
                 .filter(|_| condition.covers(Component::KubeApiserver) && condition.nodes.is_empty());
             all.push(Progress {
                 condition: condition.clone(),
+                is_rollback: self.rollback,
                 doubt: (unread.map(|gap| Doubt::Unread(gap.reason)))
                     .or_else(|| controllers.cloned().map(Doubt::Controllers))
                     .or_else(|| fewer(&matcher)),

@@ -36,9 +36,12 @@ fn it_prints_each_count_once_and_ends_when_the_last_node_has_moved() {
     cluster.api().upgrade("a", "v1.35.0");
     shows(&mut running, "pool gpu: 1 of 2 nodes run 1.35; waiting for b");
     cluster.add([gpu("c", "v1.36.0")]);
-    shows(&mut running, "pool gpu: 2 of 3 nodes run 1.35; waiting for b");
+    shows(
+        &mut running,
+        "pool gpu: 2 of 3 nodes run 1.35 or newer; waiting for b",
+    );
     cluster.api().delete(&[gpu("b", "")]);
-    shows(&mut running, "pool gpu: 2 of 2 nodes run 1.35");
+    shows(&mut running, "pool gpu: 2 of 2 nodes run 1.35 or newer");
     assert_eq!((running.end().0, running.stderr().as_str()), (Some(0), ""));
     assert_eq!(running.stdout().lines().count(), 4);
 }

@@ -50,9 +50,9 @@ fn pools() -> Vec<Object> {
 fn a_condition_holds_when_all_matches_run_the_version() {
     for (words, code, lines) in [
         ("pool/gpu=1.35", 2, "pool gpu: 1 of 2 nodes run 1.35"),
-        ("pool/gpu=1.34", 0, "pool gpu: 2 of 2 nodes run 1.34"),
-        ("pool/gpu=v1.33", 0, "pool gpu: 2 of 2 nodes run 1.33"),
-        ("pool/gpu=1.8", 0, "pool gpu: 2 of 2 nodes run 1.8"),
+        ("pool/gpu=1.34", 0, "pool gpu: 2 of 2 nodes run 1.34 or newer"),
+        ("pool/gpu=v1.33", 0, "pool gpu: 2 of 2 nodes run 1.33 or newer"),
+        ("pool/gpu=1.8", 0, "pool gpu: 2 of 2 nodes run 1.8 or newer"),
         (
             "node/gpu-1=v1.35.2+rke2r1",
             0,
@@ -61,7 +61,11 @@ fn a_condition_holds_when_all_matches_run_the_version() {
         ("node/gpu-1=1.35", 0, "node gpu-1: 1 of 1 node runs 1.35"),
         ("node/gpu-1=1.35.2", 0, "node gpu-1: 1 of 1 node runs 1.35.2"),
         ("node/gpu-1=1.35.3", 2, "node gpu-1: 0 of 1 node runs 1.35.3"),
-        ("node/gpu-1=1.34.10", 0, "node gpu-1: 1 of 1 node runs 1.34.10"),
+        (
+            "node/gpu-1=1.34.10",
+            0,
+            "node gpu-1: 1 of 1 node runs 1.34.10 or newer",
+        ),
         ("node/gpu*=1.35", 2, "node gpu*: 1 of 2 nodes run 1.35"),
         ("pool/w*=1.36", 0, "pool w*: 1 of 1 node runs 1.36"),
         ("team=ml=1.35", 0, "team=ml: 1 of 1 node runs 1.35"),
@@ -75,11 +79,11 @@ fn a_condition_holds_when_all_matches_run_the_version() {
             0,
             "pool ml: 1 of 1 node runs 1.35",
         ),
-        ("nodes=1.35", 2, "all nodes: 2 of 3 nodes run 1.35"),
+        ("nodes=1.35", 2, "all nodes: 2 of 3 nodes run 1.35 or newer"),
         (
             "nodes=1.35 --exclude node/gpu-2",
             0,
-            "all nodes: 2 of 2 nodes run 1.35",
+            "all nodes: 2 of 2 nodes run 1.35 or newer",
         ),
         (
             "nodes=1.36 --exclude pool/g* --exclude pool/gone",
@@ -87,16 +91,20 @@ fn a_condition_holds_when_all_matches_run_the_version() {
             "all nodes: 1 of 1 node runs 1.36",
         ),
         ("kubelet=1.36", 2, "kubelet: 1 of 3 kubelets run 1.36"),
-        ("kube-proxy=1.34", 2, "kube-proxy: 2 of 3 kube-proxies run 1.34"),
+        (
+            "kube-proxy=1.34",
+            2,
+            "kube-proxy: 2 of 3 kube-proxies run 1.34 or newer",
+        ),
         (
             "kube-proxy=1.34 --exclude team=ml",
             0,
-            "kube-proxy: 2 of 2 kube-proxies run 1.34",
+            "kube-proxy: 2 of 2 kube-proxies run 1.34 or newer",
         ),
         (
             "kube-proxy,pool/gpu=1.33",
             0,
-            "kube-proxy on pool gpu: 2 of 2 kube-proxies run 1.33",
+            "kube-proxy on pool gpu: 2 of 2 kube-proxies run 1.33 or newer",
         ),
         (
             "daemonset/kube-proxy=1.36",
@@ -108,12 +116,16 @@ fn a_condition_holds_when_all_matches_run_the_version() {
             2,
             "DaemonSet kube-proxy-gpu: 1 of 2 kube-proxies run 1.34",
         ),
-        ("pool/gpu=1.35 --rollback", 0, "pool gpu: 2 of 2 nodes run 1.35"),
+        (
+            "pool/gpu=1.35 --rollback",
+            0,
+            "pool gpu: 2 of 2 nodes run 1.35 or older",
+        ),
         ("pool/gpu=1.34 --rollback", 2, "pool gpu: 1 of 2 nodes run 1.34"),
         (
             "pool/gpu=1.35.1 --rollback",
             2,
-            "pool gpu: 1 of 2 nodes run 1.35.1",
+            "pool gpu: 1 of 2 nodes run 1.35.1 or older",
         ),
         (
             "pool/web=1.36 pool/gpu=1.36",
@@ -127,7 +139,7 @@ fn a_condition_holds_when_all_matches_run_the_version() {
 
 #[test]
 fn the_end_names_what_is_missing() {
-    let lines = "pool web: 1 of 1 node runs 1.35\npool gpu: 1 of 2 nodes run 1.35";
+    let lines = "pool web: 1 of 1 node runs 1.35 or newer\npool gpu: 1 of 2 nodes run 1.35";
     assert_eq!(
         wait(&pools(), "pool/web=1.35 pool/gpu=1.35", 2, lines),
         "pool/gpu=1.35 is not reached: gpu-2 runs kubelet v1.34.9\n"
@@ -216,7 +228,7 @@ fn the_control_plane_is_its_components_and_not_its_kubelets() {
         (
             "control-plane=1.35",
             0,
-            "control plane: 6 of 6 components run 1.35",
+            "control plane: 6 of 6 components run 1.35 or newer",
         ),
         (
             "kube-apiserver=1.36",
@@ -254,7 +266,7 @@ fn the_control_plane_is_its_components_and_not_its_kubelets() {
         &hosted,
         "control-plane=1.35 -n tenant",
         0,
-        "control plane: 6 of 6 components run 1.35",
+        "control plane: 6 of 6 components run 1.35 or newer",
     );
     for (version, code, lines) in [
         ("1.35.4", 2, "control plane: 0 of 1 component runs 1.36"),
@@ -313,7 +325,7 @@ fn an_emulating_apiserver_has_neither_arrived_nor_gone_back() {
         .command(&["kube-apiserver", "--emulated-version=1.36"])];
     let line = |reached, minor| format!("kube-apiserver: {reached} of 1 kube-apiserver runs {minor}");
     wait(&emulating, "kube-apiserver=1.37", 2, &line(0, "1.37"));
-    wait(&emulating, "kube-apiserver=1.36", 0, &line(1, "1.36"));
+    wait(&emulating, "kube-apiserver=1.36", 0, &line(1, "1.36 or newer"));
     wait(&emulating, "kube-apiserver=1.36 --rollback", 2, &line(0, "1.36"));
 }
 
@@ -644,4 +656,32 @@ fn a_kube_proxy_that_is_starting_is_counted_as_not_running() {
         let line = "kube-proxy: 0 of 1 kube-proxy runs 1.37; 1 not running";
         wait(&objects, "kube-proxy=1.37", 2, line);
     }
+}
+
+#[test]
+fn only_a_counted_version_beyond_the_goal_widens_the_line() {
+    let host = control_plane_node("cp-1", "v1.34.2");
+    for (goal, said) in [
+        ("1.33", "1.33 or newer"),
+        ("1.34.1", "1.34.1 or newer"),
+        ("1.34", "1.34"),
+        ("1.34.2", "1.34.2"),
+        ("1.34 --rollback", "1.34"),
+        ("1.35 --rollback", "1.35 or older"),
+    ] {
+        let line = format!("control plane: 3 of 3 components run {said}");
+        wait(&host, &format!("control-plane={goal}"), 0, &line);
+    }
+    let objects = [
+        node("a", "v1.34.2"),
+        node("b", "v1.34.2"),
+        kube_proxy("a", "v1.34.2"),
+        kube_proxy("b", "v1.35.0").crash_looping(),
+    ];
+    wait(
+        &objects,
+        "kube-proxy=1.34",
+        2,
+        "kube-proxy: 1 of 2 kube-proxies run 1.34; 1 not running",
+    );
 }
