@@ -98,6 +98,7 @@ fn one(reading: &Reading, options: &Options, showing: &Showing) -> Result<End, F
         Ok(snapshot) => snapshot,
         Err(unread) => return sources::end(unread).map(|_| End::Interrupted),
     };
+    sources::warn_of_drains(&snapshot, options.check_drains, "");
     let mut app = open(snapshot, (options, showing), Instant::now(), false)?;
     let mut session = session(showing)?;
     #[cfg(feature = "live")]

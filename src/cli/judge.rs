@@ -62,6 +62,7 @@ pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -
     {
         return Ok(without_verdict(&reason));
     }
+    sources::warn_of_drains(&snapshot, options.check_drains, "");
     let report = crate::judge(snapshot, &options)?;
     request::warn_without_target(&flags.target, report.control_plane.newest);
     show::prepare(&report, &showing)?;

@@ -43,7 +43,10 @@ pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_
     super::memory::limit_run(&mut reading);
     output::abandon_on_signal();
     let (observed, extras, masker) = match sources::collect(&reading) {
-        Ok(snapshot) => (snapshot.observed, snapshot.extras, snapshot.masker),
+        Ok(snapshot) => {
+            sources::warn_of_drains(&snapshot, reading.scope.check_drains, "");
+            (snapshot.observed, snapshot.extras, snapshot.masker)
+        }
         Err(unread) => return sources::end(unread),
     };
     for gap in observed.unread() {

@@ -2,6 +2,8 @@
 
 use super::message::{self, Failure};
 use crate::judge::{Reading, Snapshot, Unread};
+use crate::render::sentences;
+use crate::risks;
 
 /// The exit code that shells report after Ctrl-C.
 pub(super) const INTERRUPTED: u8 = 130;
@@ -16,6 +18,14 @@ pub(super) fn collect(reading: &Reading) -> Result<Snapshot, Unread> {
 pub(super) fn warn(snapshot: &Snapshot) {
     for warning in snapshot.warnings() {
         message::warn(warning);
+    }
+}
+
+/// Warns if `--check-drains` was typed, and that check is incomplete. `prefix` names one of many clusters.
+pub(super) fn warn_of_drains(snapshot: &Snapshot, is_typed: bool, prefix: &str) {
+    for unchecked in risks::unchecked_drains(&snapshot.extras).filter(|_| is_typed) {
+        let reason = sentences::risk::unchecked(&unchecked);
+        message::warn(&snapshot.masker.mask(&format!("{prefix}{reason}")));
     }
 }
 

@@ -12,6 +12,7 @@ use crate::collect::update::Update;
 use crate::judge::{Options, Reading, Updates, today};
 use crate::render::Format;
 use crate::report::{Judgement, TargetKind, Verdict};
+use crate::risks::unchecked_drains;
 
 /// Watches a live cluster. Only a failure of the first read ends the run; later ones are warnings.
 pub(super) fn watch(
@@ -26,6 +27,7 @@ pub(super) fn watch(
         Ok((cluster, _)) => cluster,
         Err(unread) => return sources::end(unread),
     };
+    sources::warn_of_drains(&cluster, options.check_drains, "");
     let mut printer = Printer {
         showing,
         until,
@@ -51,7 +53,12 @@ pub(super) fn watch(
         }
         cluster = loop {
             match updates.next() {
-                Some(Update::Changed(changed, _)) => break changed,
+                Some(Update::Changed(changed, _)) => {
+                    if unchecked_drains(&changed.extras).ne(unchecked_drains(&cluster.extras)) {
+                        sources::warn_of_drains(&changed, options.check_drains, "");
+                    }
+                    break changed;
+                }
                 Some(Update::Unchanged(_)) if options.question.waivers.today != today() => {
                     break cluster;
                 }

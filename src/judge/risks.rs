@@ -72,5 +72,6 @@ pub(super) fn add(
     judgement
         .unchecked
         .retain(|it| needs_drains || !it.is_about_drains());
-    judgement.lacks_drain_check = extras.budgets.is_none() && steps.iter().any(|step| step.drain);
+    judgement.lacks_drain_check =
+        risks::unchecked_drains(extras).next().is_some() && steps.iter().any(|step| step.drain);
 }

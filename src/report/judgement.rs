@@ -69,7 +69,7 @@ pub struct Judgement {
     pub(crate) masker: Masker,
     pub(crate) risks: Vec<Risk>,
     pub(crate) unchecked: Vec<Unchecked>,
-    /// Whether the plan drains nodes, and the disruption budgets were not read.
+    /// Whether the plan drains nodes, and the disruption budgets were not read in full.
     pub(crate) lacks_drain_check: bool,
     /// Whether nodes come from a table without labels.
     pub(crate) lacks_node_labels: bool,

@@ -23,4 +23,4 @@ pub use risk::Risk;
 pub(crate) use risk::{CgroupSign, Check, Context, Evidence, Mismatch, NotReady, Unplanned};
 pub(crate) use stage::{CHECKS, accept, check_named, find};
 pub use unchecked::Unchecked;
-pub(crate) use unchecked::{Why, unchecked};
+pub(crate) use unchecked::{Why, unchecked, unchecked_drains};

@@ -54,20 +54,34 @@ impl Unchecked {
 
 /// Everything that was not checked. `needs_drains` is whether the user asked for their check.
 pub(crate) fn unchecked(inventory: &Inventory, extras: &Extras, needs_drains: bool) -> Vec<Unchecked> {
+    let mut all = unread(extras, needs_drains);
+    if all.iter().all(Unchecked::is_about_drains) {
+        all.extend(unseen_controllers(inventory, &extras.controllers).map(Unchecked));
+    }
+    all
+}
+
+/// Why drains cannot be checked in full; empty if they can.
+pub(crate) fn unchecked_drains(extras: &Extras) -> impl Iterator<Item = Unchecked> {
+    unread(extras, true)
+        .into_iter()
+        .filter(Unchecked::is_about_drains)
+}
+
+fn unread(extras: &Extras, needs_drains: bool) -> Vec<Unchecked> {
     let failed = extras
         .failed
         .iter()
         .map(|(list, fault)| Why::Failed(*list, fault.clone()));
-    let mut all: Vec<Unchecked> = failed.map(Unchecked).collect();
-    let are_controllers_read = all.iter().all(Unchecked::is_about_drains);
     let others = [
         (extras.unfollowed_budgets > 0).then_some(Why::TooManyBudgets(extras.unfollowed_budgets)),
         (extras.unlisted_namespaces > 0).then_some(Why::TooManyNamespaces(extras.unlisted_namespaces)),
         (needs_drains && extras.budgets.is_none()).then_some(Why::NoBudgets),
-        unseen_controllers(inventory, &extras.controllers).filter(|_| are_controllers_read),
     ];
-    all.extend(others.into_iter().flatten().map(Unchecked));
-    all
+    failed
+        .chain(others.into_iter().flatten())
+        .map(Unchecked)
+        .collect()
 }
 
 fn unseen_controllers(inventory: &Inventory, controllers: &[Controller]) -> Option<Why> {

@@ -82,6 +82,7 @@ pub(in crate::cli) fn judge_all(
     let results = side_by_side(members, flags.fleet.max_parallel, |member| {
         let result = match collect(member) {
             Ok(snapshot) => {
+                sources::warn_of_drains(&snapshot, options.check_drains, &format!("{}: ", member.names[0]));
                 let kept = flags.output.interactive.then(|| snapshot.clone());
                 (snapshot.masker.clone(), kept, row(member, options, snapshot))
             }

@@ -383,7 +383,17 @@ fn a_refused_list_names_the_right_and_changes_no_exit_code() {
             .args(["--fail-on=never", "--fail-on-risk"])
             .report()
     };
+    let skew = || Program::skew(&kubeconfig).args(CHECK);
     let is_refused = |report: &Report, resource: &str| {
+        let warning = "Warning: drains not checked: cannot list ";
+        assert!(skew().arg("-q").run().stderr.contains(warning));
+        skew().args(["-q", "-w"]).start().until_stderr(warning);
+        assert!(skew().run().stdout.contains("add-ons, drains"));
+        let by_default = Program::skew(&kubeconfig)
+            .args(&CHECK[..3])
+            .arg("-orunbook")
+            .run();
+        assert!(!by_default.stderr.contains("drains"), "{}", by_default.stderr);
         assert_eq!(
             (report.code, report.gaps(), budgets(report)),
             (Some(0), vec![], vec![])
@@ -415,6 +425,8 @@ fn a_refused_list_names_the_right_and_changes_no_exit_code() {
     cluster.add([bind(user, &role), role]);
     let report = check();
     assert_eq!((report.code, budgets(&report)), (Some(2), vec!["shop/db"]));
+    let ran = skew().run();
+    assert!(!ran.stderr.contains("drains") && !ran.stdout.contains("add-ons, drains"));
 }
 
 #[test]

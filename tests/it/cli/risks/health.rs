@@ -324,3 +324,28 @@ fn risks_of_node_images_need_no_plan() {
         );
     }
 }
+
+#[test]
+fn only_a_typed_check_of_drains_that_did_not_happen_is_a_warning() {
+    let unchecked = cluster(|object| object);
+    let checked = with_budgets(&unchecked, &json!([]));
+    for (words, start) in [
+        ("-t 1.35 --finish-nodes --fail-on-risk -q", "Warning"),
+        ("-t 1.35 --finish-nodes -o runbook", "Warning"),
+        ("-t 1.35 --each -q", "dump.json"),
+        ("save -", "Warning"),
+    ] {
+        let typed = format!("{words} --check-drains");
+        let ran = unchecked.run(&typed);
+        ran.ends(0);
+        assert!(
+            ran.stderr.contains(&format!("{start}: drains not checked: ")),
+            "{}",
+            ran.stderr
+        );
+        assert_eq!(
+            [unchecked.run(words).stderr, checked.run(&typed).stderr],
+            ["", ""]
+        );
+    }
+}
