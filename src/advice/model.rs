@@ -1,5 +1,6 @@
 //! The types of the advice.
 
+use super::shell;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Command, Plan, Reason, StepPool};
 use crate::platforms::{Keeps, Purpose, Tested, WayBack};
@@ -331,6 +332,11 @@ impl Task {
             Part::Block(block) => Some(block.as_str()),
             Part::Instruction(_) => None,
         })
+    }
+
+    pub(crate) fn uses(&self, variable: &Variable) -> bool {
+        let mut commands = self.commands().into_iter();
+        commands.any(|it| shell::variables(&it.run).contains(variable.name()))
     }
 
     /// The address of the vendor's procedure.

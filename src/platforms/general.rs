@@ -281,4 +281,5 @@ pub(crate) static VERIFY: Row = command(
     "# **Verify the whole cluster.** The block fails while anything is left or does not run.
 {wait}
 kubectl skew {question} --verify",
-);
+)
+.to(Purpose::Verify);

@@ -63,6 +63,8 @@ pub(crate) enum Purpose {
     Uncordon,
     /// It removes a setting that was advised for one step.
     TakeBack,
+    /// It checks at the end that nothing is left.
+    Verify,
 }
 
 /// Which nodes the task of a row acts on.

@@ -131,7 +131,7 @@ fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> S
         (Purpose::Uncordon, Subject::Node(name)) => return format!("**Uncordon {}**", text(name)),
         (Purpose::Uncordon, _) => return "**Uncordon**".to_owned(),
         (Purpose::TakeBack, _) => return "**Clean up**".to_owned(),
-        (Purpose::Change, _) => {}
+        (Purpose::Change | Purpose::Verify, _) => {}
     }
     let subject = match (task.subject(), task.pool()) {
         (Subject::Cluster | Subject::ControlPlane, _) => "Control plane".to_owned(),

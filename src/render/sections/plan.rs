@@ -3,6 +3,7 @@
 use super::{BEFORE, Context, Depth, Fact, Note, Part, PlanStep, Section};
 use crate::advice::{self, StepAdvice, Subject, Task};
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
+use crate::platforms::Purpose;
 use crate::render::advice::{rollback_cost, rollback_terms};
 use crate::render::sentences::{self, Blockers};
 use crate::render::terminal_style::Paint;
@@ -158,7 +159,10 @@ impl<'a> Context<'a, '_> {
     /// What the commands of the steps need: the variables, and the runbook's list.
     pub(super) fn before(&self) -> Option<Section<'a>> {
         let advice = self.report.advice();
+        let is_verified = self.is_verified();
+        let left = || advice.before().iter().chain(self.last_tasks());
         let variables = advice.variables().iter();
+        let variables = variables.filter(|it| !is_verified || left().any(|task| task.uses(it)));
         let variables = variables.flat_map(|it| {
             let set = Fact::Instruction("set", format!("`{}`: {}", it.name(), it.meaning()));
             let name = it.unsafe_name().map(|name| Fact::Text("name", name.to_owned()));
@@ -172,15 +176,23 @@ impl<'a> Context<'a, '_> {
 
     /// What the commands of the steps leave to do.
     pub(super) fn afterwards(&self) -> Option<Section<'a>> {
-        self.checklist(
-            "Afterwards",
-            tasks(self.report.advice().afterwards(), self.shown.unpooled),
-        )
+        self.checklist("Afterwards", tasks(self.last_tasks(), self.shown.unpooled))
+    }
+
+    /// After a passed `--verify`, only the clean-up is left.
+    fn last_tasks(&self) -> &'a [Task] {
+        match self.report.advice().afterwards() {
+            [clean_up @ .., last] if last.purpose() == Purpose::Verify && self.is_verified() => clean_up,
+            all => all,
+        }
+    }
+
+    fn is_verified(&self) -> bool {
+        self.report.verified() == Some(Verified::Done)
     }
 
     fn checklist(&self, title: &'static str, facts: impl Iterator<Item = Fact<'a>>) -> Option<Section<'a>> {
-        let is_shown = self.depth.is_complete() && self.report.verified() != Some(Verified::Done);
-        let facts: Vec<Fact<'_>> = facts.filter(|_| is_shown).collect();
+        let facts: Vec<Fact<'_>> = facts.filter(|_| self.depth.is_complete()).collect();
         (!facts.is_empty()).then(|| Section {
             title,
             facts,

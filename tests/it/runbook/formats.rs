@@ -229,7 +229,7 @@ fn a_narrow_terminal_gets_whole_links_and_bold_text() {
 }
 
 #[test]
-fn only_a_failed_verify_has_the_lists_and_a_notification() {
+fn without_clean_up_only_a_failed_verify_has_the_lists_and_a_notification() {
     let cluster = of("eks").with(pool(NODE_GROUP, "old", 1, "v1.33.1-eks-113cf36"));
     for (words, fails) in [
         ("-t 1.34 --verify", false),
@@ -243,5 +243,22 @@ fn only_a_failed_verify_has_the_lists_and_a_notification() {
         let log: Value = serde_json::from_str(&cluster.printed(words, "sarif")).unwrap();
         let notifications = log["runs"][0]["invocations"][0]["toolExecutionNotifications"].to_string();
         assert_eq!(notifications.contains("DONE"), fails, "{notifications}");
+    }
+}
+
+#[test]
+fn a_passed_verify_keeps_the_clean_up_and_the_variables_that_it_uses() {
+    let cordoned = of("kubeadm").with([node("w-3", "v1.34.3").cordoned()]);
+    for (cluster, flag, task, has_variable) in [
+        (of("eks"), " --rollback", "then resume them", false),
+        (of("gke"), "", "maintenance exclusion", false),
+        (cordoned, "", "kubectl uncordon w-3", true),
+    ] {
+        let [table, details, _, html] = views(&cluster, &format!("-t 1.34 --verify{flag}"));
+        assert!(table.lacks(task).0.starts_with("DONE"), "{}", table.0);
+        for page in [details, html] {
+            page.has(task).lacks("Verify the whole cluster");
+            assert_eq!(page.0.contains("the kubeconfig context of"), has_variable);
+        }
     }
 }
