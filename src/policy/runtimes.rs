@@ -28,6 +28,16 @@ impl RuntimeEnd {
     pub(crate) fn is_only_announced(&self) -> bool {
         self.kubelet >= Minor::new(38)
     }
+
+    /// Whether a kubelet meets it on this way. An end that is only announced may come with any later minor.
+    pub(crate) fn is_between(&self, from: Minor, to: Minor) -> bool {
+        let latest = if self.is_only_announced() {
+            to
+        } else {
+            self.kubelet
+        };
+        from < latest && self.kubelet <= to
+    }
 }
 
 /// All ends of support, by runtime and kubelet minor.
@@ -44,7 +54,7 @@ pub const ENDS: &[RuntimeEnd] = &[
         kind: "containerd",
         since: Some((2, 0)),
         kubelet: Minor::new(38),
-        what: "containerd 2.0 is announced to be needed; 1.38.0-rc.0 still runs on 1.x",
+        what: "you may need containerd 2.0; the end of 1.x is announced for 1.38 or later",
         source: "https://github.com/kubernetes/kubernetes/pull/139121",
         date: "2026-05",
     },
@@ -52,7 +62,7 @@ pub const ENDS: &[RuntimeEnd] = &[
         kind: "cri-o",
         since: Some((1, 28)),
         kubelet: Minor::new(38),
-        what: "CRI-O 1.28 is announced to be needed; 1.38.0-rc.0 still runs on older ones",
+        what: "you may need CRI-O 1.28; the end of older versions is announced for 1.38 or later",
         source: "https://github.com/kubernetes/kubernetes/pull/139121",
         date: "2026-05",
     },
@@ -71,13 +81,7 @@ pub fn ends_before(node: &Node, target: Minor) -> impl Iterator<Item = &'static 
     let kubelet = node.kubelet.version.as_ref().map(Version::minor);
 
     ENDS.iter().filter(move |end| {
-        // An end that is only announced may come with any later minor.
-        let latest = if end.is_only_announced() {
-            target
-        } else {
-            end.kubelet
-        };
-        let on_the_way = kubelet.is_some_and(|kubelet| kubelet < latest && end.kubelet <= target);
+        let on_the_way = kubelet.is_some_and(|kubelet| end.is_between(kubelet, target));
         let version = || {
             node.runtime
                 .as_deref()?

@@ -231,9 +231,7 @@ impl<'a> StepWriter<'a> {
 
     /// The container runtimes that are no longer supported between the minors of a roll, with their nodes.
     fn runtimes(&self, nodes: &[usize], from: Minor, to: Minor) -> impl Iterator<Item = StepNote> {
-        let ends = ENDS
-            .iter()
-            .filter(move |end| from < end.kubelet && end.kubelet <= to);
+        let ends = ENDS.iter().filter(move |end| end.is_between(from, to));
         ends.filter_map(move |end| {
             let is_met = |node: &Node| {
                 ends_before(node, to).any(|met| (met.kind, met.kubelet) == (end.kind, end.kubelet))

@@ -151,11 +151,11 @@ pub static RUNTIME: Rule = Rule {
     about: About::Target,
     what: "Nodes whose container runtime ends at a kubelet minor that is on the way to the target.",
     why: "The control plane can be upgraded without these nodes, but their kubelets cannot follow: from that minor on a \
-          kubelet does not start on the runtime that the node has. The end at 1.38 is only announced: 1.38.0-rc.0 \
-          still runs on containerd 1.x.",
+          kubelet does not start on the runtime that the node has. The end of containerd 1.x is only announced, for \
+          1.38 or later.",
     allows: Allows::InWords(
-        "Kubelet 1.24 has no dockershim; 1.26 needs CRI v1 (containerd 1.6); 1.38 is announced to need the \
-         RuntimeConfig call (containerd 2.0, CRI-O 1.28). For cgroup v1, which matters from 1.35 on, see \
+        "Kubelet 1.24 has no dockershim; 1.26 needs CRI v1 (containerd 1.6); 1.38 or later is announced to need \
+         the RuntimeConfig call (containerd 2.0, CRI-O 1.28). For cgroup v1, which matters from 1.35 on, see \
          node-image/cgroup-v1.",
     ),
     remedy: "Give these nodes the newer runtime when, or before, their kubelets reach that minor.",

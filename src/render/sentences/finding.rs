@@ -107,7 +107,9 @@ pub fn title(evidence: &Evidence) -> String {
                 .map(|(end, _)| (end.kubelet, end.is_only_announced()))
             {
                 Some((minor, true)) => {
-                    format!("{nodes} {run} a {kind} whose support is announced to end with kubelet {minor}")
+                    format!(
+                        "{nodes} {run} a {kind} whose support is announced to end with kubelet {minor} or later"
+                    )
                 }
                 Some((minor, false)) => {
                     format!("{nodes} {run} a {kind} that is not supported from kubelet {minor} on")

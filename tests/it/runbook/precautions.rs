@@ -226,3 +226,25 @@ fn a_preview_does_not_read_as_optional() {
     }
     of("eks").runbook("--target 1.35").lacks("**Check first**");
 }
+
+#[test]
+fn only_an_announced_end_of_a_runtime_is_noted_at_each_later_minor() {
+    for (kubelet, runtime, target, notes) in [
+        ("v1.37.1", "1.7.2", "1.40", 3),
+        ("v1.38.1", "1.7.2", "1.39", 1),
+        ("v1.38.1", "1.7.2", "1.38.2", 0),
+        ("v1.38.1", "2.1.0", "1.39", 0),
+        ("v1.36.1", "1.7.2", "1.37", 0),
+        ("v1.25.1", "1.5.9", "1.28", 1),
+    ] {
+        let mut own = node("w", kubelet);
+        own.json["status"]["nodeInfo"]["containerRuntimeVersion"] = format!("containerd://{runtime}").into();
+        let page = cluster(kubelet, [own]).runbook(&format!("-t {target} --finish-nodes --node-step one"));
+        let text = page.joined();
+        assert_eq!(text.matches("Note: containerd").count(), notes, "{text}");
+        assert_eq!(
+            text.contains("announced for 1.38 or later"),
+            notes > 0 && runtime == "1.7.2"
+        );
+    }
+}
