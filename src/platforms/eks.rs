@@ -88,7 +88,8 @@ const PLAIN: Spec = Spec {
     }),
     before_back: &[
         SAME_CLUSTER,
-        "# Check that the cluster was upgraded to its version less than 7 days ago, and not created at it or upgraded at the end of extended support. Otherwise EKS refuses, after the nodes have gone back.",
+        "# Check that the cluster was upgraded to its version less than 7 days ago, and not created at it or upgraded at the end of extended support.
+# It must also use no feature of EKS that {to} lacks. Otherwise EKS refuses, after the nodes have gone back.",
         "# If {to} is in extended support, check that the cluster's upgrade policy is `EXTENDED`; read [the terms](https://docs.aws.amazon.com/eks/latest/userguide/rollback-cluster.html) before you change it.",
         "# Check that no insight on the rollback has the status ERROR or UNKNOWN, except for the skew of kubelets and kube-proxy, which the steps fix. First downgrade any add-on that does not support {to}.
 aws eks list-insights --cluster-name {cluster} --filter categories=ROLLBACK_READINESS{region}",

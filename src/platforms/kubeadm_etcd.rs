@@ -75,6 +75,6 @@ kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metad
 pub(crate) const EXPERIMENTAL_FLAGS: (u16, &str) = (
     37,
     "# etcd 3.7, which comes with kubeadm 1.37, does not start with an `--experimental-` flag. kubeadm replaces its own two, `--experimental-initial-corrupt-check` and `--experimental-watch-progress-notify-interval`.
-# Replace any that you have set in `etcd.local.extraArgs` of the ConfigMap `kubeadm-config` once etcd runs 3.6, and before the step to 1.37. etcd 3.5 does not know the new names.
+# Replace any that you have set in `etcd.local.extraArgs` of the ConfigMap `kubeadm-config` once etcd runs 3.6, and before it goes to 3.7. etcd 3.5 does not know the new names.
 kubectl -n kube-system get pods -l component=etcd -o yaml | sed -n '/--experimental-/p'",
 );

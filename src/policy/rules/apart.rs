@@ -74,7 +74,8 @@ pub static KUBE_PROXY_KUBELET: Rule = Rule {
     why: "The two share the node's network rules. This needs no kube-apiserver's version to be found, and it names the \
           node.",
     allows: Allows::ByTable(Component::Kubelet, Side::EitherWay),
-    remedy: "Upgrade the older of the two: update kube-proxy's DaemonSet or add-on, or upgrade the node's kubelet.",
+    remedy: "Upgrade the older of the two: update kube-proxy's DaemonSet or add-on, or upgrade the node's kubelet. \
+             For the kubelet, drain the node first, unless the platform does.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-proxy",
     judge: |_, context| {
         let apart = context.judged_nodes().filter_map(|node| apart(context, node));

@@ -14,7 +14,8 @@ pub static KUBELET: Rule = Rule {
     why: "Kubernetes does not reject a node whose kubelet is out of support: it joins and runs until an API that it \
           needs is removed.",
     allows: Allows::ByTable(Component::KubeApiserver, Side::OlderToday),
-    remedy: "Upgrade the kubelets of these nodes now: upgrade or replace each node by the procedure of your platform.",
+    remedy: "Upgrade the kubelets of these nodes now: upgrade or replace each node by the procedure of your platform. \
+             Drain the node first, unless the platform does.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: |rule, context| {
         found(

@@ -16,7 +16,8 @@ pub static KUBELET: Rule = Rule {
           new kube-apiserver no longer serves. Kubernetes does not reject the node, so failures appear later.",
     allows: Allows::ByTable(Component::KubeApiserver, Side::Older),
     remedy: "Upgrade the kubelets of these nodes before kube-apiserver reaches the minor that is too new for them: \
-             upgrade or replace each node by the procedure of your platform, as far as the oldest kube-apiserver allows.",
+             upgrade or replace each node by the procedure of your platform, as far as the oldest kube-apiserver allows. \
+             Drain the node first, unless the platform does.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: |rule, context| {
         let against = context.target.map(Against::Coming);

@@ -20,6 +20,7 @@ pub static KUBELET: Rule = Rule {
           oldest from then on.",
     allows: Allows::InWords("No kubelet may be newer than the minor that kube-apiserver goes back to."),
     remedy: "Downgrade these nodes to that minor before the first kube-apiserver goes back: replace each node by the procedure of your platform. \
+             Drain the node first, unless the platform does. \
              The state files of a kubelet are not meant to be read by an older one.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: distance::must_go_first,

@@ -292,7 +292,7 @@ fn gap_case(report: &Report, gap: &Gap) -> Case {
     let verify = text.verify.map(|verify| format!("verify: {verify}"));
     let grant = text
         .grant
-        .map(|grant| format!("an administrator must run this grant: {grant}"));
+        .map(|grant| format!("with their own kubeconfig and context for this cluster, an administrator must run this grant: {grant}"));
     let parts: Vec<String> = [Some(text.reason.clone()), objects, more, verify, grant]
         .into_iter()
         .flatten()

@@ -127,7 +127,7 @@ fn notification(locator: &Locator<'_>, gap: &Gap, flags: &str) -> Notification {
     } = sentences::gap(gap, flags);
     let verify = verify.map_or_else(String::new, |verify| format!(" Verify: {verify}"));
     let grant = grant.map_or_else(String::new, |grant| {
-        format!(" Grant (an administrator must run it): {grant}")
+        format!(" Grant (an administrator must run it, with their own kubeconfig and context for this cluster): {grant}")
     });
     let shown = objects
         .iter()

@@ -442,7 +442,8 @@ fn required_before(behind: &Behind) -> Option<String> {
     };
     Some(match behind.component {
         Component::Kubelet => format!(
-            "Upgrade the kubelets of these nodes {when}: upgrade or replace each node by the procedure of your platform."
+            "Upgrade the kubelets of these nodes {when}: upgrade or replace each node by the procedure of your platform. \
+             Drain the node first, unless the platform does."
         ),
         Component::KubeProxy => format!(
             "Update kube-proxy on these nodes {when}: its DaemonSet, its add-on, or, where it is a static pod, the node \

@@ -10,9 +10,9 @@ use crate::typed_words::shell_word;
 pub(in crate::render) const START_CONTROLLER: &str = "Start k0s on that host; after a crash its Lease takes a minute. If \
     the host was removed, delete its ControlNode, or set it aside with --exclude node/NAME.";
 
-/// The state of a leaving node whose kubelet has not met the goal. A deallocated one stays so.
+/// The state of a leaving node whose kubelet has not met the goal. A stuck drain keeps it so, as does deallocation.
 pub(in crate::render) const LEFT_AND_LEAVING: &str =
-    "leaving (start, remove or --exclude a node that stays so)";
+    "leaving (if a node stays, check its drain, start it if stopped, or --exclude it)";
 
 /// "does not run (CrashLoopBackOff, 4 restarts)"
 pub(in crate::render) fn unwell(container: &Unwell) -> String {

@@ -50,6 +50,7 @@ fn a_grant_for_people_names_the_cluster_and_not_the_user() {
     for format in ["table", "markdown", "html", "runbook", "junit", "sarif"] {
         shown(&format!("{typed} -o {format}"))
             .has("administrator must run")
+            .has("their own kubeconfig and context for this cluster")
             .has("--resource=nodes --context prod &")
             .has("--user=USER --context prod")
             .lacks("--user=USER --context prod --");

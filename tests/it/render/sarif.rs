@@ -276,6 +276,7 @@ fn a_message_is_made_of_whole_sentences() {
         message,
         "pool gpu: 1 kubelet would be too old for 1.36. kubelet 1.30 (gpu-a-7) would be 6 minor \
          versions behind 1.36 (limit 3). Upgrade the kubelets of these nodes before kube-apiserver reaches 1.34: upgrade or \
-         replace each node by the procedure of your platform."
+         replace each node by the procedure of your platform. \
+         Drain the node first, unless the platform does."
     );
 }

@@ -248,3 +248,30 @@ fn only_an_announced_end_of_a_runtime_is_noted_at_each_later_minor() {
         );
     }
 }
+
+#[test]
+fn the_fix_for_a_kubelet_says_to_drain() {
+    let cluster = of("eks").with([node("old", "v1.30.1"), node("limit", "v1.31.1")]);
+    for words in ["-t 1.35", "--rollback"] {
+        let report = cluster.report(words);
+        let findings = report["findings"].as_array().unwrap().iter();
+        let findings: Vec<_> = findings
+            .filter(|it| it["key"].to_string().contains("kubelet"))
+            .collect();
+        assert!(!findings.is_empty());
+        for finding in findings {
+            let text = finding.to_string().to_lowercase();
+            assert!(
+                text.contains("drain the node first, unless the platform does"),
+                "{text}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_rollback_on_eks_asks_about_newer_features_before_nodes_go_back() {
+    of("eks")
+        .runbook("--rollback")
+        .has_in_order(&["no feature of EKS that 1.33 lacks", "## Step 1"]);
+}

@@ -8,8 +8,9 @@ use crate::typed_words::shell_word;
 
 pub const GRANTED_VERBS: &[&str] = &["list"];
 
-/// The line above a grant.
-pub(crate) const WHO_GRANTS: &str = "An administrator must run these commands:";
+/// The line above a grant, whose flags are those of the user who was refused.
+pub(crate) const WHO_GRANTS: &str =
+    "An administrator must run these commands, with their own kubeconfig and context for this cluster:";
 
 /// The namespaces of all components, given that of kube-apiserver. OpenShift has one for each.
 pub(super) fn component_namespaces(of_apiserver: &str) -> Vec<&str> {

@@ -32,7 +32,12 @@ fn spot(version: &str) -> Object {
 fn the_kubelet_of_a_leaving_node_counts_and_alone_it_satisfies_no_wait_for_its_pool() {
     let old = beside([spot(OLD).terminating()]);
     for words in ["-t 1.35 --finish-nodes --verify", "wait nodes=1.35"] {
-        says(&old, words, 2, "start, remove or --exclude");
+        says(
+            &old,
+            words,
+            2,
+            "check its drain, start it if stopped, or --exclude it",
+        );
     }
     says(&old, "-t 1.35 --verify", 0, "b is leaving");
     let new = beside([spot(NEW).terminating()]);
