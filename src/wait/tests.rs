@@ -226,3 +226,27 @@ fn a_worker_that_comes_or_goes_is_named_only_after_five_minutes() {
         assert_eq!(warnings(states), minutes, "{states:?}");
     }
 }
+
+/// docs/troubleshooting.md quotes these messages.
+#[test]
+fn the_timeout_names_what_has_disappeared() {
+    let proxied = cluster(NEW, vec![node("a", NEW)], vec![proxy_on("a", OLD)]);
+    for (condition, states, message) in [
+        (
+            "control-plane=1.36",
+            [hosts_without(""), hosts_without("kube-scheduler-cp-2")],
+            "a kube-scheduler has not come back",
+        ),
+        (
+            "kube-proxy=1.36",
+            [proxied, managed([node("a", NEW)])],
+            "a has no kube-proxy pod",
+        ),
+    ] {
+        let now = inventory(states[1].clone());
+        assert_eq!(
+            render::wait::not_reached(&after(condition, states), &now),
+            format!("{condition} is not reached: {message}")
+        );
+    }
+}

@@ -486,3 +486,18 @@ fn what_is_gone_or_does_not_run_is_seen_live_and_its_commands_work() {
         assert!(cluster.kubectl().args(words).run().success().contains(shown));
     }
 }
+
+#[test]
+fn the_manuals_command_for_a_stuck_drain_names_the_budget() {
+    let mut lines = include_str!("../../../docs/troubleshooting.md").lines();
+    let command = lines.find(|it| it.starts_with("kubectl skew") && it.contains("--check-drains"));
+    let stuck = node("old-1", "v1.36.0").eks_pool("old").cordoned();
+    let cluster = SINGLE.scenario([stuck].into_iter().chain(strict("db", "old-1")));
+    let ran = cluster.skew().args(command.unwrap().split(' ').skip(2)).run();
+    assert!(ran.stdout.contains("control plane 1.37"), "{}", ran.stdout);
+    assert!(
+        ran.stdout.contains("PodDisruptionBudget shop/db"),
+        "{}",
+        ran.stdout
+    );
+}

@@ -18,7 +18,7 @@ fn quotes(title: &str) -> impl Iterator<Item = Regex> {
 }
 
 #[test]
-fn a_wait_prints_each_of_its_quotes_while_it_runs() {
+fn a_wait_prints_each_of_its_quotes_while_it_runs_or_at_the_timeout() {
     let (host, proxy) = (
         control_plane_node("cp-1", "v1.36.0"),
         kube_proxy("new", "v1.36.0"),
@@ -36,14 +36,28 @@ fn a_wait_prints_each_of_its_quotes_while_it_runs() {
     cluster.add(host.clone());
     cluster.add(grant("reader-of-nodes", None, "", "nodes"));
     let start = |user, words: &str| Program::skew(user).arg("wait").args(words.split(' ')).start();
-    let mut quotes = quotes("A wait is stuck");
+    let (admin, reader) = (cluster.admin(), cluster.user("reader-of-nodes"));
+    let at_timeout = |user, condition| {
+        let ran = Program::skew(user).args(["wait", condition, "--timeout=0"]).run();
+        ran.stderr.lines().last().unwrap().to_owned()
+    };
+    let last_lines = [
+        at_timeout(&admin, "pool/spot=1.36"),
+        at_timeout(&reader, "node/new=1.36"),
+        // Here a deletion would race with the timeout, so src/wait/tests.rs produces these two.
+        "a kube-scheduler has not come back".to_owned(),
+        "a has no kube-proxy pod".to_owned(),
+    ];
+    let (of_timeout, quotes): (Vec<_>, Vec<_>) =
+        quotes("A wait is stuck").partition(|it| last_lines.iter().any(|line| it.is_match(line)));
+    assert_eq!(of_timeout.len(), last_lines.len(), "{last_lines:?}");
+    let mut quotes = quotes.into_iter();
     let mut prints_next = |running: &mut Running| {
         let quote = quotes.next().unwrap();
         println!("{quote}");
         running.until(|it| quote.is_match(&(it.stdout() + &it.stderr())));
         assert!(!running.has_ended());
     };
-    let (admin, reader) = (cluster.admin(), cluster.user("reader-of-nodes"));
     for selector in ["pool/gpu", "node/dead", "kube-proxy", "pool/none", "pool/spot"] {
         prints_next(&mut start(&admin, &format!("{selector}=1.36")));
     }
