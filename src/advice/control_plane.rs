@@ -11,6 +11,7 @@ use super::wait::Wait;
 use super::{etcd, k0s, kubeadm, quorum, release, talos};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
+use crate::inventory::selector;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
 use crate::platforms::{self, Back, Carried, Follows, Manager, Reach, Row, Spec, ack, cluster_api, general};
@@ -258,8 +259,9 @@ fn manager_note(
             .collect(),
     };
     let own = nodes.into_iter().filter(|&node| cluster.manager(node) == manager);
+    let unpooled = selector::unpooled(&cluster.inventory.nodes);
     let pools: BTreeSet<&str> = own
-        .filter_map(|node| cluster.node(node).pool.as_deref())
+        .map(|node| cluster.node(node).pool.as_deref().unwrap_or(unpooled))
         .collect();
     if pools.is_empty() {
         return;

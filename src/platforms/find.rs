@@ -1,7 +1,7 @@
 //! Finds the platform that upgrades a cluster, and the manager of each of its nodes.
 
 use super::manager::{Follows, Manager, Owner};
-use super::spec::{Sign, Spec, Variant, WayBack};
+use super::spec::{SELF_MANAGED, Sign, Spec, Variant, WayBack};
 use super::{ALL, cluster_api, eks, general, local};
 use crate::inventory::details::NodeDetails;
 use crate::inventory::labels::CANONICAL_ROLE;
@@ -98,8 +98,7 @@ impl Spec {
     /// recognised under any platform, such as Cluster API.
     pub(super) fn all_managers(&self) -> impl Iterator<Item = &'static Manager> + use<> {
         let first = [&eks::FARGATE, &eks::AUTO_MODE, self.karpenter];
-        let own = self.managers.iter().copied();
-        first.into_iter().chain(own).chain([&general::WINDOWS_HOSTS])
+        first.into_iter().chain(self.managers.iter().copied())
     }
 
     /// What upgrades this node.
@@ -111,7 +110,7 @@ impl Spec {
     /// The same for a node whose operating system is known too.
     pub(crate) fn manager_of(&self, node: &Node, machine: &NodeDetails) -> &'static Manager {
         let spec = if self.is_foreign(machine) {
-            &general::UNKNOWN
+            &SELF_MANAGED
         } else {
             self
         };

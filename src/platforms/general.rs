@@ -16,11 +16,13 @@ pub(crate) static UNKNOWN: Spec = Spec {
         ETCD_3_6,
     ],
     kube_proxy: KubeProxy::Image,
+    managers: &[&WINDOWS_HOSTS],
     ..SELF_MANAGED
 };
 
 pub(crate) static HOSTS: Manager = BY_HAND;
 
+/// Its row is kubeadm's, so it is only for a cluster that may be of kubeadm.
 pub(super) static WINDOWS_HOSTS: Manager = Manager {
     name: "Windows host",
     nodes: &[Is::Windows],

@@ -1,5 +1,6 @@
 //! Clusters that kubeadm installed. `advice::kubeadm` orders the hosts and chooses between these rows.
 
+use super::general;
 use super::hazards::{Hint, Source};
 use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Back, Is, LINUX, Manager};
@@ -27,7 +28,7 @@ pub(crate) static SPEC: Spec = Spec {
         ..updates_kube_proxy(UPGRADES)
     },
     kube_proxy: KubeProxy::Image,
-    managers: &[&HOSTS],
+    managers: &[&HOSTS, &general::WINDOWS_HOSTS],
     static_pods: Some(Hint {
         text: "the manifests in /etc/kubernetes/manifests and 'journalctl -xeu kubelet'",
         source: Source {

@@ -1,8 +1,8 @@
 //! OpenShift and OKD, whose operators upgrade the control plane and the nodes.
 
 use super::limits::{Limits, kubelet};
-use super::manager::{AUTOMATIC, Keeps, LINUX, Manager};
-use super::row::{Row, instruction};
+use super::manager::{AUTOMATIC, BY_HAND, Follows, Is, Keeps, LINUX, Manager};
+use super::row::{Reach, Row, instruction};
 use super::spec::{SELF_MANAGED, Sign, Spec, WayBack};
 use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
@@ -22,7 +22,7 @@ pub(crate) static SPEC: Spec = Spec {
         Sign::OsImage(IMAGES[1]),
     ],
     control_plane: &UPGRADE,
-    managers: &[&MACHINE_CONFIG_POOLS],
+    managers: &[&MACHINE_CONFIG_POOLS, &WINDOWS_OPERATOR],
     before: &[
         "# Check that `oc adm upgrade` shows no `Upgradeable=False` on the way to {new-minor}, except for old kubelets, which the steps fix. If it does, do what its message says: a missing acknowledgement by an administrator also blocks a minor update.",
         "# Check that no machine config pool is paused, except for one that a step below resumes. Resuming a pool applies its pending changes at once, which drains and restarts its nodes. The steps below pause none, so each one restarts all nodes.
@@ -90,6 +90,26 @@ static MACHINE_CONFIG_POOLS: Manager = Manager {
     ..AUTOMATIC
 };
 
+static WINDOWS_OPERATOR: Manager = Manager {
+    name: "Windows Machine Config Operator",
+    nodes: &[Is::Windows],
+    // Its subscription can be manual.
+    follows: Follows::Maybe,
+    // https://github.com/openshift/windows-machine-config-operator#windows-nodes-kubernetes-component-upgrade
+    keeps: Keeps::Name,
+    upgrade: &UPDATE_WINDOWS_OPERATOR,
+    if_patch: Some(
+        "# The operator brings its own kubelet. While none of its releases has {to}, the wait cannot end: plan again with `--exclude` for these nodes.",
+    ),
+    with_control_plane: Some(
+        "# The Windows Machine Config Operator may update itself after this step, and then drains and upgrades the Windows nodes.",
+    ),
+    before: &[
+        "# On the way to {new-minor}, let the Windows Machine Config Operator update between any two control plane steps: it skips no minor version. A Control Plane Only update instead begins by [uninstalling it](https://docs.okd.io/latest/windows_containers/windows-node-upgrades.html).",
+    ],
+    ..BY_HAND
+};
+
 const UPDATES: &str = "https://docs.redhat.com/en/documentation/openshift_container_platform/4.20/html/updating_clusters/performing-a-cluster-update";
 
 pub(crate) static UPGRADE: Row = instruction(
@@ -105,3 +125,11 @@ pub(crate) static RESUME_POOL: Row = instruction(
 # Half-way through a Control Plane Only update, leave them paused and skip this step to {new-minor}: resume them after the second release.
 {wait}",
 );
+
+static UPDATE_WINDOWS_OPERATOR: Row = instruction(
+    "https://docs.okd.io/latest/windows_containers/windows-node-upgrades.html",
+    "# Update the Windows Machine Config Operator to its release with kubelet {to}, unless it has updated itself. It then drains and upgrades the Windows nodes, one at a time.
+# On the way to {new-minor}, it goes one minor version at a time, except in a Control Plane Only update. Half-way through one, skip this step, and install the operator again after the second release.
+{wait}",
+)
+.on(Reach::AllNodes);

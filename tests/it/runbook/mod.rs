@@ -29,4 +29,5 @@ mod unseen_hosts;
 mod vendors;
 mod verify;
 mod waits;
+mod windows;
 mod world;
