@@ -33,9 +33,10 @@ pub(crate) static SPEC: Spec = Spec {
     before: &[
         "# If a product such as EKS Anywhere creates the objects of Cluster API, it may overwrite your edits of them. In each step, set the version in that product instead, and run only the waits.
 # On EKS Anywhere, the minor version is `kubernetesVersion` in the cluster's spec.",
+        "# Check that your release of Cluster API supports each minor version on the way to {new-minor}.",
     ],
     control_plane: &UPGRADE,
-    notes: &[general::ETCD_3_6],
+    notes: &[general::ETCD_3_6, general::ETCD_3_7],
     // Only a kubeadm control plane updates kube-proxy. With any other, the distribution decides.
     habits: Habits {
         // A MachineSet creates no machine while its minor differs from the control plane's.

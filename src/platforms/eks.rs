@@ -104,7 +104,7 @@ pub(crate) static ANYWHERE: Spec = Spec {
     title: "EKS Anywhere",
     released: Some(Platform::Eks),
     control_plane: &UPGRADE_ANYWHERE,
-    notes: &[general::ETCD_3_6],
+    notes: &[general::ETCD_3_6, general::ETCD_3_7],
     kube_proxy: KubeProxy::Image,
     way_back: Some(undocumented("EKS Anywhere", UPGRADE_ANYWHERE.source)),
     ..SELF_MANAGED

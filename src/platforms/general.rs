@@ -14,6 +14,7 @@ pub(crate) static UNKNOWN: Spec = Spec {
             "#! There is no command here, because the platform was not recognised. `--policy` sets only the limits.",
         ),
         ETCD_3_6,
+        ETCD_3_7,
     ],
     kube_proxy: KubeProxy::Image,
     managers: &[&WINDOWS_HOSTS],
@@ -107,6 +108,12 @@ pub(super) const NEW_POOL: &str = "# The image of this pool is not built for {to
 pub(super) const ETCD_3_6: (RangeInclusive<u16>, &str) = (
     34..=34,
     "# If this step takes your own etcd from 3.5 to 3.6, first bring every member to the latest 3.5, and at least to 3.5.26. Otherwise members that were removed long ago can come back, and etcd loses its quorum.",
+);
+
+/// <https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/>
+pub(super) const ETCD_3_7: (RangeInclusive<u16>, &str) = (
+    37..=37,
+    "# If this step takes your own etcd from 3.6 to 3.7, first bring every member to 3.6.11 or newer. Also replace every `--experimental-` flag that you have set for etcd: 3.7 does not start with one.",
 );
 
 pub(crate) static DAEMON_SET: Row = command(

@@ -47,3 +47,30 @@ fn the_experimental_flags_of_etcd_are_shown_for_kubeadm_1_37() {
     of("kubeadm").runbook("--target 1.36").lacks("--experimental-");
     of("k3s").runbook("--target 1.37").lacks("--experimental-");
 }
+
+#[test]
+fn only_the_step_to_1_37_names_etcd_3_7_where_no_preview_does() {
+    for platform in ["cluster-api", "eks-anywhere", "unknown"] {
+        let steps = of(platform).runbook("--target 1.38").steps();
+        let noted: Vec<_> = steps.iter().filter(|it| it.0.contains("3.6.11")).collect();
+        let [step] = noted[..] else { panic!("{platform}") };
+        step.has("control plane to 1.37").has("`--experimental-` flag");
+    }
+    for platform in ["kops", "eks", "kubeadm"] {
+        of(platform)
+            .runbook("--target 1.37")
+            .lacks("etcd from 3.6 to 3.7");
+    }
+}
+
+#[test]
+fn the_release_of_cluster_api_is_checked_before_a_new_minor() {
+    let check = "your release of Cluster API supports each minor version on the way";
+    of("cluster-api").runbook("--target 1.36").has_in_order(&[
+        "Before you start",
+        &format!("{check} to 1.36."),
+        "Step 1",
+    ]);
+    of("cluster-api").runbook("--target 1.34.9").lacks(check);
+    of("kubeadm").runbook("--target 1.36").lacks(check);
+}
