@@ -18,7 +18,7 @@ pub(crate) enum System {
 }
 
 /// How `osImage` names a system: the text before the release, and the text that is written after it.
-const NAMES: [(System, &str, &str); 14] = [
+const NAMES: [(System, &str, &str); 15] = [
     (System::AmazonLinux, "Amazon Linux ", ""),
     (System::Debian, "Debian GNU/Linux ", ""),
     (System::EnterpriseLinux, "AlmaLinux ", ""),
@@ -31,6 +31,7 @@ const NAMES: [(System, &str, &str); 14] = [
     (System::Fedora, "Fedora ", ""),
     (System::Sles, "SUSE Linux Enterprise Server ", ""),
     (System::Talos, "Talos (v", ")"),
+    (System::Talos, "Talos Enterprise (v", ")"),
     (System::Ubuntu, "Ubuntu ", ""),
     (System::WindowsServer, "Windows Server ", ""),
 ];
@@ -126,6 +127,7 @@ mod tests {
                 "SUSE Linux Enterprise Server 16.0",
                 Some("SUSE Linux Enterprise Server 16.0"),
             ),
+            ("Talos Enterprise (v1.14.5)", Some("Talos Enterprise (v1.14)")),
             ("Talos (acme)", None),
             ("Rocky Linux 8.10 (Green Obsidian)", Some("Rocky Linux 8.10")),
             ("Windows Server 2022 Datacenter", Some("Windows Server 2022")),

@@ -145,6 +145,21 @@ fn any_talos_node_stops_the_control_plane_upgrade() {
 }
 
 #[test]
+fn talos_enterprise_has_the_limits_of_talos() {
+    let dump = Dump::of(
+        "v1.36.2",
+        [node("node-1", "v1.36.2", "Talos Enterprise (v1.14.5)", &[])],
+    );
+    for dump in [dump.saved("--redact"), dump] {
+        assert_eq!(
+            dump.risks("--target 1.38"),
+            ["Talos 1.14 supports Kubernetes only up to 1.37: node node-1"]
+        );
+        assert_eq!(dump.risks("--target 1.37"), NONE);
+    }
+}
+
+#[test]
 fn the_limit_of_an_unknown_talos_is_a_guess() {
     let dump = Dump::of("v1.39.0", [node("a", "v1.39.0", "Talos (v1.16.0)", &[])]);
     assert_eq!(
