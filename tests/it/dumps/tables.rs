@@ -310,3 +310,27 @@ fn of_two_tables_the_later_status_counts_and_the_wider_one_gives_the_runtime() {
         }
     }
 }
+
+#[test]
+fn tables_in_any_order_give_what_one_with_all_their_columns_gives() {
+    let wide = " 192.0.2.1 <none> Windows Server 2022 Datacenter 10.0.20348 containerd://2.1.6";
+    let labels = " karpenter.sh/nodepool=win,kubernetes.io/os=windows";
+    let table = |status: &str, rest: &str| {
+        format!("$ kubectl get nodes --no-headers\na {status} worker 3d v1.36.2{rest}\n")
+    };
+    let nodes = |text: String| read(text).unwrap().0.nodes.items().to_vec();
+    let kinds = ["", wide, labels];
+    for order in (0..27).map(|number| [1, 3, 9].map(|place| kinds[number / place % 3])) {
+        let statuses = ["Ready", "Ready", "NotReady,SchedulingDisabled"];
+        let tables = statuses
+            .iter()
+            .zip(order)
+            .map(|(status, rest)| table(status, rest));
+        let shown: String = kinds.into_iter().filter(|it| order.contains(it)).collect();
+        assert_eq!(
+            nodes(tables.collect()),
+            nodes(table(statuses[2], &shown)),
+            "{order:?}"
+        );
+    }
+}

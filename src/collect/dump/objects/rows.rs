@@ -14,6 +14,18 @@ pub(super) struct Row {
     contradicted: Option<At>,
 }
 
+/// Keeps the later status, and the most that either row shows: the columns of `-o wide`, and the labels.
+fn merge(kept: &mut ObservedNode, mut later: ObservedNode) {
+    if later.meta.labels.len() < kept.meta.labels.len() {
+        later.meta.labels = std::mem::take(&mut kept.meta.labels);
+    }
+    if later.runtime_version.is_some() || kept.runtime_version.is_none() {
+        *kept = later;
+    } else {
+        (kept.ready, kept.cordoned, kept.meta.labels) = (later.ready, later.cordoned, later.meta.labels);
+    }
+}
+
 impl ObjectCollector<'_> {
     /// Adds a row, which is given as the JSON of its Node.
     pub(in crate::collect::dump) fn row(&mut self, text: &str, at: At) -> Result<(), DumpError> {
@@ -25,17 +37,7 @@ impl ObjectCollector<'_> {
         self.unpacking.yielded();
         match self.rows.get_mut(&node.meta.name) {
             Some(row) if row.node.kubelet_version != node.kubelet_version => row.contradicted = Some(at),
-            // A wide table says more than a later narrow one, but the later status counts.
-            Some(row) if row.node.runtime_version.is_some() && node.runtime_version.is_none() => {
-                (row.node.ready, row.node.cordoned) = (node.ready, node.cordoned);
-            }
-            Some(row) => {
-                // Only `--show-labels` has the pool.
-                let earlier = std::mem::replace(&mut row.node, node).meta;
-                if earlier.labels.len() > row.node.meta.labels.len() {
-                    row.node.meta = earlier;
-                }
-            }
+            Some(row) => merge(&mut row.node, node),
             None => {
                 let contradicted = None;
                 self.rows.insert(
