@@ -67,12 +67,15 @@ impl<'a> Work<'a> {
         blocks.collect()
     }
 
-    /// Why today's runbook may put something else before its commands, if it has any.
+    /// Why its commands may be wrong, or today's runbook may put something else before them, if it has any.
     pub(super) fn out_of_turn(&self) -> Option<&'static str> {
         let blocks = self.blocks();
         let drains = || blocks.iter().any(|(_, block)| block.contains("kubectl drain "));
         if blocks.is_empty() {
             None
+        } else if self.report.has_table_rows {
+            // Only one reason is given, and nothing else on the screen shows this one.
+            Some("a table of nodes can give wrong commands")
         } else if !self.report.assumed.is_empty() {
             Some("this step is of a what-if")
         } else if self.step.number > 1 {

@@ -1,6 +1,6 @@
-//! The stops of `y` that need the whole program: a taint of a node, and `--assume`.
+//! The stops of `y` that need the whole program: a taint of a node, `--assume`, and a table.
 
-use crate::support::objects::{control_plane_node, list, node};
+use crate::support::objects::{control_plane_node, kube_proxy, list, node};
 use crate::support::shell::Shell;
 
 #[test]
@@ -40,5 +40,38 @@ fn y_stops_for_a_cordoned_host_and_for_assume_but_not_for_a_leaving_host() {
             shell.keys(&["q"]);
             shell.ended(0);
         }
+    }
+}
+
+#[test]
+fn y_stops_once_for_a_table_until_node_objects_replace_it() {
+    const STOP: &str = "nothing copied: a table of nodes can give wrong commands. y copies anyway";
+    let table = "NAME STATUS ROLES AGE VERSION\nw-1 Ready <none> 9d v1.31.4\n";
+    let files = [
+        ("nodes.txt", table.to_owned()),
+        ("pods.json", list(&[kube_proxy("w-1", "v1.33.4")]).to_string()),
+        ("nodes.json", list(&[node("w-1", "v1.31.4")]).to_string()),
+    ];
+    for (flags, keys, stops) in [
+        ("", &["y"][..], true),
+        ("", &["3", "End", "y"], true),
+        ("-f nodes.json", &["y"], false),
+    ] {
+        let shell = Shell::open((80, 24));
+        for (name, text) in &files {
+            std::fs::write(shell.directory.path().join(name), text).unwrap();
+        }
+        shell.line(&format!(
+            "$SKEW -i -f nodes.txt -f pods.json --server-version 1.34 -t 1.35 {flags}"
+        ));
+        shell.until("q quit");
+        shell.keys(keys);
+        if stops {
+            shell.until(STOP);
+            shell.keys(&["y"]);
+        }
+        shell.until("sent to the terminal: ");
+        shell.keys(&["q"]);
+        shell.ended(0);
     }
 }
