@@ -147,10 +147,11 @@ fn line_with(row: &JudgedCluster, answer: fn(&Judgement) -> String) -> String {
     format!("{}: {}", row.names.join(", "), parts.join(" · "))
 }
 
-/// The line for people. It has the name only once, and does not say "first" of nodes that cannot be upgraded yet.
+/// The line for people. It has the name only once, and does not say "first" of what cannot be upgraded yet.
 pub(crate) fn line(row: &JudgedCluster) -> String {
-    let later = Blockers::of(&row.report, None, |_| true).not_yet(&row.report);
-    let line = if later.is_empty() {
+    let report = &row.report;
+    // Without a path, the line for programs has no "first".
+    let line = if report.path.is_empty() || !Blockers::of(report, None, |_| true).must_wait(report) {
         line_for_programs(row)
     } else {
         line_with(row, sentences::whole_headline)

@@ -116,11 +116,22 @@ impl<'a> Blockers<'a> {
 
     /// The nodes that cannot be upgraded yet: their kubelets would be newer than kube-apiserver.
     pub(in crate::render) fn not_yet(&self, report: &'a Report) -> HashSet<&'a str> {
-        let upgrade = report.path.first().filter(|hop| hop.from < hop.to);
+        let start = start(report);
         let own: HashSet<&str> = self.nodes.iter().copied().collect();
         let rows = report.nodes.iter().filter(|row| own.contains(row.name.as_str()));
-        let level = rows.filter(|row| upgrade.is_some_and(|hop| row.kubelet.minor >= Some(hop.from)));
+        let level = rows.filter(|row| start.is_some() && row.kubelet.minor >= start);
         level.map(|row| row.name.as_str()).collect()
+    }
+
+    /// Whether a node or a DaemonSet cannot be upgraded yet.
+    pub(in crate::render) fn must_wait(&self, report: &'a Report) -> bool {
+        let start = start(report);
+        let is_level = |workload: &Workload| {
+            let pods = report.nodes.iter().flat_map(|row| &row.kube_proxy);
+            let own = pods.filter(|pod| pod.workload.as_ref() == Some(workload));
+            start.is_some() && own.filter_map(|pod| pod.minor).min() >= start
+        };
+        !self.not_yet(report).is_empty() || self.workloads.iter().copied().any(is_level)
     }
 
     pub(in crate::render) fn is_empty(&self) -> bool {
@@ -235,4 +246,17 @@ impl<'a> Blockers<'a> {
     fn all_nodes(&self) -> Vec<&'a str> {
         self.nodes.iter().chain(&self.static_pods).copied().collect()
     }
+}
+
+/// The minor from which the control plane is upgraded. Without a server version, the newest kubelet stands for it.
+fn start(report: &Report) -> Option<Minor> {
+    if report.control_plane.oldest.is_some() || report.target.as_ref()?.rollback().is_some() {
+        return report
+            .path
+            .first()
+            .filter(|hop| hop.from < hop.to)
+            .map(|hop| hop.from);
+    }
+    let own = report.nodes.iter().filter(|row| !row.is_virtual);
+    own.filter_map(|row| row.kubelet.minor).max()
 }

@@ -318,7 +318,7 @@ fn blocked(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
             .iter()
             .take_while(|step| step.reason == Reason::FinishHop)
             .last();
-        let is_too_early = finishing.is_none() && !blockers.not_yet(report).is_empty();
+        let is_too_early = finishing.is_none() && blockers.must_wait(report);
         let in_order = |who: String| match finishing {
             Some(step) => format!("finish the upgrade to {}, then {verb} {who}", step.to),
             None if is_too_early => format!("on the way, {verb} {who}"),

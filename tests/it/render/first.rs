@@ -58,6 +58,41 @@ fn older_nodes_go_first() {
 }
 
 #[test]
+fn without_a_server_version_the_newest_kubelet_stands_for_it() {
+    for (pools, target, advice) in [
+        (&POOLS[2..], "1.38", "on the way, upgrade pool web (30 nodes)"),
+        (
+            &POOLS[1..],
+            "1.38",
+            "on the way, upgrade pools batch (8 nodes) and web (30 nodes)",
+        ),
+        (&POOLS[1..], "1.37", "upgrade pool batch (8 nodes) first"),
+    ] {
+        let report = read(&objects(pools, None), &to(target));
+        assert_eq!(headline(&report), format!("BLOCKED for {target}: {advice}"));
+    }
+    assert_eq!(
+        headline(&read(&objects(&POOLS, None), &to("1.33").rollback(true))),
+        "BLOCKED for a rollback to 1.33: downgrade pool web (30 nodes) first"
+    );
+}
+
+#[test]
+fn a_daemon_set_goes_first_only_if_a_pod_is_older_than_the_control_plane() {
+    let line = |dump| headline(&read(&dump, &to("1.38").server_version("v1.34.3-eks-1a2b3c4")));
+    let mut dump = objects(&POOLS[..1], Some("1.34.3"));
+    assert_eq!(
+        line(dump.clone()),
+        "BLOCKED for 1.38: before 1.35, upgrade gpu; later also kube-proxy"
+    );
+    dump["items"][1] = objects(&POOLS[..1], Some("1.33.5"))["items"][1].take();
+    assert_eq!(
+        line(dump),
+        "BLOCKED for 1.38: upgrade pool gpu (2 nodes) and the kube-proxy DaemonSet first"
+    );
+}
+
+#[test]
 fn a_line_that_only_counts_the_nodes_does_not_say_first_either() {
     let names = ["gpu", "batch", "web"].map(|it| format!("{it}-payments-production-eu-west-1a-on-demand"));
     let pools = names.iter().zip(POOLS);
