@@ -243,7 +243,7 @@ components:
     server-version:
       description: >-
         The version of kube-apiserver, instead of asking for it or where a dump does
-        not have it
+        not have it. During an emulation, give the emulated version
       in: query
       name: server-version
       schema:

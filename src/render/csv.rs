@@ -70,7 +70,7 @@ pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> i
         sheet.row(node(row))?;
     }
     for gap in &report.not_assessed {
-        let text = sentences::gap(gap, &report.source.kubectl_flags);
+        let text = sentences::gap_in(gap, report);
         let weight = if text.required { "required" } else { "optional" };
         let more = match text.more_objects {
             0 => String::new(),

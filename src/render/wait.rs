@@ -5,11 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::sentences::health::{
     LEFT_AND_LEAVING, START_CONTROLLER, log_command, missing, node_command, unwell,
 };
-use super::sentences::{count, gap_reason, list, names, risk, thousands};
+use super::sentences::{asking_for_json, count, gap_reason, list, names, risk, thousands};
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
 use crate::inventory::runs::Down;
 use crate::inventory::selector::NodeSelector;
+use crate::platforms::Spec;
+use crate::report::Mode;
 use crate::typed_words::shell_word;
 use crate::wait::{Alarm, Condition, Doubt, Match, Progress, State, Subject, Wait};
 
@@ -19,7 +21,7 @@ const NAMED: usize = 5;
 const AWAITED: usize = 3;
 
 /// `pool gpu: 1 of 2 nodes run 1.35`, and whatever else keeps the condition from holding.
-pub(crate) fn progress(progress: &Progress) -> String {
+pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> String {
     let Progress {
         condition, matches, ..
     } = progress;
@@ -80,7 +82,9 @@ pub(crate) fn progress(progress: &Progress) -> String {
         (!progress.leaving.is_empty()).then(|| format!("leaving: {}", names(&progress.leaving, NAMED))),
     );
     parts.extend(progress.doubt.as_ref().map(|doubt| match doubt {
-        Doubt::Unread(reason) => gap_reason(reason),
+        Doubt::Unread(reason) => {
+            asking_for_json(reason, mode, platform).unwrap_or_else(|| gap_reason(reason))
+        }
         Doubt::Controllers(unchecked) => risk::unchecked(unchecked),
         Doubt::Fewer {
             component,

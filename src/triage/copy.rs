@@ -41,7 +41,7 @@ pub(super) fn copy<H: Host>(app: &mut App<H>) -> Effect {
         Rows::Gaps(_) => {
             let report = &app.shown().report;
             let gap = report.not_assessed.get(cursor);
-            let text = gap.map(|gap| sentences::gap(gap, &report.source.kubectl_flags));
+            let text = gap.map(|gap| sentences::gap_in(gap, report));
             text.and_then(|text| text.verify).unwrap_or_default()
         }
         Rows::Nodes(_) | Rows::Pairs(..) => names(app).join("\n"),

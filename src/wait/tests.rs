@@ -8,7 +8,9 @@ use crate::inventory::details::Details;
 use crate::inventory::observed::{Connections, Listing, Observed, ObservedNode, ObservedPod};
 use crate::inventory::read_gap::ReadFault;
 use crate::inventory::tests::build::{NodeWords, cluster, inventory, leases, node, pod, proxy, static_pod};
+use crate::platforms::general;
 use crate::render;
+use crate::report::Mode;
 
 const OLD: &str = "v1.35.0";
 const NEW: &str = "v1.36.0";
@@ -31,7 +33,10 @@ fn after(condition: &str, states: impl IntoIterator<Item = Observed>) -> Progres
 #[track_caller]
 fn shows(progress: &Progress, holds: bool, line: &str) {
     assert_eq!(
-        (progress.holds(), render::wait::progress(progress).as_str()),
+        (
+            progress.holds(),
+            render::wait::progress(progress, Mode::Live, &general::UNKNOWN).as_str()
+        ),
         (holds, line)
     );
 }

@@ -18,6 +18,7 @@ use crate::inventory::details::Details;
 use crate::inventory::selector::NodeSelector;
 use crate::inventory::{self, ReadOptions};
 use crate::judge::{Origin, Reading, Snapshot};
+use crate::platforms::Spec;
 use crate::render::{self, escape::visible};
 use crate::report::Mode;
 use crate::risks;
@@ -120,9 +121,10 @@ impl Printer {
             controllers: &cluster.extras.controllers,
             unread_controllers: unchecked.iter().find(|it| it.hides_controllers()),
         });
+        let platform = Spec::of(&inventory);
         self.lines.resize(all.len(), String::new());
         for (progress, last) in all.iter().zip(&mut self.lines) {
-            let mut parts = vec![render::wait::progress(progress)];
+            let mut parts = vec![render::wait::progress(progress, cluster.source.mode, platform)];
             parts.extend(
                 render::wait::awaited(progress, &inventory).filter(|_| cluster.source.mode == Mode::Live),
             );

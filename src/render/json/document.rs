@@ -271,7 +271,7 @@ impl<'a> Document<'a> {
                 detected_from: sentences::detected_from(&mark).to_text(),
             }),
             findings: LazyList::of(findings, FindingOut::from),
-            not_assessed: LazyList::of(not_assessed, |gap| NotAssessed::of(gap, &source.kubectl_flags)),
+            not_assessed: LazyList::of(not_assessed, |gap| NotAssessed::of(gap, report)),
             lagging_kubelets: LazyList::of(lagging_kubelets, LaggingKubelet::from),
             assumed: assumed.iter().map(Assumed::from).collect(),
             excluded: excluded.iter().map(Excluded::from).collect(),

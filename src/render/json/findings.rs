@@ -7,7 +7,7 @@ use super::text::{Text, ToText, output, text};
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, Grant};
 use crate::render::sentences;
-use crate::report::{self, FindingRow};
+use crate::report::{self, FindingRow, Report};
 
 output! {
     /// A result of one rule of the policy.
@@ -162,7 +162,7 @@ impl From<&FindingRow> for FindingOut {
 }
 
 impl NotAssessed {
-    pub(super) fn of(gap: &Gap, flags: &str) -> Self {
+    pub(super) fn of(gap: &Gap, report: &Report) -> Self {
         let sentences::GapText {
             title: _,
             reason,
@@ -174,7 +174,7 @@ impl NotAssessed {
             more_objects,
             verify,
             grant: _,
-        } = sentences::gap(gap, flags);
+        } = sentences::gap_in(gap, report);
         Self {
             capability: capability.name(),
             reason: reason.to_text(),

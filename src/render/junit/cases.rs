@@ -286,7 +286,7 @@ fn hop_case(report: &Report, hop: &PathHop, pools: &Pools<'_>) -> Case {
 }
 
 fn gap_case(report: &Report, gap: &Gap) -> Case {
-    let text = sentences::gap(gap, &report.source.kubectl_flags);
+    let text = sentences::gap_in(gap, report);
     let more = (text.more_objects > 0).then(|| sentences::more(text.more_objects, "object"));
     let objects = (!text.objects.is_empty()).then(|| text.objects.join(", "));
     let verify = text.verify.map(|verify| format!("verify: {verify}"));

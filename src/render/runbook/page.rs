@@ -263,7 +263,7 @@ fn before(judgement: &Judgement, flags: &str, out: &mut dyn Write) -> io::Result
         same_server(server, flags, out)?;
     }
     for gap in gaps {
-        let gap = sentences::gap(gap, flags);
+        let gap = sentences::gap_on(gap, judgement, flags);
         let weight = if gap.required { "required" } else { "optional" };
         checkbox(&format!("Not assessed ({weight}): {}", text(&gap.reason)), out)?;
         verify_and_grant(gap.verify, gap.grant, out)?;

@@ -13,7 +13,7 @@ use crate::inventory::gap::Gap;
 use crate::policy::rules::{self, Rule};
 use crate::render::escape::{self, visible};
 use crate::render::sentences;
-use crate::report::{GateCause, Judgement, Severity};
+use crate::report::{GateCause, Judgement, Report, Severity};
 use crate::risks::{CHECKS, Check};
 
 pub(in crate::render) fn write(report: &Judgement, out: &mut dyn Write) -> io::Result<()> {
@@ -44,7 +44,7 @@ fn log<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> Log<'a> {
                 tool_execution_notifications: report
                     .not_assessed
                     .iter()
-                    .map(|gap| notification(locator, gap, &report.source.kubectl_flags))
+                    .map(|gap| notification(locator, gap, report))
                     .chain(unverified(report, locator))
                     .collect(),
             }],
@@ -112,7 +112,7 @@ fn unverified(report: &Judgement, locator: &Locator<'_>) -> Option<Notification>
     })
 }
 
-fn notification(locator: &Locator<'_>, gap: &Gap, flags: &str) -> Notification {
+fn notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notification {
     let sentences::GapText {
         title,
         reason,
@@ -124,7 +124,7 @@ fn notification(locator: &Locator<'_>, gap: &Gap, flags: &str) -> Notification {
         more_objects,
         verify,
         grant,
-    } = sentences::gap(gap, flags);
+    } = sentences::gap_in(gap, report);
     let verify = verify.map_or_else(String::new, |verify| format!(" Verify: {verify}"));
     let grant = grant.map_or_else(String::new, |grant| {
         format!(" Grant (an administrator must run it, with their own kubeconfig and context for this cluster): {grant}")

@@ -234,7 +234,7 @@ impl<'a> Context<'a, '_> {
 
     fn gap(&self, gap: &Gap) -> Item<'a> {
         let source = &self.report.source;
-        let text = sentences::gap(gap, &source.kubectl_flags);
+        let text = sentences::gap_in(gap, self.report);
         let mark = if gap.required {
             Mark::Required
         } else {
@@ -252,7 +252,8 @@ impl<'a> Context<'a, '_> {
             let facts = grant(text.grant).chain(verify).filter(|_| gap.required).collect();
             return Item {
                 mark,
-                text: sentences::gap_brief(&gap.reason),
+                text: sentences::asking_for_json(&gap.reason, source.mode, self.report.upgrader())
+                    .unwrap_or_else(|| sentences::gap_brief(&gap.reason)),
                 key: None,
                 facts,
             };

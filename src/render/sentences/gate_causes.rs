@@ -1,7 +1,7 @@
 //! Why the gate fails.
 
 use super::finding::title;
-use super::gap::gap_reason;
+use super::gap::gap_in;
 use super::line::Line;
 use super::numbers::more;
 use super::pools::Pools;
@@ -16,7 +16,7 @@ const LINES: usize = 5;
 fn gate_cause(cause: GateCause<'_>, report: &Judgement) -> String {
     let seen = match cause {
         GateCause::Finding(finding) => title(&finding.evidence),
-        GateCause::Gap(gap) => gap_reason(&gap.reason),
+        GateCause::Gap(gap) => gap_in(gap, report).reason,
         GateCause::Risk(risk) => risk::title(risk),
         GateCause::Left(rest) => Line::new(String::new())
             .with(left(rest, &Pools::new(&report.nodes)))

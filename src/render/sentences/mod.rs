@@ -55,8 +55,8 @@ pub(super) use cluster::{dump_time, read_time, undated_parts};
 pub(crate) use finding::reasons;
 pub(super) use first_line::whole_headline;
 pub(crate) use first_line::{below_headline, summary_lines, verdict_line};
-pub(crate) use gap::WHO_GRANTS;
-pub(super) use gap::{command_for_dump, is_said_elsewhere};
+pub(crate) use gap::{WHO_GRANTS, gap_in};
+pub(super) use gap::{asking_for_json, command_for_dump, gap_on, is_said_elsewhere};
 #[cfg(feature = "server")]
 pub(crate) use gate_causes::verdict_with_causes;
 pub(super) use gate_causes::{

@@ -1,7 +1,7 @@
 //! The verdict in one line, today's state, the gate, and the assumptions.
 
 use super::cluster::cluster;
-use super::gap::gap;
+use super::gap::gap_in;
 use super::numbers::{count, names, of, thousands};
 use super::rollback::target;
 use super::waivers::{acceptances, in_force};
@@ -190,7 +190,7 @@ pub fn summary(report: &Report) -> Vec<String> {
     let gaps = report
         .not_assessed
         .iter()
-        .map(|it| gap(it, &report.source.kubectl_flags))
+        .map(|it| gap_in(it, report))
         .map(|text| format!("{}: {}", text.title, text.reason));
     std::iter::once(verdict(report))
         .chain(report.assumed.iter().map(assumed))

@@ -92,7 +92,7 @@ pub(super) fn row(view: &View<'_>, row: usize) -> Text {
         }
         Rows::Gaps(_) => {
             let gap = &report.not_assessed[row];
-            let text = sentences::gap(gap, &report.source.kubectl_flags);
+            let text = sentences::gap_in(gap, report);
             let paint = if gap.required { Paint::Bad } else { Paint::Limit };
             (format!("{}: {}", text.title, text.reason), Some(paint))
         }
@@ -235,7 +235,7 @@ fn instance(view: &View<'_>, row: usize, page: &mut Writer) {
 
 fn gap(view: &View<'_>, row: usize, page: &mut Writer) {
     let report = &view.tables.report;
-    let text = sentences::gap(&report.not_assessed[row], &report.source.kubectl_flags);
+    let text = sentences::gap_in(&report.not_assessed[row], report);
     let paint = if text.required { Paint::Bad } else { Paint::Limit };
     page.text(&text.title, Some(paint));
     page.text(&text.reason, None);

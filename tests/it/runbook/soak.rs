@@ -14,9 +14,13 @@ fn gke() -> Cluster {
 
 fn emulating(cluster: &Cluster, minor: &str, words: &str) -> Page {
     let version = json!({"gitVersion": cluster.server, "emulationMajor": "1", "emulationMinor": minor});
+    let text = format!("{}\n{}", cluster.dump(), json!({"serverVersion": version}));
+    on_text(&text, words)
+}
+
+fn on_text(text: &str, words: &str) -> Page {
     let file = tempfile::Builder::new().suffix(".json").tempfile().unwrap();
-    let text = format!("{}\n{}\n", cluster.dump(), json!({"serverVersion": version}));
-    std::fs::write(&file, text).unwrap();
+    std::fs::write(&file, format!("{text}\n")).unwrap();
     Page(skew(words.split(' ').chain(["-f", file.path().to_str().unwrap()])).stdout)
 }
 
@@ -44,4 +48,39 @@ fn the_command_of_a_pool_names_its_version_until_the_emulation_ends() {
     emulating(&gke(), "36", "-t 1.36 --finish-nodes -o runbook")
         .has("--node-pool web --timeout")
         .lacks(DELAY);
+}
+
+#[test]
+fn only_a_dump_of_gke_asks_for_the_version_as_json() {
+    let [gke, eks] = [gke(), of("eks")].map(|it| it.dump().to_string());
+    let formats = [
+        "table",
+        "table --details",
+        "runbook",
+        "markdown",
+        "html",
+        "json",
+        "junit",
+        "sarif",
+    ];
+    for question in ["-t 1.36 --verify", "-t next", "-t 1.38"] {
+        for words in formats.map(|format| format!("{question} -o {format}")) {
+            on_text(&gke, &words)
+                .has("kubectl version -o json")
+                .lacks("--server-version");
+            on_text(&eks, &words).has("--server-version");
+        }
+    }
+    on_text(&gke, "-t 1.36 -o runbook").has(r#"kubectl version -o json --context "$CONTEXT""#);
+    let wait = "wait control-plane=1.36";
+    on_text(&gke, wait).has("kubectl version -o json");
+    on_text(&eks, wait).has("--server-version");
+}
+
+#[test]
+fn the_version_as_json_keeps_a_soak_from_being_done() {
+    for (minor, first_words) in [("35", "NOT DONE"), ("36", "DONE")] {
+        let Page(screen) = emulating(&gke(), minor, "-t 1.36 --verify");
+        assert!(screen.starts_with(first_words), "{screen}");
+    }
 }

@@ -15,4 +15,7 @@ pub(crate) use commands::WHO_GRANTS;
 pub(super) use commands::grant_on;
 pub use commands::{GRANTED_VERBS, grant};
 pub use reason::{GapText, gap, gap_brief, gap_reason};
-pub(in crate::render) use summary::{command_for_dump, dump_command, gap_headline, is_said_elsewhere};
+pub(crate) use summary::gap_in;
+pub(in crate::render) use summary::{
+    asking_for_json, command_for_dump, dump_command, gap_headline, gap_on, is_said_elsewhere,
+};

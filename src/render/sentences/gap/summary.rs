@@ -1,13 +1,45 @@
-//! A gap in the first and the last lines of a report: why there is no verdict, and what to add to a dump.
+//! What the report around a gap adds to its texts: why there is no verdict, and what to add to a dump.
 
 use super::commands::component_namespaces;
-use super::reason::{gap_brief, has_patch};
+use super::reason::{GapText, gap, gap_brief, has_patch};
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
 use crate::inventory::read_gap::{ReadGap, Resource};
+use crate::platforms::{Spec, gke};
 use crate::render::sentences::verdict::seen_today;
 use crate::report::{Judgement, Mode, Report};
 use crate::typed_words::shell_word;
+
+const VERSION_AS_JSON: &str = "kubectl version -o json";
+
+/// In GKE's soak time, a version that is typed or pasted as text would hide the emulated one.
+fn needs_version_as_json(mode: Mode, platform: &Spec) -> bool {
+    mode == Mode::Files && *platform == gke::SPEC
+}
+
+/// The reason of a gap, if it must ask for the version as JSON and not for `--server-version`.
+pub(in crate::render) fn asking_for_json(reason: &GapReason, mode: Mode, platform: &Spec) -> Option<String> {
+    let lacks_version = GapReason::NoServerVersion {
+        reported: None,
+        namespace: None,
+    };
+    (*reason == lacks_version && needs_version_as_json(mode, platform))
+        .then(|| format!("the dump has no server version; add the output of {VERSION_AS_JSON} as another -f"))
+}
+
+/// The texts of a gap of this report.
+pub(crate) fn gap_in(own: &Gap, report: &Report) -> GapText {
+    gap_on(own, report, &report.source.kubectl_flags)
+}
+
+/// The same with other flags for kubectl.
+pub(in crate::render) fn gap_on(own: &Gap, report: &Report, flags: &str) -> GapText {
+    let mut text = gap(own, flags);
+    if let Some(reason) = asking_for_json(&own.reason, report.source.mode, report.upgrader()) {
+        (text.reason, text.verify) = (reason, Some(format!("{VERSION_AS_JSON}{flags}")));
+    }
+    text
+}
 
 /// Why this gap leaves the verdict unknown, in few words.
 pub(in crate::render) fn gap_headline(gap: &Gap, report: &Report) -> String {
@@ -54,7 +86,12 @@ fn with_remedy(gap: &Gap, report: &Report) -> Option<String> {
             } else {
                 "the server version is unknown"
             };
-            format!("{lack}. Add --server-version 1.NN")
+            let remedy = if needs_version_as_json(report.source.mode, report.upgrader()) {
+                VERSION_AS_JSON
+            } else {
+                "--server-version 1.NN"
+            };
+            format!("{lack}. Add {remedy}")
         }
         GapReason::NoComponentPods { namespace } => {
             format!("namespace {namespace} has no control plane. Leave -n out, unless you mean a hosted one")
@@ -152,7 +189,7 @@ pub(in crate::render) fn command_for_dump(reason: &GapReason, report: &Judgement
         GapReason::NoServerVersion { namespace: None, .. }
         | GapReason::CompatibilityUnreported { .. }
         | GapReason::Read(ReadGap::SeveralServerVersions { .. }) => {
-            Some("kubectl version -o json > version.json".to_owned())
+            Some(format!("{VERSION_AS_JSON} > version.json"))
         }
         _ => dump_command(reason, report).map(|(_, command, file)| format!("{command} > {file}")),
     }
