@@ -10,7 +10,7 @@ use super::wait::Wait;
 use crate::plan::rest::Rest;
 
 use crate::inventory::KubeProxy;
-use crate::plan::steps::Plan;
+use crate::plan::steps::{Plan, StepKind};
 use crate::platforms::{self, Row, general};
 
 /// The question that a plan answers.
@@ -23,10 +23,11 @@ pub(crate) struct Request<'a> {
 }
 
 impl Request<'_> {
-    /// Whether the plan has only the steps of a patch, although something of an older minor is left too.
+    /// Whether the plan ends with a patch that must come first, although something of an older minor is left too.
     fn goes_on_after(&self, plan: &Plan) -> bool {
-        self.planned == 0
-            && !plan.steps.is_empty()
+        let (minors, patch) = plan.steps.split_at(self.planned);
+        minors.last().is_none_or(|it| it.kind == StepKind::Emulation)
+            && !patch.is_empty()
             && self.rest.needs_plan()
             && !self.rest.lets_nodes_follow()
     }
@@ -74,11 +75,13 @@ pub(super) fn tasks(
     };
     let mut again = draft(&general::PRINT_AGAIN, &typed);
     again.notes.extend(cluster.platform.if_interrupted);
-    // A command for a whole pool or cluster may have taken the older nodes along.
-    let has_older_pods = rest
-        .left
-        .keys()
-        .any(|lag| !lag.is_of_node && lag.release.minor != to);
+    // A command for a whole pool or cluster may have taken the older nodes along. After an emulation only the nodes
+    // decide, because its steps move the pods of the control plane.
+    let has_older_pods = request.planned == 0
+        && rest
+            .left
+            .keys()
+            .any(|lag| !lag.is_of_node && lag.release.minor != to);
     let wait = wait(cluster, script, rest);
     let mut last = if postponed(cluster, request, plan) > 0 || request.goes_on_after(plan) && has_older_pods {
         draft(&general::GO_ON, &typed)

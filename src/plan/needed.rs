@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use super::facts::PlanFacts;
 use super::options::PlanFlags;
+use super::patch::end_before_patch;
 use super::rest::Rest;
 use super::rollback;
 use super::steps::Planned;
@@ -41,7 +42,7 @@ pub(crate) fn if_needed(
     if !is_needed && !may_mend {
         return None;
     }
-    let planned = if rest.is_rollback {
+    let mut planned = if rest.is_rollback {
         (rollback::steps(inventory, policy, goal), PlanFacts::default())
     } else {
         // Once no limit depends on them, the kube-proxies that no goal asks for get no step either.
@@ -59,6 +60,9 @@ pub(crate) fn if_needed(
         }
         upgrade(&planned, policy, goal, &flags.finishing(rest))
     };
+    if let Planned::Plan(plan) = &mut planned.0 {
+        end_before_patch(plan, rest, inventory);
+    }
     let has_steps = matches!(&planned.0, Planned::Plan(plan) if !plan.steps.is_empty());
     (is_needed || has_steps).then_some(planned)
 }

@@ -102,6 +102,23 @@ pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory
     Some(whole)
 }
 
+/// Ends `plan` with the emulation, if the control plane needs a step for the patch then. No node may get it before.
+pub(super) fn end_before_patch(plan: &mut Plan, rest: &Rest, inventory: &Inventory) {
+    let reaching = |kind| (plan.steps.iter()).position(|it| it.kind == kind && it.to == rest.goal.minor());
+    let is_unpatched = rest.lacks_patch_on_apiserver
+        && reaching(StepKind::Hop).is_none()
+        && Spec::of(inventory).patches_itself.is_none();
+    let Some(last) = reaching(StepKind::Emulation).filter(|_| is_unpatched) else {
+        return;
+    };
+    for step in plan.steps.split_off(last + 1) {
+        plan.node_rolls -= usize::from(step.kind == StepKind::Kubelets) * step.nodes.len();
+        plan.kube_proxy_updates -= usize::from(step.kind == StepKind::KubeProxy);
+        plan.alternatives.clear();
+    }
+    plan.windows = plan.steps.iter().filter_map(|it| it.window).max().unwrap_or(0);
+}
+
 fn is_of_control_plane(step: &Step) -> bool {
     match step.kind {
         StepKind::Hop => true,

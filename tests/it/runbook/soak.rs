@@ -84,3 +84,55 @@ fn the_version_as_json_keeps_a_soak_from_being_done() {
         assert!(screen.starts_with(first_words), "{screen}");
     }
 }
+
+#[test]
+fn no_node_gets_a_typed_patch_before_the_control_plane() {
+    for flag in ["--finish-nodes", "--lockstep"] {
+        let words = format!("-t 1.36.9 {flag} -o runbook");
+        let runbook = emulating(&gke(), "35", &words);
+        runbook.has_in_order(&[
+            "Not in this plan: 2 nodes",
+            "emulated version to 1.36",
+            "--master --cluster-version 1.36.9",
+            "Verify the patch, and go on",
+        ]);
+        let (_, later) = runbook.0.split_once("emulated version to 1.36").unwrap();
+        assert!(!later.contains("--node-pool"), "{later}");
+
+        let patched = cluster("v1.36.9-gke.1058000", gke().nodes);
+        for minor in ["35", "36"] {
+            emulating(&patched, minor, &words)
+                .has("nodes to 1.36.9")
+                .lacks("Not in this plan")
+                .has("Verify the whole cluster");
+        }
+    }
+    let Page(json) = emulating(&gke(), "35", "-t 1.36.9 --finish-nodes -o json");
+    let plan = serde_json::from_str::<serde_json::Value>(&json).unwrap()["plan"].take();
+    assert_eq!((&plan["nodeRolls"], &plan["windows"]), (&json!(0), &json!(0)));
+}
+
+#[test]
+fn a_plan_that_leaves_no_node_for_later_ends_with_the_check() {
+    for words in [
+        "-t 1.36.9",
+        "-t 1.36.4 --finish-nodes",
+        "-t 1.37.2 --finish-nodes",
+    ] {
+        emulating(&gke(), "35", &format!("{words} -o runbook"))
+            .lacks("Not in this plan")
+            .has("Verify the whole cluster");
+    }
+    // The step for the patch takes this kube-proxy along.
+    let mut aks = of("aks");
+    aks.server = "v1.35.4".to_owned();
+    emulating(&aks, "34", "-t 1.35.9 -o runbook").has("Verify the whole cluster");
+    // A patch that only the vendor can install holds nothing up.
+    emulating(
+        &cluster("v1.35.4-eks-113cf36", of("eks").nodes),
+        "34",
+        "-t 1.35.9 --finish-nodes -o runbook",
+    )
+    .has("nodes to 1.35.9")
+    .lacks("Not in this plan");
+}
