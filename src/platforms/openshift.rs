@@ -105,7 +105,7 @@ static WINDOWS_OPERATOR: Manager = Manager {
         "# The Windows Machine Config Operator may update itself after this step, and then drains and upgrades the Windows nodes.",
     ),
     before: &[
-        "# On the way to {new-minor}, let the Windows Machine Config Operator update between any two control plane steps: it skips no minor version. A Control Plane Only update instead begins by [uninstalling it](https://docs.okd.io/latest/windows_containers/windows-node-upgrades.html).",
+        "# Before each control plane step on the way to {new-minor}, check that the Windows Machine Config Operator has been updated for the cluster's release: it skips no minor version. A Control Plane Only update instead begins by [uninstalling it](https://docs.okd.io/latest/windows_containers/windows-node-upgrades.html), but not its namespace.",
     ],
     ..BY_HAND
 };
