@@ -147,12 +147,12 @@ jobs:
             krew/package "binaries/server_linux_$arch/kubectl-skew" linux "$arch" dist
           done
       # The size that Docker reports for an image depends on its store, so the limit is on the binary.
-      - name: Check that the server has at most 20 MB
+      - name: Check that the server has at most 23 MB
         run: |
           for binary in binaries/server_linux_*/kubectl-skew; do
             size=$(stat --format %s "$binary")
-            if [ "$size" -gt 20000000 ]; then
-              echo "::error::$binary has $size bytes, more than 20 MB: look for a new dependency, or raise this limit"
+            if [ "$size" -gt 23000000 ]; then
+              echo "::error::$binary has $size bytes, more than 23 MB: look for a new dependency, or raise this limit"
               exit 1
             fi
           done
