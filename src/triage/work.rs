@@ -73,9 +73,6 @@ impl<'a> Work<'a> {
         let drains = || blocks.iter().any(|(_, block)| block.contains("kubectl drain "));
         if blocks.is_empty() {
             None
-        } else if self.report.has_table_rows {
-            // Only one reason is given, and nothing else on the screen shows this one.
-            Some("a table of nodes can give wrong commands")
         } else if !self.report.assumed.is_empty() {
             Some("this step is of a what-if")
         } else if self.step.number > 1 {
@@ -83,6 +80,9 @@ impl<'a> Work<'a> {
         } else if self.report.advice().has_cordoned_host && drains() {
             // The evicted pods may need that host, and its uncordon may be in the checklist, which no pane has.
             Some("a host is cordoned; follow a new -o runbook")
+        } else if self.report.has_table_rows {
+            // It holds for every row, so it would hide any reason after it.
+            Some("a table of nodes can give wrong commands")
         } else {
             None
         }

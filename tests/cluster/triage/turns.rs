@@ -44,18 +44,22 @@ fn y_stops_for_a_cordoned_host_and_for_assume_but_not_for_a_leaving_host() {
 }
 
 #[test]
-fn y_stops_once_for_a_table_until_node_objects_replace_it() {
-    const STOP: &str = "nothing copied: a table of nodes can give wrong commands. y copies anyway";
+fn y_stops_for_a_table_last_and_only_until_node_objects_replace_it() {
     let table = "NAME STATUS ROLES AGE VERSION\nw-1 Ready <none> 9d v1.31.4\n";
     let files = [
         ("nodes.txt", table.to_owned()),
         ("pods.json", list(&[kube_proxy("w-1", "v1.33.4")]).to_string()),
         ("nodes.json", list(&[node("w-1", "v1.31.4")]).to_string()),
     ];
-    for (flags, keys, stops) in [
-        ("", &["y"][..], true),
-        ("", &["3", "End", "y"], true),
-        ("-f nodes.json", &["y"], false),
+    for (flags, keys, stop) in [
+        ("", &["y"][..], Some("a table of nodes can give wrong commands")),
+        ("", &["3", "End", "y"], Some("step 1 of pane 3 comes first")),
+        (
+            "--assume kube-proxy=1.34",
+            &["y"],
+            Some("this step is of a what-if"),
+        ),
+        ("-f nodes.json", &["y"], None),
     ] {
         let shell = Shell::open((80, 24));
         for (name, text) in &files {
@@ -66,8 +70,8 @@ fn y_stops_once_for_a_table_until_node_objects_replace_it() {
         ));
         shell.until("q quit");
         shell.keys(keys);
-        if stops {
-            shell.until(STOP);
+        if let Some(reason) = stop {
+            shell.until(&format!("nothing copied: {reason}. y copies anyway"));
             shell.keys(&["y"]);
         }
         shell.until("sent to the terminal: ");
