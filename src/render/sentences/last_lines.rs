@@ -30,7 +30,8 @@ pub(in crate::render) fn dump_advice(report: &Judgement) -> Vec<[String; 3]> {
 pub(in crate::render) fn table_warning(report: &Judgement) -> Option<&'static str> {
     (report.has_table_rows && !report.advice().before().is_empty()).then_some(
         "Add the output of `kubectl get nodes -o json` as another `-f`, and print this again. Nodes were read from a \
-         table, so the pools, the platform and its commands may be wrong.",
+         table, so the pools, the platform and its commands may be wrong. If you gave that output already, and the nodes \
+         that it lacks are gone, leave the table out.",
     )
 }
 

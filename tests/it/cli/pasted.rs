@@ -90,3 +90,23 @@ fn the_warning_is_the_first_item_before_the_start() {
             .lacks(WARNING);
     }
 }
+
+#[test]
+fn beside_nodes_the_warning_names_a_row_that_has_none() {
+    let objects = list(&[node("b", VERSION), kube_proxy("b", "v1.35.0")]).to_string();
+    for (row, named) in [
+        ("b", "node/a is only in a table"),
+        ("c", "node/a and 1 more are only in a table"),
+    ] {
+        let table = format!("{}\n{row} Ready worker 9d {VERSION}", table(""));
+        let ran = run(&[&table, &objects], "runbook");
+        Page(ran.stderr)
+            .has(named)
+            .has("gone, leave the table out")
+            .lacks("kubectl get nodes");
+        Page(ran.stdout).has("gone, leave the table out");
+    }
+    let ran = run(&[&objects], "runbook");
+    assert_eq!(ran.stderr, "");
+    Page(ran.stdout).lacks("leave the table out");
+}

@@ -56,14 +56,28 @@ impl ObjectCollector<'_> {
     /// Whether a row will count as a Node. Even with labels, it lacks the annotations that show who manages it. Beside
     /// pods it gets a plan, and so a warning.
     pub(super) fn check_rows(&mut self) -> bool {
-        let used = self.rows.iter().find(|(name, _)| !self.nodes.knows(None, name));
-        let Some((_, row)) = used.filter(|_| self.request.hosted.is_none()) else {
+        let mut used = self.rows.iter().filter(|(name, _)| !self.nodes.knows(None, name));
+        let Some((name, row)) = used.next().filter(|_| self.request.hosted.is_none()) else {
             return false;
+        };
+        let name = Escaped(name);
+        let (which, remedy) = match used.count() {
+            _ if self.nodes.len() == 0 => (
+                "nodes were read from a table".to_owned(),
+                "give the output of kubectl get nodes -o json as another -f",
+            ),
+            0 => (
+                format!("node/{name} is only in a table"),
+                "if that node is gone, leave the table out",
+            ),
+            more => (
+                format!("node/{name} and {more} more are only in a table"),
+                "if those nodes are gone, leave the table out",
+            ),
         };
         if self.met[Kind::Pod as usize] {
             self.warn(format!(
-                "{}: nodes were read from a table, so the pools, the platform and its commands may be wrong; give the \
-                 output of kubectl get nodes -o json as another -f",
+                "{}: {which}, so the pools, the platform and its commands may be wrong; {remedy}",
                 row.at
             ));
         }
