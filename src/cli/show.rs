@@ -27,7 +27,8 @@ pub(super) fn prepare(judgement: &Judgement, showing: &Showing) -> Result<(), Fa
         message::warn(&warning);
     }
     if showing.format == Format::Runbook && judgement.target.is_none() && judgement.reached().is_none() {
-        message::warn("a runbook has steps only with a target: add --target next");
+        let flags = sentences::repair_flags(judgement).unwrap_or_else(|| "--target next".to_owned());
+        message::warn(&format!("a runbook has steps only with a target: add {flags}"));
     }
     let style = showing.file_style();
     let files = showing.files.iter();

@@ -211,8 +211,11 @@ fn without_steps(judgement: &Judgement) -> String {
         (Some(why), _) => format!("{}.", capitalized(why)),
 
         (None, Outcome::NoGoal) if judgement.target.is_none() => {
-            "There is no plan without a version to go to. For the next minor version, add --target next."
-                .to_owned()
+            let hint = match sentences::repair_flags(judgement) {
+                Some(flags) => format!("To plan the repair, add {flags}"),
+                None => "For the next minor version, add --target next".to_owned(),
+            };
+            format!("There is no plan without a version to go to. {hint}.")
         }
         (None, Outcome::NoGoal) => "There is no plan: the target was not assessed.".to_owned(),
         (None, Outcome::Unfinished)

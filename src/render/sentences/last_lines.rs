@@ -5,6 +5,7 @@ use super::gap::dump_command;
 use super::headline::{is_next_blocked, next_minor};
 use super::numbers::{and, count};
 use super::pools::Pools;
+use super::under_way::is_about_today;
 use super::waivers::in_force;
 use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, TargetKind, Verdict};
 
@@ -116,6 +117,18 @@ fn not_accepted(report: &Report, failing: &[&FindingRow]) -> String {
     format!("{} {are} not accepted", pools.sized(&nodes))
 }
 
+/// Without a target: the flags of the plan that repairs what is too old, and leaves the control plane at its minor.
+/// What is too new, and kube-apiservers that differ, need an upgrade of the control plane.
+pub(crate) fn repair_flags(report: &Judgement) -> Option<String> {
+    let plane = &report.control_plane;
+    let minor = plane.oldest.filter(|_| plane.oldest == plane.newest)?;
+    let mut today = report.findings.iter().filter(|it| is_about_today(it));
+    let is_repair = report.target.is_none()
+        && report.in_policy == Some(false)
+        && today.all(|it| matches!(it.evidence, Evidence::Behind(_) | Evidence::Pair(_)));
+    is_repair.then(|| format!("--target {minor} --allow-reached"))
+}
+
 /// The next thing to type. With `is_brief`, info findings were left out.
 pub(in crate::render) fn next(report: &Judgement, is_brief: bool) -> Vec<String> {
     let has_steps = report.whole_plan().is_some_and(|plan| !plan.steps.is_empty());
@@ -130,7 +143,10 @@ pub(in crate::render) fn next(report: &Judgement, is_brief: bool) -> Vec<String>
         }
         // The first line has the command already.
         (None, Some(true), _) if is_next_blocked(report) => None,
-        (None, Some(_), Some((_, minor))) => Some(format!("Plan: --target {minor}")),
+        (None, Some(_), next) => match repair_flags(report) {
+            Some(flags) => Some(format!("Plan the repair: {flags}")),
+            None => next.map(|(_, minor)| format!("Plan: --target {minor}")),
+        },
         _ => None,
     };
     let is_news = |finding: &&FindingRow| {

@@ -63,6 +63,7 @@ pub(super) use gate_causes::{
     causes_beside_verdict, gate_causes, gate_causes_below, gate_causes_beside_verdict,
 };
 pub(super) use headline::{headline_gap, is_in_headline};
+pub(crate) use last_lines::repair_flags;
 pub(super) use last_lines::{dump_advice, is_always_shown, next, not_checked, scope, table_warning};
 pub(super) use limit::stricter_limit;
 pub(super) use numbers::grouped;

@@ -117,6 +117,6 @@ impl<'a> UnderWay<'a> {
     }
 }
 
-fn is_about_today(finding: &FindingRow) -> bool {
+pub(super) fn is_about_today(finding: &FindingRow) -> bool {
     finding.rule.about == About::Today && finding.severity > Severity::Info
 }

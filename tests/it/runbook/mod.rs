@@ -21,6 +21,7 @@ mod precautions;
 mod progress;
 mod redacted;
 mod releases;
+mod repairs;
 mod rules;
 mod safe_blocks;
 mod soak;

@@ -1,0 +1,71 @@
+//! The way from OUT OF POLICY to the plan that only repairs.
+
+use super::clusters::{Cluster, MANAGED, Page, SELF_MANAGED, node, of};
+use super::world::{World, finished, steps};
+
+const REPAIR: &str = "--target 1.34 --allow-reached";
+
+/// Standard output and standard error without a target.
+fn today(cluster: &Cluster, format: &str) -> [Page; 2] {
+    let ran = cluster.run(["-o", format]);
+    [ran.stdout, ran.stderr].map(|bytes| Page(String::from_utf8(bytes).unwrap()))
+}
+
+#[test]
+fn the_hint_leads_into_policy_without_a_control_plane_upgrade_on_every_platform() {
+    for platform in MANAGED
+        .into_iter()
+        .chain(SELF_MANAGED)
+        .chain(["minikube", "kind"])
+    {
+        let world = World::of(platform, &[(4, 0), (0, 0)]);
+        let screen = Page(String::from_utf8(world.run([]).stdout).unwrap());
+        let screen = screen.has("OUT OF POLICY").has("Plan the repair: ").joined();
+        let (_, hint) = screen.split_once("Plan the repair: ").unwrap();
+        let words = hint.split(' ').take(3).collect::<Vec<_>>().join(" ");
+
+        let report = world.report(&words);
+        assert_eq!(report["gate"]["exitCode"], 0, "{platform}");
+        assert!(steps(&report).iter().all(|it| it["kind"] != "hop"), "{platform}");
+        let end = finished(world, &report, &words).run([]);
+        Page(String::from_utf8(end.stdout).unwrap()).has("IN POLICY today");
+    }
+}
+
+#[test]
+fn every_format_for_people_names_the_repair_of_what_is_too_old() {
+    let mut old_scheduler = of("kubeadm");
+    old_scheduler.differing = vec![["kube-scheduler", "cp-1", "v1.32.3"]];
+    for cluster in [
+        of("kubeadm").with([node("old", "v1.30.3")]),
+        of("unknown").proxied("registry.k8s.io/kube-proxy:v1.30.3"),
+        old_scheduler,
+    ] {
+        for format in ["table", "markdown", "html"] {
+            today(&cluster, format)[0]
+                .has(&format!("Plan the repair: {REPAIR}"))
+                .lacks("--target 1.35");
+        }
+        for page in today(&cluster, "runbook") {
+            page.has(&format!("add {REPAIR}")).lacks("--target next");
+        }
+        for words in [REPAIR, "--target 1.35"] {
+            Page(cluster.printed(words, "table")).lacks("Plan the repair");
+        }
+    }
+}
+
+#[test]
+fn the_hint_is_the_next_minor_if_no_repair_is_needed_or_none_is_enough() {
+    let old = of("kubeadm").with([node("old", "v1.30.3")]);
+    let mut under_way = old.clone();
+    under_way.differing = vec![["kube-apiserver", "cp-1", "v1.35.3"]];
+    for cluster in [of("kubeadm"), old.with([node("new", "v1.35.3")]), under_way] {
+        today(&cluster, "table")[0]
+            .has("Plan: --target 1.35")
+            .lacks("--allow-reached");
+        for page in today(&cluster, "runbook") {
+            page.has("add --target next").lacks("--allow-reached");
+        }
+    }
+}
