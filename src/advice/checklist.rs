@@ -11,7 +11,7 @@ use super::model::{Part, StepAdvice, Subject, Task};
 use super::script::Script;
 use super::{cordoned, etcd, kubeadm, nodes};
 use crate::inventory::component::Component;
-use crate::inventory::version::{Minor, Version};
+use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan, StepKind};
 use crate::platforms::{self, cluster_api, general, others};
 use crate::policy::skew_policy::Policy;
@@ -156,10 +156,17 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
             .chain(&inventory.server_version)
             .any(|it| it.contains(others::TKE_BUILD));
         texts.extend(is_tke.then_some(others::TKE_EVEN_MINORS));
-        let by_minor = cluster.distribution().before_minor.iter();
-        let by_minor =
-            by_minor.filter(|(minor, _)| hops.contains(&Minor::new(*minor)) && !script.is_patching);
-        texts.extend(by_minor.map(|(_, text)| text));
+        let is_hop = |minor| hops.contains(&Minor::new(minor)) && !script.is_patching;
+        let is_new = |minor| {
+            is_hop(minor)
+                || cluster
+                    .real()
+                    .any(|node| cluster.has_crossed(node, Minor::new(minor)))
+        };
+        let own = cluster.distribution();
+        let of_servers = own.before_minor.iter().filter(|(minor, _)| is_hop(*minor));
+        let of_hosts = own.before_any_host.iter().filter(|(minor, _)| is_new(*minor));
+        texts.extend(of_servers.chain(of_hosts).map(|(_, text)| text));
         texts.extend(managers.flat_map(|manager| manager.before));
     } else {
         texts.extend(cluster.platform.before_back);
@@ -258,10 +265,9 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
     let moved: Vec<usize> = cluster.real().filter(|&node| cluster.has_moved(node)).collect();
     let meets_cgroups = moved.iter().any(|&node| {
         let own = cluster.node(node);
-        let today = own.kubelet.version.as_ref().map(Version::minor);
         let chooses_system = !cluster.manager(node).is_automatic() || !cluster.platform.is_managed;
         let is_linux = own.os.as_deref() != Some("windows") && !own.fargate;
-        chooses_system && is_linux && today < Some(NO_CGROUP_V1) && cluster.runs(node) >= Some(NO_CGROUP_V1)
+        chooses_system && is_linux && cluster.has_crossed(node, NO_CGROUP_V1)
     });
     let is_refused = |node: usize| {
         let today = cluster.node(node).kubelet_minor();

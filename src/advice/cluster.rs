@@ -497,6 +497,11 @@ impl<'a> Cluster<'a> {
         planned.or(carried).is_some()
     }
 
+    /// Whether the steps so far have taken the node from below this minor to it, or beyond it.
+    pub(super) fn has_crossed(&self, node: usize, minor: Minor) -> bool {
+        self.node(node).kubelet_minor() < Some(minor) && self.runs(node) >= Some(minor)
+    }
+
     /// Records that no newer image is built for these nodes. A managed pool cannot change its kind of image.
     pub(super) fn end_image(&mut self, names: &[String]) {
         for node in self.find_all(names) {

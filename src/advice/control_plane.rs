@@ -301,8 +301,10 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
     let is_kubeadm = is_own && cluster.is_on(&platforms::kubeadm::SPEC);
     let repairs = is_own && cluster.direction == Direction::Up;
     let is_repaired = repairs && cluster.repaired >= Some(step.to);
+    let would_skip = repairs && k0s::would_skip_a_minor(cluster, step.to);
     if repairs
         && !is_repaired
+        && !would_skip
         && let Some(tasks) = repeat(cluster, script, step)
     {
         return tasks;
@@ -310,6 +312,7 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
     let row = match step.kind {
         StepKind::Emulation => cluster.platform.emulation,
         _ if is_repaired => &general::ONLY_WAIT,
+        StepKind::KubeProxy if would_skip => &platforms::k0s::UNPIN,
         StepKind::KubeProxy if !is_kubeadm => &general::GOES_ON,
         _ if is_kubeadm && !repairs => &platforms::kubeadm::COMPONENT_BACK,
         _ => &general::COMPONENT,

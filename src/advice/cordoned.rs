@@ -12,9 +12,12 @@ use crate::platforms::general;
 
 /// The cordoned hosts. A provider also cordons nodes, and then removes or uncordons them by itself.
 pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<usize> {
+    // The pods of a stranded worker may need a host that its manager would uncordon only in a later step.
+    let is_stranded = |node| cluster.manager(node).stranded.is_some() && cluster.is_drained_first(node);
+    let has_stranded = cluster.judged().any(is_stranded);
     let is_such = |&node: &usize| {
         cluster.node(node).cordoned
-            && cluster.manager(node).is_drained_by_hand()
+            && (cluster.manager(node).is_drained_by_hand() || has_stranded)
             && !cluster.health.is_leaving(cluster.node(node))
     };
     cluster.judged().filter(is_such).collect()

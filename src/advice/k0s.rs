@@ -1,4 +1,5 @@
-//! `k0sctl apply` upgrades only the hosts in its file, so repeating it does nothing for one that is not listed.
+//! `k0sctl apply` takes all hosts in its file to one version, so repeating it does nothing for one that is not listed,
+//! and too much for one that is far behind.
 
 use std::collections::BTreeSet;
 
@@ -6,6 +7,7 @@ use super::cluster::Cluster;
 use super::draft::Draft;
 use super::script::Script;
 use crate::inventory::component::Component;
+use crate::inventory::version::Minor;
 use crate::platforms::k0s;
 use crate::policy::goal::Running;
 
@@ -37,4 +39,11 @@ pub(super) fn name_left_out(draft: &mut Draft, cluster: &Cluster<'_>, script: &m
     if !names.is_empty() {
         draft.note(k0s::LEFT_OUT, [("hosts", names.join(", ") + others)]);
     }
+}
+
+/// Whether it would take a worker to `to` by more than one minor. A patch has no steps that could prevent that.
+pub(super) fn would_skip_a_minor(cluster: &Cluster<'_>, to: Minor) -> bool {
+    let is_stranded =
+        |node| cluster.manager(node).stranded.is_some() && cluster.is_short_of(node, to.older_by(1));
+    !cluster.is_patching && cluster.judged().any(is_stranded)
 }

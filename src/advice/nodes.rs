@@ -107,6 +107,8 @@ fn row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
     let manager = cluster.manager(node);
     if let Some(row) = manager.new_pool.filter(|_| cluster.needs_new_pool(node)) {
         row
+    } else if let Some(row) = manager.stranded.filter(|_| cluster.would_go_back(to)) {
+        row
     } else if manager.upgrade.reach == Reach::AllNodes && cluster.would_go_back(cluster.control_plane) {
         &general::HOST
     } else if kubeadm::manages(cluster, node) {
@@ -165,7 +167,7 @@ fn task(
     let (own, manager) = (cluster.node(first), cluster.manager(first));
     let is_up = cluster.direction == Direction::Up;
     let is_only_wait = row.reach == Reach::Nothing;
-    let takes_latest = is_up && !is_only_wait && manager.takes_latest;
+    let takes_latest = is_up && !is_only_wait && manager.takes_latest && manager.stranded != Some(row);
     let to = if takes_latest {
         cluster.control_plane.max(planned)
     } else {

@@ -33,6 +33,7 @@ pub(crate) static SPEC: Spec = Spec {
     }],
     kube_proxy: KubeProxy::All(&UNPIN),
     managers: &[&NODES],
+    before_any_host: &[(36, CONTAINERD_2), (36, DUAL_STACK)],
     has_control_nodes: true,
     embedded_etcd: &ETCD,
     way_back: Some(WayBack {
@@ -44,6 +45,13 @@ pub(crate) static SPEC: Spec = Spec {
     }),
     ..SELF_MANAGED
 };
+
+const CONTAINERD_2: &str = "# Check that no node has `version = 2` or the table `io.containerd.grpc.v1.cri` in a file `/etc/k0s/containerd.d/*.toml`: with either, k0s 1.36 does not start there.
+# With such files, upgrade to 1.36 by hand, and convert each node's files to [the new form](https://docs.k0sproject.io/stable/runtime/#k0s-managed-dynamic-runtime-configuration) while k0s is stopped on it. Do not convert them earlier: 1.35 ignores the new form.";
+
+const DUAL_STACK: &str = "# If the cluster is dual-stack, first set `cluster-cidr` in `spec.controllerManager.extraArgs` to both pod ranges, in the order of the nodes' `spec.podCIDRs`.
+# Set it in each controller's configuration, and in `spec.k0s.config` if you use k0sctl. With dynamic configuration, set it in the ClusterConfig.
+# Otherwise kube-controller-manager may not start with k0s 1.36, unless your release has fixed [this issue](https://github.com/k0sproject/k0s/issues/7927).";
 
 /// Every release of 1.36 is ready for etcd 3.7.
 static ETCD: [EmbeddedEtcd; 1] = [EmbeddedEtcd {
@@ -74,6 +82,7 @@ static NODES: Manager = Manager {
     nodes: &[LINUX, Is::Built("k0s")],
     keeps: Keeps::Node,
     upgrade: &APPLY,
+    stranded: Some(&STRANDED),
     ..AUTOMATIC
 };
 
@@ -100,7 +109,7 @@ pub(crate) static APPLY: Row = command(
     UPGRADES,
     "# With `spec.k0s.version` at {a-release}, k0sctl upgrades every controller and then every worker in its file.
 #! It drains the workers, but not a controller that is also a worker.
-#! Its drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain`: a drain then stops at such a pod.
+#! Its drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain`: a drain then stops at such a pod. That needs k0sctl 0.27.1 or newer. Autopilot always deletes such data and pods.
 #! If `spec.images.kubeproxy` in the k0s configuration pins an image, kube-proxy stays behind and the wait does not end: see [the images of k0s](https://docs.k0sproject.io/stable/configuration/#specimages).
 # Without k0sctl, use Autopilot, or go by hand, one controller at a time and then the workers (drain, `k0s stop`, replace the binary, `k0s start`, uncordon). Then run only the wait.
 k0sctl apply --config {k0sctl-config}
@@ -109,7 +118,20 @@ k0sctl apply --config {k0sctl-config}
 .on(Reach::AllNodes)
 .with(&APPLIES_CONFIGURATION);
 
-static UNPIN: Row = instruction(
+static STRANDED: Row = command(
+    Shell,
+    UPGRADES,
+    "#! Do not use k0sctl for this step: it can give a worker only the version of the controllers, and a worker of k0s should not skip a minor version.
+# The block drains one node at a time, and prints `Upgrade NODE now`.
+# Only then, from a second terminal, run `sudo k0s stop` on that node, replace the k0s binary by {a-release}, and run `sudo k0s start`.
+kubectl drain {node} --ignore-daemonsets
+echo Upgrade {node} now.
+{wait}
+kubectl uncordon {node}",
+)
+.on(Reach::DrainedHosts);
+
+pub(crate) static UNPIN: Row = instruction(
     "https://docs.k0sproject.io/stable/configuration/#specimages",
     "# k0s manages kube-proxy and would undo a change of its image. It stays behind if `spec.images.kubeproxy` in the k0s configuration pins a version, which k0s may have written by itself with dynamic configuration.
 # Set that version to {a-release}. Remove the pin before the next upgrade of the control plane, so that kube-proxy follows it.

@@ -34,6 +34,8 @@ pub(crate) struct Manager {
     pub(crate) upgrade: &'static Row,
     /// Another row for a step to the control plane's minor.
     pub(crate) to_control_plane: Option<&'static Row>,
+    /// The row for a step to a minor below the control plane's, which the operator makes by hand.
+    pub(crate) stranded: Option<&'static Row>,
     /// The row for a pool whose image ends, if a pool cannot change its kind of image.
     pub(crate) new_pool: Option<&'static Row>,
     /// A separate row for a control-plane node. Such a node is upgraded with the control plane.
@@ -89,6 +91,7 @@ pub(super) const BY_HAND: Manager = Manager {
     makes_pools: false,
     upgrade: &general::HOST,
     to_control_plane: None,
+    stranded: None,
     new_pool: None,
     server: None,
     back: Back::By(&general::NODES_BACK),

@@ -75,7 +75,9 @@ pub(crate) struct Spec {
     pub(crate) before: &'static [&'static str],
     /// The same, if the control plane goes to this minor. It is only for what stops a step or loses data.
     pub(crate) before_minor: &'static [(u16, &'static str)],
-    /// Without them, those of Kubernetes are linked.
+    /// The same, if the control plane or any node goes to this minor.
+    pub(crate) before_any_host: &'static [(u16, &'static str)],
+    /// They are linked beside those of Kubernetes.
     pub(crate) release_notes: Option<ReleaseNotes>,
     /// What remains to do after an upgrade.
     pub(crate) afterwards: &'static [&'static str],
@@ -148,6 +150,7 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     karpenter: &karpenter::NODES,
     before: &[],
     before_minor: &[],
+    before_any_host: &[],
     release_notes: None,
     afterwards: &[],
     ending: None,

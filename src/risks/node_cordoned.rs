@@ -3,6 +3,7 @@
 use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
 use crate::plan::steps::StepKind;
+use crate::policy::apiservers::Apiservers;
 
 pub(super) static CHECK: Check = Check {
     key: "node/cordoned",
@@ -30,10 +31,12 @@ fn find(context: &Context<'_>, found: &mut Found) {
     if cordoned().next().is_none() {
         return;
     }
+    let newest = Apiservers::newest_binary(context.inventory);
     let first_drain = |node: &Node| {
-        let by_hand = context.manager(node).is_drained_by_hand();
+        let manager = context.manager(node);
+        let by_hand = |to| manager.is_drained_by_hand() || manager.stranded.is_some() && Some(to) < newest;
         let mut drains = context.moves(node);
-        let drain = drains.find(|step| by_hand && step.drain && step.kind == StepKind::Kubelets);
+        let drain = drains.find(|step| by_hand(step.to) && step.drain && step.kind == StepKind::Kubelets);
         drain.map(|step| step.number)
     };
     if context.workers().all(|node| node.cordoned) {

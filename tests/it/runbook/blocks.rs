@@ -46,8 +46,10 @@ fn variables(block: &str) -> Vec<(String, String)> {
 
 fn blocks_of_steps() -> std::collections::BTreeSet<String> {
     let pages = all_runbooks().iter().filter(|(name, _)| !name.contains("1.37"));
+    let stranded = of("k0s").with([node("old", "v1.32.3+k0s")]);
     pages
         .flat_map(|(_, page)| page.steps())
+        .chain(stranded.runbook("--target 1.35").steps())
         .flat_map(|step| step.blocks())
         .collect()
 }

@@ -12,6 +12,7 @@ mod distributions;
 mod etcd;
 mod formats;
 mod interrupted;
+mod k0s;
 mod kubeadm;
 mod local;
 mod losses;
