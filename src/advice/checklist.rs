@@ -43,7 +43,7 @@ const NEWER_APIS: &str =
 
 const ADD_ONS: &str = "# Check that the admission webhooks, CNI, CoreDNS and other add-ons support each minor version on the way to {to}.";
 
-const RELEASE_NOTES: &str = "# Read the release notes of {release-notes}.";
+const RELEASE_NOTES: &str = "# Read the release notes of Kubernetes {release-notes}.";
 
 const BUDGETS: &str = "# Check that every PodDisruptionBudget allows a disruption, and that there is room for the pods and the new nodes (quota, addresses).
 kubectl get poddisruptionbudgets --all-namespaces";
@@ -234,21 +234,28 @@ fn of_versions(
     tasks
 }
 
-/// A link for each of the minors. Those that share a page share the link.
+/// The links to the notes of Kubernetes, and to those of the distribution, which need not repeat them.
 fn release_notes(cluster: &Cluster<'_>, minors: &BTreeSet<Minor>, is_patch: bool) -> String {
-    let pages = minors.iter().map(|minor| {
-        let own = cluster.distribution().release_notes;
-        let notes = own.filter(|notes| notes.from <= minor.number());
-        let name = minor.to_string();
-        let url = notes.unwrap_or(general::RELEASE_NOTES).url.replace("{to}", &name);
-        if notes.is_some() || is_patch {
-            return (url, name);
+    let upstream = links(minors, |minor| {
+        let file = general::RELEASE_NOTES;
+        if is_patch {
+            return file.to_owned();
         }
         // The file begins with its latest patch. This heading is that of the minor's first release.
-        (
-            format!("{url}#changelog-since-v1{}0", minor.older_by(1).number()),
-            name,
-        )
+        format!("{file}#changelog-since-v1{}0", minor.older_by(1).number())
+    });
+    let Some(own) = cluster.distribution().release_notes else {
+        return upstream;
+    };
+    let links = links(minors, |_| own.url.to_owned());
+    format!("{upstream}, and those of {} for {links}", own.of)
+}
+
+/// A link for each of the minors. Those that share a page share the link.
+fn links(minors: &BTreeSet<Minor>, url: impl Fn(Minor) -> String) -> String {
+    let pages = minors.iter().map(|&minor| {
+        let name = minor.to_string();
+        (url(minor).replace("{to}", &name), name)
     });
     let pages: Vec<(String, String)> = pages.collect();
     let links = pages.chunk_by(|a, b| a.0 == b.0).map(|page| {

@@ -17,7 +17,7 @@ use crate::inventory::{Instance, Inventory, Node, ProxyUnit, Workload};
 use crate::policy::apiservers::Apiservers;
 
 use crate::plan::steps::{Direction, StepPool};
-use crate::platforms::{self, Keeps, KubeProxy, Manager, Spec};
+use crate::platforms::{self, Keeps, KubeProxy, Manager, Spec, eks};
 use crate::policy::goal::{Goal, Running};
 
 /// For a node of an inventory that comes without its objects. It gets more instructions and fewer commands.
@@ -186,7 +186,10 @@ impl<'a> Cluster<'a> {
     pub(super) fn distribution(&self) -> &'static Spec {
         let own = self.inventory.distribution.as_ref();
         let own = own.filter(|_| self.platform.only_upgrades);
-        own.map_or(self.platform, |it| it.platform.spec())
+        match own.map(|it| it.platform.spec()) {
+            Some(own) if *own == eks::SPEC && self.inventory.hosts_its_apiservers() => &eks::ANYWHERE,
+            own => own.unwrap_or(self.platform),
+        }
     }
 
     pub(super) fn node(&self, node: usize) -> &'a Node {

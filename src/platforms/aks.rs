@@ -48,8 +48,8 @@ pub(crate) static SPEC: Spec = Spec {
         "# Check that the cluster's upgrade channel is `none`: with any other, AKS rejects an upgrade of only the control plane. Turning a channel off stops its upgrades until you set it again. AKS Automatic always has a channel, so there let it upgrade the cluster, and run only the waits.",
     ],
     release_notes: Some(ReleaseNotes {
+        of: "AKS",
         url: "https://learn.microsoft.com/azure/aks/supported-kubernetes-versions#aks-components-breaking-changes-by-version",
-        from: 0,
     }),
     afterwards: &[
         "# If you turned the upgrade channel off, set it again. AKS then upgrades the older node pools by itself, and the control plane if the channel has a newer version.",

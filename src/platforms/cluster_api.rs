@@ -42,7 +42,7 @@ pub(crate) static SPEC: Spec = Spec {
         // A MachineSet creates no machine while its minor differs from the control plane's.
         lag_only_under_way: true,
         lagging_workers: Some(Loss::Scaling),
-        ..updates_kube_proxy("https://cluster-api.sigs.k8s.io/tasks/control-plane/kubeadm-control-plane")
+        ..updates_kube_proxy("https://cluster-api.sigs.k8s.io/user/guide/configuration/control-plane/kubeadm-control-plane/")
     },
     kube_proxy: KubeProxy::Image,
     managers: &[&CONTROL_PLANE_MACHINES, &MACHINE_POOLS, &MACHINE_DEPLOYMENTS],
@@ -82,7 +82,7 @@ pub(crate) static MACHINE_DEPLOYMENTS: Manager = Manager {
     ..BY_HAND
 };
 
-const UPGRADES: &str = "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters";
+const UPGRADES: &str = "https://cluster-api.sigs.k8s.io/user/guide/lifecycle/upgrades";
 
 pub(crate) static UPGRADE: Row = instruction(
     UPGRADES,

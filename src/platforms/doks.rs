@@ -2,7 +2,7 @@
 
 use super::manager::{AUTOMATIC, Manager};
 use super::row::{Row, instruction};
-use super::spec::{Habits, MANAGED, PoolLabel, Sign, Spec, undocumented, updates_kube_proxy};
+use super::spec::{Habits, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, undocumented, updates_kube_proxy};
 use crate::inventory::platform::Platform;
 
 /// <https://docs.digitalocean.com/products/kubernetes/details/managed/>
@@ -22,6 +22,10 @@ pub(crate) static SPEC: Spec = Spec {
     },
     managers: &[&NODES],
     picks_image: true,
+    release_notes: Some(ReleaseNotes {
+        of: "DOKS",
+        url: "https://docs.digitalocean.com/products/kubernetes/details/changelog/",
+    }),
     way_back: Some(undocumented("DOKS", UPGRADE.source)),
     ..MANAGED
 };

@@ -73,8 +73,8 @@ const PLAIN: Spec = Spec {
         "# Check that the cluster's upgrade insights show no error on the way to {new-minor}, except for the skew of kubelets and kube-proxy, which the steps fix.",
     ],
     release_notes: Some(ReleaseNotes {
+        of: "EKS",
         url: "https://docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions.html",
-        from: 0,
     }),
     image_ends: &[AMAZON_LINUX_2],
     held_drain: Some("The update of an EKS node group fails after 15 minutes."),
@@ -106,6 +106,10 @@ pub(crate) static ANYWHERE: Spec = Spec {
     control_plane: &UPGRADE_ANYWHERE,
     notes: &[general::ETCD_3_6, general::ETCD_3_7],
     kube_proxy: KubeProxy::Image,
+    release_notes: Some(ReleaseNotes {
+        of: "EKS Anywhere",
+        url: "https://anywhere.eks.amazonaws.com/docs/whatsnew/changelog/",
+    }),
     way_back: Some(undocumented("EKS Anywhere", UPGRADE_ANYWHERE.source)),
     ..SELF_MANAGED
 };

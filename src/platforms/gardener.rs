@@ -3,7 +3,7 @@
 use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Follows, Group, Is, Manager};
 use super::row::{Row, instruction};
-use super::spec::{KubeProxy, MANAGED, PoolLabel, Sign, Spec, WayBack};
+use super::spec::{KubeProxy, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
@@ -21,6 +21,10 @@ pub(crate) static SPEC: Spec = Spec {
     control_plane: &UPGRADE,
     kube_proxy: KubeProxy::WithPool,
     managers: &[&WORKER_POOLS],
+    release_notes: Some(ReleaseNotes {
+        of: "Gardener",
+        url: "https://gardener.cloud/docs/gardener/shoot/shoot_kubernetes_versions/",
+    }),
     way_back: Some(WayBack {
         name: "Gardener",
         offered: Offered::No,

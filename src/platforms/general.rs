@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use super::manager::{BY_HAND, Is, Manager};
 use super::row::Tested::Shell;
 use super::row::{Purpose, Reach, Row, command, instruction};
-use super::spec::{EVERY_MINOR, KubeProxy, ReleaseNotes, SELF_MANAGED, Spec};
+use super::spec::{EVERY_MINOR, KubeProxy, SELF_MANAGED, Spec};
 
 pub(crate) static UNKNOWN: Spec = Spec {
     notes: &[
@@ -31,10 +31,8 @@ pub(super) static WINDOWS_HOSTS: Manager = Manager {
     ..BY_HAND
 };
 
-pub(crate) const RELEASE_NOTES: ReleaseNotes = ReleaseNotes {
-    url: "https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-{to}.md",
-    from: 0,
-};
+pub(crate) const RELEASE_NOTES: &str =
+    "https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-{to}.md";
 
 const CLUSTER_UPGRADE: &str = "https://kubernetes.io/docs/tasks/administer-cluster/cluster-upgrade/";
 

@@ -45,8 +45,8 @@ pub(crate) static SPEC: Spec = Spec {
 gcloud container get-server-config --project {project} --location {location}",
     ],
     release_notes: Some(ReleaseNotes {
+        of: "GKE",
         url: "https://cloud.google.com/kubernetes-engine/docs/release-notes",
-        from: 0,
     }),
     picks_image: true,
     held_drain: Some("GKE waits for an hour, and then deletes the pods."),

@@ -3,7 +3,7 @@
 use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Manager};
 use super::row::{Row, instruction};
-use super::spec::{MANAGED, PoolLabel, Sign, Spec, WayBack};
+use super::spec::{MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
@@ -18,6 +18,10 @@ pub(crate) static IKS: Spec = Spec {
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &IKS_MASTER,
     managers: &[&IKS_WORKERS],
+    release_notes: Some(ReleaseNotes {
+        of: "IKS",
+        url: "https://cloud.ibm.com/docs/containers?topic=containers-cs_versions",
+    }),
     way_back: Some(WayBack {
         name: "IBM Cloud Kubernetes Service",
         offered: Offered::No,
@@ -37,6 +41,10 @@ pub(crate) static ROKS: Spec = Spec {
     workers_have_master_role: true,
     control_plane: &ROKS_MASTER,
     managers: &[&ROKS_WORKERS],
+    release_notes: Some(ReleaseNotes {
+        of: "ROKS",
+        url: "https://cloud.ibm.com/docs/openshift?topic=openshift-openshift_versions",
+    }),
     way_back: Some(WayBack {
         name: "Red Hat OpenShift on IBM Cloud",
         offered: Offered::No,

@@ -6,7 +6,7 @@ use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command, instruction};
-use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, SELF_MANAGED, Sign, Spec, WayBack};
+use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, ReleaseNotes, SELF_MANAGED, Sign, Spec, WayBack};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
@@ -36,6 +36,10 @@ pub(crate) static SPEC: Spec = Spec {
     before_any_host: &[(36, CONTAINERD_2), (36, DUAL_STACK)],
     has_control_nodes: true,
     embedded_etcd: &ETCD,
+    release_notes: Some(ReleaseNotes {
+        of: "k0s",
+        url: "https://github.com/k0sproject/k0s/releases",
+    }),
     way_back: Some(WayBack {
         name: "k0s",
         offered: Offered::No,

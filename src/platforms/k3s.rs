@@ -45,8 +45,8 @@ pub(super) const PLAIN: Spec = Spec {
 # Unless that Traefik is disabled, [prepare the migration](https://docs.k3s.io/upgrades) first.",
     )],
     release_notes: Some(ReleaseNotes {
+        of: "k3s",
         url: RELEASES,
-        from: 0,
     }),
     embedded_etcd: &ETCD,
     way_back: Some(WayBack {

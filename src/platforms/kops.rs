@@ -44,12 +44,13 @@ const PLAIN: Spec = Spec {
     managers: &[&INSTANCE_GROUPS],
     karpenter: &KARPENTER_GROUPS,
     before: &[
-        "# Check that `KOPS_STATE_STORE` names the state store of this cluster. For each step, get a kOps of that minor version or a little newer: each release drops old ones (1.36 takes 1.31 and later).",
+        "# Check that `KOPS_STATE_STORE` names the state store of this cluster. For each step, get a kOps of that minor version or a little newer: each release drops old ones (1.36 takes 1.31 and later).
+# If you use a newer kOps, read its release notes too: [1.36](https://kops.sigs.k8s.io/releases/1.36-notes/) drops Ubuntu 20.04, Amazon Linux 2 and Debian 10, so a replaced node with such an image does not return.",
         "# Check that `kops update cluster` shows no pending change, except for those of an interrupted step. For Terraform, the procedure has a section of its own.",
     ],
     release_notes: Some(ReleaseNotes {
+        of: "kOps",
         url: "https://kops.sigs.k8s.io/releases/{to}-notes/",
-        from: 0,
     }),
     ending: Some(Ending {
         unfinished: &GROUPS_LEFT,

@@ -4,7 +4,7 @@ use super::hazards::Source;
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
-use super::spec::{MANAGED, PoolLabel, Sign, Spec, WayBack};
+use super::spec::{MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
@@ -41,6 +41,10 @@ pub(crate) static SPEC: Spec = Spec {
     needs_ready_nodes: Some(Source {
         url: UPGRADE.source,
         date: "2026-12-27",
+    }),
+    release_notes: Some(ReleaseNotes {
+        of: "OKE",
+        url: "https://docs.oracle.com/en-us/iaas/Content/ContEng/Concepts/contengaboutk8sversions.htm",
     }),
     way_back: Some(WayBack {
         name: "OKE",

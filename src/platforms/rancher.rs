@@ -3,7 +3,7 @@
 use super::general;
 use super::manager::{AUTOMATIC, Keeps, Manager};
 use super::row::{Row, instruction};
-use super::spec::{PoolLabel, SELF_MANAGED, Spec};
+use super::spec::{PoolLabel, ReleaseNotes, SELF_MANAGED, Spec};
 
 /// The label of the machines that Rancher has provisioned.
 pub(super) const MACHINE: &str = "rke.cattle.io/machine";
@@ -25,6 +25,10 @@ pub(super) static HARVESTER: Spec = Spec {
     control_plane: &UPGRADE_HARVESTER,
     picks_release: true,
     managers: &[&MACHINES],
+    release_notes: Some(ReleaseNotes {
+        of: "Harvester",
+        url: "https://github.com/harvester/harvester/releases",
+    }),
     ..SELF_MANAGED
 };
 

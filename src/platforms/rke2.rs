@@ -48,8 +48,8 @@ const PLAIN: Spec = Spec {
 # Set `traefik`, `none`, or both controllers while you [migrate](https://docs.rke2.io/reference/ingress_migration).",
     )],
     release_notes: Some(ReleaseNotes {
+        of: "RKE2",
         url: RELEASES,
-        from: 0,
     }),
     embedded_etcd: &ETCD,
     way_back: Some(WayBack {

@@ -213,10 +213,10 @@ pub(crate) struct Asked {
 /// Where a distribution publishes what changes in a minor.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ReleaseNotes {
+    /// Whose notes they are. Under Rancher, that is not the platform's title.
+    pub(crate) of: &'static str,
     /// The address, with `{to}` if each minor has its own page.
     pub(crate) url: &'static str,
-    /// The first minor that has this address.
-    pub(crate) from: u16,
 }
 
 /// What remains to do after the control plane has moved.

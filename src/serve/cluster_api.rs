@@ -2,7 +2,7 @@
 //!
 //! Every answer has the HTTP status 200. "Not now" is `Success` with `retryAfterSeconds`; `Failure` is only for a wrong
 //! configuration. A message becomes a condition of the Cluster, so it is the same for the same state.
-//! Source: <https://cluster-api.sigs.k8s.io/tasks/experimental-features/runtime-sdk/implement-lifecycle-hooks>
+//! Source: <https://cluster-api.sigs.k8s.io/developer/runtime-extensions/implement-lifecycle-hooks>
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! The stops of Kubernetes 1.35 to 1.37, and the links to its release notes.
+//! The stops of Kubernetes 1.35 to 1.37, and the links to release notes.
 
 use super::clusters::{node, of};
 
@@ -9,7 +9,65 @@ fn a_minor_links_to_its_first_release_and_a_patch_to_the_file() {
         .has("1.35.md#changelog-since-v1340)")
         .has("1.37.md#changelog-since-v1360)");
     of("kubeadm").runbook("--target 1.34.9").has("CHANGELOG-1.34.md)");
-    of("k3s").runbook("--target 1.35").lacks("#changelog-since");
+}
+
+#[test]
+fn one_item_links_the_notes_of_kubernetes_and_of_the_distribution() {
+    let machines = |platform| {
+        let mut cluster = of(platform);
+        let nodes = cluster.nodes.into_iter();
+        cluster.nodes = nodes.map(|it| it.owned("MachineSet", "md-0")).collect();
+        cluster
+    };
+    for (cluster, name, page) in [
+        (of("rke2"), "RKE2", "rancher/rke2/releases)"),
+        (of("rancher"), "RKE2", "rancher/rke2/releases)"),
+        (machines("rke2"), "RKE2", "rancher/rke2/releases)"),
+        (of("harvester"), "Harvester", "harvester/harvester/releases)"),
+        (of("k3s"), "k3s", "k3s-io/k3s/releases)"),
+        (of("k0s"), "k0s", "k0sproject/k0s/releases)"),
+        (of("eks"), "EKS", "docs.aws.amazon.com/"),
+        (machines("eks"), "EKS", "docs.aws.amazon.com/"),
+        (of("eks-anywhere"), "EKS Anywhere", "whatsnew/changelog/)"),
+        (machines("eks-anywhere"), "EKS Anywhere", "whatsnew/changelog/)"),
+        (of("gke"), "GKE", "docs/release-notes)"),
+        (of("aks"), "AKS", "supported-kubernetes-versions"),
+        (of("iks"), "IKS", "containers-cs_versions)"),
+        (of("roks"), "ROKS", "openshift-openshift_versions)"),
+        (of("oke"), "OKE", "contengaboutk8sversions.htm)"),
+        (of("gardener"), "Gardener", "shoot_kubernetes_versions/)"),
+        (of("doks"), "DOKS", "details/changelog/)"),
+    ] {
+        cluster.runbook("--target 1.36").has_in_order(&[
+            "- [ ] Read the release notes of Kubernetes [1.35](",
+            &format!("1.36.md#changelog-since-v1350), and those of {name} for [1.35, 1.36]("),
+            page,
+            "## Step 1",
+        ]);
+    }
+    of("kubeadm").runbook("--target 1.36").has("v1350). - [ ]");
+}
+
+#[test]
+fn kops_has_notes_for_each_minor_and_for_a_newer_kops() {
+    of("kops").runbook("--target 1.36").has_in_order(&[
+        "those of kOps for [1.35](",
+        "1.35-notes/), [1.36](",
+        "1.36-notes/).",
+    ]);
+    of("kops").runbook("--target 1.35").has_in_order(&[
+        "If you use a newer kOps, read its release notes too",
+        "Ubuntu 20.04",
+        "## Step 1",
+    ]);
+}
+
+#[test]
+fn cluster_api_links_its_user_guide() {
+    of("cluster-api")
+        .runbook("--target 1.35")
+        .has("sigs.k8s.io/user/guide/lifecycle/upgrades)")
+        .lacks("sigs.k8s.io/tasks/");
 }
 
 #[test]

@@ -241,31 +241,6 @@ fn every_runbook_names_its_shell_and_the_tools_that_may_own_the_versions() {
 }
 
 #[test]
-fn each_minor_links_the_release_notes_of_the_distribution() {
-    let machines = of("rke2")
-        .nodes
-        .into_iter()
-        .map(|it| it.owned("MachineSet", "md-0"));
-    for (cluster, link) in [
-        (of("rke2"), "rancher/rke2/releases)"),
-        (of("rancher"), "rancher/rke2/releases)"),
-        (cluster("v1.34.3+rke2r1", machines), "rancher/rke2/releases)"),
-        (of("k3s"), "k3s-io/k3s/releases)"),
-        (of("kubeadm"), "CHANGELOG-{}.md"),
-        (of("eks-anywhere"), "CHANGELOG-{}.md"),
-    ] {
-        let links = ["1.35", "1.36"].map(|minor| link.replace("{}", minor));
-        let mut order = vec![links[0].as_str(), &links[1], "## Step 1"];
-        // A page for all minors is linked once.
-        order.dedup();
-        cluster.runbook("--target 1.36").has_in_order(&order);
-    }
-    of("eks")
-        .runbook("--target 1.36")
-        .has("[1.35, 1.36](https://docs.aws.amazon.com/");
-}
-
-#[test]
 fn what_can_refuse_a_later_step_is_asked_before_the_first() {
     for (platform, check) in [
         ("gke", "container get-server-config"),
