@@ -241,9 +241,7 @@ components:
       schema:
         type: string
     server-version:
-      description: >-
-        The version of kube-apiserver, instead of asking for it or where a dump does
-        not have it. During an emulation, give the emulated version
+      description: "The version of kube-apiserver, instead of asking for it or where a dump does not have it. During an emulation, prefer the output of kubectl version -o json: the emulated version here gives the right verdict, but not the right steps"
       in: query
       name: server-version
       schema:

@@ -171,7 +171,7 @@ pub(super) struct ReadingFlags {
     /// The version of kubectl, instead of asking the one that runs this plugin
     #[arg(long, global = true, value_name = "VERSION", value_parser = values::version())]
     pub(super) kubectl_version: Option<String>,
-    /// The version of kube-apiserver, instead of asking for it or where a dump does not have it. During an emulation, give the emulated version
+    /// The version of kube-apiserver, instead of asking for it or where a dump does not have it. During an emulation, prefer the output of kubectl version -o json: the emulated version here gives the right verdict, but not the right steps
     #[arg(long, global = true, value_name = "VERSION", value_parser = values::version())]
     pub(super) server_version: Option<String>,
 }
