@@ -1,4 +1,4 @@
-//! The nodes that block a minor, in the same words for the first line, the path and the list of clusters.
+//! What blocks a minor or is out of policy today, in the same words for the first line, the path and the list of clusters.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +6,9 @@ use foldhash::HashSet;
 
 use super::numbers::{and, count, named, names};
 use super::pools::Pools;
+use super::under_way::is_about_today;
 use crate::inventory::Workload;
+use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::plan::steps::StepKind;
 use crate::policy::evidence::{Behind, MustGoFirst, Newer, Subject};
@@ -23,7 +25,7 @@ const NAMES: usize = 3;
 pub(in crate::render) struct Blockers<'a> {
     /// The nodes whose kubelet blocks.
     pub(super) nodes: Vec<&'a str>,
-    /// The other nodes, whose static kube-proxy blocks.
+    /// The other nodes, whose static kube-proxy blocks, or which only a kube-proxy shows.
     static_pods: Vec<&'a str>,
     /// The DaemonSets whose kube-proxies block. They are updated without their nodes.
     workloads: BTreeSet<&'a Workload>,
@@ -91,6 +93,34 @@ impl<'a> Blockers<'a> {
             let breaks = |rule: &Rule| reasons.iter().any(|key| key == rule.name);
             (row, breaks(KUBELET[0]), breaks(KUBE_PROXY[0]))
         }))
+    }
+
+    /// The kubelets and kube-proxies that are out of policy today.
+    pub(super) fn today(report: &'a Report) -> Self {
+        let (mut kubelets, mut proxies, mut pairs) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+        for finding in report.findings.iter().filter(|it| is_about_today(it)) {
+            match (&finding.evidence, finding.rule.component) {
+                (Evidence::Pair(pair), _) => pairs.push(pair),
+                (_, Some(Component::Kubelet)) => kubelets.extend(&finding.nodes),
+                (_, Some(Component::KubeProxy)) => proxies.extend(&finding.nodes),
+                _ => {}
+            }
+        }
+        // If neither of a pair is out by itself, the older one has to move.
+        pairs.retain(|pair| !kubelets.contains(&pair.node) && !proxies.contains(&pair.node));
+        for pair in pairs {
+            if pair.kubelet < pair.kube_proxy {
+                kubelets.insert(&pair.node);
+            } else {
+                proxies.insert(&pair.node);
+            }
+        }
+        let rows = report.nodes.iter();
+        let mut out =
+            Self::among(rows.map(|row| (row, kubelets.contains(&row.name), proxies.remove(&row.name))));
+        // What is left runs on nodes without a row.
+        out.static_pods.extend(proxies.into_iter().map(String::as_str));
+        out
     }
 
     /// Each node is given with whether its kubelet and its kube-proxy block.

@@ -114,7 +114,7 @@ pub(super) fn for_today(report: &Judgement, pools: &Pools<'_>) -> Line {
                     .with([under_way.progress(report)]);
             }
             let out = &report.out_today;
-            let nodes = (!out.nodes.is_empty()).then(|| pools.phrase(&out.nodes));
+            let nodes = (!out.nodes.is_empty()).then(|| Blockers::today(report).phrase(pools).0);
             let who: Vec<String> = nodes
                 .into_iter()
                 .chain(out.components.iter().map(ToString::to_string))

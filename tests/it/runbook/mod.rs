@@ -3,6 +3,7 @@
 
 #[cfg(unix)] // It runs the blocks in sh.
 mod blocks;
+mod causes;
 mod churn;
 pub(crate) mod clusters;
 mod cordoned;
