@@ -366,7 +366,8 @@ const fn not_ready_remedy(why: &NotReady) -> &'static str {
         }
         NotReady::StallsDaemonSet(_) => {
             "Repair or replace these nodes first, or remove the Node of one that is gone for good. Its pod counts as \
-             unavailable, and by default no other pod is updated until then; --exclude does not change that."
+             unavailable, and by default no other pod is updated until then; --exclude does not change that. But a kube-proxy \
+             that is out of policy today can itself keep new nodes NotReady; in that case, try its update first."
         }
         NotReady::RefusedBy(_) => {
             "Repair or replace these nodes first; --exclude does not hide them from the provider."

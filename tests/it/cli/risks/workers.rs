@@ -276,3 +276,18 @@ fn a_worker_that_is_joining_is_no_risk() {
         assert_eq!(dump.risks(flags), [""; 0], "{flags}");
     }
 }
+
+#[test]
+fn only_the_remedy_for_a_stalled_daemon_set_names_kube_proxy_as_a_cause() {
+    for (proxy, is_named) in [("v1.30.0", true), ("v1.34.0", false)] {
+        let dump = on_eks([
+            node("new", "v1.34.2-eks-1").eks_pool("web").switched_off(),
+            node("sound", "v1.34.2-eks-1").eks_pool("web"),
+            kube_proxy("new", proxy),
+            kube_proxy("sound", proxy),
+        ]);
+        let report = dump.report(AFTERWARDS);
+        let remedy = report["risks"][0]["remediation"].as_str().unwrap();
+        assert_eq!(remedy.contains("try its update first"), is_named, "{remedy}");
+    }
+}
