@@ -8,7 +8,9 @@ use super::model::PoolMove;
 use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
+use crate::plan::rest::Rest;
 use crate::plan::steps::{Plan, Reason, Step, StepKind};
+use crate::platforms::Carried;
 use crate::policy::rules::{self, Rule};
 use crate::policy::skew_policy::Policy;
 
@@ -16,6 +18,7 @@ use crate::policy::skew_policy::Policy;
 #[derive(Clone, Copy)]
 pub(super) struct Deadlines<'a> {
     pub(super) plan: &'a Plan,
+    pub(super) rest: Option<&'a Rest>,
     pub(super) policy: &'a Policy,
     pub(super) step: &'a Step,
     /// The steps after it.
@@ -201,6 +204,16 @@ impl Deadlines<'_> {
             .iter()
             .filter(|later| later.kind != StepKind::KubeProxy);
         let again = later.find(|later| name.is_some_and(|name| later.nodes.contains(name)));
-        again.map_or(Reason::Rollout, |later| Reason::MakesWay { step: later.number })
+        let carried = Carried::of(cluster.inventory);
+        let own = || nodes.iter().map(|&node| cluster.node(node));
+        match (again, self.rest) {
+            (Some(later), _) => Reason::MakesWay { step: later.number },
+            _ if own().any(|node| carried.is_part_of_step(node)) => Reason::FinishHop,
+            // They only move with the rest of their pool.
+            (_, Some(rest)) if !own().any(|node| rest.includes(&node.name)) => Reason::Target {
+                target: rest.goal.minor(),
+            },
+            _ => Reason::Rollout,
+        }
     }
 }

@@ -65,6 +65,7 @@ pub(crate) fn advise(
         }
         let deadlines = Deadlines {
             plan,
+            rest,
             policy,
             step,
             later: &plan.steps[place + 1..],

@@ -254,7 +254,8 @@ impl StepKind {
 pub enum Reason {
     /// The hop leads to the target.
     Target { target: Minor },
-    /// It completes a running upgrade: the older apiservers, or the managers, get the minor of the newest apiserver.
+    /// It completes a running upgrade: the older apiservers, the managers, or what the platform moves with them get the
+    /// minor of the newest apiserver.
     FinishHop,
     /// Without it, the hop to that minor would break that rule.
     BeforeHop {

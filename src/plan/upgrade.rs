@@ -75,12 +75,20 @@ pub(crate) fn upgrade_within(
         whole_pools: rolls_whole_pools(inventory, settings.whole_pools),
         ..plan
     };
-    for step in &mut plan.steps {
-        let is_last = matches!(step.reason, Reason::Rollout | Reason::FinishNodes { .. });
+    // The search takes the nodes that the platform's own step has left as if the rollout listed them.
+    let rollout = options.rollout_names();
+    let is_listed = |node: &String| inventory.node(node).is_some_and(|it| rollout.names(it));
+    for step in plan.steps.iter_mut().filter(|it| it.kind == StepKind::Kubelets) {
         let is_unfinished = |node| options.unfinished.nodes.contains(node);
-        if is_last && step.kind == StepKind::Kubelets && step.nodes.iter().all(is_unfinished) {
-            step.reason = Reason::FinishHop;
-        }
+        step.reason = match step.reason {
+            Reason::Rollout | Reason::FinishNodes { .. } if step.nodes.iter().all(is_unfinished) => {
+                Reason::FinishHop
+            }
+            Reason::Rollout if step.nodes.iter().any(is_listed) => continue,
+            Reason::Rollout if settings.finish_nodes => Reason::FinishNodes { target },
+            Reason::Rollout if step.nodes.iter().any(is_unfinished) => Reason::FinishHop,
+            _ => continue,
+        };
     }
     let outrun = || Outrun::of(inventory, &plan, problem.today.lo);
     let facts = PlanFacts {

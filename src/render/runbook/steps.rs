@@ -152,7 +152,12 @@ fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> S
         }
         facts.extend([pool_versions(moves), pool_need(moves)]);
     } else {
-        facts.push(step_versions(step, advice));
+        // A command for the control plane or a host updates kube-proxy, and these are not their versions.
+        let whose = match (step.kind, task.subject()) {
+            (StepKind::KubeProxy, Subject::ControlPlane | Subject::Node(_)) => "kube-proxy ",
+            _ => "",
+        };
+        facts.push(format!("{whose}{}", step_versions(step, advice)));
         if let Reason::BeforeHop { hop, .. } = step.reason {
             facts.push(format!("needed before {hop}"));
         }

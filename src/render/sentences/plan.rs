@@ -79,7 +79,7 @@ pub fn reason(reason: &Reason) -> String {
     match reason {
         Reason::Target { target } => format!("on the way to {target}"),
         Reason::FinishHop => {
-            "completes the running upgrade: the rest of the control plane reaches the newest minor".to_owned()
+            "completes the running upgrade: what it has left reaches the newest minor".to_owned()
         }
         Reason::BeforeHop {
             rule: _,

@@ -1,6 +1,6 @@
 //! The way from OUT OF POLICY to the plan that only repairs.
 
-use super::clusters::{Cluster, MANAGED, Page, SELF_MANAGED, node, of};
+use super::clusters::{Cluster, MANAGED, Page, SELF_MANAGED, cluster, node, of, pool};
 use super::world::{World, finished, steps};
 
 const REPAIR: &str = "--target 1.34 --allow-reached";
@@ -67,5 +67,64 @@ fn the_hint_is_the_next_minor_if_no_repair_is_needed_or_none_is_enough() {
         for page in today(&cluster, "runbook") {
             page.has("add --target next").lacks("--allow-reached");
         }
+    }
+}
+
+#[test]
+fn a_checkbox_says_if_its_versions_are_those_of_kube_proxy() {
+    let old = |platform| {
+        of(platform)
+            .proxied("registry.k8s.io/kube-proxy:v1.30.3")
+            .runbook(REPAIR)
+    };
+    for (platform, subject) in [
+        ("talos", "Control plane"),
+        ("k0s", "Control plane"),
+        ("kubeadm", "Node cp-1"),
+    ] {
+        old(platform).has(&format!("**{subject}**: kube-proxy 1.30 → 1.34"));
+        of(platform)
+            .runbook("--target 1.35")
+            .has(&format!("**{subject}**: 1.34 → 1.35"));
+    }
+    old("aks").has("**kube-proxy**: 1.30 → 1.34");
+    old("unknown").has("**DaemonSet kube-proxy**: 1.30 → 1.34");
+}
+
+#[test]
+fn a_pool_is_in_the_rollout_list_only_if_a_list_names_it() {
+    let pools = |key| cluster("v1.34.3", pool(key, "a", 2, "v1.30.3")).with(pool(key, "b", 2, "v1.33.3"));
+    let left_over = pools("doks.digitalocean.com/node-pool");
+    left_over
+        .runbook(REPAIR)
+        .has("**Pool b**: 2 nodes, 1.33 → 1.34 (");
+    Page(left_over.printed(REPAIR, "table"))
+        .has("pool b")
+        .lacks("rollout list");
+
+    let cordoned = node("held", "v1.33.3").label("team", "a").cordoned();
+    let by_hand = pools("team").with([cordoned]);
+    by_hand
+        .runbook(&format!(
+            "{REPAIR} --pool-label team --whole-pools --rollout a-1,b-1,b-2"
+        ))
+        .has("**Node held**: 1.33 → 1.34 (")
+        .has("**Pool b**: 2 nodes, 1.33 → 1.34, in the rollout list");
+}
+
+#[test]
+fn a_step_has_the_reason_rollout_only_if_a_list_names_one_of_its_nodes() {
+    let mut stopped = of("kops");
+    for node in &mut stopped.nodes {
+        node.version = "v1.33.3".to_owned();
+    }
+    for (flags, reason) in [
+        ("", "finishHop"),
+        (" --pool-label kubernetes.io/os --whole-pools", "finishHop"),
+        (" --finish-nodes", "finishNodes"),
+        (" --rollout w-1", "rollout"),
+    ] {
+        let plan = stopped.plan(&format!("{REPAIR}{flags}"));
+        assert_eq!(plan["steps"][0]["reason"]["kind"], reason, "{flags}");
     }
 }
