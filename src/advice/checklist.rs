@@ -197,19 +197,9 @@ fn of_versions(
             .extend(managers.filter_map(|manager| manager.as_add_on));
         tasks.push(script.task(add_ons));
     }
-    if !is_minor || is_up && has_hop {
-        let (mut notes, patched) = (check(cluster), BTreeSet::from([cluster.control_plane]));
-        notes.note(
-            RELEASE_NOTES,
-            [(
-                "release-notes",
-                release_notes(
-                    cluster,
-                    if is_minor { hops } else { &patched },
-                    script.is_patching,
-                ),
-            )],
-        );
+    if is_up && let Some(links) = release_notes(cluster, hops, script.is_patching) {
+        let mut notes = check(cluster);
+        notes.note(RELEASE_NOTES, [("release-notes", links)]);
         tasks.push(script.task(notes));
     }
     let others = [
@@ -234,21 +224,33 @@ fn of_versions(
     tasks
 }
 
-/// The links to the notes of Kubernetes, and to those of the distribution, which need not repeat them.
-fn release_notes(cluster: &Cluster<'_>, minors: &BTreeSet<Minor>, is_patch: bool) -> String {
-    let upstream = links(minors, |minor| {
+/// The links to the notes of Kubernetes, and to those of the distribution, which need not repeat them: for each minor
+/// that the control plane or a node enters, and for one that gets a patch. `keeps_minor` is about the control plane.
+fn release_notes(cluster: &Cluster<'_>, hops: &BTreeSet<Minor>, keeps_minor: bool) -> Option<String> {
+    let moves = cluster
+        .real()
+        .filter_map(|node| cluster.node(node).kubelet_minor().zip(cluster.runs(node)));
+    let of_nodes = moves.flat_map(|(from, to)| (from.next().number()..=to.number()).map(Minor::new));
+    let mut entered: BTreeSet<Minor> = of_nodes.collect();
+    entered.extend(hops.iter().filter(|_| !keeps_minor));
+    let patched = cluster.is_patching.then_some(cluster.control_plane);
+    let minors: BTreeSet<Minor> = entered.iter().copied().chain(patched).collect();
+    if minors.is_empty() {
+        return None;
+    }
+    let upstream = links(&minors, |minor| {
         let file = general::RELEASE_NOTES;
-        if is_patch {
+        if !entered.contains(&minor) {
             return file.to_owned();
         }
         // The file begins with its latest patch. This heading is that of the minor's first release.
         format!("{file}#changelog-since-v1{}0", minor.older_by(1).number())
     });
     let Some(own) = cluster.distribution().release_notes else {
-        return upstream;
+        return Some(upstream);
     };
-    let links = links(minors, |_| own.url.to_owned());
-    format!("{upstream}, and those of {} for {links}", own.of)
+    let links = links(&minors, |_| own.url.to_owned());
+    Some(format!("{upstream}, and those of {} for {links}", own.of))
 }
 
 /// A link for each of the minors. Those that share a page share the link.

@@ -12,6 +12,34 @@ fn a_minor_links_to_its_first_release_and_a_patch_to_the_file() {
 }
 
 #[test]
+fn the_minors_that_only_nodes_enter_are_linked_too() {
+    let old = |platform, version: &str| {
+        let mut cluster = of(platform);
+        cluster.nodes[0].version = version.to_owned();
+        cluster
+    };
+    let (repair, iks) = ("--target 1.34 --allow-reached", old("iks", "v1.31.3+IKS"));
+    iks.runbook(repair)
+        .has("1.32.md#changelog-since-v1310)")
+        .has("those of IKS for [1.32, 1.33, 1.34](");
+    iks.runbook("--target 1.35")
+        .has("those of IKS for [1.32, 1.33, 1.34, 1.35](");
+    old("k0s", "v1.32.3+k0s")
+        .runbook("--target 1.34.9")
+        .has("1.34.md#changelog-since-v1330), and those of k0s for [1.33, 1.34](");
+
+    let staying = old("iks", "v1.33.3+IKS");
+    staying.runbook("--target 1.35").has("those of IKS for [1.35](");
+    let old_proxy = of("unknown").proxied("registry.k8s.io/kube-proxy:v1.30.3");
+    for page in [
+        old_proxy.runbook(repair),
+        of("kubeadm").runbook("--target 1.33 --rollback"),
+    ] {
+        page.has("## Step 1").lacks("release notes");
+    }
+}
+
+#[test]
 fn one_item_links_the_notes_of_kubernetes_and_of_the_distribution() {
     let machines = |platform| {
         let mut cluster = of(platform);
