@@ -13,7 +13,7 @@ use crate::policy::goal::Running;
 
 const NAMES: usize = 5;
 
-/// Names the controllers and workers that are behind the newest controller today.
+/// Names the controllers and workers that are behind the newest controller today, and those that would skip a minor.
 pub(super) fn name_left_out(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script) {
     let inventory = cluster.inventory;
     let newest = Running::apiservers(inventory).map(|it| it.release).max();
@@ -30,20 +30,30 @@ pub(super) fn name_left_out(draft: &mut Draft, cluster: &Cluster<'_>, script: &m
     let hosts: BTreeSet<&String> = (controllers.filter_map(|it| it.node.as_ref()))
         .chain(workers.map(|node| &cluster.node(node).name))
         .collect();
-    let names: Vec<String> = hosts
-        .iter()
-        .take(NAMES)
-        .map(|host| format!("`{}`", script.name(host)))
-        .collect();
-    let others = if hosts.len() > NAMES { " and others" } else { "" };
-    if !names.is_empty() {
-        draft.note(k0s::LEFT_OUT, [("hosts", names.join(", ") + others)]);
+    let skipping = skipping(cluster, draft.to).map(|node| &cluster.node(node).name);
+    for (note, word, hosts) in [
+        (k0s::LEFT_OUT, "hosts", hosts),
+        (k0s::SKIPS, "skipping", skipping.collect()),
+    ] {
+        let names = hosts.iter().take(NAMES);
+        let names: Vec<String> = names.map(|host| format!("`{}`", script.name(host))).collect();
+        let others = if hosts.len() > NAMES { " and others" } else { "" };
+        if !names.is_empty() {
+            draft.note(note, [(word, names.join(", ") + others)]);
+        }
     }
+    draft.words.push(("previous", draft.to.older_by(1).to_string()));
 }
 
-/// Whether it would take a worker to `to` by more than one minor. A patch has no steps that could prevent that.
+/// The workers that it would take to `to` by more than one minor, excluded ones too.
+fn skipping(cluster: &Cluster<'_>, to: Minor) -> impl Iterator<Item = usize> {
+    let own = cluster
+        .real()
+        .filter(|&node| cluster.manager(node).stranded.is_some());
+    own.filter(move |&node| cluster.is_short_of(node, to.older_by(1)))
+}
+
+/// Whether there is such a worker for which the plan may have steps. It has none in a patch, or for an excluded one.
 pub(super) fn would_skip_a_minor(cluster: &Cluster<'_>, to: Minor) -> bool {
-    let is_stranded =
-        |node| cluster.manager(node).stranded.is_some() && cluster.is_short_of(node, to.older_by(1));
-    !cluster.is_patching && cluster.judged().any(is_stranded)
+    !cluster.is_patching && skipping(cluster, to).any(|node| !cluster.node(node).excluded)
 }

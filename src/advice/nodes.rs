@@ -14,7 +14,7 @@ use super::{cordoned, k0s, kubeadm, loops, quorum, release, talos};
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
-use crate::platforms::{Back, Follows, Reach, Row, general};
+use crate::platforms::{self, Back, Follows, Reach, Row, general};
 
 /// The most names in an instruction.
 const NAMES: usize = 10;
@@ -30,7 +30,7 @@ pub(super) fn tasks(
     let is_all_of_talos = talos::can_upgrade_all(cluster, nodes, to) && !cluster.has_foreign_node();
     let row_of = |cluster: &Cluster<'_>, node| match cluster.direction {
         _ if cluster.is_carried_to(node, to) => &general::ONLY_WAIT,
-        _ if is_all_of_talos && talos::manages(cluster, node) => &crate::platforms::talos::ALL_KUBELETS,
+        _ if is_all_of_talos && talos::manages(cluster, node) => &platforms::talos::ALL_KUBELETS,
         Direction::Down => row_back(cluster, node),
         Direction::Up => row(cluster, node, to),
     };
@@ -194,6 +194,8 @@ fn task(
     draft.words.extend(group.map(|name| ("group", script.name(name))));
     if is_up && cluster.is_control_plane(first) {
         draft.warning = cluster.distribution().server_warning;
+    } else if is_up && row.is_by_host() && cluster.is_on(&platforms::k0s::SPEC) && cluster.would_go_back(to) {
+        draft.warning = platforms::k0s::WORKER_CONFIG;
     }
     if to != planned {
         draft.note(general::ALWAYS_LATEST, [("planned", planned.to_string())]);
@@ -294,7 +296,7 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
     }
     let is_level_talos = talos::manages(cluster, nodes[0]) && cluster.is_level_today(nodes);
     if is_level_talos && !cluster.is_patching && !cluster.has_foreign_node() {
-        draft.note(crate::platforms::talos::BY_ITSELF, []);
+        draft.note(platforms::talos::BY_ITSELF, []);
     }
     if *cluster.manager(nodes[0]) == general::HOSTS && !cluster.is_control_plane(nodes[0]) {
         draft.ending = general::OR_REPLACED;

@@ -109,3 +109,61 @@ fn the_way_to_keep_empty_dirs_has_its_limits() {
         "Autopilot always deletes",
     ]);
 }
+
+#[test]
+fn each_step_below_the_controllers_first_asks_for_the_config_map_of_its_minor() {
+    let windows = k0s(37, &[37]).with([node("win-1", "v1.34.3+k0s").windows()]);
+    for cluster in [k0s(37, &[34, 37]), windows] {
+        let page = cluster.runbook(REPAIR);
+        for (number, minor) in [(1, "1.35"), (2, "1.36")] {
+            page.step(number).has_in_order(&[
+                &format!("`worker-config-default-{minor}`"),
+                "leave this step out",
+                "kubectl drain",
+            ]);
+        }
+        page.step(3).lacks("worker-config");
+    }
+    let talos = of("talos").with([node("old", "v1.30.3").system("Talos (v1.14.0)")]);
+    talos
+        .runbook("--target 1.34 --allow-reached")
+        .has("kubectl drain")
+        .lacks("worker-config");
+}
+
+#[test]
+fn k0sctl_names_the_workers_that_it_makes_skip_a_minor() {
+    let controllers = [("c-1", "v1.37.3+k0s"), ("c-2", "v1.36.3+k0s")].map(|(name, version)| {
+        node(name, version)
+            .control_plane()
+            .label("node.k0sproject.io/role", "control-plane")
+    });
+    let pages = |worker| {
+        let (before, after) = (k0s(36, &[worker, 36]), k0s(37, &[worker, 36]));
+        let old_proxy = after.clone().proxied("registry.example/kube-proxy:v1.36.3");
+        [
+            after.runbook("--target 1.37.9"),
+            after.runbook(&format!("{REPAIR} --node-step max")),
+            after.runbook(&format!("{REPAIR} --exclude node/w-1")),
+            old_proxy.runbook(&format!("{REPAIR} --exclude node/w-1")),
+            before.runbook("--target 1.38 --exclude node/w-1"),
+            before.runbook("--target 1.37 --policy upstream"),
+            after.with(controllers.clone()).runbook("--target 1.37"),
+        ]
+    };
+    for page in pages(35) {
+        page.step(1).has_in_order(&[
+            "would make `w-1` skip a minor version",
+            "each worker below 1.36 by hand",
+            "`worker-config-default-1.36`",
+            "k0sctl apply --config",
+        ]);
+        assert_eq!(page.joined().matches("would make").count(), 1, "{}", page.0);
+    }
+    for page in pages(36).into_iter().chain([k0s(37, &[34]).runbook(REPAIR)]) {
+        page.has("k0sctl apply").lacks("would make");
+    }
+    k0s(37, &[35; 30])
+        .runbook("--target 1.37.9")
+        .has("`w-13` and others skip a minor");
+}
