@@ -291,3 +291,11 @@ fn only_the_remedy_for_a_stalled_daemon_set_names_kube_proxy_as_a_cause() {
         assert_eq!(remedy.contains("try its update first"), is_named, "{remedy}");
     }
 }
+
+#[test]
+fn explain_names_kube_proxy_as_a_cause_too() {
+    let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_kubectl-skew"));
+    let ran = command.args(["explain", "node/not-ready"]).output().unwrap();
+    let text = String::from_utf8(ran.stdout).unwrap();
+    assert!(text.contains("try its update first"), "{text}");
+}
