@@ -14,11 +14,13 @@ mod node_cordoned;
 mod node_kube_proxy;
 mod node_not_ready;
 mod node_unmanaged;
+mod old_iptables_chains;
 mod operator;
 mod risk;
 mod stage;
 mod unchecked;
 
+pub(crate) use old_iptables_chains::REMEDY as OLD_CHAINS_REMEDY;
 pub use risk::Risk;
 pub(crate) use risk::{CgroupSign, Check, Context, Evidence, Mismatch, NotReady, Unplanned};
 pub(crate) use stage::{CHECKS, accept, check_named, find};

@@ -118,6 +118,8 @@ pub(crate) enum Evidence {
         /// How many nodes have a kube-proxy.
         of: usize,
     },
+    /// A kube-proxy of this minor writes iptables chains that the control plane's minor does not remove.
+    OldChains(Minor),
     /// The platform's command fails with these nodes.
     Unmanaged {
         platform: &'static str,

@@ -10,7 +10,7 @@ use crate::inventory::health::{OperatorState, UnwellOperator};
 use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
 use crate::platforms::EmbeddedEtcd;
-use crate::risks::{CgroupSign, Evidence, Mismatch, NotReady, Risk, Unchecked, Why};
+use crate::risks::{CgroupSign, Evidence, Mismatch, NotReady, OLD_CHAINS_REMEDY, Risk, Unchecked, Why};
 use crate::typed_words::shell_word;
 
 const NAMES: usize = 3;
@@ -200,6 +200,9 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             NotReady::AfterUpgrade => "A node is NotReady after the upgrade".to_owned(),
         },
         Evidence::KubeProxy { .. } => "kube-proxy does not run".to_owned(),
+        Evidence::OldChains(minor) => {
+            format!("A direct update of kube-proxy {minor} to 1.28 or newer can break Services")
+        }
         Evidence::Unmanaged { platform, .. } => format!("A node is not {platform}"),
         Evidence::AllCordoned => "Every worker is cordoned".to_owned(),
         Evidence::NoWorkerLeft => "A drain leaves only cordoned workers".to_owned(),
@@ -310,6 +313,7 @@ pub fn remediation(risk: &Risk) -> String {
             let place = if first.has_log { "its log" } else { "the events" };
             format!("Find the cause in {place}. Repair it first, unless a step of this plan is the repair.")
         }
+        Evidence::OldChains(_) => OLD_CHAINS_REMEDY.to_owned(),
         Evidence::NotRunning { container: Some(container), .. } if container.has_log => {
             format!("Find the cause in its log, and repair it before {step}.")
         }

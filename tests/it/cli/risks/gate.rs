@@ -117,6 +117,7 @@ fn explain_knows_every_key() {
     for key in [
         "node-image/last-minor",
         "node-image/cgroup-v1",
+        "node/old-iptables-chains",
         "node-runtime/cri-o-minor",
         "add-on/cluster-autoscaler",
         "drain/disruption-budget",

@@ -1,6 +1,7 @@
 //! Tests of risks and of the controllers of k0s, on dumps. `tests/cluster/server` has those that need a server.
 
 mod causes;
+mod chains;
 mod checks;
 mod gate;
 mod health;

@@ -1,0 +1,61 @@
+//! `node/old-iptables-chains`: a kube-proxy is so old that its update would skip the versions that remove its chains.
+
+use super::risk::{Check, Context, Evidence, Found, Source};
+use crate::inventory::version::{Minor, Version};
+use crate::inventory::{Node, ProxyUnit};
+use crate::policy::apiservers::Apiservers;
+
+pub(super) static CHECK: Check = Check {
+    key: "node/old-iptables-chains",
+    what: "A kube-proxy runs 1.23 or older under a kube-apiserver of 1.28 or newer, also on an excluded node. Not reported \
+           on Windows, or for a static pod on a node that is upgraded by replacement.",
+    why: "kube-proxy 1.23 and older write the iptables chains KUBE-XLB-*, which 1.28 and newer do not remove. When the \
+          pods of a Service change, kube-proxy can then no longer write its rules, although it stays ready. That needs \
+          the iptables mode and a Service with externalTrafficPolicy: Local; neither is checked.",
+    remedy: REMEDY,
+    sources: || vec![SOURCE],
+    find,
+};
+
+/// A reboot is the worse cure: its drain moves pods while other nodes still have the chains.
+pub(crate) const REMEDY: &str = "First run kube-proxy 1.25 on these nodes, until 'iptables-save -t nat' shows no \
+    KUBE-XLB chain on any of them. Where the platform owns the image, as with an add-on, replace or reboot each node right \
+    after the update instead; Services can fail until then.";
+
+/// The last minor that writes the chains.
+const WRITES: Minor = Minor::new(23);
+/// The first minor that does not remove them.
+const LEAVES: Minor = Minor::new(28);
+
+const SOURCE: Source = Source {
+    url: "https://github.com/kubernetes/kubernetes/issues/132516",
+    date: "2027-01-02",
+};
+
+fn find(context: &Context<'_>, found: &mut Found) {
+    let inventory = context.inventory;
+    if Apiservers::of(inventory).is_none_or(|it| it.hi < LEAVES) {
+        return;
+    }
+    // `--exclude` binds neither the platform nor a DaemonSet.
+    let listed = inventory.nodes.iter().filter(|node| has_iptables(node));
+    let listed = listed.flat_map(|node| node.proxies.iter().map(move |proxy| (proxy, Some(node))));
+    let strays = inventory.stray_proxies.iter().map(|proxy| (proxy, None));
+    for (proxy, node) in listed.chain(strays) {
+        let is_replaced = |node| proxy.unit == ProxyUnit::Static && context.manager(node).replaces_nodes();
+        if let Some(minor) = proxy.version.as_ref().map(Version::minor)
+            && minor <= WRITES
+            && !node.is_some_and(is_replaced)
+        {
+            let (evidence, step) = (Evidence::OldChains(minor), context.first_steps().next());
+            match (node, &proxy.node) {
+                (None, Some(host)) => found.add_host(evidence, SOURCE, host, step),
+                _ => found.add(evidence, SOURCE, node, step),
+            }
+        }
+    }
+}
+
+fn has_iptables(node: &Node) -> bool {
+    node.virtual_node.is_none() && node.os.as_deref() != Some("windows")
+}
