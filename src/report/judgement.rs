@@ -87,6 +87,8 @@ pub struct Judgement {
     pub(crate) cordoned_hosts: Vec<String>,
     /// The judged workers that need not run, sorted.
     pub(crate) leaving: Vec<String>,
+    /// The nodes that are no workers, sorted.
+    pub(crate) servers: Vec<String>,
     pub(crate) as_read: Option<AsRead>,
     pub(crate) read_at: ReadAt,
 }
@@ -114,6 +116,7 @@ impl Judgement {
             unmatched_excludes: Vec::new(),
             cordoned_hosts: Vec::new(),
             leaving: Vec::new(),
+            servers: Vec::new(),
             as_read: None,
             read_at: ReadAt::default(),
         }

@@ -28,6 +28,8 @@ impl Judgement {
             .iter()
             .filter(|node| node.is_judged() && runs.is_leaving(node));
         self.leaving = leaving.map(|node| node.name.clone()).collect();
+        let servers = inventory.nodes.iter().filter(|node| runs.is_server(node));
+        self.servers = servers.map(|node| node.name.clone()).collect();
         self.cordoned_hosts = cordoned_hosts(inventory, details, &runs);
         // Only `--verify` holds a cluster to a target that it has passed.
         self.behind = rest.take_if(|it| it.goal.is_passed && self.expects != Expects::End);

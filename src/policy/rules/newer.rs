@@ -14,8 +14,10 @@ pub static KUBELET: Rule = Rule {
     why: "A kubelet that reaches an older kube-apiserver requests what that one does not serve: its pods may stay in \
           CreateContainerConfigError. Behind a load balancer any kube-apiserver may answer it, the oldest too.",
     allows: Allows::ByTable(Component::KubeApiserver, Side::Newer),
-    remedy: "Upgrade the kube-apiservers that are older than these kubelets. Do not downgrade the nodes. Until then \
-             keep new pods off these nodes.",
+    remedy: "Upgrade the kube-apiservers that are older than these kubelets, and until then keep new pods off these \
+             nodes. Or, to stay at the control plane's minor version if they are workers, correct what chose their version \
+             (the image, package repository or install channel) and replace them, which loses their local data. Do not \
+             downgrade a node in place.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: |rule, context| {
         let newer = distance::newer(rule, context);

@@ -475,6 +475,11 @@ fn mend_newer(newer: &Newer) -> Option<String> {
         format!("Upgrade all kube-apiservers to {to}")
     };
     Some(match component {
+        Component::Kubelet if oldest == newest => format!(
+            "{upgrade}, and until then keep new pods off these nodes. Or, to stay at {oldest} if they are workers, correct \
+             what chose their version (the image, package repository or install channel) and replace them, which loses \
+             their local data. Do not downgrade a node in place."
+        ),
         Component::Kubelet => {
             format!("{upgrade}. Do not downgrade the nodes. Until then keep new pods off these nodes.")
         }

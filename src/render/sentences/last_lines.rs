@@ -7,6 +7,8 @@ use super::numbers::{and, count};
 use super::pools::Pools;
 use super::under_way::is_about_today;
 use super::waivers::in_force;
+use crate::inventory::Workload;
+use crate::inventory::component::Component;
 use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, TargetKind, Verdict};
 
 /// For each list that a dump lacks: a sentence, a command that writes the list, and the flag that reads it.
@@ -118,7 +120,7 @@ fn not_accepted(report: &Report, failing: &[&FindingRow]) -> String {
 }
 
 /// Without a target: the flags of the plan that repairs what is too old, and leaves the control plane at its minor.
-/// What is too new, and kube-apiservers that differ, need an upgrade of the control plane.
+/// No such plan helps with what is too new, or with kube-apiservers that differ.
 pub(crate) fn repair_flags(report: &Judgement) -> Option<String> {
     let plane = &report.control_plane;
     let minor = plane.oldest.filter(|_| plane.oldest == plane.newest)?;
@@ -127,6 +129,37 @@ pub(crate) fn repair_flags(report: &Judgement) -> Option<String> {
         && report.in_policy == Some(false)
         && today.all(|it| matches!(it.evidence, Evidence::Behind(_) | Evidence::Pair(_)));
     is_repair.then(|| format!("--target {minor} --allow-reached"))
+}
+
+/// Without a target: the cure that leaves the control plane alone, if all that is too new goes with workers whose
+/// kubelets are. A DaemonSet would give a new worker the same kube-proxy.
+fn stay(report: &Judgement) -> Option<String> {
+    let plane = &report.control_plane;
+    let minor = plane
+        .oldest
+        .filter(|_| plane.oldest == plane.newest && report.target.is_none())?;
+    let newer = report
+        .findings
+        .iter()
+        .filter(|it| matches!(it.evidence, Evidence::Newer(_)));
+    let kubelets = newer
+        .clone()
+        .find(|it| it.rule.component == Some(Component::Kubelet))?;
+    let is_replaced =
+        |node: &String| kubelets.nodes.binary_search(node).is_ok() && !report.servers.contains(node);
+    let goes_with_workers = |it: &FindingRow| {
+        matches!(it.rule.component, Some(Component::Kubelet | Component::KubeProxy))
+            && it.nodes.iter().all(is_replaced)
+    };
+    let mut proxies = report
+        .nodes
+        .iter()
+        .filter(|row| row.is_judged())
+        .flat_map(|row| &row.kube_proxy);
+    let comes_back =
+        proxies.any(|it| it.minor > Some(minor) && matches!(it.workload, Some(Workload::Owned(_))));
+    (newer.into_iter().all(goes_with_workers) && !comes_back)
+        .then(|| format!("To stay at {minor}, replace the newer workers"))
 }
 
 /// The next thing to type. With `is_brief`, info findings were left out.
@@ -159,7 +192,7 @@ pub(in crate::render) fn next(report: &Judgement, is_brief: bool) -> Vec<String>
         .filter(|it| !is_always_shown(it))
         .count();
     let notes = (is_brief && notes > 0).then(|| format!("{}: --details", count(notes, "note")));
-    typed.into_iter().chain(notes).collect()
+    typed.into_iter().chain(stay(report)).chain(notes).collect()
 }
 
 pub(in crate::render) fn not_checked(lacks_drain_check: bool) -> String {

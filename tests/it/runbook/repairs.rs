@@ -1,7 +1,8 @@
 //! The way from OUT OF POLICY to the plan that only repairs.
 
-use super::clusters::{Cluster, MANAGED, Page, SELF_MANAGED, cluster, node, of, pool};
+use super::clusters::{Cluster, MANAGED, Page, SELF_MANAGED, cluster, node, of, pool, run};
 use super::world::{World, finished, steps};
+use crate::support::objects;
 
 const REPAIR: &str = "--target 1.34 --allow-reached";
 
@@ -68,6 +69,71 @@ fn the_hint_is_the_next_minor_if_no_repair_is_needed_or_none_is_enough() {
             page.has("add --target next").lacks("--allow-reached");
         }
     }
+}
+
+#[test]
+fn workers_that_are_too_new_can_be_replaced_in_place_of_an_upgrade() {
+    const BOTH: [&str; 2] = [
+        "Plan: --target 1.35",
+        "To stay at 1.34, replace the newer workers",
+    ];
+    let newer = |platform| of(platform).with([node("new", "v1.35.3")]);
+    for cluster in [newer("kubeadm"), newer("eks").with([node("old", "v1.30.3")])] {
+        for format in ["table", "markdown", "html"] {
+            today(&cluster, format)[0].has_in_order(&BOTH);
+        }
+        Page(cluster.printed("--target 1.35", "table")).lacks("To stay");
+    }
+    let with_static_pod = [
+        objects::node("new", "v1.35.3"),
+        objects::gke_kube_proxy("new", "v1.35.3"),
+    ];
+    let screen = run(&objects::list(&with_static_pod), "v1.34.3", []).stdout;
+    Page(String::from_utf8(screen).unwrap()).has(&BOTH.join(" · "));
+}
+
+#[test]
+fn new_workers_are_not_offered_if_something_would_still_be_too_new() {
+    let new = || node("new", "v1.35.3");
+    let with_newer = |component| {
+        let mut cluster = of("kubeadm").with([node("newest", "v1.36.3")]);
+        cluster.differing = vec![[component, "cp-1", "v1.35.3"]];
+        cluster
+    };
+    let newer_proxy = "registry.k8s.io/kube-proxy:v1.35.3";
+    for cluster in [
+        of("kubeadm").with([node("old", "v1.30.3")]),
+        of("kubeadm").with([new(), node("cp-4", "v1.35.3").control_plane()]),
+        of("kubeadm").with([new().label("node-role.kubernetes.io/etcd", "true")]),
+        of("kubeadm").with([new()]).proxied(newer_proxy),
+        cluster("v1.34.3", [new()]).proxied(newer_proxy),
+        with_newer("kube-scheduler"),
+        with_newer("kube-apiserver"),
+    ] {
+        today(&cluster, "table")[0].has("OUT OF POLICY").lacks("To stay");
+    }
+}
+
+#[test]
+fn the_fix_for_a_newer_kubelet_has_both_cures_unless_the_control_plane_is_moving() {
+    const CURE: [&str; 4] = [
+        "image, package repository or install channel",
+        "replace them",
+        "loses their local data",
+        "Do not downgrade a node in place.",
+    ];
+    let mut newer = of("kubeadm").with([node("new", "v1.35.3")]);
+    Page(newer.printed("--details", "table"))
+        .has_in_order(&["Upgrade kube-apiserver to 1.35", "to stay at 1.34"])
+        .has_in_order(&CURE);
+    let explained = newer.run(["explain", "kubelet-newer-than-apiserver"]).stdout;
+    Page(String::from_utf8(explained).unwrap()).has_in_order(&CURE);
+
+    Page(newer.printed("--target 1.33 --rollback --details", "table")).lacks("to stay");
+    newer.differing = vec![["kube-apiserver", "cp-1", "v1.35.3"]];
+    Page(newer.printed("--details", "table"))
+        .has("upgrade the older kube-apiservers to 1.35. Do not downgrade the nodes.")
+        .lacks("to stay");
 }
 
 #[test]
