@@ -129,7 +129,7 @@ fn of_this_cluster(
         tasks.push(try_back(cluster, script));
     }
     tasks.extend(cordoned::before_steps(cluster, script));
-    if is_up && has_hop {
+    if is_up && (has_hop || cluster.last_kubeadm.is_some()) {
         tasks.extend(excluded(cluster, script, policy));
     }
     tasks

@@ -8,7 +8,7 @@ use super::hosts::Hosts;
 use super::model::Subject;
 use super::script::Script;
 use super::wait::Wait;
-use super::{quorum, release};
+use super::{nodes, quorum, release};
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
 
@@ -119,12 +119,8 @@ pub(super) fn on_servers(
         if applies && has_begun {
             draft.note(kubeadm::UNDER_WAY, []);
         }
-        if applies
-            && step.from < step.to
-            && step.to <= STRICT
-            && cluster.real().any(|node| cluster.is_short_of(node, step.from))
-        {
-            draft.note(kubeadm::REFUSES_OLD_KUBELETS, [("from", step.from.to_string())]);
+        if applies {
+            note_refusal(&mut draft, cluster, script, step);
         }
         let mut wait = Wait::default();
         match whole.take_if(|_| place + 1 == servers.len()) {
@@ -143,6 +139,33 @@ pub(super) fn on_servers(
         drafts.push(draft);
     }
     drafts
+}
+
+/// Says so if `apply` would refuse a kubelet at this point, which it also does at the version that runs.
+/// See `detectTooOldKubelets` in cmd/kubeadm/app/phases/upgrade/policy.go of Kubernetes.
+fn note_refusal(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &Step) {
+    let is_strict = step.to <= STRICT;
+    if is_strict && step.kind == StepKind::Hop && step.from < step.to {
+        if cluster.real().any(|node| cluster.is_short_of(node, step.from)) {
+            draft.note(kubeadm::REFUSES_OLD_KUBELETS, [("from", step.from.to_string())]);
+        }
+        return;
+    }
+    let oldest = step.to.older_by(if is_strict { 1 } else { 3 });
+    let is_old = |&node: &usize| cluster.kubelet(node).is_some_and(|own| own < oldest);
+    // The checks before the steps name the excluded nodes that are too old by the policy, but not by the strict limit.
+    let is_unnamed = |&node: &usize| is_strict || !cluster.node(node).excluded;
+    let old: Vec<usize> = cluster.real().filter(is_unnamed).filter(is_old).collect();
+    if !old.is_empty() {
+        let names = nodes::names(cluster, script, &old);
+        draft.note(
+            kubeadm::REFUSES_APPLY,
+            [("oldest", oldest.to_string()), ("nodes", names)],
+        );
+    }
+    if old.iter().any(|&node| cluster.is_control_plane(node)) {
+        draft.note(kubeadm::KEEP_SERVERS, []);
+    }
 }
 
 /// Gives `kubeadm upgrade diff` its hosts, and the version that they run. Where a manager of an older minor is left, the

@@ -340,3 +340,82 @@ fn the_repair_and_the_way_out_stand_above_the_block_of_a_dead_host() {
         .has("before the next step");
     hosts(1, &[]).runbook(FINISH).lacks("gone for good");
 }
+
+const REFUSES: &str = "kubeadm refuses";
+const REPAIR: &str = "--target 1.34 --allow-reached";
+
+/// A cluster at 1.34 with a worker `old`, and a kube-proxy that `apply` has not updated.
+fn with_old_worker(kubelet: &str, proxy: &str) -> Cluster {
+    of("kubeadm")
+        .with([node("old", kubelet)])
+        .proxied(&format!("registry.k8s.io/kube-proxy:{proxy}"))
+}
+
+#[test]
+fn an_apply_that_comes_before_the_step_of_too_old_a_kubelet_says_that_it_is_refused() {
+    for page in [
+        with_old_worker("v1.30.3", NEW).runbook("--target 1.34.5"),
+        with_old_worker("v1.29.3", OLD).runbook(REPAIR),
+    ] {
+        page.step(1).has_in_order(&[
+            REFUSES,
+            "older than 1.31: `old`.",
+            "Replace or remove these nodes first",
+            "print the runbook again",
+            "sudo kubeadm upgrade apply",
+        ]);
+        page.lacks("Do not remove");
+        assert_eq!(page.joined().matches(REFUSES).count(), 1, "{}", page.0);
+    }
+    for page in [
+        with_old_worker("v1.31.3", NEW).runbook("--target 1.34.5"),
+        with_old_worker("v1.29.3", OLD).runbook("--target 1.35"),
+        with_old_worker("v1.30.3", OLD).runbook(REPAIR),
+    ] {
+        page.has("sudo kubeadm upgrade apply").lacks(REFUSES);
+    }
+}
+
+#[test]
+fn a_control_plane_host_with_a_refused_kubelet_is_not_to_be_removed() {
+    let mut cluster = of("kubeadm");
+    cluster.nodes[0].version = "v1.30.3".to_owned();
+    cluster.runbook("--target 1.34.5").step(1).has_in_order(&[
+        REFUSES,
+        "`cp-1`",
+        "Do not remove a control-plane host",
+    ]);
+}
+
+#[test]
+fn a_refused_kubelet_has_one_note_if_it_is_excluded_or_kubeadm_is_strict() {
+    for words in ["--target 1.34.5", REPAIR] {
+        with_old_worker("v1.30.3", OLD)
+            .runbook(&format!("{words} --exclude node/old"))
+            .has_in_order(&["too old for 1.34", ": `old`.", "sudo kubeadm upgrade apply"])
+            .lacks(REFUSES);
+    }
+    let strict = |server, worker| {
+        cluster(
+            server,
+            [node("cp-1", server).control_plane(), node("old", worker)],
+        )
+        .kubeadm()
+    };
+    strict("v1.27.3", "v1.26.3")
+        .runbook("--target 1.28")
+        .has("kubeadm 1.28 refuses kubelets older than 1.27")
+        .lacks(REFUSES);
+    let patch = |worker| strict("v1.28.3", worker).runbook("--target 1.28.9");
+    patch("v1.26.3").has_in_order(&[REFUSES, "older than 1.27: `old`."]);
+    patch("v1.27.3").has("sudo kubeadm upgrade apply").lacks(REFUSES);
+
+    // `--policy kubeadm` would not change the order of a repair.
+    let unfinished = strict("v1.28.3", "v1.26.3").proxied("registry.k8s.io/kube-proxy:v1.27.3");
+    for flags in ["", " --exclude node/old"] {
+        unfinished
+            .runbook(&format!("--target 1.28 --allow-reached{flags}"))
+            .has_in_order(&["in v1.28.*) sudo kubeadm upgrade diff", REFUSES, "`old`"])
+            .lacks("--policy kubeadm");
+    }
+}
