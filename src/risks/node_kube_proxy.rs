@@ -12,7 +12,8 @@ pub(super) static CHECK: Check = Check {
            is starting, is not ready, or has ended without a replacement. One on a leaving worker is not reported.",
     why: "Its node stays Ready, but no longer follows the changes of Services. A DaemonSet counts the pod as \
           unavailable, and a wait for it does not end.",
-    remedy: "Find the cause in its log or its events. Repair it first, unless a step of the plan is the repair.",
+    remedy: "Find the cause in its log or its events. Repair it first, unless the first step of the plan is the repair. \
+             Do not wait for a later step: new nodes can get the same pod.",
     sources: || vec![SOURCE],
     find,
 };

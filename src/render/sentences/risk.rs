@@ -311,7 +311,10 @@ pub fn remediation(risk: &Risk) -> String {
         }
         Evidence::KubeProxy { first, .. } => {
             let place = if first.has_log { "its log" } else { "the events" };
-            format!("Find the cause in {place}. Repair it first, unless a step of this plan is the repair.")
+            format!(
+                "Find the cause in {place}. Repair it first, unless the first step of the plan is the repair. Do not wait \
+                 for a later step: new nodes can get the same pod."
+            )
         }
         Evidence::OldChains(_) => OLD_CHAINS_REMEDY.to_owned(),
         Evidence::NotRunning { container: Some(container), .. } if container.has_log => {

@@ -59,13 +59,14 @@ fn kube_proxies_that_do_not_run_are_one_risk_that_fails_the_check_afterwards() {
 }
 
 #[test]
-fn a_step_may_be_the_repair_of_kube_proxy_but_not_of_the_control_plane() {
+fn the_first_step_may_be_the_repair_of_kube_proxy_but_not_of_the_control_plane() {
     let changes: [fn(Object) -> Object; 2] = [Object::crash_looping, Object::never_pulled];
     for (change, place) in changes.into_iter().zip(["its log", "the events"]) {
         for (pod, repair) in [
             (
                 "kube-proxy-w-1",
-                ". Repair it first, unless a step of this plan is the repair.",
+                ". Repair it first, unless the first step of the plan is the repair. Do not wait for a later step: new nodes \
+                 can get the same pod.",
             ),
             ("kube-scheduler-cp-1", ", and repair it before this step."),
         ] {
@@ -76,6 +77,11 @@ fn a_step_may_be_the_repair_of_kube_proxy_but_not_of_the_control_plane() {
             );
         }
     }
+    let explained = cluster(|it| it).run("explain node/kube-proxy").stdout;
+    assert!(
+        explained.contains("unless the first step of the plan is the repair"),
+        "{explained}"
+    );
 }
 
 #[test]
