@@ -29,6 +29,8 @@ pub(in crate::render) struct Blockers<'a> {
     static_pods: Vec<&'a str>,
     /// The DaemonSets whose kube-proxies block. They are updated without their nodes.
     workloads: BTreeSet<&'a Workload>,
+    /// Whether the cluster has a DaemonSet `kube-proxy`, which "the kube-proxy DaemonSet" would be taken for.
+    has_usual_daemon_set: bool,
     /// The nodes on which only such a kube-proxy blocks.
     bystanders: HashSet<&'a str>,
 }
@@ -125,9 +127,14 @@ impl<'a> Blockers<'a> {
 
     /// Each node is given with whether its kubelet and its kube-proxy block.
     fn among(rows: impl Iterator<Item = (&'a NodeRow, bool, bool)>) -> Self {
-        let mut rows: Vec<_> = rows.filter(|(_, kubelet, proxy)| *kubelet || *proxy).collect();
+        let mut rows: Vec<_> = rows.collect();
+        let mut pods = rows.iter().flat_map(|(row, ..)| &row.kube_proxy);
+        let mut blockers = Self {
+            has_usual_daemon_set: pods.any(|pod| pod.workload.as_ref().is_some_and(is_usual)),
+            ..Self::default()
+        };
+        rows.retain(|(_, kubelet, proxy)| *kubelet || *proxy);
         rows.sort_by_key(|(row, ..)| (row.good_until, row.kubelet.minor, row.pool.is_none(), &row.pool));
-        let mut blockers = Self::default();
         for (row, kubelet, proxy) in rows {
             let proxies = || row.kube_proxy.iter().filter(|_| proxy);
             blockers
@@ -201,11 +208,15 @@ impl<'a> Blockers<'a> {
         let nodes = (!self.nodes.is_empty()).then(|| pools.phrase(&self.nodes));
         let static_pods = (!self.static_pods.is_empty())
             .then(|| format!("kube-proxy on {}", pools.phrase(&self.static_pods)));
-        let workloads = match self.workloads.len() {
-            0 => None,
-            1 => Some("the kube-proxy DaemonSet".to_owned()),
-            many => Some(count(many, "kube-proxy DaemonSet")),
-        };
+        let workloads = self.workloads.first().map(|first| match first {
+            _ if self.workloads.len() > 1 => count(self.workloads.len(), "kube-proxy DaemonSet"),
+            Workload::Owned(owner)
+                if owner.kind == "DaemonSet" && self.has_usual_daemon_set && !is_usual(first) =>
+            {
+                first.to_string()
+            }
+            _ => "the kube-proxy DaemonSet".to_owned(),
+        });
         let parts: Vec<String> = [nodes, static_pods, workloads].into_iter().flatten().collect();
         let is_plural = parts.len() > 1 || self.workloads.len() > 1 || pools.are_several(&self.nodes);
         // The phrase for several pools has an "and" of its own.
@@ -276,6 +287,10 @@ impl<'a> Blockers<'a> {
     fn all_nodes(&self) -> Vec<&'a str> {
         self.nodes.iter().chain(&self.static_pods).copied().collect()
     }
+}
+
+fn is_usual(workload: &Workload) -> bool {
+    workload.is_one_of(&["kube-proxy"])
 }
 
 /// The minor from which the control plane is upgraded. Without a server version, the newest kubelet stands for it.

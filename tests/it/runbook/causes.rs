@@ -76,3 +76,18 @@ fn the_counts_are_of_nodes_whatever_the_cause() {
     screen(&objects, &["-q"]).has("· 1 node out of policy");
     screen(&objects, &["--target", "1.35"]).has("1 node is out of policy today");
 }
+
+#[test]
+fn another_daemon_set_is_named_if_the_usual_one_could_be_taken_for_it() {
+    let other: fn(&str, &str) -> Object =
+        |node, version| kube_proxy(node, version).of_daemon_set("kube-proxy-windows");
+    let both = |usual, own| [pool("db", 34, kube_proxy, usual), pool("win", 34, other, own)].concat();
+    assert_cause(&both(34, 30), &[], "DaemonSet kube-proxy-windows");
+    screen(&both(34, 31), &[]).has("DaemonSet kube-proxy-windows blocks 1.35");
+    screen(&both(34, 31), &["--target", "1.35"])
+        .has("BLOCKED for 1.35: upgrade DaemonSet kube-proxy-windows first");
+
+    assert_cause(&both(30, 34), &[], "the kube-proxy DaemonSet");
+    assert_cause(&both(30, 30), &[], "2 kube-proxy DaemonSets");
+    assert_cause(&pool("win", 34, other, 30), &[], "the kube-proxy DaemonSet");
+}
