@@ -13,6 +13,9 @@ use crate::policy::goal::Running;
 
 const NAMES: usize = 5;
 
+/// The last minor whose workers read a ConfigMap `kubelet-config-…`: <https://github.com/k0sproject/k0s/commit/9d0a317b>
+const KUBELET_CONFIG: Minor = Minor::new(25);
+
 /// Names the controllers and workers that are behind the newest controller today, and those that would skip a minor.
 pub(super) fn name_left_out(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script) {
     let inventory = cluster.inventory;
@@ -30,10 +33,10 @@ pub(super) fn name_left_out(draft: &mut Draft, cluster: &Cluster<'_>, script: &m
     let hosts: BTreeSet<&String> = (controllers.filter_map(|it| it.node.as_ref()))
         .chain(workers.map(|node| &cluster.node(node).name))
         .collect();
-    let skipping = skipping(cluster, draft.to).map(|node| &cluster.node(node).name);
+    let behind = skipping(cluster, draft.to).map(|node| &cluster.node(node).name);
     for (note, word, hosts) in [
         (k0s::LEFT_OUT, "hosts", hosts),
-        (k0s::SKIPS, "skipping", skipping.collect()),
+        (k0s::SKIPS, "skipping", behind.collect()),
     ] {
         let names = hosts.iter().take(NAMES);
         let names: Vec<String> = names.map(|host| format!("`{}`", script.name(host))).collect();
@@ -42,7 +45,26 @@ pub(super) fn name_left_out(draft: &mut Draft, cluster: &Cluster<'_>, script: &m
             draft.note(note, [(word, names.join(", ") + others)]);
         }
     }
-    draft.words.push(("previous", draft.to.older_by(1).to_string()));
+    let previous = draft.to.older_by(1);
+    let needs_old_name = skipping(cluster, draft.to).any(|node| cluster.is_short_of(node, KUBELET_CONFIG));
+    let old_name = (needs_old_name && previous > KUBELET_CONFIG).then(|| config_map(KUBELET_CONFIG) + " or ");
+    draft.words.extend([
+        ("previous", previous.to_string()),
+        (
+            "config-maps",
+            old_name.unwrap_or_default() + &config_map(previous),
+        ),
+    ]);
+}
+
+/// The ConfigMap without which a worker of this minor and of the default profile does not start, as code.
+pub(super) fn config_map(minor: Minor) -> String {
+    let stem = if minor <= KUBELET_CONFIG {
+        "kubelet"
+    } else {
+        "worker"
+    };
+    format!("`{stem}-config-default-{minor}`")
 }
 
 /// The workers that it would take to `to` by more than one minor, excluded ones too.

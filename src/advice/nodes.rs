@@ -196,6 +196,7 @@ fn task(
         draft.warning = cluster.distribution().server_warning;
     } else if is_up && row.is_by_host() && cluster.is_on(&platforms::k0s::SPEC) && cluster.would_go_back(to) {
         draft.warning = platforms::k0s::WORKER_CONFIG;
+        draft.words.push(("config-maps", k0s::config_map(to)));
     }
     if to != planned {
         draft.note(general::ALWAYS_LATEST, [("planned", planned.to_string())]);

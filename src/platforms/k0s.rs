@@ -145,9 +145,9 @@ pub(crate) static UNPIN: Row = instruction(
 pub(crate) const LEFT_OUT: &str = "#! An earlier upgrade has left out {hosts}. Make sure that your k0sctl configuration lists every controller and worker.";
 
 pub(crate) const SKIPS: &str = "# `k0sctl apply` would make {skipping} skip a minor version, which a worker of k0s should not do.
-# First take each worker below {previous} by hand through every minor version in between that the controllers have run. Leave out a version for which `kube-system` has no ConfigMap such as `worker-config-default-{previous}`: the worker would not start.";
+# First take each worker below {previous} by hand through every minor version in between that the controllers have run. Leave out a version for which `kube-system` has no ConfigMap such as {config-maps}: the worker would not start.";
 
 /// For a worker's step to a minor below the controllers', also on Windows.
 /// See pkg/component/worker/config/loader.go in github.com/k0sproject/k0s.
-pub(crate) const WORKER_CONFIG: &str = "# Before the drain, check that `kube-system` has the ConfigMap of the worker's profile for {minor}, such as `worker-config-default-{minor}`. Only a controller of {minor} writes it, and a worker of {minor} does not start without it.
+pub(crate) const WORKER_CONFIG: &str = "# Before the drain, check that `kube-system` has the ConfigMap of the worker's profile for {minor}, such as {config-maps}. Only a controller of {minor} writes it, and a worker of {minor} does not start without it.
 # If it is missing, as when the controllers skipped {minor}, leave this step out.";

@@ -167,3 +167,27 @@ fn k0sctl_names_the_workers_that_it_makes_skip_a_minor() {
         .runbook("--target 1.37.9")
         .has("`w-13` and others skip a minor");
 }
+
+#[test]
+fn up_to_1_25_the_config_map_has_its_earlier_name() {
+    let page = k0s(27, &[24]).runbook("--target 1.27 --allow-reached");
+    page.step(1)
+        .has("such as `kubelet-config-default-1.25`.")
+        .lacks("worker-config");
+    page.step(2)
+        .has("such as `worker-config-default-1.26`.")
+        .lacks("kubelet-config");
+    for (controllers, worker, names) in [
+        (26, 24, "`kubelet-config-default-1.25`"),
+        (
+            27,
+            24,
+            "`kubelet-config-default-1.25` or `worker-config-default-1.26`",
+        ),
+        (27, 25, "`worker-config-default-1.26`"),
+    ] {
+        k0s(controllers, &[worker])
+            .runbook(&format!("--target 1.{controllers}.9"))
+            .has(&format!("no ConfigMap such as {names}: the worker"));
+    }
+}
