@@ -134,6 +134,10 @@ pub(crate) fn repair_flags(report: &Judgement) -> Option<String> {
 /// Without a target: the cure that leaves the control plane alone, if all that is too new goes with workers whose
 /// kubelets are. A DaemonSet would give a new worker the same kube-proxy.
 fn stay(report: &Judgement) -> Option<String> {
+    // In a table without roles, as of MicroK8s, any node may be a control-plane host.
+    if report.has_table_rows && report.servers.is_empty() && !report.upgrader().is_managed {
+        return None;
+    }
     let plane = &report.control_plane;
     let minor = plane
         .oldest

@@ -188,6 +188,10 @@ impl Cluster {
 }
 
 pub(super) fn run<'a>(dump: &Value, server: &str, words: impl IntoIterator<Item = &'a str>) -> Output {
+    run_text(&dump.to_string(), server, words)
+}
+
+pub(super) fn run_text<'a>(dump: &str, server: &str, words: impl IntoIterator<Item = &'a str>) -> Output {
     let folder = tempfile::tempdir().unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-skew"));
     command.args(words).args(["-f", "prod.json"]);

@@ -1,6 +1,6 @@
 //! The way from OUT OF POLICY to the plan that only repairs.
 
-use super::clusters::{Cluster, MANAGED, Page, SELF_MANAGED, cluster, node, of, pool, run};
+use super::clusters::{Cluster, MANAGED, Page, SELF_MANAGED, cluster, node, of, pool, run, run_text};
 use super::world::{World, finished, steps};
 use crate::support::objects;
 
@@ -111,6 +111,24 @@ fn new_workers_are_not_offered_if_something_would_still_be_too_new() {
         with_newer("kube-apiserver"),
     ] {
         today(&cluster, "table")[0].has("OUT OF POLICY").lacks("To stay");
+    }
+}
+
+#[test]
+fn a_table_offers_new_workers_only_if_it_shows_that_they_are_workers() {
+    for (role, build, is_offered) in [
+        ("<none>", "", false),
+        ("control-plane", "", true),
+        ("<none>", "-eks-113cf36", true),
+    ] {
+        let table = format!(
+            "NAME     STATUS   ROLES           AGE   VERSION\n\
+             host-1   Ready    <none>          9d    v1.35.4{build}\n\
+             host-2   Ready    {role:13}   9d    v1.34.4{build}"
+        );
+        let screen = Page(String::from_utf8(run_text(&table, "v1.34.4", []).stdout).unwrap());
+        screen.has("OUT OF POLICY").has("Plan: --target 1.35");
+        assert_eq!(screen.0.contains("To stay at"), is_offered, "{}", screen.0);
     }
 }
 
