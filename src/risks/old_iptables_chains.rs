@@ -2,13 +2,13 @@
 
 use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{Node, ProxyUnit};
+use crate::inventory::{KubeProxy, Node, ProxyUnit};
 use crate::policy::apiservers::Apiservers;
 
 pub(super) static CHECK: Check = Check {
     key: "node/old-iptables-chains",
-    what: "A kube-proxy runs 1.23 or older under a kube-apiserver of 1.28 or newer, also on an excluded node. Not reported \
-           on Windows, or for a static pod on a node that is upgraded by replacement.",
+    what: "A kube-proxy runs 1.23 or older under a kube-apiserver of 1.28 or newer. An excluded node counts too, except \
+           with --verify. Not reported on Windows, or for a static pod on a node that is upgraded by replacement.",
     why: "kube-proxy 1.23 and older write the iptables chains KUBE-XLB-*, which 1.28 and newer do not remove. When the \
           pods of a Service change, kube-proxy can then no longer write its rules, although it stays ready. That needs \
           the iptables mode and a Service with externalTrafficPolicy: Local; neither is checked.",
@@ -20,7 +20,7 @@ pub(super) static CHECK: Check = Check {
 /// A reboot is the worse cure: its drain moves pods while other nodes still have the chains.
 pub(crate) const REMEDY: &str = "First run kube-proxy 1.25 on these nodes, until 'iptables-save -t nat' shows no \
     KUBE-XLB chain on any of them. Where the platform owns the image, as with an add-on, replace or reboot each node right \
-    after the update instead; Services can fail until then.";
+    after the update of kube-proxy instead; Services can fail until then.";
 
 /// The last minor that writes the chains.
 const WRITES: Minor = Minor::new(23);
@@ -37,8 +37,9 @@ fn find(context: &Context<'_>, found: &mut Found) {
     if Apiservers::of(inventory).is_none_or(|it| it.hi < LEAVES) {
         return;
     }
-    // `--exclude` binds neither the platform nor a DaemonSet.
-    let listed = inventory.nodes.iter().filter(|node| has_iptables(node));
+    // `--exclude` binds neither the platform nor a DaemonSet, but no update follows `--verify`.
+    let counts = |node: &&Node| has_iptables(node) && !(context.verifies && node.excluded);
+    let listed = inventory.nodes.iter().filter(counts);
     let listed = listed.flat_map(|node| node.proxies.iter().map(move |proxy| (proxy, Some(node))));
     let strays = inventory.stray_proxies.iter().map(|proxy| (proxy, None));
     for (proxy, node) in listed.chain(strays) {
@@ -47,13 +48,26 @@ fn find(context: &Context<'_>, found: &mut Found) {
             && minor <= WRITES
             && !node.is_some_and(is_replaced)
         {
-            let (evidence, step) = (Evidence::OldChains(minor), context.first_steps().next());
+            let evidence = Evidence::OldChains(minor);
+            let steps = context.first_steps().take(1).chain(direct_update(context, proxy));
             match (node, &proxy.node) {
-                (None, Some(host)) => found.add_host(evidence, SOURCE, host, step),
-                _ => found.add(evidence, SOURCE, node, step),
+                (None, Some(host)) => found.add_host(evidence, SOURCE, host, steps),
+                _ => found.add(evidence, SOURCE, node, steps),
             }
         }
     }
+}
+
+/// The step that takes this kube-proxy past all minors that remove the chains.
+fn direct_update(context: &Context<'_>, proxy: &KubeProxy) -> Option<usize> {
+    let workload = proxy.workload();
+    let mut steps = context.steps.iter().filter(|step| step.to > WRITES);
+    let update = steps.find(|step| match (&workload, &proxy.node) {
+        (Some(workload), _) => step.workloads.contains(workload),
+        (None, Some(node)) => step.kube_proxy_of.binary_search(node).is_ok(),
+        (None, None) => false,
+    })?;
+    (update.to >= LEAVES).then_some(update.number)
 }
 
 fn has_iptables(node: &Node) -> bool {

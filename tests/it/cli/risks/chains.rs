@@ -48,6 +48,36 @@ fn it_is_reported_for_any_question_and_stands_at_the_first_step() {
 }
 
 #[test]
+fn it_also_stands_at_a_later_step_that_makes_the_direct_update() {
+    let repair = "--target 1.30 --allow-reached";
+    let behind = dump("v1.30.3", [node("a", "v1.26.3"), kube_proxy("a", OLD)]);
+    assert_eq!(
+        texts(&behind.report(repair)["plan"]["steps"], "kind"),
+        ["kubelets", "kubeProxy"]
+    );
+    assert_eq!(found(&behind, repair), json!([[["a"], [1, 2]]]));
+    // The next update starts from 1.30.
+    assert_eq!(
+        found(&behind, "--target 1.31 --lockstep"),
+        json!([[["a"], [1, 2]]])
+    );
+    // On this way, a version in between removes the chains.
+    let host = dump("v1.30.3", [node("a", OLD), static_proxy("a", OLD)]);
+    let slowly = "--target 1.30 --finish-nodes --node-step one";
+    assert_eq!(found(&host, slowly), json!([[["a"], [1]]]));
+}
+
+#[test]
+fn an_excluded_node_does_not_fail_verify() {
+    let of = |name, version| [node(name, version), kube_proxy(name, version)];
+    let dump = dump(NOW, of("a", NOW).into_iter().chain(of("old", OLD)));
+    dump.run("--target 1.34 --verify --exclude node/old").ends(0);
+    for flags in ["--target 1.34 --verify", "--target 1.35 --exclude node/old"] {
+        assert_eq!(found(&dump, flags)[0][0], json!(["old"]), "{flags}");
+    }
+}
+
+#[test]
 fn it_needs_kube_proxy_up_to_1_23_and_a_server_from_1_28_on() {
     for (server, proxy, risks) in [
         ("v1.28.0", OLD, 1),
@@ -111,7 +141,11 @@ fn the_runbook_has_the_cure_before_the_update_and_explain_has_the_conditions() {
     let (_, step) = runbook.split_once("## Step 1").unwrap();
     let (before, _) = step.split_once("set image").unwrap();
     let explained = words(&format!("explain {KEY}"));
-    for text in ["kube-proxy 1.25", "'iptables-save -t nat'", "replace or reboot"] {
+    for text in [
+        "kube-proxy 1.25",
+        "'iptables-save -t nat'",
+        "replace or reboot each node right after the update of kube-proxy",
+    ] {
         assert!(
             before.contains(text) && explained.contains(text),
             "{text}: {before}"
