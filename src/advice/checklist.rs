@@ -9,7 +9,7 @@ use super::cluster::Cluster;
 use super::draft::Draft;
 use super::model::{Part, StepAdvice, Subject, Task};
 use super::script::Script;
-use super::{cordoned, etcd, kubeadm, nodes};
+use super::{cordoned, etcd, kubeadm};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan, StepKind};
@@ -360,7 +360,7 @@ fn excluded(cluster: &Cluster<'_>, script: &mut Script, policy: &Policy) -> Vec<
             .filter(|&node| cluster.node(node).excluded && is_such(node))
             .collect();
         let mut draft = check(cluster);
-        draft.note(text, [("nodes", nodes::names(cluster, script, &nodes))]);
+        draft.note(text, [("nodes", script.names(cluster, &nodes))]);
         (!nodes.is_empty()).then(|| script.task(draft))
     });
     tasks.collect()

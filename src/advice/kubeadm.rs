@@ -8,7 +8,7 @@ use super::hosts::Hosts;
 use super::model::Subject;
 use super::script::Script;
 use super::wait::Wait;
-use super::{nodes, quorum, release};
+use super::{quorum, release};
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
 
@@ -155,16 +155,16 @@ fn note_refusal(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, s
     let is_old = |&node: &usize| cluster.kubelet(node).is_some_and(|own| own < oldest);
     // The checks before the steps name the excluded nodes that are too old by the policy, but not by the strict limit.
     let is_unnamed = |&node: &usize| is_strict || !cluster.node(node).excluded;
-    let old: Vec<usize> = cluster.real().filter(is_unnamed).filter(is_old).collect();
-    if !old.is_empty() {
-        let names = nodes::names(cluster, script, &old);
-        draft.note(
-            kubeadm::REFUSES_APPLY,
-            [("oldest", oldest.to_string()), ("nodes", names)],
-        );
-    }
-    if old.iter().any(|&node| cluster.is_control_plane(node)) {
-        draft.note(kubeadm::KEEP_SERVERS, []);
+    let old = cluster.real().filter(is_unnamed).filter(is_old);
+    let (servers, workers): (Vec<usize>, _) = old.partition(|&node| cluster.is_control_plane(node));
+    for (note, word, nodes) in [
+        (kubeadm::REFUSES_WORKERS, "workers", workers),
+        (kubeadm::REFUSES_SERVERS, "servers", servers),
+    ] {
+        if !nodes.is_empty() {
+            let names = script.names(cluster, &nodes);
+            draft.note(note, [("oldest", oldest.to_string()), (word, names)]);
+        }
     }
 }
 

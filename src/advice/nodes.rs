@@ -16,9 +16,6 @@ use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
 use crate::platforms::{self, Back, Follows, Reach, Row, general};
 
-/// The most names in an instruction.
-const NAMES: usize = 10;
-
 /// The tasks for `nodes`, which then count as moved, and the other nodes that their commands also replace.
 pub(super) fn tasks(
     cluster: &mut Cluster<'_>,
@@ -324,7 +321,7 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &
     let is_named = draft.subject != Subject::Pool || cluster.group_name(nodes[0]).is_some();
     let is_chosen = !manager.is_automatic() && draft.row.reach != Reach::AllNodes;
     if !is_whole && !is_named && is_chosen && !nodes.iter().any(|&node| cluster.may_be_renamed(node)) {
-        draft.note(general::THESE_NODES, [("nodes", names(cluster, script, nodes))]);
+        draft.note(general::THESE_NODES, [("nodes", script.names(cluster, nodes))]);
     }
 }
 
@@ -353,20 +350,6 @@ fn rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
         1 => draft.note(note, [("rest", "other node".to_owned())]),
         rest => draft.note(note, [("rest", format!("other {rest} nodes"))]),
     }
-}
-
-/// The first names of these nodes, for an instruction.
-pub(super) fn names(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> String {
-    // "and 1 more" would take the place of a name.
-    let names = nodes.iter().take(NAMES + usize::from(nodes.len() == NAMES + 1));
-    let names: Vec<String> = names
-        .map(|&node| format!("`{}`", script.name(&cluster.node(node).name)))
-        .collect();
-    let more = match nodes.len() - names.len() {
-        0 => String::new(),
-        rest => format!(" and {rest} more, which `-o json` lists"),
-    };
-    names.join(", ") + &more
 }
 
 /// Records what the task moves beyond the plan, and says so.

@@ -17,6 +17,9 @@ use crate::plan::steps::Direction;
 use crate::platforms::{Asked, Purpose, Spec, general};
 use crate::policy::goal::Goal;
 
+/// The most names in an instruction.
+const NAMES: usize = 10;
+
 /// The nodes of a query, as words. zsh does not split `$nodes`, but it splits the output of a command.
 const ANSWER: &str = "$(echo \"$nodes\")";
 
@@ -75,6 +78,20 @@ impl Script {
         }
         let next = format!("NAME_{}", self.unsafe_names.len() + 1);
         format!("${}", self.unsafe_names.entry(name.to_owned()).or_insert(next))
+    }
+
+    /// The first names of these nodes, for an instruction.
+    pub(super) fn names(&mut self, cluster: &Cluster<'_>, nodes: &[usize]) -> String {
+        // "and 1 more" would take the place of a name.
+        let names = nodes.iter().take(NAMES + usize::from(nodes.len() == NAMES + 1));
+        let names: Vec<String> = names
+            .map(|&node| format!("`{}`", self.name(&cluster.node(node).name)))
+            .collect();
+        let more = match nodes.len() - names.len() {
+            0 => String::new(),
+            rest => format!(" and {rest} more, which `-o json` lists"),
+        };
+        names.join(", ") + &more
     }
 
     /// A goal as a word of a command. A suffix that is not safe there makes it a variable.

@@ -179,10 +179,9 @@ kubectl -n kube-system get configmap kubeadm-config -o yaml | sed -n '/kubernete
 
 pub(crate) const REFUSES_OLD_KUBELETS: &str = "# kubeadm {minor} refuses kubelets older than {from}, and this cluster has some by then. Plan again with `--policy kubeadm`, which upgrades them first.";
 
-pub(crate) const REFUSES_APPLY: &str = "# kubeadm refuses this `apply` while a kubelet is older than {oldest}: {nodes}. Replace or remove these nodes first, and then print the runbook again.";
+pub(crate) const REFUSES_WORKERS: &str = "# kubeadm refuses this `apply` while a worker's kubelet is older than {oldest}: {workers}. Replace or remove these nodes first, and then print the runbook again.";
 
-pub(crate) const KEEP_SERVERS: &str =
-    "# Do not remove a control-plane host: drain it and upgrade its kubelet instead.";
+pub(crate) const REFUSES_SERVERS: &str = "# kubeadm refuses this `apply` while a control-plane host's kubelet is older than {oldest}: {servers}. One host at a time, first drain it, upgrade its kubelet and uncordon it. Then print the runbook again.";
 
 pub(crate) static WORKER: Row = command(
     Rehearsal,

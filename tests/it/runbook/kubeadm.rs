@@ -364,7 +364,7 @@ fn an_apply_that_comes_before_the_step_of_too_old_a_kubelet_says_that_it_is_refu
             "print the runbook again",
             "sudo kubeadm upgrade apply",
         ]);
-        page.lacks("Do not remove");
+        page.lacks("upgrade its kubelet");
         assert_eq!(page.joined().matches(REFUSES).count(), 1, "{}", page.0);
     }
     for page in [
@@ -380,11 +380,11 @@ fn an_apply_that_comes_before_the_step_of_too_old_a_kubelet_says_that_it_is_refu
 fn a_control_plane_host_with_a_refused_kubelet_is_not_to_be_removed() {
     let mut cluster = of("kubeadm");
     cluster.nodes[0].version = "v1.30.3".to_owned();
-    cluster.runbook("--target 1.34.5").step(1).has_in_order(&[
-        REFUSES,
-        "`cp-1`",
-        "Do not remove a control-plane host",
-    ]);
+    let host = "older than 1.31: `cp-1`. One host at a time, first drain it, upgrade its kubelet";
+    let step = |cluster: &Cluster| cluster.runbook("--target 1.34.5").step(1);
+    step(&cluster).has(host).lacks("Replace or remove");
+    step(&cluster.with([node("old", "v1.30.3")]))
+        .has_in_order(&["older than 1.31: `old`. Replace or remove", host]);
 }
 
 #[test]
