@@ -21,6 +21,8 @@ pub struct Advice {
     pub(super) left_behind: Vec<String>,
     /// Whether some of them may reach the target all the same: by themselves, or with the rest of their pool.
     pub(crate) older_may_move: bool,
+    /// How many of them have a kubelet of an older minor, and not only an older patch or kube-proxy.
+    pub(crate) older_kubelets: usize,
     /// How many nodes of older minors get their steps only when the control plane has the patch.
     pub(crate) postponed: usize,
     /// Whether a host is cordoned today that the runbook has a checkbox for.

@@ -292,10 +292,6 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
     if first.ready == Some(false) {
         draft.note(general::NOT_READY, []);
     }
-    let is_level_talos = talos::manages(cluster, nodes[0]) && cluster.is_level_today(nodes);
-    if is_level_talos && !cluster.is_patching && !cluster.has_foreign_node() {
-        draft.note(platforms::talos::BY_ITSELF, []);
-    }
     if *cluster.manager(nodes[0]) == general::HOSTS && !cluster.is_control_plane(nodes[0]) {
         draft.ending = general::OR_REPLACED;
     }

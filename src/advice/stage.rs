@@ -104,7 +104,12 @@ pub(crate) fn advise(
     let mut older = left_behind.iter().filter_map(|name| cluster.find(name));
     let takes_pool =
         |(step, own): (&Step, &StepAdvice)| step.to == cluster.control_plane && own.rest_of_pools > 0;
+    let end = cluster.control_plane;
+    let has_older_kubelet = |&node: &usize| {
+        cluster.kubelet(node).is_some_and(|own| own < end) && !cluster.is_carried_to(node, end)
+    };
     let mut advice = Advice {
+        older_kubelets: older.clone().filter(has_older_kubelet).count(),
         older_may_move: older.any(|node| cluster.manager(node).follows == Follows::Maybe)
             || plan.steps.iter().zip(&steps).any(takes_pool),
         platform: cluster.platform.known_title(),

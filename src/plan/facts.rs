@@ -2,11 +2,12 @@
 
 use foldhash::{HashMap, HashSet};
 
+use super::options::PlanFlags;
 use super::steps::{Plan, StepKind};
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Inventory, Node};
 pub(crate) use crate::platforms::Loss;
-use crate::platforms::{Carried, Keeps, Owner, Spec};
+use crate::platforms::{Carried, Follows, Keeps, Owner, Spec};
 
 /// The default is right for a rollback, and where there is no plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -15,6 +16,13 @@ pub(crate) struct PlanFacts {
     pub(crate) lockstep: bool,
     pub(crate) followers: Option<Followers>,
     pub(crate) outrun: Option<Outrun>,
+}
+
+impl PlanFacts {
+    /// [`Self::outrun`] for all formats but the runbook: no harm is known from a skipped minor.
+    pub(crate) fn costly_outrun(&self) -> Option<&Outrun> {
+        self.outrun.as_ref().filter(|it| it.loses != Loss::SingleMinors)
+    }
 }
 
 /// The nodes that the platform upgrades by itself in the hops. These upgrades are not rolls.
@@ -47,7 +55,7 @@ impl Followers {
     }
 }
 
-/// Workers that the plan leaves further behind than their platform can handle, and that `--lockstep` would not.
+/// Nodes that the plan leaves further behind than their platform can handle, and that `--lockstep` would not.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Outrun {
     pub(crate) loses: Loss,
@@ -56,19 +64,40 @@ pub(crate) struct Outrun {
 }
 
 impl Outrun {
-    /// The workers that `plan` outruns on the way from `today`, the minor of the oldest apiserver.
-    pub(super) fn of(inventory: &Inventory, plan: &Plan, today: Minor) -> Option<Self> {
+    /// The nodes that `plan` outruns. `today` is the minor of the control plane at which lockstep would first move them.
+    pub(super) fn of(inventory: &Inventory, plan: &Plan, today: Minor, flags: &PlanFlags) -> Option<Self> {
         let platform = Spec::advised(inventory);
         let loses = platform.habits.lagging_workers?;
-        let is_worker = |node: &&Node| node.is_judged() && !node.is_control_plane();
-        let workers = inventory.nodes.iter().filter(is_worker);
-        let workers = workers.filter_map(|node| {
+        let allows_lockstep = !flags.keep_rollback && flags.finish_nodes != Some(false);
+        // talosctl upgrades all kubelets or none.
+        let stops_talosctl = |node: &Node| {
+            let machine = flags.details.node(&node.name);
+            node.excluded || machine.is_some_and(|it| platform.is_foreign(it))
+        };
+        let is_worth_saying = match loses {
+            Loss::InPlaceUpgrade | Loss::Scaling => true,
+            Loss::Talosctl => allows_lockstep && !inventory.nodes.iter().any(stops_talosctl),
+            Loss::SingleMinors => allows_lockstep && flags.node_step_one != Some(true),
+        };
+        if !is_worth_saying {
+            return None;
+        }
+        let can_lose = |node: &Node| match loses {
+            Loss::InPlaceUpgrade | Loss::Scaling => !node.is_control_plane(),
+            Loss::SingleMinors if platform.has_server_role(node) => false,
+            Loss::SingleMinors | Loss::Talosctl => platform.follows(node) == Follows::Never,
+        };
+        let concerned = inventory
+            .nodes
+            .iter()
+            .filter(|node| node.is_judged() && can_lose(node));
+        let concerned = concerned.filter_map(|node| {
             let kubelet = node.kubelet.version.as_ref().map(Version::minor)?;
-            // No order of steps saves a worker that is two behind today.
-            let is_lost = loses == Loss::InPlaceUpgrade && kubelet.next() < today;
+            // No order of steps saves a node that is two behind today.
+            let is_lost = loses != Loss::Scaling && kubelet.next() < today;
             (!is_lost).then_some((node.name.as_str(), kubelet))
         });
-        let mut kubelets: HashMap<&str, Minor> = workers.collect();
+        let mut kubelets: HashMap<&str, Minor> = concerned.collect();
         for name in &plan.unplanned {
             kubelets.remove(name.as_str());
         }

@@ -90,7 +90,12 @@ pub(crate) fn upgrade_within(
             _ => continue,
         };
     }
-    let outrun = || Outrun::of(inventory, &plan, problem.today.lo);
+    let today = if settings.finishes_first {
+        problem.today.hi
+    } else {
+        problem.today.lo
+    };
+    let outrun = || Outrun::of(inventory, &plan, today, options);
     let facts = PlanFacts {
         lockstep: settings.lockstep,
         followers: Followers::of(inventory, &plan),

@@ -31,6 +31,13 @@ pub(super) static WINDOWS_HOSTS: Manager = Manager {
     ..BY_HAND
 };
 
+/// For platforms whose procedure upgrades some kubelets without a drain.
+pub(super) const RESTARTS_CONTAINERS: (u16, &str) = (
+    31,
+    "# A kubelet that goes from 1.30 or older to 1.31 or newer [restarts all containers](https://github.com/kubernetes/kubernetes/issues/129385) on its node.
+# Where a step upgrades such a kubelet without a drain, plan for a short outage of the node's pods, whatever their disruption budgets allow.",
+);
+
 pub(crate) const RELEASE_NOTES: &str =
     "https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-{to}.md";
 

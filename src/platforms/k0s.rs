@@ -33,7 +33,7 @@ pub(crate) static SPEC: Spec = Spec {
     }],
     kube_proxy: KubeProxy::All(&UNPIN),
     managers: &[&NODES],
-    before_any_host: &[(36, CONTAINERD_2), (36, DUAL_STACK)],
+    before_any_host: &[general::RESTARTS_CONTAINERS, (36, CONTAINERD_2), (36, DUAL_STACK)],
     has_control_nodes: true,
     embedded_etcd: &ETCD,
     release_notes: Some(ReleaseNotes {

@@ -3,12 +3,14 @@
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
-use super::rancher;
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Reach, Row, command};
-use super::spec::{ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack};
+use super::spec::{Habits, Loss, NO_HABITS, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack};
+use super::{general, rancher};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
+
+pub(crate) const BUILD: &str = "+k3s";
 
 pub(crate) static SPEC: Spec = Spec {
     variants: &[
@@ -20,7 +22,8 @@ pub(crate) static SPEC: Spec = Spec {
 };
 
 static UNDER_RANCHER: Spec = Spec {
-    before_minor: PLAIN.before_minor,
+    before_minor: &[TRAEFIK],
+    before_any_host: PLAIN.before_any_host,
     release_notes: PLAIN.release_notes,
     servers_take_pods: true,
     ..rancher::SPEC
@@ -35,15 +38,17 @@ pub(super) const PLAIN: Spec = Spec {
     name: "k3s",
     title: "k3s",
     released: Some(Platform::K3s),
-    build: Some("+k3s"),
-    signs: &[Sign::Version("+k3s")],
+    build: Some(BUILD),
+    signs: &[Sign::Version(BUILD)],
     servers_take_pods: true,
+    habits: Habits {
+        lagging_workers: Some(Loss::SingleMinors),
+        source: UPGRADES,
+        ..NO_HABITS
+    },
     managers: &[&NODES],
-    before_minor: &[(
-        32,
-        "# k3s 1.32 takes its packaged Traefik from v2 to v3. Routes in the API group `traefik.containo.us`, or with rules in the syntax of v2, can then stop working.
-# Unless that Traefik is disabled, [prepare the migration](https://docs.k3s.io/upgrades) first.",
-    )],
+    before_minor: &[TRAEFIK, FLANNEL],
+    before_any_host: &[general::RESTARTS_CONTAINERS],
     release_notes: Some(ReleaseNotes {
         of: "k3s",
         url: RELEASES,
@@ -59,6 +64,19 @@ pub(super) const PLAIN: Spec = Spec {
     }),
     ..SELF_MANAGED
 };
+
+pub(super) const TRAEFIK: (u16, &str) = (
+    32,
+    "# k3s 1.32 takes its packaged Traefik from v2 to v3. Routes in the API group `traefik.containo.us`, or with rules in the syntax of v2, can then stop working.
+# Unless that Traefik is disabled, [prepare the migration](https://docs.k3s.io/upgrades) first.",
+);
+
+/// An agent chooses the identity of its Flannel only when it starts: <https://github.com/k3s-io/k3s/pull/11569>.
+const FLANNEL: (u16, &str) = (
+    32,
+    "# With k3s's Flannel, upgrade any agents as soon as all servers run 1.32. Until then, even an agent with the latest patch can miss the routes to new nodes.
+# If the steps below leave agents behind at that point, first plan with `--target 1.32 --finish-nodes`.",
+);
 
 /// The pages of the manual move when their minor gets old.
 const RELEASES: &str = "https://github.com/k3s-io/k3s/releases";
@@ -95,7 +113,7 @@ pub(super) const LIMITS: Limits = Limits {
 
 static NODES: Manager = Manager {
     name: "k3s host",
-    nodes: &[LINUX, Is::Built("+k3s")],
+    nodes: &[LINUX, Is::Built(BUILD)],
     keeps: Keeps::Node,
     upgrade: &AGENT,
     server: Some(&SERVER),

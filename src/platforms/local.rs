@@ -161,6 +161,14 @@ static RESET: Row = instruction(
 )
 .on(Reach::AllNodes);
 
+/// All nodes restart together at the new version, so the notes on single hosts do not apply.
+const LOCAL_K3S: Spec = Spec {
+    habits: LOCAL.habits,
+    before_minor: &[k3s::TRAEFIK],
+    before_any_host: &[],
+    ..k3s::PLAIN
+};
+
 pub(crate) static K3D: Spec = Spec {
     title: "k3d",
     control_plane: &RECREATE,
@@ -177,8 +185,7 @@ pub(crate) static K3D: Spec = Spec {
         source: RECREATE.source,
         date: "2027-01-01",
     }),
-    habits: LOCAL.habits,
-    ..k3s::PLAIN
+    ..LOCAL_K3S
 };
 
 static RECREATE: Row = instruction(
@@ -206,8 +213,7 @@ pub(crate) static RANCHER_DESKTOP: Spec = Spec {
         source: CHOOSE.source,
         date: "2027-01-01",
     }),
-    habits: LOCAL.habits,
-    ..k3s::PLAIN
+    ..LOCAL_K3S
 };
 
 static CHOOSE: Row = instruction(

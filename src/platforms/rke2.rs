@@ -3,10 +3,10 @@
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
-use super::rancher;
 use super::row::Tested::Rehearsal;
 use super::row::{AFTER_BACKUP, Reach, Row, command};
-use super::spec::{ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack};
+use super::spec::{Habits, Loss, NO_HABITS, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack};
+use super::{general, rancher};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
@@ -23,6 +23,7 @@ pub(crate) static SPEC: Spec = Spec {
 static UNDER_RANCHER: Spec = Spec {
     server_warning: PLAIN.server_warning,
     before_minor: PLAIN.before_minor,
+    before_any_host: PLAIN.before_any_host,
     release_notes: PLAIN.release_notes,
     servers_take_pods: true,
     ..rancher::SPEC
@@ -40,6 +41,11 @@ const PLAIN: Spec = Spec {
     build: Some("+rke2r"),
     signs: &[Sign::Version("+rke2r")],
     servers_take_pods: true,
+    habits: Habits {
+        lagging_workers: Some(Loss::SingleMinors),
+        source: UPGRADES,
+        ..NO_HABITS
+    },
     managers: &[&NODES],
     server_warning: "#! An upgraded RKE2 server also upgrades the packaged charts. If that fails for a chart, RKE2 may uninstall it, even the CNI: that depends on the chart's [`failurePolicy`](https://docs.rke2.io/add-ons/helm).",
     before_minor: &[(
@@ -47,6 +53,7 @@ const PLAIN: Spec = Spec {
         "# Check that no server has `ingress-controller: ingress-nginx` as the only value: from 1.37 on it does not start with that, even if the chart is disabled.
 # Set `traefik`, `none`, or both controllers while you [migrate](https://docs.rke2.io/reference/ingress_migration).",
     )],
+    before_any_host: &[general::RESTARTS_CONTAINERS],
     release_notes: Some(ReleaseNotes {
         of: "RKE2",
         url: RELEASES,

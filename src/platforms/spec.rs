@@ -73,7 +73,7 @@ pub(crate) struct Spec {
     pub(crate) karpenter: &'static Manager,
     /// What the operator makes sure of before an upgrade.
     pub(crate) before: &'static [&'static str],
-    /// The same, if the control plane goes to this minor. It is only for what stops a step or loses data.
+    /// The same, if the control plane goes to this minor. It is only for what stops a step or does harm.
     pub(crate) before_minor: &'static [(u16, &'static str)],
     /// The same, if the control plane or any node goes to this minor.
     pub(crate) before_any_host: &'static [(u16, &'static str)],
@@ -282,6 +282,10 @@ pub(crate) enum Loss {
     InPlaceUpgrade,
     /// No machine is created or repaired.
     Scaling,
+    /// A node that is two minors behind must be upgraded by hand. That holds for control-plane nodes too.
+    Talosctl,
+    /// An agent that is two minors behind skips one in its upgrade, against the vendor's advice.
+    SingleMinors,
 }
 
 pub(super) const NO_HABITS: Habits = Habits {

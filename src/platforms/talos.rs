@@ -1,10 +1,11 @@
 //! Talos Linux. `advice::talos` chooses between the rows for its kubelets.
 
+use super::general;
 use super::hazards::{Hint, Source, SystemSupport};
 use super::manager::{BY_HAND, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command};
-use super::spec::{Asked, Habits, KubeProxy, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy};
+use super::spec::{Asked, Habits, KubeProxy, Loss, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy};
 use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
@@ -17,6 +18,7 @@ pub(crate) static SPEC: Spec = Spec {
     control_plane: &UPGRADE,
     habits: Habits {
         one_minor_a_roll: true,
+        lagging_workers: Some(Loss::Talosctl),
         is_finished_by_repeating: true,
         sets_one_version: true,
         ..updates_kube_proxy(UPGRADES)
@@ -32,6 +34,7 @@ pub(crate) static SPEC: Spec = Spec {
         "# Check that the Talos release of every node supports Kubernetes {to}, and that `talosctl` uses this cluster's configuration.",
         "# If the images come from a registry of your own, add the `--kubelet-image`, `--apiserver-image` and other image flags to `upgrade-k8s`.",
     ],
+    before_any_host: &[general::RESTARTS_CONTAINERS],
     afterwards: &[
         "# Update the versions in machine configurations that you store, so that applying one does not downgrade a node.",
     ],
@@ -128,9 +131,6 @@ echo Upgrade {node} now.
 kubectl uncordon {node}",
 )
 .on(Reach::DrainedHosts);
-
-pub(crate) const BY_ITSELF: &str =
-    "#! To let talosctl do this, upgrade the nodes after every step, with `--lockstep`.";
 
 pub(crate) static UPDATE_KUBE_PROXY: Row = command(
     Shell,

@@ -42,7 +42,10 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
             out,
         )?;
     }
-    if let Some(outrun) = sentences::outrun(&judgement.plan_facts, &Pools::new(&judgement.nodes)) {
+    if let Some(outrun) = sentences::outrun(
+        judgement.plan_facts.outrun.as_ref(),
+        &Pools::new(&judgement.nodes),
+    ) {
         paragraph(&format!("**{}**", text(&outrun)), out)?;
     }
     let plan = plan.filter(|plan| !plan.steps.is_empty());
@@ -382,8 +385,11 @@ fn afterwards(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Re
             .max()
             .map(|it| it.to_string()));
         if let Some(target) = target.filter(|_| plan.direction == Direction::Up && !plan.finish_nodes) {
+            let why = "An older kubelet may not start pods that use newer features, and charts can turn those on \
+                       based on the control plane's version.";
+            rest.extend((advice.older_kubelets > 0).then(|| why.to_owned()));
             rest.push(format!(
-                "To upgrade them too, plan with `--target {target} --finish-nodes`."
+                "To upgrade these nodes too, plan with `--target {target} --finish-nodes`."
             ));
         }
     }

@@ -102,7 +102,7 @@ impl<'a> Context<'a, '_> {
             && self.report.patched.is_none()
             && plan.unplanned.is_empty()
             && plan.remaining.is_empty()
-            && self.report.plan_facts.outrun.is_none()
+            && self.report.plan_facts.costly_outrun().is_none()
     }
 
     pub(super) fn plan(&self) -> Option<Section<'a>> {
@@ -288,7 +288,7 @@ impl<'a> Context<'a, '_> {
         let mut notes: Vec<Note> = plan.obstacle.iter().map(sentences::obstacle).map(bad).collect();
         let remaining = sentences::remaining(&plan.remaining, NAMES).into_iter();
         notes.extend(remaining.map(|text| bad(format!("Still out of policy afterwards: {text}"))));
-        notes.extend(sentences::outrun(&self.report.plan_facts, &self.pools).map(Note::from));
+        notes.extend(sentences::outrun(self.report.plan_facts.costly_outrun(), &self.pools).map(Note::from));
         notes.extend(sentences::postponed(self.report).map(Note::from));
         let unplanned = self.shown.covered(&plan.unplanned);
         if !unplanned.is_empty() {

@@ -6,7 +6,7 @@ use super::numbers::{count, more, names};
 use super::pools::Pools;
 use crate::inventory::component::Component;
 use crate::inventory::gap::GapReason;
-use crate::plan::facts::{Followers, Loss, PlanFacts};
+use crate::plan::facts::{Followers, Loss, Outrun, PlanFacts};
 use crate::plan::steps::{
     Alternative, Cause, Direction, Held, NoPlan, Obstacle, Plan, Reason, Remaining, Step, StepKind, StepNote,
     Way,
@@ -254,9 +254,9 @@ pub(super) fn platform_moves(followers: &Followers) -> String {
     format!("{} {verb}", followers.platform.unwrap_or("the platform"))
 }
 
-/// The workers that the plan leaves further behind than their platform can handle, and the flag that does not.
-pub(crate) fn outrun(facts: &PlanFacts, pools: &Pools<'_>) -> Option<String> {
-    let outrun = facts.outrun.as_ref()?;
+/// The nodes that the plan leaves further behind than their platform can handle, and the flag that does not.
+pub(crate) fn outrun(outrun: Option<&Outrun>, pools: &Pools<'_>) -> Option<String> {
+    let outrun = outrun?;
     let who = pools.phrase(&outrun.nodes);
     Some(match outrun.loses {
         Loss::InPlaceUpgrade => format!(
@@ -266,6 +266,14 @@ pub(crate) fn outrun(facts: &PlanFacts, pools: &Pools<'_>) -> Option<String> {
         Loss::Scaling => format!(
             "This plan leaves {who} behind the control plane, where a MachineSet with kubeadm bootstrap creates no \
              machine. To keep that short: --lockstep"
+        ),
+        Loss::Talosctl => format!(
+            "This plan leaves {who} two or more minor versions behind, where each node must be upgraded by hand. \
+             To let talosctl do it: --lockstep"
+        ),
+        Loss::SingleMinors => format!(
+            "This plan leaves {who} two or more minor versions behind, where an agent's upgrade would skip a minor \
+             version, against the vendor's advice. To avoid that: --lockstep"
         ),
     })
 }
