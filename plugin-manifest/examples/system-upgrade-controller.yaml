@@ -3,6 +3,7 @@
 # also pass when the target is reached. A Plan installs its version in one move, so --fail-on-skip stops one that would
 # skip a minor. --fail-on-risk stops it at a risk without a waiver, such as a NotReady server or a missing patch of etcd.
 # To check the agents' risks too, such as cgroup v1, add --finish-nodes. A NotReady agent then also stops the servers.
+# If node/k3s-flannel stops the upgrade to 1.32, and the agents' Plan follows at once, add that flag too.
 #
 # If the servers already have a Plan, under any name, apply only the Secret, and copy `prepare` and `secrets` into that
 # Plan. Never add a second one: the first would go on unchecked, and the two can restart two servers at once.

@@ -1,4 +1,4 @@
-//! Risks: what was seen in a cluster and would stop a step of a plan that keeps the skew policy.
+//! Risks: what was seen in a cluster and can stop a step or do harm, although the plan keeps the skew policy.
 //!
 //! The stage runs after the plan and is pure. It changes neither the plan nor the verdict. Each key has a file with its
 //! check and its table, and `unchecked` has what could not be read. A false alarm is worse than a missing check, so a guess is marked as one.
@@ -9,6 +9,7 @@ mod control_plane_not_ready;
 mod cri_o_minor;
 mod disruption_budget;
 mod etcd_patch;
+mod k3s_flannel;
 mod last_minor;
 mod node_cordoned;
 mod node_kube_proxy;

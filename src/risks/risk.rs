@@ -120,6 +120,10 @@ pub(crate) enum Evidence {
     },
     /// A kube-proxy of this minor writes iptables chains that the control plane's minor does not remove.
     OldChains(Minor),
+    /// The Flannel of these k3s agents may not list Nodes under servers of this minor.
+    K3sFlannel {
+        servers: Minor,
+    },
     /// The platform's command fails with these nodes.
     Unmanaged {
         platform: &'static str,
@@ -164,7 +168,7 @@ pub(crate) enum Mismatch {
     BehindTarget(Minor),
 }
 
-/// Something in a cluster that would stop a step of its plan, or an upgrade in general.
+/// Something in a cluster that can stop a step of an upgrade, or do harm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Risk {
     pub(super) key: &'static str,
@@ -197,7 +201,7 @@ impl Risk {
         &self.pools
     }
 
-    /// The numbers of the steps that it would stop, ascending. Empty if it concerns no particular step.
+    /// The numbers of the steps that it concerns, ascending. Empty if it concerns no particular step.
     pub fn steps(&self) -> &[usize] {
         &self.steps
     }

@@ -5,19 +5,20 @@ use std::collections::BTreeSet;
 use super::risk::{Check, Context, Found, Risk};
 use super::{
     cgroup_v1, cluster_autoscaler, control_plane_not_ready, cri_o_minor, disruption_budget, etcd_patch,
-    last_minor, node_cordoned, node_kube_proxy, node_not_ready, node_unmanaged, old_iptables_chains,
-    operator,
+    k3s_flannel, last_minor, node_cordoned, node_kube_proxy, node_not_ready, node_unmanaged,
+    old_iptables_chains, operator,
 };
 use crate::inventory::Inventory;
 use crate::policy::waivers::{Accepted, WaiverState};
 
-pub(crate) static CHECKS: [&Check; 13] = [
+pub(crate) static CHECKS: [&Check; 14] = [
     &control_plane_not_ready::CHECK,
     &operator::CHECK,
     &etcd_patch::CHECK,
     &node_not_ready::CHECK,
     &node_kube_proxy::CHECK,
     &old_iptables_chains::CHECK,
+    &k3s_flannel::CHECK,
     &node_cordoned::CHECK,
     &node_unmanaged::CHECK,
     &last_minor::CHECK,

@@ -157,8 +157,10 @@ fn not_done(report: &Judgement, pools: &Pools<'_>) -> Line {
         .gate_causes()
         .filter(|_| !is_explained)
         .find_map(|cause| match cause {
-            GateCause::Finding(finding) => Some(title(&finding.evidence)),
-            GateCause::Risk(own) => Some(risk::title(own)),
+            GateCause::Finding(finding) => Some(title(&finding.evidence).into()),
+            GateCause::Risk(own) => {
+                Some(Clause::or_counted(risk::title(own), risk::seen(own)).naming(risk::nodes(own)))
+            }
             _ => None,
         });
     let head = head("NOT DONE", report) + ": ";

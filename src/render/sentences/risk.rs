@@ -203,6 +203,9 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
         Evidence::OldChains(minor) => {
             format!("A direct update of kube-proxy {minor} to 1.28 or newer can break Services")
         }
+        Evidence::K3sFlannel { .. } => {
+            "With k3s's Flannel, these agents start no pods after a reboot".to_owned()
+        }
         Evidence::Unmanaged { platform, .. } => format!("A node is not {platform}"),
         Evidence::AllCordoned => "Every worker is cordoned".to_owned(),
         Evidence::NoWorkerLeft => "A drain leaves only cordoned workers".to_owned(),
@@ -220,7 +223,7 @@ pub(in crate::render) fn may_pass(risk: &Risk) -> Option<&'static str> {
     }
 }
 
-/// The title with the steps that it would stop.
+/// The title with the steps that it concerns.
 pub fn line(risk: &Risk) -> String {
     match risk.steps() {
         [] => title(risk),
@@ -230,7 +233,7 @@ pub fn line(risk: &Risk) -> String {
 }
 
 /// `3 nodes in pool gpu`, or `node gpu-1 in pool gpu`.
-fn nodes(risk: &Risk) -> String {
+pub(super) fn nodes(risk: &Risk) -> String {
     let (nodes, pools) = (risk.nodes(), risk.pools());
     let which = match nodes {
         [node] => format!("node {node}"),
@@ -317,6 +320,10 @@ pub fn remediation(risk: &Risk) -> String {
             )
         }
         Evidence::OldChains(_) => OLD_CHAINS_REMEDY.to_owned(),
+        Evidence::K3sFlannel { servers } => format!(
+            "Upgrade these agents as soon as all servers run {servers}, and do not restart them at their old version. \
+             Plan that first, with --target {servers} --finish-nodes."
+        ),
         Evidence::NotRunning { container: Some(container), .. } if container.has_log => {
             format!("Find the cause in its log, and repair it before {step}.")
         }

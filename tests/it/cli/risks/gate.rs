@@ -118,6 +118,7 @@ fn explain_knows_every_key() {
         "node-image/last-minor",
         "node-image/cgroup-v1",
         "node/old-iptables-chains",
+        "node/k3s-flannel",
         "node-runtime/cri-o-minor",
         "add-on/cluster-autoscaler",
         "drain/disruption-budget",

@@ -3,6 +3,7 @@
 mod causes;
 mod chains;
 mod checks;
+mod flannel;
 mod gate;
 mod health;
 mod k0s;

@@ -1,0 +1,64 @@
+//! `node/k3s-flannel`: an agent of k3s stays at a release whose Flannel does not work with the servers.
+
+use super::risk::{Check, Context, Evidence, Found, Source};
+use crate::inventory::Node;
+use crate::inventory::version::Minor;
+use crate::platforms::{Follows, Spec, k3s};
+use crate::policy::apiservers::Apiservers;
+
+pub(super) static CHECK: Check = Check {
+    key: "node/k3s-flannel",
+    what: "A kube-apiserver runs 1.32 or newer, or a step takes it to 1.32, and a k3s agent lacks the fix that came \
+           with 1.29.13, 1.30.9 and 1.31.5. Older minor versions have no fix. Not reported if the plan or the platform \
+           takes the agent to 1.32 or newer before the servers go further, nor for an excluded node, a rollback or k3d.",
+    why: "From 1.32 on, a kubelet's identity may not list Nodes. The built-in Flannel of these agents needs that, so \
+          they start no pods after a reboot. Another CNI is not detected: if you use one, accept the risk with a waiver.",
+    remedy: "Upgrade these agents as soon as all servers run 1.32, and do not restart them at their old version. Plan \
+             that first, with --target 1.32 --finish-nodes. If a server runs a newer minor version, use that one instead.",
+    sources: || vec![SOURCE],
+    find,
+};
+
+/// The first minor with the feature gate `AuthorizeNodeWithSelectors` on.
+const REFUSES: Minor = Minor::new(32);
+/// The older minors that got the fix, each with its first such patch.
+const FIXED: [(u16, u64); 3] = [(29, 13), (30, 9), (31, 5)];
+
+const SOURCE: Source = Source {
+    url: "https://github.com/k3s-io/k3s/issues/11551",
+    date: "2027-01-03",
+};
+
+fn find(context: &Context<'_>, found: &mut Found) {
+    let (inventory, rest) = (context.inventory, context.rest);
+    if rest.is_some_and(|it| it.is_rollback) || Spec::local(inventory).is_some() {
+        return;
+    }
+    let hop = context.hop_to(REFUSES);
+    let (servers, steps) = match (Apiservers::of(inventory), &hop) {
+        (Some(today), _) if today.hi >= REFUSES => (today.hi, context.first_steps().take(1).collect()),
+        (_, Some(steps)) => (REFUSES, steps.clone()),
+        _ => return,
+    };
+    let beyond = context.hops_up().find(|step| step.to > servers);
+    let is_cured = |node: &Node| {
+        let cure = context.moves(node).find(|step| step.to >= REFUSES);
+        // A pasted table has no steps, and a patch leaves those of the agents to the next runbook.
+        cure.is_some_and(|cure| beyond.is_none_or(|it| cure.number < it.number))
+            || rest.is_some_and(|it| it.goal.minor() == servers && it.includes(&node.name))
+            || hop.is_some() && context.manager(node).follows == Follows::Always
+    };
+    for node in &inventory.nodes {
+        if node.is_judged() && lacks_fix(node) && !context.runs.is_server(node) && !is_cured(node) {
+            let evidence = Evidence::K3sFlannel { servers };
+            found.add(evidence, SOURCE, Some(node), steps.iter().copied());
+        }
+    }
+}
+
+fn lacks_fix(node: &Node) -> bool {
+    node.kubelet.version.as_ref().is_some_and(|version| {
+        let has = |&(minor, patch)| version.minor().number() == minor && version.patch() >= Some(patch);
+        version.suffix().contains(k3s::BUILD) && version.minor() < REFUSES && !FIXED.iter().any(has)
+    })
+}
