@@ -62,7 +62,7 @@ components:
         - never
         type: string
     fail-on-risk:
-      description: "Exit 2 if there is a risk: something that would stop a step of the plan"
+      description: "Exit 2 if there is a risk: something that can stop a step or do harm"
       in: query
       name: fail-on-risk
       schema:

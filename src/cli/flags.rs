@@ -235,7 +235,7 @@ pub(super) struct GateFlags {
     /// Exit 2 from this severity on [default: blocker, without a target warning]
     #[arg(long, global = true, value_name = "SEVERITY", value_parser = values::fail_on())]
     pub(super) fail_on: Option<FailOn>,
-    /// Exit 2 if there is a risk: something that would stop a step of the plan
+    /// Exit 2 if there is a risk: something that can stop a step or do harm
     #[arg(long, global = true, switch())]
     pub(super) fail_on_risk: bool,
     /// Exit 2 if the target is more than one minor version above the oldest kube-apiserver

@@ -149,12 +149,12 @@ impl Judgement {
         self.reached.as_deref()
     }
 
-    /// What would stop a step of the plan, in the order of the steps. Risks change neither the plan nor the verdict.
+    /// What can stop a step of the plan or do harm, in the order of the steps. Risks change neither the plan nor the verdict.
     pub fn risks(&self) -> &[Risk] {
         &self.risks
     }
 
-    /// The risks that would stop the step with this number.
+    /// The risks that concern the step with this number.
     pub fn risks_at(&self, step: usize) -> impl Iterator<Item = &Risk> {
         self.risks.iter().filter(move |risk| risk.steps().contains(&step))
     }

@@ -39,7 +39,7 @@ output! {
     struct WholeDocument<'a> {
         #[serde(flatten)]
         document: Document<'a>,
-        /// What would stop a step of the plan, in the order of the steps.
+        /// What can stop a step of the plan or do harm, in the order of the steps.
         risks: Vec<Risk>,
         /// Drains and k0s controllers that could not be checked.
         not_checked: Vec<NotChecked>,

@@ -8,7 +8,7 @@ use crate::render::sentences::risk as sentences;
 use crate::risks;
 
 output! {
-    /// Something in the cluster that would stop a step. It changes neither the plan nor the verdict.
+    /// Something in the cluster that can stop a step or do harm. It changes neither the plan nor the verdict.
     struct Risk {
         /// Its kind, such as `node-image/last-minor`. Several risks may have the same key.
         key: &'static str,
@@ -20,7 +20,7 @@ output! {
         nodes: Vec<Text>,
         /// Their pools.
         pools: Vec<Text>,
-        /// The numbers of the plan's steps that it would stop.
+        /// The numbers of the plan's steps that it concerns.
         steps: Vec<usize>,
         /// Where the facts are published.
         citations: Vec<Text>,

@@ -51,7 +51,7 @@ pub(super) fn write(judgement: &Judgement, plan: &Plan, flags: &str, out: &mut d
     Ok(())
 }
 
-/// A checkbox for something that would stop a step. `flags` are those of `kubectl`.
+/// A checkbox for a risk. `flags` are those of `kubectl`.
 pub(super) fn risk(risk: &Risk, flags: &str, out: &mut dyn Write) -> io::Result<()> {
     let accepted = if risk.is_accepted() { " (accepted)" } else { "" };
     let source = risk
