@@ -385,7 +385,7 @@ fn afterwards(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Re
             .max()
             .map(|it| it.to_string()));
         if let Some(target) = target.filter(|_| plan.direction == Direction::Up && !plan.finish_nodes) {
-            let why = "An older kubelet may not start pods that use newer features, and charts can turn those on \
+            let why = "An older kubelet may not start pods that use newer features, and charts can enable those \
                        based on the control plane's version.";
             rest.extend((advice.older_kubelets > 0).then(|| why.to_owned()));
             rest.push(format!(
