@@ -8,6 +8,7 @@ use crate::inventory::InstanceSource;
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 use crate::platforms::{self, EmbeddedEtcd};
+use crate::policy::goal::Running;
 
 pub(super) static CHECK: Check = Check {
     key: "control-plane/etcd-patch",
@@ -18,7 +19,8 @@ pub(super) static CHECK: Check = Check {
     why: "Unless every member has run 3.5.26 before 3.6, members that were removed long ago can come back, and etcd \
           loses its quorum. That happens only where members were ever replaced, which a cluster does not show. Members \
           older than 3.6.11 may not be compatible with a rolling upgrade to 3.7.",
-    remedy: "Upgrade every server to that release first.",
+    remedy: "First upgrade the older servers to that release. If any server is already newer, leave it as it is, and \
+             upgrade the older ones by hand, one at a time.",
     sources: || {
         let embedded = platforms::ALL.iter().flat_map(|spec| spec.embedded_etcd);
         let sources: BTreeSet<_> = embedded.flat_map(|it| [it.upgrade.source, it.source]).collect();
@@ -40,11 +42,13 @@ fn find(context: &Context<'_>, found: &mut Found) {
         let (Some(steps), Some(&needed)) = (steps(context, etcd), etcd.first.last()) else {
             continue;
         };
+        let has_newer_server = servers(context).any(|it| it.is_above(release(needed)));
         let evidence = |version: &Version| Evidence::EtcdPatch {
             etcd,
             release: version.to_string(),
             needed,
             chosen_by,
+            has_newer_server,
         };
         if distribution.has_control_nodes {
             for (host, version) in controllers(context) {
@@ -65,6 +69,16 @@ fn find(context: &Context<'_>, found: &mut Found) {
             }
         }
     }
+}
+
+/// The releases of all servers, also of those that are stopped or have only etcd.
+fn servers(context: &Context<'_>) -> impl Iterator<Item = Release> {
+    let nodes = context.inventory.nodes.iter();
+    let hosts = nodes.filter(|node| node.has_etcd_role() || node.is_control_plane());
+    let running = Running::apiservers(context.inventory).chain(hosts.filter_map(Running::kubelet));
+    let controllers = context.extras.controllers.iter();
+    let controllers = controllers.filter_map(|it| Some(Release::of(&it.parsed_version()?)));
+    running.map(|it| it.release).chain(controllers)
 }
 
 /// The running controllers of k0s, if it has several. A single one often has no etcd.

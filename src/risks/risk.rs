@@ -62,6 +62,8 @@ pub(crate) enum Evidence {
         needed: &'static str,
         /// The platform that chooses the release, if the operator cannot.
         chosen_by: Option<&'static str>,
+        /// Whether a server is beyond `needed`, so that this target would take it back.
+        has_newer_server: bool,
     },
     TalosEnds {
         talos: os_image::Release,

@@ -260,7 +260,9 @@ pub fn remediation(risk: &Risk) -> String {
             before this step, which replaces its nodes at once. Otherwise Karpenter neither adds nor replaces a node of that \
             class after the step, spot nodes included. A class that names an AMI by its id, and not by an alias, is not affected."
             .to_owned(),
-        Evidence::EtcdPatch { etcd, needed, chosen_by, .. } => etcd_remedy(etcd, needed, *chosen_by),
+        Evidence::EtcdPatch { etcd, needed, chosen_by, has_newer_server, .. } => {
+            etcd_remedy(etcd, needed, *chosen_by, *has_newer_server)
+        }
         Evidence::TalosEnds { talos, last, .. } => {
             let next = talos.minor.unwrap_or_default().saturating_add(1);
             format!(
@@ -342,7 +344,7 @@ pub fn remediation(risk: &Risk) -> String {
     }
 }
 
-fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>) -> String {
+fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>, has_newer_server: bool) -> String {
     let patch = &etcd.upgrade.needs;
     if let Some(platform) = chosen_by {
         return format!(
@@ -353,9 +355,18 @@ fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>) -> St
     let trap = etcd.backported.map(|first| {
         format!(" Do not take the latest patch in its place: from {first} on, they have the next minor version of etcd already.")
     });
+    let upgrade = if has_newer_server {
+        format!(
+            "First upgrade these servers by hand, one at a time, to {needed}, which has etcd {patch} or newer. Leave the \
+             servers that are already beyond that release as they are."
+        )
+    } else {
+        format!(
+            "First upgrade every server to {needed}, which has etcd {patch} or newer: --target {needed} plans that."
+        )
+    };
     format!(
-        "First upgrade every server to {needed}, which has etcd {patch} or newer: --target {needed} plans that.{} \
-         This does not apply to kine or an external etcd.",
+        "{upgrade}{} This does not apply to kine or an external etcd.",
         trap.unwrap_or_default()
     )
 }

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{Dump, eks, node, pod, texts, with_info};
+use super::{Dump, eks, node, pod, skew, texts, with_info};
 use crate::support::objects;
 
 const NONE: [&str; 0] = [];
@@ -448,6 +448,41 @@ fn the_etcd_risk_offers_a_target_that_has_steps() {
 }
 
 #[test]
+fn the_remedy_for_etcd_takes_no_newer_server_back() {
+    let (agent, only_etcd) = (&SERVER[..0], &SERVER[1..]);
+    for (old, other, roles, target, is_by_hand) in [
+        ("v1.33.4+k3s1", "v1.34.2+k3s1", &SERVER[..], "1.34", true),
+        ("v1.33.4+k3s1", "v1.33.9+k3s1", &SERVER, "1.34", true),
+        ("v1.33.4+k3s1", "v1.33.9+k3s1", only_etcd, "1.34", true),
+        ("v1.33.4+rke2r1", "v1.34.2+rke2r1", &SERVER[..1], "1.34", true),
+        ("v1.36.1+rke2r1", "v1.37.0+rke2r1", &SERVER, "1.37", true),
+        ("v1.33.4+k3s1", "v1.33.7+k3s3", &SERVER, "1.34", false),
+        ("v1.33.4+k3s1", "v1.33.9+k3s1", agent, "1.34", false),
+    ] {
+        let nodes = [node("a", old, "", &SERVER), node("b", other, "", roles)];
+        let risks = &Dump::of(old, nodes).report(&format!("--target {target}"))["risks"];
+        assert_eq!(risks[0]["nodes"], json!(["a"]), "{other}");
+        let remedy = &texts(risks, "remediation")[0];
+        let has = |words| remedy.contains(words);
+        assert_eq!([has("by hand"), has("as they are")], [is_by_hand; 2], "{remedy}");
+        assert_eq!(
+            [has("every server"), has("--target")],
+            [!is_by_hand; 2],
+            "{remedy}"
+        );
+        assert!(
+            has("kine") && has("latest patch") == (target == "1.34"),
+            "{remedy}"
+        );
+    }
+    let explained = skew(["explain", "control-plane/etcd-patch"]).stdout;
+    assert!(
+        explained.contains("the older servers") && !explained.contains("every server"),
+        "{explained}"
+    );
+}
+
+#[test]
 fn on_harvester_nobody_is_told_to_patch_a_server() {
     let labels = [SERVER[0], SERVER[1], ("harvesterhci.io/managed", "true")];
     let harvester = |version| Dump::of(version, [node("cp", version, "Harvester v1.6.1", &labels)]);
@@ -456,6 +491,10 @@ fn on_harvester_nobody_is_told_to_patch_a_server() {
         "remediation",
     );
     assert!(remedies[0].starts_with("Harvester chooses"), "{remedies:?}");
+    let half_way = [("a", "v1.33.5+rke2r1"), ("b", "v1.34.2+rke2r1")];
+    let half_way = half_way.map(|(name, version)| node(name, version, "Harvester v1.6.1", &labels));
+    let risks = &Dump::of("v1.33.5+rke2r1", half_way).report("--target 1.34")["risks"];
+    assert_eq!(texts(risks, "remediation"), remedies);
     assert_eq!(harvester("v1.32.4+rke2r1").risks("--target 1.33"), NONE);
 }
 

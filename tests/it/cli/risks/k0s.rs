@@ -229,6 +229,33 @@ fn several_controllers_need_the_release_with_the_patch_of_etcd_before_1_34() {
 }
 
 #[test]
+fn the_remedy_for_etcd_takes_no_newer_controller_back_even_if_it_is_stopped() {
+    for (release, holder, is_by_hand) in [
+        ("v1.34.3+k0s.0", "x", true),
+        ("v1.34.3+k0s.0", "", true),
+        ("v1.33.8+k0s.1", "x", false),
+    ] {
+        let objects = [
+            control_node("c1", release),
+            lease("c1", holder, "12:00:00"),
+            control_node("c2", "v1.33.4+k0s.0"),
+            lease("c2", "x", "12:00:00"),
+            node("w1", "v1.33.4+k0s", "", &[]),
+        ];
+        let report = Dump::of("v1.33.4+k0s", objects).report("-t 1.34");
+        let remedies = texts(&report["risks"], "remediation").concat();
+        assert_eq!(
+            [
+                remedies.contains("these servers by hand"),
+                remedies.contains("--target")
+            ],
+            [is_by_hand, !is_by_hand],
+            "{remedies}"
+        );
+    }
+}
+
+#[test]
 fn the_step_names_a_worker_or_a_controller_that_a_patch_has_left_out() {
     let worker = vec![node("acme-2", "v1.35.1+k0s", "", &[])];
     let controller = vec![
