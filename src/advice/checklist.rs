@@ -45,7 +45,7 @@ const ADD_ONS: &str = "# Check that the admission webhooks, CNI, CoreDNS and oth
 
 const RELEASE_NOTES: &str = "# Read the release notes of Kubernetes {release-notes}.";
 
-const BUDGETS: &str = "# Check that every PodDisruptionBudget allows a disruption, and that there is room for the pods and the new nodes (quota, addresses).
+const BUDGETS: &str = "# Check that every PodDisruptionBudget allows a disruption, and that there is room for the pods and the new nodes (quota, addresses). A platform's own upgrade may override a budget.
 kubectl get poddisruptionbudgets --all-namespaces";
 
 const DRAINS: &str = "# Try the drains with this dry run, which cordons nothing. A drain stops at a pod with an `emptyDir` volume or without a controller. Add `--delete-emptydir-data` or `--force` to the drains only if that data or that pod may be lost.";

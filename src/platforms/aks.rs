@@ -1,6 +1,6 @@
 //! Azure Kubernetes Service.
 
-use super::hazards::{Image, ImageEnd, Source};
+use super::hazards::{Hint, Image, ImageEnd, Source};
 use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, BY_HAND, Group, Is, Manager};
 use super::row::Tested::Rehearsal;
@@ -56,7 +56,13 @@ pub(crate) static SPEC: Spec = Spec {
     ],
     picks_image: true,
     image_ends: IMAGE_ENDS,
-    held_drain: Some("By default an upgrade on AKS fails after 30 minutes."),
+    held_drain: Some(Hint {
+        text: "By default an upgrade on AKS fails after 30 minutes.",
+        source: Source {
+            url: "https://learn.microsoft.com/azure/aks/upgrade-aks-node-pools-rolling",
+            date: "2026-12-26",
+        },
+    }),
     way_back: Some(WayBack {
         name: "AKS",
         offered: Offered::No,

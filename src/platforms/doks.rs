@@ -1,5 +1,6 @@
 //! DigitalOcean Kubernetes.
 
+use super::hazards::{Hint, Source};
 use super::manager::{AUTOMATIC, Manager};
 use super::row::{Row, instruction};
 use super::spec::{Habits, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, undocumented, updates_kube_proxy};
@@ -22,6 +23,13 @@ pub(crate) static SPEC: Spec = Spec {
     },
     managers: &[&NODES],
     picks_image: true,
+    held_drain: Some(Hint {
+        text: "DOKS waits for 15 minutes, and then deletes the pods.",
+        source: Source {
+            url: UPGRADE.source,
+            date: "2027-01-03",
+        },
+    }),
     release_notes: Some(ReleaseNotes {
         of: "DOKS",
         url: "https://docs.digitalocean.com/products/kubernetes/details/changelog/",

@@ -1,7 +1,7 @@
 //! Amazon EKS with its node groups, Auto Mode and Fargate, and EKS Anywhere.
 
 use super::general;
-use super::hazards::{Image, ImageEnd, Source};
+use super::hazards::{Hint, Image, ImageEnd, Source};
 use super::limits::Limits;
 use super::manager::{AUTOMATIC, BY_HAND, Back, Group, Is, Keeps, Manager};
 use super::row::Tested::{Rehearsal, Shell};
@@ -77,7 +77,13 @@ const PLAIN: Spec = Spec {
         url: "https://docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions.html",
     }),
     image_ends: &[AMAZON_LINUX_2],
-    held_drain: Some("The update of an EKS node group fails after 15 minutes."),
+    held_drain: Some(Hint {
+        text: "The update of an EKS node group fails after 15 minutes.",
+        source: Source {
+            url: "https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html",
+            date: "2026-12-26",
+        },
+    }),
     way_back: Some(WayBack {
         name: "Amazon EKS",
         offered: Offered::Yes,

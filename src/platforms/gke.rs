@@ -1,5 +1,6 @@
 //! Google Kubernetes Engine, Standard and Autopilot.
 
+use super::hazards::{Hint, Source};
 use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, BY_HAND, Back, Follows, Group, Is, Manager};
 use super::row::Tested::Rehearsal;
@@ -49,7 +50,13 @@ gcloud container get-server-config --project {project} --location {location}",
         url: "https://cloud.google.com/kubernetes-engine/docs/release-notes",
     }),
     picks_image: true,
-    held_drain: Some("GKE waits for an hour, and then deletes the pods."),
+    held_drain: Some(Hint {
+        text: "GKE waits for an hour, and then deletes the pods.",
+        source: Source {
+            url: "https://github.com/google/skills/blob/main/skills/cloud/gke-upgrades/SKILL.md",
+            date: "2026-12-26",
+        },
+    }),
     way_back: Some(WayBack {
         name: "GKE",
         offered: Offered::WhileEmulated,

@@ -1,7 +1,7 @@
 //! k0s.
 
 use super::general;
-use super::hazards::{ETCD_3_6, EmbeddedEtcd, Source};
+use super::hazards::{ETCD_3_6, EmbeddedEtcd, Hint, Source};
 use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
@@ -36,6 +36,13 @@ pub(crate) static SPEC: Spec = Spec {
     before_any_host: &[general::RESTARTS_CONTAINERS, (36, CONTAINERD_2), (36, DUAL_STACK)],
     has_control_nodes: true,
     embedded_etcd: &ETCD,
+    held_drain: Some(Hint {
+        text: "By default k0sctl waits for five minutes, then upgrades the worker undrained, and only then fails.",
+        source: Source {
+            url: "https://github.com/k0sproject/k0sctl/blob/main/phase/upgrade_workers.go",
+            date: "2027-01-03",
+        },
+    }),
     release_notes: Some(ReleaseNotes {
         of: "k0s",
         url: "https://github.com/k0sproject/k0s/releases",

@@ -100,7 +100,7 @@ pub(crate) struct Spec {
     /// The source that says that it upgrades a control plane only while every node is Ready.
     pub(crate) needs_ready_nodes: Option<Source>,
     /// What it does with a drain that a disruption budget holds, if it does not wait for ever.
-    pub(crate) held_drain: Option<&'static str>,
+    pub(crate) held_drain: Option<Hint>,
 
     /// Whether the control plane can go back. A variant without one has that of its platform.
     pub(crate) way_back: Option<WayBack>,

@@ -6,6 +6,7 @@ use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::extras::{Budget, BudgetOperator};
 use crate::inventory::{BindingKind, Node};
 use crate::plan::steps::{Step, StepKind};
+use crate::platforms;
 
 pub(super) static CHECK: Check = Check {
     key: "drain/disruption-budget",
@@ -13,28 +14,25 @@ pub(super) static CHECK: Check = Check {
            budgets. Checked on a live cluster with --check-drains, and for -o runbook. Pods are listed for at most 50 such \
            budgets and 50 such namespaces.",
     why: "The API server refuses to evict the pod. kubectl drain then waits until the budget allows a disruption, and \
-          fails on a pod with two budgets. Managed pools do not wait for long: GKE deletes the pod by force after 60 \
-          minutes, an EKS node group update fails after 15, and an AKS upgrade by default after 30.",
+          fails on a pod with two budgets. A platform's own upgrade may override the budget: GKE deletes the pod after 60 \
+          minutes and DOKS after 15, and k0sctl by default upgrades the worker undrained after 5. An EKS node group update \
+          fails after 15 minutes, and an AKS upgrade by default after 30.",
     remedy: "Add replicas or repair the pods that are not ready, and give each pod one budget. Longhorn and \
              CloudNativePG release their budgets by themselves when that is safe, so do not change those. Longhorn holds a \
              node with an attached volume or the last healthy replica of one, and CloudNativePG a primary without a ready \
              replica.",
-    sources: || vec![SOURCE, EVICTION, LONGHORN, CLOUD_NATIVE_PG, GKE, EKS, AKS],
+    sources: || {
+        let held = platforms::ALL
+            .iter()
+            .filter_map(|spec| Some(spec.held_drain?.source));
+        [SOURCE, EVICTION, LONGHORN, CLOUD_NATIVE_PG]
+            .into_iter()
+            .chain(held)
+            .collect()
+    },
     find,
 };
 
-const GKE: Source = Source {
-    url: "https://github.com/google/skills/blob/main/skills/cloud/gke-upgrades/SKILL.md",
-    date: "2026-12-26",
-};
-const EKS: Source = Source {
-    url: "https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html",
-    date: "2026-12-26",
-};
-const AKS: Source = Source {
-    url: "https://learn.microsoft.com/azure/aks/upgrade-aks-node-pools-rolling",
-    date: "2026-12-26",
-};
 const SOURCE: Source = Source {
     url: "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
     date: "2026-12-26",
@@ -75,7 +73,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
                     namespace,
                     name,
                     cordoned: cordoned.map(|node| node.name.clone()).collect(),
-                    then: context.upgrader.held_drain,
+                    then: context.upgrader.held_drain.map(|it| it.text),
                 };
                 add(found, evidence, SOURCE, &drains);
             }

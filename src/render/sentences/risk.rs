@@ -378,7 +378,7 @@ fn budget_remedy(cordoned: &[String], then: Option<&str>) -> String {
     });
     let remedy = "Add replicas, repair the pods that are not ready, or relax the budget first. A relaxed budget lets any \
                   drain or autoscaler evict its pods at once, so restore it after the step.";
-    let then = then.unwrap_or("The drain waits until it allows a disruption.");
+    let then = then.unwrap_or("kubectl drain waits until the budget allows a disruption, but a platform's own upgrade may override it.");
     let sentences: Vec<&str> = cause.as_deref().into_iter().chain([remedy, then]).collect();
     sentences.join(" ")
 }
