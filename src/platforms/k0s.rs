@@ -98,6 +98,7 @@ static NODES: Manager = Manager {
 };
 
 // What `apply` does is that of github.com/k0sproject/k0sctl: action/apply.go, and `spec.options.drain` in its README.
+// In phase/upgrade_workers.go, `ParallelEach` runs a worker's later functions even after an error.
 const UPGRADES: &str = "https://docs.k0sproject.io/stable/upgrade/";
 
 static APPLIES_CONFIGURATION: Precautions = Precautions {
@@ -120,7 +121,8 @@ pub(crate) static APPLY: Row = command(
     UPGRADES,
     "# With `spec.k0s.version` at {a-release}, k0sctl upgrades every controller and then every worker in its file.
 #! It drains the workers, but not a controller that is also a worker.
-#! Its drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain`: a drain then stops at such a pod. That needs k0sctl 0.27.1 or newer. Autopilot always deletes such data and pods.
+#! Its drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain`: a drain then fails at such a pod, including k0s's own metrics-server. That needs k0sctl 0.27.1 or newer. Autopilot always deletes such data and pods.
+#! By default k0sctl's drain also fails after five minutes. After a failed drain, k0sctl upgrades that worker undrained, and only then stops with an error.
 #! If `spec.images.kubeproxy` in the k0s configuration pins an image, kube-proxy stays behind and the wait does not end: see [the images of k0s](https://docs.k0sproject.io/stable/configuration/#specimages).
 # Without k0sctl, use Autopilot, or go by hand, one controller at a time and then the workers (drain, `k0s stop`, replace the binary, `k0s start`, uncordon). Then run only the wait.
 k0sctl apply --config {k0sctl-config}
@@ -149,7 +151,7 @@ pub(crate) static UNPIN: Row = instruction(
 {wait}",
 );
 
-pub(crate) const LEFT_OUT: &str = "#! An earlier upgrade has left out {hosts}. Make sure that your k0sctl configuration lists every controller and worker.";
+pub(crate) const LEFT_OUT: &str = "#! An earlier upgrade has not reached {hosts}. Make sure that your k0sctl configuration lists every controller and worker.";
 
 pub(crate) const SKIPS: &str = "# `k0sctl apply` would make {skipping} skip a minor version, which a worker of k0s should not do.
 # First take each worker below {previous} by hand through every minor version in between that the controllers have run. Leave out a version for which `kube-system` has no ConfigMap such as {config-maps}: the worker would not start.";

@@ -64,7 +64,11 @@ fn a_forgotten_controller_is_a_kube_apiserver_also_in_saved_dumps() {
     };
     let (screen, runbook) = (words("--target 1.36"), words("--target 1.36 -o runbook"));
     assert!(screen.contains("under way on acme-2"), "{screen}");
-    assert_eq!(runbook.matches("has left out `acme-2`").count(), 1, "{runbook}");
+    assert_eq!(
+        runbook.matches("has not reached `acme-2`").count(),
+        1,
+        "{runbook}"
+    );
     assert_eq!(runbook.matches("would take it back").count(), 1, "{runbook}");
     let redacted = dump.saved("--redact");
     assert!(!redacted.text().contains("acme"), "{}", redacted.text());
@@ -264,7 +268,29 @@ fn the_step_names_a_worker_or_a_controller_that_a_patch_has_left_out() {
     ];
     for objects in [worker, controller] {
         let runbook = k0s(objects).run("-t 1.35.2 -o runbook").stdout;
-        assert!(runbook.contains("has left out `acme-2`"), "{runbook}");
+        assert!(runbook.contains("has not reached `acme-2`"), "{runbook}");
     }
-    assert!(!k0s([]).run("-t 1.35.3 -o runbook").stdout.contains("left out"));
+    assert!(!k0s([]).run("-t 1.35.3 -o runbook").stdout.contains("not reached"));
+}
+
+#[test]
+fn the_step_says_what_follows_a_failed_drain_only_where_k0sctl_drains() {
+    let runbook = k0s([]).run("-t 1.36 -o runbook").stdout;
+    let words = runbook.split_whitespace().collect::<Vec<_>>().join(" ");
+    for warning in [
+        "own metrics-server",
+        "after five minutes",
+        "upgrades that worker undrained",
+    ] {
+        assert_eq!(words.matches(warning).count(), 1, "{warning} in {runbook}");
+    }
+    let stranded = k0s([node("acme-2", "v1.33.1+k0s", "", &[])])
+        .run("-t 1.35 --allow-reached -o runbook")
+        .stdout;
+    let (by_hand, by_k0sctl) = stranded.split_once("## Step 2").unwrap();
+    assert!(by_hand.contains("kubectl drain"), "{stranded}");
+    assert_eq!(
+        [by_hand, by_k0sctl].map(|it| it.contains("undrained")),
+        [false, true]
+    );
 }
