@@ -15,7 +15,7 @@ Examples:
   # In a pipeline: exit code 2 if 1.37 is blocked or skips a minor; also write a JUnit file
   kubectl skew --target 1.37 --allow-reached --fail-on-skip --output-file junit=skew.xml
 
-  # After the upgrade: is it finished on every node, and is everything running?
+  # After the upgrade: is it finished, and do all nodes, the control plane and kube-proxy run?
   kubectl skew --target 1.37 --verify --finish-nodes
 
   # Check a saved dump instead of a live cluster
@@ -45,7 +45,8 @@ Exit codes:
   0  the gate passes        1  error, no verdict: a wrong flag, no cluster, an unreadable file
   2  the gate fails: a finding at or above --fail-on, something required was not assessed,
      a target that is refused, a risk with --fail-on-risk, a skipped minor version with
-     --fail-on-skip, something left or not running with --verify, or one of many clusters not read";
+     --fail-on-skip, a step left or an unhealthy node or component with --verify,
+     or one of many clusters not read";
 
 pub(super) const DEMO: &str = "\
 Examples:

@@ -250,7 +250,7 @@ pub(super) struct GateFlags {
     /// If the control plane already runs the target, report that as done and check today's state
     #[arg(long, global = true, switch())]
     pub(super) allow_reached: bool,
-    /// After an upgrade: exit 0 only if it is finished and everything is running; implies --allow-reached and --fail-on-risk
+    /// After an upgrade: exit 0 only if it is finished, and the nodes, control plane and kube-proxy run; implies --allow-reached and --fail-on-risk
     #[arg(long, global = true, switch())]
     pub(super) verify: bool,
     /// A cluster that cannot be reached is a warning and exit 0, so that a broken control plane can be upgraded

@@ -292,7 +292,8 @@ kubectl skew {question} --allow-reached -o runbook",
 pub(crate) static VERIFY: Row = command(
     Shell,
     CLUSTER_UPGRADE,
-    "# **Verify the whole cluster.** The block fails while anything is left or does not run.
+    "# **Verify the whole cluster.** The block checks that no step is left, and that the nodes, the control plane and kube-proxy run.
+# It does not check workloads, or add-ons such as CoreDNS and the CNI, so look at them afterwards.
 {wait}
 kubectl skew {question} --verify",
 )

@@ -256,7 +256,7 @@ pub(crate) struct Context<'a> {
     pub(crate) rest: Option<&'a Rest>,
     /// Whether nothing is left, so that the nodes of the goal must be Ready by now.
     pub(crate) is_done: bool,
-    /// `--verify`: everything must run by now, also what is only joining or starting.
+    /// `--verify`: nodes and components must run by now, also what is only joining or starting.
     pub(crate) verifies: bool,
     /// The steps that move the kubelet of each node. Most clusters have no risk, so it is made on first use.
     pub(crate) moves: OnceCell<HashMap<&'a str, Vec<&'a Step>>>,

@@ -349,3 +349,22 @@ fn only_a_typed_check_of_drains_that_did_not_happen_is_a_warning() {
         );
     }
 }
+
+#[test]
+fn the_closing_check_claims_nothing_of_add_ons() {
+    let mut dns = crate::support::objects::pod("coredns-2", "w-1", "coredns", "acme/coredns:v1.12.0").json;
+    dns["status"] = json!({"phase": "Pending"});
+    let dump = Dump::of(VERSION, [node("w-1", VERSION).json, dns]);
+    dump.run("-t 1.34 --verify").ends(0);
+    let runbook = dump.run("-t 1.35 -o runbook").stdout;
+    let closing = runbook.split_once("Verify the whole cluster").unwrap().1;
+    let words = closing.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(
+        words.contains("the nodes, the control plane and kube-proxy run"),
+        "{closing}"
+    );
+    assert!(
+        words.contains("does not check workloads, or add-ons"),
+        "{closing}"
+    );
+}
