@@ -57,9 +57,10 @@ pub(crate) fn advise(
     }
     let mut steps = Vec::with_capacity(plan.steps.len());
     for (place, step) in plan.steps.iter().enumerate() {
+        // The control plane may pass an image before its pool does, and the pool keeps its commands until then.
         for (_, nodes) in ending_images
             .iter()
-            .filter(|(steps, _)| steps.contains(&step.number))
+            .filter(|(steps, _)| step.kind != StepKind::Hop && steps.contains(&step.number))
         {
             cluster.end_image(nodes);
         }

@@ -88,8 +88,18 @@ pub(super) const LIMITS: Limits = Limits {
 };
 
 const IMAGE_ENDS: &[ImageEnd] = &[
-    windows("Windows Server 2019", 2019, 32),
-    windows("Windows Server 2022", 2022, 36),
+    windows(
+        "Windows Server 2019",
+        2019,
+        32,
+        "AKS may refuse to upgrade the control plane to 1.33 while the old pool exists.",
+    ),
+    windows(
+        "Windows Server 2022",
+        2022,
+        36,
+        "AKS may refuse to upgrade the control plane to 1.37 while the old pool exists, as was reported for Windows Server 2019.",
+    ),
     os_sku("Ubuntu 22.04 (OS SKU Ubuntu2204)", "Ubuntu2204", 36, TO_UBUNTU),
     os_sku("Ubuntu 24.04 (OS SKU Ubuntu2404)", "Ubuntu2404", 38, TO_UBUNTU),
     os_sku(
@@ -102,7 +112,7 @@ const IMAGE_ENDS: &[ImageEnd] = &[
 
 const TO_UBUNTU: &str = "Change the OS SKU of the node pool to Ubuntu, which can reimage its nodes at once. Then upgrade the pool.";
 
-const fn windows(image: &'static str, year: u16, last: u16) -> ImageEnd {
+const fn windows(image: &'static str, year: u16, last: u16, refusal: &'static str) -> ImageEnd {
     ImageEnd {
         image,
         shown_by: Image::System(System::WindowsServer, year),
@@ -113,6 +123,13 @@ const fn windows(image: &'static str, year: u16, last: u16) -> ImageEnd {
             url: "https://learn.microsoft.com/azure/aks/upgrade-windows-os",
             date: "2026-08-21",
         },
+        stops_control_plane: Some(Hint {
+            text: refusal,
+            source: Source {
+                url: "https://github.com/jenkins-infra/azure/pull/1270",
+                date: "2027-01-03",
+            },
+        }),
         stops_karpenter: None,
     }
 }
@@ -128,6 +145,7 @@ const fn os_sku(image: &'static str, sku: &'static str, last: u16, instead: &'st
             url: "https://learn.microsoft.com/azure/aks/upgrade-os-version",
             date: "2026-08-21",
         },
+        stops_control_plane: None,
         stops_karpenter: None,
     }
 }

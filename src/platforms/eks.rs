@@ -141,6 +141,7 @@ const AMAZON_LINUX_2: ImageEnd = ImageEnd {
         url: "https://github.com/awslabs/amazon-eks-ami/blob/main/README.md",
         date: "2026-12-26",
     },
+    stops_control_plane: None,
     stops_karpenter: Some(Source {
         url: "https://github.com/aws/karpenter-provider-aws/blob/main/pkg/providers/amifamily/ami.go",
         date: "2026-12-26",

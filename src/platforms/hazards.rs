@@ -28,6 +28,8 @@ pub(crate) struct ImageEnd {
     /// What to do.
     pub(crate) instead: &'static str,
     pub(crate) source: Source,
+    /// What is added to that, if the platform may refuse to take the control plane above `last` while such a node exists.
+    pub(crate) stops_control_plane: Option<Hint>,
     /// The source that says that Karpenter refuses the image as soon as the control plane is above `last`.
     pub(crate) stops_karpenter: Option<Source>,
 }

@@ -1,5 +1,7 @@
 //! `node-image/last-minor`: a step goes beyond the last minor that the image of a node supports.
 
+use std::collections::BTreeSet;
+
 use super::risk::{Check, Context, Evidence, Found};
 use crate::inventory::Node;
 use crate::inventory::details::NodeDetails;
@@ -13,15 +15,23 @@ pub(super) static CHECK: Check = Check {
     key: "node-image/last-minor",
     what: "A step takes a node beyond the last minor version of its image: Amazon Linux 2 on EKS (1.32); on AKS Windows \
            Server 2019 (1.32) and 2022 (1.36), and the OS SKUs Ubuntu2204 and AzureLinux3 (1.36) and Ubuntu2404 \
-           (1.38); Talos 1.N (Kubernetes 1.N+23; certain for Talos 1.2 to 1.15).",
-    why: "The platform has no image for that minor version and refuses the node upgrade. Karpenter adds no Amazon \
-          Linux 2 node once the control plane runs 1.33. talosctl refuses the control plane upgrade while a \
+           (1.38); Talos 1.N (Kubernetes 1.N+23; certain for Talos 1.2 to 1.15). For Windows on AKS and for Talos, \
+           the control plane's step counts too, even if no node moves.",
+    why: "The platform has no image for that minor version and refuses the node upgrade. AKS may refuse the control \
+          plane upgrade too while such a Windows pool exists; there is one report of that, for Windows Server 2019. \
+          Karpenter adds no Amazon Linux 2 node once the control plane runs 1.33. talosctl refuses the control plane upgrade while a \
           control-plane node runs too old a release; it checks the workers only when it upgrades kubelets too.",
     remedy: "Replace the pool by one with a newer image, or upgrade Talos first.",
     sources: || {
         let ends = platforms::ALL.iter().flat_map(|spec| spec.image_ends);
-        let sources = ends.flat_map(|end| [Some(end.source), end.stops_karpenter]);
-        sources.flatten().chain([SUPPORT.source]).collect()
+        let sources = ends.flat_map(|end| {
+            [
+                Some(end.source),
+                end.stops_control_plane.map(|it| it.source),
+                end.stops_karpenter,
+            ]
+        });
+        Vec::from_iter(sources.flatten().chain([SUPPORT.source]).collect::<BTreeSet<_>>())
     },
     find,
 };
@@ -45,29 +55,30 @@ fn find(context: &Context<'_>, found: &mut Found) {
                 );
                 continue;
             }
+            let moves = context.moves_above(node, last);
+            let hop = end.stops_control_plane.and_then(|_| context.hop_to(last.next()));
             let evidence = Evidence::ImageEnds {
                 image,
                 last,
                 instead: end.instead,
-                needs_new_pool: matches!(end.shown_by, Image::System(..)),
+                refusal: hop.as_ref().and(end.stops_control_plane).map(|it| it.text),
+                needs_new_pool: moves.is_some() && matches!(end.shown_by, Image::System(..)),
             };
-            (evidence, end.source, context.moves_above(node, last))
+            (evidence, end.source, [moves, hop])
         } else if let Some(minor) = talos(machine) {
             let last = Minor::new(minor).newer_by(SUPPORT.offset);
             let hops = context.hops_above(last).filter(|_| talos_upgrades);
-            let steps = context.moves_above(node, last).into_iter().chain(hops);
-            let steps = steps.reduce(|moves, hops| [moves, hops].concat());
             let evidence = Evidence::TalosEnds {
                 talos: Release::new(1, minor),
                 last,
                 is_guess: !SUPPORT.known.contains(&minor),
             };
-            (evidence, SUPPORT.source, steps)
+            (evidence, SUPPORT.source, [context.moves_above(node, last), hops])
         } else {
             continue;
         };
-        if let Some(steps) = steps {
-            found.add(evidence, source, Some(node), steps);
+        for steps in steps.into_iter().flatten() {
+            found.add(evidence.clone(), source, Some(node), steps);
         }
     }
 }

@@ -48,6 +48,9 @@ pub(crate) enum Evidence {
         image: &'static str,
         last: Minor,
         instead: &'static str,
+        /// That the platform may refuse the control plane's step, if the upgrade has that step.
+        refusal: Option<&'static str>,
+        /// Whether a step moves these nodes, and cannot do so in their pool.
         needs_new_pool: bool,
     },
     /// Karpenter makes no node of this image once the control plane is above `last`.
@@ -222,8 +225,8 @@ impl Risk {
         self.fails_gate
     }
 
-    /// Whether the usual command of its steps cannot succeed for its nodes, so that the remedy takes its place. The
-    /// remedy of any other risk comes before the command, as does that of a risk that waivers accept.
+    /// Whether the usual command that upgrades its nodes cannot succeed, so that the remedy takes its place. The control
+    /// plane keeps its command. The remedy of any other risk comes before the command, as does that of a risk that waivers accept.
     pub fn replaces_commands(&self) -> bool {
         !self.is_accepted
             && matches!(

@@ -255,6 +255,7 @@ pub fn remediation(risk: &Risk) -> String {
         "this step"
     };
     match &risk.evidence {
+        Evidence::ImageEnds { instead, refusal: Some(refusal), .. } => format!("{instead} {refusal}"),
         Evidence::ImageEnds { instead, .. } | Evidence::Unmanaged { instead, .. } => (*instead).to_owned(),
         Evidence::KarpenterStops { .. } => "Change the image of their node class to Amazon Linux 2023 or Bottlerocket \
             before this step, which replaces its nodes at once. Otherwise Karpenter neither adds nor replaces a node of that \

@@ -1,5 +1,6 @@
 //! Tests of risks and of the controllers of k0s, on dumps. `tests/cluster/server` has those that need a server.
 
+mod aks;
 mod budgets;
 mod causes;
 mod chains;
