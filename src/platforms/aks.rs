@@ -100,8 +100,8 @@ const IMAGE_ENDS: &[ImageEnd] = &[
         36,
         "AKS may refuse to upgrade the control plane to 1.37 while the old pool exists, as was reported for Windows Server 2019.",
     ),
-    os_sku("Ubuntu 22.04 (OS SKU Ubuntu2204)", "Ubuntu2204", 36, TO_UBUNTU),
-    os_sku("Ubuntu 24.04 (OS SKU Ubuntu2404)", "Ubuntu2404", 38, TO_UBUNTU),
+    ubuntu("Ubuntu 22.04 (OS SKU Ubuntu2204)", "Ubuntu2204", 36),
+    ubuntu("Ubuntu 24.04 (OS SKU Ubuntu2404)", "Ubuntu2404", 38),
     os_sku(
         "Azure Linux 3.0 (OS SKU AzureLinux3)",
         "AzureLinux3",
@@ -130,6 +130,7 @@ const fn windows(image: &'static str, year: u16, last: u16, refusal: &'static st
                 date: "2027-01-03",
             },
         }),
+        for_karpenter: None,
         stops_karpenter: None,
     }
 }
@@ -146,7 +147,23 @@ const fn os_sku(image: &'static str, sku: &'static str, last: u16, instead: &'st
             date: "2026-08-21",
         },
         stops_control_plane: None,
+        for_karpenter: None,
         stops_karpenter: None,
+    }
+}
+
+/// On an auto-provisioned node, the label of the OS SKU is the `imageFamily` of its class.
+const fn ubuntu(image: &'static str, sku: &'static str, last: u16) -> ImageEnd {
+    ImageEnd {
+        for_karpenter: Some(Hint {
+            text: "Before this step, set imageFamily to Ubuntu in the AKSNodeClass of these nodes, which can replace them \
+                   at once. Otherwise auto-provisioning may stop adding and replacing nodes of that class.",
+            source: Source {
+                url: "https://github.com/Azure/karpenter-provider-azure/pull/1895",
+                date: "2027-01-03",
+            },
+        }),
+        ..os_sku(image, sku, last, TO_UBUNTU)
     }
 }
 

@@ -142,9 +142,15 @@ const AMAZON_LINUX_2: ImageEnd = ImageEnd {
         date: "2026-12-26",
     },
     stops_control_plane: None,
-    stops_karpenter: Some(Source {
-        url: "https://github.com/aws/karpenter-provider-aws/blob/main/pkg/providers/amifamily/ami.go",
-        date: "2026-12-26",
+    for_karpenter: None,
+    stops_karpenter: Some(Hint {
+        text: "Change the image of their node class to Amazon Linux 2023 or Bottlerocket before this step, which \
+               replaces its nodes at once. Otherwise Karpenter neither adds nor replaces a node of that class after the \
+               step, spot nodes included. A class that names an AMI by its id, and not by an alias, is not affected.",
+        source: Source {
+            url: "https://github.com/aws/karpenter-provider-aws/blob/main/pkg/providers/amifamily/ami.go",
+            date: "2026-12-26",
+        },
     }),
 };
 

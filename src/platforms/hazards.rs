@@ -30,8 +30,10 @@ pub(crate) struct ImageEnd {
     pub(crate) source: Source,
     /// What is added to that, if the platform may refuse to take the control plane above `last` while such a node exists.
     pub(crate) stops_control_plane: Option<Hint>,
-    /// The source that says that Karpenter refuses the image as soon as the control plane is above `last`.
-    pub(crate) stops_karpenter: Option<Source>,
+    /// What to do instead for a node that Karpenter has made.
+    pub(crate) for_karpenter: Option<Hint>,
+    /// What to do before the control plane goes above `last`, if Karpenter is known to refuse the image from then on.
+    pub(crate) stops_karpenter: Option<Hint>,
 }
 
 /// What shows the image of a node.

@@ -1,7 +1,5 @@
 //! `node-image/last-minor`: a step goes beyond the last minor that the image of a node supports.
 
-use std::collections::BTreeSet;
-
 use super::risk::{Check, Context, Evidence, Found};
 use crate::inventory::Node;
 use crate::inventory::details::NodeDetails;
@@ -19,19 +17,20 @@ pub(super) static CHECK: Check = Check {
            the control plane's step counts too, even if no node moves.",
     why: "The platform has no image for that minor version and refuses the node upgrade. AKS may refuse the control \
           plane upgrade too while such a Windows pool exists; there is one report of that, for Windows Server 2019. \
-          Karpenter adds no Amazon Linux 2 node once the control plane runs 1.33. talosctl refuses the control plane upgrade while a \
-          control-plane node runs too old a release; it checks the workers only when it upgrades kubelets too.",
-    remedy: "Replace the pool by one with a newer image, or upgrade Talos first.",
+          Karpenter adds no Amazon Linux 2 node once the control plane runs 1.33. talosctl refuses the control plane \
+          upgrade while a control-plane node runs too old a release; it checks the workers only when it upgrades \
+          kubelets too.",
+    remedy: "Replace the pool by one with a newer image, or upgrade Talos first. For nodes of Karpenter or of AKS \
+             auto-provisioning, change the image in their node class.",
     sources: || {
         let ends = platforms::ALL.iter().flat_map(|spec| spec.image_ends);
-        let sources = ends.flat_map(|end| {
-            [
-                Some(end.source),
-                end.stops_control_plane.map(|it| it.source),
-                end.stops_karpenter,
-            ]
-        });
-        Vec::from_iter(sources.flatten().chain([SUPPORT.source]).collect::<BTreeSet<_>>())
+        let hints = ends
+            .clone()
+            .flat_map(|end| [end.stops_control_plane, end.for_karpenter, end.stops_karpenter]);
+        let sources = ends
+            .map(|end| end.source)
+            .chain(hints.flatten().map(|it| it.source));
+        sources.chain([SUPPORT.source]).collect()
     },
     find,
 };
@@ -44,23 +43,29 @@ fn find(context: &Context<'_>, found: &mut Found) {
     for (node, machine) in context.machines() {
         let (evidence, source, steps) = if let Some(end) = end_of(platforms, node, machine) {
             let (image, last) = (end.image, Minor::new(end.last));
-            if let Some(source) = end.stops_karpenter.filter(|_| karpenter::made(node))
+            let is_karpenters = karpenter::made(node);
+            if let Some(hint) = end.stops_karpenter.filter(|_| is_karpenters)
                 && let Some(steps) = context.hop_to(last.next())
             {
                 found.add(
-                    Evidence::KarpenterStops { image, last },
-                    source,
+                    Evidence::KarpenterStops {
+                        image,
+                        last,
+                        instead: hint.text,
+                    },
+                    hint.source,
                     Some(node),
                     steps,
                 );
                 continue;
             }
+            let for_karpenter = end.for_karpenter.filter(|_| is_karpenters);
             let moves = context.moves_above(node, last);
             let hop = end.stops_control_plane.and_then(|_| context.hop_to(last.next()));
             let evidence = Evidence::ImageEnds {
                 image,
                 last,
-                instead: end.instead,
+                instead: for_karpenter.map_or(end.instead, |it| it.text),
                 refusal: hop.as_ref().and(end.stops_control_plane).map(|it| it.text),
                 needs_new_pool: moves.is_some() && matches!(end.shown_by, Image::System(..)),
             };

@@ -57,6 +57,7 @@ pub(crate) enum Evidence {
     KarpenterStops {
         image: &'static str,
         last: Minor,
+        instead: &'static str,
     },
     /// Servers with etcd run `release`, which is older than `needed`.
     EtcdPatch {
@@ -226,7 +227,8 @@ impl Risk {
     }
 
     /// Whether the usual command that upgrades its nodes cannot succeed, so that the remedy takes its place. The control
-    /// plane keeps its command. The remedy of any other risk comes before the command, as does that of a risk that waivers accept.
+    /// plane keeps its command. The remedy of any other risk comes before the command, as does that of a risk that
+    /// waivers accept.
     pub fn replaces_commands(&self) -> bool {
         !self.is_accepted
             && matches!(

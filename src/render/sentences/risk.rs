@@ -89,7 +89,7 @@ fn workers(risk: &Risk) -> Option<String> {
 pub(in crate::render) fn seen(risk: &Risk) -> String {
     match &risk.evidence {
         Evidence::ImageEnds { image, last, .. } => format!("{image} has no image after {last}"),
-        Evidence::KarpenterStops { image, last } => {
+        Evidence::KarpenterStops { image, last, .. } => {
             format!(
                 "Karpenter adds no {image} node once the control plane runs {}",
                 last.next()
@@ -256,11 +256,9 @@ pub fn remediation(risk: &Risk) -> String {
     };
     match &risk.evidence {
         Evidence::ImageEnds { instead, refusal: Some(refusal), .. } => format!("{instead} {refusal}"),
-        Evidence::ImageEnds { instead, .. } | Evidence::Unmanaged { instead, .. } => (*instead).to_owned(),
-        Evidence::KarpenterStops { .. } => "Change the image of their node class to Amazon Linux 2023 or Bottlerocket \
-            before this step, which replaces its nodes at once. Otherwise Karpenter neither adds nor replaces a node of that \
-            class after the step, spot nodes included. A class that names an AMI by its id, and not by an alias, is not affected."
-            .to_owned(),
+        Evidence::ImageEnds { instead, .. }
+        | Evidence::KarpenterStops { instead, .. }
+        | Evidence::Unmanaged { instead, .. } => (*instead).to_owned(),
         Evidence::EtcdPatch { etcd, needed, chosen_by, has_newer_server, .. } => {
             etcd_remedy(etcd, needed, *chosen_by, *has_newer_server)
         }

@@ -98,3 +98,27 @@ fn a_windows_pool_keeps_its_command_for_each_minor_that_has_its_image() {
         "{runbook}"
     );
 }
+
+#[test]
+fn only_auto_provisioned_nodes_are_told_to_change_their_class() {
+    const AUTO: &str = "karpenter.sh/nodepool";
+    for (control_plane, minor, pool, sku) in [
+        (36, 36, AUTO, "Ubuntu2204"),
+        (37, 36, AUTO, "Ubuntu2204"),
+        (38, 38, AUTO, "Ubuntu2404"),
+        (36, 36, POOL, "Ubuntu2204"),
+    ] {
+        let dump = aks(control_plane, minor, "Ubuntu", &[(pool, "web"), (SKU, sku)]);
+        let risks = &dump.report(&format!("-t 1.{} --finish-nodes", minor + 1))["risks"];
+        let remedy = &texts(risks, "remediation")[0];
+        assert_eq!(
+            ["imageFamily to Ubuntu in the AKSNodeClass", "OS SKU"].map(|it| remedy.contains(it)),
+            [pool == AUTO, pool == POOL],
+            "{remedy}"
+        );
+    }
+    for (sku, target) in [("Ubuntu", "1.37"), ("Ubuntu2204", "1.36.5")] {
+        let dump = aks(36, 36, "Ubuntu", &[(AUTO, "web"), (SKU, sku)]);
+        dump.run(&format!("-t {target} --fail-on-risk")).ends(0);
+    }
+}

@@ -343,6 +343,11 @@ fn karpenter_on_amazon_linux_2_stops_at_the_control_plane_step() {
     );
     assert_eq!(report["risks"][0]["steps"], json!([2]));
     assert_eq!(report["plan"]["steps"][1]["to"], "1.33");
+    let remedy = &texts(&report["risks"], "remediation")[0];
+    assert!(
+        remedy.contains("node class to Amazon Linux 2023 or Bottlerocket before this step"),
+        "{remedy}"
+    );
 }
 
 #[test]
