@@ -22,7 +22,11 @@ const NO_CGROUP_V1: Minor = Minor::new(35);
 const OWNER_SHOWN: &str = "# Labels of its nodes show that {owner} manages this cluster.";
 
 /// After an upgrade by hand, Terraform's version is the lower one, and its provider for DOKS then plans a new cluster.
+/// In its usual module for EKS, a group without a version of its own follows the cluster's, and a self-managed one is
+/// refreshed undrained. A pinned image is no cure: setting it can replace the nodes too.
+/// <https://github.com/terraform-aws-modules/terraform-aws-eks/blob/master/node_groups.tf>
 const OWNER: &str = "# If a tool owns the versions (Terraform, eksctl, Kubespray, Rancher, GitOps), make each change with that tool, and run only the waits from here.
+# First look at what the tool will do: it may upgrade or replace the nodes together with the control plane, even without a drain.
 # After a change by hand the tool may undo it, and Terraform may replace the whole cluster.";
 
 /// On every platform: a cluster does not show who will replace its nodes.
@@ -45,10 +49,10 @@ const ADD_ONS: &str = "# Check that the admission webhooks, CNI, CoreDNS and oth
 
 const RELEASE_NOTES: &str = "# Read the release notes of Kubernetes {release-notes}.";
 
-const BUDGETS: &str = "# Check that every PodDisruptionBudget allows a disruption, and that there is room for the pods and the new nodes (quota, addresses). A platform's own upgrade may override a budget.
+const BUDGETS: &str = "# Check that every PodDisruptionBudget allows a disruption, and that there is room for the pods and the new nodes (quota, addresses). A platform or a tool may override a budget, delete `emptyDir` data and pods without a controller, or not drain at all.
 kubectl get poddisruptionbudgets --all-namespaces";
 
-const DRAINS: &str = "# Try the drains with this dry run, which cordons nothing. A drain stops at a pod with an `emptyDir` volume or without a controller. Add `--delete-emptydir-data` or `--force` to the drains only if that data or that pod may be lost.";
+const DRAINS: &str = "# Try the drains with this dry run, which cordons nothing. `kubectl drain` stops at a pod with an `emptyDir` volume or without a controller. Add `--delete-emptydir-data` or `--force` to the drains only if that data or that pod may be lost.";
 
 const REMOVED_FLAGS: &str = "# Check that no component or kubelet has a flag or a [feature gate](https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates-removed/) that is removed on the way to {to}: it would not start. This shows the gates of pods; those of kubelets and services are in the hosts' configuration.
 kubectl -n kube-system get pods -o yaml | sed -n '/--feature-gates/p'";

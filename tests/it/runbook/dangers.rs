@@ -213,7 +213,8 @@ fn fargate_and_auto_mode_go_back_with_the_control_plane() {
         .has_in_order(&order);
     let page = of("eks-auto").runbook("--rollback");
     assert_eq!(page.steps().len(), 1);
-    page.has("also replaces 2 nodes").lacks("drain");
+    page.has("also replaces 2 nodes").lacks("kubectl drain");
+    page.steps()[0].lacks("drain");
 }
 
 #[test]

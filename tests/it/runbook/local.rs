@@ -33,10 +33,11 @@ fn they_get_an_instruction_and_the_wait_also_after_redaction() {
                 page.step(1)
                     .has(instruction)
                     .has("kubectl skew wait")
-                    .has(" nodes=1.3");
+                    .has(" nodes=1.3")
+                    .lacks("drain");
                 for text in [
                     "ssh ",
-                    "drain",
+                    "kubectl drain",
                     "apt-get",
                     "kubeadm",
                     "still run older",

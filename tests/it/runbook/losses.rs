@@ -71,6 +71,41 @@ fn a_runbook_without_a_step_does_not_name_disks() {
 }
 
 #[test]
+fn a_tool_may_replace_nodes_even_if_the_plan_moves_none() {
+    let nodes = "may upgrade or replace the nodes together with the control plane, even without a drain";
+    for (name, page) in all_runbooks() {
+        let times = page.joined().matches(nodes).count();
+        assert_eq!(times, usize::from(!page.steps().is_empty()), "{name}");
+    }
+    of("eks-self-managed")
+        .runbook("-t 1.35")
+        .has_in_order(&[
+            "If a tool owns",
+            "First look at what the tool will do",
+            nodes,
+            "## Step 1",
+        ])
+        .lacks("node upgrades");
+}
+
+#[test]
+fn only_the_drain_of_kubectl_is_said_to_stop_at_local_data() {
+    let others = "A platform or a tool may override a budget, delete `emptyDir` data and pods without a controller, or \
+                  not drain at all.";
+    let own = "`kubectl drain` stops at a pod with an `emptyDir` volume";
+    for platform in ["kops", "cluster-api", "openshift", "eks"] {
+        of(platform)
+            .runbook("-t 1.35 --finish-nodes")
+            .has_in_order(&[others, "## Step 1"])
+            .lacks(own);
+    }
+    of("kubeadm")
+        .runbook("-t 1.35 --finish-nodes")
+        .has_in_order(&[others, own, "## Step 1"]);
+    of("eks").runbook("-t 1.35").has("## Step 1").lacks("`emptyDir`");
+}
+
+#[test]
 fn kubeadm_resets_its_add_ons_only_with_the_control_plane() {
     let late = of("kubeadm").proxied("registry.k8s.io/kube-proxy:v1.33.4");
     for page in [

@@ -45,7 +45,11 @@ fn the_checkbox_on_budgets_warns_once_and_only_if_a_node_moves() {
     let dump = Dump::of("v1.34.2", [node("w-1", "v1.34.2", "", &[])]);
     for (flags, times) in [("--finish-nodes", 1), ("", 0)] {
         let runbook = dump.run(&format!("-t 1.35 -o runbook {flags}")).stdout;
-        assert_eq!(runbook.matches(MAY_OVERRIDE).count(), times, "{runbook}");
+        assert_eq!(
+            runbook.matches("may override a budget").count(),
+            times,
+            "{runbook}"
+        );
     }
 }
 
