@@ -247,7 +247,7 @@ pub(crate) static JOINED: Row = instruction(
 pub(crate) static TRY_BACK: Row = command(
     Shell,
     "https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-upgrade/",
-    "# Check that kubeadm would accept the last step: install kubeadm `{version}` on the first control-plane node, and run `kubeadm upgrade apply` with `--dry-run`, which changes nothing. Take no node back while it fails.
+    "# Check that kubeadm would accept the last step: install kubeadm `{version}` on the first control-plane node, and run `kubeadm upgrade apply` with `--dry-run`. Take no node back while it fails.
 # It refuses a CoreDNS that is newer than it knows (`CoreDNSUnsupportedPlugins`, `CoreDNSMigration`). If you ignore these two checks, `apply` takes the control plane back and then fails at CoreDNS.",
 )
 .preview();

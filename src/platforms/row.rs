@@ -57,7 +57,8 @@ pub(super) const AFTER_BACKUP: Precautions = Precautions {
 pub(crate) enum Purpose {
     /// It changes versions, or is an item of a list.
     Change,
-    /// It only shows what a later task would do, and so needs no wait.
+    /// It shows what a later task would do. It changes no version, and so needs no wait, but it may write: the dry run of
+    /// talosctl pulls images, and stores the machine configuration again.
     Preview,
     /// It uncordons what was cordoned before the runbook.
     Uncordon,

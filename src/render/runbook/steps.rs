@@ -125,7 +125,7 @@ fn effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> io::Result<
 fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> String {
     match (task.purpose(), task.subject()) {
         (Purpose::Preview, _) => {
-            return "**Check first**: the commands change nothing, but you may have to act on what they show"
+            return "**Check first**: the commands upgrade nothing, but you may have to act on what they show"
                 .to_owned();
         }
         (Purpose::Uncordon, Subject::Node(name)) => return format!("**Uncordon {}**", text(name)),

@@ -221,9 +221,14 @@ fn a_preview_does_not_read_as_optional() {
     for platform in ["kubeadm", "k0s", "talos"] {
         of(platform)
             .runbook("--target 1.35")
-            .has("**Check first**: the commands change nothing, but you may have to act")
-            .lacks("this changes nothing");
+            .has("**Check first**: the commands upgrade nothing, but you may have to act")
+            .lacks("change nothing")
+            .lacks("changes nothing");
     }
+    of("kubeadm")
+        .runbook("--rollback")
+        .has("`kubeadm upgrade apply` with `--dry-run`")
+        .lacks("changes nothing");
     of("eks").runbook("--target 1.35").lacks("**Check first**");
 }
 
