@@ -19,9 +19,10 @@ pub static KUBELET: Rule = Rule {
     why: "No kubelet may be newer than the oldest kube-apiserver, and the first kube-apiserver that goes back is the \
           oldest from then on.",
     allows: Allows::InWords("No kubelet may be newer than the minor that kube-apiserver goes back to."),
-    remedy: "Downgrade these nodes to that minor before the first kube-apiserver goes back: replace each node by the procedure of your platform. \
-             Drain the node first, unless the platform does. \
-             The state files of a kubelet are not meant to be read by an older one.",
+    remedy: "Downgrade these nodes to that minor before the first kube-apiserver goes back: replace each worker by the \
+             procedure of your platform, because the state files of a kubelet are not meant to be read by an older one. \
+             Drain the node first, unless the platform does. Do not reset or replace a control-plane host: it may hold \
+             etcd's data.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: distance::must_go_first,
 };

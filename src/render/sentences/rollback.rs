@@ -53,8 +53,9 @@ pub(super) fn first_remedy(first: &MustGoFirst) -> String {
 pub(super) fn take_back(component: Component, target: Minor) -> String {
     match component {
         Component::Kubelet => format!(
-            "Downgrade these nodes to {target} before the first kube-apiserver goes back: replace each node by the procedure of your platform. \
-             Drain the node first, unless the platform does."
+            "Downgrade these nodes to {target} before the first kube-apiserver goes back: replace each worker by the \
+             procedure of your platform. Drain the node first, unless the platform does. Do not reset or replace a \
+             control-plane host: it may hold etcd's data."
         ),
         Component::KubeProxy => format!(
             "Set kube-proxy back to {target} before the first kube-apiserver goes back: its DaemonSet as a whole, its \

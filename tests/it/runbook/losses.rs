@@ -106,6 +106,40 @@ fn only_the_drain_of_kubectl_is_said_to_stop_at_local_data() {
 }
 
 #[test]
+fn no_fix_replaces_a_control_plane_host_to_take_its_kubelet_back() {
+    let version = "v1.34.3";
+    let spares_the_host = |text: String| {
+        Page(text)
+            .has_in_order(&[
+                "replace each worker",
+                "Do not reset or replace a control-plane host",
+                "etcd",
+            ])
+            .lacks("back: replace each node");
+    };
+    let only = cluster(version, [node("cp", version).control_plane()]).kubeadm();
+    for format in ["table", "markdown", "sarif", "junit", "json", "html"] {
+        spares_the_host(only.printed("--rollback --details", format));
+    }
+    spares_the_host(String::from_utf8(only.run(["explain", "rollback/kubelet-first"]).stdout).unwrap());
+
+    let mut half_way = of("kubeadm");
+    half_way.differing = vec![["kube-apiserver", "cp-1", "v1.33.4"]];
+    let report = half_way.report("--rollback -t 1.33");
+    let mut findings = report["findings"].as_array().unwrap().iter();
+    let newer = findings.find(|it| it["key"] == "version-skew/kubelet-newer-than-apiserver");
+    spares_the_host(newer.unwrap()["remediation"].to_string());
+
+    Page(
+        of("kubeadm")
+            .with([node("old", "v1.30.4")])
+            .printed("--details", "table"),
+    )
+    .has("upgrade or replace each node")
+    .lacks("Do not reset");
+}
+
+#[test]
 fn kubeadm_resets_its_add_ons_only_with_the_control_plane() {
     let late = of("kubeadm").proxied("registry.k8s.io/kube-proxy:v1.33.4");
     for page in [
