@@ -280,9 +280,10 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
     if draft.row.reach == Reach::DrainedHosts {
         draft.note(general::DRAIN_MAY_HANG, []);
         let takes_pods = |&node: &usize| {
-            cluster
-                .platform
-                .takes_pods(cluster.node(node), cluster.machine(node))
+            let own = cluster.node(node);
+            // The block that has upgraded a node has also waited until it is Ready.
+            let counts = node == nodes[0] || !own.is_not_ready() || cluster.has_moved(node);
+            counts && cluster.platform.takes_pods(own, cluster.machine(node))
         };
         if cluster.real().filter(takes_pods).eq([nodes[0]]) || cluster.real().eq([nodes[0]]) {
             draft.note(general::ONLY_WORKER, []);

@@ -82,6 +82,49 @@ fn the_drain_of_the_only_worker_says_that_its_pods_stop() {
 }
 
 #[test]
+fn a_worker_that_is_down_takes_pods_only_after_its_own_block() {
+    let stop = "No other node takes the pods";
+    let (old, new) = ("v1.33.4", "v1.34.3");
+    let down = |name, version| {
+        let mut node = node(name, version);
+        node.json["status"]["conditions"] = json!([{"type": "Ready", "status": "Unknown"}]);
+        node
+    };
+    for (workers, is_last) in [
+        (vec![down("a", new), node("w", old)], true),
+        (vec![down("a", new), down("w", old)], true),
+        (vec![down("w", old)], true),
+        (vec![down("a", new), node("b", new), node("w", old)], false),
+        (vec![down("a", new), node("b", old), node("w", old)], false),
+        (vec![down("a", old), node("w", old)], false),
+        (vec![node("a", new), down("w", old)], false),
+    ] {
+        let unknown = cluster(new, [node("cp", new).control_plane()]).with(workers);
+        for own in [unknown.clone().kubeadm(), unknown] {
+            let page = own.runbook("-t 1.34 --finish-nodes");
+            let step = page.step(1);
+            if is_last {
+                step.has_in_order(&[stop, "kubectl drain w"]);
+            } else {
+                step.has("kubectl drain").lacks(stop);
+            }
+        }
+    }
+    // The block of `a` would wait for it, but comes only after that of `w`.
+    cluster(
+        new,
+        [
+            node("cp", new).control_plane(),
+            down("a", old),
+            node("w", "v1.31.4"),
+        ],
+    )
+    .runbook("-t 1.35")
+    .step(1)
+    .has_in_order(&[stop, "kubectl drain w"]);
+}
+
+#[test]
 fn a_parked_agent_is_a_risk_only_beside_servers_with_a_taint() {
     let version = "v1.34.3+rke2r1";
     let mut rke2 = cluster(
