@@ -112,7 +112,7 @@ pub(super) const NEW_POOL: &str = "# The image of this pool is not built for {to
 /// <https://etcd.io/blog/2025/zombie_members_upgrade/>
 pub(super) const ETCD_3_6: (RangeInclusive<u16>, &str) = (
     34..=34,
-    "# If this step takes your own etcd from 3.5 to 3.6, first bring every member to the latest 3.5, and at least to 3.5.26. Otherwise members that were removed long ago can come back, and etcd loses its quorum.",
+    "# If this step takes your own etcd from 3.5 to 3.6, first bring every member that still runs 3.5 to the latest 3.5, and at least to 3.5.26. Otherwise members that were removed long ago can come back, and etcd loses its quorum.",
 );
 
 /// <https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/>

@@ -58,7 +58,8 @@ fn the_step_to_etcd_3_6_names_the_release_that_must_come_first() {
     let hosts = |version| cluster(version, [node("cp", version).control_plane(), node("w", version)]);
     for own in [kops("v1.33.4"), hosts("v1.33.4"), hosts("v1.33.4+k0s")] {
         let page = own.runbook("--target 1.35");
-        page.step(1).has("3.5.26");
+        page.step(1)
+            .has("every member that still runs 3.5 to the latest 3.5, and at least to 3.5.26");
         page.steps().last().unwrap().lacks("3.5.26");
     }
     let server = node("cp", "v1.32.4+rke2r1").control_plane();
