@@ -467,13 +467,16 @@ fn mend_newer(newer: &Newer) -> Option<String> {
         return Some(rollback::take_back(*component, back_to));
     }
     let is_under_way = oldest < newest && to <= *newest;
-    let upgrade = if is_under_way {
+    let mut upgrade = if is_under_way {
         format!("Go on with the running upgrade: upgrade the older kube-apiservers to {to}")
     } else if oldest == newest {
         format!("Upgrade kube-apiserver to {to}")
     } else {
         format!("Upgrade all kube-apiservers to {to}")
     };
+    if to > oldest.next() {
+        upgrade.push_str(", one minor version at a time");
+    }
     Some(match component {
         Component::Kubelet if oldest == newest => format!(
             "{upgrade}, and until then keep new pods off these nodes. Or, to stay at {oldest} if they are workers, correct \

@@ -155,6 +155,43 @@ fn the_fix_for_a_newer_kubelet_has_both_cures_unless_the_control_plane_is_moving
 }
 
 #[test]
+fn the_fix_for_what_is_far_too_new_skips_no_minor_version() {
+    let with_kubelet = |version| of("kubeadm").with([node("new", version)]);
+    let with_pod = |component, version, mut own: Cluster| {
+        own.differing = vec![[component, "cp-1", version]];
+        own
+    };
+    for (own, fix) in [
+        (
+            with_kubelet("v1.35.3"),
+            "Upgrade kube-apiserver to 1.35, and until",
+        ),
+        (
+            with_kubelet("v1.36.3"),
+            "Upgrade kube-apiserver to 1.36, one minor version at a time, and until",
+        ),
+        (
+            with_pod("kube-apiserver", "v1.35.3", with_kubelet("v1.36.3")),
+            "Upgrade all kube-apiservers to 1.36, one minor version at a time.",
+        ),
+        (
+            with_pod("kube-apiserver", "v1.36.3", with_kubelet("v1.36.3")),
+            "upgrade the older kube-apiservers to 1.36, one minor version at a time.",
+        ),
+        (
+            with_pod("kube-scheduler", "v1.35.3", of("kubeadm")),
+            "Upgrade kube-apiserver to 1.35, or set kube-scheduler back",
+        ),
+        (
+            with_pod("kube-scheduler", "v1.36.3", of("kubeadm")),
+            "Upgrade kube-apiserver to 1.36, one minor version at a time, or set kube-scheduler back",
+        ),
+    ] {
+        Page(own.printed("--details", "table")).has(fix);
+    }
+}
+
+#[test]
 fn a_checkbox_says_if_its_versions_are_those_of_kube_proxy() {
     let old = |platform| {
         of(platform)
