@@ -83,7 +83,8 @@ pub(crate) struct Spec {
     pub(crate) afterwards: &'static [&'static str],
     pub(crate) ending: Option<Ending>,
 
-    /// Whether it chooses the image of an upgraded node itself, so that today's says nothing about it.
+    /// Whether it chooses the image of an upgraded node itself, so that today's says nothing about it, and the
+    /// operator does not choose the runtime's version.
     pub(crate) picks_image: bool,
     pub(crate) image_ends: &'static [ImageEnd],
     pub(crate) embedded_etcd: &'static [EmbeddedEtcd],

@@ -5,7 +5,8 @@ use crate::inventory::version::Version;
 
 pub(super) static CHECK: Check = Check {
     key: "node-runtime/cri-o-minor",
-    what: "CRI-O runs another minor version than the kubelet of its node.",
+    what: "CRI-O runs another minor version than the kubelet of its node. Not reported where the platform chooses the \
+           node's image, as OpenShift and OKD do: CRI-O is then a part of that image.",
     why: "CRI-O 1.N is made for Kubernetes 1.N. Nothing enforces that, and upgrading a kubelet does not upgrade CRI-O, \
           so the difference grows with each node upgrade.",
     remedy: "Install the CRI-O of the kubelet's minor version, and upgrade both together.",
@@ -19,6 +20,9 @@ const SOURCE: Source = Source {
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
+    if context.platforms().iter().any(|platform| platform.picks_image) {
+        return;
+    }
     for (node, machine) in context.machines().filter(|(node, _)| node.is_judged()) {
         let version = node.runtime.as_deref().and_then(|it| it.strip_prefix("cri-o://"));
         // The runtime beside an assumed kubelet is unknown.

@@ -295,6 +295,30 @@ fn cri_o_is_compared_with_the_kubelet_that_runs() {
 }
 
 #[test]
+fn cri_o_is_no_risk_where_the_platform_chooses_the_image() {
+    let on = |system| {
+        let own = node("a", "v1.35.3", system, &[]);
+        Dump::of(
+            "v1.35.3",
+            [with_info(own, "containerRuntimeVersion", "cri-o://1.36.1")],
+        )
+    };
+    let (okd, own) = (on("CentOS Stream CoreOS 10"), on("Fedora CoreOS 43"));
+    for dump in [&okd, &okd.saved("--redact")] {
+        assert_eq!(dump.risks(""), NONE);
+        dump.run("-t 1.35 --verify").ends(0);
+    }
+    assert_eq!(own.risks(""), ["CRI-O 1.36 runs with kubelet 1.35: node a"]);
+    own.run("-t 1.35 --verify").ends(2);
+
+    let waiver = okd.write(
+        "waivers.yaml",
+        "[{key: node-runtime/cri-o-minor, until: 2999-01-01}]",
+    );
+    okd.run(&format!("-t 1.35 --verify --accept {waiver}")).ends(0);
+}
+
+#[test]
 fn cluster_autoscaler_may_be_one_minor_behind() {
     for (tag, flags, expected) in [
         ("v1.34.1", "--target 1.35", None),
