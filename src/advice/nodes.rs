@@ -282,7 +282,7 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
         let takes_pods = |&node: &usize| {
             let own = cluster.node(node);
             // The block that has upgraded a node has also waited until it is Ready.
-            let counts = node == nodes[0] || !own.is_not_ready() || cluster.has_moved(node);
+            let counts = nodes == [node] || !own.is_not_ready() || cluster.has_moved(node);
             counts && cluster.platform.takes_pods(own, cluster.machine(node))
         };
         if cluster.real().filter(takes_pods).eq([nodes[0]]) || cluster.real().eq([nodes[0]]) {

@@ -98,6 +98,7 @@ fn a_worker_that_is_down_takes_pods_only_after_its_own_block() {
         (vec![down("a", new), node("b", old), node("w", old)], false),
         (vec![down("a", old), node("w", old)], false),
         (vec![node("a", new), down("w", old)], false),
+        (vec![down("a", old), down("w", old)], false),
     ] {
         let unknown = cluster(new, [node("cp", new).control_plane()]).with(workers);
         for own in [unknown.clone().kubeadm(), unknown] {
