@@ -279,7 +279,7 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
     let meets_cgroups = moved.iter().any(|&node| {
         let own = cluster.node(node);
         let chooses_system = !cluster.manager(node).is_automatic() || !cluster.platform.is_managed;
-        let is_linux = own.os.as_deref() != Some("windows") && !own.fargate;
+        let is_linux = !own.is_windows() && !own.fargate;
         chooses_system && is_linux && cluster.has_crossed(node, NO_CGROUP_V1)
     });
     let is_refused = |node: usize| {

@@ -283,10 +283,14 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
             let own = cluster.node(node);
             // The block that has upgraded a node has also waited until it is Ready.
             let counts = nodes == [node] || !own.is_not_ready() || cluster.has_moved(node);
-            counts && cluster.platform.takes_pods(own, cluster.machine(node))
+            counts
+                && own.is_windows() == first.is_windows()
+                && cluster.platform.takes_pods(own, cluster.machine(node))
         };
         if cluster.real().filter(takes_pods).eq([nodes[0]]) || cluster.real().eq([nodes[0]]) {
-            draft.note(general::ONLY_WORKER, []);
+            // A runbook has each caveat once, and the only worker of each system needs its own.
+            let worker = if first.is_windows() { "Windows node" } else { "one" };
+            draft.note(general::ONLY_WORKER, [("worker", worker.to_owned())]);
         }
     }
 

@@ -54,6 +54,10 @@ impl Node {
         self.roles.iter().any(|role| role == "etcd")
     }
 
+    pub(crate) fn is_windows(&self) -> bool {
+        self.os.as_deref() == Some("windows")
+    }
+
     pub(crate) fn label(&self, key: &str) -> Option<&str> {
         let found = self.labels.iter().find(|(own, _)| own == key);
         found.map(|(_, value)| value.as_str())

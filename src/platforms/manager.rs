@@ -201,7 +201,7 @@ impl Manager {
         let version = node.kubelet.raw.as_deref().unwrap_or_default();
         match is {
             Is::Not(is) => !self.holds(*is, node, owner),
-            Is::Windows => node.os.as_deref() == Some("windows"),
+            Is::Windows => node.is_windows(),
             Is::Fargate => node.fargate,
             Is::Grouped => self.group_name(node, owner).is_some(),
             Is::Labelled(keys) => keys.iter().any(|key| node.label(key).is_some()),

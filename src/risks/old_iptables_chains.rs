@@ -71,5 +71,5 @@ fn direct_update(context: &Context<'_>, proxy: &KubeProxy) -> Option<usize> {
 }
 
 fn has_iptables(node: &Node) -> bool {
-    node.virtual_node.is_none() && node.os.as_deref() != Some("windows")
+    node.virtual_node.is_none() && !node.is_windows()
 }

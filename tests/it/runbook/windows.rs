@@ -1,6 +1,6 @@
 //! A Windows node gets the procedure of its own platform.
 
-use super::clusters::{Cluster, MANAGED, SELF_MANAGED, node, of};
+use super::clusters::{Cluster, MANAGED, SELF_MANAGED, cluster, node, of};
 
 const OPERATOR: &str = "Windows Machine Config Operator";
 const MAY_UPDATE: &str = "may update itself after this step, and then drains";
@@ -68,4 +68,27 @@ fn each_control_plane_step_names_the_operator_and_does_not_count_on_it() {
     assert_eq!(cluster.plan("-t 1.35")["optional"], serde_json::json!(["win-1"]));
 
     of("openshift").runbook("-t 1.36 --finish-nodes").lacks(OPERATOR);
+}
+
+#[test]
+fn only_a_worker_of_the_same_system_takes_the_pods_of_a_drained_one() {
+    let (old, new) = ("v1.33.4", "v1.34.3");
+    for (linux, windows) in [(1, 1), (1, 2), (2, 1), (2, 2)] {
+        // Either system may come first.
+        for prefix in ["a", "z"] {
+            let workers = (1..=linux).map(|it| node(&format!("linux-{it}"), old));
+            let others = (1..=windows).map(|it| node(&format!("{prefix}-win-{it}"), old).windows());
+            let own = cluster(new, [node("cp", new).control_plane()]).with(workers.chain(others));
+            let text = own.kubeadm().runbook("-t 1.34 --finish-nodes").step(1).joined();
+            let warns = |worker: &str| {
+                let checkbox = text.split("- [ ] ").find(|it| it.contains(worker)).unwrap();
+                checkbox.contains("No other node takes the pods")
+            };
+            assert_eq!(
+                [warns("linux-1"), warns("win-1")],
+                [linux == 1, windows == 1],
+                "{text}"
+            );
+        }
+    }
 }
