@@ -65,6 +65,12 @@ const SSH: &str = "# Check that `ssh NODE sudo …` works for each node by its n
 
 const CGROUPS: &str = "# Check that the nodes use cgroup v2: from 1.35 on, Kubernetes refuses cgroup v1 by default. On a node, `stat -fc %T /sys/fs/cgroup` prints `cgroup2fs`.";
 
+/// There is no command, because a cluster does not show how CRI-O was installed. When CRI-O starts with another minor, it
+/// removes all pods: `wipeIfAppropriate` in <https://github.com/cri-o/cri-o/blob/main/server/server.go>.
+const CRI_O: &str = "# No block changes CRI-O, so prepare that change yourself. Each node with CRI-O whose kubelet gets another minor version needs the CRI-O of that minor version, or the last check fails.
+# The change restarts all pods of the node, so make it on one drained node at a time.
+# It belongs between the node's drain and the change of its kubelet, so add it to each block that does both. Where a kubelet changes without a drain, drain and uncordon that node yourself.";
+
 const EMPTY_POOLS: &str = "# Look up the versions of any pools that are scaled to zero, and move them with the others. They have no nodes, so this plan does not see them.";
 
 const PAUSE_CREATORS: &str = "# Pause everything that creates nodes of the newer minor version: autoscalers and automatic upgrades. They add no node for pending pods until you resume them after the last step.";
@@ -299,6 +305,7 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
     let texts = [
         (uses_ssh, SSH),
         (meets_cgroups, CGROUPS),
+        (leaves_cri_o(cluster), CRI_O),
         (true, EMPTY_POOLS),
         (!moved.is_empty() || may_raise_pin, BUDGETS),
     ];
@@ -312,6 +319,18 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
         tasks.push(task);
     }
     tasks
+}
+
+/// Whether the steps give a kubelet a minor that the CRI-O on its host does not have. A new machine brings its own.
+fn leaves_cri_o(cluster: &Cluster<'_>) -> bool {
+    let is_left = |node: usize| {
+        let own = cluster.node(node);
+        let minors = own.kubelet_minor().zip(cluster.runs(node)).zip(own.cri_o_minor());
+        minors.is_some_and(|((from, to), cri_o)| !cluster.has_reached(from, to) && cri_o != to)
+            && !cluster.is_replaced(node)
+            && !cluster.manager(node).replaces_nodes()
+    };
+    cluster.judged().any(is_left) && !platforms::picks_image(cluster.inventory)
 }
 
 pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {

@@ -214,6 +214,9 @@ fn task(
     if kubeadm::manages(cluster, first) {
         kubeadm::node_notes(&mut draft, cluster, nodes);
     }
+    if *row == general::NODES_BACK {
+        cluster.replace(nodes);
+    }
     k0s::name_left_out(&mut draft, cluster, script);
     cluster.advance(nodes, planned);
     let others = if is_only_wait {

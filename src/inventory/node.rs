@@ -67,6 +67,12 @@ impl Node {
         self.kubelet.version.as_ref().map(Version::minor)
     }
 
+    /// The minor of its runtime, if that is CRI-O.
+    pub(crate) fn cri_o_minor(&self) -> Option<Minor> {
+        let version = self.runtime.as_deref()?.strip_prefix("cri-o://")?;
+        Some(version.parse::<Version>().ok()?.minor())
+    }
+
     /// Whether its condition Ready says that it is not. A node without that condition claims nothing.
     pub(crate) fn is_not_ready(&self) -> bool {
         self.ready == Some(false)

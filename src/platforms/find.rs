@@ -160,6 +160,12 @@ pub(crate) fn upgrade(inventory: &Inventory) -> Upgrade {
     habits.into()
 }
 
+/// Whether the platform that the cluster runs on, or the one that upgrades it, chooses the images of its nodes.
+pub(crate) fn picks_image(inventory: &Inventory) -> bool {
+    let distribution = inventory.distribution.as_ref();
+    distribution.is_some_and(|it| it.platform.spec().picks_image) || Spec::of(inventory).picks_image
+}
+
 /// Whether a control-plane machine of the next minor joins only while all nodes run one version, as on Cluster API with
 /// Canonical Kubernetes.
 pub(crate) fn joins_only_if_level(inventory: &Inventory) -> bool {

@@ -43,7 +43,7 @@ pub(crate) mod talos;
 
 pub(crate) use carried::Carried;
 pub(crate) use find::{Labelled, Shown, supports_downgrade, way_back};
-pub(crate) use find::{joins_only_if_level, upgrade};
+pub(crate) use find::{joins_only_if_level, picks_image, upgrade};
 pub(crate) use hazards::{EmbeddedEtcd, Image, ImageEnd, Source};
 pub(crate) use kept::{is_kept_value, is_kept_workload, kept_name_prefix, kept_owner_kind};
 pub(crate) use manager::{Back, Follows, Keeps, Manager, Owner};

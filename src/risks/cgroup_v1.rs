@@ -70,10 +70,10 @@ const V2_FROM: [(System, (u16, Option<u16>), Source); 6] = [
 const V2_KERNEL: Release = Release::new(4, 15);
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let platforms = context.platforms();
-    if platforms.iter().any(|platform| platform.picks_image) {
+    if platforms::picks_image(context.inventory) {
         return;
     }
+    let platforms = context.platforms();
     for (node, machine) in context.machines() {
         // A node whose image ends is replaced anyway, which the other risk says.
         if let Some((sign, source)) = sign(node, machine)

@@ -1,7 +1,7 @@
 //! `node-runtime/cri-o-minor`: CRI-O runs another minor than the kubelet of its node.
 
 use super::risk::{Check, Context, Evidence, Found, Source};
-use crate::inventory::version::Version;
+use crate::platforms;
 
 pub(super) static CHECK: Check = Check {
     key: "node-runtime/cri-o-minor",
@@ -9,10 +9,15 @@ pub(super) static CHECK: Check = Check {
            node's image, as OpenShift and OKD do: CRI-O is then a part of that image.",
     why: "CRI-O 1.N is made for Kubernetes 1.N. Nothing enforces that, and upgrading a kubelet does not upgrade CRI-O, \
           so the difference grows with each node upgrade.",
-    remedy: "Install the CRI-O of the kubelet's minor version, and upgrade both together.",
+    remedy: REMEDY,
     sources: || vec![SOURCE],
     find,
 };
+
+/// A block can stop between CRI-O and the kubelet, and CRI-O must not go back then.
+pub(crate) const REMEDY: &str = "A node needs the CRI-O of its kubelet's minor version, or of the one that its next step \
+    installs. If it already has the CRI-O for its next step, go on with that step. Otherwise change CRI-O on one drained \
+    node at a time, because that restarts all pods of the node, also those of a control plane.";
 
 const SOURCE: Source = Source {
     url: "https://github.com/cri-o/cri-o#compatibility-matrix-cri-o--kubernetes",
@@ -20,16 +25,12 @@ const SOURCE: Source = Source {
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    if context.platforms().iter().any(|platform| platform.picks_image) {
+    if platforms::picks_image(context.inventory) {
         return;
     }
     for (node, machine) in context.machines().filter(|(node, _)| node.is_judged()) {
-        let version = node.runtime.as_deref().and_then(|it| it.strip_prefix("cri-o://"));
         // The runtime beside an assumed kubelet is unknown.
-        if let Some(runtime) = version
-            .and_then(|it| it.parse().ok())
-            .as_ref()
-            .map(Version::minor)
+        if let Some(runtime) = node.cri_o_minor()
             && let Some(kubelet) = node
                 .kubelet_minor()
                 .filter(|minor| Some(*minor) == machine.kubelet)

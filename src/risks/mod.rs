@@ -21,6 +21,7 @@ mod risk;
 mod stage;
 mod unchecked;
 
+pub(crate) use cri_o_minor::REMEDY as CRI_O_REMEDY;
 pub(crate) use old_iptables_chains::REMEDY as OLD_CHAINS_REMEDY;
 pub use risk::Risk;
 pub(crate) use risk::{CgroupSign, Check, Context, Evidence, Mismatch, NotReady, Unplanned};

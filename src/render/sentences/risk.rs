@@ -10,7 +10,9 @@ use crate::inventory::health::{OperatorState, UnwellOperator};
 use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
 use crate::platforms::EmbeddedEtcd;
-use crate::risks::{CgroupSign, Evidence, Mismatch, NotReady, OLD_CHAINS_REMEDY, Risk, Unchecked, Why};
+use crate::risks::{
+    CRI_O_REMEDY, CgroupSign, Evidence, Mismatch, NotReady, OLD_CHAINS_REMEDY, Risk, Unchecked, Why,
+};
 use crate::typed_words::shell_word;
 
 const NAMES: usize = 3;
@@ -278,9 +280,7 @@ pub fn remediation(risk: &Risk) -> String {
              That only puts off the move: take it back once the nodes have cgroup v2.",
             installer.unwrap_or("set failCgroupV1: false in its kubelet configuration")
         ),
-        Evidence::CriO { .. } => {
-            "Install the CRI-O of the kubelet's minor version, and upgrade both together.".to_owned()
-        }
+        Evidence::CriO { .. } => CRI_O_REMEDY.to_owned(),
         Evidence::Autoscaler { mismatch, .. } => match mismatch {
             Mismatch::Newer(minor) | Mismatch::Behind(minor) => {
                 format!("Run cluster-autoscaler {minor}, and upgrade it after each control plane upgrade.")

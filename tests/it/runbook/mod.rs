@@ -8,6 +8,7 @@ mod causes;
 mod churn;
 pub(crate) mod clusters;
 mod cordoned;
+mod cri_o;
 mod dangers;
 mod deadlines;
 mod distributions;
