@@ -69,7 +69,7 @@ const CGROUPS: &str = "# Check that the nodes use cgroup v2: from 1.35 on, Kuber
 /// removes all pods: `wipeIfAppropriate` in <https://github.com/cri-o/cri-o/blob/main/server/server.go>.
 const CRI_O: &str = "# No block changes CRI-O, so prepare that change yourself. Each node with CRI-O whose kubelet gets another minor version needs the CRI-O of that minor version, or the last check fails.
 # The change restarts all pods of the node, so make it on one drained node at a time.
-# It belongs between the node's drain and the change of its kubelet, so add it to each block that does both. Where a kubelet changes without a drain, drain and uncordon that node yourself.";
+# It belongs between the node's drain and the change of its kubelet, so add it to a block that does both, only for the nodes with CRI-O. Where a kubelet changes without a drain, drain and uncordon that node yourself.";
 
 const EMPTY_POOLS: &str = "# Look up the versions of any pools that are scaled to zero, and move them with the others. They have no nodes, so this plan does not see them.";
 

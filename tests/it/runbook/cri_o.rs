@@ -43,6 +43,7 @@ fn one_checkbox_names_cri_o_before_the_first_step() {
             "restarts all pods",
             "one drained node at a time",
             "between the node's drain and the change of its kubelet",
+            "only for the nodes with CRI-O",
             "## Step 1",
         ]);
         assert_eq!(page.0.matches(CHECKBOX).count(), 1, "{words}");
