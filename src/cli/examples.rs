@@ -145,4 +145,5 @@ Examples:
   kubectl skew wait kube-scheduler,node/cp-1=1.36 --timeout 0
 
 Exit codes:
-  0  all conditions hold    1  error    2  not reached in time, or nothing matches";
+  0  all conditions hold    1  error
+  2  not reached in time, nothing matches, or a kubelet fails --fail-on-newer";

@@ -37,6 +37,9 @@ pub(super) struct WaitFlags {
     /// How long the conditions must hold without a break: 30s, 2m
     #[arg(long, value_name = "DURATION", default_value = "0", allow_hyphen_values = true, value_parser = timeout)]
     pub(super) settle: Duration,
+    /// Exit with 2 once an awaited kubelet runs a newer minor version
+    #[arg(long)]
+    pub(super) fail_on_newer: bool,
 }
 
 fn timeout(text: &str) -> Result<Duration, String> {

@@ -11,7 +11,7 @@ use crate::inventory::component::Component;
 use crate::inventory::runs::Down;
 use crate::inventory::selector::NodeSelector;
 use crate::platforms::Spec;
-use crate::report::Mode;
+use crate::report::{Mode, Source};
 use crate::typed_words::shell_word;
 use crate::wait::{Alarm, Condition, Doubt, Match, Progress, State, Subject, Wait};
 
@@ -188,6 +188,29 @@ pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String 
         None => no_match(&progress.condition, inventory),
     };
     format!("{} is not reached: {why}", progress.condition)
+}
+
+/// Why `--fail-on-newer` ends the wait, and what to do; empty if no awaited kubelet is too new.
+pub(crate) fn too_new(all: &[Progress], inventory: &Inventory, source: &Source) -> Vec<String> {
+    let causes = all.iter().filter_map(|progress| {
+        let nodes = progress.too_new(inventory).map(|node| {
+            let version = node.kubelet.raw.as_deref().unwrap_or_default();
+            format!("{} runs kubelet {version}", node.name)
+        });
+        let (nodes, minor) = (nodes.collect::<Vec<_>>(), progress.condition.goal.minor);
+        (!nodes.is_empty()).then(|| format!("newer than the awaited {minor}: {}", names(&nodes, NAMED)))
+    });
+    let mut lines: Vec<String> = causes.collect();
+    if !lines.is_empty() {
+        let check = match source.mode {
+            Mode::Live => format!(": kubectl skew{}", source.kubectl_flags),
+            _ => " kubectl skew on the same dump".to_owned(),
+        };
+        lines.push(format!(
+            "upgrade no other node that way; to see what can be done, run{check}"
+        ));
+    }
+    lines
 }
 
 fn not_running(it: &Match, down: &Down) -> String {

@@ -13,7 +13,7 @@ use crate::inventory::gap::{Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::inventory::runs::Runs;
 use crate::inventory::selector::{NodeSelector, unpooled, whole_name};
-use crate::inventory::{Instance, Inventory, unlisted};
+use crate::inventory::{Instance, Inventory, Node, unlisted};
 use crate::platforms::{Owner, Spec};
 use crate::risks::Unchecked;
 
@@ -85,6 +85,14 @@ impl Progress {
 
     pub(crate) fn pending(&self) -> impl Iterator<Item = &Match> {
         self.matches.iter().filter(|it| !it.has_arrived())
+    }
+
+    /// The awaited nodes whose kubelet runs a newer minor than the condition, whether they are Ready or not.
+    pub(crate) fn too_new<'a>(&self, inventory: &'a Inventory) -> impl Iterator<Item = &'a Node> {
+        let awaited = self.matches.iter().filter(|_| self.condition.is_about_nodes());
+        awaited
+            .filter_map(|it| inventory.node(&it.name))
+            .filter(|node| node.kubelet_minor() > Some(self.condition.goal.minor))
     }
 }
 

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use jiff::Timestamp;
 
-use super::Printer;
+use super::{Found, NOT_REACHED, Printer};
 use crate::cli::message::{self, Failure};
 use crate::cli::sources::{self, INTERRUPTED};
 use crate::cli::wait_flags::WaitFlags;
@@ -46,7 +46,11 @@ pub(super) fn watch(reading: Reading, flags: &WaitFlags, printer: &mut Printer) 
                 if lost.take().is_some() && cluster.is_listed() {
                     message::note("the cluster can be read again", true);
                 }
-                let holds = printer.check(cluster)?;
+                let holds = match printer.check(cluster)? {
+                    Found::Holds => true,
+                    Found::Pending => false,
+                    Found::TooNew => return Ok(NOT_REACHED),
+                };
                 if holds && held_since.is_none() && !flags.settle.is_zero() {
                     message::note(
                         &format!(

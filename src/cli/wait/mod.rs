@@ -27,6 +27,12 @@ use crate::wait::{Alarm, Alarms, Cluster, Condition, Progress, Wait};
 const NOT_REACHED: u8 = 2;
 
 pub(super) fn wait(flags: &CommandLine, matches: &ArgMatches, typed: &WaitFlags) -> Result<u8, Failure> {
+    if typed.fail_on_newer && flags.target.rollback {
+        return Err(usage(
+            "--fail-on-newer cannot be used together with --rollback, which begins at a newer version"
+                .to_owned(),
+        ));
+    }
     let conditions = conditions(&typed.conditions)?;
     let mut reading = reading(flags, matches, &conditions)?;
     let exclude = flags.what_if.exclude.clone();
@@ -40,6 +46,7 @@ pub(super) fn wait(flags: &CommandLine, matches: &ArgMatches, typed: &WaitFlags)
         alarms: Alarms::default(),
         begun: Instant::now(),
         is_watching: false,
+        fails_on_newer: typed.fail_on_newer,
     };
     #[cfg(feature = "live")]
     if !typed.timeout.is_zero() && matches!(reading.origin, Origin::Live { .. }) {
@@ -56,10 +63,10 @@ pub(super) fn wait(flags: &CommandLine, matches: &ArgMatches, typed: &WaitFlags)
     }
     memory::limit_run(&mut reading);
     match sources::collect(&reading) {
-        Ok(cluster) => Ok(if printer.check(cluster)? {
-            0
-        } else {
-            printer.give_up()
+        Ok(cluster) => Ok(match printer.check(cluster)? {
+            Found::Holds => 0,
+            Found::Pending => printer.give_up(),
+            Found::TooNew => NOT_REACHED,
         }),
         Err(unread) => sources::end(unread),
     }
@@ -106,11 +113,20 @@ struct Printer {
     alarms: Alarms,
     begun: Instant,
     is_watching: bool,
+    fails_on_newer: bool,
+}
+
+/// What one state of the cluster shows of all conditions.
+enum Found {
+    Holds,
+    Pending,
+    /// `--fail-on-newer` ends the wait.
+    TooNew,
 }
 
 impl Printer {
-    /// Prints the lines that have changed, and returns whether all conditions hold.
-    fn check(&mut self, cluster: Snapshot) -> Result<bool, Failure> {
+    /// Prints the lines that have changed, and any kubelet that is too new.
+    fn check(&mut self, cluster: Snapshot) -> Result<Found, Failure> {
         let masker = cluster.masker;
         let details = Details::of(&cluster.observed);
         let inventory = inventory::read_with(cluster.observed, &cluster.extras.controllers, &self.options);
@@ -146,9 +162,21 @@ impl Printer {
             });
         self.alarms.set(stuck, self.begun.elapsed());
         self.warn();
+        if self.fails_on_newer
+            && let lines @ [_, ..] = &render::wait::too_new(&all, &inventory, &cluster.source)[..]
+        {
+            for line in lines {
+                message::note(&masker.mask(line), true);
+            }
+            return Ok(Found::TooNew);
+        }
         let why = |progress: &Progress| masker.mask(&render::wait::not_reached(progress, &inventory));
         self.not_reached = all.iter().filter(|it| !it.holds()).map(why).collect();
-        Ok(self.not_reached.is_empty())
+        Ok(if self.not_reached.is_empty() {
+            Found::Holds
+        } else {
+            Found::Pending
+        })
     }
 
     fn warn(&mut self) {

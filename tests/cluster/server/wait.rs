@@ -256,6 +256,20 @@ fn a_break_begins_the_time_to_settle_again() {
 }
 
 #[test]
+fn a_kubelet_of_a_newer_minor_ends_a_wait_with_the_flag_also_while_it_settles() {
+    let cluster = SINGLE.scenario([gpu("a", "v1.34.0"), gpu("b", "v1.35.0")]);
+    let [mut pending, mut settling] = ["pool/gpu=1.35", "node/b=1.35 --settle 1h"]
+        .map(|it| wait(&cluster.admin(), &format!("{it} --fail-on-newer")).start());
+    shows(&mut pending, "pool gpu: 1 of 2 nodes run 1.35; waiting for a");
+    settling.until_stderr("all conditions hold");
+    cluster.api().upgrade("b", "v1.36.1");
+    for running in [&mut pending, &mut settling] {
+        assert_eq!(running.end().0, Some(2));
+        running.until_stderr("newer than the awaited 1.35: b runs kubelet v1.36.1\nupgrade no other node");
+    }
+}
+
+#[test]
 fn the_last_line_says_since_when_the_cluster_could_not_be_read() {
     let cluster = BREAKABLE.scenario([gpu("a", "v1.34.0")]);
     with_growing_limit(4, |seconds| {

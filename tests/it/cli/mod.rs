@@ -15,5 +15,6 @@ mod rollout;
 mod skips;
 mod small_files;
 mod streams;
+mod too_new;
 mod wait;
 mod waivers;
