@@ -335,10 +335,10 @@ impl Script {
     ) -> Vec<String> {
         let mut commands = Vec::new();
         for &line in lines {
-            match line {
-                "{wait}" => commands.extend(self.waits(wait)),
-                OTHERS_RUN => commands.extend(self.waits(&draft.others_run)),
-                _ => commands.extend(self.fill(line, draft, node).map(|it| shell::quoted(&it))),
+            match line.strip_prefix("{wait}") {
+                Some(own) => commands.extend(self.waits(wait, own)),
+                None if line == OTHERS_RUN => commands.extend(self.waits(&draft.others_run, "")),
+                None => commands.extend(self.fill(line, draft, node).map(|it| shell::quoted(&it))),
             }
         }
         for command in &mut commands {
@@ -351,7 +351,8 @@ impl Script {
         commands
     }
 
-    fn waits(&self, wait: &Wait) -> impl Iterator<Item = String> {
+    /// `own` are the flags that the row gives this wait, each after a blank.
+    fn waits(&self, wait: &Wait, own: &str) -> impl Iterator<Item = String> {
         let back = if self.is_rollback { " --rollback" } else { "" };
         let flags = if wait.names_excluded_host {
             ""
@@ -359,7 +360,7 @@ impl Script {
             &self.reading_flags
         };
         wait.calls()
-            .map(move |words| format!("kubectl skew wait {}{back}{flags}", shell::quoted(&words)))
+            .map(move |words| format!("kubectl skew wait {}{own}{back}{flags}", shell::quoted(&words)))
     }
 
     /// Lists the variables for unsafe names that a text uses.

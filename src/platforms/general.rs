@@ -77,7 +77,7 @@ pub(crate) static HOST: Row = command(
 # Only then, from a second terminal, upgrade that node's kubelet, and a static kube-proxy, to {to} with the tool that installed them.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
-{wait}
+{wait} --fail-on-newer
 kubectl uncordon {node}",
 )
 .on(Reach::DrainedHosts);
@@ -93,7 +93,7 @@ pub(crate) static WINDOWS: Row = command(
 # Only then, from a second terminal, upgrade that node to {to} in PowerShell: with kubeadm, run `kubeadm upgrade node`, stop the kubelet service, replace `kubelet.exe` and start it.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
-{wait}
+{wait} --fail-on-newer
 kubectl uncordon {node}",
 )
 .on(Reach::DrainedHosts);

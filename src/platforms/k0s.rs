@@ -139,7 +139,7 @@ static STRANDED: Row = command(
 # Only then, from a second terminal, run `sudo k0s stop` on that node, replace the k0s binary by {a-release}, and run `sudo k0s start`.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
-{wait}
+{wait} --fail-on-newer
 kubectl uncordon {node}",
 )
 .on(Reach::DrainedHosts);

@@ -127,7 +127,7 @@ pub(crate) static SERVER: Row = command(
     UPGRADES,
     "# On this node, replace the k3s binary by {a-release}. Do not run the installer again: it drops the options that it is not given.
 ssh {node} sudo systemctl restart k3s
-{wait}",
+{wait} --fail-on-newer",
 )
 .on(Reach::Hosts)
 .with(&AFTER_BACKUP);
@@ -138,7 +138,7 @@ pub(crate) static AGENT: Row = command(
     "# On each node, replace the k3s binary by the servers' release of {to}. Do not run the installer again: it drops the options that it is not given.
 kubectl drain {node} --ignore-daemonsets
 ssh {node} sudo systemctl restart k3s-agent
-{wait}
+{wait} --fail-on-newer
 kubectl uncordon {node}",
 )
 .on(Reach::DrainedHosts);

@@ -221,7 +221,7 @@ pub(crate) static WORKER_BY_HAND: Row = command(
 ssh {node} sudo kubeadm upgrade node
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
-{wait}
+{wait} --fail-on-newer
 kubectl uncordon {node}",
 )
 .on(Reach::DrainedHosts)

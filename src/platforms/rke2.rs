@@ -122,7 +122,7 @@ pub(crate) static SERVER: Row = command(
 # On this node only, install RKE2 {to} in the way that it was installed (script, binary or RPM).
 #! Never install ahead on other nodes: the RPM restarts RKE2 by itself, and the script uses the RPM wherever there is `yum`.
 ssh {node} sudo systemctl restart rke2-server
-{wait}",
+{wait} --fail-on-newer",
 )
 .on(Reach::Hosts)
 .with(&AFTER_BACKUP);
@@ -134,7 +134,7 @@ pub(crate) static AGENT: Row = command(
 # An RPM restarts the agent by itself. Otherwise run `sudo systemctl restart rke2-agent` there.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
-{wait}
+{wait} --fail-on-newer
 kubectl uncordon {node}",
 )
 .on(Reach::DrainedHosts);

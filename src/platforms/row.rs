@@ -17,6 +17,9 @@
 //! | `{others-run}` | the check of the other control-plane hosts, with which every block for one of several begins anyway |
 //! | `{wait}` | `kubectl skew wait` for the node, or else for all that the row moves |
 //!
+//! Where the operator installs a version by hand on `{node}`, its wait is `{wait} --fail-on-newer`. Otherwise the block
+//! would uncordon a node that got too new a version, and go on to the next.
+//!
 //! A row has commands only if they were compared with its source. Nothing in a row deletes, resets or edits a file on a
 //! host: where the vendor's procedure does, the row is an instruction.
 

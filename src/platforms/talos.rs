@@ -127,7 +127,7 @@ pub(crate) static EACH_KUBELET: Row = command(
 # The image is in `machine.kubelet`, or from Talos 1.14 on in the `KubeletConfig` document.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
-{wait}
+{wait} --fail-on-newer
 kubectl uncordon {node}",
 )
 .on(Reach::DrainedHosts);

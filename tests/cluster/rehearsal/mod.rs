@@ -180,6 +180,34 @@ fn a_host_that_fails_stays_cordoned_and_the_next_one_is_not_touched() {
 }
 
 #[test]
+fn a_host_that_comes_back_too_new_stays_cordoned_and_the_next_one_is_not_drained() {
+    let mut operator = rke2(1, 2);
+    let mut checkboxes = operator.plan("--target 1.34 --finish-nodes");
+    checkboxes.retain(|checkbox| checkbox.is_of_step);
+    operator.mistaken = Some(35);
+    assert!(!operator.follow(&checkboxes));
+    let calls: Vec<String> = operator.calls.iter().map(|call| call[1..3].join(" ")).collect();
+    assert_eq!(calls, ["drain agent-01", "skew wait"]);
+    let nodes = operator.cluster.nodes();
+    let agents = nodes[..2]
+        .iter()
+        .map(|it| (it.name(), kubelet(it), is_cordoned(it)));
+    assert_eq!(
+        agents.collect::<Vec<_>>(),
+        [
+            ("agent-01", "v1.35.4+rke2r1", true),
+            ("agent-02", "v1.32.9+rke2r1", false)
+        ]
+    );
+    let context = operator.calls[0].last().unwrap();
+    let ending = format!(
+        "newer than the awaited 1.34: agent-01 runs kubelet v1.35.4+rke2r1\n\
+         upgrade no other node that way; to see what can be done, run: kubectl skew --context {context}\n"
+    );
+    assert!(operator.stderr.ends_with(&ending), "{}", operator.stderr);
+}
+
+#[test]
 fn after_an_interrupted_block_the_new_runbook_leaves_no_host_cordoned() {
     let mut operator = rke2(1, 3);
     let checkboxes = operator.plan("--target 1.35 --finish-nodes");

@@ -30,6 +30,10 @@ pub(super) struct Operator {
     pub(super) variables: Vec<(String, String)>,
     /// A command with this text does half of its work and then fails. A wait is interrupted.
     pub(super) failing: Option<&'static str>,
+    /// The minor that an agent gets, if it is not the one that the instruction names.
+    pub(super) mistaken: Option<u16>,
+    /// What the last block wrote to standard error.
+    pub(super) stderr: String,
     /// Every command that the blocks have run.
     pub(super) calls: Vec<Vec<String>>,
 }
@@ -91,6 +95,8 @@ impl Operator {
             directory,
             variables: Vec::new(),
             failing: None,
+            mistaken: None,
+            stderr: String::new(),
             calls: Vec::new(),
         }
     }
@@ -176,7 +182,10 @@ impl Operator {
         );
         assert!(!self.cluster.nodes().iter().any(is_cordoned));
         for wait in self.calls.iter().filter(|call| is_wait(call)) {
-            assert_eq!(self.look(wait), Some(0), "{wait:?} does not hold at the end");
+            // The conditions still hold after a step to a later minor, which this flag would refuse.
+            let mut wait = wait.clone();
+            wait.retain(|word| word != "--fail-on-newer");
+            assert_eq!(self.look(&wait), Some(0), "{wait:?} does not hold at the end");
         }
         let gate = ["--target", target, "--allow-reached", "--fail-on", "warning"];
         self.skew().args(gate).run().success();
@@ -185,7 +194,7 @@ impl Operator {
     /// A text that is not recognised is a note. If it was an instruction, the commands after it fail.
     fn carry_out(&mut self, title: &str, text: &str) {
         let prepared = minor_after(text, "package repository").or_else(|| minor_after(text, " RKE2 "));
-        self.platform.prepared = prepared.or(self.platform.prepared);
+        self.platform.prepared = self.mistaken.or(prepared).or(self.platform.prepared);
         let name = title
             .strip_prefix("Pool ")
             .and_then(|rest| rest.split(':').next());
@@ -237,6 +246,12 @@ impl Operator {
             let _caller = Caller(fs::read_to_string(self.file("pid")).unwrap());
             if is_wait(&call) && self.failing.is_some_and(|text| call.join(" ").contains(text)) {
                 self.answer(130);
+            } else if is_wait(&call) && self.mistaken.is_some() {
+                self.upgrade_agent(&call);
+                self.begin(&mut shell);
+                for change in std::mem::take(&mut self.platform.queued) {
+                    self.cluster.apply(&change);
+                }
             } else if checks_other_hosts(&call) {
                 assert!(self.platform.queued.is_empty(), "{call:?} comes too late");
                 self.wait(&call, &mut shell);
@@ -260,7 +275,8 @@ impl Operator {
             self.calls.push(call);
         }
         let code = shell.end().0;
-        println!("$ {block}{:.2000}{}", shell.stdout(), shell.stderr());
+        self.stderr = shell.stderr();
+        println!("$ {block}{:.2000}{}", shell.stdout(), self.stderr);
         code == Some(0)
     }
 
@@ -297,11 +313,16 @@ impl Operator {
         1
     }
 
-    /// Lets the wait begin, then releases the changes. It must not hold before the last one.
-    fn wait(&mut self, call: &[String], shell: &mut Running) {
+    /// Lets a wait begin, and returns when it has read the cluster.
+    fn begin(&self, shell: &mut Running) {
         let printed = shell.stdout().len();
         self.answer(0);
         shell.until(|shell| shell.stdout().len() > printed || shell.has_ended());
+    }
+
+    /// Lets the wait begin, then releases the changes. It must not hold before the last one.
+    fn wait(&mut self, call: &[String], shell: &mut Running) {
+        self.begin(shell);
         for change in std::mem::take(&mut self.platform.queued) {
             assert_eq!(self.look(call), Some(2), "{call:?} holds before {change:?}");
             self.cluster.apply(&change);

@@ -26,7 +26,7 @@ const FIRST_COMMAND: &str = r#": "${CONTEXT:?}" &&
 ( for node in gpu-1 gpu-2; do
   kubectl drain "$node" --ignore-daemonsets --context "$CONTEXT" &&
   echo Upgrade "$node" now. &&
-  kubectl skew wait "node/$node=1.34" --context "$CONTEXT" &&
+  kubectl skew wait "node/$node=1.34" --fail-on-newer --context "$CONTEXT" &&
   kubectl uncordon "$node" --context "$CONTEXT" || exit 1
 done )"#;
 

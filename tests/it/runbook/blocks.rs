@@ -93,7 +93,7 @@ fn a_host_is_uncordoned_after_its_wait_and_before_the_next_is_drained() {
         [
             format!("[kubectl][drain][{node}][--ignore-daemonsets][--context][7]"),
             format!("[ssh][{node}][sudo][systemctl][restart][k3s-agent]"),
-            format!("[kubectl][skew][wait][node/{node}=1.35][--context][7]"),
+            format!("[kubectl][skew][wait][node/{node}=1.35][--fail-on-newer][--context][7]"),
             format!("[kubectl][uncordon][{node}][--context][7]"),
         ]
     };

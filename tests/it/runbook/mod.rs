@@ -30,6 +30,7 @@ mod rules;
 mod safe_blocks;
 mod soak;
 mod steps;
+mod too_new;
 mod unseen_hosts;
 mod vendors;
 mod verify;
