@@ -114,15 +114,28 @@ static NODES: Manager = Manager {
 
 const UPGRADES: &str = "https://docs.rke2.io/upgrades/manual";
 
+/// For whichever host comes first. It is a macro because `concat!` takes no constant.
+/// <https://github.com/rancher/rke2/blob/master/install.sh>
+macro_rules! right_release {
+    () => {
+        "#! The install script needs the release in `INSTALL_RKE2_VERSION`, in the form `vX.Y.Z+rke2rN`: by default it installs the channel `stable`, whichever minor version that is. Each minor version has its own RPM repository."
+    };
+}
+
 /// The RPM restarts the server, so the others are checked before the installation too.
 pub(crate) static SERVER: Row = command(
     Rehearsal,
     UPGRADES,
-    "{others-run}
+    concat!(
+        "{others-run}
 # On this node only, install RKE2 {to} in the way that it was installed (script, binary or RPM).
+",
+        right_release!(),
+        "
 #! Never install ahead on other nodes: the RPM restarts RKE2 by itself, and the script uses the RPM wherever there is `yum`.
 ssh {node} sudo systemctl restart rke2-server
-{wait} --fail-on-newer",
+{wait} --fail-on-newer"
+    ),
 )
 .on(Reach::Hosts)
 .with(&AFTER_BACKUP);
@@ -130,11 +143,16 @@ ssh {node} sudo systemctl restart rke2-server
 pub(crate) static AGENT: Row = command(
     Rehearsal,
     UPGRADES,
-    "# The block drains one node at a time, and prints `Upgrade NODE now`. Only then, from a second terminal, install the servers' release of RKE2 {to} on that node, as an agent and in the way that it was installed.
+    concat!(
+        "# The block drains one node at a time, and prints `Upgrade NODE now`. Only then, from a second terminal, install the servers' release of RKE2 {to} on that node, as an agent and in the way that it was installed.
+",
+        right_release!(),
+        "
 # An RPM restarts the agent by itself. Otherwise run `sudo systemctl restart rke2-agent` there.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
 {wait} --fail-on-newer
-kubectl uncordon {node}",
+kubectl uncordon {node}"
+    ),
 )
 .on(Reach::DrainedHosts);

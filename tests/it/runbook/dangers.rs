@@ -43,10 +43,9 @@ fn no_installer_runs_again() {
         .has("Do not run the installer again")
         .has("sudo systemctl restart k3s-agent")
         .lacks("INSTALL_K3S");
-    of("rke2")
-        .runbook(FINISH)
-        .has("sudo systemctl restart rke2-agent")
-        .lacks("INSTALL_RKE2");
+    let page = of("rke2").runbook(FINISH);
+    page.has("sudo systemctl restart rke2-agent");
+    assert!(!page.blocks().concat().contains("INSTALL_RKE2"), "{}", page.0);
 }
 
 #[test]

@@ -3,6 +3,8 @@
 use super::clusters::{Page, all_runbooks, node, of, pool};
 
 const FLAG: &str = " --fail-on-newer";
+const FINISH: &str = "--target 1.35 --finish-nodes";
+const RIGHT_RELEASE: &str = "INSTALL_RKE2_VERSION";
 
 /// Asserts that exactly the waits after a change by hand have the flag, each for one kubelet, and returns their number.
 #[track_caller]
@@ -59,4 +61,31 @@ fn so_has_every_other_block_that_asks_for_an_upgrade() {
     let page = many.runbook("--target 1.34 --finish-nodes --pool-label pool");
     page.has("nodes=$(kubectl get nodes").has("wait pool/web=1.34");
     assert_eq!(flagged(&page), 1);
+}
+
+#[test]
+fn rke2_says_once_how_to_get_the_right_release() {
+    let behind = of("rke2").with(["a", "b"].map(|it| node(it, "v1.33.4+rke2r1").label("pool", it)));
+    for (cluster, words, before) in [
+        (of("rke2"), FINISH, "restart rke2-server"),
+        (of("rke2"), "--target 1.36 --finish-nodes", "restart rke2-server"),
+        (
+            of("rke2"),
+            "--target 1.34.9 --finish-nodes",
+            "restart rke2-server",
+        ),
+        (
+            behind,
+            "--target 1.34 --finish-nodes --pool-label pool",
+            "echo Upgrade",
+        ),
+    ] {
+        let page = cluster.runbook(words);
+        page.step(1)
+            .has_in_order(&[RIGHT_RELEASE, "`stable`", "its own RPM repository", before]);
+        assert_eq!(page.0.matches(RIGHT_RELEASE).count(), 1, "{}", page.0);
+    }
+    for platform in ["k3s", "rancher"] {
+        of(platform).runbook(FINISH).lacks(RIGHT_RELEASE);
+    }
 }
