@@ -141,6 +141,7 @@ pub(crate) static APPLY: Row = command(
     UPGRADES,
     "# On this node, point the Kubernetes package repository at {new-minor}: each minor version has its own.
 # If `apply` stops with `[ERROR CreateJob]`, it has changed nothing: its test pod did not run in time, as just after a restart of kube-apiserver. Wait a minute, and run the block again.
+# If it stops there again, read the events of the pod `upgrade-health-check-…` in `kube-system`: it needs a schedulable node and the `pause` image.
 ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade apply v{version} --yes
 {wait}",

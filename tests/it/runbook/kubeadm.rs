@@ -178,7 +178,17 @@ fn no_format_promises_a_rollback() {
 #[test]
 fn the_block_with_apply_explains_create_job() {
     let page = of("kubeadm").runbook("--target 1.35");
-    page.has_in_order(&["**Node cp-1**", "[ERROR CreateJob]", "--yes", "**Node cp-2**"]);
+    page.has_in_order(&[
+        "**Node cp-1**",
+        "[ERROR CreateJob]",
+        "run the block again",
+        "events of the pod `upgrade-health-check",
+        "a schedulable node and the `pause` image",
+        "--yes",
+        "**Node cp-2**",
+    ]);
+    // `kubeadm upgrade node` runs no such pod.
+    assert_eq!(page.0.matches("upgrade-health-check").count(), 1, "{}", page.0);
 }
 
 #[test]
