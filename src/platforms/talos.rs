@@ -31,7 +31,8 @@ pub(crate) static SPEC: Spec = Spec {
     }],
     managers: &[&NODES],
     before: &[
-        "# Check that the Talos release of every node supports Kubernetes {to}, and that `talosctl` uses this cluster's configuration.",
+        "# Check that the Talos release of every node supports Kubernetes {to}, and that `talosctl` has that release too: an older one can refuse the step.
+# Check that `talosctl` uses this cluster's configuration.",
         "# If the images come from a registry of your own, add the `--kubelet-image`, `--apiserver-image` and other image flags to `upgrade-k8s`.",
     ],
     before_any_host: &[general::RESTARTS_CONTAINERS],

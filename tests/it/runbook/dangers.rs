@@ -78,6 +78,15 @@ fn talos_chooses_the_kubelet_image_itself() {
 }
 
 #[test]
+fn talosctl_needs_the_release_of_the_nodes() {
+    let client = "`talosctl` has that release";
+    of("talos")
+        .runbook(FINISH)
+        .has_in_order(&["the Talos release of every node", client, "--dry-run"]);
+    of("talos").runbook("--rollback").lacks(client);
+}
+
+#[test]
 fn talos_finishes_with_one_call_also_if_some_kubelets_have_arrived() {
     let (old, new) = ("v1.34.3", "v1.35.1");
     let nodes = [
