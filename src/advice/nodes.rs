@@ -282,15 +282,15 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
     }
     if draft.row.reach == Reach::DrainedHosts {
         draft.note(general::DRAIN_MAY_HANG, []);
+        let is_alike = |&node: &usize| cluster.node(node).is_windows() == first.is_windows();
+        let alike = || cluster.real().filter(is_alike);
         let takes_pods = |&node: &usize| {
             let own = cluster.node(node);
             // The block that has upgraded a node has also waited until it is Ready.
             let counts = nodes == [node] || !own.is_not_ready() || cluster.has_moved(node);
-            counts
-                && own.is_windows() == first.is_windows()
-                && cluster.platform.takes_pods(own, cluster.machine(node))
+            counts && cluster.platform.takes_pods(own, cluster.machine(node))
         };
-        if cluster.real().filter(takes_pods).eq([nodes[0]]) || cluster.real().eq([nodes[0]]) {
+        if alike().filter(takes_pods).eq([nodes[0]]) || alike().eq([nodes[0]]) {
             // A runbook has each caveat once, and the only worker of each system needs its own.
             let worker = if first.is_windows() { "Windows node" } else { "one" };
             draft.note(general::ONLY_WORKER, [("worker", worker.to_owned())]);

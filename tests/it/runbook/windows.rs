@@ -92,3 +92,22 @@ fn only_a_worker_of_the_same_system_takes_the_pods_of_a_drained_one() {
         }
     }
 }
+
+#[test]
+fn a_windows_worker_does_not_take_the_pods_of_the_only_linux_host() {
+    let version = "v1.34.3";
+    let hosts = [
+        node("cp", version).control_plane(),
+        node("win-1", version).windows(),
+    ];
+    let small = cluster(version, hosts).kubeadm();
+    for (own, is_only) in [(small.clone(), true), (small.with([node("w", version)]), false)] {
+        let text = own.runbook("-t 1.35 --finish-nodes").step(2).joined();
+        let checkbox = text.split("- [ ] ").find(|it| it.contains("drain cp ")).unwrap();
+        assert_eq!(
+            checkbox.contains("No other node takes the pods"),
+            is_only,
+            "{text}"
+        );
+    }
+}
