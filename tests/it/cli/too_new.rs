@@ -59,6 +59,23 @@ fn nothing_but_the_minor_of_an_awaited_kubelet_counts() {
     }
 }
 
+/// The control plane of k3s has no pods, so its matches are the nodes themselves.
+#[test]
+fn a_server_of_k3s_that_was_ahead_does_not_count_as_the_control_plane() {
+    let objects = [
+        node("s-1", "v1.36.4+k3s1").control_plane(),
+        node("s-2", "v1.37.1+k3s1").control_plane(),
+    ];
+    let wait = |words| on_dump(&objects, &format!("wait {words} --fail-on-newer"));
+    let [other, own] = [
+        "kubelet,node/s-1=1.36 control-plane=1.36",
+        "kubelet,node/s-2=1.36",
+    ]
+    .map(wait);
+    assert!(!other.stderr.contains(WAY_OUT), "{}", other.stderr);
+    assert!(own.stderr.ends_with(WAY_OUT), "{}", own.stderr);
+}
+
 #[test]
 fn the_node_need_not_be_ready_and_its_name_stays_text() {
     let objects = [node("a\u{1b}[2J\n::error::x", "v1.37.1").switched_off()];
