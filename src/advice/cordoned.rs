@@ -1,5 +1,6 @@
 //! Hosts that are cordoned today. The cluster does not show who cordoned them, and often it was an interrupted block. So no
-//! block uncordons them in passing: each gets a checkbox, which the operator may skip.
+//! block uncordons them in passing: each gets a checkbox, which the operator may skip. A worker that is too new gets
+//! it only once the control plane has caught up.
 
 use super::cluster::Cluster;
 use super::draft::Draft;
@@ -8,7 +9,10 @@ use super::model::{Subject, Task};
 use super::script::Script;
 use super::selection::MOST_NAMES;
 use super::wait::Wait;
+use crate::inventory::version::Minor;
+use crate::plan::steps::Step;
 use crate::platforms::general;
+use crate::policy::apiservers::Apiservers;
 
 /// The cordoned hosts. A provider also cordons nodes, and then removes or uncordons them by itself.
 pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<usize> {
@@ -23,19 +27,60 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<usize> {
     cluster.judged().filter(is_such).collect()
 }
 
+/// Whether this is a cordoned worker whose kubelet is newer than the `oldest` kube-apiserver, so that pods may not start
+/// there. A control-plane host does not count: kubeadm's test pod may need it.
+pub(super) fn is_too_new(cluster: &Cluster<'_>, node: usize, oldest: Minor) -> bool {
+    let own = cluster.node(node);
+    own.cordoned && own.kubelet_minor() > Some(oldest) && !cluster.is_control_plane(node)
+}
+
 /// The checkboxes that must come before the first drain: the pods that it evicts may need these hosts.
 pub(super) fn before_steps(cluster: &Cluster<'_>, script: &mut Script) -> Vec<Task> {
-    let mut hosts = hosts(cluster);
-    let are_many = hosts.len() > MOST_NAMES;
-    hosts.retain(|&node| !cluster.is_drained_first(node));
-    if hosts.is_empty() {
+    let oldest = Apiservers::of(cluster.inventory).map(|it| it.lo);
+    let stays = |&node: &usize| oldest.is_some_and(|oldest| is_too_new(cluster, node, oldest));
+    let (too_new, others): (Vec<usize>, _) = not_drained_first(cluster).partition(stays);
+    let mut tasks = Vec::new();
+    if !too_new.is_empty() {
+        let mut draft = Draft::new(&general::KEEP_CORDONED, Subject::Cluster, cluster.control_plane);
+        draft.words.push(("nodes", script.names(cluster, &too_new)));
+        tasks.push(script.task(draft));
+    }
+    tasks.extend(checkboxes(cluster, script, &others, oldest));
+    tasks
+}
+
+/// The checkboxes of the workers that are too new until this step. `cluster` shows the end of the plan.
+pub(super) fn after_step(cluster: &Cluster<'_>, script: &mut Script, step: &Step) -> Vec<Task> {
+    if !step.kind.moves_apiservers() {
         return Vec::new();
     }
-    if are_many {
-        return vec![all(cluster, script)];
+    let is_reached =
+        |&node: &usize| is_too_new(cluster, node, step.from) && !is_too_new(cluster, node, step.to);
+    let reached: Vec<usize> = not_drained_first(cluster).filter(is_reached).collect();
+    checkboxes(cluster, script, &reached, Some(step.to))
+}
+
+/// The others have their checkbox in the first step for nodes.
+fn not_drained_first(cluster: &Cluster<'_>) -> impl Iterator<Item = usize> {
+    let hosts = hosts(cluster).into_iter();
+    hosts.filter(|&node| !cluster.is_drained_first(node))
+}
+
+/// The checkboxes for hosts that still run today's version.
+fn checkboxes(
+    cluster: &Cluster<'_>,
+    script: &mut Script,
+    nodes: &[usize],
+    oldest: Option<Minor>,
+) -> Vec<Task> {
+    if nodes.is_empty() {
+        return Vec::new();
+    }
+    if hosts(cluster).len() > MOST_NAMES {
+        return vec![all(cluster, script, oldest)];
     }
     let today = Cluster::new(cluster.inventory, cluster.details, cluster.direction, None);
-    hosts.iter().map(|&node| one(&today, script, node)).collect()
+    nodes.iter().map(|&node| one(&today, script, node)).collect()
 }
 
 /// The checkbox for a host, at the version that `cluster` shows.
@@ -55,8 +100,13 @@ pub(super) fn one(cluster: &Cluster<'_>, script: &mut Script, node: usize) -> Ta
     script.task(draft)
 }
 
-/// One checkbox for more hosts than a runbook names.
-pub(super) fn all(cluster: &Cluster<'_>, script: &mut Script) -> Task {
-    let row = &general::UNCORDON_MANY;
-    script.task(Draft::new(row, Subject::Cluster, cluster.control_plane))
+/// One checkbox for more hosts than a runbook names. `oldest` is the oldest kube-apiserver at its place, if that was read.
+pub(super) fn all(cluster: &Cluster<'_>, script: &mut Script, oldest: Option<Minor>) -> Task {
+    let mut draft = Draft::new(&general::UNCORDON_MANY, Subject::Cluster, cluster.control_plane);
+    if let Some(oldest) = oldest
+        && cluster.real().any(|node| is_too_new(cluster, node, oldest))
+    {
+        draft.note(general::BUT_NOT_TOO_NEW, [("oldest", oldest.to_string())]);
+    }
+    script.task(draft)
 }

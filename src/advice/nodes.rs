@@ -89,7 +89,7 @@ pub(super) fn tasks(
         if to_uncordon.contains(&place) && !are_many {
             tasks.push(cordoned::one(cluster, script, part[0]));
         } else if to_uncordon.last() == Some(&place) {
-            tasks.push(cordoned::all(cluster, script));
+            tasks.push(cordoned::all(cluster, script, Some(cluster.control_plane)));
         }
     }
     if !others.is_empty() {
@@ -287,7 +287,9 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
         let takes_pods = |&node: &usize| {
             let own = cluster.node(node);
             // The block that has upgraded a node has also waited until it is Ready.
-            let counts = nodes == [node] || !own.is_not_ready() || cluster.has_moved(node);
+            let is_ready = !own.is_not_ready() || cluster.has_moved(node);
+            let counts =
+                nodes == [node] || is_ready && !cordoned::is_too_new(cluster, node, cluster.control_plane);
             counts && cluster.platform.takes_pods(own, cluster.machine(node))
         };
         if alike().filter(takes_pods).eq([nodes[0]]) || alike().eq([nodes[0]]) {

@@ -101,6 +101,12 @@ pub(crate) fn advise(
         }
         steps.push(advice);
     }
+    // Only now is it known which hosts the first step for nodes drains.
+    for (step, advice) in plan.steps.iter().zip(&mut steps) {
+        advice
+            .tasks
+            .extend(cordoned::after_step(&cluster, &mut script, step));
+    }
     let left_behind = left_behind(&cluster, plan);
     let mut older = left_behind.iter().filter_map(|name| cluster.find(name));
     let takes_pool =

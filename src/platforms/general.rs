@@ -215,6 +215,13 @@ kubectl get nodes --field-selector spec.unschedulable=true",
 )
 .to(Purpose::Uncordon);
 
+pub(crate) const BUT_NOT_TOO_NEW: &str = "# Leave out the workers whose kubelet has a newer minor version than {oldest}: pods may not start there.";
+
+pub(crate) static KEEP_CORDONED: Row = instruction(
+    SKEW_POLICY,
+    "# These cordoned nodes have a newer kubelet than the oldest kube-apiserver, so pods may not start there: {nodes}. Keep each cordoned while that is so, unless the pods have no other node.",
+);
+
 pub(crate) const NOT_READY: &str =
     "# These nodes are NotReady. Repair or remove them first: a drain may not end.";
 

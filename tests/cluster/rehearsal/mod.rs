@@ -180,8 +180,8 @@ fn a_host_that_fails_stays_cordoned_and_the_next_one_is_not_touched() {
 }
 
 #[test]
-fn a_host_that_comes_back_too_new_stays_cordoned_and_the_next_one_is_not_drained() {
-    let mut operator = rke2(1, 2);
+fn a_host_that_comes_back_too_new_stays_cordoned_until_the_last_server_has_its_minor() {
+    let mut operator = rke2(3, 2);
     let mut checkboxes = operator.plan("--target 1.34 --finish-nodes");
     checkboxes.retain(|checkbox| checkbox.is_of_step);
     operator.mistaken = Some(35);
@@ -205,6 +205,27 @@ fn a_host_that_comes_back_too_new_stays_cordoned_and_the_next_one_is_not_drained
          upgrade no other node that way; to see what can be done, run: kubectl skew --context {context}\n"
     );
     assert!(operator.stderr.ends_with(&ending), "{}", operator.stderr);
+
+    (operator.mistaken, operator.too_new) = (None, Some("agent-01"));
+    operator.calls.clear();
+    operator.upgrade("1.35");
+    let changes = operator.calls.iter().filter_map(|call| match call[1].as_str() {
+        _ if call[0] == "ssh" => Some(format!("restart {}", call[1])),
+        "drain" | "uncordon" if !call.contains(&"--dry-run=client".to_owned()) => Some(call[1..3].join(" ")),
+        _ => None,
+    });
+    assert_eq!(
+        changes.collect::<Vec<_>>(),
+        [
+            "restart server-1",
+            "restart server-2",
+            "restart server-3",
+            "uncordon agent-01",
+            "drain agent-02",
+            "uncordon agent-02"
+        ]
+    );
+    assert!(operator.calls.last().unwrap().contains(&"--verify".to_owned()));
 }
 
 #[test]

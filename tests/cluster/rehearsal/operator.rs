@@ -32,6 +32,8 @@ pub(super) struct Operator {
     pub(super) failing: Option<&'static str>,
     /// The minor that an agent gets, if it is not the one that the instruction names.
     pub(super) mistaken: Option<u16>,
+    /// A node that may be out of policy, but only while it is cordoned.
+    pub(super) too_new: Option<&'static str>,
     /// What the last block wrote to standard error.
     pub(super) stderr: String,
     /// Every command that the blocks have run.
@@ -96,6 +98,7 @@ impl Operator {
             variables: Vec::new(),
             failing: None,
             mistaken: None,
+            too_new: None,
             stderr: String::new(),
             calls: Vec::new(),
         }
@@ -107,6 +110,16 @@ impl Operator {
 
     fn skew(&self) -> Program {
         Program::skew(&self.kubeconfig).env("KUBECONFIG", self.file("current"))
+    }
+
+    fn violations(&self) -> Vec<String> {
+        let mut violations = self.cluster.violations(self.lag);
+        if let Some(name) = self.too_new
+            && is_cordoned(&pool(&self.cluster, "kubernetes.io/hostname", name)[0])
+        {
+            violations.retain(|it| !it.contains(&format!(" on {name},")));
+        }
+        violations
     }
 
     /// Prints the runbook, and sets the variables that the list before the start asks for.
@@ -132,7 +145,7 @@ impl Operator {
 
     /// Goes from top to bottom, and returns whether every block succeeded.
     pub(super) fn follow(&mut self, checkboxes: &[Checkbox]) -> bool {
-        assert_eq!(self.cluster.violations(self.lag), [""; 0], "before the start");
+        assert_eq!(self.violations(), [""; 0], "before the start");
         for checkbox in checkboxes {
             let first = self.calls.len();
             self.platform.prepared = None;
@@ -326,7 +339,7 @@ impl Operator {
         for change in std::mem::take(&mut self.platform.queued) {
             assert_eq!(self.look(call), Some(2), "{call:?} holds before {change:?}");
             self.cluster.apply(&change);
-            assert_eq!(self.cluster.violations(self.lag), [""; 0], "after {change:?}");
+            assert_eq!(self.violations(), [""; 0], "after {change:?}");
         }
         assert_eq!(self.look(call), Some(0), "{call:?} does not hold after its step");
     }

@@ -16,6 +16,7 @@ mod etcd;
 mod formats;
 mod interrupted;
 mod k0s;
+mod kept_cordoned;
 mod kubeadm;
 mod local;
 mod losses;
