@@ -41,7 +41,7 @@ pub(super) fn postponed(cluster: &Cluster<'_>, request: &Request<'_>, plan: &Pla
         .iter()
         .filter(|(lag, _)| lag.is_of_node && request.goes_on_after(plan));
     let nodes = left
-        .flat_map(|(_, names)| names)
+        .flat_map(|(_, names)| names.difference(&rest.ahead))
         .filter_map(|name| cluster.find(name));
     let older: BTreeSet<usize> = nodes
         .filter(|&node| cluster.is_short_of(node, rest.goal.minor()))
@@ -154,7 +154,8 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
             .proxies_run(node)
             .is_none_or(|own| cluster.has_reached(own, to))
     };
-    if rest.includes_all() && are_seen(&|_| true) && cluster.judged().filter(stays).all(has_arrived) {
+    let have_arrived = rest.ahead.is_empty() && cluster.judged().filter(stays).all(has_arrived);
+    if rest.includes_all() && are_seen(&|_| true) && have_arrived {
         wait.add("kube-proxy", cluster.awaited(to).without_build());
     } else {
         for name in platforms::upgrade(cluster.inventory).kube_proxies {

@@ -39,7 +39,8 @@ pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory
     let below = left
         .filter(|(lag, _)| lag.is_of_node)
         .flat_map(|(_, nodes)| nodes);
-    let below: BTreeSet<&String> = below.filter(|node| !moved.contains(node)).collect();
+    let below = below.filter(|node| !moved.contains(node) && !rest.ahead.contains(*node));
+    let below: BTreeSet<&String> = below.collect();
 
     let flags = PlanFlags::default();
     let writer = StepWriter::new(inventory, &flags);

@@ -39,6 +39,9 @@ pub(crate) struct Rest {
     pub(crate) left: BTreeMap<Lag, BTreeSet<String>>,
     /// The judged nodes whose kubelet or static kube-proxy has not met the goal, whether it includes them or not.
     pub(crate) short: BTreeSet<String>,
+    /// The nodes that have only their static kube-proxy left, because their kubelet is of a newer minor than the goal of
+    /// an upgrade. They get no step, which would take that kubelet back.
+    pub(crate) ahead: BTreeSet<String>,
     /// The nodes that it includes; `None` for all nodes and kube-proxies.
     nodes: Option<BTreeSet<String>>,
     /// What the platform's own step has left.
@@ -84,6 +87,7 @@ impl Rest {
             has_older_add_on: false,
             left: BTreeMap::new(),
             short: BTreeSet::new(),
+            ahead: BTreeSet::new(),
             nodes: (!includes_all).then(BTreeSet::new),
             unfinished: Unfinished::default(),
         };
@@ -153,6 +157,12 @@ impl Rest {
     /// Whether something on this node is left.
     pub(crate) fn is_left(&self, node: &str) -> bool {
         self.left.values().any(|nodes| nodes.contains(node))
+    }
+
+    /// Whether all that is left is on nodes that are [`ahead`](Self::ahead).
+    pub(crate) fn is_left_only_ahead(&self) -> bool {
+        let mut left = self.left.iter();
+        left.all(|(lag, nodes)| lag.is_of_node && nodes.is_subset(&self.ahead))
     }
 
     pub(crate) fn includes(&self, node: &str) -> bool {
@@ -225,6 +235,9 @@ impl Rest {
             self.short.insert(node.name.clone());
             if is_included {
                 self.add(Lag::of(component, running, true), Some(&node.name));
+                if !self.is_rollback && node.kubelet_minor() > Some(self.goal.minor()) {
+                    self.ahead.insert(node.name.clone());
+                }
             }
             if is_carried {
                 self.unfinished.nodes.insert(node.name.clone());

@@ -6,6 +6,7 @@ use super::lines::{self, NAMES, capitalized, checkbox, linked, paragraph, text};
 use super::steps;
 use crate::advice::{Access, Part, StepAdvice, Task, Variable};
 use crate::inventory::gap::{Capability, Gap};
+use crate::plan::rest::Rest;
 use crate::plan::steps::{Direction, Plan, Step, StepKind};
 use crate::platforms::WayBack;
 use crate::render::markdown::text::code;
@@ -225,6 +226,9 @@ fn without_steps(judgement: &Judgement) -> String {
             if judgement.plan.is_none() && judgement.rest.as_ref().is_some_and(|it| it.is_rollback) =>
         {
             "There is no plan for the rollback of a patch.".to_owned()
+        }
+        (None, Outcome::Unfinished) if judgement.rest.as_ref().is_some_and(Rest::is_left_only_ahead) => {
+            "There are no steps: a node whose kubelet has a newer minor version gets none.".to_owned()
         }
         (None, Outcome::Unfinished | Outcome::Unconfirmed) if judgement.plan.is_none() => {
             "There is no plan, because a part of the cluster was not assessed.".to_owned()

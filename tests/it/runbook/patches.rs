@@ -2,7 +2,9 @@
 
 use serde_json::json;
 
-use super::clusters::{Cluster, all_runbooks, cluster, node, of, pool};
+use super::clusters::{Cluster, Page, all_runbooks, cluster, node, of, pool};
+use crate::cli::command::on_dump;
+use crate::support::objects;
 
 const GKE_POOL: &str = "cloud.google.com/gke-nodepool";
 
@@ -213,6 +215,41 @@ fn nodes_of_older_minors_get_their_steps_when_the_control_plane_has_the_patch() 
     let late = cluster.runbook("--target 1.34.3 --finish-nodes");
     late.step(1).has("node/w-3=1.34.3");
     late.step(2).has("node/w-4=1.34.3");
+}
+
+#[test]
+fn a_node_with_a_kubelet_of_a_newer_minor_gets_no_step_for_its_static_kube_proxy() {
+    // The versions of the control plane, of the kubelet of `x`, and of all on `w`. The kube-proxy of `x` lacks the patch.
+    let ask = |[server, kubelet, other]: [&str; 3], flag: &str| {
+        let mut all = objects::control_plane("cp", server);
+        for (node, proxy) in [
+            (objects::node("cp", server).control_plane(), server),
+            (objects::node("x", kubelet), "v1.34.3"),
+            (objects::node("w", other), other),
+        ] {
+            all.extend([objects::kube_proxy(node.name(), proxy).static_pod(), node]);
+        }
+        let words = format!("--target 1.34.9 --finish-nodes --server-version {server} {flag}");
+        Page(on_dump(&all, &words).stdout)
+    };
+    let (old, patched, ahead) = ("v1.34.3", "v1.34.9", "v1.35.1");
+    let runbook = |versions| ask(versions, "--allow-reached -o runbook");
+    // The last wait would not end if it asked for all kube-proxies.
+    runbook([patched, ahead, old])
+        .has("kube-proxy on node x runs 1.34.3")
+        .has("kubectl drain w ")
+        .lacks("drain x")
+        .lacks("kube-proxy=");
+    runbook([patched, ahead, patched])
+        .has("There are no steps: a node whose kubelet has a newer minor version gets none.")
+        .lacks("not assessed");
+    ask([patched, ahead, patched], "--verify").has("NOT DONE for 1.34.9: kube-proxy on node x runs 1.34.3");
+    runbook([old, ahead, "v1.33.1"]).has("Not in this plan: 1 node of older minor versions");
+    for kubelet in [patched, "v1.34.12"] {
+        runbook([patched, kubelet, patched])
+            .has("kubectl drain x ")
+            .has("kube-proxy=1.34.9");
+    }
 }
 
 #[test]
