@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use clap::Args;
 
+use super::values::Switch as _;
 use crate::typed_words::duration;
 
 /// The flags of a report that `wait` accepts besides those of the connection, each with its meaning here.
@@ -38,7 +39,7 @@ pub(super) struct WaitFlags {
     #[arg(long, value_name = "DURATION", default_value = "0", allow_hyphen_values = true, value_parser = timeout)]
     pub(super) settle: Duration,
     /// Exit with 2 once an awaited kubelet runs a newer minor version
-    #[arg(long)]
+    #[arg(long, switch())]
     pub(super) fail_on_newer: bool,
 }
 

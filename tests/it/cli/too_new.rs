@@ -40,6 +40,18 @@ fn an_awaited_kubelet_of_a_newer_minor_fails_the_wait_only_with_the_flag() {
 }
 
 #[test]
+fn the_flag_takes_true_and_false_as_every_switch_does() {
+    for (words, code) in [
+        ("node/web-2=1.36 --fail-on-newer=true", 2),
+        ("--fail-on-newer node/web-2=1.36", 2),
+        ("node/web-2=1.36 --fail-on-newer=false", 0),
+        ("node/web-2=1.37 --fail-on-newer=false --rollback", 0),
+    ] {
+        on_dump(&cluster(), &format!("wait {words}")).ends(code);
+    }
+}
+
+#[test]
 fn nothing_but_the_minor_of_an_awaited_kubelet_counts() {
     for (words, code) in [
         ("node/web-1=1.36", 0),
