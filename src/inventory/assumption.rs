@@ -13,7 +13,7 @@ use super::gaps;
 use super::node::{self, KubeProxy, Node, ProxyUnit, Workload};
 use super::read_gap::Resource;
 pub use super::rollout_names::rollout;
-use super::selector::{NodeSelector, SelectorError, unpooled, whole_name};
+use super::selector::{MOST_POOLS, NodeSelector, SelectorError, pool_names, unpooled, whole_name};
 use super::unlisted;
 use super::version::{Minor, Version, VersionError};
 
@@ -236,25 +236,26 @@ fn change_nodes(
 }
 
 pub(super) fn no_match(inventory: &Inventory, selector: &NodeSelector) -> AssumeError {
-    let unpooled = unpooled(&inventory.nodes);
-    let pools = inventory.nodes.iter();
-    let pools: BTreeSet<&str> = pools
-        .map(|node| node.pool.as_deref().unwrap_or(unpooled))
-        .collect();
     AssumeError::NoMatch {
         selector: selector.to_string(),
-        pools: pools.into_iter().map(str::to_owned).collect(),
+        pools: pool_names(&inventory.nodes)
+            .into_iter()
+            .map(str::to_owned)
+            .collect(),
     }
 }
 
 /// The first pools by name, and the number of the others.
 fn listed(pools: &[String]) -> String {
-    const MOST: usize = 40;
     if pools.is_empty() {
         return "it has no node".to_owned();
     }
     // "and 1 more" would take the room of the name that it hides.
-    let shown = if pools.len() == MOST + 1 { MOST + 1 } else { MOST };
+    let shown = if pools.len() == MOST_POOLS + 1 {
+        MOST_POOLS + 1
+    } else {
+        MOST_POOLS
+    };
     let names: Vec<String> = pools
         .iter()
         .take(shown)

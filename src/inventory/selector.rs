@@ -1,5 +1,6 @@
 //! Selectors: kubectl's label selectors, and those that name nodes or components on the command line.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::str::FromStr;
 
@@ -298,6 +299,16 @@ pub(crate) fn unpooled(nodes: &[Node]) -> &'static str {
         is_fargate: node.fargate,
         is_virtual: node.virtual_node.is_some(),
     }))
+}
+
+/// How many of the [`pool_names`] an error lists.
+pub(crate) const MOST_POOLS: usize = 40;
+
+/// Every name that `pool/NAME` matches, sorted.
+pub(crate) fn pool_names(nodes: &[Node]) -> Vec<&str> {
+    let unpooled = unpooled(nodes);
+    let names = nodes.iter().map(|node| node.pool.as_deref().unwrap_or(unpooled));
+    Vec::from_iter(names.collect::<BTreeSet<_>>())
 }
 
 /// The whole name of the only node that is called `short` without its domain, as the table prints it. `nodes`

@@ -1,6 +1,6 @@
 //! The lines of `kubectl skew wait`. They contain text from the cluster unchanged; the caller escapes it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::sentences::health::{
     LEFT_AND_LEAVING, START_CONTROLLER, log_command, missing, node_command, unwell,
@@ -9,13 +9,13 @@ use super::sentences::{asking_for_json, count, gap_reason, list, names, risk, th
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
 use crate::inventory::runs::Down;
-use crate::inventory::selector::NodeSelector;
+use crate::inventory::selector::{MOST_POOLS, NodeSelector, pool_names};
 use crate::platforms::Spec;
 use crate::report::{Mode, Source};
 use crate::typed_words::shell_word;
 use crate::wait::{Alarm, Condition, Doubt, Match, Progress, State, Subject, Wait};
 
-/// How many objects or pools a line names.
+/// How many objects a line names.
 const NAMED: usize = 5;
 /// How many of the nodes at the old version it names.
 const AWAITED: usize = 3;
@@ -317,11 +317,7 @@ fn warning(down: &Down, progress: &Progress, inventory: &Inventory, flags: &str)
 }
 
 fn no_match(condition: &Condition, inventory: &Inventory) -> String {
-    let pools: BTreeSet<&str> = inventory
-        .nodes
-        .iter()
-        .filter_map(|node| node.pool.as_deref())
-        .collect();
+    let pools = pool_names(&inventory.nodes);
     if pools.is_empty()
         || !condition
             .nodes
@@ -330,6 +326,5 @@ fn no_match(condition: &Condition, inventory: &Inventory) -> String {
     {
         return "nothing matches".to_owned();
     }
-    let pools = names(&Vec::from_iter(pools), 4 * NAMED);
-    format!("nothing matches; the pools are {pools}")
+    format!("nothing matches; the pools are {}", names(&pools, MOST_POOLS))
 }

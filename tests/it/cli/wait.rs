@@ -147,6 +147,28 @@ fn the_end_names_what_is_missing() {
 }
 
 #[test]
+fn a_mistyped_pool_gets_the_list_of_assume() {
+    let kubeadm = vec![
+        node("cp-1", "v1.35.2").control_plane(),
+        node("web-1", "v1.35.2"),
+        dns(),
+    ];
+    let many = (10..40).map(|it| node(&format!("n-{it}"), "v1.35.2").eks_pool(&format!("p{it}")));
+    for (objects, end) in [
+        (kubeadm[1..].to_vec(), "the pools are workers"),
+        (kubeadm.clone(), "the pools are control-plane, workers"),
+        (many.chain(kubeadm).collect(), "p38, p39, workers"),
+    ] {
+        let error = wait(&objects, "pool/worker=1.35", 2, "pool worker: no node matches");
+        let list = error.trim_end().rsplit("; ").next().unwrap();
+        assert!(list.ends_with(end), "{error}");
+        let assumed = on_dump(&objects, "--assume pool/worker=1.35").stderr;
+        assert!(assumed.contains(list), "{assumed}");
+        assert_eq!(on_dump(&objects, "wait pool/workers=1.35").code, Some(0));
+    }
+}
+
+#[test]
 fn no_match_never_holds() {
     assert_eq!(
         wait(&pools(), "pool/gone=1.30", 2, "pool gone: no node matches"),
