@@ -269,9 +269,7 @@ impl<'a> Cluster<'a> {
 
     /// Whether the node runs a part of the control plane.
     pub(super) fn is_control_plane(&self, node: usize) -> bool {
-        let own = self.node(node);
-        let has_role = own.is_control_plane() || own.roles.iter().any(|role| role == "etcd");
-        (has_role || own.binding.is_some()) && !self.platform.workers_have_master_role
+        self.platform.is_control_plane(self.node(node))
     }
 
     /// The kubelet, as far as the plan has moved it.

@@ -1,6 +1,6 @@
 //! Hosts that are cordoned today. The cluster does not show who cordoned them, and often it was an interrupted block. So no
 //! block uncordons them in passing: each gets a checkbox, which the operator may skip. A worker that is too new gets
-//! it only once the control plane has caught up.
+//! it only once the control plane has caught up. Until then it is to be cordoned, also if it is not today.
 
 use super::cluster::Cluster;
 use super::draft::Draft;
@@ -27,21 +27,26 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<usize> {
     cluster.judged().filter(is_such).collect()
 }
 
-/// Whether this is a cordoned worker whose kubelet is newer than the `oldest` kube-apiserver, so that pods may not start
-/// there. A control-plane host does not count: kubeadm's test pod may need it.
-pub(super) fn is_too_new(cluster: &Cluster<'_>, node: usize, oldest: Minor) -> bool {
+/// Whether this is a cordoned worker that is too new for the `oldest` kube-apiserver, so that no checkbox uncordons it.
+pub(super) fn stays(cluster: &Cluster<'_>, node: usize, oldest: Minor) -> bool {
     let own = cluster.node(node);
-    own.cordoned && own.kubelet_minor() > Some(oldest) && !cluster.is_control_plane(node)
+    own.cordoned && cluster.platform.is_too_new(own, oldest)
 }
 
 /// The checkboxes that must come before the first drain: the pods that it evicts may need these hosts.
 pub(super) fn before_steps(cluster: &Cluster<'_>, script: &mut Script) -> Vec<Task> {
     let oldest = Apiservers::of(cluster.inventory).map(|it| it.lo);
-    let stays = |&node: &usize| oldest.is_some_and(|oldest| is_too_new(cluster, node, oldest));
-    let (too_new, others): (Vec<usize>, _) = not_drained_first(cluster).partition(stays);
+    let is_too_new = |&node: &usize| {
+        let own = cluster.node(node);
+        oldest.is_some_and(|oldest| cluster.platform.is_too_new(own, oldest))
+            && !cluster.health.is_leaving(own)
+    };
+    // The scheduler does not know of `--exclude`.
+    let too_new: Vec<usize> = cluster.real().filter(is_too_new).collect();
+    let others: Vec<usize> = not_drained_first(cluster).filter(|it| !is_too_new(it)).collect();
     let mut tasks = Vec::new();
     if !too_new.is_empty() {
-        let mut draft = Draft::new(&general::KEEP_CORDONED, Subject::Cluster, cluster.control_plane);
+        let mut draft = Draft::new(&general::CORDON_TOO_NEW, Subject::Cluster, cluster.control_plane);
         draft.words.push(("nodes", script.names(cluster, &too_new)));
         tasks.push(script.task(draft));
     }
@@ -54,8 +59,7 @@ pub(super) fn after_step(cluster: &Cluster<'_>, script: &mut Script, step: &Step
     if !step.kind.moves_apiservers() {
         return Vec::new();
     }
-    let is_reached =
-        |&node: &usize| is_too_new(cluster, node, step.from) && !is_too_new(cluster, node, step.to);
+    let is_reached = |&node: &usize| stays(cluster, node, step.from) && !stays(cluster, node, step.to);
     let reached: Vec<usize> = not_drained_first(cluster).filter(is_reached).collect();
     checkboxes(cluster, script, &reached, Some(step.to))
 }
@@ -104,7 +108,7 @@ pub(super) fn one(cluster: &Cluster<'_>, script: &mut Script, node: usize) -> Ta
 pub(super) fn all(cluster: &Cluster<'_>, script: &mut Script, oldest: Option<Minor>) -> Task {
     let mut draft = Draft::new(&general::UNCORDON_MANY, Subject::Cluster, cluster.control_plane);
     if let Some(oldest) = oldest
-        && cluster.real().any(|node| is_too_new(cluster, node, oldest))
+        && cluster.real().any(|node| stays(cluster, node, oldest))
     {
         draft.note(general::BUT_NOT_TOO_NEW, [("oldest", oldest.to_string())]);
     }

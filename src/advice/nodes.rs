@@ -289,7 +289,7 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
             // The block that has upgraded a node has also waited until it is Ready.
             let is_ready = !own.is_not_ready() || cluster.has_moved(node);
             let counts =
-                nodes == [node] || is_ready && !cordoned::is_too_new(cluster, node, cluster.control_plane);
+                nodes == [node] || is_ready && !cordoned::stays(cluster, node, cluster.control_plane);
             counts && cluster.platform.takes_pods(own, cluster.machine(node))
         };
         if alike().filter(takes_pods).eq([nodes[0]]) || alike().eq([nodes[0]]) {

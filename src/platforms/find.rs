@@ -6,6 +6,7 @@ use super::{ALL, cluster_api, eks, general, local};
 use crate::inventory::details::NodeDetails;
 use crate::inventory::labels::CANONICAL_ROLE;
 use crate::inventory::platform::{Detected, Mark, Upgrade};
+use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Inventory, Node};
 use crate::policy::rollback::offers::Offered;
 
@@ -125,6 +126,17 @@ impl Spec {
     /// Whether a role of the node shows that it runs a part of the control plane.
     pub(crate) fn has_server_role(&self, node: &Node) -> bool {
         (node.is_control_plane() || node.has_etcd_role()) && !self.workers_have_master_role
+    }
+
+    /// Whether the node runs a part of the control plane, also if it has no such role.
+    pub(crate) fn is_control_plane(&self, node: &Node) -> bool {
+        self.has_server_role(node) || node.binding.is_some() && !self.workers_have_master_role
+    }
+
+    /// Whether this is a worker whose kubelet is newer than the `oldest` kube-apiserver, so that pods may not start there.
+    /// A control-plane host never is: it is ahead in each ordinary upgrade, and kubeadm's test pod may need it.
+    pub(crate) fn is_too_new(&self, node: &Node, oldest: Minor) -> bool {
+        node.kubelet_minor() > Some(oldest) && !self.is_control_plane(node)
     }
 
     /// Whether the pods of a drained node can go to this one while it is well.

@@ -217,9 +217,11 @@ kubectl get nodes --field-selector spec.unschedulable=true",
 
 pub(crate) const BUT_NOT_TOO_NEW: &str = "# Leave out the workers whose kubelet has a newer minor version than {oldest}: pods may not start there.";
 
-pub(crate) static KEEP_CORDONED: Row = instruction(
+pub(crate) static CORDON_TOO_NEW: Row = instruction(
     SKEW_POLICY,
-    "# These cordoned nodes have a newer kubelet than the oldest kube-apiserver, so pods may not start there: {nodes}. Keep each cordoned while that is so, unless the pods have no other node.",
+    "# These workers have a newer kubelet than the oldest kube-apiserver, so pods may not start there, even on a Ready node: {nodes}.
+# Cordon each or leave it cordoned, also if a drain needs room, unless all workers are too new or you know that new pods start there. If you cordon one now, print the runbook again.
+# Uncordon each when it is no longer too new, unless you cordoned it for another reason.",
 );
 
 pub(crate) const NOT_READY: &str =

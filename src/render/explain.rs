@@ -247,10 +247,11 @@ pub(crate) fn risk(
     writeln!(out, "{}  risk\n", theme.paint(check.key, Paint::Strong))?;
     let gate = "A risk changes neither the plan nor the verdict. With --fail-on-risk the exit code is 2, unless a \
                 waiver has its key.";
+    let risks = judgement.map(Judgement::risks).unwrap_or_default();
     for (label, text) in [
         ("checks", check.what),
         ("why", check.why),
-        ("fix", check.remedy),
+        ("fix", sentences::risk::check_remedy(check, risks)),
         ("gate", gate),
     ] {
         labelled(theme, label, text, out)?;
@@ -264,7 +265,7 @@ pub(crate) fn risk(
         return Ok(());
     };
     writeln!(out)?;
-    let risks = judgement.risks().iter().filter(|risk| risk.key() == check.key);
+    let risks = risks.iter().filter(|risk| risk.key() == check.key);
     let unchecked = judgement
         .unchecked()
         .iter()

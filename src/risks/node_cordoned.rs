@@ -39,9 +39,13 @@ fn find(context: &Context<'_>, found: &mut Found) {
         let drain = drains.find(|step| by_hand(step.to) && step.drain && step.kind == StepKind::Kubelets);
         drain.map(|step| step.number)
     };
-    if context.workers().all(|node| node.cordoned) {
+    let has_too_new = Apiservers::of(context.inventory)
+        .is_some_and(|own| cordoned().any(|node| context.upgrader.is_too_new(node, own.lo)));
+    let are_all = context.workers().all(|node| node.cordoned);
+    let evidence = Evidence::Cordoned { are_all, has_too_new };
+    if are_all {
         let step = context.workers().filter_map(first_drain).min();
-        found.add_all(Evidence::AllCordoned, SOURCE, cordoned(), step);
+        found.add_all(evidence, SOURCE, cordoned(), step);
         return;
     }
     let open = context.workers().filter(|it| !it.cordoned && !it.is_not_ready());
@@ -56,6 +60,6 @@ fn find(context: &Context<'_>, found: &mut Found) {
         _ => None,
     };
     if step.is_some() {
-        found.add_all(Evidence::NoWorkerLeft, SOURCE, cordoned(), step);
+        found.add_all(evidence, SOURCE, cordoned(), step);
     }
 }

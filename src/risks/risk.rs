@@ -135,10 +135,12 @@ pub(crate) enum Evidence {
         platform: &'static str,
         instead: &'static str,
     },
-    /// Every worker is cordoned.
-    AllCordoned,
-    /// The nodes are cordoned, and a step drains the last other worker.
-    NoWorkerLeft,
+    Cordoned {
+        /// Whether every worker is cordoned. Otherwise a step drains the last other one.
+        are_all: bool,
+        /// Whether one of these nodes is a worker that is too new today.
+        has_too_new: bool,
+    },
 }
 
 /// Why a NotReady worker matters.

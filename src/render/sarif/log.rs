@@ -31,7 +31,7 @@ fn log<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> Log<'a> {
                     version: env!("CARGO_PKG_VERSION"),
                     information_uri: env!("CARGO_PKG_REPOSITORY"),
                     rules: (rules::ALL.iter().map(|rule| descriptor(rule)))
-                        .chain(CHECKS.into_iter().map(risk_descriptor))
+                        .chain(CHECKS.into_iter().map(|check| risk_descriptor(check, report)))
                         .collect(),
                 },
             },
@@ -86,13 +86,13 @@ fn descriptor(rule: &Rule) -> Descriptor {
     }
 }
 
-fn risk_descriptor(check: &Check) -> Descriptor {
+fn risk_descriptor(check: &Check, report: &Judgement) -> Descriptor {
     let sources = (check.sources)();
     Descriptor {
         id: check.key,
         short_description: text(check.what),
         full_description: text(check.why),
-        help: text(check.remedy),
+        help: text(sentences::risk::check_remedy(check, report.risks())),
         help_uri: sources
             .first()
             .map_or(env!("CARGO_PKG_REPOSITORY"), |source| source.url),

@@ -11,7 +11,7 @@ use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
 use crate::platforms::EmbeddedEtcd;
 use crate::risks::{
-    CRI_O_REMEDY, CgroupSign, Evidence, Mismatch, NotReady, OLD_CHAINS_REMEDY, Risk, Unchecked, Why,
+    CRI_O_REMEDY, CgroupSign, Check, Evidence, Mismatch, NotReady, OLD_CHAINS_REMEDY, Risk, Unchecked, Why,
 };
 use crate::typed_words::shell_word;
 
@@ -81,8 +81,8 @@ fn workers(risk: &Risk) -> Option<String> {
         Evidence::Unmanaged { platform, .. } => are(&format!(
             "not {platform}, so the command for all nodes would fail"
         )),
-        Evidence::AllCordoned => format!("every worker is cordoned: {named}"),
-        Evidence::NoWorkerLeft => are("cordoned, so a drain leaves no worker for the pods"),
+        Evidence::Cordoned { are_all: true, .. } => format!("every worker is cordoned: {named}"),
+        Evidence::Cordoned { .. } => are("cordoned, so a drain leaves no worker for the pods"),
         _ => return None,
     })
 }
@@ -209,8 +209,8 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             "With k3s's Flannel, these agents start no pods after a reboot".to_owned()
         }
         Evidence::Unmanaged { platform, .. } => format!("A node is not {platform}"),
-        Evidence::AllCordoned => "Every worker is cordoned".to_owned(),
-        Evidence::NoWorkerLeft => "A drain leaves only cordoned workers".to_owned(),
+        Evidence::Cordoned { are_all: true, .. } => "Every worker is cordoned".to_owned(),
+        Evidence::Cordoned { .. } => "A drain leaves only cordoned workers".to_owned(),
     }
 }
 
@@ -337,9 +337,25 @@ pub fn remediation(risk: &Risk) -> String {
         }
         .to_owned(),
         Evidence::NotReady(why) => not_ready_remedy(why).to_owned(),
-        Evidence::AllCordoned | Evidence::NoWorkerLeft => "Run 'kubectl uncordon' for each of them that is healthy: an \
+        Evidence::Cordoned { has_too_new: true, .. } => LEAVE_CORDONED.to_owned(),
+        Evidence::Cordoned { .. } => "Run 'kubectl uncordon' for each of them that is healthy: an \
             interrupted drain leaves its node cordoned. If they must stay cordoned, add a worker before any drain."
             .to_owned(),
+    }
+}
+
+const LEAVE_CORDONED: &str = "Leave a worker cordoned while its kubelet has a newer minor version than a kube-apiserver, \
+    unless all workers are too new or you know that new pods start there. Run 'kubectl uncordon' for the others that are \
+    healthy. If all must stay cordoned, add a worker that is not too new before any drain.";
+
+/// The remedy of a check, beside the `risks` of a cluster. It never says to uncordon a worker of theirs that is too new.
+pub(in crate::render) fn check_remedy(check: &Check, risks: &[Risk]) -> &'static str {
+    let own = risks.iter().find(|risk| risk.key() == check.key);
+    match own.map(|risk| &risk.evidence) {
+        Some(Evidence::Cordoned {
+            has_too_new: true, ..
+        }) => LEAVE_CORDONED,
+        _ => check.remedy,
     }
 }
 
@@ -432,7 +448,7 @@ pub fn verify(risk: &Risk, flags: &str) -> Option<String> {
             let on_node = shell_word(&format!("spec.nodeName={}", risk.nodes().first()?));
             format!("kubectl get pods -n {COMPONENT_NAMESPACE} --field-selector {on_node}{flags}")
         }
-        Evidence::AllCordoned | Evidence::NoWorkerLeft => {
+        Evidence::Cordoned { .. } => {
             format!("kubectl get nodes --field-selector spec.unschedulable=true{flags}")
         }
         Evidence::Operator(operator) => {

@@ -1,10 +1,17 @@
-//! A worker that came back too new stays cordoned until the control plane has its minor version.
+//! A worker that is too new is to be cordoned, and stays so until the control plane has its minor version.
 
-use super::clusters::{Cluster, Node, Page, node, of, pool};
+use serde_json::json;
+
+use super::clusters::{Cluster, MANAGED, Node, Page, SELF_MANAGED, node, of, pool};
 use crate::cli::command::on_dump;
 use crate::support::objects;
 
-const KEEP: &str = "Keep each cordoned while that is so, unless the pods have no other node.";
+const KEEP: &str = "Cordon each or leave it cordoned, also if a drain needs room, unless all workers are too new or you \
+                    know that new pods start there.";
+const LEAVE: &str =
+    "Leave a worker cordoned while its kubelet has a newer minor version than a kube-apiserver";
+const UNCORDON: &str = "for each of them that is healthy";
+const PATCH: &str = "--target 1.34.9 --finish-nodes";
 const LEAVE_OUT: &str = "Leave out the workers whose kubelet has a newer minor version than";
 const NO_ROOM: &str = "No other node takes the pods";
 
@@ -17,6 +24,21 @@ fn stopped(platform: &str, version: &str) -> Cluster {
     cluster
 }
 
+/// The cluster at 1.34, whose last worker is `x`: too new, and not cordoned.
+fn open(platform: &str) -> Cluster {
+    let mut cluster = of(platform);
+    let worker = cluster.nodes.last_mut().unwrap();
+    (worker.name, worker.version) = ("x".to_owned(), worker.version.replace("1.34.", "1.35."));
+    cluster
+}
+
+fn cordon(mut cluster: Cluster, names: &[&str]) -> Cluster {
+    for own in cluster.nodes.iter_mut().filter(|it| names.contains(&&*it.name)) {
+        *own = own.clone().cordoned();
+    }
+    cluster
+}
+
 #[test]
 fn no_block_uncordons_it_while_the_control_plane_stays_older() {
     for platform in ["kubeadm", "k3s", "rke2", "talos", "unknown"] {
@@ -26,7 +48,7 @@ fn no_block_uncordons_it_while_the_control_plane_stays_older() {
             ("1.36.1", "--target 1.35 --finish-nodes"),
         ] {
             let page = stopped(platform, version).runbook(words);
-            page.has(&format!("pods may not start there: `x`. {KEEP}"))
+            page.has(&format!("even on a Ready node: `x`. {KEEP}"))
                 .lacks("uncordon x ")
                 .lacks("as after an interrupted block");
         }
@@ -41,7 +63,7 @@ fn no_block_uncordons_it_while_the_control_plane_stays_older() {
 fn one_instruction_names_all_of_them_and_other_hosts_keep_their_checkbox() {
     let others = [("y", "v1.36.1"), ("level", "v1.34.9")].map(|(name, own)| node(name, own).cordoned());
     let page = stopped("kubeadm", "1.35.1").with(others).runbook("--target 1.34");
-    page.has(&format!("there: `x`, `y`. {KEEP}"))
+    page.has(&format!("node: `x`, `y`. {KEEP}"))
         .has("kubectl uncordon level ")
         .lacks("## Step");
     assert_eq!(page.0.matches("kubectl uncordon").count(), 1, "{}", page.0);
@@ -80,24 +102,111 @@ fn the_oldest_kube_apiserver_counts() {
 }
 
 #[test]
-fn other_hosts_that_are_ahead_get_no_instruction() {
+fn the_instruction_names_it_on_every_platform_cordoned_or_not_and_excluded_or_not() {
+    for platform in MANAGED.into_iter().chain(SELF_MANAGED) {
+        let cluster = open(platform).with(of(platform).nodes.pop());
+        for cluster in [cluster.clone(), cordon(cluster, &["x"])] {
+            for words in [PATCH.to_owned(), format!("{PATCH} --exclude node/x")] {
+                let page = cluster.runbook(&words);
+                page.has_in_order(&[&format!("node: `x`. {KEEP}"), "Uncordon each when", "## Step 1"])
+                    .lacks("kubectl cordon")
+                    .lacks("uncordon x ");
+                assert_eq!(page.joined().matches(KEEP).count(), 1, "{}", page.0);
+            }
+        }
+    }
+}
+
+#[test]
+fn only_the_instruction_uncordons_one_that_is_excluded_or_not_cordoned_today() {
+    let excluded = stopped("rke2", "1.35.1").runbook("--target 1.35 --exclude node/x");
+    for page in [excluded, open("kubeadm").runbook("--target 1.35")] {
+        page.has_in_order(&[KEEP, "control plane to 1.35"])
+            .lacks("uncordon x ");
+    }
+}
+
+#[test]
+fn the_instruction_names_it_also_if_a_later_step_upgrades_it() {
+    let page = stopped("rke2", "1.35.1").runbook("--target 1.36 --finish-nodes");
+    page.has_in_order(&[
+        KEEP,
+        "control plane to 1.36",
+        "kubectl drain x ",
+        "kubectl uncordon x ",
+    ]);
+    assert_eq!(page.0.matches("uncordon x ").count(), 1, "{}", page.0);
+}
+
+#[test]
+fn the_remedy_of_the_risk_leaves_it_cordoned_in_every_format() {
+    for names in [&["x"][..], &["x", "w-1"]] {
+        let cluster = cordon(open("kubeadm"), names);
+        for words in [PATCH.to_owned(), format!("{PATCH} --exclude node/x")] {
+            let formats = ["runbook", "markdown", "html", "json", "yaml", "junit", "sarif"];
+            let pages = formats.map(|format| cluster.printed(&words, format));
+            let others = [
+                format!("{words} --details"),
+                format!("explain node/cordoned {words}"),
+            ];
+            let others = others.map(|words| String::from_utf8(cluster.run(words.split(' ')).stdout).unwrap());
+            for page in pages.into_iter().chain(others) {
+                Page(page)
+                    .has_in_order(&[LEAVE, "new pods start there", "add a worker that is not too new"])
+                    .lacks(UNCORDON)
+                    .lacks("Uncordon these nodes");
+            }
+        }
+    }
+}
+
+#[test]
+fn an_ordinary_cordon_keeps_its_remedy() {
+    let cluster = cordon(of("kubeadm"), &["w-2"]);
+    cluster.runbook(PATCH).has(UNCORDON).lacks("too new");
+    Page(cluster.printed(PATCH, "sarif"))
+        .has("Uncordon these nodes")
+        .lacks(LEAVE);
+    // The worker that is too new is not cordoned, so the risk does not name it.
+    let mut cluster = cordon(open("kubeadm").with([node("w-2", "v1.34.3")]), &["w-2"]);
+    cluster.nodes[4].json["status"]["conditions"][0]["status"] = "Unknown".into();
+    cluster.runbook(PATCH).has(KEEP).has(UNCORDON).lacks(LEAVE);
+}
+
+#[test]
+fn a_server_that_is_ahead_is_not_too_new() {
     let mut host = of("kubeadm");
     host.nodes[0] = node("cp-1", "v1.35.1").control_plane().cordoned();
     host.runbook("--target 1.35")
         .has_in_order(&["kubectl uncordon cp-1 ", "## Step 1"])
         .lacks(KEEP);
-    let open = of("kubeadm").with([node("x", "v1.35.1")]);
-    open.runbook("--target 1.35").lacks(KEEP).lacks("uncordon x ");
-    let cluster = stopped("rke2", "1.35.1");
-    cluster
-        .runbook("--target 1.35 --exclude node/x")
-        .lacks(KEEP)
-        .lacks("uncordon x ");
-    // The first step for nodes upgrades it anyway.
-    let page = cluster.runbook("--target 1.36 --finish-nodes");
-    page.has_in_order(&["control plane to 1.36", "kubectl drain x ", "kubectl uncordon x "])
-        .lacks(KEEP);
-    assert_eq!(page.0.matches("uncordon x ").count(), 1, "{}", page.0);
+    for platform in ["k3s", "rke2"] {
+        let mut cluster = of(platform);
+        cluster.nodes[0].version = cluster.server.replace("1.34.", "1.35.");
+        cluster.runbook("--target 1.35").has("## Step 1").lacks(KEEP);
+        // These servers take pods, so the risk names them.
+        cordon(cluster, &["cp-1", "cp-2", "cp-3", "w-1", "w-2"])
+            .runbook("--target 1.35")
+            .has_in_order(&["every worker is cordoned: cp-1", UNCORDON])
+            .lacks(KEEP)
+            .lacks(LEAVE);
+    }
+}
+
+#[test]
+fn a_worker_that_is_leaving_is_left_out() {
+    for names in [&["w-1"][..], &["w-1", "x"]] {
+        let mut cluster = cordon(open("kubeadm"), names);
+        cluster.nodes[4].json["spec"]["taints"] = json!([{"key": "ToBeDeletedByClusterAutoscaler"}]);
+        let page = cluster.runbook(PATCH);
+        page.has("kubectl drain w-1 ").lacks(KEEP).lacks(LEAVE);
+        assert_eq!(
+            page.joined().contains(UNCORDON),
+            names.contains(&"x"),
+            "{}",
+            page.0
+        );
+    }
 }
 
 #[test]
@@ -133,7 +242,7 @@ fn it_is_no_room_for_the_pods_of_the_last_other_worker_while_it_is_too_new() {
         cluster.nodes.pop();
         cluster.with([worker]).runbook(words)
     };
-    let (patch, minor) = ("--target 1.34.9 --finish-nodes", "--target 1.35 --finish-nodes");
+    let (patch, minor) = (PATCH, "--target 1.35 --finish-nodes");
     let ahead = node("x", "v1.35.1");
     runbook(ahead.clone().cordoned(), patch).has_in_order(&[NO_ROOM, "kubectl drain w-1 "]);
     runbook(ahead.clone().cordoned(), minor).lacks(NO_ROOM);
