@@ -1,6 +1,6 @@
 //! Hosts that are cordoned today. The cluster does not show who cordoned them, and often it was an interrupted block. So no
-//! block uncordons them in passing: each gets a checkbox, which the operator may skip. A worker that is too new gets
-//! it only once the control plane has caught up. Until then it is to be cordoned, also if it is not today.
+//! block ends such a cordon in passing: each host gets a checkbox, which the operator may skip. A worker that is too new
+//! gets it only once the control plane has caught up. Until then it is to be cordoned, also if it is not today.
 
 use super::cluster::Cluster;
 use super::draft::Draft;

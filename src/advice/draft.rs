@@ -7,6 +7,15 @@ use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::platforms::{Purpose, Row, general};
 
+/// Whether a block that drains a host also uncordons it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Uncordons {
+    Always,
+    Never,
+    /// Only if the host was schedulable just before its drain.
+    IfSchedulable,
+}
+
 /// A task before its text is written.
 pub(super) struct Draft {
     pub(super) row: &'static Row,
@@ -23,7 +32,7 @@ pub(super) struct Draft {
     pub(super) words: Vec<(&'static str, String)>,
     pub(super) hosts: Option<Hosts>,
     pub(super) packages: Option<Packages>,
-    pub(super) stays_cordoned: bool,
+    pub(super) uncordons: Uncordons,
     /// The highest version of the minor `to` among all that its command sets, which the command must not lower.
     pub(super) newest: Option<Release>,
     /// Whether a typed patch does not concern the task, as with an add-on.
@@ -54,7 +63,7 @@ impl Draft {
             words: Vec::new(),
             hosts: None,
             packages: None,
-            stays_cordoned: false,
+            uncordons: Uncordons::Always,
             wait: Wait::default(),
             others_run: Wait::default(),
             previewed: None,

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::cluster::{Cluster, split};
 use super::deadline::Deadlines;
-use super::draft::Draft;
+use super::draft::{Draft, Uncordons};
 use super::hosts::Hosts;
 use super::model::{Subject, Task};
 use super::script::Script;
@@ -44,7 +44,7 @@ pub(super) fn tasks(
         let is_back = cluster.direction == Direction::Down;
         let is_server = (is_by_host || is_back) && cluster.is_control_plane(node);
         let alone = (is_server || is_cordoned(cluster, node) && !are_many).then_some(node);
-        let host = is_by_host.then(|| (own.cordoned, own.ready == Some(false)));
+        let host = is_by_host.then(|| (own.cordoned, is_cordoned(cluster, node), own.ready == Some(false)));
         let packages = (is_by_host && kubeadm::manages(cluster, node)).then(|| cluster.packages(node));
         let manager = (cluster.manager(node), cluster.group_name(node));
         // A query finds the hosts of a patch by the version that they run.
@@ -82,8 +82,10 @@ pub(super) fn tasks(
     let (mut tasks, mut others) = (Vec::new(), Vec::new());
     for (place, part) in parts.iter().enumerate() {
         let row = unless_above_control_plane(cluster, row_of(cluster, part[0]), part[0], to);
-
-        let (task, carried) = task(cluster, script, deadlines, row, part);
+        if are_many && to_uncordon.first() == Some(&place) {
+            tasks.push(cordoned::all(cluster, script, Some(cluster.control_plane)));
+        }
+        let (task, carried) = task(cluster, script, deadlines, row, part, are_many);
         tasks.push(task);
         others.extend(carried);
         if to_uncordon.contains(&place) && !are_many {
@@ -159,6 +161,7 @@ fn task(
     deadlines: &Deadlines<'_>,
     row: &'static Row,
     nodes: &[usize],
+    many_are_cordoned: bool,
 ) -> (Task, Vec<usize>) {
     let (first, planned) = (nodes[0], deadlines.step.to);
     let (own, manager) = (cluster.node(first), cluster.manager(first));
@@ -203,7 +206,7 @@ fn task(
         draft.note(note, []);
     }
     if row.is_by_host() {
-        on_hosts(&mut draft, cluster, script, nodes);
+        on_hosts(&mut draft, cluster, script, nodes, many_are_cordoned);
         if cluster.is_control_plane(first) {
             let of_step = cluster.find_all(&deadlines.step.nodes);
             quorum::protect(&mut draft, (cluster, script), first, &of_step);
@@ -257,7 +260,13 @@ fn newest(cluster: &Cluster<'_>, row: &Row, node: usize, to: Minor) -> Option<Re
     }
 }
 
-fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, nodes: &[usize]) {
+fn on_hosts(
+    draft: &mut Draft,
+    cluster: &mut Cluster<'_>,
+    script: &mut Script,
+    nodes: &[usize],
+    many_are_cordoned: bool,
+) {
     let first = cluster.node(nodes[0]);
     let hosts = loops::hosts(cluster, script, nodes);
     if draft.row.reach == Reach::DrainedHosts {
@@ -272,13 +281,17 @@ fn on_hosts(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, n
     }
     draft.hosts = Some(hosts);
     draft.packages = cluster.packages(nodes[0]);
-    draft.stays_cordoned = first.cordoned;
     if first.cordoned && draft.row.reach == Reach::DrainedHosts {
-        draft.notes.push(if cluster.health.is_leaving(first) {
-            general::LEAVES_CORDONED
+        let (uncordons, note) = if cluster.health.is_leaving(first) {
+            (Uncordons::Never, general::LEAVES_CORDONED)
+        } else if many_are_cordoned {
+            // Their checkbox follows the last block, and by then the drains would have cordoned all of them.
+            (Uncordons::IfSchedulable, general::UNCORDONS_SCHEDULABLE)
         } else {
-            general::STAYS_CORDONED
-        });
+            (Uncordons::Never, general::STAYS_CORDONED)
+        };
+        draft.uncordons = uncordons;
+        draft.notes.push(note);
     }
     if draft.row.reach == Reach::DrainedHosts {
         draft.note(general::DRAIN_MAY_HANG, []);

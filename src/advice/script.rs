@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::{ASKED_CONTEXT, Access};
 use super::cluster::Cluster;
-use super::draft::Draft;
+use super::draft::{Draft, Uncordons};
 use super::hosts::Hosts;
 use super::wait::Wait;
 use crate::inventory::release::Release;
@@ -257,10 +257,7 @@ impl Script {
     fn block(&mut self, lines: &[&str], draft: &Draft) -> String {
         let is_per_node = lines.iter().any(|line| line.contains("{node}"));
         let check = (is_per_node && !draft.others_run.is_empty()).then_some(OTHERS_RUN);
-        let lines = check.into_iter().chain(lines.iter().copied());
-        let lines: Vec<&str> = lines
-            .filter(|line| !(draft.stays_cordoned && line.starts_with("kubectl uncordon")))
-            .collect();
+        let lines: Vec<&str> = check.into_iter().chain(lines.iter().copied()).collect();
         let typed = self.typed(draft).filter(|_| !self.is_rollback);
         let release = typed.map_or(draft.to.into(), |goal| goal.release);
         let on = |node: &str| {
@@ -341,14 +338,26 @@ impl Script {
                 None => commands.extend(self.fill(line, draft, node).map(|it| shell::quoted(&it))),
             }
         }
-        for command in &mut commands {
+        let mut finished = Vec::new();
+        for mut command in commands {
             if command.starts_with("kubectl ") {
                 let at = command.find(" | ").unwrap_or(command.len());
                 command.insert_str(at, &self.connection());
             }
-            *command = shell::wrapped(command, indent);
+            match draft.uncordons {
+                Uncordons::Never if command.starts_with("kubectl uncordon ") => {}
+                Uncordons::IfSchedulable if command.starts_with("kubectl uncordon ") => {
+                    finished.push(format!("if [ \"$cordoned\" != true ]; then {command}; fi"));
+                }
+                Uncordons::IfSchedulable if command.starts_with("kubectl drain ") => {
+                    let query = format!("{} -o jsonpath='{{.spec.unschedulable}}'", shell::quoted(node));
+                    let ask = format!("cordoned=$(kubectl get node {query}{})", self.connection());
+                    finished.extend([ask, command]);
+                }
+                _ => finished.push(command),
+            }
         }
-        commands
+        finished.iter().map(|it| shell::wrapped(it, indent)).collect()
     }
 
     /// `own` are the flags that the row gives this wait, each after a blank.

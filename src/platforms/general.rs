@@ -186,6 +186,8 @@ pub(crate) const WAIT_OF_OTHERS: &str =
 pub(crate) const STAYS_CORDONED: &str =
     "# The block does not uncordon a node that is cordoned today: a checkbox below does.";
 
+pub(crate) const UNCORDONS_SCHEDULABLE: &str = "# The block uncordons only the nodes that were schedulable before their drain. The pods of all the others must fit elsewhere.";
+
 pub(crate) const LEAVES_CORDONED: &str = "# The block does not uncordon a node that is cordoned today and marked for removal. If the node is to stay, uncordon it yourself afterwards.";
 
 const DRAINS: &str = "https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/";

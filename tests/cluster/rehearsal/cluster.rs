@@ -19,6 +19,7 @@ pub(super) enum Change {
     Replace(Object),
     Kubelet(String, String),
     Ready(String, bool),
+    Cordoned(String, bool),
     /// The version of a control plane that has no pods.
     Hidden(String),
 }
@@ -188,6 +189,10 @@ impl Cluster {
                 let status = if *is_ready { "True" } else { "False" };
                 let patch = json!({"status": {"conditions": [{"type": "Ready", "status": status}]}});
                 api.patch(&format!("/api/v1/nodes/{node}/status"), &patch);
+            }
+            Change::Cordoned(node, is_cordoned) => {
+                let patch = json!({"spec": {"unschedulable": is_cordoned}});
+                api.patch(&format!("/api/v1/nodes/{node}"), &patch);
             }
             Change::Hidden(version) => self.front.restart_as(version),
         }

@@ -13,7 +13,7 @@ mod platform;
 
 use serde_json::json;
 
-use self::cluster::{CONTROL_PLANE, component_pod, is_cordoned, kubelet};
+use self::cluster::{CONTROL_PLANE, Change, component_pod, is_cordoned, kubelet};
 use self::operator::Operator;
 use self::page::Part;
 use crate::support::objects::{Object, node};
@@ -177,6 +177,26 @@ fn a_host_that_fails_stays_cordoned_and_the_next_one_is_not_touched() {
             .count(),
         20
     );
+}
+
+#[test]
+fn a_loop_over_many_cordoned_hosts_leaves_each_as_it_finds_it() {
+    let mut operator = rke2(1, 21);
+    let agents = || (1..=21).map(|number| format!("agent-{number:02}"));
+    for agent in agents() {
+        operator.cluster.apply(&Change::Cordoned(agent, true));
+    }
+    let mut checkboxes = operator.plan("--target 1.34 --finish-nodes");
+    checkboxes.retain(|checkbox| checkbox.is_of_step);
+    let parked = ["agent-01", "agent-07"];
+    for agent in agents().filter(|it| !parked.contains(&it.as_str())) {
+        operator.cluster.apply(&Change::Cordoned(agent, false));
+    }
+    assert!(operator.follow(&checkboxes));
+    let nodes = operator.cluster.nodes();
+    assert!(nodes.iter().all(|node| kubelet(node).starts_with("v1.34.")));
+    let cordoned = nodes.iter().filter(|node| is_cordoned(node));
+    assert_eq!(cordoned.map(Object::name).collect::<Vec<_>>(), parked);
 }
 
 #[test]

@@ -159,7 +159,7 @@ impl Operator {
             let has_waited = self.calls[first..]
                 .iter()
                 .any(|call| is_wait(call) && !checks_other_hosts(call));
-            let restarts_nothing = ["Check first", "Clean up"]
+            let restarts_nothing = ["Check first", "Clean up", "Uncordon ("]
                 .iter()
                 .any(|it| checkbox.title().starts_with(it));
             let acts = checkbox.is_of_step && !restarts_nothing;

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use super::clusters::{NODE_GROUP, all_runbooks, cluster, node, of};
+use super::clusters::{NODE_GROUP, Node, all_runbooks, cluster, node, of, pool};
 
 const PROGRAMS: [&str; 10] = [
     "kubectl", "ssh", "aws", "gcloud", "az", "kops", "talosctl", "k0sctl", "scw", "sed",
@@ -47,9 +47,14 @@ fn variables(block: &str) -> Vec<(String, String)> {
 fn blocks_of_steps() -> std::collections::BTreeSet<String> {
     let pages = all_runbooks().iter().filter(|(name, _)| !name.contains("1.37"));
     let stranded = of("k0s").with([node("old", "v1.32.3+k0s")]);
+    // A query answers nothing here, so only the loop of the small pool runs.
+    let pools = [("a", 2), ("b", 21)]
+        .map(|(name, size)| pool(&format!("node-role.kubernetes.io/{name}"), name, size, "v1.34.3"));
+    let cordoned = of("kubeadm").with(pools.concat().into_iter().map(Node::cordoned));
     pages
         .flat_map(|(_, page)| page.steps())
         .chain(stranded.runbook("--target 1.35").steps())
+        .chain(cordoned.runbook("--target 1.35 --finish-nodes").steps())
         .flat_map(|step| step.blocks())
         .collect()
 }

@@ -1,9 +1,16 @@
 //! No host stays cordoned unnoticed.
 
-use super::clusters::{EKS, NODE_GROUP, all_runbooks, cluster, node, of};
+use super::clusters::{EKS, NODE_GROUP, Node, all_runbooks, cluster, node, of};
 
 const FINISH: &str = "--target 1.35 --finish-nodes";
 const UNLESS: &str = "unless you cordoned it for another reason";
+const MANY: &str = "Many nodes are cordoned";
+const AS_FOUND: &str = "The block uncordons only the nodes that were schedulable before their drain.";
+
+/// The cordoned hosts `NAME-1` and so on.
+fn held(name: &str, count: usize) -> impl Iterator<Item = Node> {
+    (1..=count).map(move |it| node(&format!("{name}-{it}"), "v1.34.3").cordoned())
+}
 
 #[test]
 fn a_cordoned_host_goes_first_in_its_step_and_is_uncordoned_before_the_next_drain() {
@@ -70,12 +77,61 @@ fn a_host_without_a_version_gets_no_wait_that_cannot_end() {
 
 #[test]
 fn many_cordoned_hosts_share_one_checkbox() {
-    let held = (1..=21).map(|it| node(&format!("x-{it}"), "v1.34.3").cordoned());
-    let cluster = of("kubeadm").with(held);
-    for words in ["--target 1.35", FINISH] {
-        let page = cluster.runbook(words);
-        assert_eq!(page.0.matches("spec.unschedulable=true").count(), 1, "{}", page.0);
-        page.lacks("uncordon x-");
+    let page = of("kubeadm").with(held("x", 21)).runbook("--target 1.35");
+    assert_eq!(page.0.matches("spec.unschedulable=true").count(), 1, "{}", page.0);
+    page.lacks("uncordon x-");
+}
+
+#[test]
+fn that_checkbox_stands_before_and_after_their_blocks_which_leave_each_host_as_they_find_it() {
+    let others = [node("y", "v1.34.3")
+        .label("node-role.kubernetes.io/gpu", "")
+        .cordoned()];
+    let page = of("kubeadm").with(held("x", 20)).with(others).runbook(FINISH);
+    assert_eq!(page.0.matches(MANY).count(), 2, "{}", page.0);
+    let step = page.step(2);
+    step.has_in_order(&[MANY, AS_FOUND, AS_FOUND, MANY, "kubectl drain cp-1"])
+        .lacks("a checkbox below does");
+    for name in ["\"$node\"", "y"] {
+        let context = "--context \"$CONTEXT\"";
+        step.has_in_order(&[
+            &format!(
+                "cordoned=$(kubectl get node {name} -o jsonpath='{{.spec.unschedulable}}' {context}) && kubectl drain {name} "
+            ),
+            "kubectl skew wait",
+            &format!("&& if [ \"$cordoned\" != true ]; then kubectl uncordon {name} {context}; fi"),
+        ]);
+    }
+    assert_eq!(page.0.matches("cordoned=$(").count(), 2, "{}", page.0);
+}
+
+#[test]
+fn twenty_cordoned_hosts_keep_their_own_checkboxes() {
+    let page = of("kubeadm").with(held("x", 20)).runbook(FINISH);
+    page.has("**Uncordon x-20**")
+        .lacks(MANY)
+        .lacks(AS_FOUND)
+        .lacks("$cordoned");
+}
+
+#[test]
+fn hosts_that_are_leaving_keep_their_block_apart_from_many_others() {
+    let leaving = |mut node: Node| {
+        node.json["spec"]["taints"] = serde_json::json!([{"key": "ToBeDeletedByClusterAutoscaler"}]);
+        node
+    };
+    // They sort before the others, or after them.
+    for (name, count) in [("a", 1), ("z", 1), ("a", 21)] {
+        let hosts = held("x", 21).chain(held(name, count).map(leaving));
+        let step = of("kubeadm").with(hosts).runbook(FINISH).step(2);
+        step.has_in_order(&[MANY, AS_FOUND, MANY, "marked for removal"]);
+        let mut blocks = step.blocks();
+        blocks.retain(|it| it.contains("kubectl drain") && !it.contains("kubectl uncordon"));
+        // A query would also find the others, if their block was skipped.
+        assert!(
+            matches!(&blocks[..], [own] if own.contains(&format!(" {name}-1 ")) && !own.contains("kubectl get")),
+            "{blocks:#?}"
+        );
     }
 }
 
