@@ -2,6 +2,8 @@
 //! block ends such a cordon in passing: each host gets a checkbox, which the operator may skip. A worker that is too new
 //! gets it only once the control plane has caught up. Until then it is to be cordoned, also if it is not today.
 
+use std::collections::BTreeSet;
+
 use super::cluster::Cluster;
 use super::draft::Draft;
 use super::hosts::Hosts;
@@ -10,7 +12,7 @@ use super::script::Script;
 use super::selection::MOST_NAMES;
 use super::wait::Wait;
 use crate::inventory::version::Minor;
-use crate::plan::steps::Step;
+use crate::plan::steps::{Step, StepKind};
 use crate::platforms::general;
 use crate::policy::apiservers::Apiservers;
 
@@ -33,35 +35,63 @@ pub(super) fn stays(cluster: &Cluster<'_>, node: usize, oldest: Minor) -> bool {
     own.cordoned && cluster.platform.is_too_new(own, oldest)
 }
 
+/// The workers that are too new for the `oldest` kube-apiserver and not leaving. The scheduler does not know of `--exclude`.
+fn too_new(cluster: &Cluster<'_>, oldest: Minor) -> BTreeSet<usize> {
+    let is_such = |&node: &usize| {
+        let own = cluster.node(node);
+        cluster.platform.is_too_new(own, oldest) && !cluster.health.is_leaving(own)
+    };
+    cluster.real().filter(is_such).collect()
+}
+
+/// The workers that are too new until this step of the kube-apiservers.
+pub(super) fn too_new_until(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
+    let (before, after) = (too_new(cluster, step.from), too_new(cluster, step.to));
+    before.difference(&after).copied().collect()
+}
+
 /// The checkboxes that must come before the first drain: the pods that it evicts may need these hosts.
 pub(super) fn before_steps(cluster: &Cluster<'_>, script: &mut Script) -> Vec<Task> {
     let oldest = Apiservers::of(cluster.inventory).map(|it| it.lo);
-    let is_too_new = |&node: &usize| {
-        let own = cluster.node(node);
-        oldest.is_some_and(|oldest| cluster.platform.is_too_new(own, oldest))
-            && !cluster.health.is_leaving(own)
-    };
-    // The scheduler does not know of `--exclude`.
-    let too_new: Vec<usize> = cluster.real().filter(is_too_new).collect();
-    let others: Vec<usize> = not_drained_first(cluster).filter(|it| !is_too_new(it)).collect();
+    let too_new = oldest.map(|it| too_new(cluster, it)).unwrap_or_default();
+    let others: Vec<usize> = not_drained_first(cluster)
+        .filter(|it| !too_new.contains(it))
+        .collect();
     let mut tasks = Vec::new();
     if !too_new.is_empty() {
         let mut draft = Draft::new(&general::CORDON_TOO_NEW, Subject::Cluster, cluster.control_plane);
-        draft.words.push(("nodes", script.names(cluster, &too_new)));
+        draft
+            .words
+            .push(("nodes", script.names(cluster, &Vec::from_iter(too_new))));
         tasks.push(script.task(draft));
     }
     tasks.extend(checkboxes(cluster, script, &others, oldest));
     tasks
 }
 
-/// The checkboxes of the workers that are too new until this step. `cluster` shows the end of the plan.
+/// What ends the cordon of the workers that are too new until this step. `cluster` shows the end of the plan.
 pub(super) fn after_step(cluster: &Cluster<'_>, script: &mut Script, step: &Step) -> Vec<Task> {
     if !step.kind.moves_apiservers() {
         return Vec::new();
     }
-    let is_reached = |&node: &usize| stays(cluster, node, step.from) && !stays(cluster, node, step.to);
-    let reached: Vec<usize> = not_drained_first(cluster).filter(is_reached).collect();
-    checkboxes(cluster, script, &reached, Some(step.to))
+    let with_checkbox: BTreeSet<usize> = not_drained_first(cluster).collect();
+    let reached = too_new_until(cluster, step).into_iter();
+    let (hosts, others): (Vec<usize>, Vec<usize>) = reached.partition(|it| with_checkbox.contains(it));
+    let mut tasks = checkboxes(cluster, script, &hosts, Some(step.to));
+    if !others.is_empty() {
+        // During an emulation, the binaries already run that minor.
+        let unemulated = match step.kind {
+            StepKind::Emulation => " and emulates no older version",
+            _ => "",
+        };
+        let mut draft = Draft::new(&general::NO_LONGER_TOO_NEW, Subject::Cluster, step.to);
+        draft.words = vec![
+            ("nodes", script.names(cluster, &others)),
+            ("unemulated", unemulated.to_owned()),
+        ];
+        tasks.push(script.task(draft));
+    }
+    tasks
 }
 
 /// The others have their checkbox in the first step for nodes.

@@ -226,6 +226,14 @@ pub(crate) static CORDON_TOO_NEW: Row = instruction(
 # Uncordon each when it is no longer too new, unless you cordoned it for another reason.",
 );
 
+/// It says when, because the full screen shows it beside the command of its step.
+pub(crate) static NO_LONGER_TOO_NEW: Row = instruction(
+    SKEW_POLICY,
+    "# Once every kube-apiserver runs {minor}{unemulated}, workers with that kubelet are no longer too new: {nodes}.
+# Then uncordon each that is Ready, unless you cordoned it for another reason.",
+)
+.to(Purpose::Uncordon);
+
 pub(crate) const NOT_READY: &str =
     "# These nodes are NotReady. Repair or remove them first: a drain may not end.";
 

@@ -63,7 +63,7 @@ pub(crate) enum Purpose {
     /// It shows what a later task would do. It changes no version, and so needs no wait, but it may write: the dry run of
     /// talosctl pulls images, and stores the machine configuration again.
     Preview,
-    /// It uncordons what was cordoned before the runbook.
+    /// It uncordons what was cordoned before the first step.
     Uncordon,
     /// It removes a setting that was advised for one step.
     TakeBack,

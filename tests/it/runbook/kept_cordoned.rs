@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use super::clusters::{Cluster, MANAGED, Node, Page, SELF_MANAGED, node, of, pool};
+use super::soak::emulating;
 use crate::cli::command::on_dump;
 use crate::support::objects;
 
@@ -14,6 +15,7 @@ const UNCORDON: &str = "for each of them that is healthy";
 const PATCH: &str = "--target 1.34.9 --finish-nodes";
 const LEAVE_OUT: &str = "Leave out the workers whose kubelet has a newer minor version than";
 const NO_ROOM: &str = "No other node takes the pods";
+const ONCE: &str = "Once every kube-apiserver runs";
 
 /// The cluster at 1.34, with a cordoned worker `x` of this version.
 fn stopped(platform: &str, version: &str) -> Cluster {
@@ -37,6 +39,10 @@ fn cordon(mut cluster: Cluster, names: &[&str]) -> Cluster {
         *own = own.clone().cordoned();
     }
     cluster
+}
+
+fn last_checkbox(step: &Page) -> Page {
+    Page(step.0.rsplit("\n- [ ] ").next().unwrap().to_owned())
 }
 
 #[test]
@@ -76,11 +82,11 @@ fn its_checkbox_ends_the_step_that_takes_the_control_plane_to_its_minor() {
             let cluster = stopped(platform, &format!("{minor}.1"));
             let words = "--target 1.36 --lockstep=false";
             let page = cluster.runbook(words);
-            page.has_in_order(&[KEEP, "## Step 1"]);
+            page.has_in_order(&[KEEP, "## Step 1"]).lacks(ONCE);
             assert_eq!(page.0.matches("uncordon x ").count(), 1, "{}", page.0);
             let own = page.step(step);
             own.has(&format!("control plane to {minor}"));
-            Page(own.0.rsplit("\n- [ ] ").next().unwrap().to_owned()).has_in_order(&[
+            last_checkbox(&own).has_in_order(&[
                 "**Uncordon x**",
                 &format!("wait node/x={minor} "),
                 "kubectl uncordon x ",
@@ -90,6 +96,69 @@ fn its_checkbox_ends_the_step_that_takes_the_control_plane_to_its_minor() {
             assert!(last["run"].as_str().unwrap().contains("uncordon x "), "{last}");
         }
     }
+}
+
+#[test]
+fn without_a_checkbox_an_instruction_ends_that_step_on_every_platform() {
+    let text = format!(
+        "{ONCE} 1.35, workers with that kubelet are no longer too new: `x`. \
+         Then uncordon each that is Ready, unless you cordoned it for another reason."
+    );
+    for platform in MANAGED.into_iter().chain(SELF_MANAGED) {
+        let cluster = open(platform).with(of(platform).nodes.pop());
+        let excluded = cordon(cluster.clone(), &["x"]).runbook("--target 1.35 --exclude node/x");
+        for page in [cluster.runbook("--target 1.35"), excluded] {
+            assert_eq!(page.0.matches(ONCE).count(), 1, "{}", page.0);
+            let last = last_checkbox(page.step(1).has("control plane to 1.35"));
+            last.has_in_order(&["**Uncordon**", &text]).lacks("```");
+        }
+    }
+}
+
+#[test]
+fn that_instruction_names_only_those_that_get_no_checkbox_in_its_step() {
+    let others = [("y", "v1.35.1"), ("z", "v1.36.1")].map(|(name, own)| node(name, own));
+    let cluster = stopped("rke2", "1.35.1").with(others);
+    let page = cluster.runbook("--target 1.36");
+    page.step(1)
+        .has_in_order(&["kubectl uncordon x ", &format!("{ONCE} 1.35"), "too new: `y`."]);
+    page.step(2)
+        .has_in_order(&[&format!("{ONCE} 1.36"), "too new: `z`."]);
+    // The checkbox of `x` now follows its own upgrade, before which other drains may need it.
+    let page = cluster.runbook("--target 1.36 --finish-nodes");
+    page.step(1).has("too new: `x`, `y`.").lacks("kubectl uncordon");
+}
+
+#[test]
+fn that_instruction_waits_for_the_end_of_an_emulation() {
+    let mut cluster = open("aks");
+    cluster.server = "v1.35.3".to_owned();
+    emulating(&cluster, "34", "--target 1.35 -o runbook")
+        .step(1)
+        .has(&format!("{ONCE} 1.35 and emulates no older version, workers"));
+}
+
+#[test]
+fn no_step_ends_the_cordon_of_a_worker_that_stays_too_new_or_is_leaving() {
+    for platform in ["eks", "k0s", "kubeadm"] {
+        let mut leaving = cordon(open(platform), &["x"]);
+        let x = leaving.nodes.last_mut().unwrap();
+        x.json["spec"]["taints"] = json!([{"key": "ToBeDeletedByClusterAutoscaler"}]);
+        let mut far = open(platform);
+        let x = far.nodes.last_mut().unwrap();
+        x.version = x.version.replace("1.35.", "1.36.");
+        for (cluster, words, is_kept) in [
+            (open(platform), PATCH, true),
+            (far, "--target 1.35", true),
+            (leaving, "--target 1.35", false),
+            (of(platform), "--target 1.35", false),
+        ] {
+            let page = cluster.runbook(words);
+            page.has("## Step 1").lacks(ONCE);
+            assert_eq!(page.joined().contains(KEEP), is_kept, "{}", page.0);
+        }
+    }
+    open("kubeadm").runbook("--rollback").has(KEEP).lacks(ONCE);
 }
 
 #[test]
@@ -118,7 +187,7 @@ fn the_instruction_names_it_on_every_platform_cordoned_or_not_and_excluded_or_no
 }
 
 #[test]
-fn only_the_instruction_uncordons_one_that_is_excluded_or_not_cordoned_today() {
+fn no_block_uncordons_one_that_is_excluded_or_not_cordoned_today() {
     let excluded = stopped("rke2", "1.35.1").runbook("--target 1.35 --exclude node/x");
     for page in [excluded, open("kubeadm").runbook("--target 1.35")] {
         page.has_in_order(&[KEEP, "control plane to 1.35"])

@@ -12,7 +12,7 @@ fn gke() -> Cluster {
     cluster("v1.36.4-gke.1058000", nodes)
 }
 
-fn emulating(cluster: &Cluster, minor: &str, words: &str) -> Page {
+pub(super) fn emulating(cluster: &Cluster, minor: &str, words: &str) -> Page {
     let version = json!({"gitVersion": cluster.server, "emulationMajor": "1", "emulationMinor": minor});
     let text = format!("{}\n{}", cluster.dump(), json!({"serverVersion": version}));
     on_text(&text, words)
