@@ -63,6 +63,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
         talos::prepare_call(&mut draft, cluster, script, step.from);
     }
     k0s::name_left_out(&mut draft, cluster, script);
+    k0s::name_too_new(&mut draft, (cluster, script), step, &moved);
     cluster.advance(&planned, step.to);
     cluster.carry(&moved, step.to);
     cluster.advance_workloads(&step.workloads, step.to);

@@ -4,10 +4,12 @@
 use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
+use super::cordoned;
 use super::draft::Draft;
 use super::script::Script;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
+use crate::plan::steps::Step;
 use crate::platforms::k0s;
 use crate::policy::goal::Running;
 
@@ -55,6 +57,26 @@ pub(super) fn name_left_out(draft: &mut Draft, cluster: &Cluster<'_>, script: &m
             old_name.unwrap_or_default() + &config_map(previous),
         ),
     ]);
+}
+
+/// Names the workers that are too new until this hop, if its command drains others before they could be uncordoned.
+pub(super) fn name_too_new(
+    draft: &mut Draft,
+    (cluster, script): (&Cluster<'_>, &mut Script),
+    step: &Step,
+    moved: &[usize],
+) {
+    if *draft.row != k0s::APPLY {
+        return;
+    }
+    let too_new = cordoned::too_new_until(cluster, step);
+    let is_other_worker = |node: &usize| !cluster.is_control_plane(*node) && !too_new.contains(node);
+    if !too_new.is_empty() && moved.iter().any(is_other_worker) {
+        draft.note(
+            k0s::DRAINS_AT_ONCE,
+            [("too-new", script.names(cluster, &too_new))],
+        );
+    }
 }
 
 /// The ConfigMap without which a worker of this minor and of the default profile does not start, as code.

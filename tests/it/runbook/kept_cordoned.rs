@@ -16,6 +16,7 @@ const PATCH: &str = "--target 1.34.9 --finish-nodes";
 const LEAVE_OUT: &str = "Leave out the workers whose kubelet has a newer minor version than";
 const NO_ROOM: &str = "No other node takes the pods";
 const ONCE: &str = "Once every kube-apiserver runs";
+const K0SCTL: &str = "k0sctl drains the other workers as soon as all controllers run";
 
 /// The cluster at 1.34, with a cordoned worker `x` of this version.
 fn stopped(platform: &str, version: &str) -> Cluster {
@@ -139,6 +140,26 @@ fn that_instruction_waits_for_the_end_of_an_emulation() {
 }
 
 #[test]
+fn k0sctl_gets_a_note_if_it_drains_other_workers_before_that_step_ends() {
+    let page = cordon(open("k0s"), &["x"]).runbook("--target 1.36");
+    assert_eq!(page.0.matches(K0SCTL).count(), 1, "{}", page.0);
+    page.step(1).has_in_order(&[
+        "--dry-run",
+        &format!("{K0SCTL} 1.35."),
+        "from a second terminal: `x`.",
+        "k0sctl apply --config",
+        ONCE,
+    ]);
+    // It drains no controller, and `x` needs no room on itself.
+    let mut cluster = open("k0s");
+    cluster.nodes[0] = cluster.nodes[0].clone().control_plane();
+    for words in ["--target 1.35", "--target 1.35.9"] {
+        cluster.runbook(words).has(ONCE).lacks(K0SCTL);
+    }
+    open("talos").runbook("--target 1.35").has(ONCE).lacks(K0SCTL);
+}
+
+#[test]
 fn no_step_ends_the_cordon_of_a_worker_that_stays_too_new_or_is_leaving() {
     for platform in ["eks", "k0s", "kubeadm"] {
         let mut leaving = cordon(open(platform), &["x"]);
@@ -154,7 +175,7 @@ fn no_step_ends_the_cordon_of_a_worker_that_stays_too_new_or_is_leaving() {
             (of(platform), "--target 1.35", false),
         ] {
             let page = cluster.runbook(words);
-            page.has("## Step 1").lacks(ONCE);
+            page.has("## Step 1").lacks(ONCE).lacks(K0SCTL);
             assert_eq!(page.joined().contains(KEEP), is_kept, "{}", page.0);
         }
     }
