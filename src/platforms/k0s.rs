@@ -154,7 +154,8 @@ pub(crate) static UNPIN: Row = instruction(
 pub(crate) const LEFT_OUT: &str = "#! An earlier upgrade has not reached {hosts}. Make sure that your k0sctl configuration lists every controller and worker.";
 
 /// In action/apply.go, `UpgradeWorkers` follows `UpgradeControllers` without a pause.
-pub(crate) const DRAINS_AT_ONCE: &str = "# k0sctl drains the other workers as soon as all controllers run {minor}. If their pods need the room, uncordon the following nodes at that moment, from a second terminal: {too-new}.";
+pub(crate) const DRAINS_AT_ONCE: &str = "# k0sctl drains the other workers as soon as all controllers run {minor}. If their pods need the room, uncordon the following nodes at that moment, from a second terminal: {too-new}.
+# Leave out each that is not Ready, or that you cordoned for another reason than its version.";
 
 pub(crate) const SKIPS: &str = "# `k0sctl apply` would make {skipping} skip a minor version, which a worker of k0s should not do.
 # First take each worker below {previous} by hand through every minor version in between that the controllers have run. Leave out a version for which `kube-system` has no ConfigMap such as {config-maps}: the worker would not start.";

@@ -146,7 +146,7 @@ fn k0sctl_gets_a_note_if_it_drains_other_workers_before_that_step_ends() {
     page.step(1).has_in_order(&[
         "--dry-run",
         &format!("{K0SCTL} 1.35."),
-        "from a second terminal: `x`.",
+        "from a second terminal: `x`. Leave out each that is not Ready, or that you cordoned for another reason",
         "k0sctl apply --config",
         ONCE,
     ]);
