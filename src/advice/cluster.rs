@@ -406,6 +406,11 @@ impl<'a> Cluster<'a> {
         self.kubelet(node).map(Minor::next) == Some(to) || self.is_below_patch(node, to)
     }
 
+    /// Whether a step to `to` changes only the node's patch, for which its manager only restarts the kubelet.
+    pub(super) fn is_patched_in_place(&self, node: usize, to: Minor) -> bool {
+        self.manager(node).patches_in_place && self.node(node).kubelet_minor() == Some(to)
+    }
+
     /// Whether this instance runs the minor of the goal with a lower patch today.
     pub(super) fn lacks_patch(&self, instance: &Instance) -> bool {
         let is_own = instance.judged && instance.component != Component::CloudControllerManager;

@@ -1,5 +1,7 @@
 //! The types of the advice.
 
+use std::collections::BTreeSet;
+
 use super::shell;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Command, Plan, Reason, StepPool};
@@ -114,6 +116,8 @@ impl Advice {
 pub struct StepAdvice {
     pub(super) pools: Vec<PoolMove>,
     pub(super) replaced: Option<Replaced>,
+    /// The nodes of the step that their platform upgrades without a drain.
+    pub(crate) undrained: BTreeSet<String>,
     pub(super) is_final: bool,
     pub(super) without_downgrade: Option<&'static str>,
     /// Whether the platform's terms for a rollback are unknown, so that it may offer none.

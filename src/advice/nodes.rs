@@ -24,7 +24,7 @@ pub(super) fn tasks(
     nodes: &[usize],
 ) -> (Vec<Task>, Vec<usize>) {
     let to = deadlines.step.to;
-    let is_all_of_talos = talos::can_upgrade_all(cluster, nodes, to) && !cluster.has_foreign_node();
+    let is_all_of_talos = talos::can_upgrade_all(cluster, nodes, to);
     let row_of = |cluster: &Cluster<'_>, node| match cluster.direction {
         _ if cluster.is_carried_to(node, to) => &general::ONLY_WAIT,
         _ if is_all_of_talos && talos::manages(cluster, node) => &platforms::talos::ALL_KUBELETS,

@@ -1,6 +1,6 @@
 //! Goes through the steps of a plan in order, and puts the advice together.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::Access;
 use super::closing::Request;
@@ -8,14 +8,14 @@ use super::cluster::Cluster;
 use super::deadline::Deadlines;
 use super::model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::script::Script;
-use super::{checklist, closing, control_plane, cordoned, fargate, kube_proxy, nodes, quorum};
+use super::{checklist, closing, control_plane, cordoned, fargate, kube_proxy, nodes, quorum, talos};
 use crate::inventory::component::Component;
 use crate::inventory::details::Details;
 use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Instance, Inventory, selector};
 
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Keeps, Purpose, Tested, eks, general};
+use crate::platforms::{self, Back, Follows, Keeps, Purpose, Tested, eks, general, openshift};
 use crate::policy::rollback::offers::{Offer, Offered};
 use crate::policy::skew_policy::Policy;
 
@@ -96,6 +96,7 @@ pub(crate) fn advise(
             advice = StepAdvice {
                 tasks: vec![remark(text, way.source)],
                 pools: advice.pools,
+                undrained: advice.undrained,
                 ..StepAdvice::default()
             };
         }
@@ -187,13 +188,14 @@ fn step_advice(
         ..StepAdvice::default()
     };
     cluster.hosts = quorum::hosts(cluster);
+    let is_all_of_talos = step.kind == StepKind::Kubelets && talos::can_upgrade_all(cluster, &own, step.to);
     let mut replaced = Vec::new();
     match step.kind {
         StepKind::Kubelets => {
             let with_hop = hop.filter(|_| cluster.direction == Direction::Down);
             let is_later =
                 |node: usize| with_hop.is_some() && cluster.manager(node).back == Back::WithControlPlane;
-            let now: Vec<usize> = own.into_iter().filter(|&node| !is_later(node)).collect();
+            let now: Vec<usize> = own.iter().copied().filter(|&node| !is_later(node)).collect();
             (advice.tasks, replaced) = nodes::tasks(cluster, script, deadlines, &now);
             if let Some(hop) = with_hop.filter(|_| now.is_empty()) {
                 advice.part_of = Some(hop.number);
@@ -224,19 +226,18 @@ fn step_advice(
     advice.tasks = advice.tasks.into_iter().flat_map(Task::after_previews).collect();
     advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
     advice.by_platform = cluster.count_once(&replaced, step.to);
+    advice.undrained = undrained(cluster, step, (&own, &replaced), is_all_of_talos);
     let keeps = replaced.iter().map(|&node| {
-        let manager = cluster.manager(node);
-        let is_in_place = manager.patches_in_place && cluster.node(node).kubelet_minor() == Some(step.to);
         // A snap is refreshed in place, unless a platform such as Cluster API replaces its machine.
         let is_snap = cluster.is_on(&general::UNKNOWN)
             && cluster
                 .node(node)
                 .binding
                 .is_some_and(|it| it.kind == BindingKind::OneBinary);
-        if is_in_place || is_snap {
+        if cluster.is_patched_in_place(node, step.to) || is_snap {
             Keeps::Node
         } else {
-            manager.keeps
+            cluster.manager(node).keeps
         }
     });
     advice.replaced = keeps.max().map(|keeps| Replaced {
@@ -249,6 +250,28 @@ fn step_advice(
         keeps,
     });
     advice
+}
+
+/// Those of the step's `own` nodes that their platform upgrades without a drain.
+fn undrained(
+    cluster: &Cluster<'_>,
+    step: &Step,
+    (own, replaced): (&[usize], &[usize]),
+    is_all_of_talos: bool,
+) -> BTreeSet<String> {
+    let is_in_place = |node: &usize| cluster.is_patched_in_place(*node, step.to);
+    // The patch of a pool also drains its nodes of an older minor, which the step does not list.
+    let replaces_none = replaced.iter().all(is_in_place);
+    // The machine config daemon skips the drain there:
+    // https://github.com/openshift/machine-config-operator/blob/main/pkg/daemon/drain.go
+    let is_single_openshift = cluster.is_on(&openshift::SPEC) && cluster.inventory.nodes.len() == 1;
+    let is_such = |&&node: &&usize| {
+        is_all_of_talos && talos::manages(cluster, node)
+            || replaces_none && is_in_place(&node)
+            || is_single_openshift && cluster.is_control_plane(node)
+    };
+    let such = own.iter().filter(is_such);
+    such.map(|&node| cluster.node(node).name.clone()).collect()
 }
 
 /// Whether the step installs a release of the cluster. An add-on has patches of its own, and an emulation has none.

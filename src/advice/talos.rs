@@ -20,6 +20,7 @@ pub(super) fn can_upgrade_all(cluster: &Cluster<'_>, nodes: &[usize], to: Minor)
     cluster.direction == Direction::Up
         && to == cluster.control_plane
         && !cluster.would_go_back(to)
+        && !cluster.has_foreign_node()
         && cluster.real().all(|node| cluster.kubelet(node) <= Some(to))
         && own.clone().all(|node| cluster.is_one_step_from(node, to))
         && own.count() == short.count()

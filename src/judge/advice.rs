@@ -1,4 +1,4 @@
-//! Adds the advice to a judgement, which already has its plan and its risks.
+//! Adds the advice to a judgement, which already has its plan.
 
 use super::options::Options;
 use crate::advice::{self, Access, Request};
@@ -7,10 +7,13 @@ use crate::inventory::details::Details;
 use crate::plan::steps::{Direction, Plan};
 use crate::policy::skew_policy::Policy;
 use crate::report::{Judgement, Mode, Source};
+use crate::risks::Risk;
 
+/// The remedy of each of the `stopping` risks takes the place of a command.
 pub(super) fn add(
     judgement: &mut Judgement,
     (inventory, details): (&Inventory, &Details),
+    stopping: &[Risk],
     cluster_entry: Option<String>,
     policy: &Policy,
     options: &Options,
@@ -29,8 +32,8 @@ pub(super) fn add(
         cluster_entry,
         ..report.source.access(reading_flags)
     };
-    let stopping = judgement.risks.iter().filter(|risk| risk.replaces_commands());
     let ending_images: Vec<_> = stopping
+        .iter()
         .map(|risk| (risk.steps(), &risk.open_nodes[..]))
         .collect();
     let no_steps = Plan {

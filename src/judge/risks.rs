@@ -1,4 +1,4 @@
-//! Adds the stage after the plan to a judgement: the risks, and what was not checked.
+//! Adds the stage after the advice to a judgement: the risks, and what was not checked.
 
 use std::cell::OnceCell;
 
@@ -9,23 +9,50 @@ use crate::inventory::extras::Extras;
 
 use crate::inventory::Inventory;
 use crate::inventory::runs::Runs;
+use crate::plan::steps::Step;
 use crate::platforms::Spec;
 
 use crate::policy::target::{TargetAsked, TargetKind};
+use crate::policy::waivers::Accepted;
 use crate::report::{Expects, Judgement};
-use crate::risks::{self, Context, Unplanned};
+use crate::risks::{self, Check, Context, Risk, Unplanned};
 
-pub(super) fn add(
-    judgement: &mut Judgement,
-    (inventory, details, extras): (&Inventory, &Details, &Extras),
+/// What was read of the cluster.
+type Read<'a> = (&'a Inventory, &'a Details, &'a Extras);
+
+/// The risks whose remedy takes the place of a command. The advice needs them, and the other risks need the advice.
+pub(super) fn replacing_commands(judgement: &Judgement, read: Read<'_>, options: &Options) -> Vec<Risk> {
+    let (mut found, _) = find(&risks::BEFORE_ADVICE, judgement, read, options);
+    found.retain(Risk::replaces_commands);
+    found
+}
+
+pub(super) fn add(judgement: &mut Judgement, read: Read<'_>, options: &Options) {
+    (judgement.risks, judgement.report.accepted) = find(&risks::CHECKS, judgement, read, options);
+
+    let (inventory, _, extras) = read;
+    let needs_drains = options.check_drains || steps(judgement).iter().any(|step| !step.nodes.is_empty());
+    judgement.unchecked = risks::unchecked(inventory, extras, options.check_drains);
+    judgement
+        .unchecked
+        .retain(|it| needs_drains || !it.is_about_drains());
+    judgement.lacks_drain_check =
+        risks::unchecked_drains(extras).next().is_some() && steps(judgement).iter().any(|step| step.drain);
+}
+
+fn steps(judgement: &Judgement) -> &[Step] {
+    let whole = judgement.patched.as_ref().or(judgement.report.plan.as_ref());
+    whole.map_or(&[], |plan| &plan.steps)
+}
+
+/// The risks of these checks, and the waivers as those risks settle them.
+fn find(
+    checks: &[&Check],
+    judgement: &Judgement,
+    (inventory, details, extras): Read<'_>,
     options: &Options,
-) {
-    let report = &mut judgement.report;
-    let steps = judgement
-        .patched
-        .as_ref()
-        .or(report.plan.as_ref())
-        .map_or(&[][..], |plan| &plan.steps);
+) -> (Vec<Risk>, Vec<Accepted>) {
+    let report = &judgement.report;
     let unplanned = match report.target.as_ref().map(|target| target.kind) {
         _ if report.plan.is_some() => None,
         Some(TargetKind::Hop(target) | TargetKind::Nodes(target)) if options.question.finish_nodes => {
@@ -38,12 +65,13 @@ pub(super) fn add(
         _ => None,
     };
     let rest = judgement.rest.as_ref();
-    let mut found = risks::find(&Context {
+    let context = Context {
         inventory,
         details,
         extras,
         exclude: &options.exclude,
-        steps,
+        steps: steps(judgement),
+        advice: &judgement.advice,
         target: report.target.as_ref().and_then(TargetAsked::hop),
         patch: rest
             .filter(|rest| !rest.is_rollback)
@@ -56,22 +84,9 @@ pub(super) fn add(
         is_done: judgement.outcome.has_nothing_left(),
         verifies: judgement.expects == Expects::End,
         moves: OnceCell::new(),
-    });
+    };
+    let (mut found, mut waivers) = (risks::find(checks, &context), report.accepted.clone());
     let today = options.question.waivers.today;
-    risks::accept(
-        &mut found,
-        &mut report.accepted,
-        today,
-        inventory,
-        options.fail_on_risk,
-    );
-    judgement.risks = found;
-
-    let needs_drains = options.check_drains || steps.iter().any(|step| !step.nodes.is_empty());
-    judgement.unchecked = risks::unchecked(inventory, extras, options.check_drains);
-    judgement
-        .unchecked
-        .retain(|it| needs_drains || !it.is_about_drains());
-    judgement.lacks_drain_check =
-        risks::unchecked_drains(extras).next().is_some() && steps.iter().any(|step| step.drain);
+    risks::accept(&mut found, &mut waivers, today, inventory, options.fail_on_risk);
+    (found, waivers)
 }

@@ -1,5 +1,5 @@
 //! The program in short: the objects are read into an inventory and judged, path and plan are made, the report is put
-//! together, and the risks of the plan and the advice for its steps are added. The stages meet only here. The first ones
+//! together, and the advice for the steps and their risks are added. The stages meet only here. The first ones
 //! return values, and the last ones add to the [`Judgement`].
 
 use std::sync::Arc;
@@ -110,14 +110,17 @@ impl Seen {
         };
         judgement.show_controllers(inventory, &self.extras.controllers);
         judgement.settle_progress(rest, inventory, &self.details);
-        risks::add(&mut judgement, (inventory, &self.details, &self.extras), options);
+        let read = (inventory, &*self.details, &*self.extras);
+        let stopping = risks::replacing_commands(&judgement, read, options);
         advice::add(
             &mut judgement,
             (inventory, &self.details),
+            &stopping,
             self.cluster_entry,
             &policy,
             options,
         );
+        risks::add(&mut judgement, read, options);
         judgement.settle_gate(&failing_today, options.fail_on_skip);
         Ok(judgement)
     }

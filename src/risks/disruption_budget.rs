@@ -122,7 +122,8 @@ fn drains<'a>(context: &Context<'a>, budget: &Budget) -> Drains<'a> {
         // A node that moves with the control plane is replaced, unless only its binary is restarted.
         let is_restarted = node.binding.is_some_and(|it| it.kind == BindingKind::OneBinary);
         let drains = |step: &&Step| step.drain || step.kind == StepKind::Hop && !is_restarted;
-        all.extend(context.moves(node).filter(drains).map(|step| (node, step.number)));
+        let steps = context.may_drain(node).filter(drains);
+        all.extend(steps.map(|step| (node, step.number)));
     }
     all
 }

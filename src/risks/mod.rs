@@ -1,7 +1,8 @@
 //! Risks: what was seen in a cluster and can stop a step or do harm, although the plan keeps the skew policy.
 //!
-//! The stage runs after the plan and is pure. It changes neither the plan nor the verdict. Each key has a file with its
-//! check and its table, and `unchecked` has what could not be read. A false alarm is worse than a missing check, so a guess is marked as one.
+//! The stage runs after the plan and its advice, and is pure. It changes neither the plan nor the verdict. Each key has
+//! a file with its check and its table, and `unchecked` has what could not be read. A false alarm is worse than a missing
+//! check, so a guess is marked as one.
 
 mod cgroup_v1;
 mod cluster_autoscaler;
@@ -25,6 +26,6 @@ pub(crate) use cri_o_minor::REMEDY as CRI_O_REMEDY;
 pub(crate) use old_iptables_chains::REMEDY as OLD_CHAINS_REMEDY;
 pub use risk::Risk;
 pub(crate) use risk::{CgroupSign, Check, Context, Evidence, Mismatch, NotReady, Unplanned};
-pub(crate) use stage::{CHECKS, accept, check_named, find};
+pub(crate) use stage::{BEFORE_ADVICE, CHECKS, accept, check_named, find};
 pub use unchecked::Unchecked;
 pub(crate) use unchecked::{Why, unchecked, unchecked_drains};

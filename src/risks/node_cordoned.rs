@@ -35,7 +35,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
     let first_drain = |node: &Node| {
         let manager = context.manager(node);
         let by_hand = |to| manager.is_drained_by_hand() || manager.stranded.is_some() && Some(to) < newest;
-        let mut drains = context.moves(node);
+        let mut drains = context.may_drain(node);
         let drain = drains.find(|step| by_hand(step.to) && step.drain && step.kind == StepKind::Kubelets);
         drain.map(|step| step.number)
     };

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use foldhash::HashMap;
 
+use crate::advice::Advice;
 use crate::inventory::component::Component;
 use crate::inventory::details::{Details, NodeDetails};
 use crate::inventory::extras::{BudgetOperator, Extras};
@@ -252,6 +253,8 @@ pub(crate) struct Context<'a> {
     pub(crate) exclude: &'a [NodeSelector],
     /// The steps of the plan, if there is one.
     pub(crate) steps: &'a [Step],
+    /// How they are carried out. It is still empty for the checks in [`BEFORE_ADVICE`](super::BEFORE_ADVICE).
+    pub(crate) advice: &'a Advice,
     /// The minor that the control plane is upgraded to.
     pub(crate) target: Option<Minor>,
     /// The target, if it was typed with a patch.
@@ -350,6 +353,14 @@ impl<'a> Context<'a> {
             moves
         });
         moves.get(node.name.as_str()).into_iter().flatten().copied()
+    }
+
+    /// The same without the steps in which the platform upgrades the node without a drain.
+    pub(super) fn may_drain(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
+        self.moves(node).filter(|step| {
+            let advice = self.advice.step(step.number);
+            advice.is_none_or(|it| !it.undrained.contains(&node.name))
+        })
     }
 
     /// Whether the upgrade takes a kubelet above `last`, and in which steps; without a plan there are none. A kubelet

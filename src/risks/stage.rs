@@ -28,14 +28,17 @@ pub(crate) static CHECKS: [&Check; 14] = [
     &disruption_budget::CHECK,
 ];
 
+/// The checks whose risks can [replace commands](Risk::replaces_commands), so that the advice needs them.
+pub(crate) static BEFORE_ADVICE: [&Check; 1] = [&last_minor::CHECK];
+
 pub(crate) fn check_named(key: &str) -> Option<&'static Check> {
     CHECKS.into_iter().find(|check| check.key == key)
 }
 
 /// The risks of a cluster and its plan, in the order of their first steps; those without a step come first.
-pub(crate) fn find(context: &Context<'_>) -> Vec<Risk> {
+pub(crate) fn find(checks: &[&Check], context: &Context<'_>) -> Vec<Risk> {
     let mut risks = Vec::new();
-    for check in CHECKS {
+    for check in checks {
         let mut found = Found::default();
         (check.find)(context, &mut found);
         risks.extend(found.into_risks(check.key));

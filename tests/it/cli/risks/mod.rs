@@ -11,6 +11,7 @@ mod health;
 mod k0s;
 mod leaving;
 mod static_pods;
+mod undrained;
 mod workers;
 
 use serde_json::{Value, json};
