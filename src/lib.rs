@@ -50,7 +50,6 @@ mod ci_commands;
 pub mod cli;
 #[doc(hidden)]
 pub mod collect;
-mod compat;
 #[doc(hidden)]
 pub mod inventory;
 mod judge;

@@ -18,7 +18,7 @@ use crate::policy::skew_policy::Policy;
 #[derive(Clone, Copy)]
 pub(super) struct Deadlines<'a> {
     pub(super) plan: &'a Plan,
-    pub(super) rest: Option<&'a Rest>,
+    pub(super) rest: &'a Rest,
     pub(super) policy: &'a Policy,
     pub(super) step: &'a Step,
     /// The steps after it.
@@ -206,12 +206,12 @@ impl Deadlines<'_> {
         let again = later.find(|later| name.is_some_and(|name| later.nodes.contains(name)));
         let carried = Carried::of(cluster.inventory);
         let own = || nodes.iter().map(|&node| cluster.node(node));
-        match (again, self.rest) {
-            (Some(later), _) => Reason::MakesWay { step: later.number },
+        match again {
+            Some(later) => Reason::MakesWay { step: later.number },
             _ if own().any(|node| carried.is_part_of_step(node)) => Reason::FinishHop,
             // They only move with the rest of their pool.
-            (_, Some(rest)) if !own().any(|node| rest.includes(&node.name)) => Reason::Target {
-                target: rest.goal.minor(),
+            _ if !own().any(|node| self.rest.includes(&node.name)) => Reason::Target {
+                target: self.rest.goal.minor(),
             },
             _ => Reason::Rollout,
         }

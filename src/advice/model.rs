@@ -96,16 +96,11 @@ impl Advice {
         self.is_refused
     }
 
-    /// Writes the commands into the steps of the plan that this advice is for.
-    pub(crate) fn write_commands(&self, plan: &mut Plan) {
+    /// Writes the commands into the steps of the plan that this advice is for, and corrects its list of older nodes.
+    pub(crate) fn apply_to(&self, plan: &mut Plan) {
         for (step, advice) in plan.steps.iter_mut().zip(&self.steps) {
             step.commands = advice.commands();
         }
-    }
-
-    /// The same, and corrects the plan's list of older nodes.
-    pub(crate) fn apply_to(&self, plan: &mut Plan) {
-        self.write_commands(plan);
         plan.optional
             .retain(|node| self.left_behind.binary_search(node).is_ok());
     }

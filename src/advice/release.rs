@@ -15,13 +15,13 @@ pub(super) struct Releases {
 }
 
 impl Releases {
-    pub(super) fn new(inventory: &Inventory, goal: Option<&Goal>) -> Self {
+    pub(super) fn new(inventory: &Inventory, goal: &Goal) -> Self {
         let instances = inventory.instances.iter();
         let shown = instances
             .filter(|it| it.component == Component::KubeApiserver && it.from != InstanceSource::Given);
         let running = shown.filter_map(|it| it.version.as_ref().map(Release::of_image));
         Self {
-            typed: goal.filter(|goal| goal.release.has_patch()).cloned(),
+            typed: goal.release.has_patch().then(|| goal.clone()),
             running: running.filter(|it| it.has_patch()).collect(),
         }
     }

@@ -48,7 +48,7 @@ pub(super) struct Script {
 }
 
 impl Script {
-    pub(super) fn new(cluster: &Cluster<'_>, goal: Option<&Goal>, access: &Access) -> Self {
+    pub(super) fn new(cluster: &Cluster<'_>, goal: &Goal, access: &Access) -> Self {
         let (inventory, is_rollback) = (cluster.inventory, cluster.direction == Direction::Down);
         Self {
             platform: cluster.platform,

@@ -26,22 +26,18 @@ pub(crate) fn advise(
     details: &Details,
     ending_images: &[(&[usize], &[String])],
     policy: &Policy,
-    (plan, request): (&Plan, Option<&Request<'_>>),
+    (plan, request): (&Plan, &Request<'_>),
     access: &Access,
 ) -> Advice {
-    let (rest, planned) = (
-        request.map(|request| request.rest),
-        request.map_or(plan.steps.len(), |request| request.planned),
-    );
-    let mut cluster = Cluster::new(inventory, details, plan.direction, rest.map(|rest| &rest.goal));
-    let mut script = Script::new(&cluster, rest.map(|rest| &rest.goal), access);
+    let (rest, planned) = (request.rest, request.planned);
+    let mut cluster = Cluster::new(inventory, details, plan.direction, Some(&rest.goal));
+    let mut script = Script::new(&cluster, &rest.goal, access);
     let way_back = platforms::way_back(inventory);
     let goes_back = plan.direction == Direction::Down
-        && rest.is_none_or(|rest| {
-            rest.apiservers
-                .last()
-                .is_none_or(|it| it.minor > rest.goal.minor())
-        });
+        && rest
+            .apiservers
+            .last()
+            .is_none_or(|it| it.minor > rest.goal.minor());
     let refusal = way_back.filter(|way| goes_back && !way.is_open(inventory));
     let apiservers = inventory
         .instances
@@ -121,7 +117,7 @@ pub(crate) fn advise(
         older_may_move: older.any(|node| cluster.manager(node).follows == Follows::Maybe)
             || plan.steps.iter().zip(&steps).any(takes_pool),
         platform: cluster.platform.known_title(),
-        postponed: request.map_or(0, |request| closing::postponed(&cluster, request, plan)),
+        postponed: closing::postponed(&cluster, request, plan),
         has_cordoned_host: !cordoned::hosts(&cluster).is_empty(),
         left_behind,
         offer: Offer::for_cluster(inventory),
@@ -133,14 +129,13 @@ pub(crate) fn advise(
         script.is_patching = planned == 0;
         advice.before = checklist::before(&cluster, &mut script, policy, plan, &steps);
         // What an earlier runbook has paused is resumed, also if no step is left.
-        if !steps.is_empty() || rest.is_some_and(|rest| rest.has_arrived) {
+        if !steps.is_empty() || rest.has_arrived {
             advice.afterwards = checklist::afterwards(&cluster, &mut script, plan);
         }
-        if let Some(request) = request {
-            let [again, last] = closing::tasks(&cluster, &mut script, request, plan);
-            advice.again = again;
-            advice.afterwards.extend(last);
-        }
+
+        let [again, last] = closing::tasks(&cluster, &mut script, request, plan);
+        advice.again = again;
+        advice.afterwards.extend(last);
         advice.variables = script.into_variables();
     }
     Advice {

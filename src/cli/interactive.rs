@@ -25,7 +25,7 @@ use crate::judge::Updates;
 use crate::judge::{Options, Reading, Seen, Snapshot, today};
 use crate::render::Format;
 use crate::report::{Judgement, Location};
-use crate::triage::{App, Ask, Clusters, End, Host, Judge, Judging, Saved, Session, Start, Theme, Written};
+use crate::triage::{App, Ask, Clusters, End, Host, Judging, Session, Start, Theme, Written};
 
 /// The credentials that the screen masks. A connection that is renewed adds to them.
 static CREDENTIALS: RwLock<Masker> = RwLock::new(Masker::NONE);
@@ -241,21 +241,13 @@ impl<'a> Engine<'a> {
 impl Host for Engine<'_> {
     type Fresh = Snapshot;
 
-    fn judge(&self) -> Judge {
-        let judging = self.judging();
-        Arc::new(move |ask| judging(ask).map(Judgement::into_report))
-    }
-
     fn judging(&self) -> Judging {
         let (seen, options) = (Arc::clone(&self.seen), self.options.clone());
         Arc::new(move |ask| judgement(&seen, options.clone(), ask))
     }
 
-    fn save(&mut self, saved: Saved<'_>, path: &Path, replace: bool) -> Result<Written, String> {
-        match saved {
-            Saved::Report(report, format) => self.export(&report.clone().into(), format, path, replace),
-            Saved::Names(names) => write(self.showing, path, (names.join("\n") + "\n").as_bytes(), replace),
-        }
+    fn export_names(&mut self, names: &[String], path: &Path, replace: bool) -> Result<Written, String> {
+        write(self.showing, path, (names.join("\n") + "\n").as_bytes(), replace)
     }
 
     fn export(

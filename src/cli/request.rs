@@ -24,7 +24,7 @@ use crate::collect::small_file;
 use crate::inventory::selector::{NodeSelector, Selector};
 use crate::inventory::version::Minor;
 use crate::judge::{Options, Origin, Reading, Scope, today};
-use crate::plan::PlanFlags;
+use crate::plan::PlanOptions;
 use crate::policy::platforms::PolicyChoice;
 use crate::policy::policy_file;
 use crate::policy::question::{FailOn, Question, Target};
@@ -260,14 +260,14 @@ pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
         policy,
         exclude: flags.what_if.exclude.clone(),
         assume: flags.what_if.assume.clone(),
-        plan: PlanFlags {
+        plan: PlanOptions {
             node_step_one: flags.target.node_step.map(|step| step == NodeStep::One),
             finish_nodes: flags.target.finish_nodes,
             whole_pools: flags.target.whole_pools,
             keep_rollback: flags.target.keep_rollback,
             lockstep: flags.target.lockstep,
             rollout,
-            ..PlanFlags::default()
+            ..PlanOptions::default()
         },
         scope: scope(flags),
         allow_reached: flags.gate.allow_reached || flags.gate.verify,
@@ -395,7 +395,6 @@ pub(super) fn showing(flags: &CommandLine) -> Showing {
             only_problems: flags.only.is_some(),
             view: flags.view,
             details: flags.details,
-            reading_flags: String::new(),
         },
         files: flags.output_file.clone(),
         inputs,

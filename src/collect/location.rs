@@ -9,3 +9,14 @@ pub struct Location {
     /// The line, from 1.
     pub line: u64,
 }
+
+impl Location {
+    #[doc(hidden)]
+    pub fn new(object: impl Into<String>, file: impl Into<String>, line: u64) -> Self {
+        Self {
+            object: object.into(),
+            file: file.into(),
+            line,
+        }
+    }
+}

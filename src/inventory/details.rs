@@ -27,7 +27,7 @@ pub(crate) mod key {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Details {
+pub struct Details {
     nodes: HashMap<CompactString, NodeDetails>,
     /// By component and the name of the pod.
     unwell: HashMap<(Component, CompactString), Unwell>,

@@ -42,9 +42,6 @@ pub use node::{Binding, BindingKind, KubeProxy, Kubelet, Node, ProxyUnit, Unread
 pub(crate) use reading::read_with;
 pub use reading::{ReadOptions, read};
 
-#[doc(hidden)]
-pub use crate::compat::paths::{binding, component_labels, moved, namespace, unread};
-
 /// Sorts and removes duplicates. Names from an inventory are in order already, which one look at each shows.
 pub(crate) fn sort_distinct<T: Ord>(items: &mut Vec<T>) {
     if !items.is_sorted_by(|one, next| one < next) {

@@ -45,7 +45,7 @@ pub(super) fn add(
         ..Plan::default()
     };
     let whole = judgement.patched.as_ref().or(report.plan.as_ref());
-    let plan = (whole.unwrap_or(&no_steps), Some(&request));
+    let plan = (whole.unwrap_or(&no_steps), &request);
     judgement.advice = advice::advise(inventory, details, &ending_images, policy, plan, &access);
     for plan in report.plan.iter_mut().chain(&mut judgement.patched) {
         judgement.advice.apply_to(plan);

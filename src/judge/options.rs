@@ -10,7 +10,7 @@ use crate::inventory::Inventory;
 use crate::inventory::assumption::{self, Assumption};
 use crate::inventory::labels::Wanted;
 use crate::inventory::selector::NodeSelector;
-use crate::plan::{PlanFlags, PlanOptions};
+use crate::plan::PlanOptions;
 use crate::policy::gate::Gate;
 use crate::policy::platforms::{self, PolicyChoice};
 use crate::policy::question::{FailOn, Question, Target};
@@ -28,7 +28,7 @@ pub struct Options {
     pub(crate) policy: PolicyChoice,
     pub(crate) exclude: Vec<NodeSelector>,
     pub(crate) assume: Vec<Assumption>,
-    pub(crate) plan: PlanFlags,
+    pub(crate) plan: PlanOptions,
     pub(crate) allow_reached: bool,
     pub(crate) fail_on_risk: bool,
     /// `--verify`, which also sets the two before.
@@ -184,12 +184,11 @@ impl Options {
 
     /// For tests, which give the options of each stage themselves.
     #[doc(hidden)]
-    #[expect(clippy::needless_pass_by_value, reason = "the signature is released")]
     pub fn of_stages(question: Question, policy: PolicyChoice, plan: PlanOptions) -> Self {
         Self {
             question,
             policy,
-            plan: (&plan).into(),
+            plan,
             ..Self::default()
         }
     }

@@ -12,7 +12,7 @@ use super::{advice, risks};
 use crate::inventory::{Inventory, assumption, gaps};
 use crate::plan::rest::Rest;
 use crate::plan::steps::{Planned, Step};
-use crate::plan::{self, PlanFlags, walk};
+use crate::plan::{self, PlanOptions, walk};
 use crate::policy::goal::Goal;
 use crate::policy::rules::rollout::RolloutScope;
 use crate::policy::{self, platforms};
@@ -66,7 +66,7 @@ impl Seen {
         let (question, reached) = options.question_for(inventory)?;
         let scope = RolloutScope::of(&options.question, inventory, &self.extras.controllers);
         let assessment = policy::evaluate_by(policy::rules::ALL, inventory, &policy, &question, scope);
-        let plan_flags = PlanFlags {
+        let plan_flags = PlanOptions {
             rollout: question.rollout.clone(),
             details: Arc::clone(&self.details),
             ..options.plan.clone()

@@ -1,8 +1,8 @@
-//! What is known about a plan beyond [`Plan`], which is released and cannot grow. A new fact is a field here.
+//! What the screens say about a plan besides its steps: whether it is in lockstep, and which nodes follow or fall behind.
 
 use foldhash::{HashMap, HashSet};
 
-use super::options::PlanFlags;
+use super::options::PlanOptions;
 use super::steps::{Plan, StepKind};
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Inventory, Node};
@@ -11,7 +11,7 @@ use crate::platforms::{Carried, Follows, Keeps, Owner, Spec};
 
 /// The default is right for a rollback, and where there is no plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct PlanFacts {
+pub struct PlanFacts {
     /// Whether every hop is followed by all nodes.
     pub(crate) lockstep: bool,
     pub(crate) followers: Option<Followers>,
@@ -65,7 +65,7 @@ pub(crate) struct Outrun {
 
 impl Outrun {
     /// The nodes that `plan` outruns. `today` is the minor of the control plane at which lockstep would first move them.
-    pub(super) fn of(inventory: &Inventory, plan: &Plan, today: Minor, flags: &PlanFlags) -> Option<Self> {
+    pub(super) fn of(inventory: &Inventory, plan: &Plan, today: Minor, flags: &PlanOptions) -> Option<Self> {
         let platform = Spec::advised(inventory);
         let loses = platform.habits.lagging_workers?;
         let allows_lockstep = !flags.keep_rollback && flags.finish_nodes != Some(false);

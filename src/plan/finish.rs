@@ -7,7 +7,7 @@
 //! There may be no such place: with kubelet and kube-proxy at 1.28, neither can go to 1.32 before the other. Then the
 //! other steps are planned for the cluster as it is, which may take more updates of kube-proxy than the least plan.
 
-use super::options::PlanFlags;
+use super::options::PlanOptions;
 use super::problem::build::Problem;
 use super::problem::groups::DaemonSet;
 use super::steps::{Plan, Reason, Step, StepKind};
@@ -22,7 +22,7 @@ use crate::platforms::Spec;
 /// `None` if there is no such rest, or no legal place for it.
 pub(super) fn plan(
     (inventory, problem): (&Inventory, &Problem),
-    (target, options): (Minor, &PlanFlags),
+    (target, options): (Minor, &PlanOptions),
     plan_for: impl Fn(&Inventory) -> Option<Plan>,
     is_legal: impl Fn(&Plan) -> bool,
 ) -> Option<Plan> {

@@ -17,8 +17,7 @@
 //! | [`rollback`] | orders the way down by one minor, which needs no search |
 //! | [`walk`] | gives the cluster after some steps |
 //!
-//! `upgrade` runs the first five in this order. The released types cannot grow, so a new option goes into `PlanFlags`,
-//! and a new fact about a plan into `facts`.
+//! `upgrade` runs the first five in this order.
 //!
 //! # Words
 //!
@@ -56,7 +55,7 @@
 //! # Limits
 //!
 //! With one DaemonSet on each node, the search grows with the number of slots and minors, not with that of nodes.
-//! Several DaemonSets on the same nodes multiply the states. If the [`Budget`] runs out, the planner takes the first
+//! Several DaemonSets on the same nodes multiply the states. If the `Budget` runs out, the planner takes the first
 //! legal schedule that it finds, and the plan says that it is not proved least, with a lower bound.
 
 pub mod check;
@@ -79,10 +78,5 @@ pub mod walk;
 mod write;
 
 pub(crate) use needed::if_needed;
-pub(crate) use options::PlanFlags;
 pub use options::PlanOptions;
-pub use search::budget::{Budget, Work};
-pub(crate) use upgrade::upgrade_within;
-
-pub use crate::compat::commands;
-pub use crate::compat::planners::{plan, plan_within};
+pub use upgrade::upgrade;

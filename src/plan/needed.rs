@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::facts::PlanFacts;
-use super::options::PlanFlags;
+use super::options::PlanOptions;
 use super::patch::end_before_patch;
 use super::rest::Rest;
 use super::rollback;
@@ -21,7 +21,7 @@ pub(crate) fn if_needed(
     inventory: &Inventory,
     policy: &Policy,
     assessment: &Assessment,
-    flags: PlanFlags,
+    flags: PlanOptions,
 ) -> Option<(Planned, PlanFacts)> {
     if rest.goal.is_passed {
         return None;
@@ -43,7 +43,7 @@ pub(crate) fn if_needed(
         return None;
     }
     let mut planned = if rest.is_rollback {
-        (rollback::steps(inventory, policy, goal), PlanFacts::default())
+        (rollback::plan(inventory, policy, goal), PlanFacts::default())
     } else {
         // Once no limit depends on them, the kube-proxies that no goal asks for get no step either.
         let mut planned = Cow::Borrowed(inventory);

@@ -22,43 +22,17 @@ pub struct PlanOptions {
     pub keep_rollback: bool,
     /// The nodes that the rollout upgrades to the target; `None` without a rollout.
     pub rollout: Option<Vec<String>>,
-}
-
-/// [`PlanOptions`], and the options that came after its release. A new option is a field here.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct PlanFlags {
-    pub(crate) node_step_one: Option<bool>,
-    pub(crate) finish_nodes: Option<bool>,
-    pub(crate) whole_pools: Option<bool>,
-    pub(crate) keep_rollback: bool,
-    pub(crate) rollout: Option<Vec<String>>,
     /// Every hop is followed by all nodes and kube-proxies. It implies `finish_nodes`.
-    pub(crate) lockstep: Option<bool>,
-    /// What the inventory cannot hold of the cluster.
-    pub(crate) details: Arc<Details>,
-    pub(crate) unfinished: Unfinished,
+    pub lockstep: Option<bool>,
+    pub details: Arc<Details>,
+    pub unfinished: Unfinished,
 }
 
 /// What the platform moves in its control plane step, and has not yet taken to the goal. It must end there.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Unfinished {
+pub struct Unfinished {
     pub(super) nodes: BTreeSet<String>,
     pub(super) has_kube_proxy: bool,
-}
-
-/// Callers of [`PlanOptions`] are promised the least work, so they never get lockstep.
-impl From<&PlanOptions> for PlanFlags {
-    fn from(options: &PlanOptions) -> Self {
-        Self {
-            node_step_one: options.node_step_one,
-            finish_nodes: options.finish_nodes,
-            whole_pools: options.whole_pools,
-            keep_rollback: options.keep_rollback,
-            rollout: options.rollout.clone(),
-            lockstep: Some(false),
-            ..Self::default()
-        }
-    }
 }
 
 /// The options with the defaults filled in.
@@ -101,7 +75,7 @@ impl WholePools {
     }
 }
 
-impl PlanFlags {
+impl PlanOptions {
     /// The options for `inventory`.
     pub(super) fn settle(&self, inventory: &Inventory) -> Settings {
         let habits = platforms::upgrade(inventory);

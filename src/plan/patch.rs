@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use super::options::PlanFlags;
+use super::options::PlanOptions;
 use super::problem::build::DaemonSets;
 use super::rest::{Lag, Rest};
 use super::steps::{Plan, Reason, Step, StepKind};
@@ -42,7 +42,7 @@ pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory
     let below = below.filter(|node| !moved.contains(node) && !rest.ahead.contains(*node));
     let below: BTreeSet<&String> = below.collect();
 
-    let flags = PlanFlags::default();
+    let flags = PlanOptions::default();
     let writer = StepWriter::new(inventory, &flags);
     let indexes = |is_such: &dyn Fn(&String) -> bool| -> Vec<usize> {
         let all = inventory.nodes.iter().enumerate();

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::options::{PlanFlags, Unfinished};
+use super::options::{PlanOptions, Unfinished};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::runs::Runs;
@@ -72,7 +72,7 @@ impl Lag {
 }
 
 impl Rest {
-    pub(crate) fn of(goal: Goal, is_rollback: bool, inventory: &Inventory, options: &PlanFlags) -> Self {
+    pub(crate) fn of(goal: Goal, is_rollback: bool, inventory: &Inventory, options: &PlanOptions) -> Self {
         let includes_all = is_rollback || options.settle(inventory).finish_nodes;
         let mut rest = Self {
             goal,

@@ -2,7 +2,7 @@
 //! it is returned.
 
 use super::facts::{Followers, Outrun, PlanFacts};
-use super::options::{PlanFlags, Settings, WholePools};
+use super::options::{PlanOptions, Settings, WholePools};
 use super::problem::build::Problem;
 use super::problem::hops::Hops;
 use super::problem::violations::SkewRules;
@@ -26,22 +26,22 @@ const WIDEST: u16 = 63;
 ///
 /// There is always a result; if the target cannot be reached, the plan has an obstacle. Every plan was replayed by
 /// [`check::check`].
-pub(crate) fn upgrade(
+pub fn upgrade(
     inventory: &Inventory,
     policy: &Policy,
     target: Minor,
-    options: &PlanFlags,
+    options: &PlanOptions,
 ) -> (Planned, PlanFacts) {
     upgrade_within(&Budget::default(), inventory, policy, target, options)
 }
 
 /// The same with other limits on the work. Afterwards `budget` has what is left.
-pub(crate) fn upgrade_within(
+pub(super) fn upgrade_within(
     budget: &Budget,
     inventory: &Inventory,
     policy: &Policy,
     target: Minor,
-    options: &PlanFlags,
+    options: &PlanOptions,
 ) -> (Planned, PlanFacts) {
     if let Some(why) = unread(inventory) {
         return (Planned::None(why), PlanFacts::default());
@@ -58,7 +58,7 @@ pub(crate) fn upgrade_within(
         let plan_for = |inventory: &Inventory, problem: &Problem| {
             unchecked(budget, inventory, policy, target, options, settings, problem)
         };
-        let check = |plan: &Plan| check::check_upgrade(inventory, policy, target, options, plan);
+        let check = |plan: &Plan| check::check(inventory, policy, target, options, plan);
         let finishing = finish::plan(
             (inventory, &problem),
             (target, options),
@@ -140,7 +140,7 @@ fn unchecked(
     inventory: &Inventory,
     policy: &Policy,
     target: Minor,
-    options: &PlanFlags,
+    options: &PlanOptions,
     settings: Settings,
     problem: &Problem,
 ) -> Plan {

@@ -31,6 +31,3 @@ pub mod waivers;
 
 pub use evaluate::evaluate;
 pub(crate) use evaluate::evaluate_by;
-
-#[doc(hidden)]
-pub use crate::compat::paths::cell;

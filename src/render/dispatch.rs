@@ -78,7 +78,7 @@ pub(crate) fn ignored_selection(formats: impl Iterator<Item = Format>, style: &S
 
 /// Lines for standard error that the format has no place for: the verdict, what is hypothetical, the gaps, and why the
 /// gate fails. Empty for formats that include them.
-pub(crate) fn notes(report: &Judgement, format: Format, style: &Style) -> Vec<String> {
+pub fn notes(report: &Judgement, format: Format, style: &Style) -> Vec<String> {
     let summary = (format == Format::Name).then(|| sentences::summary_lines(report));
     let causes = lacks_gate_causes(format, style).then(|| sentences::gate_causes(report));
     summary.into_iter().chain(causes).flatten().collect()

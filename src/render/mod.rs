@@ -33,12 +33,11 @@ pub(crate) mod terminal_style;
 pub(crate) mod wait;
 mod yaml;
 
+pub(crate) use dispatch::ignored_selection;
+pub use dispatch::notes;
 use dispatch::{escapes_of, lacks_gate_causes, write};
-pub(crate) use dispatch::{ignored_selection, notes};
 pub use format::{Format, UnknownFormat};
 #[cfg(feature = "tui")]
 pub(crate) use sections::sign as sign_of_headline;
 pub(crate) use style::sign_of;
 pub use style::{GroupBy, SortBy, Style, View};
-
-pub use crate::compat::render::{aside, render};

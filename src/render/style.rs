@@ -25,8 +25,6 @@ pub struct Style {
     /// `--view`; `None` decides by the height of the terminal.
     pub view: Option<View>,
     pub details: bool,
-    /// The flags with which the checks of a runbook see the same nodes and pools, quoted for a shell, each after a blank.
-    pub reading_flags: String,
 }
 
 impl Style {

@@ -4,11 +4,11 @@ use std::io::{self, Write};
 
 use serde_saphyr::ser_options;
 
-use super::{escape, json::WholeDocument};
+use super::{escape, json::Document};
 use crate::report::Judgement;
 
 pub(super) fn write(report: &Judgement, out: &mut dyn Write) -> io::Result<()> {
-    write_value(&WholeDocument::from(report), out)
+    write_value(&Document::from(report), out)
 }
 
 pub(super) fn write_value(value: &impl serde::Serialize, out: &mut dyn Write) -> io::Result<()> {

@@ -1,32 +1,31 @@
 //! Many clusters: a judgement of each, and the common exit code.
 
 use super::{Judgement, Verdict};
-pub use crate::compat::fleet::{Fleet, FleetRow};
 
 /// Many clusters, sorted by name.
 #[derive(Clone, Debug)]
-pub(crate) struct JudgedFleet {
-    pub(crate) rows: Vec<JudgedCluster>,
+pub struct Fleet {
+    pub rows: Vec<FleetRow>,
     /// 0, or 2 if a cluster fails its gate or could not be judged.
-    pub(crate) exit_code: u8,
+    pub exit_code: u8,
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct JudgedCluster {
+pub struct FleetRow {
     /// The contexts of the cluster, beginning with the one that was used to read it; or its dump.
-    pub(crate) names: Vec<String>,
+    pub names: Vec<String>,
     /// Whether nothing is left of its upgrade to the target.
-    pub(crate) is_done: bool,
+    pub is_done: bool,
     /// Why it could not be judged.
-    pub(crate) unjudged: Option<String>,
+    pub unjudged: Option<String>,
     /// The same as for this cluster alone.
-    pub(crate) report: Judgement,
+    pub report: Judgement,
 }
 
-impl JudgedFleet {
+impl Fleet {
     /// Decides the exit code. A cluster that could not be judged fails; with `--fail-on never` only under `--verify`.
-    pub(crate) fn new(rows: Vec<JudgedCluster>, never_fails: bool) -> Self {
-        let fails = |row: &JudgedCluster| {
+    pub fn new(rows: Vec<FleetRow>, never_fails: bool) -> Self {
+        let fails = |row: &FleetRow| {
             !row.report.gate.passed
                 || row.unjudged.is_some() && (!never_fails || row.report.verified().is_some())
         };
@@ -37,7 +36,7 @@ impl JudgedFleet {
     /// How many judged clusters have that verdict for the target. Clusters without a target, or already at it, do not
     /// count.
     pub(crate) fn count(&self, verdict: Verdict) -> usize {
-        let of = |row: &&JudgedCluster| {
+        let of = |row: &&FleetRow| {
             row.report.target.is_some() && row.unjudged.is_none() && row.report.verdict == verdict
         };
         self.rows.iter().filter(of).count()

@@ -26,6 +26,7 @@ pub use crate::policy::verdict::{Severity, Verdict};
 pub use crate::policy::waivers::{Accepted, WaiverState};
 #[doc(hidden)]
 pub use as_read::AsRead;
+#[doc(hidden)]
 pub use assemble::{ReportParts, assemble};
 pub(crate) use gate_causes::{GateCause, Verified};
 pub use judgement::Judgement;

@@ -11,11 +11,11 @@ use crate::render::fleet::columns::Column;
 use crate::render::fleet::row;
 use crate::render::sentences;
 use crate::report::Verdict;
-use crate::report::fleet::{Fleet, FleetRow, JudgedCluster, JudgedFleet};
+use crate::report::fleet::{Fleet, FleetRow};
 
 #[derive(Debug)]
 pub struct Clusters {
-    fleet: JudgedFleet,
+    fleet: Fleet,
     /// For each cluster, a cell for each of [`Column::ALL`].
     cells: Vec<Cells>,
     /// A position among the rows that pass the filter.
@@ -29,15 +29,7 @@ pub struct Clusters {
 }
 
 impl Clusters {
-    pub fn new(fleet: Fleet, only_problems: bool) -> Self {
-        Self::of(fleet.into(), only_problems)
-    }
-
-    pub fn replace(&mut self, index: usize, new: Result<FleetRow, String>) {
-        self.renew(index, new.map(JudgedCluster::from));
-    }
-
-    pub(crate) fn of(fleet: JudgedFleet, only_problems: bool) -> Self {
+    pub fn of(fleet: Fleet, only_problems: bool) -> Self {
         Self {
             cells: fleet.rows.iter().map(cells).collect(),
             fleet,
@@ -51,7 +43,7 @@ impl Clusters {
     }
 
     /// Replaces a row by a newer one, or by the reason why the cluster can no longer be judged.
-    pub(crate) fn renew(&mut self, index: usize, new: Result<JudgedCluster, String>) {
+    pub fn renew(&mut self, index: usize, new: Result<FleetRow, String>) {
         let cluster = &mut self.fleet.rows[index];
         match new {
             Ok(new) => *cluster = new,
@@ -95,7 +87,7 @@ impl Clusters {
     }
 }
 
-fn cells(cluster: &JudgedCluster) -> Cells {
+fn cells(cluster: &FleetRow) -> Cells {
     Column::ALL.map(|column| column.cell(cluster))
 }
 

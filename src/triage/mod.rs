@@ -33,7 +33,7 @@ mod work;
 pub use app::App;
 pub use clusters::Clusters;
 pub use draw::Theme;
-pub use host::{Ask, Host, Judge, Judging, Saved, Written};
+pub use host::{Ask, Host, Judging, Written};
 pub use keys::key_table;
 pub use session::{Effect, End, Feed, FullScreen, Session};
 pub use state::Start;

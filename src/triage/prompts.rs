@@ -6,7 +6,7 @@ use crossterm::event::{KeyCode, KeyEvent};
 
 use super::app::App;
 use super::copy::SENT;
-use super::host::{Host, Saved, Written};
+use super::host::{Host, Written};
 use super::keys::{self, Action};
 use super::session::Effect;
 use super::state::{Export, Overlay};
@@ -170,7 +170,7 @@ fn write<H: Host>(app: &mut App<H>, what: Export, text: String, replace: bool) -
             .and_then(|tables| app.host.export(&tables.report, format, path, replace)),
         Export::Selected => {
             let names: Vec<String> = app.state.selected.iter().cloned().collect();
-            app.host.save(Saved::Names(&names), path, replace)
+            app.host.export_names(&names, path, replace)
         }
     };
     match written {

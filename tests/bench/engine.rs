@@ -11,7 +11,7 @@ use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::version::Minor;
 use kubectl_skew::inventory::{Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUnit};
-use kubectl_skew::plan::{PlanOptions, path, plan};
+use kubectl_skew::plan::{PlanOptions, path, upgrade};
 use kubectl_skew::policy;
 use kubectl_skew::policy::question::{Question, Target};
 use kubectl_skew::policy::skew_policy::Policy;
@@ -198,8 +198,8 @@ fn path_of_all_hops(bencher: divan::Bencher<'_, '_>, shape: &Shape) {
 #[divan::bench(args = SHAPES)]
 fn plan_of_all_hops(bencher: divan::Bencher<'_, '_>, shape: &Shape) {
     let (inventory, policy) = (shape.cluster(), Policy::upstream());
-    let least = || plan(&inventory, &policy, Minor::new(TARGET), &PlanOptions::default());
-    let made = least().plan().expect("enough is read");
+    let least = || upgrade(&inventory, &policy, Minor::new(TARGET), &PlanOptions::default());
+    let made = least().0.plan().expect("enough is read");
     // Only linked DaemonSets may stop the search.
     assert!(
         shape.are_linked || made.proved && made.obstacle.is_none(),

@@ -13,7 +13,7 @@ mod engine;
 use std::time::{Duration, Instant};
 
 use engine::{cluster, open, press, report, seen};
-use kubectl_skew::render::{Format, Style, render};
+use kubectl_skew::render::{Format, Style};
 use kubectl_skew::triage::Ask;
 
 const SIZE: (u16, u16) = (120, 40);
@@ -63,7 +63,9 @@ fn renderers() {
     for format in Format::ALL {
         let mut runs = [(); 5].map(|()| {
             let (mut bytes, begun) = (Vec::new(), Instant::now());
-            render(&report, format, &Style::default(), &mut bytes).unwrap();
+            report
+                .write_styled(format, &Style::default(), &mut bytes)
+                .unwrap();
             (begun.elapsed(), bytes.len())
         });
         runs.sort_unstable();

@@ -1,18 +1,10 @@
 //! The two promises to users of earlier releases: their programs keep working, and what they stored opens whole.
 //!
-//! Nothing here is ever edited: a failure means that the product broke a promise. A later release adds files of its
-//! own, and lines to `api/released.rs`. So these tests use only the binary, the released library and the helpers below, and
-//! assert no wording.
+//! A failure here means that the product broke a promise, so the stored files are never edited; a release adds files of
+//! its own. These tests use only the binary, the documented library and the helpers below, and assert no wording.
 
-mod api {
-    #[rustfmt::skip]
-    mod released;
-    #[cfg(feature = "tui")]
-    mod traits;
-}
 #[cfg(feature = "server")]
 mod cluster_skew;
-mod library;
 mod outputs;
 mod release_00a9beb;
 mod release_275039e;

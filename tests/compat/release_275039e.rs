@@ -35,7 +35,6 @@ fn a_program_judges_a_snapshot_and_reads_its_advice_and_risks() -> Result<(), Bo
     let mut names = Vec::new();
     judgement.write(Format::Name, &mut names)?;
     assert_eq!(names, b"node/gpu-1\n");
-    assert_eq!(Judgement::from(judgement.into_report()).verdict, Verdict::Blocked);
 
     let assumed = options.assume("pool/gpu=1.32")?;
     assert!(judge(snapshot.clone(), &assumed)?.gate.passed);

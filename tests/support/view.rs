@@ -7,11 +7,9 @@ use kubectl_skew::collect::dump::{self, DumpRequest, Input};
 use kubectl_skew::collect::update::Update;
 use kubectl_skew::inventory::labels::Wanted;
 use kubectl_skew::inventory::{self, Inventory, ReadOptions};
-use kubectl_skew::report::{Mode, Report, Source};
-use kubectl_skew::triage::{
-    App, Ask, Effect, FullScreen, Host, Judge, Judging, Saved, Start, Theme, Written,
-};
-use kubectl_skew::{Judgement, Options, Target, judge_inventory};
+use kubectl_skew::report::{Mode, Source};
+use kubectl_skew::triage::{App, Ask, Effect, FullScreen, Host, Judging, Start, Theme, Written};
+use kubectl_skew::{Format, Judgement, Options, Style, Target, judge_inventory};
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
@@ -33,10 +31,20 @@ impl Engine {
             files: Vec::new(),
         }
     }
+
+    fn write(&mut self, text: String, path: &Path, replace: bool) -> Written {
+        let name = path.display().to_string();
+        if !replace && self.files.iter().any(|(there, _)| *there == name) {
+            return Written::Exists;
+        }
+        self.files.retain(|(there, _)| *there != name);
+        self.files.push((name, text));
+        Written::Done
+    }
 }
 
-pub(crate) fn report(inventory: Inventory, ask: &Ask<'_>) -> Result<Report, String> {
-    judgement(inventory, Options::new(), ask).map(Judgement::into_report)
+pub(crate) fn report(inventory: Inventory, ask: &Ask<'_>) -> Result<Judgement, String> {
+    judgement(inventory, Options::new(), ask)
 }
 
 fn judgement(inventory: Inventory, mut options: Options, ask: &Ask<'_>) -> Result<Judgement, String> {
@@ -58,34 +66,27 @@ fn judgement(inventory: Inventory, mut options: Options, ask: &Ask<'_>) -> Resul
 impl Host for Engine {
     type Fresh = Inventory;
 
-    fn judge(&self) -> Judge {
-        let inventory = self.inventory.clone();
-        std::sync::Arc::new(move |ask| report(inventory.clone(), ask))
-    }
-
     fn judging(&self) -> Judging {
         let (inventory, options) = (self.inventory.clone(), self.options.clone());
         std::sync::Arc::new(move |ask| judgement(inventory.clone(), options.clone(), ask))
     }
 
-    fn save(&mut self, saved: Saved<'_>, path: &Path, replace: bool) -> Result<Written, String> {
-        let name = path.display().to_string();
-        if !replace && self.files.iter().any(|(there, _)| *there == name) {
-            return Ok(Written::Exists);
-        }
-        let text = match saved {
-            Saved::Names(names) => names.join("\n"),
-            Saved::Report(report, format) => {
-                let mut bytes = Vec::new();
-                let style = kubectl_skew::render::Style::default();
-                kubectl_skew::render::render(report, format, &style, &mut bytes)
-                    .map_err(|error| error.to_string())?;
-                String::from_utf8(bytes).map_err(|error| error.to_string())?
-            }
-        };
-        self.files.retain(|(there, _)| *there != name);
-        self.files.push((name, text));
-        Ok(Written::Done)
+    fn export(
+        &mut self,
+        judgement: &Judgement,
+        format: Format,
+        path: &Path,
+        replace: bool,
+    ) -> Result<Written, String> {
+        let mut bytes = Vec::new();
+        judgement
+            .write_styled(format, &Style::default(), &mut bytes)
+            .unwrap();
+        Ok(self.write(String::from_utf8(bytes).unwrap(), path, replace))
+    }
+
+    fn export_names(&mut self, names: &[String], path: &Path, replace: bool) -> Result<Written, String> {
+        Ok(self.write(names.join("\n"), path, replace))
     }
 
     fn replace(&mut self, fresh: Inventory) -> Result<(), String> {

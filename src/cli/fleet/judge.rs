@@ -20,7 +20,7 @@ use crate::judge::{Options, Origin, Snapshot, Unread};
 use crate::policy::question::FailOn;
 use crate::progress_line;
 use crate::render::{fleet, sentences};
-use crate::report::fleet::{JudgedCluster, JudgedFleet};
+use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::{Mode, Source};
 
 /// Judges the clusters that the flags name, shows the reports and returns the exit code.
@@ -63,7 +63,7 @@ pub(in crate::cli) fn judge(flags: &CommandLine, matches: &ArgMatches) -> Result
 }
 
 pub(in crate::cli) struct Judged {
-    pub(in crate::cli) fleet: JudgedFleet,
+    pub(in crate::cli) fleet: Fleet,
     /// The credentials of all clusters.
     pub(in crate::cli) masker: Masker,
     /// With `-i`, the objects of each cluster that was judged.
@@ -108,7 +108,7 @@ pub(in crate::cli) fn judge_all(
         kept.push(snapshot.filter(|_| row.is_ok()));
         rows.push(row.or_else(|failure| unjudged(member, options, &failure))?);
     }
-    let fleet = JudgedFleet::new(rows, options.question.fail_on == Some(FailOn::Never));
+    let fleet = Fleet::new(rows, options.question.fail_on == Some(FailOn::Never));
     Ok(Some(Judged { fleet, masker, kept }))
 }
 
@@ -147,9 +147,9 @@ pub(in crate::cli) fn row(
     member: &Member,
     options: &Options,
     snapshot: Snapshot,
-) -> Result<JudgedCluster, Failure> {
+) -> Result<FleetRow, Failure> {
     let report = crate::judge(snapshot, options)?;
-    Ok(JudgedCluster {
+    Ok(FleetRow {
         names: member.names.clone(),
         is_done: report.outcome.has_nothing_left() && report.reached().is_some(),
         unjudged: None,
@@ -167,7 +167,7 @@ fn collect(member: &Member) -> Result<Snapshot, Unread> {
 }
 
 /// The row of a cluster that could not be judged. Its report says that nothing was read.
-fn unjudged(member: &Member, options: &Options, failure: &Failure) -> Result<JudgedCluster, Failure> {
+fn unjudged(member: &Member, options: &Options, failure: &Failure) -> Result<FleetRow, Failure> {
     message::warn(&format!("{}: {}", member.names[0], failure.with_hint()));
     let fault = ReadFault::NoConnection {
         detail: Some(failure.line()),
@@ -197,7 +197,7 @@ fn unjudged(member: &Member, options: &Options, failure: &Failure) -> Result<Jud
     };
     nothing_assumed.question.rollout = None;
     let report = crate::judge(snapshot, &nothing_assumed)?;
-    Ok(JudgedCluster {
+    Ok(FleetRow {
         names: member.names.clone(),
         is_done: false,
         unjudged: Some(failure.line()),

@@ -239,11 +239,10 @@ impl<T: Named> Copies<T> {
 
     /// Where each object is in its file.
     pub(super) fn places(&self) -> impl Iterator<Item = Location> {
-        self.objects.iter().flatten().map(|(object, at)| Location {
-            object: self.label(object.meta()),
-            file: at.file.to_string(),
-            line: at.line,
-        })
+        self.objects
+            .iter()
+            .flatten()
+            .map(|(object, at)| Location::new(self.label(object.meta()), &*at.file, at.line))
     }
 
     pub(super) fn into_objects(self) -> Vec<T> {

@@ -13,5 +13,4 @@ mod state;
 mod take;
 
 pub use super::steps::Broken;
-pub(super) use replay::check_upgrade;
 pub use replay::{check, check_rollback};

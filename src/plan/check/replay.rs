@@ -5,7 +5,7 @@ use super::rollback::WayBack;
 use super::state::Replay;
 use crate::inventory::Inventory;
 use crate::inventory::version::Minor;
-use crate::plan::options::{PlanFlags, PlanOptions};
+use crate::plan::options::PlanOptions;
 use crate::plan::steps::{Plan, Reason};
 use crate::policy::skew_policy::Policy;
 
@@ -16,17 +16,6 @@ pub fn check(
     policy: &Policy,
     target: Minor,
     options: &PlanOptions,
-    plan: &Plan,
-) -> Result<(), Broken> {
-    check_upgrade(inventory, policy, target, &options.into(), plan)
-}
-
-/// [`check`] with all options.
-pub(in crate::plan) fn check_upgrade(
-    inventory: &Inventory,
-    policy: &Policy,
-    target: Minor,
-    options: &PlanFlags,
     plan: &Plan,
 ) -> Result<(), Broken> {
     let Some(mut replay) = Replay::new(inventory, policy, options) else {
@@ -55,7 +44,7 @@ pub fn check_rollback(
     target: Minor,
     plan: &Plan,
 ) -> Result<(), Broken> {
-    let options = PlanFlags::default();
+    let options = PlanOptions::default();
     let Some(mut replay) = Replay::new(inventory, policy, &options) else {
         return Err(Broken::End("no kube-apiserver's version is known".to_owned()));
     };

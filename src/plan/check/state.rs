@@ -12,7 +12,7 @@ use crate::inventory::pool::PoolSource;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{self, Inventory, KubeProxy, Node, Unread, sort_distinct};
 use crate::plan::node_groups::NewestInGroup;
-use crate::plan::options::PlanFlags;
+use crate::plan::options::PlanOptions;
 use crate::platforms::{self, Carried};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::skew_policy::Policy;
@@ -39,7 +39,7 @@ pub(super) struct Workload<'a> {
 /// The current state of the replay.
 pub(super) struct Replay<'a> {
     pub(super) policy: &'a Policy,
-    pub(super) options: &'a PlanFlags,
+    pub(super) options: &'a PlanOptions,
     pub(super) upgrade: Upgrade,
     pub(super) step: usize,
     /// The minor of each apiserver's binary, and its effective minor.
@@ -66,7 +66,11 @@ pub(super) struct Replay<'a> {
 }
 
 impl<'a> Replay<'a> {
-    pub(super) fn new(inventory: &'a Inventory, policy: &'a Policy, options: &'a PlanFlags) -> Option<Self> {
+    pub(super) fn new(
+        inventory: &'a Inventory,
+        policy: &'a Policy,
+        options: &'a PlanOptions,
+    ) -> Option<Self> {
         let instances = inventory.instances.iter().filter(|instance| instance.judged);
         let apiservers = instances
             .clone()

@@ -7,7 +7,7 @@ use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, KubeProxy, Node, ProxyUnit, Unread, Workload};
 use crate::plan::node_groups::NewestInGroup;
-use crate::plan::options::{PlanFlags, Settings};
+use crate::plan::options::{PlanOptions, Settings};
 use crate::platforms::Carried;
 use crate::policy::apiservers::Apiservers;
 
@@ -43,7 +43,7 @@ pub(crate) struct Manager {
 
 impl Problem {
     /// Converts `inventory`; `None` if no apiserver's version is known.
-    pub(crate) fn of(inventory: &Inventory, options: &PlanFlags, settings: Settings) -> Option<Self> {
+    pub(crate) fn of(inventory: &Inventory, options: &PlanOptions, settings: Settings) -> Option<Self> {
         let apiservers: Vec<Apiserver> = inventory.instances.iter().filter_map(apiserver).collect();
         let today = Apiservers::span(apiservers.iter().map(|a| a.effective))?;
         // Emulation steps come before all hops: until an apiserver needs a new binary.

@@ -5,6 +5,4 @@
 pub(super) mod order;
 mod planner;
 
-pub(crate) use planner::steps;
-
-pub use crate::compat::planners::rollback as plan;
+pub use planner::plan;

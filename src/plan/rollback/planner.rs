@@ -4,7 +4,7 @@ use super::order::{Deadlock, Rollback};
 use crate::inventory::Inventory;
 use crate::inventory::version::Minor;
 use crate::plan::check;
-use crate::plan::options::{PlanFlags, Settings, WholePools};
+use crate::plan::options::{PlanOptions, Settings, WholePools};
 use crate::plan::problem::build::Problem;
 use crate::plan::problem::hops::behind_today;
 use crate::plan::steps::{Cause, Direction, Held, NoPlan, Obstacle, Plan, Planned};
@@ -18,12 +18,12 @@ use crate::policy::skew_policy::Policy;
 ///
 /// There is always a result; if the target cannot be reached, the plan has an obstacle. Below a minCompatibility, and
 /// for more than one minor, there is no plan.
-pub(crate) fn steps(inventory: &Inventory, policy: &Policy, target: Minor) -> Planned {
+pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor) -> Planned {
     if let Some(why) = unread(inventory) {
         return Planned::None(why);
     }
     // The options of an upgrade have no meaning in a rollback.
-    let options = PlanFlags::default();
+    let options = PlanOptions::default();
     let settings = Settings {
         node_step_one: false,
         finish_nodes: false,

@@ -13,14 +13,14 @@ const TABLES: u64 = 4_000_000;
 
 /// The steps that are left.
 #[derive(Debug)]
-pub struct Work(Cell<u64>);
+pub(crate) struct Work(Cell<u64>);
 
 impl Work {
-    pub const fn new(steps: u64) -> Self {
+    pub(crate) const fn new(steps: u64) -> Self {
         Self(Cell::new(steps))
     }
 
-    pub const fn left(&self) -> u64 {
+    pub(crate) const fn left(&self) -> u64 {
         self.0.get()
     }
 
@@ -44,7 +44,7 @@ impl Work {
 
 /// All limits of a plan.
 #[derive(Debug)]
-pub struct Budget {
+pub(crate) struct Budget {
     /// For the least plan.
     pub least: Work,
     /// For any plan, if the least is not found.

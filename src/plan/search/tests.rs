@@ -6,9 +6,10 @@ use crate::inventory::component::Component;
 use crate::inventory::observed::Owner;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUnit};
+use crate::plan::PlanOptions;
 use crate::plan::problem::groups::{self, NodeClass, NodeGroup};
 use crate::plan::steps::{Cause, Plan};
-use crate::plan::{PlanOptions, plan_within};
+use crate::plan::upgrade::upgrade_within;
 use crate::policy::policy_file;
 
 /// The minors of a kubelet and its kube-proxy, and the DaemonSet.
@@ -52,13 +53,14 @@ fn cluster(nodes: &[Versions]) -> Inventory {
 fn planned(budget: &Budget, inventory: &Inventory, pair: u16, target: u16) -> Plan {
     let text = format!("name: a\nlimits: [{{component: kube-proxy, reference: kubelet, older: {pair}}}]\n");
     let policy = policy_file::from_text("a.yaml", &text).unwrap();
-    let made = plan_within(
+    let made = upgrade_within(
         budget,
         inventory,
         &policy,
         Minor::new(target),
         &PlanOptions::default(),
-    );
+    )
+    .0;
     made.plan().unwrap()
 }
 

@@ -5,7 +5,7 @@ use super::step::{Roll, StepWriter, remaining_manager};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory};
-use crate::plan::options::PlanFlags;
+use crate::plan::options::PlanOptions;
 use crate::plan::rollback::order::{Move, Rollback, RollbackClass};
 use crate::plan::steps::{Cause, Direction, Held, Obstacle, Plan, Reason, Remaining, Step, StepKind};
 use crate::policy::rules::{self, Rule};
@@ -22,7 +22,7 @@ pub(crate) struct RollbackWriter<'a> {
 impl<'a> RollbackWriter<'a> {
     pub(crate) fn new(
         inventory: &'a Inventory,
-        options: &'a PlanFlags,
+        options: &'a PlanOptions,
         target: Minor,
         newest: Minor,
     ) -> Self {

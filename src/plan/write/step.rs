@@ -8,7 +8,7 @@ use crate::inventory::component::Component;
 use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node, ProxyUnit, sort_distinct};
-use crate::plan::options::{PlanFlags, RolloutNames};
+use crate::plan::options::{PlanOptions, RolloutNames};
 use crate::plan::problem::groups::{DaemonSet, NodeClass};
 use crate::plan::problem::hops::behind_today;
 use crate::plan::steps::{Reason, Remaining, Step, StepKind, StepNote, StepPool};
@@ -41,7 +41,7 @@ pub(crate) struct Roll {
 }
 
 impl<'a> StepWriter<'a> {
-    pub(crate) fn new(inventory: &'a Inventory, options: &'a PlanFlags) -> Self {
+    pub(crate) fn new(inventory: &'a Inventory, options: &'a PlanOptions) -> Self {
         let mut pool_sizes = HashMap::default();
         for node in &inventory.nodes {
             *pool_sizes.entry(node.pool.as_deref()).or_default() += usize::from(node.is_judged());

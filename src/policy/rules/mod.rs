@@ -17,8 +17,6 @@ pub mod rollout;
 mod rule;
 
 use super::finding::Finding;
-#[doc(hidden)]
-pub use crate::compat::rule_paths::*;
 pub(crate) use rule::Context;
 pub use rule::{About, Allows, Rule, Side};
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::row;
 use crate::render::sentences::Blockers;
 use crate::render::{node_rows, sentences};
-use crate::report::fleet::{JudgedCluster, JudgedFleet};
+use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::{Report, TargetKind};
 
 /// At most so many blocking pools are named in a cell.
@@ -40,7 +40,7 @@ impl Column {
     ];
 
     /// The columns that these clusters need: the target only where targets differ, pools and risks only if there are any.
-    pub(crate) fn of(fleet: &JudgedFleet) -> Vec<Self> {
+    pub(crate) fn of(fleet: &Fleet) -> Vec<Self> {
         let judged = || fleet.rows.iter().filter(|row| row.unjudged.is_none());
         let targets_differ =
             row::shared_target(fleet).is_none() && judged().any(|row| row.report.target.is_some());
@@ -91,7 +91,7 @@ impl Column {
     }
 
     /// The cell of a cluster. A count that would be 0 is `?` if something that it depends on was not read.
-    pub(crate) fn cell(self, row: &JudgedCluster) -> String {
+    pub(crate) fn cell(self, row: &FleetRow) -> String {
         let report = &row.report;
         let is_judged = row.unjudged.is_none();
         let counted = |number: usize, is_known: bool| match number {
@@ -132,7 +132,7 @@ impl Column {
 
     /// The cell for programs, as it was released: every blocking node counts, also for its kube-proxy, a node without a
     /// pool stands for itself, and the verdict has no remarks.
-    pub(super) fn field(self, row: &JudgedCluster) -> String {
+    pub(super) fn field(self, row: &FleetRow) -> String {
         let first = moves_first(&row.report);
         let is_blocked = row.unjudged.is_none() && !first.is_empty();
         match self {

@@ -4,7 +4,7 @@ use unicode_width::UnicodeWidthStr as _;
 
 use super::columns::Column;
 use super::names;
-use crate::report::fleet::JudgedFleet;
+use crate::report::fleet::Fleet;
 
 pub(crate) const GAP: usize = 2;
 /// Names are never shortened below this.
@@ -25,7 +25,7 @@ impl Layout {
     /// On a narrow terminal, empty columns are left out first, then what the names share, and then other columns.
     /// `cell` gives the escaped text of a row.
     pub(crate) fn of(
-        fleet: &JudgedFleet,
+        fleet: &Fleet,
         terminal: usize,
         dots: &str,
         cell: impl Fn(usize, Column) -> String,

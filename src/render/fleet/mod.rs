@@ -8,7 +8,5 @@ pub(crate) mod row;
 mod table;
 mod write;
 
-pub use write::{OfOneCluster, check};
-pub(crate) use write::{notes, write};
-
-pub use crate::compat::fleet::render;
+pub(crate) use write::notes;
+pub use write::{OfOneCluster, check, write};

@@ -1,11 +1,11 @@
 //! The verdict of a cluster in words, and the summary of all clusters.
 
 use crate::render::sentences::{self, Blockers};
-use crate::report::fleet::{JudgedCluster, JudgedFleet};
+use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::{GateCause, Judgement, Outcome, Verdict, Verified};
 
 /// The verdict in a word or two. Without a target it is about today.
-pub(super) fn verdict(row: &JudgedCluster) -> String {
+pub(super) fn verdict(row: &FleetRow) -> String {
     if row.unjudged.is_some() {
         return "not judged".to_owned();
     }
@@ -28,7 +28,7 @@ pub(super) fn verdict(row: &JudgedCluster) -> String {
 }
 
 /// The same for people, to whom a plain "done" would include the nodes.
-pub(super) fn verdict_for_people(row: &JudgedCluster) -> String {
+pub(super) fn verdict_for_people(row: &FleetRow) -> String {
     let verdict = verdict(row);
     if !verdict.starts_with("done") || !leaves_out(row) {
         verdict
@@ -39,12 +39,12 @@ pub(super) fn verdict_for_people(row: &JudgedCluster) -> String {
     }
 }
 
-fn leaves_out(row: &JudgedCluster) -> bool {
+fn leaves_out(row: &FleetRow) -> bool {
     row.is_done && sentences::outside_goal(&row.report).is_some()
 }
 
 /// The first line of a cluster of which "done" is not the whole truth, or that fails `--verify`.
-pub(crate) fn progress(row: &JudgedCluster) -> Vec<String> {
+pub(crate) fn progress(row: &FleetRow) -> Vec<String> {
     let has_more = if row.is_done {
         !sentences::is_plainly_done(&row.report)
     } else {
@@ -57,7 +57,7 @@ pub(crate) fn progress(row: &JudgedCluster) -> Vec<String> {
 }
 
 /// The verdict whose sign and colour the row gets.
-pub(crate) fn weight(row: &JudgedCluster) -> Verdict {
+pub(crate) fn weight(row: &FleetRow) -> Verdict {
     let report = &row.report;
     match (row.unjudged.is_some(), &report.target, report.in_policy) {
         (false, ..) if report.verified() == Some(Verified::NotDone) => Verdict::Blocked,
@@ -71,7 +71,7 @@ pub(crate) fn weight(row: &JudgedCluster) -> Verdict {
 
 /// The target, if it is the same for all clusters that were judged. Where a patch is also a minor upgrade, the report
 /// has only its minor.
-pub(super) fn shared_target(fleet: &JudgedFleet) -> Option<&str> {
+pub(super) fn shared_target(fleet: &Fleet) -> Option<&str> {
     let judged = fleet.rows.iter().filter(|row| row.unjudged.is_none());
     let mut targets = judged.filter_map(|row| {
         let ahead = row.report.target.as_ref().map(|target| target.text.as_str());
@@ -84,7 +84,7 @@ pub(super) fn shared_target(fleet: &JudgedFleet) -> Option<&str> {
 }
 
 /// The words under which the summary counts a cluster, after their place in it.
-fn counted_as(row: &JudgedCluster) -> (u8, &'static str) {
+fn counted_as(row: &FleetRow) -> (u8, &'static str) {
     match (row.report.target.is_some(), weight(row)) {
         _ if row.unjudged.is_some() => (8, "not judged"),
         (_, Verdict::Blocked) if row.report.verified() == Some(Verified::NotDone) => (0, "not done"),
@@ -102,7 +102,7 @@ fn counted_as(row: &JudgedCluster) -> (u8, &'static str) {
 }
 
 /// The same for the first reason why its gate fails, if the verdict does not show it.
-fn failing_as(row: &JudgedCluster) -> Option<(u8, &'static str)> {
+fn failing_as(row: &FleetRow) -> Option<(u8, &'static str)> {
     let cause = sentences::causes_beside_verdict(&row.report).next();
     Some(match cause.filter(|_| row.unjudged.is_none())? {
         GateCause::Left(_) => return None,
@@ -122,7 +122,7 @@ fn counts(kinds: impl Iterator<Item = (u8, &'static str)>) -> String {
 }
 
 /// The summary of all clusters.
-pub(crate) fn summary(fleet: &JudgedFleet) -> String {
+pub(crate) fn summary(fleet: &Fleet) -> String {
     let clusters = sentences::count(fleet.rows.len(), "cluster");
     let target = shared_target(fleet).map_or_else(String::new, |target| format!(" for {target}"));
     let verdicts = counts(fleet.rows.iter().map(counted_as));
@@ -132,11 +132,11 @@ pub(crate) fn summary(fleet: &JudgedFleet) -> String {
 }
 
 /// The name and the verdict line of a cluster, with its accepted findings; if it could not be judged, the reason.
-pub(super) fn line_for_programs(row: &JudgedCluster) -> String {
+pub(super) fn line_for_programs(row: &FleetRow) -> String {
     line_with(row, sentences::verdict_line)
 }
 
-fn line_with(row: &JudgedCluster, answer: fn(&Judgement) -> String) -> String {
+fn line_with(row: &FleetRow, answer: fn(&Judgement) -> String) -> String {
     let report = &row.report;
     let text = match &row.unjudged {
         Some(why) => format!("NOT JUDGED · {why}"),
@@ -148,7 +148,7 @@ fn line_with(row: &JudgedCluster, answer: fn(&Judgement) -> String) -> String {
 }
 
 /// The line for people. It has the name only once, and does not say "first" of what cannot be upgraded yet.
-pub(crate) fn line(row: &JudgedCluster) -> String {
+pub(crate) fn line(row: &FleetRow) -> String {
     let report = &row.report;
     // Without a path, the line for programs has no "first".
     let line = if report.path.is_empty() || !Blockers::of(report, None, |_| true).must_wait(report) {
@@ -161,7 +161,7 @@ pub(crate) fn line(row: &JudgedCluster) -> String {
 }
 
 /// Why the gate of a cluster fails, as far as its verdict does not say so.
-pub(super) fn gate_lines(row: &JudgedCluster) -> Vec<String> {
+pub(super) fn gate_lines(row: &FleetRow) -> Vec<String> {
     let first_line = progress(row).concat();
     let judged = row.unjudged.is_none().then_some(&row.report);
     named(
@@ -173,7 +173,7 @@ pub(super) fn gate_lines(row: &JudgedCluster) -> Vec<String> {
 }
 
 /// The verdict line of a cluster, and then its [`progress`] and [`gate_lines`].
-pub(super) fn lines(row: &JudgedCluster) -> impl Iterator<Item = String> {
+pub(super) fn lines(row: &FleetRow) -> impl Iterator<Item = String> {
     // With `--verify` the verdict line is that line.
     let progress = progress(row)
         .into_iter()
@@ -181,7 +181,7 @@ pub(super) fn lines(row: &JudgedCluster) -> impl Iterator<Item = String> {
     std::iter::once(line(row)).chain(progress).chain(gate_lines(row))
 }
 
-pub(super) fn named(row: &JudgedCluster, lines: impl IntoIterator<Item = String>) -> Vec<String> {
+pub(super) fn named(row: &FleetRow, lines: impl IntoIterator<Item = String>) -> Vec<String> {
     let name = row.names.join(", ");
     lines.into_iter().map(|line| format!("{name}: {line}")).collect()
 }

@@ -10,14 +10,9 @@ use super::row;
 use crate::render::shortened::shortened;
 use crate::render::terminal_style::{Paint, TerminalStyle};
 use crate::render::{Format, Style, sentences};
-use crate::report::fleet::{JudgedCluster, JudgedFleet};
+use crate::report::fleet::{Fleet, FleetRow};
 
-pub(super) fn write(
-    fleet: &JudgedFleet,
-    format: Format,
-    style: &Style,
-    out: &mut dyn Write,
-) -> io::Result<()> {
+pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
     if style.quiet {
         for row in &fleet.rows {
@@ -47,7 +42,7 @@ pub(super) fn write(
         };
         writeln!(out, "{}", line(&columns, theme, Some(paint), cell))?;
     }
-    let is_accepted = |row: &JudgedCluster| !sentences::acceptances(&row.report).is_empty();
+    let is_accepted = |row: &FleetRow| !sentences::acceptances(&row.report).is_empty();
     let rows = || fleet.rows.iter();
     lines(
         "NOT JUDGED",

@@ -14,7 +14,7 @@ use crate::render::json::list_document;
 use crate::render::junit::{document, suite_of_cluster};
 use crate::render::markdown::text::{code, prose};
 use crate::render::{Format, Style, sentences, sign_of};
-use crate::report::fleet::JudgedFleet;
+use crate::report::fleet::Fleet;
 
 /// A format for a single cluster only.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -37,12 +37,7 @@ pub const fn check(format: Format) -> Result<(), OfOneCluster> {
 }
 
 /// Writes the clusters in this format, with a line break at the end.
-pub(crate) fn write(
-    fleet: &JudgedFleet,
-    format: Format,
-    style: &Style,
-    out: &mut dyn Write,
-) -> io::Result<()> {
+pub fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let mut out = CommandFree::new(out, crate::render::escapes_of(format));
     match format {
         Format::Table | Format::Wide => table::write(fleet, format, style, &mut out),
@@ -58,7 +53,7 @@ pub(crate) fn write(
 }
 
 /// Lines for standard error where the format has no place for them: why the gate of each cluster fails.
-pub(crate) fn notes(fleet: &JudgedFleet, format: Format, style: &Style) -> Vec<String> {
+pub(crate) fn notes(fleet: &Fleet, format: Format, style: &Style) -> Vec<String> {
     if !crate::render::lacks_gate_causes(format, style) {
         return Vec::new();
     }
@@ -70,16 +65,16 @@ pub(crate) fn notes(fleet: &JudgedFleet, format: Format, style: &Style) -> Vec<S
 
 /// `items` has the same report for each cluster as a single run, and `clusters` has, in the same order, what does not
 /// belong to a single report.
-fn json(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
+fn json(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
     escape::write_json(&list_document(fleet), out)
 }
 
-fn yaml(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
+fn yaml(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
     crate::render::yaml::write_value(&list_document(fleet), out)
 }
 
 /// One test suite for each cluster, with the same cases as a run for that cluster alone.
-fn junit(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
+fn junit(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
     let suites = fleet
         .rows
         .iter()
@@ -87,7 +82,7 @@ fn junit(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
     document(&row::summary(fleet), &suites.collect::<Vec<_>>(), out)
 }
 
-fn csv(fleet: &JudgedFleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+fn csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let mut writer = Writer::from_writer(out);
     // Programs read the columns by position, so the later ones follow the verdict line.
     let (later, first): (Vec<_>, Vec<_>) = (Column::ALL.into_iter())
@@ -114,7 +109,7 @@ fn csv(fleet: &JudgedFleet, style: &Style, out: &mut dyn Write) -> io::Result<()
     writer.flush()
 }
 
-fn markdown(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
+fn markdown(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "## {}\n\n{}\n", prose(&row::summary(fleet)), scope(fleet))?;
     let columns = Column::of(fleet);
     let mut line = |cell: &dyn Fn(&Column) -> String| {
@@ -137,7 +132,7 @@ fn markdown(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn scope(fleet: &JudgedFleet) -> String {
+fn scope(fleet: &Fleet) -> String {
     sentences::scope(fleet.rows.iter().any(|row| row.report.lacks_drain_check))
 }
 
@@ -159,7 +154,7 @@ td.n{text-align:right;font-variant-numeric:tabular-nums}.blocked{color:#d0342c;f
 td.name{overflow-wrap:anywhere;min-width:7rem}}";
 
 /// One page that needs no other file and no script.
-fn html(fleet: &JudgedFleet, out: &mut dyn Write) -> io::Result<()> {
+fn html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
     let summary = visible(&row::summary(fleet)).into_owned();
     let columns = Column::of(fleet);
     let page = html! {

@@ -1,6 +1,5 @@
 //! The top level of the JSON report.
 
-use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 
@@ -15,8 +14,6 @@ use super::pools::{Pool, Summary};
 use super::progress::Progress;
 use super::risks::{NotChecked, Risk};
 use super::text::{Text, ToText, output, text};
-use crate::advice::Advice;
-use crate::plan::facts::PlanFacts;
 use crate::render::lazy_list::LazyList;
 use crate::render::{escape, sentences};
 use crate::report::{self, Judgement, Mode, Report, Severity, Verdict};
@@ -24,35 +21,17 @@ use crate::report::{self, Judgement, Mode, Report, Severity, Verdict};
 pub const SCHEMA: &str = include_str!("../schema.json");
 
 pub(in crate::render) fn write(report: &Judgement, out: &mut dyn Write) -> io::Result<()> {
-    escape::write_json(&WholeDocument::from(report), out)
+    escape::write_json(&Document::from(report), out)
 }
 
 /// The schema generated from the output types. It must be equal to the committed one.
 pub fn schema() -> schemars::Schema {
     let settings = schemars::generate::SchemaSettings::draft2020_12().for_serialize();
-    settings.into_generator().into_root_schema_for::<WholeDocument>()
+    settings.into_generator().into_root_schema_for::<Document>()
 }
 
 output! {
     /// The result of checking one cluster against the version skew policy of Kubernetes.
-    #[schemars(rename = "SkewReport")]
-    struct WholeDocument<'a> {
-        #[serde(flatten)]
-        document: Document<'a>,
-        /// What can stop a step of the plan or do harm, in the order of the steps.
-        risks: Vec<Risk>,
-        /// Drains and k0s controllers that could not be checked.
-        not_checked: Vec<NotChecked>,
-        /// Why the gate fails: the keys of findings and risks, `not-assessed` for required gaps, and with `--verify`
-        /// `not-done` while something is left. Empty if it passes.
-        gate_causes: Vec<Text>,
-        /// What is left on the way to the target; null without a target, and for one below the control plane.
-        progress: Option<Progress>,
-        /// The steps for the patch of the target; null if it needs none besides those of `plan`.
-        patch_plan: Option<PatchPlan>,
-    }
-
-    // It is released with public fields, so new members of the JSON are added above.
     #[schemars(rename = "SkewReport")]
     struct Document<'a> {
         /// `kubectl-skew/v1`.
@@ -110,6 +89,17 @@ output! {
         excluded: Vec<Excluded>,
         /// The waivers of `--accept`.
         accepted: Vec<AcceptedOut>,
+        /// What can stop a step of the plan or do harm, in the order of the steps.
+        risks: Vec<Risk>,
+        /// Drains and k0s controllers that could not be checked.
+        not_checked: Vec<NotChecked>,
+        /// Why the gate fails: the keys of findings and risks, `not-assessed` for required gaps, and with `--verify`
+        /// `not-done` while something is left. Empty if it passes.
+        gate_causes: Vec<Text>,
+        /// What is left on the way to the target; null without a target, and for one below the control plane.
+        progress: Option<Progress>,
+        /// The steps for the patch of the target; null if it needs none besides those of `plan`.
+        patch_plan: Option<PatchPlan>,
     }
 
     /// The program.
@@ -177,41 +167,11 @@ output! {
     }
 }
 
-impl<'a> From<&'a Judgement> for WholeDocument<'a> {
+impl<'a> From<&'a Judgement> for Document<'a> {
     fn from(judgement: &'a Judgement) -> Self {
         let flags = &judgement.source.kubectl_flags;
         let causes: BTreeSet<&str> = judgement.gate_causes().map(report::GateCause::key).collect();
-        Self {
-            document: Document::of(
-                judgement,
-                &judgement.plan_facts,
-                Cow::Borrowed(judgement.advice()),
-            ),
-            risks: judgement.risks().iter().map(Risk::from).collect(),
-            not_checked: judgement
-                .unchecked()
-                .iter()
-                .map(|it| NotChecked::of(it, flags))
-                .collect(),
-            gate_causes: causes.into_iter().map(|key| key.to_owned().to_text()).collect(),
-            progress: Progress::of(judgement),
-            patch_plan: PatchPlan::of(judgement),
-        }
-    }
-}
-
-impl<'a> From<&'a Report> for Document<'a> {
-    fn from(report: &'a Report) -> Self {
-        Self::of(
-            report,
-            &PlanFacts::default(),
-            Cow::Owned(crate::compat::advised::advice(report, "")),
-        )
-    }
-}
-
-impl<'a> Document<'a> {
-    fn of(report: &'a Report, facts: &PlanFacts, advice: Cow<'a, Advice>) -> Self {
+        let report = &judgement.report;
         let Report {
             source,
             policy,
@@ -265,7 +225,9 @@ impl<'a> Document<'a> {
             nodes: LazyList::of(nodes, |row| Node::new(row, columns)),
             stray_kube_proxies: LazyList::of(stray_kube_proxies, StrayKubeProxy::from),
             path: LazyList::of(path, Hop::from),
-            plan: plan.as_ref().map(|plan| PlanOut::of(plan, facts, advice)),
+            plan: plan
+                .as_ref()
+                .map(|plan| PlanOut::of(plan, &judgement.plan_facts, judgement.advice())),
             platform: report.named_platform().map(|(name, mark)| Platform {
                 name,
                 detected_from: sentences::detected_from(&mark).to_text(),
@@ -276,6 +238,15 @@ impl<'a> Document<'a> {
             assumed: assumed.iter().map(Assumed::from).collect(),
             excluded: excluded.iter().map(Excluded::from).collect(),
             accepted: accepted.iter().map(AcceptedOut::from).collect(),
+            risks: judgement.risks().iter().map(Risk::from).collect(),
+            not_checked: judgement
+                .unchecked()
+                .iter()
+                .map(|it| NotChecked::of(it, flags))
+                .collect(),
+            gate_causes: causes.into_iter().map(|key| key.to_owned().to_text()).collect(),
+            progress: Progress::of(judgement),
+            patch_plan: PatchPlan::of(judgement),
         }
     }
 }

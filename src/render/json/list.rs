@@ -3,11 +3,11 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::document::WholeDocument;
+use super::document::Document;
 use super::text::{Text, ToText as _, output};
 use crate::render::lazy_list::LazyList;
 use crate::report::Verdict;
-use crate::report::fleet::{JudgedCluster, JudgedFleet};
+use crate::report::fleet::{Fleet, FleetRow};
 
 output! {
     /// The reports of many clusters.
@@ -27,7 +27,7 @@ output! {
         clusters: Vec<Member>,
         /// The reports, each the same as for that cluster alone.
         #[schemars(schema_with = "reports")]
-        items: LazyList<'a, WholeDocument<'a>>,
+        items: LazyList<'a, Document<'a>>,
     }
 
     /// Clusters by verdict.
@@ -73,9 +73,9 @@ pub fn list_schema() -> schemars::Schema {
     settings.into_generator().into_root_schema_for::<List>()
 }
 
-impl From<&JudgedCluster> for Member {
-    fn from(row: &JudgedCluster) -> Self {
-        let JudgedCluster {
+impl From<&FleetRow> for Member {
+    fn from(row: &FleetRow) -> Self {
+        let FleetRow {
             names,
             is_done,
             unjudged,
@@ -90,9 +90,9 @@ impl From<&JudgedCluster> for Member {
     }
 }
 
-pub(in crate::render) fn list_document(fleet: &JudgedFleet) -> List<'_> {
-    let JudgedFleet { rows, exit_code } = fleet;
-    let count = |is: fn(&JudgedCluster) -> bool| rows.iter().filter(|row| is(row)).count();
+pub(in crate::render) fn list_document(fleet: &Fleet) -> List<'_> {
+    let Fleet { rows, exit_code } = fleet;
+    let count = |is: fn(&FleetRow) -> bool| rows.iter().filter(|row| is(row)).count();
     List {
         api_version: "kubectl-skew/v1",
         kind: "SkewReportList",
@@ -106,6 +106,6 @@ pub(in crate::render) fn list_document(fleet: &JudgedFleet) -> List<'_> {
             not_judged: count(|row| row.unjudged.is_some()),
         },
         clusters: rows.iter().map(Member::from).collect(),
-        items: LazyList::of(rows, |row| WholeDocument::from(&row.report)),
+        items: LazyList::of(rows, |row| Document::from(&row.report)),
     }
 }

@@ -13,8 +13,8 @@ mod progress;
 mod risks;
 mod text;
 
+pub(super) use document::write;
 pub use document::{Document, SCHEMA, schema};
-pub(super) use document::{WholeDocument, write};
 pub(super) use list::list_document;
 pub use list::{LIST_SCHEMA, List, list_schema};
 pub use text::Text;

@@ -1,7 +1,5 @@
 //! The path and the plan in the JSON report.
 
-use std::borrow::Cow;
-
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -220,7 +218,7 @@ impl From<&report::PathHop> for Hop {
 }
 
 impl<'a> PlanOut<'a> {
-    pub(super) fn of(plan: &'a Plan, facts: &PlanFacts, advice: Cow<'a, Advice>) -> Self {
+    pub(super) fn of(plan: &'a Plan, facts: &PlanFacts, advice: &'a Advice) -> Self {
         let Plan {
             direction: _,
             steps,

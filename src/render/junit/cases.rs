@@ -108,7 +108,7 @@ fn verdict(report: &Judgement) -> Case {
         outcome,
         output: vec![
             line,
-            sentences::gate_of(report, report.fails_on_risk()),
+            sentences::gate(report, report.fails_on_risk()),
             sentences::SCOPE.to_owned(),
         ],
         object: None,

@@ -235,10 +235,7 @@ pub(super) fn source(report: &Judgement) -> Vec<Fact<'_>> {
         text("kubectl", kubectl.map(|raw| sentences::version(raw).to_owned())),
         text("policy", Some(format!("{}{detected}", report.policy.name))),
         Some(Fact::Link("source", &report.policy.source)),
-        text(
-            "gate",
-            Some(sentences::exit_code_of(report, report.fails_on_risk())),
-        ),
+        text("gate", Some(sentences::exit_code(report, report.fails_on_risk()))),
     ];
     facts.into_iter().flatten().collect()
 }

@@ -73,6 +73,4 @@ pub(crate) use plan::{outrun, plan_heading, possible_moves};
 pub(super) use progress::is_plainly_done;
 pub(super) use rest::{outside_goal, postponed};
 pub(super) use step_lines::{hop_warnings, lines_of, runs, step_reasons};
-pub(crate) use verdict::{exit_code_of, gate_of};
-
-pub use crate::compat::render::{cluster_line, exit_code, gate, going_back, going_back_brief};
+pub(crate) use verdict::{exit_code, gate};

@@ -145,7 +145,7 @@ pub(super) fn seen_today(report: &Report) -> Option<String> {
 }
 
 /// The exit code, and the flags that decided it.
-pub(crate) fn exit_code_of(report: &Report, fails_on_risk: bool) -> String {
+pub(crate) fn exit_code(report: &Report, fails_on_risk: bool) -> String {
     let gate = report.gate;
     let threshold = gate.fail_on.map_or("never", Severity::name);
     let switches = [
@@ -157,9 +157,9 @@ pub(crate) fn exit_code_of(report: &Report, fails_on_risk: bool) -> String {
     format!("exit code {} (--fail-on {threshold}{switches})", gate.exit_code)
 }
 
-pub(crate) fn gate_of(report: &Report, fails_on_risk: bool) -> String {
+pub(crate) fn gate(report: &Report, fails_on_risk: bool) -> String {
     let outcome = if report.gate.passed { "passes" } else { "fails" };
-    format!("gate {outcome}, {}", exit_code_of(report, fails_on_risk))
+    format!("gate {outcome}, {}", exit_code(report, fails_on_risk))
 }
 
 pub fn assumed(assumed: &Assumed) -> String {

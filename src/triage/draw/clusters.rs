@@ -13,7 +13,7 @@ use crate::render::fleet::row;
 use crate::render::shortened::shortened;
 use crate::render::terminal_style::Paint;
 use crate::report::Mode;
-use crate::report::fleet::JudgedFleet;
+use crate::report::fleet::Fleet;
 use crate::triage::keys::{Binding, bindings};
 
 /// The cells of a cluster, in the order of [`Column::ALL`].
@@ -23,7 +23,7 @@ pub(in crate::triage) type Cells = [String; Column::ALL.len()];
 const DETAIL: u16 = 3;
 
 pub(in crate::triage) struct ClustersView<'a> {
-    pub(in crate::triage) fleet: &'a JudgedFleet,
+    pub(in crate::triage) fleet: &'a Fleet,
     pub(in crate::triage) cells: &'a [Cells],
     /// The indexes of the rows that pass the filter.
     pub(in crate::triage) shown: &'a [usize],

@@ -58,7 +58,9 @@ pub(in crate::triage) fn last_words(report: &Judgement, state: &State, theme: &T
     let lines = [sentences::headline(report)]
         .into_iter()
         .chain(sentences::below_headline(report));
-    let lines = lines.chain([sentences::cluster_line(report)]).chain(stale(state));
+    let lines = lines
+        .chain([sentences::cluster_parts(report).join(" · ")])
+        .chain(stale(state));
     let lines = lines.map(|line| theme.wrapped(&line, usize::from(state.size.0)) + "\n");
     lines.collect()
 }

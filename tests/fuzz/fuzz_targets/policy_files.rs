@@ -3,7 +3,7 @@
 #![no_main]
 
 use kubectl_skew::inventory::version::Minor;
-use kubectl_skew::plan::{PlanOptions, plan};
+use kubectl_skew::plan::{PlanOptions, upgrade};
 use kubectl_skew::policy::question::Question;
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::{evaluate, policy_file, waiver_file};
@@ -17,7 +17,7 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
     };
     if let Ok(policy) = policy_file::from_text("file", text) {
         evaluate(&demo(), &policy, &question);
-        plan(&demo(), &policy, Minor::new(37), &PlanOptions::default());
+        upgrade(&demo(), &policy, Minor::new(37), &PlanOptions::default());
     }
     if let Ok(waivers) = waiver_file::from_text("file", text) {
         question.waivers.list = waivers;

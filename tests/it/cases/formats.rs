@@ -6,7 +6,7 @@ use std::path::Path;
 use kubectl_skew::Judgement;
 use kubectl_skew::render::escape::visible;
 use kubectl_skew::render::sentences::gap_reason;
-use kubectl_skew::render::{Format, Style, aside, json};
+use kubectl_skew::render::{Format, Style, json, notes};
 use serde_json::Value;
 use unicode_width::UnicodeWidthStr;
 
@@ -29,7 +29,7 @@ fn told(report: &Judgement, format: Format) -> Told {
     reading::told(
         format,
         &rendered(report, format),
-        &aside(report, format).join("\n"),
+        &notes(report, format, &Style::default()).join("\n"),
     )
 }
 

@@ -1,10 +1,11 @@
 //! Plans with nodes and kube-proxies that a hop can move: control-plane machines, DOKS, and kubeadm's DaemonSet.
 
+use crate::support::plans::plan;
 use kubectl_skew::inventory::platform::Platform;
 use kubectl_skew::inventory::pool::PoolSource;
 use kubectl_skew::inventory::{Inventory, Node, Unread};
+use kubectl_skew::plan::PlanOptions;
 use kubectl_skew::plan::steps::{GoingBack, Plan};
-use kubectl_skew::plan::{PlanOptions, plan};
 use kubectl_skew::policy::skew_policy::Policy;
 
 use super::rare::{machine, on, with_static};

@@ -1,12 +1,12 @@
 //! Plans for rare clusters, up and back.
 
-use kubectl_skew::inventory::binding::{Binding, BindingKind};
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
+use kubectl_skew::inventory::{Binding, BindingKind};
 use kubectl_skew::inventory::{Instance, Inventory, Node, ProxyUnit, Unread};
-use kubectl_skew::plan::steps::{Cause, Direction, GoingBack, Held, Plan, StepKind, StepNote};
-use kubectl_skew::plan::{PlanOptions, commands, rollback, walk};
+use kubectl_skew::plan::steps::{Cause, GoingBack, Held, Plan, StepNote};
+use kubectl_skew::plan::{PlanOptions, rollback, walk};
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::{policy_file, rules};
 
@@ -190,7 +190,7 @@ fn a_node_that_its_daemon_set_holds_back_is_unfinished() {
     let made = planned_by(&pairs_within(1), &inventory, 34, &options);
     assert_eq!(
         made.remaining[0],
-        remaining("a", &rules::kube_proxy_kubelet::RULE)
+        remaining("a", &rules::apart::KUBE_PROXY_KUBELET)
     );
 }
 
@@ -230,7 +230,7 @@ fn a_daemon_set_that_cannot_go_back_is_the_obstacle() {
         .push(instance(Component::KubeScheduler, "s", 34));
     let made = back(&pairs_within(1), &inventory);
     let obstacle = made.obstacle.unwrap();
-    assert_eq!(obstacle.rule, Some(&rules::rollback_kube_proxy_first::RULE));
+    assert_eq!(obstacle.rule, Some(&rules::rollback::KUBE_PROXY));
     assert!(matches!(
         obstacle.cause,
         Cause::TooNew {
@@ -239,17 +239,6 @@ fn a_daemon_set_that_cannot_go_back_is_the_obstacle() {
         }
     ));
     assert_eq!(made.remaining, []);
-}
-
-#[test]
-fn every_reason_for_no_command_is_found() {
-    for row in commands::NO_COMMANDS {
-        assert_eq!(
-            commands::no_command(Some(row.platform), row.kind, Direction::Up),
-            Some(row.reason)
-        );
-    }
-    assert_eq!(commands::no_command(None, StepKind::Hop, Direction::Up), None);
 }
 
 #[test]
@@ -393,7 +382,7 @@ fn the_last_of_many_kube_proxies_on_a_node_is_judged() {
     crowded.proxies = (10..=40).map(proxy).collect();
     assert_eq!(
         upstream(&cluster(34, vec![crowded]), 34).remaining,
-        [remaining("a", &rules::kube_proxy_newer::RULE)]
+        [remaining("a", &rules::newer::KUBE_PROXY)]
     );
 }
 

@@ -118,7 +118,7 @@ fn a_wrong_upgrade_is_refused() {
         ("do not all reach", |plan| plan.steps.truncate(3)),
         ("fewer node rolls", |plan| plan.lower_bound = Some(2)),
         ("remains", |plan| {
-            plan.remaining = vec![remaining("a", &rules::kubelet_current::RULE)];
+            plan.remaining = vec![remaining("a", &rules::behind::KUBELET)];
         }),
     ];
     for (text, change) in changes {

@@ -1,5 +1,6 @@
 //! Plans written by hand, as an operator would make them.
 
+use crate::support::plans::plan;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::gap::{Gap, GapReason};
 use kubectl_skew::inventory::observed::Owner;
@@ -9,7 +10,7 @@ use kubectl_skew::inventory::{Inventory, KubeProxy, Kubelet, Node, ProxyUnit, Un
 use kubectl_skew::plan::steps::{
     Cause, Held, NoPlan, Plan, Planned, Reason, Remaining, StepKind, StepNote, Way,
 };
-use kubectl_skew::plan::{PlanOptions, check, plan};
+use kubectl_skew::plan::{PlanOptions, check};
 use kubectl_skew::policy::platforms::{self, PolicyChoice};
 use kubectl_skew::policy::rules::{self, Rule};
 use kubectl_skew::policy::skew_policy::Policy;
@@ -96,7 +97,7 @@ fn a_kubelet_one_older_is_rolled_once_before_the_last_hop() {
     assert_eq!(
         roll.reason,
         Reason::BeforeHop {
-            rule: &rules::kubelet_post_upgrade::RULE,
+            rule: &rules::post_upgrade::KUBELET,
             hop: m(37),
             component: Component::Kubelet,
             minor: m(33),
@@ -128,7 +129,7 @@ fn an_upgrade_under_way_is_finished_before_the_next_begins() {
         ["hop 1.36 → 1.37", "kubelets 1.33 → 1.37 [old]", "hop 1.37 → 1.38"]
     );
     let mend = Reason::MendToday {
-        rule: &rules::kubelet_current::RULE,
+        rule: &rules::behind::KUBELET,
     };
     assert_eq!(made.steps[0].reason, Reason::FinishHop);
     assert_eq!(made.steps[1].reason, mend);
@@ -166,7 +167,7 @@ fn each_kube_proxy_workload_is_a_step_of_its_own() {
     assert_eq!(
         update.reason,
         Reason::BeforeHop {
-            rule: &rules::kube_proxy_post_upgrade::RULE,
+            rule: &rules::post_upgrade::KUBE_PROXY,
             hop: m(34),
             component: Component::KubeProxy,
             minor: m(30),
@@ -290,7 +291,7 @@ fn a_lagging_manager_is_raised_before_the_next_hop_and_a_newer_one_is_left_to_it
         ]
     );
     let before = Reason::BeforeHop {
-        rule: rules::manager_behind::of(Component::KubeControllerManager),
+        rule: rules::behind::of(Component::KubeControllerManager),
         hop: m(37),
         component: Component::KubeControllerManager,
         minor: m(35),
@@ -318,7 +319,7 @@ fn a_manager_newer_than_the_target_remains() {
         .push(instance(Component::KubeScheduler, "sched-a", 38));
     let made = upstream(&inventory, 37);
     assert_eq!(summary(&made), ["hop 1.36 → 1.37"]);
-    let newer = remaining("sched-a", rules::manager_newer::of(Component::KubeScheduler));
+    let newer = remaining("sched-a", rules::newer::of(Component::KubeScheduler));
     assert_eq!(made.remaining, [newer]);
     assert_eq!(made.obstacle, None);
     assert_eq!(upstream(&inventory, 38).remaining, []);
@@ -383,7 +384,7 @@ fn a_node_that_is_not_planned_for_and_would_be_stranded_is_the_obstacle() {
     let obstacle = made.obstacle.expect("the second hop strands it");
     assert_eq!(obstacle.hop, Some(m(36)));
     assert_eq!(obstacle.object.as_deref(), Some("b"));
-    assert_eq!(obstacle.rule, Some(&rules::kubelet_post_upgrade::RULE));
+    assert_eq!(obstacle.rule, Some(&rules::post_upgrade::KUBELET));
     let too_old = Cause::TooOld {
         component: Component::Kubelet,
         minor: m(32),
@@ -500,7 +501,7 @@ fn today_is_held_to_the_reported_min_compatibility() {
     let made = upstream(&inventory, 34);
     assert_eq!(summary(&made), ["kubelets 1.31 → 1.34 [a]"]);
     let mend = Reason::MendToday {
-        rule: &rules::kubelet_current::RULE,
+        rule: &rules::behind::KUBELET,
     };
     assert_eq!(made.steps[0].reason, mend);
 }
@@ -577,7 +578,7 @@ fn a_kube_proxy_without_a_listed_node_moves_with_its_workload_or_stands_in_the_w
     assert!(made.steps.is_empty());
     let obstacle = made.obstacle.expect("nothing moves it");
     assert_eq!(obstacle.object.as_deref(), Some("kube-proxy-gone"));
-    assert_eq!(obstacle.rule, Some(&rules::kube_proxy_post_upgrade::RULE));
+    assert_eq!(obstacle.rule, Some(&rules::post_upgrade::KUBE_PROXY));
 }
 
 #[test]
@@ -589,11 +590,7 @@ fn a_workload_is_not_rolled_back_under_its_newest_pod() {
     let obstacle = made.obstacle.expect("the hop strands the kube-proxy of a");
     assert_eq!(
         (obstacle.hop, obstacle.object.as_deref(), obstacle.rule),
-        (
-            Some(m(35)),
-            Some("a"),
-            Some(&rules::kube_proxy_post_upgrade::RULE)
-        )
+        (Some(m(35)), Some("a"), Some(&rules::post_upgrade::KUBE_PROXY))
     );
 }
 
@@ -628,7 +625,7 @@ fn pods_whose_owner_a_trimmed_dump_leaves_out_belong_together_by_name() {
 fn a_node_newer_than_the_target_remains() {
     let made = upstream(&cluster(34, vec![node("ahead", 37), node("a", 34)]), 35);
     assert_eq!(summary(&made), ["hop 1.34 → 1.35"]);
-    assert_eq!(made.remaining, [remaining("ahead", &rules::kubelet_newer::RULE)]);
+    assert_eq!(made.remaining, [remaining("ahead", &rules::newer::KUBELET)]);
     assert_eq!(made.obstacle, None);
 }
 

@@ -1,7 +1,7 @@
 //! Tests of the path: the verdict for each minor on the way, with the nodes as they are today.
 
-use kubectl_skew::inventory::binding::{Binding, BindingKind};
 use kubectl_skew::inventory::component::Component;
+use kubectl_skew::inventory::{Binding, BindingKind};
 use kubectl_skew::inventory::{Inventory, KubeProxy, ProxyUnit};
 use kubectl_skew::plan::path::path;
 use kubectl_skew::plan::steps::{Cause, Obstacle};

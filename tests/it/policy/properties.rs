@@ -155,7 +155,7 @@ pub(crate) fn a_policy() -> impl Strategy<Value = Policy> {
     })
 }
 
-pub(crate) fn report(inventory: &Inventory, policy: &Policy, question: &Question) -> Report {
+fn report(inventory: &Inventory, policy: &Policy, question: &Question) -> Report {
     let assessment = evaluate(inventory, policy, question);
     assemble(ReportParts {
         inventory,

@@ -1,14 +1,14 @@
 //! Judgements of rare clusters and questions.
 
-use kubectl_skew::inventory::binding::{Binding, BindingKind};
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::gap::Gap;
 use kubectl_skew::inventory::read_gap::Resource;
+use kubectl_skew::inventory::{Binding, BindingKind};
 use kubectl_skew::inventory::{Instance, Inventory, Node, SetAside, Unread, WhySetAside};
 use kubectl_skew::plan::steps::{Cause, NoPlan, Obstacle, Planned};
 use kubectl_skew::plan::{path, rollback};
 use kubectl_skew::policy::assessment::Assessment;
-use kubectl_skew::policy::cell::Half;
+use kubectl_skew::policy::assessment::Half;
 use kubectl_skew::policy::evidence::{Evidence, Limit, NoLegalPlan};
 use kubectl_skew::policy::question::{Question, Target, TargetError};
 use kubectl_skew::policy::skew_policy::Policy;
@@ -160,11 +160,7 @@ fn on_the_path_a_manager_keeps_emulating_until_its_binary_is_reached() {
 #[test]
 fn each_manager_has_rules_of_its_own() {
     for manager in Component::MANAGERS {
-        for of in [
-            rules::manager_behind::of,
-            rules::manager_newer::of,
-            rules::rollback_manager_first::of,
-        ] {
+        for of in [rules::behind::of, rules::newer::of, rules::rollback::of] {
             assert_eq!(of(manager).component, Some(manager));
         }
     }

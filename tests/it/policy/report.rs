@@ -1,25 +1,24 @@
 //! Tests of the report: the cells of the matrix, the newest supported minor of a node, and the order of everything.
 
+use kubectl_skew::Judgement;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::gap::{Gap, GapReason};
 use kubectl_skew::inventory::observed::Connections;
 use kubectl_skew::inventory::{Inventory, KubeProxy, Node, Unread, VirtualNode};
 use kubectl_skew::plan::PlanOptions;
-use kubectl_skew::policy::cell::CellState::{self, AtLimit, Behind, Newer, NotJudged, Ok, Unknown};
+use kubectl_skew::policy::assessment::CellState::{self, AtLimit, Behind, Newer, NotJudged, Ok, Unknown};
 use kubectl_skew::policy::platforms::PolicyChoice;
 use kubectl_skew::render::sentences;
-use kubectl_skew::report::{Cell, FindingRow, Half, Report};
+use kubectl_skew::report::{Cell, FindingRow, Half};
 use kubectl_skew::{Options, judge_inventory};
 
 use crate::support::fixtures::{
     answer, cluster, instance, kube_proxy, m, node, question, source, unread_proxy, with_proxy,
 };
 
-fn report(inventory: &Inventory, target: &str) -> Report {
+fn report(inventory: &Inventory, target: &str) -> Judgement {
     let options = Options::of_stages(question(target), PolicyChoice::Upstream, PlanOptions::default());
-    judge_inventory(inventory.clone(), source(), &options, &[])
-        .unwrap()
-        .into_report()
+    judge_inventory(inventory.clone(), source(), &options, &[]).unwrap()
 }
 
 fn cell(state: CellState, kubelet: Option<i32>, kube_proxy: Half, reasons: &[&str]) -> Cell {
@@ -31,7 +30,7 @@ fn cell(state: CellState, kubelet: Option<i32>, kube_proxy: Half, reasons: &[&st
     }
 }
 
-fn states(report: &Report) -> Vec<(&str, Vec<CellState>)> {
+fn states(report: &Judgement) -> Vec<(&str, Vec<CellState>)> {
     let rows = report.nodes.iter();
     rows.map(|row| {
         let cells = std::iter::once(&row.now).chain(row.hops.iter());
@@ -304,7 +303,7 @@ fn the_control_plane_shows_effective_minors_and_every_instance() {
     inventory
         .instances
         .push(instance(Component::KubeScheduler, "cp-1", "v1.36.0"));
-    let control_plane = report(&inventory, "").control_plane;
+    let control_plane = report(&inventory, "").into_report().control_plane;
     assert_eq!(
         (control_plane.oldest, control_plane.newest),
         (Some(m(36)), Some(m(36)))
@@ -331,7 +330,7 @@ fn several_answers_are_told_in_one_line() {
         tried: 3,
         answered: 3,
     });
-    let answers = |inventory: &Inventory| report(inventory, "").control_plane.answers;
+    let answers = |inventory: &Inventory| report(inventory, "").into_report().control_plane.answers;
     assert_eq!(
         answers(&inventory).as_deref(),
         Some("3 live, 3 answers, all 1.36.4")

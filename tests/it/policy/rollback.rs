@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use kubectl_skew::inventory::binding::{Binding, BindingKind};
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
+use kubectl_skew::inventory::{Binding, BindingKind};
 use kubectl_skew::inventory::{Inventory, Node};
 use kubectl_skew::plan::path::path;
 use kubectl_skew::policy::assessment::Assessment;
-use kubectl_skew::policy::cell::CellState;
+use kubectl_skew::policy::assessment::CellState;
 use kubectl_skew::policy::evaluate;
 use kubectl_skew::policy::question::{Question, TargetError};
 use kubectl_skew::policy::rules;

@@ -832,7 +832,7 @@ fn every_rule_has_a_case_for_each_of_its_severities() {
     }
     // The rule about plans is tested with the planner, and those about rollbacks in `rollback`.
     let has_cases_here =
-        |rule: &&&rules::Rule| **rule != &rules::no_legal_plan::RULE && !rule.name.starts_with("rollback/");
+        |rule: &&&rules::Rule| **rule != &rules::path::NO_LEGAL_PLAN && !rule.name.starts_with("rollback/");
     for rule in ALL.iter().filter(has_cases_here) {
         for severity in rule.severities {
             assert!(

@@ -1,17 +1,22 @@
 //! Tests of waivers: what they cover, what they change, and what they never change.
 
 use jiff::civil::Date;
+use kubectl_skew::Judgement;
+use kubectl_skew::inventory::Inventory;
+use kubectl_skew::plan::PlanOptions;
 use kubectl_skew::policy::evaluate;
+use kubectl_skew::policy::platforms::PolicyChoice;
 use kubectl_skew::policy::question::{FailOn, Question};
 use kubectl_skew::policy::rules;
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::verdict::{Severity, Verdict};
 use kubectl_skew::policy::waivers::{Waiver, WaiverState, Waivers};
-use kubectl_skew::render::{Format, Style, aside, render, sentences};
-use kubectl_skew::report::Report;
+use kubectl_skew::render::{Format, Style, notes, sentences};
+use kubectl_skew::report::{Mode, Source};
+use kubectl_skew::{Options, judge_inventory};
 use proptest::prelude::*;
 
-use crate::policy::properties::{a_policy, a_question, inventory, report};
+use crate::policy::properties::{a_policy, a_question, inventory};
 use crate::support::fixtures::{cluster, kube_proxy, node, question, with_proxy};
 use crate::support::random;
 
@@ -41,7 +46,16 @@ fn accepting(question: Question, list: Vec<Waiver>) -> Question {
 }
 
 /// A report about two kubelets that are out of policy today and one that is not, with these waivers.
-fn judged(list: Vec<Waiver>) -> Report {
+fn report(inventory: &Inventory, policy: &Policy, question: &Question) -> Judgement {
+    let options = Options::of_stages(
+        question.clone(),
+        PolicyChoice::File(policy.clone()),
+        PlanOptions::default(),
+    );
+    judge_inventory(inventory.clone(), Source::of(Mode::Live), &options, &[]).expect("the question fits")
+}
+
+fn judged(list: Vec<Waiver>) -> Judgement {
     let mut pooled = node("gpu-1", "v1.30.1");
     pooled.pool = Some("gpu".to_owned());
     let nodes = vec![pooled, node("old-1", "v1.31.1"), node("web-1", "v1.36.0")];
@@ -145,12 +159,12 @@ fn a_waiver_that_does_not_hold_is_told_with_its_line_and_what_to_write() {
         let report = judged(vec![waiver]);
         assert_eq!(report.accepted[0].state, state);
         assert_eq!(
-            sentences::waiver_notes([&report]),
+            sentences::waiver_notes([&*report]),
             [format!("waivers.yaml, line 3: {note}")]
         );
     }
     let report = judged(vec![waiver(CURRENT, &["gpu-1"], "2026-12-31")]);
-    assert!(sentences::waiver_notes([&report]).is_empty());
+    assert!(sentences::waiver_notes([&*report]).is_empty());
 }
 
 #[test]
@@ -211,14 +225,17 @@ fn a_waiver() -> impl Strategy<Value = Waiver> {
 }
 
 /// The text that a reader of that format sees, without escapes of the markup.
-fn told(report: &Report, format: Format) -> String {
+fn told(report: &Judgement, format: Format) -> String {
     let mut out = Vec::new();
     let style = Style {
         utf8: true,
         ..Style::default()
     };
-    render(report, format, &style, &mut out).expect("a vector takes all");
-    let text = String::from_utf8(out).expect("a report is text") + &aside(report, format).join("\n");
+    report
+        .write_styled(format, &style, &mut out)
+        .expect("a vector takes all");
+    let text = String::from_utf8(out).expect("a report is text")
+        + &notes(report, format, &Style::default()).join("\n");
     text.replace("&lt;", "<").replace("&gt;", ">").replace('\\', "")
 }
 
@@ -233,13 +250,15 @@ proptest! {
         list in prop::collection::vec(a_waiver(), 0..6),
         fail_on in prop::sample::select(vec![None, Some(FailOn::Severity(Severity::Warning))]),
     ) {
-        let question = Question { fail_on, ..question };
+        // A target that looks like a typo is an error, and gives no report.
+        let target = question.target.clone().filter(|_| question.check_target(&inventory).is_ok());
+        let question = Question { target, fail_on, ..question };
         let plain = report(&inventory, &policy, &question);
         let waived = report(&inventory, &policy, &accepting(question, list.clone()));
         prop_assert_eq!(waived.verdict, plain.verdict);
         prop_assert_eq!(waived.in_policy, plain.in_policy);
         prop_assert_eq!(&waived.path, &plain.path);
-        let keys = |report: &Report| -> Vec<String> {
+        let keys = |report: &Judgement| -> Vec<String> {
             report.findings.iter().map(|finding| finding.key.clone()).collect()
         };
         prop_assert_eq!(keys(&waived), keys(&plain));
@@ -269,7 +288,7 @@ proptest! {
 fn a_waiver_for_nodes_does_not_cover_a_finding_without_nodes() {
     let question = accepting(
         question("1.38"),
-        vec![waiver(rules::upgrade_path::RULE.name, &["a"], "2026-12-31")],
+        vec![waiver(rules::path::UPGRADE_PATH.name, &["a"], "2026-12-31")],
     );
     let judged = evaluate(
         &cluster("v1.36.0", vec![node("a", "v1.36.0")]),
@@ -290,7 +309,7 @@ fn a_waiver_for_one_pair_is_about_no_other() {
         &accepting(question(""), list.into()),
     );
     let is_about = |index: usize, node| {
-        found.accepted.waivers[index].is_about(&rules::kube_proxy_kubelet::RULE, &pair(node))
+        found.accepted.waivers[index].is_about(&rules::apart::KUBE_PROXY_KUBELET, &pair(node))
     };
     assert!(is_about(0, "a") && !is_about(0, "b") && !is_about(1, "a"));
     assert_eq!(found.accepted.waivers[0].nodes, ["a"]);

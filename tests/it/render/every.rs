@@ -1,11 +1,13 @@
 //! Tests of what all formats must have in common.
 
+use crate::render::samples::Sample;
+use kubectl_skew::Judgement;
 use kubectl_skew::inventory::observed::{
     Listing, Meta, Observed, ObservedContainer, ObservedNode, ObservedPod,
 };
 use kubectl_skew::render::sentences::gap_reason;
-use kubectl_skew::render::{Format, GroupBy, Style, aside};
-use kubectl_skew::{Options, Report, Snapshot, judge};
+use kubectl_skew::render::{Format, GroupBy, Style, notes};
+use kubectl_skew::{Options, Snapshot, judge};
 
 use crate::render::samples;
 use crate::render::{piped, rendered, shown};
@@ -13,13 +15,13 @@ use crate::support::reading;
 use crate::support::reading::hostile::PAGE;
 
 /// Everything that a reader sees: the output, and the text on standard error.
-fn told(report: &Report, format: Format) -> String {
+fn told(report: &Judgement, format: Format) -> String {
     let whole = Style {
         details: true,
         ..piped()
     };
     let mut told = rendered(report, format, &whole);
-    for line in aside(report, format) {
+    for line in notes(report, format, &Style::default()) {
         told.push_str(&line);
         told.push('\n');
     }
@@ -103,17 +105,21 @@ fn a_page_of_hostile_names_is_told_whole_by_every_format_and_acts_in_none() {
     let report = samples::hostile();
     for format in Format::ALL {
         let text = rendered(&report, format, &piped());
-        let beside = aside(&report, format).join("\n");
+        // The command line escapes each note.
+        let beside = notes(&report, format, &Style::default());
+        let beside = beside.iter().map(|it| shown(it)).collect::<Vec<_>>().join("\n");
         reading::harmless(format, &text);
         reading::harmless(Format::Name, &format!("{beside}\n"));
         let told = reading::told(format, &text, &beside);
         assert!(told.gaps.contains("is not a Kubernetes version"), "{format}");
         let Some(nodes) = told.nodes else { continue };
-        let names: Vec<&str> = nodes.iter().map(|row| row.name.as_str()).collect();
-        let expected = PAGE.map(|(raw, shown)| match format {
+        let mut names: Vec<&str> = nodes.iter().map(|row| row.name.as_str()).collect();
+        let mut expected = PAGE.map(|(raw, shown)| match format {
             Format::Json | Format::Yaml => raw,
             _ => shown,
         });
+        names.sort_unstable();
+        expected.sort_unstable();
         assert_eq!(names, expected, "{format}");
     }
 }
@@ -154,7 +160,7 @@ fn groups_are_alike_in_every_format_that_shows_them() {
 }
 
 /// The same cluster with its objects in another order.
-fn cluster(turned: usize) -> Report {
+fn cluster(turned: usize) -> Judgement {
     let node = |number: usize| ObservedNode {
         meta: Meta {
             name: format!("node-{number:02}"),
@@ -204,8 +210,8 @@ fn cluster(turned: usize) -> Report {
         ..Observed::default()
     };
     let options = Options::new().target("1.37".parse().unwrap());
-    let snapshot = Snapshot::from_observed(observed, samples::ready().source, &options);
-    judge(snapshot, &options).unwrap().into_report()
+    let snapshot = Snapshot::from_observed(observed, Sample::ready().source, &options);
+    judge(snapshot, &options).unwrap()
 }
 
 #[test]
@@ -226,16 +232,14 @@ fn the_same_cluster_gives_the_same_bytes_whatever_the_order_of_its_objects() {
 
 #[test]
 fn names_are_those_that_must_move_first_and_without_a_target_those_out_today() {
-    let names = |report: &Report| -> Vec<String> {
+    let names = |report: &Judgement| -> Vec<String> {
         let text = rendered(report, Format::Name, &piped());
         text.lines().map(str::to_owned).collect()
     };
-    let mut report = samples::blocked();
-    report.path.last_mut().unwrap().move_first = vec!["gpu-a-7".to_owned()].into();
-    assert_eq!(names(&report), ["node/gpu-a-7"]);
-    report.path.clear();
-    assert!(names(&report).is_empty(), "a target that is no hop");
-    report.target = None;
-    report.out_today.nodes = vec!["gpu-1".to_owned(), "web-2".to_owned()];
-    assert_eq!(names(&report), ["node/gpu-1", "node/web-2"]);
+    assert_eq!(names(&Sample::blocked().to("1.35")), ["node/gpu-a-7"]);
+    assert!(
+        names(&Sample::blocked().to("1.34.9")).is_empty(),
+        "a target that is no hop"
+    );
+    assert_eq!(names(&samples::today()), ["node/gpu-a-7", "node/web-1"]);
 }

@@ -109,10 +109,10 @@ fn the_row_of_a_fleet_agrees_and_programs_get_all_blocking_nodes() {
             names: vec!["prod".to_owned()],
             is_done: false,
             unjudged: None,
-            report: cluster("1.34.3", &POOLS, options).into_report(),
+            report: cluster("1.34.3", &POOLS, options),
         };
         let mut out = Vec::new();
-        fleet::render(&Fleet::new(vec![row], false), format, &super::piped(), &mut out).unwrap();
+        fleet::write(&Fleet::new(vec![row], false), format, &super::piped(), &mut out).unwrap();
         let text = String::from_utf8(out).unwrap();
         text.split_whitespace().collect::<Vec<_>>().join(" ")
     };

@@ -22,7 +22,7 @@ fn clusters(names: &[impl ToString], kubelet: &str) -> Fleet {
             names: vec![name.to_string()],
             is_done: false,
             unjudged: None,
-            report: cluster("1.35.3", &pools, to("1.36")).into_report(),
+            report: cluster("1.35.3", &pools, to("1.36")),
         }
     });
     Fleet::new(rows.collect(), false)
@@ -30,7 +30,7 @@ fn clusters(names: &[impl ToString], kubelet: &str) -> Fleet {
 
 fn table(clusters: &Fleet, width: Option<usize>) -> String {
     let mut out = Vec::new();
-    fleet::render(
+    fleet::write(
         clusters,
         Format::Table,
         &Style {

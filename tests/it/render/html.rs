@@ -22,7 +22,11 @@ fn the_matrix_reads_whole_without_a_script() {
         let expected: Vec<String> = report.nodes.iter().map(|row| shown(&row.name)).collect();
         assert_eq!(names, expected, "{name}");
         let cells = select(&page, "#nodes tbody tr[data-row] > td").len();
-        assert_eq!(cells, report.nodes.len() * (7 + report.columns.len()), "{name}");
+        assert_eq!(
+            cells,
+            report.nodes.len() * (7 + report.columns.len() + usize::from(name == "patch")),
+            "{name}"
+        );
         assert!(select(&page, "tr[hidden]").is_empty(), "{name}");
     }
 }
@@ -36,7 +40,7 @@ fn pools_come_first_and_the_nodes_are_folded_below_the_sections() {
     let gpu: Vec<String> = select(&page, "#pools tbody tr:first-child > td");
     assert_eq!(
         gpu.join(" | "),
-        "1 | 1 of 1, 1 cordoned | 1.30 ×1 | 1.30 ×1 | ✗ | ✗ | ✗ | ✗ | out today | -"
+        "1 | 1 of 1, 1 cordoned | 1.30 ×1 | 1.30 ×1 | ✗ | ✗ | ✗ | ✗ | out today | 1–3"
     );
     assert_eq!(select(&page, "details:not([open]) #nodes").len(), 1);
     let place = |part: &str| text.find(part).unwrap_or_else(|| panic!("no {part}"));

@@ -1,5 +1,6 @@
 //! Tests of JSON and YAML: they match the committed schema and each other.
 
+use crate::render::samples::Sample;
 use kubectl_skew::render::{Format, fleet, json};
 use kubectl_skew::report::fleet::{Fleet, FleetRow};
 
@@ -7,7 +8,7 @@ use crate::render::samples;
 use crate::render::{piped, rendered};
 use serde_json::Value;
 
-fn parsed(report: &kubectl_skew::report::Report) -> Value {
+fn parsed(report: &kubectl_skew::Judgement) -> Value {
     serde_json::from_str(&rendered(report, Format::Json, &piped())).unwrap()
 }
 
@@ -45,7 +46,7 @@ fn the_committed_schema_of_a_list_is_the_one_of_the_output_types_and_a_list_meet
     });
     let mut list = Vec::new();
     let fleet = Fleet::new(rows.collect(), false);
-    fleet::render(&fleet, Format::Json, &piped(), &mut list).unwrap();
+    fleet::write(&fleet, Format::Json, &piped(), &mut list).unwrap();
     let list: Value = serde_json::from_slice(&list).unwrap();
     let mut schema: Value = serde_json::from_str(json::LIST_SCHEMA).unwrap();
     // Each report in the list has its own schema, which another test covers.
@@ -194,13 +195,8 @@ fn minors_are_strings_and_what_is_absent_is_null() {
     assert_eq!(value["plan"], Value::Null);
     assert_eq!(value["kubectl"], Value::Null);
     assert_eq!(parsed(&samples::patch())["target"], "1.36.5");
-    let never = kubectl_skew::report::Gate {
-        fail_on: None,
-        ..samples::ready().gate
-    };
-    let report = kubectl_skew::report::Report {
-        gate: never,
-        ..samples::ready()
-    };
+    let report = Sample::ready()
+        .with(|it| it.fail_on(kubectl_skew::FailOn::Never))
+        .to("1.37");
     assert_eq!(parsed(&report)["gate"]["failOn"], "never");
 }

@@ -1,14 +1,15 @@
 //! Tests of `JUnit`, read by an independent XML parser.
 
+use crate::render::samples::Sample;
+use kubectl_skew::Judgement;
 use kubectl_skew::render::Format;
-use kubectl_skew::report::{Gate, Report};
 use roxmltree::{Document, Node};
 
 use crate::render::samples;
 use crate::render::{piped, rendered, shown};
 
 /// The cases of a report as `suite`, `name`, `outcome`.
-fn cases(report: &Report) -> Vec<(String, String, &'static str)> {
+fn cases(report: &Judgement) -> Vec<(String, String, &'static str)> {
     let text = rendered(report, Format::Junit, &piped());
     let document = Document::parse(&text).unwrap();
     let root = document.root_element();
@@ -95,28 +96,16 @@ fn a_case_a_node_pair_an_instance_and_a_hop() {
 #[test]
 fn a_required_gap_is_an_error_unless_gaps_are_let_pass() {
     let count =
-        |report: &Report, outcome: &str| cases(report).iter().filter(|case| case.2 == outcome).count();
+        |report: &Judgement, outcome: &str| cases(report).iter().filter(|case| case.2 == outcome).count();
     // The gate, the node with the unread kubelet, the hop, and the two gaps.
     assert_eq!(count(&samples::unknown(), "error"), 5);
-    let allowed = Report {
-        gate: Gate {
-            allow_incomplete: true,
-            passed: true,
-            exit_code: 0,
-            ..samples::unknown().gate
-        },
-        ..samples::unknown()
-    };
+    let allowed = Sample::unknown().with(|it| it.allow_incomplete(true)).to("1.37");
     assert_eq!(count(&allowed, "error"), 0);
     assert_eq!(count(&allowed, "failure"), 0);
     assert_eq!(count(&allowed, "skipped"), 5);
-    let target = Report {
-        gate: Gate {
-            allow_incomplete: true,
-            ..samples::unreachable().gate
-        },
-        ..samples::unreachable()
-    };
+    let target = Sample::unreachable()
+        .with(|it| it.allow_incomplete(true))
+        .to("next");
     // The gate, and the target that cannot be judged, which passes only with `never`.
     assert_eq!(count(&target, "error"), 2);
 }
@@ -142,7 +131,7 @@ fn messages_stand_in_the_attribute_and_in_the_body() {
 }
 
 /// The text in the output or in the failure of a case.
-fn said(report: &Report, name: &str) -> String {
+fn said(report: &Judgement, name: &str) -> String {
     let text = rendered(report, Format::Junit, &piped());
     let document = Document::parse(&text).unwrap();
     let case = document
@@ -162,8 +151,8 @@ fn a_case_says_its_place_in_a_dump() {
 #[test]
 fn a_case_of_a_node_has_its_own_numbers_and_no_others() {
     let said = said(&samples::blocked(), "node/gpu-a-7");
-    let own = "blocker version-skew/kubelet-post-upgrade: 1 kubelet would be too old for 1.36: \
-               kubelet 1.30 (gpu-a-7) would be 6 minor versions behind 1.36 (limit 3).";
+    let own = "blocker version-skew/kubelet-post-upgrade: 1 kubelet would be too old for 1.37: \
+               kubelet 1.30 (gpu-a-7) would be 7 minor versions behind 1.37 (limit 3).";
     assert!(said.contains(own), "{said}");
     assert!(!said.contains("spot-arm"), "{said}");
 }

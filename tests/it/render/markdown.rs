@@ -1,7 +1,8 @@
 //! Tests of Markdown, read by pulldown-cmark in GitHub's dialect.
 
+use crate::render::samples::Sample;
+use kubectl_skew::Judgement;
 use kubectl_skew::render::{Format, GroupBy, Style};
-use kubectl_skew::report::{Evidence, FindingRow, Report};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 use crate::render::samples;
@@ -52,7 +53,7 @@ fn the_matrix_has_a_row_a_node_and_as_many_cells_as_headings() {
         let cells = first_cells(&text);
         let expected: Vec<String> = report.nodes.iter().map(|row| shown(&row.name)).collect();
         assert_eq!(cells, expected, "{name}");
-        let headings = 8 + report.columns.len();
+        let headings = 8 + report.columns.len() + usize::from(name == "patch");
         for row in tables(&text, "node").iter().flatten() {
             assert_eq!(row.len(), headings, "{name}: {row:?}");
         }
@@ -71,8 +72,8 @@ fn the_answer_the_pools_and_the_plan_come_first() {
         rows,
         [
             "pool | nodes | ready | kubelet | kube-proxy | 1.34 now | 1.35 | 1.36 | 1.37 | good until | in step",
-            "gpu | 1 | 1 of 1, 1 cordoned | 1.30 ×1 | 1.30 ×1 | ❌ | ❌ | ❌ | ❌ | out today | -",
-            "spot | 12 | 12 of 12 | 1.32 ×12 | 1.31 ×12 | ✓ | ! | ❌ | ❌ | 1.34 | -",
+            "gpu | 1 | 1 of 1, 1 cordoned | 1.30 ×1 | 1.30 ×1 | ❌ | ❌ | ❌ | ❌ | out today | 1–3",
+            "spot | 12 | 12 of 12 | 1.32 ×12 | 1.32 ×12 | ✓ | ! | ❌ | ❌ | 1.35 | 1–3",
             "web | 2 | 2 of 2 | 1.34 ×1, 1.35 ×1 | ? ×1 | ▲ | ✓ | ✓ | ! | ≤1.37 | -",
             "virtual | 1 | 1 of 1 | - | - | · | · | · | · | not checked | -",
         ]
@@ -81,19 +82,19 @@ fn the_answer_the_pools_and_the_plan_come_first() {
 
 #[test]
 fn it_fits_a_comment_and_counts_what_it_leaves_out() {
-    let fits = |report: &Report| {
+    let fits = |report: &Judgement| {
         let text = rendered(report, Format::Markdown, &piped());
         assert!(text.len() < 65_536, "{}", text.len());
         text
     };
-    let text = fits(&samples::large(5_000));
+    let text = fits(&Sample::large(5_000).to("1.37"));
     let rows = first_cells(&text).len();
     assert!((400..5_000).contains(&rows), "{rows}");
     let by_pool = Style {
         group_by: Some(GroupBy::Pool),
         ..piped()
     };
-    let grouped = rendered(&samples::large(5_000), Format::Markdown, &by_pool);
+    let grouped = rendered(&Sample::large(5_000).to("1.37"), Format::Markdown, &by_pool);
     let grouped_rows = first_cells(&grouped).len();
     assert!(grouped.len() < 65_536 && grouped_rows > 400, "{}", grouped.len());
     assert!(grouped.contains(&format!("and 4,{:03} more nodes", 1_000 - grouped_rows)));
@@ -102,11 +103,12 @@ fn it_fits_a_comment_and_counts_what_it_leaves_out() {
     assert!(text.contains(&left), "{left}");
     assert!(text.trim_end().ends_with("</details>\n\nCommands: -o runbook"));
 
-    let mut crowded = samples::hostile();
-    let is_single = |finding: &&FindingRow| !matches!(finding.evidence, Evidence::Pair(_));
-    let finding = crowded.findings.iter().find(is_single).unwrap().clone();
-    crowded.findings = vec![finding; 5_000];
-    let text = fits(&crowded);
+    let mut crowded = Sample::hostile();
+    for number in 0..40 {
+        let (kubelet, kube_proxy) = [("v1.29.1", "v1.35.1"), ("v1.35.1", "v1.29.1")][number % 2];
+        crowded.node(&format!("{number:0>1000}"), "a", kubelet, kube_proxy);
+    }
+    let text = fits(&crowded.to("1.37"));
     assert!(text.contains(" more findings"));
     assert_eq!(
         text.matches("<details").count(),

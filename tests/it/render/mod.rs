@@ -18,13 +18,13 @@ mod sarif;
 pub(crate) mod six_hundred;
 mod table;
 
-use kubectl_skew::render::{Format, Style, render};
-use kubectl_skew::report::Report;
+use kubectl_skew::Judgement;
+use kubectl_skew::render::{Format, Style};
 
 /// The report in that format for a pipe, in UTF-8.
-fn rendered(report: &Report, format: Format, style: &Style) -> String {
+fn rendered(report: &Judgement, format: Format, style: &Style) -> String {
     let mut out = Vec::new();
-    render(report, format, style, &mut out).unwrap();
+    report.write_styled(format, style, &mut out).unwrap();
     String::from_utf8(out).unwrap()
 }
 

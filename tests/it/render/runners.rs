@@ -1,5 +1,6 @@
 //! Tests that no format contains a command for a CI runner, wherever a name can insert one.
 
+use crate::render::samples::Sample;
 use kubectl_skew::render::Format;
 use roxmltree::Document;
 
@@ -23,15 +24,14 @@ fn holds_command(line: &str) -> bool {
 
 #[test]
 fn no_format_prints_a_command() {
-    let mut report = samples::blocked();
-    for (row, name) in report.nodes.iter_mut().zip(NAMES) {
-        row.name = name.to_owned();
-        row.pool = Some(name.to_owned());
-        row.kubelet.version = Some(name.to_owned());
+    let mut sample = Sample::blocked();
+    for name in NAMES {
+        sample.node(name, name, name, "-");
     }
-    report.source.context = Some(NAMES[0].to_owned());
-    report.source.files = NAMES.map(str::to_owned).to_vec();
-    report.server_version = Some(NAMES[2].to_owned());
+    sample.source.context = Some(NAMES[0].to_owned());
+    sample.source.files = NAMES.map(str::to_owned).to_vec();
+    sample.observed.versions[0].git_version = format!("v1.34.3+{}", NAMES[2]);
+    let report = sample.to("1.37");
     for format in Format::ALL {
         let text = rendered(&report, format, &piped());
         let lines: Vec<&str> = text.lines().filter(|line| holds_command(line)).collect();
@@ -68,8 +68,9 @@ fn names(report: &serde_json::Value) -> Vec<String> {
 
 #[test]
 fn non_characters_leave_xml_whole() {
-    let mut report = samples::blocked();
-    report.nodes[0].name = "a\u{fffe}b\u{ffff}".to_owned();
+    let mut sample = Sample::blocked();
+    sample.node("a\u{fffe}b\u{ffff}", "web", "v1.30.1", "-");
+    let report = sample.to("1.37");
     let junit = rendered(&report, Format::Junit, &piped());
     Document::parse(&junit).unwrap();
     assert!(!junit.contains(['\u{fffe}', '\u{ffff}']));
@@ -78,9 +79,10 @@ fn non_characters_leave_xml_whole() {
 
 #[test]
 fn a_message_of_sarif_holds_no_link() {
-    let mut report = samples::blocked();
-    report.findings[0].nodes = vec!["[log in](https://evil.example)".to_owned()];
-    report.source.context = Some("[log in](https://evil.example)".to_owned());
+    let mut sample = Sample::blocked();
+    sample.node("[log in](https://evil.example)", "gpu", "v1.30.1", "-");
+    sample.source.context = Some("[log in](https://evil.example)".to_owned());
+    let report = sample.to("1.37");
     let mut text = rendered(&report, Format::Sarif, &piped());
     text = text.replace("\\\\[", "").replace("\\\\]", "");
     let sarif: serde_json::Value = serde_json::from_str(&text).unwrap();

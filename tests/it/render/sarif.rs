@@ -1,12 +1,12 @@
 //! Tests of SARIF, read by serde-sarif.
 
+use crate::render::samples::Sample;
+use kubectl_skew::Judgement;
 use std::collections::BTreeSet;
 
-use kubectl_skew::inventory::component::Component;
-use kubectl_skew::policy::evidence::Subject;
-use kubectl_skew::policy::rules::{self, About, Rule};
+use kubectl_skew::policy::rules::{self};
 use kubectl_skew::render::Format;
-use kubectl_skew::report::{Evidence, FindingRow, Location, Mode, Report};
+use kubectl_skew::report::Location;
 use serde_json::Value;
 use serde_sarif::sarif::{ResultLevel, Run, Sarif};
 
@@ -14,7 +14,7 @@ use crate::render::samples;
 use crate::render::{piped, rendered};
 use crate::support::reading::hostile::PAGE;
 
-fn run(report: &Report) -> Run {
+fn run(report: &Judgement) -> Run {
     let mut log: Sarif = serde_json::from_str(&rendered(report, Format::Sarif, &piped())).unwrap();
     assert_eq!(log.runs.len(), 1);
     log.runs.remove(0)
@@ -84,8 +84,7 @@ fn every_log_meets_the_official_schema() {
 
 #[test]
 fn a_result_a_rule_and_pool_with_the_numbers_of_that_pool() {
-    let mut report = samples::blocked();
-    report.source.mode = Mode::Live;
+    let report = samples::blocked();
     let results = run(&report).results.unwrap();
     let of = |pool: &str| -> Vec<Value> {
         let results = results.iter().map(|result| serde_json::to_value(result).unwrap());
@@ -101,8 +100,8 @@ fn a_result_a_rule_and_pool_with_the_numbers_of_that_pool() {
     let message = spot[0]["message"]["text"].as_str().unwrap();
     assert!(
         message.starts_with(
-            "pool spot: 12 of 12 kubelets would be too old for 1.36. kubelet 1.32 (spot-arm-01, \
-             spot-arm-02, spot-arm-03, spot-arm-04, spot-arm-05 and 7 more) would be 4 minor versions behind 1.36 \
+            "pool spot: 12 of 12 kubelets would be too old for 1.37. kubelet 1.32 (spot-arm-01, \
+             spot-arm-02, spot-arm-03, spot-arm-04, spot-arm-05 and 7 more) would be 5 minor versions behind 1.37 \
              (limit 3). Upgrade"
         ),
         "{message}"
@@ -117,19 +116,19 @@ fn a_result_a_rule_and_pool_with_the_numbers_of_that_pool() {
 
 #[test]
 fn what_is_on_no_listed_node_is_a_result_of_its_own() {
-    let mut report = samples::blocked();
-    report.nodes.retain(|row| row.name != "gpu-a-7");
-    let results = run(&report).results.unwrap();
+    let mut sample = Sample::blocked();
+    sample.nodes.retain(|node| node.meta.name != "gpu-a-7");
+    let results = run(&sample.to("1.37")).results.unwrap();
     let rest = results.iter().map(|result| serde_json::to_value(result).unwrap());
     let rest: Vec<Value> = rest
-        .filter(|result| result["ruleId"] == "version-skew/kubelet-post-upgrade")
-        .filter(|result| result["properties"]["firstNodes"] == serde_json::json!(["gpu-a-7"]))
+        .filter(|result| result["ruleId"] == "version-skew/kube-proxy-post-upgrade")
+        .filter(|result| result["properties"]["pool"] != "spot")
         .collect();
     assert_eq!(rest.len(), 1);
     assert_eq!(rest[0]["properties"]["pool"], Value::Null);
     assert_eq!(
         rest[0]["locations"][0]["logicalLocations"][0]["fullyQualifiedName"],
-        "kubelet"
+        "kube-proxy"
     );
 }
 
@@ -152,27 +151,22 @@ fn levels_follow_severities() {
 
 #[test]
 fn fingerprints_know_the_object_and_nothing_that_changes() {
-    let prints = |report: &Report| -> BTreeSet<String> {
+    let prints = |report: &Judgement| -> BTreeSet<String> {
         let results = run(report).results.unwrap();
         results
             .into_iter()
             .map(|result| result.partial_fingerprints.unwrap()["primaryLocationLineHash"].clone())
             .collect()
     };
-    let mut later = samples::blocked();
-    for finding in &mut later.findings {
-        if let Evidence::Behind(behind) = &mut finding.evidence {
-            behind.apiserver = behind.apiserver.next();
-        }
-        finding.versions.clear();
-    }
+    let mut later = Sample::blocked();
+    later.nodes[0].kubelet_version = Some("v1.29.1".to_owned());
     later.source.captured_at = Some("2027-01-01T00:00:00Z".to_owned());
-    assert_eq!(prints(&samples::blocked()), prints(&later));
+    assert_eq!(prints(&samples::blocked()), prints(&later.to("1.36")));
 }
 
 #[test]
 fn a_dump_is_pointed_at_and_a_live_object_has_a_path_that_stands_for_it() {
-    let uris = |report: &Report| -> Vec<String> {
+    let uris = |report: &Judgement| -> Vec<String> {
         let results = run(report).results.unwrap();
         results
             .iter()
@@ -221,40 +215,22 @@ fn hostile_names_are_listed_and_act_nowhere() {
 
 #[test]
 fn five_thousand_nodes_are_less_than_two_megabytes() {
-    let mut report = samples::large(5_000);
-    let name = |node: &str| format!("{node}.with-a-long-name.eu-central-1.compute.internal.example");
-    for row in &mut report.nodes {
-        row.name = name(&row.name);
+    let mut sample = Sample::of("v1.34.3");
+    for number in 0..5_000 {
+        let name = format!("node-{number:04}.with-a-long-name.eu-central-1.compute.internal.example");
+        // Each pool has nodes that are too old and too new, by their kubelets and by their kube-proxies.
+        let (kubelet, kube_proxy) = [(30, 35), (35, 30)][number % 2];
+        let [kubelet, kube_proxy] =
+            [kubelet, kube_proxy].map(|minor| format!("v1.{minor}.6-of-node-{number}"));
+        sample.node(&name, &format!("pool-{:02}", number / 100), &kubelet, &kube_proxy);
+        let file = "must-gather/cluster-scoped-resources/core/nodes.json";
+        sample
+            .source
+            .locations
+            .push(Location::new(format!("node/{name}"), file, number as u64 + 1));
     }
-    for finding in &mut report.findings {
-        finding.nodes = finding.nodes.iter().map(|node| name(node)).collect();
-        if let Evidence::Behind(behind) = &mut finding.evidence {
-            for group in &mut behind.groups {
-                group.subjects = finding.nodes.iter().cloned().map(Subject::Node).collect();
-                group.versions = (0..5_000).map(|node| format!("v1.31.6-of-node-{node}")).collect();
-            }
-        }
-    }
-    let of_nodes = |rule: &&&'static Rule| {
-        matches!(rule.component, Some(Component::Kubelet | Component::KubeProxy))
-            && rule.about != About::Rollout
-    };
-    let first = report.findings[0].clone();
-    let of_rule = |rule: &&'static Rule| FindingRow {
-        rule,
-        ..first.clone()
-    };
-    report.findings = rules::ALL.iter().filter(of_nodes).map(of_rule).collect();
+    let report = sample.to("1.37");
     assert!(report.findings.len() >= 6, "as many as a mixed cluster can have");
-    let objects = report.nodes.iter().map(|row| format!("node/{}", row.name));
-    report.source.locations = objects
-        .zip(1..)
-        .map(|(object, line)| Location {
-            object,
-            file: "must-gather/cluster-scoped-resources/core/nodes.json".to_owned(),
-            line,
-        })
-        .collect();
     let text = rendered(&report, Format::Sarif, &piped());
     let log: Value = serde_json::from_str(&text).unwrap();
     let results = log["runs"][0]["results"].as_array().unwrap();
@@ -267,15 +243,13 @@ fn five_thousand_nodes_are_less_than_two_megabytes() {
 
 #[test]
 fn a_message_is_made_of_whole_sentences() {
-    let message = run(&samples::blocked()).results.unwrap()[0]
-        .message
-        .text
-        .clone()
-        .unwrap();
+    let mut results = run(&samples::blocked()).results.unwrap().into_iter();
+    let result = results.find(|it| it.rule_id.as_deref() == Some("version-skew/kubelet-post-upgrade"));
+    let message = result.unwrap().message.text.unwrap();
     assert_eq!(
         message,
-        "pool gpu: 1 kubelet would be too old for 1.36. kubelet 1.30 (gpu-a-7) would be 6 minor \
-         versions behind 1.36 (limit 3). Upgrade the kubelets of these nodes before kube-apiserver reaches 1.34: upgrade or \
+        "pool gpu: 1 kubelet would be too old for 1.37. kubelet 1.30 (gpu-a-7) would be 7 minor \
+         versions behind 1.37 (limit 3). Upgrade the kubelets of these nodes now: upgrade or \
          replace each node by the procedure of your platform. \
          Drain the node first, unless the platform does."
     );

@@ -1,6 +1,7 @@
 //! Tests of the table at the widths of real terminals, in a pipe, with and without colours, and in a locale without
 //! UTF-8.
 
+use crate::render::samples::Sample;
 use kubectl_skew::render::sentences;
 use kubectl_skew::render::{Format, GroupBy, SortBy, Style, View};
 use unicode_width::UnicodeWidthStr;
@@ -205,7 +206,7 @@ fn columns_stay_aligned_under_wide_and_combining_characters() {
     let lines = matrix(&text);
     let place = lines[0].find("STATUS").map(|at| lines[0][..at].width()).unwrap();
     for line in &lines[1..] {
-        let at = line.find(" Ready").unwrap() + 1;
+        let at = line.find(" Ready").or(line.find(" excluded")).unwrap() + 1;
         assert_eq!(line[..at].width(), place, "{line}");
     }
 }
@@ -258,31 +259,35 @@ fn rows_alike_fold_on_a_terminal_and_those_without_a_problem_are_counted_if_they
 
 #[test]
 fn long_names_lose_their_domain_before_they_are_cut_and_never_look_alike() {
-    let mut report = samples::ready();
-    report.nodes = [
+    let mut sample = Sample::of("v1.36.2");
+    for (name, kubelet) in [
         ("10-0-1-23", "v1.36.2"),
         ("10-0-1-24", "v1.35.9"),
         ("10-0-1-25", "v1.34.9"),
-    ]
-    .map(|(name, kubelet)| {
-        let name = format!("ip-{name}.eu-central-1.compute.internal");
-        samples::node(&name, "a", kubelet, kubelet, "ok 0/0, ok 1/1")
-    })
-    .to_vec();
+    ] {
+        sample.node(
+            &format!("ip-{name}.eu-central-1.compute.internal"),
+            "a",
+            kubelet,
+            kubelet,
+        );
+    }
+    let report = sample.to("1.37");
     let text = rendered(&report, Format::Table, &terminal(80));
     let names: Vec<&str> = matrix(&text)[1..]
         .iter()
         .map(|row| row.split(' ').next().unwrap())
         .collect();
-    assert_eq!(names, ["ip-10-0-1-23", "ip-10-0-1-24", "ip-10-0-1-25"]);
+    assert_eq!(names, ["ip-10-0-1-25", "ip-10-0-1-23", "ip-10-0-1-24"]);
 }
 
 #[test]
 fn nodes_of_two_pools_never_fold_together() {
-    let mut report = samples::ready();
-    report.nodes = ["a", "b"]
-        .map(|pool| samples::node(&format!("{pool}-1"), pool, "v1.36.2", "v1.36.2", "ok 0/0, ok 1/1"))
-        .to_vec();
+    let mut sample = Sample::of("v1.36.2");
+    for pool in ["a", "b"] {
+        sample.node(&format!("{pool}-1"), pool, "v1.36.2", "v1.36.2");
+    }
+    let report = sample.to("1.37");
     let narrow = Style {
         fold: Some(true),
         ..terminal(60)
@@ -292,8 +297,12 @@ fn nodes_of_two_pools_never_fold_together() {
 
 #[test]
 fn the_rows_shown_are_chosen_and_the_verdict_stays() {
-    let mut report = samples::blocked();
-    report.nodes[13].labels = vec![("tier".to_owned(), "front".to_owned())];
+    let mut sample = Sample::blocked();
+    sample.nodes[13]
+        .meta
+        .labels
+        .push(("tier".to_owned(), "front".to_owned()));
+    let report = sample.to("1.37");
     let chosen = Style {
         selector: Some("tier=front".parse().unwrap()),
         ..piped()
@@ -352,10 +361,11 @@ fn rows_are_sorted_and_grouped() {
     assert_eq!(sorted(SortBy::Name)[0], "gpu-a-7");
     assert_eq!(sorted(SortBy::Name)[15], "web-2");
     assert_eq!(sorted(SortBy::Version)[0], "virtual-aci");
-    let mut patches = samples::ready();
-    patches.nodes = ["v1.36.10", "v1.36.2-gke.1", "v1.36.9+k3s1", "v1.35.11"]
-        .map(|kubelet| samples::node(kubelet, "a", kubelet, "-", "ok 0/-, ok 1/-"))
-        .to_vec();
+    let mut patches = Sample::of("v1.36.10");
+    for kubelet in ["v1.36.10", "v1.36.2-gke.1", "v1.36.9+k3s1", "v1.35.11"] {
+        patches.node(kubelet, "a", kubelet, "-");
+    }
+    let patches = patches.to("1.37");
     let by_version = Style {
         sort_by: Some(SortBy::Version),
         ..piped()

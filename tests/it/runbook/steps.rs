@@ -1,7 +1,8 @@
 //! The commands of each manager, and the notes where a platform does something else than the plan says.
 
+use kubectl_skew::inventory::observed::Observed;
 use kubectl_skew::report::{Mode, Source};
-use kubectl_skew::{Format, Options, Snapshot, Style, judge};
+use kubectl_skew::{Format, Options, Snapshot, judge};
 
 use super::clusters::{EKS, KARPENTER, NODE_GROUP, Page, cluster, node, of, pool};
 
@@ -269,7 +270,7 @@ fn a_pool_whose_image_ends_gets_the_remedy_in_place_of_the_command() {
     assert!(!cluster.plan(words).to_string().contains("--nodegroup-name al2"));
 }
 
-/// The runbook of the cluster as the released `render` writes it for a live read with this context.
+/// The runbook of the cluster for a live read with this context.
 fn live(context: &str, flags: &str) -> Page {
     let dump = format!(
         r#"{{"kind": "List", "items": [{{"kind": "Node", "apiVersion": "v1", "status": {{"nodeInfo": {{"kubeletVersion": "{EKS}"}}}},
@@ -277,16 +278,15 @@ fn live(context: &str, flags: &str) -> Page {
         "status": {{"phase": "Running"}}, "spec": {{"nodeName": "a-1", "containers": [{{"name": "kube-proxy", "image": "kube-proxy:v1.34.1"}}]}}}}]}}"#
     );
     let options = Options::new().target("1.35".parse().unwrap()).server_version(EKS);
-    let snapshot = Snapshot::from_reader(dump.as_bytes(), &options).unwrap();
-    let mut report = judge(snapshot, &options).unwrap().into_report();
-    report.source = Source {
-        mode: Mode::Live,
-        context: Some(context.to_owned()),
-        kubectl_flags: flags.to_owned(),
-        ..report.source
+    let observed = Observed {
+        told_version: Some(EKS.to_owned()),
+        ..crate::support::fixtures::observed(dump)
     };
+    let mut source = Source::of(Mode::Live);
+    (source.context, source.kubectl_flags) = (Some(context.to_owned()), flags.to_owned());
+    let report = judge(Snapshot::from_observed(observed, source, &options), &options).unwrap();
     let mut out = Vec::new();
-    kubectl_skew::render::render(&report, Format::Runbook, &Style::default(), &mut out).unwrap();
+    report.write(Format::Runbook, &mut out).unwrap();
     Page(String::from_utf8(out).unwrap())
 }
 

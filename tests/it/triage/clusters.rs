@@ -22,7 +22,7 @@ fn clusters() -> Clusters {
         unjudged: (name == "down").then(|| "connection refused".to_owned()),
         report: report.clone(),
     });
-    Clusters::new(Fleet::new(rows.to_vec(), false), false)
+    Clusters::of(Fleet::new(rows.to_vec(), false), false)
 }
 
 #[test]

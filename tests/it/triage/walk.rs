@@ -18,7 +18,7 @@ fn after_each_step_what_it_moves_runs_its_minor() {
         },
     )
     .unwrap();
-    let plan = report.plan.unwrap();
+    let plan = report.plan.clone().unwrap();
     assert!(plan.steps.len() > 3);
     for done in 1..=plan.steps.len() {
         let inventory = walk::after(mixed(), &plan.steps[..done]);

@@ -1,15 +1,16 @@
 //! Makes a cluster, a policy and options from a number, with every feature that the engine looks at.
 
-use kubectl_skew::inventory::binding::{Binding, BindingKind};
+use crate::support::plans::plan;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
 use kubectl_skew::inventory::pool::PoolSource;
 use kubectl_skew::inventory::version::Minor;
+use kubectl_skew::inventory::{Binding, BindingKind};
 use kubectl_skew::inventory::{
     Instance, InstanceSource, Inventory, KubeProxy, Kubelet, Node, ProxyUnit, Unread,
 };
 use kubectl_skew::plan::steps::Planned;
-use kubectl_skew::plan::{PlanOptions, plan, rollback};
+use kubectl_skew::plan::{PlanOptions, rollback};
 use kubectl_skew::policy::platforms::{self, PolicyChoice};
 use kubectl_skew::policy::skew_policy::Policy;
 
@@ -91,6 +92,8 @@ impl Case {
             rollout: dice
                 .one_in(5)
                 .then(|| ["n0", "host-1", "gone"].map(str::to_owned).into()),
+            lockstep: Some(false),
+            ..PlanOptions::default()
         };
         Self {
             policy: match dice.of(&[1, 2, 3, 3, 3]) {

@@ -3,14 +3,15 @@
 
 use std::sync::OnceLock;
 
-use kubectl_skew::inventory::binding::{Binding, BindingKind};
+use crate::support::plans::plan;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
 use kubectl_skew::inventory::pool::PoolSource;
 use kubectl_skew::inventory::version::Minor;
+use kubectl_skew::inventory::{Binding, BindingKind};
 use kubectl_skew::inventory::{Inventory, KubeProxy, Kubelet, Node, Unread, Workload};
 use kubectl_skew::plan::steps::{Plan, Reason, Step, StepKind};
-use kubectl_skew::plan::{PlanOptions, check, plan};
+use kubectl_skew::plan::{PlanOptions, check};
 use kubectl_skew::policy::platforms::{self, PolicyChoice};
 use kubectl_skew::policy::skew_policy::Policy;
 
@@ -161,6 +162,8 @@ impl World {
             whole_pools: Some(self.ways.whole_pools),
             keep_rollback: self.ways.keep_rollback,
             rollout: None,
+            lockstep: Some(false),
+            ..PlanOptions::default()
         }
     }
 

@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
+use crate::support::plans::plan;
 use kubectl_skew::collect::dump::{DumpRequest, Input, observe};
 use kubectl_skew::inventory::labels::Wanted;
 use kubectl_skew::inventory::version::Minor;
 use kubectl_skew::inventory::{ReadOptions, read};
+use kubectl_skew::plan::PlanOptions;
 use kubectl_skew::plan::steps::{Plan, Reason, StepKind};
-use kubectl_skew::plan::{PlanOptions, plan};
 use kubectl_skew::policy::policy_file;
 use kubectl_skew::policy::rules;
 use kubectl_skew::policy::skew_policy::Policy;
@@ -137,7 +138,7 @@ fn a_reason_names_what_the_step_mends() {
         .iter()
         .find(|step| step.kind == StepKind::Kubelets)
         .expect("a roll");
-    let rules = [&rules::kubelet_current::RULE, &rules::kube_proxy_kubelet::RULE];
+    let rules = [&rules::behind::KUBELET, &rules::apart::KUBE_PROXY_KUBELET];
     assert!(
         matches!(roll.reason, Reason::MendToday { rule } if rules.contains(&rule)),
         "{:?}",

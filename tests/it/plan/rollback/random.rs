@@ -1,14 +1,15 @@
 //! Random clusters: an upgrade by one hop and its rollback, states in the middle of a hop, and the cost of a rollback
 //! that a plan shows.
 
-use kubectl_skew::inventory::binding::{Binding, BindingKind};
+use crate::support::plans::plan;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
 use kubectl_skew::inventory::version::Minor;
+use kubectl_skew::inventory::{Binding, BindingKind};
 use kubectl_skew::inventory::{Inventory, Node, ProxyUnit};
 use kubectl_skew::plan::steps::{Cause, GoingBack, Plan, StepKind};
-use kubectl_skew::plan::{PlanOptions, check, plan, rollback};
+use kubectl_skew::plan::{PlanOptions, check, rollback};
 use kubectl_skew::policy::skew_policy::Policy;
 use proptest::prelude::*;
 
@@ -114,6 +115,8 @@ fn options(finish_nodes: bool, keep_rollback: bool) -> PlanOptions {
         node_step_one: Some(false),
         keep_rollback,
         rollout: None,
+        lockstep: Some(false),
+        ..PlanOptions::default()
     }
 }
 

@@ -1,8 +1,8 @@
 //! Rollbacks with plans written by hand.
 
-use kubectl_skew::inventory::binding::{Binding, BindingKind};
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
+use kubectl_skew::inventory::{Binding, BindingKind};
 use kubectl_skew::inventory::{Inventory, Node, Unread};
 use kubectl_skew::plan::steps::{Cause, Direction, Held, NoPlan, Plan, Planned, Reason};
 use kubectl_skew::plan::{check, rollback};
@@ -44,7 +44,7 @@ fn without_newer_nodes_only_the_control_plane_goes() {
     assert_eq!(
         made.steps[0].reason,
         Reason::BeforeRollback {
-            rule: &rules::rollback_manager_first::KUBE_CONTROLLER_MANAGER,
+            rule: &rules::rollback::KUBE_CONTROLLER_MANAGER,
             target: m(36)
         }
     );
@@ -197,7 +197,7 @@ fn a_node_that_cannot_be_planned_for_is_the_obstacle() {
     let made = back(&with_apiservers(&[37], vec![unread, node("b", 37)]), 36);
     let obstacle = made.obstacle.expect("a cannot go");
     assert_eq!(obstacle.object.as_deref(), Some("a"));
-    assert_eq!(obstacle.rule, Some(&rules::rollback_kubelet_first::RULE));
+    assert_eq!(obstacle.rule, Some(&rules::rollback::KUBELET));
     let cause = Cause::TooNew {
         component: Component::Kubelet,
         minor: m(37),
