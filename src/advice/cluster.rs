@@ -9,7 +9,7 @@ use foldhash::{HashMap, HashSet};
 use super::hosts::{Hosts, Packages};
 use super::model::Patch;
 use crate::inventory::component::Component;
-use crate::inventory::details::{Details, NodeDetails};
+use crate::inventory::details::NodeDetails;
 use crate::inventory::release::Release;
 use crate::inventory::runs::Runs;
 use crate::inventory::version::{Minor, Version};
@@ -25,7 +25,6 @@ static UNSEEN: LazyLock<NodeDetails> = LazyLock::new(NodeDetails::default);
 
 pub(super) struct Cluster<'a> {
     pub(super) inventory: &'a Inventory,
-    pub(super) details: &'a Details,
     /// What runs today.
     pub(super) health: Runs<'a>,
     /// What upgrades the control plane.
@@ -97,20 +96,14 @@ struct Moved {
 }
 
 impl<'a> Cluster<'a> {
-    pub(super) fn new(
-        inventory: &'a Inventory,
-        details: &'a Details,
-        direction: Direction,
-        goal: Option<&'a Goal>,
-    ) -> Self {
+    pub(super) fn new(inventory: &'a Inventory, direction: Direction, goal: Option<&'a Goal>) -> Self {
         let patched = goal.filter(|goal| goal.release.has_patch() && direction == Direction::Up);
         let apiservers = inventory.instances.iter();
         let apiservers = apiservers.filter(|instance| instance.component == Component::KubeApiserver);
         let oldest = apiservers.filter_map(Instance::effective).min();
         let mut cluster = Self {
             inventory,
-            details,
-            health: Runs::of(inventory, details),
+            health: Runs::of(inventory),
             platform: Spec::advised(inventory),
             direction,
             control_plane: oldest.unwrap_or(Minor::new(0)),
@@ -135,7 +128,7 @@ impl<'a> Cluster<'a> {
         cluster.control_plane_lacks_patch = inventory.instances.iter().any(|it| cluster.lacks_patch(it));
         let mut workloads = BTreeMap::new();
         for (index, node) in inventory.nodes.iter().enumerate() {
-            let machine = details.node(&node.name).unwrap_or(&UNSEEN);
+            let machine = inventory.details.node(&node.name).unwrap_or(&UNSEEN);
             let manager = cluster.platform.manager_of(node, machine);
             cluster.by_name.insert(&node.name, index);
             if node.is_judged() {

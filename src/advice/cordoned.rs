@@ -113,7 +113,7 @@ fn checkboxes(
     if hosts(cluster).len() > MOST_NAMES {
         return vec![all(cluster, script, oldest)];
     }
-    let today = Cluster::new(cluster.inventory, cluster.details, cluster.direction, None);
+    let today = Cluster::new(cluster.inventory, cluster.direction, None);
     nodes.iter().map(|&node| one(&today, script, node)).collect()
 }
 

@@ -60,13 +60,16 @@ fn running(cluster: &Cluster<'_>) -> Option<Minor> {
 }
 
 fn may_lack_patch(cluster: &Cluster<'_>, step: &Step) -> bool {
-    let pods = &cluster.details.static_pods;
+    let pods = &cluster.inventory.details.static_pods;
     !pods.shows_all_etcd() || pods.oldest_etcd() < Some(&step.upgrade.needs)
 }
 
 /// Whether a member is seen to run an earlier minor of etcd.
 fn is_behind(cluster: &Cluster<'_>, step: &Step) -> bool {
-    let (oldest, needs) = (cluster.details.static_pods.oldest_etcd(), &step.upgrade.needs);
+    let (oldest, needs) = (
+        cluster.inventory.details.static_pods.oldest_etcd(),
+        &step.upgrade.needs,
+    );
     oldest.is_some_and(|it| (it.major, it.minor) <= (needs.major, needs.minor))
 }
 

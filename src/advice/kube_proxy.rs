@@ -48,7 +48,10 @@ pub(super) fn task(
     if let (Some(name), Some(repository)) = (daemon_set(step), repository(cluster, step, nodes)) {
         draft.words.extend([
             ("workload", format!("daemonset/{}", script.name(name))),
-            ("container", script.name(cluster.details.proxy_container(name))),
+            (
+                "container",
+                script.name(cluster.inventory.details.proxy_container(name)),
+            ),
             ("repository", script.name(repository)),
         ]);
     }

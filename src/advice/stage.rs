@@ -10,7 +10,6 @@ use super::model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::script::Script;
 use super::{checklist, closing, control_plane, cordoned, fargate, kube_proxy, nodes, quorum, talos};
 use crate::inventory::component::Component;
-use crate::inventory::details::Details;
 use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Instance, Inventory, selector};
 
@@ -23,14 +22,13 @@ use crate::policy::skew_policy::Policy;
 /// and the nodes whose image is not built for the minor of those steps.
 pub(crate) fn advise(
     inventory: &Inventory,
-    details: &Details,
     ending_images: &[(&[usize], &[String])],
     policy: &Policy,
     (plan, request): (&Plan, &Request<'_>),
     access: &Access,
 ) -> Advice {
     let (rest, planned) = (request.rest, request.planned);
-    let mut cluster = Cluster::new(inventory, details, plan.direction, Some(&rest.goal));
+    let mut cluster = Cluster::new(inventory, plan.direction, Some(&rest.goal));
     let mut script = Script::new(&cluster, &rest.goal, access);
     let way_back = platforms::way_back(inventory);
     let goes_back = plan.direction == Direction::Down

@@ -257,7 +257,7 @@ impl Agent {
 fn read_cluster(question: &Question, doubts: &mut Doubts) -> Result<Snapshot, Refusal> {
     loop {
         let cluster = question.read_cluster()?;
-        match doubts.pause_after(&cluster.observed, &cluster.extras) {
+        match doubts.pause_after(&cluster.observed) {
             Some(pause) => std::thread::sleep(pause),
             None => return Ok(cluster),
         }

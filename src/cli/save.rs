@@ -42,10 +42,10 @@ pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_
     }
     super::memory::limit_run(&mut reading);
     output::abandon_on_signal();
-    let (observed, extras, masker) = match sources::collect(&reading) {
+    let (observed, masker) = match sources::collect(&reading) {
         Ok(snapshot) => {
             sources::warn_of_drains(&snapshot, reading.scope.check_drains, "");
-            (snapshot.observed, snapshot.extras, snapshot.masker)
+            (snapshot.observed, snapshot.masker)
         }
         Err(unread) => return sources::end(unread),
     };
@@ -58,7 +58,7 @@ pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_
         let mut lines = CommandFree::new(&mut masked, Escapes::JSON);
         // The same values, escaped so that a terminal can show them safely.
         let mut escaped = escape::escaping(escape::json, &mut lines);
-        save::save_all(&observed, &extras, redact, &mut escaped)?;
+        save::save(&observed, redact, &mut escaped)?;
         escaped.flush()?;
         drop(escaped);
         lines.finish()

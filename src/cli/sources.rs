@@ -23,7 +23,7 @@ pub(super) fn warn(snapshot: &Snapshot) {
 
 /// Warns if `--check-drains` was typed, and that check is incomplete. `prefix` names one of many clusters.
 pub(super) fn warn_of_drains(snapshot: &Snapshot, is_typed: bool, prefix: &str) {
-    for unchecked in risks::unchecked_drains(&snapshot.extras).filter(|_| is_typed) {
+    for unchecked in risks::unchecked_drains(&snapshot.observed.extras).filter(|_| is_typed) {
         let reason = sentences::risk::unchecked(&unchecked);
         message::warn(&snapshot.masker.mask(&format!("{prefix}{reason}")));
     }

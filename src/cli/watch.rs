@@ -54,7 +54,9 @@ pub(super) fn watch(
         cluster = loop {
             match updates.next() {
                 Some(Update::Changed(changed, _)) => {
-                    if unchecked_drains(&changed.extras).ne(unchecked_drains(&cluster.extras)) {
+                    if unchecked_drains(&changed.observed.extras)
+                        .ne(unchecked_drains(&cluster.observed.extras))
+                    {
                         sources::warn_of_drains(&changed, options.check_drains, "");
                     }
                     break changed;

@@ -5,7 +5,7 @@
 const NODES_PER_MEBIBYTE: usize = 200;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Cap {
+pub struct Cap {
     mebibytes: usize,
 }
 

@@ -1,7 +1,7 @@
 //! Reads clusters: `live` from a server, `dump` from files. Both return
 //! [`Observed`](crate::inventory::observed::Observed) values and judge nothing.
 
-pub(crate) mod cap;
+pub mod cap;
 #[cfg(feature = "live")]
 pub mod connect;
 pub mod dump;

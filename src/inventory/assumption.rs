@@ -158,15 +158,8 @@ fn answered(inventory: &Inventory) -> BTreeSet<Minor> {
 }
 
 /// Excludes the nodes that match these selectors, and returns which nodes each of them matched.
-pub fn exclude(
-    inventory: Inventory,
-    selectors: &[NodeSelector],
-) -> Result<(Inventory, Vec<Excluded>), AssumeError> {
-    exclude_or(inventory, selectors, |_| false)
-}
-
-/// The same, where a selector that matches no node is no error if it `is_excused`.
-pub(crate) fn exclude_or(
+/// A selector that matches no node is an error, unless it `is_excused`.
+pub(crate) fn exclude(
     mut inventory: Inventory,
     selectors: &[NodeSelector],
     mut is_excused: impl FnMut(&NodeSelector) -> bool,

@@ -1,6 +1,10 @@
 //! Everything that was read of one cluster.
 
+use std::sync::Arc;
+
 use super::component::{Component, Instance};
+use super::details::Details;
+use super::extras::Extras;
 use super::gap::{Gap, UnreadPod};
 use super::node::{KubeProxy, Node};
 use super::observed::{Connections, Origin};
@@ -47,6 +51,8 @@ pub struct Inventory {
     pub distribution: Option<Detected>,
     /// The platform that upgrades the control plane.
     pub platform: Option<Detected>,
+    pub details: Arc<Details>,
+    pub extras: Arc<Extras>,
 }
 
 impl Inventory {

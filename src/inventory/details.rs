@@ -1,5 +1,5 @@
-//! What later stages need of the objects that were read, and the released [`Inventory`](super::Inventory) cannot hold.
-//! It is built once, beside the inventory. Where the input does not show something, nothing is claimed.
+//! What the objects show besides versions: machines, and what does not run. No assumption changes it, so all copies of
+//! an inventory share it. Where the input does not show something, nothing is claimed.
 
 use compact_str::CompactString;
 use foldhash::{HashMap, HashSet};

@@ -1,5 +1,5 @@
-//! What is read of some clusters besides [`Observed`](super::observed::Observed): the controllers of k0s, and the
-//! disruption budgets. A failed read of these never changes a verdict. `save` stores the values unchanged.
+//! What is read of some clusters besides their Nodes and Pods: the controllers of k0s, and the disruption budgets. A
+//! failed read of these never changes a verdict. `save` stores the values unchanged.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,7 +7,7 @@ use super::read_gap::ReadFault;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(crate) struct Extras {
+pub struct Extras {
     /// The controllers of k0s, sorted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) controllers: Vec<Controller>,

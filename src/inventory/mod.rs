@@ -12,7 +12,7 @@ mod cluster;
 pub mod component;
 pub mod component_pod;
 pub(crate) mod details;
-pub(crate) mod extras;
+pub mod extras;
 pub mod gap;
 pub(crate) mod gaps;
 pub(crate) mod health;
@@ -39,7 +39,6 @@ pub mod version;
 pub use cluster::{Inventory, SetAside, WhySetAside};
 pub use component::{Instance, InstanceSource};
 pub use node::{Binding, BindingKind, KubeProxy, Kubelet, Node, ProxyUnit, Unread, VirtualNode, Workload};
-pub(crate) use reading::read_with;
 pub use reading::{ReadOptions, read};
 
 /// Sorts and removes duplicates. Names from an inventory are in order already, which one look at each shows.

@@ -2,6 +2,7 @@
 //! the product uses. Live lists in either encoding, dumps and the demo all produce these values, and [`super::read`]
 //! takes them.
 
+use super::extras::Extras;
 use compact_str::CompactString;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -38,6 +39,7 @@ pub struct Observed {
     pub kubectl: Option<String>,
     /// Failed reads that belong to no list: a refused `/version`, or a file that may have been cut.
     pub gaps: Vec<ReadGap>,
+    pub extras: Extras,
 }
 
 impl Observed {

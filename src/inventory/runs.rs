@@ -4,7 +4,6 @@
 use foldhash::{HashMap, HashSet};
 
 use super::component::Component;
-use super::details::Details;
 use super::extras::Controller;
 use super::gap::WhyUnread;
 use super::health::Unwell;
@@ -29,7 +28,6 @@ pub(crate) enum Down {
 
 pub(crate) struct Runs<'a> {
     inventory: &'a Inventory,
-    details: &'a Details,
     servers: HashSet<&'a str>,
     leaving: HashSet<&'a str>,
     /// The containers that never ran, by component and pod. Their status may not say so yet.
@@ -39,20 +37,19 @@ pub(crate) struct Runs<'a> {
 }
 
 impl<'a> Runs<'a> {
-    pub(crate) fn of(inventory: &'a Inventory, details: &'a Details) -> Self {
-        let servers = servers(inventory, details);
+    pub(crate) fn of(inventory: &'a Inventory) -> Self {
+        let servers = servers(inventory);
         // AKS keeps the Nodes that it has deallocated. Elsewhere, a machine that is switched off is a fault.
         let mut detected = inventory.distribution.iter().chain(&inventory.platform);
         let deallocates = detected.any(|it| it.platform == Platform::Aks);
         let leaving = inventory.nodes.iter().filter(|node| {
-            let own = details.node(&node.name);
+            let own = inventory.details.node(&node.name);
             own.is_some_and(|it| it.is_being_removed || deallocates && it.is_shut_down)
                 && !servers.contains(node.name.as_str())
         });
         let unread = |why| inventory.unread.iter().filter(move |pod| pod.why == why);
         Self {
             inventory,
-            details,
             leaving: leaving.map(|node| node.name.as_str()).collect(),
             servers,
             pending: unread(WhyUnread::NeverRan)
@@ -127,7 +124,7 @@ impl<'a> Runs<'a> {
 
     /// The members of etcd that do not run.
     pub(crate) fn etcd(&self) -> impl Iterator<Item = (&'a EtcdMember, Down)> {
-        let members = self.details.static_pods.etcd.iter();
+        let members = self.inventory.details.static_pods.etcd.iter();
         members.filter_map(|it| Some((it, self.on(it.node.as_deref(), it.unwell.as_ref())?)))
     }
 
@@ -138,7 +135,7 @@ impl<'a> Runs<'a> {
 
     /// The hosts that lack a static pod.
     pub(crate) fn missing(&self) -> Vec<(&'a Node, Missing)> {
-        self.details.static_pods.missing(self.inventory)
+        self.inventory.details.static_pods.missing(self.inventory)
     }
 
     /// Whether the Lease of a k0s controller is released or stale, and no selector sets it aside.
@@ -149,7 +146,7 @@ impl<'a> Runs<'a> {
     }
 
     fn container<'s>(&'s self, component: Component, pod: &'s str) -> Option<&'s Unwell> {
-        let shown = self.details.unwell(component, pod);
+        let shown = self.inventory.details.unwell(component, pod);
         shown.or_else(|| self.pending.get(&(component, pod)))
     }
 
@@ -162,12 +159,13 @@ impl<'a> Runs<'a> {
 }
 
 /// The nodes with the role of a server, a kube-apiserver or a member of etcd.
-fn servers<'a>(inventory: &'a Inventory, details: &'a Details) -> HashSet<&'a str> {
+fn servers<'a>(inventory: &'a Inventory) -> HashSet<&'a str> {
     let apiservers = inventory
         .instances
         .iter()
         .filter(|it| it.component == Component::KubeApiserver);
-    let hosts = (apiservers.map(|it| &it.node)).chain(details.static_pods.etcd.iter().map(|it| &it.node));
+    let hosts =
+        (apiservers.map(|it| &it.node)).chain(inventory.details.static_pods.etcd.iter().map(|it| &it.node));
     let platform = Spec::of(inventory);
     let by_role = inventory
         .nodes

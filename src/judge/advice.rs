@@ -3,7 +3,6 @@
 use super::options::Options;
 use crate::advice::{self, Access, Request};
 use crate::inventory::Inventory;
-use crate::inventory::details::Details;
 use crate::plan::steps::{Direction, Plan};
 use crate::policy::skew_policy::Policy;
 use crate::report::{Judgement, Mode, Source};
@@ -12,7 +11,7 @@ use crate::risks::Risk;
 /// The remedy of each of the `stopping` risks takes the place of a command.
 pub(super) fn add(
     judgement: &mut Judgement,
-    (inventory, details): (&Inventory, &Details),
+    inventory: &Inventory,
     stopping: &[Risk],
     cluster_entry: Option<String>,
     policy: &Policy,
@@ -46,7 +45,7 @@ pub(super) fn add(
     };
     let whole = judgement.patched.as_ref().or(report.plan.as_ref());
     let plan = (whole.unwrap_or(&no_steps), &request);
-    judgement.advice = advice::advise(inventory, details, &ending_images, policy, plan, &access);
+    judgement.advice = advice::advise(inventory, &ending_images, policy, plan, &access);
     for plan in report.plan.iter_mut().chain(&mut judgement.patched) {
         judgement.advice.apply_to(plan);
     }

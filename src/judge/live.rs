@@ -9,7 +9,6 @@ use crate::collect::connect::{ConnectError, ConnectErrorKind, ConnectOptions, Co
 use crate::collect::live::{self, Follower, LiveRequest, LiveSource};
 use crate::collect::masking::Masker;
 use crate::collect::update::Update;
-use crate::inventory::extras::Extras;
 use crate::inventory::observed::Observed;
 use crate::report::{Mode, ReadAt, Source};
 
@@ -35,10 +34,9 @@ impl Snapshot {
         let unread = |error| Unread::of(&error, connect);
         let connection = Connection::open_with(&capped(connect, scope), console).map_err(unread)?;
         let request = live_request(chunk_size, scope);
-        let (read, extras) = live::observe_all(&connection, &request, scope.check_drains).map_err(unread)?;
+        let read = live::observe(&connection, &request).map_err(unread)?;
         Ok(Self::of_answers(
             read,
-            extras,
             connection.masker(),
             connection.cluster_entry,
             scope,
@@ -47,7 +45,6 @@ impl Snapshot {
 
     fn of_answers(
         (observed, live): (Observed, LiveSource),
-        extras: Extras,
         masker: Masker,
         cluster_entry: Option<String>,
         scope: &Scope,
@@ -59,7 +56,6 @@ impl Snapshot {
             ..Source::of(Mode::Live)
         };
         Self {
-            extras,
             masker,
             cluster_entry,
             read_at: ReadAt(Some(jiff::Timestamp::now())),
@@ -94,6 +90,7 @@ fn live_request(chunk_size: Option<u32>, scope: &Scope) -> LiveRequest {
         wanted: scope.wanted(),
         kubectl_version: scope.kubectl_version.clone(),
         server_version: scope.server_version.clone(),
+        check_drains: scope.check_drains,
     }
 }
 
@@ -128,12 +125,11 @@ impl Updates {
             return None;
         };
         let request = live_request(*chunk_size, &reading.scope);
-        let mut follower = Follower::new(
+        let follower = Follower::new(
             capped(connect, &reading.scope),
             request,
             Console::stderr(connect.verbosity),
         );
-        follower.check_drains = reading.scope.check_drains;
         Some(Self {
             follower,
             scope: reading.scope.clone(),
@@ -154,15 +150,8 @@ impl Updates {
         let update = self.follower.update();
         let follower = &self.follower;
         let update = update.map_err(|error| Unread::of(&error, &follower.options))?;
-        Ok(update.map(|read| {
-            Snapshot::of_answers(
-                read,
-                follower.extras.clone(),
-                follower.masker(),
-                follower.cluster_entry(),
-                &self.scope,
-            )
-        }))
+        Ok(update
+            .map(|read| Snapshot::of_answers(read, follower.masker(), follower.cluster_entry(), &self.scope)))
     }
 }
 

@@ -4,9 +4,6 @@ use std::cell::OnceCell;
 
 use super::options::Options;
 
-use crate::inventory::details::Details;
-use crate::inventory::extras::Extras;
-
 use crate::inventory::Inventory;
 use crate::inventory::runs::Runs;
 use crate::plan::steps::Step;
@@ -17,27 +14,27 @@ use crate::policy::waivers::Accepted;
 use crate::report::{Expects, Judgement};
 use crate::risks::{self, Check, Context, Risk, Unplanned};
 
-/// What was read of the cluster.
-type Read<'a> = (&'a Inventory, &'a Details, &'a Extras);
-
 /// The risks whose remedy takes the place of a command. The advice needs them, and the other risks need the advice.
-pub(super) fn replacing_commands(judgement: &Judgement, read: Read<'_>, options: &Options) -> Vec<Risk> {
-    let (mut found, _) = find(&risks::BEFORE_ADVICE, judgement, read, options);
+pub(super) fn replacing_commands(
+    judgement: &Judgement,
+    inventory: &Inventory,
+    options: &Options,
+) -> Vec<Risk> {
+    let (mut found, _) = find(&risks::BEFORE_ADVICE, judgement, inventory, options);
     found.retain(Risk::replaces_commands);
     found
 }
 
-pub(super) fn add(judgement: &mut Judgement, read: Read<'_>, options: &Options) {
-    (judgement.risks, judgement.report.accepted) = find(&risks::CHECKS, judgement, read, options);
+pub(super) fn add(judgement: &mut Judgement, inventory: &Inventory, options: &Options) {
+    (judgement.risks, judgement.report.accepted) = find(&risks::CHECKS, judgement, inventory, options);
 
-    let (inventory, _, extras) = read;
     let needs_drains = options.check_drains || steps(judgement).iter().any(|step| !step.nodes.is_empty());
-    judgement.unchecked = risks::unchecked(inventory, extras, options.check_drains);
+    judgement.unchecked = risks::unchecked(inventory, options.check_drains);
     judgement
         .unchecked
         .retain(|it| needs_drains || !it.is_about_drains());
-    judgement.lacks_drain_check =
-        risks::unchecked_drains(extras).next().is_some() && steps(judgement).iter().any(|step| step.drain);
+    judgement.lacks_drain_check = risks::unchecked_drains(&inventory.extras).next().is_some()
+        && steps(judgement).iter().any(|step| step.drain);
 }
 
 fn steps(judgement: &Judgement) -> &[Step] {
@@ -49,7 +46,7 @@ fn steps(judgement: &Judgement) -> &[Step] {
 fn find(
     checks: &[&Check],
     judgement: &Judgement,
-    (inventory, details, extras): Read<'_>,
+    inventory: &Inventory,
     options: &Options,
 ) -> (Vec<Risk>, Vec<Accepted>) {
     let report = &judgement.report;
@@ -67,8 +64,6 @@ fn find(
     let rest = judgement.rest.as_ref();
     let context = Context {
         inventory,
-        details,
-        extras,
         exclude: &options.exclude,
         steps: steps(judgement),
         advice: &judgement.advice,
@@ -79,7 +74,7 @@ fn find(
             .filter(|it| it.has_patch()),
         unplanned,
         upgrader: Spec::of(inventory),
-        runs: Runs::of(inventory, details),
+        runs: Runs::of(inventory),
         rest,
         is_done: judgement.outcome.has_nothing_left(),
         verifies: judgement.expects == Expects::End,

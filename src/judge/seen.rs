@@ -6,8 +6,6 @@ use super::error::Error;
 use super::options::Options;
 use super::snapshot::Snapshot;
 use crate::collect::masking::Masker;
-use crate::inventory::details::Details;
-use crate::inventory::extras::Extras;
 use crate::inventory::{self, Inventory, ReadOptions, assumption};
 use crate::report::{Excluded, ReadAt, Source};
 
@@ -15,8 +13,6 @@ use crate::report::{Excluded, ReadAt, Source};
 #[derive(Clone)]
 pub(crate) struct Seen {
     pub(super) inventory: Inventory,
-    pub(super) details: Arc<Details>,
-    pub(super) extras: Arc<Extras>,
     pub(crate) source: Source,
     pub(super) excluded: Vec<Excluded>,
     pub(super) unmatched_excludes: Vec<String>,
@@ -29,26 +25,23 @@ impl Seen {
     pub(crate) fn of(snapshot: Snapshot, options: &Options) -> Result<Self, Error> {
         check_scope(&snapshot, options)?;
         let pool_label = options.scope.pool_label.clone();
-        let details = Arc::new(Details::of(&snapshot.observed));
-        let controllers = &snapshot.extras.controllers;
-        let inventory = inventory::read_with(snapshot.observed, controllers, &ReadOptions { pool_label });
+        let inventory = inventory::read(snapshot.observed, &ReadOptions { pool_label });
         Ok(Self {
-            details,
             cluster_entry: snapshot.cluster_entry,
             read_at: snapshot.read_at,
             masker: snapshot.masker,
-            ..Self::without_excluded(inventory, Arc::new(snapshot.extras), snapshot.source, options)?
+            ..Self::without_excluded(inventory, snapshot.source, options)?
         })
     }
 
     pub(super) fn without_excluded(
         inventory: Inventory,
-        extras: Arc<Extras>,
         source: Source,
         options: &Options,
     ) -> Result<Self, Error> {
         let (mut unmatched_excludes, mut controllers) = (Vec::new(), Vec::new());
-        let result = assumption::exclude_or(inventory, &options.exclude, |selector| {
+        let extras = Arc::clone(&inventory.extras);
+        let result = assumption::exclude(inventory, &options.exclude, |selector| {
             if let Some(controller) = extras.controllers.iter().find(|it| it.is_named_by(selector)) {
                 controllers.push(Excluded {
                     selector: selector.to_string(),
@@ -64,8 +57,6 @@ impl Seen {
         excluded.extend(controllers);
         Ok(Self {
             inventory,
-            details: Arc::default(),
-            extras,
             source,
             excluded,
             unmatched_excludes,

@@ -11,7 +11,6 @@ use super::options::{Options, Scope};
 use crate::collect::connect::{ConnectOptions, Console};
 use crate::collect::dump::{self, DumpError, DumpRequest, DumpSource, Input};
 use crate::collect::masking::Masker;
-use crate::inventory::extras::Extras;
 use crate::inventory::gap::GapReason;
 use crate::inventory::observed::{Listing, Observed};
 use crate::inventory::read_gap::Resource;
@@ -26,7 +25,6 @@ const UNPACKED_FREELY: u64 = 64 << 20;
 #[derive(Clone, Debug)]
 pub struct Snapshot {
     pub(crate) observed: Observed,
-    pub(crate) extras: Extras,
     pub(crate) source: Source,
     /// The credentials that were used. Where a server repeats them, they are masked.
     pub(crate) masker: Masker,
@@ -70,7 +68,6 @@ impl Snapshot {
     pub(super) fn new(observed: Observed, source: Source, scope: &Scope) -> Self {
         Self {
             observed,
-            extras: Extras::default(),
             source,
             masker: Masker::default(),
             cluster_entry: None,
@@ -83,13 +80,13 @@ impl Snapshot {
 
     fn of_inputs(inputs: Vec<Input>, mode: Mode, scope: &Scope) -> Result<Self, Error> {
         let stdin = Box::new(std::io::stdin());
-        let read = dump::observe_within(&dump_request(inputs, scope), stdin, dump::FREE, scope.cap);
+        let read = dump::observe_from(&dump_request(inputs, scope), stdin, dump::FREE, scope.cap);
         let read = read.map_err(|error| Error::from_error(&error))?;
         Ok(Self::of_dump(read, mode, scope))
     }
 
     pub(crate) fn of_stream(dump: Box<dyn Read + '_>, scope: &Scope) -> Result<Self, DumpError> {
-        let read = dump::observe_within(
+        let read = dump::observe_from(
             &dump_request(vec![Input::Stdin], scope),
             dump,
             UNPACKED_FREELY,
@@ -98,11 +95,7 @@ impl Snapshot {
         Ok(Self::of_dump(read, Mode::Files, scope))
     }
 
-    fn of_dump(
-        (mut observed, dump, extras): (Observed, DumpSource, Extras),
-        mode: Mode,
-        scope: &Scope,
-    ) -> Self {
+    fn of_dump((mut observed, dump): (Observed, DumpSource), mode: Mode, scope: &Scope) -> Self {
         observed.kubectl = scope.kubectl_version.clone().or(observed.kubectl);
         let is_example = mode == Mode::Example;
         let captured_at = dump.captured_at.filter(|_| !is_example);
@@ -115,7 +108,6 @@ impl Snapshot {
             ..Source::of(mode)
         };
         Self {
-            extras,
             warnings: dump.warnings,
             ..Self::new(observed, source, scope)
         }

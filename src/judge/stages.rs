@@ -2,8 +2,6 @@
 //! together, and the advice for the steps and their risks are added. The stages meet only here. The first ones
 //! return values, and the last ones add to the [`Judgement`].
 
-use std::sync::Arc;
-
 use super::error::Error;
 use super::options::Options;
 use super::seen::Seen;
@@ -14,7 +12,7 @@ use crate::plan::rest::Rest;
 use crate::plan::steps::{Planned, Step};
 use crate::plan::{self, PlanOptions, walk};
 use crate::policy::goal::Goal;
-use crate::policy::rules::rollout::RolloutScope;
+use crate::policy::rules::rollout;
 use crate::policy::{self, platforms};
 use crate::report::good_until::GoodUntil;
 use crate::report::{self, AsRead, Judgement, ReportParts, Source};
@@ -35,7 +33,7 @@ pub fn judge_inventory(
     options: &Options,
     done: &[Step],
 ) -> Result<Judgement, Error> {
-    Seen::without_excluded(inventory, Arc::default(), source, options)?.judge(options, done)
+    Seen::without_excluded(inventory, source, options)?.judge(options, done)
 }
 
 impl Seen {
@@ -64,11 +62,10 @@ impl Seen {
 
         let policy = platforms::choose(&options.policy, inventory);
         let (question, reached) = options.question_for(inventory)?;
-        let scope = RolloutScope::of(&options.question, inventory, &self.extras.controllers);
-        let assessment = policy::evaluate_by(policy::rules::ALL, inventory, &policy, &question, scope);
+        let staged = rollout::reached(&options.question, inventory);
+        let assessment = policy::evaluate_by(policy::rules::ALL, inventory, &policy, &question, staged);
         let plan_flags = PlanOptions {
             rollout: question.rollout.clone(),
-            details: Arc::clone(&self.details),
             ..options.plan.clone()
         };
         let rest = Goal::of(&options.question, inventory, reached.is_some())
@@ -77,7 +74,7 @@ impl Seen {
             .and_then(|rest| plan::if_needed(rest, inventory, &policy, &assessment, plan_flags));
         let (plan, plan_facts) = planned.unzip();
         let obstacle = plan.as_ref().and_then(Planned::obstacle);
-        let path = plan::path::path_in(inventory, &policy, &question, &assessment, obstacle, scope);
+        let path = plan::path::path(inventory, &policy, &question, &assessment, obstacle);
         let failing_today = assessment.failing_today(options.question.fail_on);
 
         let report = report::assemble(ReportParts {
@@ -100,7 +97,7 @@ impl Seen {
             masker: self.masker,
             read_at: self.read_at,
             plan_facts: plan_facts.unwrap_or_default(),
-            has_table_rows: self.extras.has_table_rows,
+            has_table_rows: inventory.extras.has_table_rows,
             lacks_operators: inventory.lacks_operators,
             reached,
             expects: options.expects(),
@@ -108,19 +105,18 @@ impl Seen {
             as_read: as_read.flatten(),
             ..Judgement::new(report)
         };
-        judgement.show_controllers(inventory, &self.extras.controllers);
-        judgement.settle_progress(rest, inventory, &self.details);
-        let read = (inventory, &*self.details, &*self.extras);
-        let stopping = risks::replacing_commands(&judgement, read, options);
+        judgement.show_controllers(inventory);
+        judgement.settle_progress(rest, inventory);
+        let stopping = risks::replacing_commands(&judgement, inventory, options);
         advice::add(
             &mut judgement,
-            (inventory, &self.details),
+            inventory,
             &stopping,
             self.cluster_entry,
             &policy,
             options,
         );
-        risks::add(&mut judgement, read, options);
+        risks::add(&mut judgement, inventory, options);
         judgement.settle_gate(&failing_today, options.fail_on_skip);
         Ok(judgement)
     }

@@ -71,7 +71,7 @@ impl Outrun {
         let allows_lockstep = !flags.keep_rollback && flags.finish_nodes != Some(false);
         // talosctl upgrades all kubelets or none.
         let stops_talosctl = |node: &Node| {
-            let machine = flags.details.node(&node.name);
+            let machine = inventory.details.node(&node.name);
             node.excluded || machine.is_some_and(|it| platform.is_foreign(it))
         };
         let is_worth_saying = match loses {

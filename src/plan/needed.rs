@@ -48,7 +48,7 @@ pub(crate) fn if_needed(
         // Once no limit depends on them, the kube-proxies that no goal asks for get no step either.
         let mut planned = Cow::Borrowed(inventory);
         if rest.lets_nodes_follow() && !may_mend {
-            let runs = Runs::of(inventory, &flags.details);
+            let runs = Runs::of(inventory);
             for (at, _) in inventory
                 .nodes
                 .iter()

@@ -1,10 +1,8 @@
 //! The options of a plan, and the defaults that depend on the platform.
 
 use std::collections::{BTreeSet, HashSet};
-use std::sync::Arc;
 
 use super::rest::Rest;
-use crate::inventory::details::Details;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::{Inventory, Node};
 use crate::platforms::{self, KubeProxy, Loss, Spec};
@@ -24,7 +22,6 @@ pub struct PlanOptions {
     pub rollout: Option<Vec<String>>,
     /// Every hop is followed by all nodes and kube-proxies. It implies `finish_nodes`.
     pub lockstep: Option<bool>,
-    pub details: Arc<Details>,
     pub unfinished: Unfinished,
 }
 
@@ -53,6 +50,8 @@ pub(super) struct Settings {
     pub(super) finishes_first: bool,
     /// The update of a kube-proxy also replaces the nodes of its pool, as on Gardener.
     pub(super) updates_replace_nodes: bool,
+    /// The nodes of one owner, such as a MachineSet, go no lower than the newest of them. A rollback takes them lower.
+    pub(super) groups_by_owner: bool,
 }
 
 /// Which pools are rolled as a whole.
@@ -93,6 +92,7 @@ impl PlanOptions {
             lockstep,
             finishes_first: Spec::of(inventory).habits.sets_one_version,
             updates_replace_nodes: matches!(Spec::of(inventory).kube_proxy, KubeProxy::WithPool),
+            groups_by_owner: true,
         }
     }
 

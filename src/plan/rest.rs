@@ -93,7 +93,7 @@ impl Rest {
         };
         rest.add_control_plane(inventory);
         let (carried, rollout) = (Carried::of(inventory), options.rollout_names());
-        let runs = Runs::of(inventory, &options.details);
+        let runs = Runs::of(inventory);
         for node in inventory.nodes.iter().filter(|node| node.is_judged()) {
             let is_carried = carried.is_part_of_step(node);
             if let Some(nodes) = rest.nodes.as_mut().filter(|_| is_carried || rollout.names(node)) {

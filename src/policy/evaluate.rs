@@ -8,7 +8,6 @@ use super::assessment::{AssessedNode, Assessment, LaggingKubelet};
 use super::finding::Finding;
 use super::node_classes::NodeClasses;
 use super::question::Question;
-use super::rules::rollout::RolloutScope;
 use super::rules::{self, Context, Rules, rollout};
 use super::skew_policy::Policy;
 use super::target::{self, TargetAsked};
@@ -20,8 +19,13 @@ use crate::inventory::{Inventory, Node};
 
 /// Judges `inventory` by `policy`.
 pub fn evaluate(inventory: &Inventory, policy: &Policy, question: &Question) -> Assessment {
-    let scope = RolloutScope::of(question, inventory, &[]);
-    evaluate_by(rules::ALL, inventory, policy, question, scope)
+    evaluate_by(
+        rules::ALL,
+        inventory,
+        policy,
+        question,
+        rollout::reached(question, inventory),
+    )
 }
 
 /// Judges with these rules.
@@ -30,7 +34,7 @@ pub(crate) fn evaluate_by(
     inventory: &Inventory,
     policy: &Policy,
     question: &Question,
-    rollout_scope: RolloutScope<'_>,
+    rollout_reached: Option<Minor>,
 ) -> Assessment {
     let apiservers = Apiservers::of(inventory);
     let resolved = target::resolve(question, inventory, apiservers);
@@ -50,7 +54,7 @@ pub(crate) fn evaluate_by(
         target: hop,
         rollback: back_to,
         rollout: question.rollout.as_deref(),
-        rollout_scope,
+        rollout_reached,
         bound_at: None,
     };
     let findings = rules::judge(rules, &context);
@@ -119,7 +123,7 @@ fn rows(context: &Context<'_>, columns: &[Minor]) -> (Vec<AssessedNode>, Vec<Lag
     let mut rows = Vec::with_capacity(inventory.nodes.len());
     let mut lagging = Vec::new();
     let classes = NodeClasses::of(inventory, context.rollout);
-    let row_of = |node: &Node| matrix.row(node, context.target.or(context.rollout_scope.reached));
+    let row_of = |node: &Node| matrix.row(node, context.target.or(context.rollout_reached));
     let of_class: Vec<AssessedNode> = classes.first.iter().copied().map(row_of).collect();
     for (node, class) in inventory.nodes.iter().zip(&classes.of_node) {
         let mut row = class.map_or_else(|| row_of(node), |class| of_class[class].clone());

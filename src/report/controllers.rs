@@ -3,7 +3,6 @@
 use super::judgement::Judgement;
 use super::model::InstanceRow;
 use crate::inventory::component::Component;
-use crate::inventory::extras::Controller;
 use crate::inventory::version::Version;
 use crate::inventory::{InstanceSource, Inventory};
 
@@ -13,7 +12,8 @@ const CONTROL_NODE: &str = "controlNode";
 impl Judgement {
     /// Names the source of the controllers that were judged, and lists the others. Those stay out of the inventory, so that
     /// no rule and no step can take a removed controller for a running one.
-    pub(crate) fn show_controllers(&mut self, inventory: &Inventory, controllers: &[Controller]) {
+    pub(crate) fn show_controllers(&mut self, inventory: &Inventory) {
+        let controllers = &inventory.extras.controllers;
         let rows = &mut self.report.control_plane.instances;
         for controller in controllers.iter().filter(|_| inventory.hosted.is_none()) {
             let version = controller.parsed_version();

@@ -3,7 +3,6 @@
 use super::judgement::{Expects, Judgement, Outcome};
 use super::{Evidence, Severity, TargetKind, Verified};
 use crate::inventory::component::Component;
-use crate::inventory::details::Details;
 use crate::inventory::gap::Capability;
 use crate::inventory::runs::Runs;
 use crate::inventory::{Inventory, ProxyUnit};
@@ -14,15 +13,10 @@ use crate::policy::rules::About;
 
 impl Judgement {
     /// Adds to what is left the nodes that a plan brings back within the policy, and decides the outcome.
-    pub(crate) fn settle_progress(
-        &mut self,
-        mut rest: Option<Rest>,
-        inventory: &Inventory,
-        details: &Details,
-    ) {
+    pub(crate) fn settle_progress(&mut self, mut rest: Option<Rest>, inventory: &Inventory) {
         let mut gaps = self.not_assessed.iter();
         let is_unread = gaps.any(|gap| gap.required && gap.capability() == Capability::Versions);
-        let runs = Runs::of(inventory, details);
+        let runs = Runs::of(inventory);
         let leaving = inventory
             .nodes
             .iter()
@@ -30,7 +24,7 @@ impl Judgement {
         self.leaving = leaving.map(|node| node.name.clone()).collect();
         let servers = inventory.nodes.iter().filter(|node| runs.is_server(node));
         self.servers = servers.map(|node| node.name.clone()).collect();
-        self.cordoned_hosts = cordoned_hosts(inventory, details, &runs);
+        self.cordoned_hosts = cordoned_hosts(inventory, &runs);
         // Only `--verify` holds a cluster to a target that it has passed.
         self.behind = rest.take_if(|it| it.goal.is_passed && self.expects != Expects::End);
         self.rest = rest.map(|rest| self.with_mended(rest, inventory, is_unread));
@@ -99,14 +93,17 @@ impl Judgement {
 }
 
 /// The judged nodes that are cordoned, and that no provider is about to replace.
-fn cordoned_hosts(inventory: &Inventory, details: &Details, runs: &Runs<'_>) -> Vec<String> {
+fn cordoned_hosts(inventory: &Inventory, runs: &Runs<'_>) -> Vec<String> {
     let (platform, unknown) = (Spec::of(inventory), Owner::default());
     let cordoned = inventory
         .nodes
         .iter()
         .filter(|node| node.cordoned && runs.must_run(node));
     let hosts = cordoned.filter(|node| {
-        let owner = details.node(&node.name).map_or(&unknown, |it| &it.owner);
+        let owner = inventory
+            .details
+            .node(&node.name)
+            .map_or(&unknown, |it| &it.owner);
         !platform.manager(node, owner).replaces_nodes()
     });
     hosts.map(|node| node.name.clone()).collect()

@@ -22,7 +22,7 @@ const SOURCE: Source = Source {
 
 fn find(context: &Context<'_>, found: &mut Found) {
     let today = Apiservers::of(context.inventory);
-    for &minor in &context.details.autoscalers {
+    for &minor in &context.inventory.details.autoscalers {
         let last = minor.next();
         let mismatch = match (today, context.target) {
             (Some(today), _) if minor > today.lo => Mismatch::Newer(today.lo),

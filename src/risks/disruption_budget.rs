@@ -55,7 +55,7 @@ type Drains<'a> = Vec<(&'a Node, usize)>;
 
 fn find(context: &Context<'_>, found: &mut Found) {
     let mut of_operators: BTreeMap<BudgetOperator, (BTreeSet<String>, Drains<'_>)> = BTreeMap::new();
-    for budget in context.extras.budgets.iter().flatten() {
+    for budget in context.inventory.extras.budgets.iter().flatten() {
         let drains = drains(context, budget);
         let (namespace, name) = (budget.namespace.clone(), budget.name.clone());
         match budget.operator() {

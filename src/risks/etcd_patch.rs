@@ -76,7 +76,7 @@ fn servers(context: &Context<'_>) -> impl Iterator<Item = Release> {
     let nodes = context.inventory.nodes.iter();
     let hosts = nodes.filter(|node| node.has_etcd_role() || node.is_control_plane());
     let running = Running::apiservers(context.inventory).chain(hosts.filter_map(Running::kubelet));
-    let controllers = context.extras.controllers.iter();
+    let controllers = context.inventory.extras.controllers.iter();
     let controllers = controllers.filter_map(|it| Some(Release::of(&it.parsed_version()?)));
     running.map(|it| it.release).chain(controllers)
 }
@@ -91,7 +91,7 @@ fn controllers<'a>(context: &Context<'a>) -> Vec<(&'a str, &'a Version)> {
     let hosts: Vec<_> = instances
         .filter_map(|it| it.node.as_deref().zip(it.version.as_ref()))
         .collect();
-    if hosts.len().max(context.extras.controllers.len()) > 1 {
+    if hosts.len().max(context.inventory.extras.controllers.len()) > 1 {
         hosts
     } else {
         Vec::new()

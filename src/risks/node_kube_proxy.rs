@@ -36,7 +36,8 @@ fn find(context: &Context<'_>, found: &mut Found) {
         down.chain(runs.ended_kube_proxy(node))
             .find_map(|down| match down {
                 Down::Container(it)
-                    if context.verifies || it.is_stuck() && !context.details.is_terminating(&it.pod) =>
+                    if context.verifies
+                        || it.is_stuck() && !context.inventory.details.is_terminating(&it.pod) =>
                 {
                     Some(it)
                 }

@@ -72,7 +72,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
             let update = earlier().find(|step| step.workloads.iter().any(is_own));
             let is_under_way = || match context.rest {
                 _ if runs.must_run(node) => {
-                    context.details.is_terminating(&proxy.pod) || mixed.contains(name)
+                    context.inventory.details.is_terminating(&proxy.pod) || mixed.contains(name)
                 }
                 Some(rest) if rest.has_arrived => left.contains(name),
                 _ => mixed.contains(name),

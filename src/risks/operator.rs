@@ -22,7 +22,7 @@ const SOURCE: Source = Source {
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    for operator in &context.details.operators {
+    for operator in &context.inventory.details.operators {
         let steps: Vec<usize> = match operator.state {
             OperatorState::Unavailable | OperatorState::Degraded => context.first_steps().collect(),
             // An upgrade that is under way is not held, only the next one.

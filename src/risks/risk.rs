@@ -7,8 +7,8 @@ use foldhash::HashMap;
 
 use crate::advice::Advice;
 use crate::inventory::component::Component;
-use crate::inventory::details::{Details, NodeDetails};
-use crate::inventory::extras::{BudgetOperator, Extras};
+use crate::inventory::details::NodeDetails;
+use crate::inventory::extras::BudgetOperator;
 use crate::inventory::health::{Unwell, UnwellOperator};
 use crate::inventory::os_image::{self, OsImage};
 use crate::inventory::platform::Platform;
@@ -247,9 +247,7 @@ impl Risk {
 /// What every check looks at.
 pub(crate) struct Context<'a> {
     pub(crate) inventory: &'a Inventory,
-    pub(crate) details: &'a Details,
     pub(crate) runs: Runs<'a>,
-    pub(crate) extras: &'a Extras,
     pub(crate) exclude: &'a [NodeSelector],
     /// The steps of the plan, if there is one.
     pub(crate) steps: &'a [Step],
@@ -284,7 +282,7 @@ pub(crate) enum Unplanned<'a> {
 impl<'a> Context<'a> {
     /// The nodes that are not virtual, each with what it runs on.
     pub(super) fn machines(&self) -> impl Iterator<Item = (&'a Node, &'a NodeDetails)> {
-        let details = self.details;
+        let details = &self.inventory.details;
         let nodes = self
             .inventory
             .nodes
@@ -296,12 +294,12 @@ impl<'a> Context<'a> {
     /// The nodes that take the pods of a drained node, excluded ones too.
     pub(super) fn workers(&self) -> impl Iterator<Item = &'a Node> {
         let nodes = self.inventory.nodes.iter();
-        let (spec, details, unseen) = (self.upgrader, self.details, NodeDetails::default());
+        let (spec, details, unseen) = (self.upgrader, &self.inventory.details, NodeDetails::default());
         nodes.filter(move |node| spec.takes_pods(node, details.node(&node.name).unwrap_or(&unseen)))
     }
 
     pub(super) fn manager(&self, node: &Node) -> &'static Manager {
-        let machine = self.details.node(&node.name);
+        let machine = self.inventory.details.node(&node.name);
         self.upgrader
             .manager_of(node, machine.unwrap_or(&NodeDetails::default()))
     }

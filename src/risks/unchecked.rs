@@ -53,7 +53,8 @@ impl Unchecked {
 }
 
 /// Everything that was not checked. `needs_drains` is whether the user asked for their check.
-pub(crate) fn unchecked(inventory: &Inventory, extras: &Extras, needs_drains: bool) -> Vec<Unchecked> {
+pub(crate) fn unchecked(inventory: &Inventory, needs_drains: bool) -> Vec<Unchecked> {
+    let extras = &inventory.extras;
     let mut all = unread(extras, needs_drains);
     if all.iter().all(Unchecked::is_about_drains) {
         all.extend(unseen_controllers(inventory, &extras.controllers).map(Unchecked));

@@ -15,7 +15,7 @@ pub(crate) fn with_unseen(line: &str, report: &Judgement) -> String {
 
 /// For the log: the lists of controllers that failed. The other reasons name hosts, which a log must not.
 pub(crate) fn failed_lists(cluster: &Snapshot) -> Vec<String> {
-    (cluster.extras.failed.iter())
+    (cluster.observed.extras.failed.iter())
         .map(|(list, fault)| Unchecked(Why::Failed(*list, fault.clone())))
         .filter(Unchecked::hides_controllers)
         .map(|it| cluster.masker.mask(&sentences::risk::unchecked(&it)))

@@ -7,8 +7,6 @@ use super::condition::{Condition, Subject};
 use super::matches::{Match, Matcher, State, runs_apiserver};
 use crate::inventory::cause::Cause;
 use crate::inventory::component::Component;
-use crate::inventory::details::Details;
-use crate::inventory::extras::Controller;
 use crate::inventory::gap::{Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::inventory::runs::Runs;
@@ -21,8 +19,6 @@ use crate::risks::Unchecked;
 #[derive(Clone, Copy)]
 pub(crate) struct Cluster<'a> {
     pub(crate) inventory: &'a Inventory,
-    pub(crate) details: &'a Details,
-    pub(crate) controllers: &'a [Controller],
     /// Why some controllers of k0s may be missing in the inventory.
     pub(crate) unread_controllers: Option<&'a Unchecked>,
 }
@@ -136,7 +132,7 @@ impl Wait {
                 }
             }
         }
-        let runs = Runs::of(now, cluster.details);
+        let runs = Runs::of(now);
         self.follow_nodes(cluster, &runs);
         let start = self.start.as_ref().unwrap_or(now);
         let unpooled = unpooled(&start.nodes);
@@ -150,7 +146,7 @@ impl Wait {
                 start,
                 now,
                 runs: &runs,
-                controllers: cluster.controllers,
+                controllers: &cluster.inventory.extras.controllers,
                 carried,
                 unpooled,
             };
@@ -195,19 +191,13 @@ impl Wait {
     }
 
     /// A replacement may have the name of the old node, so a worker never becomes steady again.
-    fn follow_nodes(
-        &mut self,
-        Cluster {
-            inventory, details, ..
-        }: Cluster<'_>,
-        runs: &Runs<'_>,
-    ) {
+    fn follow_nodes(&mut self, Cluster { inventory, .. }: Cluster<'_>, runs: &Runs<'_>) {
         let (platform, unknown) = (Spec::of(inventory), Owner::default());
         self.steady.retain(|name| {
             let Some(node) = inventory.node(name) else {
                 return inventory.leaves_out(Resource::Nodes);
             };
-            let owner = details.node(name).map_or(&unknown, |it| &it.owner);
+            let owner = inventory.details.node(name).map_or(&unknown, |it| &it.owner);
             !runs.is_leaving(node) && (!node.cordoned || platform.manager(node, owner).is_drained_by_hand())
         });
         let servers = inventory.nodes.iter().filter(|node| runs.is_server(node));

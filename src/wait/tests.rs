@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use super::{Alarms, Cluster, Progress, Wait};
 use crate::inventory::component::Component;
-use crate::inventory::details::Details;
 use crate::inventory::observed::{Connections, Listing, Observed, ObservedNode, ObservedPod};
 use crate::inventory::read_gap::ReadFault;
 use crate::inventory::tests::build::{NodeWords, cluster, inventory, leases, node, pod, proxy, static_pod};
@@ -21,9 +20,7 @@ fn after(condition: &str, states: impl IntoIterator<Item = Observed>) -> Progres
     let mut last = Vec::new();
     for state in states {
         last = wait.check(Cluster {
-            details: &Details::of(&state),
             inventory: &inventory(state),
-            controllers: &[],
             unread_controllers: None,
         });
     }
@@ -182,11 +179,9 @@ fn warnings(states: &[Option<&ObservedNode>]) -> Vec<u64> {
     let (mut alarms, mut minutes) = (Alarms::default(), Vec::new());
     for (minute, own) in (0..).step_by(3).zip(states) {
         let state = managed([node("a", OLD)].into_iter().chain(own.cloned()));
-        let (details, inventory) = (&Details::of(&state), &inventory(state));
+        let inventory = &inventory(state);
         let all = wait.check(Cluster {
             inventory,
-            details,
-            controllers: &[],
             unread_controllers: None,
         });
         let now = Duration::from_secs(60 * minute);

@@ -6,6 +6,7 @@ mod engine;
 #[path = "../support/reading/harmless.rs"]
 mod harmless;
 
+use kubectl_skew::collect::cap::Cap;
 use std::io::Read;
 use std::sync::LazyLock;
 
@@ -30,7 +31,7 @@ pub fn dump(stream: impl Read) -> Option<Observed> {
         wanted: Wanted::default(),
         server_version: None,
     };
-    Some(observe_from(&request, Box::new(stream), 64 << 20).ok()?.0)
+    Some(observe_from(&request, Box::new(stream), 64 << 20, Cap::default()).ok()?.0)
 }
 
 /// Judges and plans the next minor.

@@ -14,7 +14,6 @@ use super::wait_flags::WaitFlags;
 use super::{memory, output, request, sources};
 use crate::ci_commands::{Escapes, without_commands};
 use crate::inventory::assumption::AssumeError;
-use crate::inventory::details::Details;
 use crate::inventory::selector::NodeSelector;
 use crate::inventory::{self, ReadOptions};
 use crate::judge::{Origin, Reading, Snapshot};
@@ -128,13 +127,10 @@ impl Printer {
     /// Prints the lines that have changed, and any kubelet that is too new.
     fn check(&mut self, cluster: Snapshot) -> Result<Found, Failure> {
         let masker = cluster.masker;
-        let details = Details::of(&cluster.observed);
-        let inventory = inventory::read_with(cluster.observed, &cluster.extras.controllers, &self.options);
-        let unchecked = risks::unchecked(&inventory, &cluster.extras, false);
+        let inventory = inventory::read(cluster.observed, &self.options);
+        let unchecked = risks::unchecked(&inventory, false);
         let all = self.wait.check(Cluster {
             inventory: &inventory,
-            details: &details,
-            controllers: &cluster.extras.controllers,
             unread_controllers: unchecked.iter().find(|it| it.hides_controllers()),
         });
         let platform = Spec::of(&inventory);

@@ -30,7 +30,6 @@ mod unpack;
 mod walk;
 
 pub use error::{At, DumpError};
-pub(crate) use observe::observe_within;
 pub use observe::{observe, observe_from};
 pub use request::{DumpRequest, DumpSource, Input};
 pub(crate) use unpack::{FREE, Utf16};

@@ -16,7 +16,6 @@ use super::unpack::{FREE, Unpacking, failed};
 use super::walk::{self, FileVisitor, FoundFile};
 use crate::collect::cap::Cap;
 use crate::inventory::cause::Skipped;
-use crate::inventory::extras::Extras;
 use crate::inventory::observed::Observed;
 
 /// At most this many ignored files are named with the reason.
@@ -29,25 +28,16 @@ const TEXT_HEAD: usize = 32 << 10;
 /// `captured_at` is the newest time in the objects: the renewal of a Lease (every ten seconds) or the report of a
 /// kubelet (at least every five minutes).
 pub fn observe(request: &DumpRequest) -> Result<(Observed, DumpSource), DumpError> {
-    observe_from(request, Box::new(io::stdin()), FREE)
+    observe_from(request, Box::new(io::stdin()), FREE, Cap::default())
 }
 
-/// The same, with a reader for [`Input::Stdin`], and the size below which the compression ratio is not checked.
+/// The same, with a reader for [`Input::Stdin`], the size below which the compression ratio is not checked, and a cap.
 pub fn observe_from(
     request: &DumpRequest,
     stdin: Box<dyn Read + '_>,
     free: u64,
-) -> Result<(Observed, DumpSource), DumpError> {
-    observe_within(request, stdin, free, Cap::default()).map(|(observed, source, _)| (observed, source))
-}
-
-/// The same, with another cap than the default, and with the controllers of k0s and the budgets of a saved dump.
-pub(crate) fn observe_within(
-    request: &DumpRequest,
-    stdin: Box<dyn Read + '_>,
-    free: u64,
     cap: Cap,
-) -> Result<(Observed, DumpSource, Extras), DumpError> {
+) -> Result<(Observed, DumpSource), DumpError> {
     let unpacking = Unpacking::new(free);
     let mut reading = Reading {
         objects: ObjectCollector::new(request, unpacking.clone(), cap),

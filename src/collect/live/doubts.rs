@@ -4,7 +4,6 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::inventory::extras::Extras;
 use crate::inventory::observed::Observed;
 use crate::inventory::read_gap::{ReadFault, ReadGap};
 
@@ -37,7 +36,7 @@ pub(super) struct Doubt {
 impl Doubts {
     /// Why a result is not passed on yet. The first one is held back once, and only for a refusal: there is no earlier
     /// one to show in its place.
-    pub(super) fn of(&mut self, observed: &Observed, extras: &Extras) -> Option<Doubt> {
+    pub(super) fn of(&mut self, observed: &Observed) -> Option<Doubt> {
         let lists = observed.unread().into_iter().filter_map(|gap| match gap {
             ReadGap::Failed {
                 resource,
@@ -47,7 +46,8 @@ impl Doubts {
             } => Some((format!("{resource:?} {namespace:?}"), fault)),
             _ => None,
         });
-        let others = extras
+        let others = observed
+            .extras
             .failed
             .iter()
             .map(|(list, fault)| (format!("{list:?}"), fault.clone()));
@@ -86,9 +86,9 @@ impl Doubts {
 
     /// For a caller that lists by itself: the pause before it asks again, if the result has a new refusal.
     #[cfg(feature = "server")]
-    pub(crate) fn pause_after(&mut self, observed: &Observed, extras: &Extras) -> Option<Duration> {
+    pub(crate) fn pause_after(&mut self, observed: &Observed) -> Option<Duration> {
         let asked = self.asked_again;
-        self.of(observed, extras)?;
+        self.of(observed)?;
         // Any other failure is the result of this read.
         (self.asked_again > asked).then(|| {
             if self.is_first() {

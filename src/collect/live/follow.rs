@@ -14,7 +14,6 @@ use crate::collect::connect::{
 };
 use crate::collect::masking::Masker;
 use crate::collect::update::Update;
-use crate::inventory::extras::Extras;
 use crate::inventory::observed::Observed;
 
 /// The longest pause after a failure.
@@ -31,9 +30,6 @@ type NextStep = Update<(Observed, LiveSource)>;
 pub struct Follower {
     pub(crate) options: ConnectOptions,
     request: LiveRequest,
-    pub(crate) check_drains: bool,
-    /// They belong to the last update.
-    pub(crate) extras: Extras,
     /// How long the last update has waited for credentials. Nothing was watched meanwhile.
     pub(crate) login: Duration,
     console: Arc<Console>,
@@ -67,8 +63,6 @@ impl Follower {
         Self {
             options,
             request,
-            check_drains: false,
-            extras: Extras::default(),
             login: Duration::ZERO,
             console: Arc::new(console),
             state: FollowState::List(Duration::ZERO),
@@ -145,13 +139,8 @@ impl Follower {
         // `kubectl config use-context` in another terminal must not change which cluster is followed.
         self.options.context.clone_from(&source.context);
         let begun = Instant::now();
-        let read = read(
-            &connection,
-            &self.request,
-            self.check_drains,
-            connection.limits.run,
-        )?;
-        if let Some(doubt) = self.doubts.of(&read.observed, &read.extras) {
+        let read = read(&connection, &self.request, connection.limits.run)?;
+        if let Some(doubt) = self.doubts.of(&read.observed) {
             if self.doubts.is_first() {
                 self.connection = Some(connection);
                 std::thread::sleep(ASK_AGAIN);
@@ -163,7 +152,6 @@ impl Follower {
             self.back_off();
             return Ok(Update::Stale(self.console.mask(&doubt.why)));
         }
-        self.extras = read.extras;
         source.api_server = connection.api_server();
         source.nodes_out_of_reach = read.nodes_out_of_reach;
         self.connection = Some(connection);
@@ -198,12 +186,9 @@ impl Follower {
     fn watch(&mut self, mut watches: Box<Watches>) -> NextStep {
         let (connection, source) =
             (self.connection.as_ref().zip(self.source.clone())).expect("a list precedes a watch");
-        let outcome = connection.runtime.block_on(watches.next(
-            connection,
-            &self.request,
-            (&mut self.extras, self.check_drains),
-            || is_past(self.expires),
-        ));
+        let outcome = connection
+            .runtime
+            .block_on(watches.next(connection, &self.request, || is_past(self.expires)));
         if watches.rounds > 0 {
             self.failed_watches = 0;
         }

@@ -28,5 +28,4 @@ mod watch;
 #[cfg(feature = "server")]
 pub(crate) use doubts::Doubts;
 pub use follow::Follower;
-pub(crate) use reader::observe_all;
 pub use reader::{LiveRequest, LiveSource, observe};

@@ -14,7 +14,6 @@ use super::selection::Query;
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::connect::{ConnectError, Connection, interruptible};
 use crate::inventory::component::COMPONENT_NAMESPACE;
-use crate::inventory::extras::Extras;
 use crate::inventory::k0s::is_k0s;
 use crate::inventory::labels::{OPENSHIFT, Wanted};
 use crate::inventory::observed::{Observed, ObservedLease, ObservedNode, ObservedPod, Origin, VersionAnswer};
@@ -37,32 +36,22 @@ pub fn observe(
     connection: &Connection,
     request: &LiveRequest,
 ) -> Result<(Observed, LiveSource), ConnectError> {
-    observe_all(connection, request, false).map(|(read, _)| read)
-}
-
-/// The same, with the controllers of k0s and, if asked for, the disruption budgets.
-pub(crate) fn observe_all(
-    connection: &Connection,
-    request: &LiveRequest,
-    check_drains: bool,
-) -> Result<((Observed, LiveSource), Extras), ConnectError> {
     let within = connection.limits.run.saturating_sub(connection.spent);
-    let read = read(connection, request, check_drains, within)?;
+    let read = read(connection, request, within)?;
     let source = LiveSource::of(connection, read.nodes_out_of_reach);
-    Ok(((read.observed, source), read.extras))
+    Ok((read.observed, source))
 }
 
 pub(super) fn read(
     connection: &Connection,
     request: &LiveRequest,
-    check_drains: bool,
     within: Duration,
 ) -> Result<Read, ConnectError> {
     let read = connection.runtime.block_on(interruptible(async {
         let requests = Requests::new(connection, Instant::now() + within);
         let reader = ClusterReader::new(connection, requests, request);
         tokio::select! {
-            read = reader.read(check_drains) => read,
+            read = reader.read() => read,
             () = reader.show_progress() => unreachable!("progress is shown until the reading ends"),
         }
     }));
@@ -97,12 +86,13 @@ pub struct LiveRequest {
     pub kubectl_version: Option<String>,
     /// `--server-version`: takes the place of `/version`.
     pub server_version: Option<String>,
+    /// `--check-drains`: reads the disruption budgets too.
+    pub check_drains: bool,
 }
 
 /// The result of one run of reads.
 pub(super) struct Read {
     pub(super) observed: Observed,
-    pub(super) extras: Extras,
     /// Whether the server answered, but could not list its nodes.
     pub(super) nodes_out_of_reach: bool,
     /// The lists, each with its resource version; `None` if one is incomplete or has no version.
@@ -151,7 +141,7 @@ impl<'a> ClusterReader<'a> {
         }
     }
 
-    pub(super) async fn read(&self, check_drains: bool) -> Result<Read, ConnectError> {
+    pub(super) async fn read(&self) -> Result<Read, ConnectError> {
         let kubectl = self.ask_kubectl();
         let (version, nodes, pods, leases) =
             tokio::join!(self.version(), self.nodes(), self.component_pods(), self.leases(),);
@@ -180,7 +170,6 @@ impl<'a> ClusterReader<'a> {
         self.add_unwatched(version, &mut observed).await;
         observed.kubectl = kubectl.join_all().await.pop().flatten();
         Ok(Read {
-            extras: self.extras(&observed, check_drains).await,
             observed,
             nodes_out_of_reach,
             versions: versions.into_iter().flatten().collect(),
@@ -188,7 +177,8 @@ impl<'a> ClusterReader<'a> {
         })
     }
 
-    /// Adds what depends on the lists and has no watch: the answers of `/version`, and the objects of OpenShift.
+    /// Adds what depends on the lists and has no watch: the answers of `/version`, the objects of OpenShift, the
+    /// controllers of k0s, and the disruption budgets.
     pub(super) async fn add_unwatched(
         &self,
         version: Option<Result<VersionAnswer, RequestError>>,
@@ -201,18 +191,12 @@ impl<'a> ClusterReader<'a> {
         if observed.nodes.items().iter().any(openshift) {
             self.add_openshift(observed).await;
         }
-    }
-
-    /// Reads what only some clusters have, or some runs ask for. It has no watch.
-    pub(super) async fn extras(&self, observed: &Observed, check_drains: bool) -> Extras {
-        let mut extras = Extras::default();
         if self.hosted.is_none() && is_k0s(observed) {
-            self.add_controllers(&mut extras).await;
+            self.add_controllers(&mut observed.extras).await;
         }
-        if self.hosted.is_none() && check_drains {
-            self.add_budgets(&mut extras).await;
+        if self.hosted.is_none() && self.request.check_drains {
+            self.add_budgets(&mut observed.extras).await;
         }
-        extras
     }
 
     /// An error if nothing was read and no request was forbidden: then there is no cluster to judge.

@@ -6,6 +6,7 @@ use crate::collect::cap::Cap;
 use crate::collect::wire::event::{Change, Object};
 use crate::collect::wire::{json, proto};
 use crate::inventory::component::OPENSHIFT_PROXY_NAMESPACE;
+use crate::inventory::extras::Extras;
 use crate::inventory::labels::Wanted;
 use crate::inventory::observed::{
     Listing, Meta, Observed, ObservedLease, ObservedNode, ObservedPod, live_leases,
@@ -77,6 +78,7 @@ impl Store {
             connections: None,
             operators: Listing::NotAsked,
             gaps: Vec::new(),
+            extras: Extras::default(),
             ..self.observed.clone()
         };
         if let (Listing::Read { items, listed, .. }, None) = (&mut observed.pods, &observed.hosted) {

@@ -20,7 +20,6 @@ use crate::collect::connect::Connection;
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::wire::event::{Change, EventError, EventReader};
 use crate::inventory::component::COMPONENT_NAMESPACE;
-use crate::inventory::extras::Extras;
 use crate::inventory::observed::Observed;
 use crate::text::excerpt;
 
@@ -97,7 +96,6 @@ impl Watches {
         &mut self,
         connection: &Connection,
         request: &LiveRequest,
-        extras: (&mut Extras, bool),
         is_expired: impl Fn() -> bool,
     ) -> Result<bool, WatchError> {
         let mut round = self.round.take().unwrap_or_else(|| self.begin(connection));
@@ -121,7 +119,7 @@ impl Watches {
                 Ok(None) if is_expired() => return Ok(due.is_some()),
                 Ok(None) => {
                     let as_of = Instant::now().min(round.begun + ROUND);
-                    let is_changed = self.confirm(connection, request, extras).await?;
+                    let is_changed = self.confirm(connection, request).await?;
                     (self.as_of, self.rounds) = (as_of, self.rounds + 1);
                     return Ok(is_changed || due.is_some());
                 }
@@ -151,12 +149,7 @@ impl Watches {
 
     /// Reads again what has no watch, and returns whether it has changed. A watch is served from the apiserver's cache
     /// and continues without etcd, so a list of one object checks that the cache is up to date.
-    async fn confirm(
-        &mut self,
-        connection: &Connection,
-        request: &LiveRequest,
-        (extras, check_drains): (&mut Extras, bool),
-    ) -> Result<bool, WatchError> {
+    async fn confirm(&mut self, connection: &Connection, request: &LiveRequest) -> Result<bool, WatchError> {
         let reader = ClusterReader::new(connection, Requests::within(connection, ROUND), request);
         let list = if reader.hosted.is_some() {
             List::Pods
@@ -168,9 +161,8 @@ impl Watches {
         listed?;
         let mut observed = self.store.watched();
         reader.add_unwatched(version, &mut observed).await;
-        let earlier = std::mem::replace(extras, reader.extras(&observed, check_drains).await);
         let before = std::mem::replace(&mut self.store, Store::new(observed));
-        Ok(before.observed != self.store.observed || earlier != *extras)
+        Ok(before.observed != self.store.observed)
     }
 
     /// The path of a list, ready for more parameters.

@@ -12,7 +12,6 @@ mod worded_gaps;
 
 use std::io::{self, Read, Write};
 
-use crate::inventory::extras::Extras;
 use crate::inventory::observed::Observed;
 pub(crate) use state::Saved;
 
@@ -30,21 +29,9 @@ pub(crate) fn is_saved(file: impl Read) -> bool {
 
 /// Writes a snapshot; with `redact`, every name is replaced by a stable stand-in.
 pub fn save(observed: &Observed, redact: bool, into: &mut dyn Write) -> io::Result<()> {
-    save_all(observed, &Extras::default(), redact, into)
-}
-
-/// The same, with the controllers of k0s and the disruption budgets.
-pub(crate) fn save_all(
-    observed: &Observed,
-    extras: &Extras,
-    redact: bool,
-    into: &mut dyn Write,
-) -> io::Result<()> {
-    let redacted = redact.then(|| redact::redact(observed, extras));
-    let (observed, extras) = redacted
-        .as_ref()
-        .map_or((observed, extras), |(observed, extras)| (observed, extras));
-    let saved = serde_json::to_string(&Saved::of(observed, extras))?;
+    let redacted = redact.then(|| redact::redact(observed));
+    let observed = redacted.as_ref().unwrap_or(observed);
+    let saved = serde_json::to_string(&Saved::of(observed))?;
     write!(
         into,
         "{{\n\"apiVersion\": \"v1\",\n\"kind\": \"List\",\n\"metadata\": {{\"resourceVersion\": \"\"}},\n\

@@ -34,7 +34,7 @@ pub(crate) struct Saved<Read = SavedRead, Gap = ReadGap> {
     #[serde(default = "Vec::new")]
     gaps: Vec<Gap>,
     #[serde(default)]
-    pub(crate) extras: Extras,
+    extras: Extras,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -71,7 +71,7 @@ pub(crate) enum SavedRead {
 
 impl Saved {
     /// Everything that was observed except the objects.
-    pub(super) fn of(observed: &Observed, extras: &Extras) -> Self {
+    pub(super) fn of(observed: &Observed) -> Self {
         Self {
             form: FORM.to_owned(),
             from_files: observed.origin == Origin::Files,
@@ -86,7 +86,7 @@ impl Saved {
             leases: SavedRead::of(&observed.leases),
             operators: SavedRead::of(&observed.operators),
             gaps: observed.gaps.clone(),
-            extras: extras.clone(),
+            extras: observed.extras.clone(),
         }
     }
 
@@ -152,6 +152,7 @@ impl Saved {
         self.leases.restore(&mut observed.leases);
         self.operators.restore(&mut observed.operators);
         observed.gaps.extend(self.gaps);
+        observed.extras = self.extras;
     }
 }
 

@@ -9,12 +9,13 @@ mod nodes;
 mod pods;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use foldhash::HashMap;
 
 use super::cluster::Inventory;
 use super::component::{COMPONENT_NAMESPACE, Component, is_evidence_of_reading, is_openshift_control_plane};
-use super::extras::Controller;
+use super::details::Details;
 use super::gap::{Gap, GapReason, UnreadPod};
 use super::node::{self, KubeProxy, Node};
 use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, live_leases, non_empty};
@@ -29,16 +30,9 @@ pub struct ReadOptions {
 }
 
 /// Makes an inventory. There is one for every input, and it does not depend on the order of the objects.
-pub fn read(observed: Observed, options: &ReadOptions) -> Inventory {
-    read_with(observed, &[], options)
-}
-
-/// The same, with the controllers of k0s.
-pub(crate) fn read_with(
-    mut observed: Observed,
-    controllers: &[Controller],
-    options: &ReadOptions,
-) -> Inventory {
+pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
+    let details = Arc::new(Details::of(&observed));
+    let extras = Arc::new(std::mem::take(&mut observed.extras));
     let hosted = non_empty(observed.hosted.as_deref());
     // With a hosted control plane, the listed nodes belong to the hosting cluster.
     let listed = observed.nodes.items().iter().filter(|_| hosted.is_none());
@@ -86,7 +80,11 @@ pub(crate) fn read_with(
         running,
         nodes: &nodes,
         operators: &operators,
-        controllers: if hosted.is_some() { &[] } else { controllers },
+        controllers: if hosted.is_some() {
+            &[]
+        } else {
+            &extras.controllers
+        },
     });
     let stray_proxies = pair(&mut nodes, &pods);
     let answered = answers.iter().map(DistinctAnswer::effective).collect();
@@ -114,6 +112,8 @@ pub(crate) fn read_with(
         kubectl: observed.kubectl.as_deref().and_then(|raw| raw.parse().ok()),
         distribution,
         platform,
+        details,
+        extras,
     };
     gaps::add_derived(&mut inventory);
     inventory

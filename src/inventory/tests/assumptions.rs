@@ -36,7 +36,7 @@ fn with(inventory: Inventory, texts: &[&str]) -> Result<(Inventory, Vec<Assumed>
 
 fn without(inventory: Inventory, texts: &[&str]) -> Result<Inventory, AssumeError> {
     let selectors: Vec<NodeSelector> = texts.iter().map(|text| text.parse().unwrap()).collect();
-    exclude(inventory, &selectors).map(|(inventory, _)| inventory)
+    exclude(inventory, &selectors, |_| false).map(|(inventory, _)| inventory)
 }
 
 fn kubelet(inventory: &Inventory, name: &str) -> Option<u16> {
@@ -262,7 +262,7 @@ fn nothing_assumed_changes_nothing() {
     let (after, assumed) = with(before.clone(), &[]).unwrap();
     assert_eq!(format!("{before:?}"), format!("{after:?}"));
     assert_eq!(assumed, []);
-    let (named, _) = exclude(before.clone(), &[]).unwrap();
+    let (named, _) = exclude(before.clone(), &[], |_| false).unwrap();
     assert_eq!(format!("{before:?}"), format!("{named:?}"));
 }
 

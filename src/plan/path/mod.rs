@@ -7,4 +7,3 @@ mod upgrade;
 
 pub use hop::PathHop;
 pub use upgrade::path;
-pub(crate) use upgrade::path_in;

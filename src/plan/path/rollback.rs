@@ -9,7 +9,6 @@ use crate::inventory::{Instance, Inventory, Node};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::assessment::Assessment;
 use crate::policy::finding::Finding;
-use crate::policy::rules::rollout::RolloutScope;
 use crate::policy::rules::{self, About, Context};
 use crate::policy::skew_policy::Policy;
 use crate::policy::verdict::Severity;
@@ -49,7 +48,7 @@ pub(super) fn rollback_hop(
         target: None,
         rollback: Some(target),
         rollout: None,
-        rollout_scope: RolloutScope::default(),
+        rollout_reached: None,
         bound_at: Some(target),
     };
     // A new finding about today is caused by the move, and the rules about the move have already reported it.

@@ -15,7 +15,6 @@ use crate::policy::evidence::{Behind, Evidence, Newer, Subject};
 use crate::policy::finding::Finding;
 use crate::policy::node_classes::NodeClasses;
 use crate::policy::question::Question;
-use crate::policy::rules::rollout::RolloutScope;
 use crate::policy::rules::{self, About, Context, Rule};
 use crate::policy::skew_policy::Policy;
 use crate::policy::target::TargetAsked;
@@ -29,25 +28,6 @@ pub fn path(
     question: &Question,
     assessment: &Assessment,
     obstacle: Option<&Obstacle>,
-) -> Vec<PathHop> {
-    path_in(
-        inventory,
-        policy,
-        question,
-        assessment,
-        obstacle,
-        RolloutScope::default(),
-    )
-}
-
-/// The same for a rollout list that may name controllers.
-pub(crate) fn path_in(
-    inventory: &Inventory,
-    policy: &Policy,
-    question: &Question,
-    assessment: &Assessment,
-    obstacle: Option<&Obstacle>,
-    rollout_scope: RolloutScope<'_>,
 ) -> Vec<PathHop> {
     let asked = assessment.target.as_ref();
     if let Some(target) = asked.and_then(TargetAsked::rollback) {
@@ -69,7 +49,6 @@ pub(crate) fn path_in(
         question,
         assessment,
         today,
-        rollout_scope,
     };
     let mut hops = judge.hops(today);
     if let Some(obstacle) = obstacle {
@@ -105,7 +84,6 @@ struct PathJudge<'a> {
     question: &'a Question,
     assessment: &'a Assessment,
     today: Apiservers,
-    rollout_scope: RolloutScope<'a>,
 }
 
 impl PathJudge<'_> {
@@ -198,7 +176,7 @@ impl PathJudge<'_> {
             target,
             rollback: None,
             rollout: self.question.rollout.as_deref(),
-            rollout_scope: self.rollout_scope,
+            rollout_reached: None,
             // Bound nodes have moved with the kube-apiservers, except today.
             bound_at: (apiservers != self.today).then_some(apiservers.lo),
         };
@@ -348,7 +326,7 @@ mod tests {
             target: "1.37".parse().ok(),
             ..Question::default()
         };
-        let assessment = evaluate_by(RULES, &inventory, &policy, &question, RolloutScope::default());
+        let assessment = evaluate_by(RULES, &inventory, &policy, &question, None);
         let hops = path(&inventory, &policy, &question, &assessment, None);
         let key = NO_ODD_NODES.name.to_owned();
         let told: Vec<_> = hops

@@ -1,5 +1,6 @@
 //! Divides an inventory into node groups and DaemonSets, and these into independent subproblems.
 
+use crate::inventory::details::Details;
 use foldhash::HashMap;
 
 use super::groups::{DaemonSet, Follows, NodeClass, NodeGroup, Profile, Subproblem};
@@ -53,7 +54,13 @@ impl Problem {
         let mut classes = NodeClasses::default();
         let mut unplanned = Vec::new();
         let rollout = options.rollout_names();
-        let newest = NewestInGroup::of(inventory, &options.details);
+        let unknown = Details::default();
+        let owners = if settings.groups_by_owner {
+            &inventory.details
+        } else {
+            &unknown
+        };
+        let newest = NewestInGroup::of(inventory, owners);
         for (index, node) in inventory.nodes.iter().enumerate().filter(|(_, n)| n.is_judged()) {
             let mut profile = profile(node, index, &mut daemon_sets, carried.moves_node(node));
             profile.floor = newest

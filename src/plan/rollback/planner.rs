@@ -32,6 +32,7 @@ pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor) -> Planned {
         lockstep: false,
         finishes_first: false,
         updates_replace_nodes: false,
+        groups_by_owner: false,
     };
     let problem = Problem::of(inventory, &options, settings);
     let (Some(problem), Some(newest)) = (problem, Apiservers::newest_binary(inventory)) else {

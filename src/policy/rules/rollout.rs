@@ -15,22 +15,12 @@ use crate::policy::question::{Question, Target};
 use crate::policy::target::is_reached;
 use crate::policy::verdict::Severity;
 
-/// What a rollout list is compared with, besides the nodes and a target that is still ahead.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct RolloutScope<'a> {
-    /// The minor of the target if the control plane already runs it, as in the second stage of a rollout.
-    pub(in crate::policy) reached: Option<Minor>,
-    controllers: &'a [Controller],
-}
-
-impl<'a> RolloutScope<'a> {
-    /// `asked` is the question as it was typed, with a target that is reached.
-    pub(crate) fn of(asked: &Question, inventory: &Inventory, controllers: &'a [Controller]) -> Self {
-        let reached = (asked.target.as_ref())
-            .filter(|target| asked.rollout.is_some() && !asked.rollback && is_reached(target, inventory))
-            .and_then(Target::minor);
-        Self { reached, controllers }
-    }
+/// The minor of the target if the control plane already runs it, as in the second stage of a rollout. `asked` is the
+/// question as it was typed.
+pub(crate) fn reached(asked: &Question, inventory: &Inventory) -> Option<Minor> {
+    (asked.target.as_ref())
+        .filter(|target| asked.rollout.is_some() && !asked.rollback && is_reached(target, inventory))
+        .and_then(Target::minor)
 }
 
 pub static LEFT_BEHIND: Rule = Rule {
@@ -51,7 +41,7 @@ pub static LEFT_BEHIND: Rule = Rule {
 };
 
 fn left_behind(context: &Context<'_>) -> Option<Evidence> {
-    let target = context.target.or(context.rollout_scope.reached)?;
+    let target = context.target.or(context.rollout_reached)?;
     let listed = listed(context.rollout?);
     let mut refused: BTreeMap<Minor, Vec<&str>> = BTreeMap::new();
     let mut versions: Vec<&Version> = Vec::new();
@@ -97,7 +87,7 @@ fn left_behind(context: &Context<'_>) -> Option<Evidence> {
 /// The host and the version of each running controller, and whether the list names it. Empty for a list of workers
 /// alone, whose controllers are upgraded in another way.
 fn controllers<'a>(context: &Context<'a>, listed: &BTreeSet<&str>) -> Vec<(&'a str, &'a Version, bool)> {
-    let all = context.rollout_scope.controllers;
+    let all = &context.inventory.extras.controllers;
     let is_named = |controller: &Controller| listed.iter().any(|name| controller.is_on(name));
     if !all.iter().any(is_named) {
         return Vec::new();
@@ -161,7 +151,14 @@ fn unknown_names(context: &Context<'_>) -> Option<Evidence> {
     let nodes = context.inventory.nodes.iter();
     let known: BTreeSet<&str> = nodes.flat_map(names_of).collect();
     let names = rollout.iter().map(String::as_str);
-    let is_controller = |name: &str| context.rollout_scope.controllers.iter().any(|it| it.is_on(name));
+    let is_controller = |name: &str| {
+        context
+            .inventory
+            .extras
+            .controllers
+            .iter()
+            .any(|it| it.is_on(name))
+    };
     let unknown = distance::sorted(names.filter(|name| !known.contains(name) && !is_controller(name)));
     (!unknown.is_empty()).then_some(Evidence::UnknownNames(unknown))
 }

@@ -3,7 +3,6 @@
 use std::cmp::Ordering;
 use std::fmt;
 
-use super::rollout::RolloutScope;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, Node};
@@ -121,7 +120,8 @@ pub(crate) struct Context<'a> {
     /// The minor that the control plane goes back to, in a rollback.
     pub(crate) rollback: Option<Minor>,
     pub(crate) rollout: Option<&'a [String]>,
-    pub(crate) rollout_scope: RolloutScope<'a>,
+    /// The target of a rollout, if the control plane already runs it.
+    pub(crate) rollout_reached: Option<Minor>,
     /// The minor of bound control-plane nodes after they have moved with their kube-apiservers; `None` for today.
     pub(crate) bound_at: Option<Minor>,
 }

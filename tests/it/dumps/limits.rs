@@ -1,5 +1,6 @@
 //! Tests of the limits on size with small inputs, and of what an interrupt leaves behind.
 
+use kubectl_skew::collect::cap::Cap;
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
@@ -34,7 +35,7 @@ fn packed_input_is_refused_only_if_it_yields_little() {
             inputs: vec![Input::Stdin],
             ..request(&[])
         };
-        observe_from(&request, Box::new(packed.as_slice()), 1 << 20)
+        observe_from(&request, Box::new(packed.as_slice()), 1 << 20, Cap::default())
     };
     let padding = " ".repeat(10_000);
     let (observed, _) = read(nodes(400).replace("\"spec\":", &format!("\"spec\":{padding}"))).unwrap();

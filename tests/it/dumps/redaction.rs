@@ -211,6 +211,7 @@ fn marked() -> Observed {
         },
     ]);
     Observed {
+        extras: kubectl_skew::inventory::extras::Extras::default(),
         origin: Origin::Live,
         hosted: some(),
         versions: vec![answer],

@@ -78,6 +78,7 @@ fn read_with(
     };
     let connection = Connection::open_with(&options, console)?;
     let request = LiveRequest {
+        check_drains: false,
         hosted: None,
         chunk_size,
         wanted: Wanted::default(),

@@ -17,7 +17,7 @@ impl ObjectCollector<'_> {
     pub(in crate::collect::dump) fn finish(
         mut self,
         mut source: DumpSource,
-    ) -> Result<(Observed, DumpSource, Extras), DumpError> {
+    ) -> Result<(Observed, DumpSource), DumpError> {
         if self.shown == 0 && self.saved.is_none() {
             if let Some(at) = self.report {
                 let found =
@@ -128,19 +128,18 @@ impl ObjectCollector<'_> {
             ),
             kubectl: None,
             gaps: self.gaps,
+            extras: Extras::default(),
         };
-        let mut extras = Extras::default();
-        if let Some((mut saved, _)) = saved {
-            extras = std::mem::take(&mut saved.extras);
+        if let Some((saved, _)) = saved {
             saved.restore(&mut observed);
             check_saved(&mut observed);
         }
-        extras.has_table_rows = has_table_rows;
+        observed.extras.has_table_rows = has_table_rows;
         let controllers = self.control_nodes.into_objects().into_iter();
         self.k0s
             .extend(controllers.map(|it| k0s::K0sObject::ControlNode(it.controller)));
-        k0s::add(&mut extras, self.k0s);
-        Ok((observed, source, extras))
+        k0s::add(&mut observed.extras, self.k0s);
+        Ok((observed, source))
     }
 
     /// Adds a gap for several server versions that one cluster may have during an upgrade.

@@ -14,16 +14,15 @@ use crate::inventory::observed::{
 use crate::inventory::read_gap::{Malformed, ReadFault, ReadGap, UnreadableObject};
 
 /// The redacted copy of everything that was read.
-pub(in crate::collect::save) fn redact(observed: &Observed, extras: &Extras) -> (Observed, Extras) {
+pub(in crate::collect::save) fn redact(observed: &Observed) -> Observed {
     let mut names = RedactedNames::default();
     names.observed(observed);
-    names.extras(extras);
     names.number();
     // The stand-in of a pod contains that of its stem, so the stems are numbered first.
     names.pods = StandIns::default();
     names.observed(observed);
     names.number();
-    (names.observed(observed), names.extras(extras))
+    names.observed(observed)
 }
 
 impl RedactedNames {
@@ -74,6 +73,7 @@ impl RedactedNames {
             operators,
             kubectl,
             gaps,
+            extras,
         } = observed;
         Observed {
             origin: *origin,
@@ -87,6 +87,7 @@ impl RedactedNames {
             operators: self.listing(operators, |operator| self.operator(operator)),
             kubectl: self.version(kubectl.as_deref()),
             gaps: gaps.iter().map(|gap| self.gap(gap)).collect(),
+            extras: self.extras(extras),
         }
     }
 
