@@ -158,7 +158,7 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
     if rest.includes_all() && are_seen(&|_| true) && have_arrived {
         wait.add("kube-proxy", cluster.awaited(to).without_build());
     } else {
-        for name in platforms::upgrade(cluster.inventory).kube_proxies {
+        for name in platforms::habits(cluster.inventory).kube_proxies {
             if are_seen(&|proxy| proxy.workload().is_some_and(|it| it.is_one_of(&[name]))) {
                 wait.add(&format!("daemonset/{name}"), cluster.awaited(to));
             }

@@ -425,7 +425,7 @@ impl<'a> Cluster<'a> {
         let inventory = self.inventory;
         let instances = inventory.instances.iter();
         let own = instances.filter(|it| it.component != Component::CloudControllerManager);
-        let carried = platforms::upgrade(self.inventory).kube_proxies;
+        let carried = platforms::habits(self.inventory).kube_proxies;
         let proxies = self.inventory.nodes.iter().flat_map(|node| &node.proxies);
         let proxies = proxies.filter(move |proxy| proxy.workload().is_some_and(|it| it.is_one_of(carried)));
         let own = own.filter_map(|it| Some(Running::instance(it, inventory)?.release));

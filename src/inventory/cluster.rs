@@ -1,5 +1,6 @@
 //! Everything that was read of one cluster.
 
+use crate::platforms::Product;
 use std::sync::Arc;
 
 use super::component::{Component, Instance};
@@ -51,6 +52,7 @@ pub struct Inventory {
     pub distribution: Option<Detected>,
     /// The platform that upgrades the control plane.
     pub platform: Option<Detected>,
+    pub product: Product,
     pub details: Arc<Details>,
     pub extras: Arc<Extras>,
 }

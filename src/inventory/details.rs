@@ -6,7 +6,7 @@ use foldhash::{HashMap, HashSet};
 
 use super::component::Component;
 use super::component_pod::{Claim, claims};
-use super::health::{OperatorState, Trouble, Unwell, UnwellOperator};
+use super::health::{OperatorState, Unwell, UnwellOperator};
 use super::image;
 use super::labels::{OWNER_KIND, SCALE_DOWN_TAINT, SHUTDOWN_TAINT, is_server_taint};
 use super::observed::{Observed, ObservedNode, ObservedOperator, ObservedPod, non_empty};
@@ -14,17 +14,6 @@ use super::os_image::{OsImage, Release};
 use super::static_pods::StaticPods;
 use super::version::{Minor, Version};
 use crate::platforms::{Owner, cluster_api, oke};
-
-/// The keys of the fields in `collect::wire::kept`.
-pub(crate) mod key {
-    pub(crate) const PROVIDER: &str = "spec.providerID";
-    pub(crate) const OS_IMAGE: &str = "status.nodeInfo.osImage";
-    pub(crate) const KERNEL: &str = "status.nodeInfo.kernelVersion";
-    pub(crate) const NOT_RUNNING: &str = "status.containerStatuses.ready";
-    pub(crate) const UNAVAILABLE: &str = "status.conditions.Available";
-    pub(crate) const DEGRADED: &str = "status.conditions.Degraded";
-    pub(crate) const NOT_UPGRADEABLE: &str = "status.conditions.Upgradeable";
-}
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Details {
@@ -47,6 +36,8 @@ pub struct Details {
 pub(crate) struct NodeDetails {
     pub(crate) image: Option<OsImage>,
     pub(crate) kernel: Option<Release>,
+    pub(crate) laptop_image: Option<&'static str>,
+    pub(crate) is_of_kind: bool,
     /// Whether it reports an operating system or a kernel, and the system is no platform's own, as Talos is.
     pub(crate) has_general_system: bool,
     /// The minor that its kubelet reports, which `--assume` does not change.
@@ -112,12 +103,12 @@ impl NodeDetails {
                 kind: annotation(OWNER_KIND),
                 name: annotation(cluster_api::OWNER_NAME).or_else(|| annotation(oke::POOL_ID)),
             },
-            image: node.meta.annotation(key::OS_IMAGE).and_then(OsImage::parse),
-            kernel: node.meta.annotation(key::KERNEL).and_then(Release::parse),
+            image: node.system,
+            kernel: node.kernel,
+            laptop_image: node.laptop_image,
+            is_of_kind: node.is_of_kind,
             has_general_system: node.os_image.is_none()
-                && [key::OS_IMAGE, key::KERNEL]
-                    .into_iter()
-                    .any(|key| node.meta.has_annotation(key)),
+                && (node.system.is_some() || node.laptop_image.is_some() || node.kernel.is_some()),
             has_server_taint: node.taints.iter().any(|key| is_server_taint(key)),
             is_being_removed: node.meta.deleting || node.taints.iter().any(|key| key == SCALE_DOWN_TAINT),
             is_shut_down: node.taints.iter().any(|key| key == SHUTDOWN_TAINT)
@@ -148,7 +139,7 @@ fn proxy_containers(pods: &[ObservedPod]) -> HashMap<String, String> {
 
 /// Only the container of the component counts, and no sidecar.
 fn unwell(pod: &ObservedPod, hosted: Option<&str>) -> Vec<((Component, CompactString), Unwell)> {
-    if !pod.meta.has_annotation(key::NOT_RUNNING) {
+    if pod.statuses.iter().flatten().all(|it| it.not_running.is_none()) {
         return Vec::new();
     }
     let of_claim = |claim: Claim<'_>| {
@@ -159,20 +150,16 @@ fn unwell(pod: &ObservedPod, hosted: Option<&str>) -> Vec<((Component, CompactSt
 }
 
 fn unwell_operator(operator: &ObservedOperator) -> impl Iterator<Item = UnwellOperator> {
-    let states = [
-        (OperatorState::Unavailable, key::UNAVAILABLE),
-        (OperatorState::Degraded, key::DEGRADED),
-        (OperatorState::NotUpgradeable, key::NOT_UPGRADEABLE),
-    ];
     // Some operators are not Available while they deploy.
     let is_deploying = |state| state == OperatorState::Unavailable && operator.progressing;
-    let states = states.into_iter().filter(move |(state, _)| !is_deploying(*state));
-    states.filter_map(|(state, key)| {
-        Some(UnwellOperator {
-            trouble: Trouble::parse(operator.meta.annotation(key)?),
-            name: operator.meta.name.clone(),
-            state,
-        })
+    let troubles = operator
+        .troubles
+        .iter()
+        .filter(move |(state, _)| !is_deploying(*state));
+    troubles.map(|(state, trouble)| UnwellOperator {
+        name: operator.meta.name.clone(),
+        state: *state,
+        trouble: trouble.clone(),
     })
 }
 

@@ -1,6 +1,5 @@
-//! What shows that a container or an operator is not well, and the text in which decoders keep it.
+//! What shows that a container or an operator is not well.
 
-use super::details::key;
 use super::gap::{UnreadPod, WhyUnread};
 use super::observed::{ObservedContainer, ObservedPod};
 use super::read_gap::bounded;
@@ -40,33 +39,16 @@ fn reason(text: &str) -> Option<String> {
 }
 
 /// A container that is not running, or not ready.
-pub(crate) struct NotRunning {
-    /// Its place among the container statuses of its pod.
-    pub(crate) container: usize,
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NotRunning {
     pub(crate) reason: Option<String>,
 }
 
 impl NotRunning {
-    pub(crate) fn new(container: usize, given: &str) -> Self {
+    pub(crate) fn new(given: &str) -> Self {
         Self {
-            container,
             reason: reason(given),
         }
-    }
-
-    /// `0=CrashLoopBackOff,2=`; `None` if all containers run.
-    pub(crate) fn text(all: impl Iterator<Item = Self>) -> Option<String> {
-        let all: Vec<String> = all
-            .map(|it| format!("{}={}", it.container, it.reason.unwrap_or_default()))
-            .collect();
-        (!all.is_empty()).then(|| all.join(","))
-    }
-
-    pub(crate) fn parse(text: &str) -> impl Iterator<Item = Self> {
-        text.split(',').filter_map(|one| {
-            let (container, reason) = one.split_once('=')?;
-            Some(Self::new(container.parse().ok()?, reason))
-        })
     }
 
     /// With only a reason that Kubernetes is known to give.
@@ -95,10 +77,12 @@ pub(crate) struct Unwell {
 impl Unwell {
     /// That container of the pod, if its status shows that it does not run.
     pub(super) fn of(pod: &ObservedPod, container: &ObservedContainer) -> Option<Self> {
-        let (kept, statuses) = (pod.meta.annotation(key::NOT_RUNNING)?, pod.statuses.as_ref()?);
-        let place = statuses.iter().position(|status| status.name == container.name)?;
-        let NotRunning { reason, .. } = NotRunning::parse(kept).find(|it| it.container == place)?;
-        let status = &statuses[place];
+        let status = pod
+            .statuses
+            .iter()
+            .flatten()
+            .find(|it| it.name == container.name)?;
+        let reason = status.not_running.as_ref()?.reason.clone();
         Some(Self {
             pod: pod.meta.name.clone(),
             namespace: pod.meta.namespace.clone(),
@@ -146,13 +130,15 @@ impl Unwell {
 
 /// A state of a ClusterOperator that stops an upgrade.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum OperatorState {
+pub enum OperatorState {
     Unavailable,
     Degraded,
     NotUpgradeable,
 }
 
 impl OperatorState {
+    pub(crate) const ALL: [Self; 3] = [Self::Unavailable, Self::Degraded, Self::NotUpgradeable];
+
     /// The type and the status of its condition.
     pub(crate) const fn condition(self) -> (&'static str, &'static str) {
         match self {
@@ -165,7 +151,7 @@ impl OperatorState {
 
 /// What an operator says about such a state.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Trouble {
+pub struct Trouble {
     pub(crate) reason: Option<String>,
     pub(crate) message: Option<String>,
 }
@@ -176,20 +162,6 @@ impl Trouble {
             reason: reason(given),
             message: bounded(&message.split_whitespace().collect::<Vec<_>>().join(" ")),
         }
-    }
-
-    /// The reason, a blank, and the message.
-    pub(crate) fn text(self) -> String {
-        format!(
-            "{} {}",
-            self.reason.unwrap_or_default(),
-            self.message.unwrap_or_default()
-        )
-    }
-
-    pub(crate) fn parse(text: &str) -> Self {
-        let (reason, message) = text.split_once(' ').unwrap_or((text, ""));
-        Self::new(reason, message)
     }
 }
 

@@ -8,6 +8,8 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::component::COMPONENT_NAMESPACE;
+use super::health::{NotRunning, OperatorState, Trouble};
+use super::os_image::{OsImage, Release};
 use super::read_gap::{FilePlace, ReadFault, ReadGap, Resource, Sample, UnreadableObject};
 
 /// The text, or `None` if it is empty.
@@ -235,6 +237,13 @@ pub struct ObservedNode {
     /// The start of `status.nodeInfo.osImage`, where it shows a platform
     /// ([`shows_platform`](super::platform::shows_platform)).
     pub os_image: Option<String>,
+    /// `status.nodeInfo.osImage`, if it names a known system.
+    pub system: Option<OsImage>,
+    /// Its start, if it shows a product for laptops.
+    pub laptop_image: Option<&'static str>,
+    pub kernel: Option<Release>,
+    /// Whether `spec.providerID` shows a node of kind.
+    pub is_of_kind: bool,
     /// The address of type Hostname.
     pub hostname: Option<String>,
     /// The names of component images on the node that connect a digest with a tag. Each entry has all names of one
@@ -306,6 +315,7 @@ pub struct ContainerStatus {
     pub running: bool,
     pub terminated: bool,
     pub has_last_state: bool,
+    pub not_running: Option<NotRunning>,
 }
 
 /// The Lease that a running apiserver renews.
@@ -323,6 +333,8 @@ pub struct ObservedOperator {
     pub versions: Vec<(String, String)>,
     /// The condition Progressing is True.
     pub progressing: bool,
+    /// The conditions that stop an upgrade, in the order of their states.
+    pub troubles: Vec<(OperatorState, Trouble)>,
 }
 
 /// Apiservers renew their Lease every ten seconds. One that shuts down cleanly deletes it (seen in 1.37); after a

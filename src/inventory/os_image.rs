@@ -38,7 +38,7 @@ const NAMES: [(System, &str, &str); 15] = [
 
 /// The first one or two numbers of a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Release {
+pub struct Release {
     pub(crate) major: u16,
     pub(crate) minor: Option<u16>,
 }
@@ -72,7 +72,7 @@ impl fmt::Display for Release {
 
 /// A known system with its release. It is displayed as an `osImage` that is read as the same value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct OsImage {
+pub struct OsImage {
     pub(crate) system: System,
     pub(crate) release: Release,
     name: (&'static str, &'static str),

@@ -77,7 +77,7 @@ impl WholePools {
 impl PlanOptions {
     /// The options for `inventory`.
     pub(super) fn settle(&self, inventory: &Inventory) -> Settings {
-        let habits = platforms::upgrade(inventory);
+        let habits = platforms::habits(inventory);
         let finish_nodes = self.finish_nodes.unwrap_or(habits.lag_only_under_way);
         let lockstep = self.lockstep == Some(true) || finish_nodes && self.finishes_in_lockstep(inventory);
         Settings {

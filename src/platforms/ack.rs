@@ -4,7 +4,6 @@ use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{Habits, KubeProxy, MANAGED, NO_HABITS, PoolLabel, Sign, Spec, undocumented};
-use crate::inventory::platform::Platform;
 
 /// The two labels of a node pool. <https://www.alibabacloud.com/help/en/ack/>
 const POOL: [&str; 2] = [
@@ -18,7 +17,6 @@ pub(crate) const EVERY_MINOR_FROM: u16 = 31;
 pub(crate) static SPEC: Spec = Spec {
     name: "ack",
     title: "ACK",
-    released: Some(Platform::Ack),
     signs: &[Sign::Version("-aliyun."), Sign::Labels(&[POOL[0]])],
     pools: &[PoolLabel::Group(POOL[0]), PoolLabel::Group(POOL[1])],
     control_plane: &UPGRADE,

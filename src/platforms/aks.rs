@@ -9,7 +9,6 @@ use super::spec::{Asked, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack, 
 use super::{general, karpenter};
 use crate::inventory::labels::AKS_OS_SKU;
 use crate::inventory::os_image::System;
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 /// The label of a node pool, and its former name. <https://learn.microsoft.com/azure/aks/use-labels>
@@ -18,7 +17,6 @@ const POOL: [&str; 2] = ["kubernetes.azure.com/agentpool", "agentpool"];
 pub(crate) static SPEC: Spec = Spec {
     name: "aks",
     title: "AKS",
-    released: Some(Platform::Aks),
     takes_suffix: false,
     signs: &[
         Sign::Version("-akslts"),

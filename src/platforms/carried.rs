@@ -2,7 +2,7 @@
 
 use foldhash::HashMap;
 
-use super::find::upgrade;
+use super::find::habits;
 use super::manager::{Follows, Owner};
 use super::spec::{KubeProxy as Update, Spec};
 use crate::inventory::version::Minor;
@@ -31,7 +31,7 @@ impl<'a> Carried<'a> {
         }
         Self {
             platform,
-            daemon_sets: upgrade(inventory).kube_proxies,
+            daemon_sets: habits(inventory).kube_proxies,
             is_level,
         }
     }

@@ -6,7 +6,6 @@ use super::spec::{
     Habits, KubeProxy, Loss, PoolLabel, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
 };
 use super::{general, rancher};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 /// The annotation with the name of the object that owns a machine.
@@ -15,7 +14,6 @@ pub(crate) const OWNER_NAME: &str = "cluster.x-k8s.io/owner-name";
 pub(crate) static SPEC: Spec = Spec {
     name: "cluster-api",
     title: "Cluster API",
-    released: Some(Platform::ClusterApi),
     // Rancher creates Cluster API machines too, but upgrades k3s and RKE2 on them itself.
     signs: &[Sign::Annotation {
         key: "cluster.x-k8s.io/cluster-name",

@@ -4,7 +4,6 @@ use super::hazards::{Hint, Source};
 use super::manager::{AUTOMATIC, Manager};
 use super::row::{Row, instruction};
 use super::spec::{Habits, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, undocumented, updates_kube_proxy};
-use crate::inventory::platform::Platform;
 
 /// <https://docs.digitalocean.com/products/kubernetes/details/managed/>
 const POOL: &str = "doks.digitalocean.com/node-pool";
@@ -12,7 +11,6 @@ const POOL: &str = "doks.digitalocean.com/node-pool";
 pub(crate) static SPEC: Spec = Spec {
     name: "doks",
     title: "DOKS",
-    released: Some(Platform::Doks),
     build: Some("-do."),
     signs: &[Sign::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],

@@ -12,7 +12,6 @@ use super::spec::{
 };
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::os_image::System;
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 const NODE_GROUP: &str = "eks.amazonaws.com/nodegroup";
@@ -45,7 +44,6 @@ static WITH_EKSCTL: Spec = Spec {
 const PLAIN: Spec = Spec {
     name: "eks",
     title: "EKS",
-    released: Some(Platform::Eks),
     takes_suffix: false,
     signs: &[
         Sign::Version("-eks-"),
@@ -108,7 +106,6 @@ aws eks list-insights --cluster-name {cluster} --filter categories=ROLLBACK_READ
 pub(crate) static ANYWHERE: Spec = Spec {
     name: "eks",
     title: "EKS Anywhere",
-    released: Some(Platform::Eks),
     control_plane: &UPGRADE_ANYWHERE,
     notes: &[general::ETCD_3_6, general::ETCD_3_7],
     kube_proxy: KubeProxy::Image,

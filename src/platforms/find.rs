@@ -1,93 +1,65 @@
 //! Finds the platform that upgrades a cluster, and the manager of each of its nodes.
 
 use super::manager::{Follows, Manager, Owner};
-use super::spec::{SELF_MANAGED, Sign, Spec, Variant, WayBack};
+use super::spec::{Habits, SELF_MANAGED, Spec, Variant, WayBack};
 use super::{ALL, cluster_api, eks, general, local};
 use crate::inventory::details::NodeDetails;
 use crate::inventory::labels::CANONICAL_ROLE;
-use crate::inventory::platform::{Detected, Mark, Upgrade};
+use crate::inventory::platform::Detected;
 use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Inventory, Node};
 use crate::policy::rollback::offers::Offered;
 
-/// The name of a node, and its labels.
-pub(crate) type Labelled<'a> = (&'a str, &'a [(String, String)]);
-
-/// What an inventory and a report both show of the platform.
-pub(crate) struct Shown<'a, Nodes> {
-    /// The platform, if it is one of the library's.
-    pub(crate) detected: Option<&'a Detected>,
-    /// The nodes that are not virtual.
-    pub(crate) nodes: Nodes,
-    pub(crate) has_own_apiservers: bool,
+/// What a cluster is more exactly than its platform says.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Product {
+    /// One of the platform's [`Spec::variants`].
+    variant: Option<&'static Spec>,
+    /// The product for laptops, such as minikube, if one has made the cluster.
+    local: Option<&'static Spec>,
 }
 
-impl<'a, Nodes: Iterator<Item = Labelled<'a>> + Clone> Shown<'a, Nodes> {
-    /// The platform with its evidence.
-    pub(crate) fn platform(&self) -> Option<(&'static Spec, Mark)> {
-        if let Some(detected) = self.detected {
-            return Some((detected.platform.spec(), detected.mark.clone()));
-        }
-        let mut later = ALL.iter().filter(|spec| spec.released.is_none());
-        later.find_map(|spec| Some((*spec, spec.signs.iter().find_map(|sign| self.mark(*sign))?)))
-    }
-
-    /// The platform or its variant, or else [`general::UNKNOWN`].
-    pub(crate) fn upgrader(&self) -> &'static Spec {
-        let Some((spec, _)) = self.platform() else {
-            return &general::UNKNOWN;
-        };
-        let variant = spec.variants.iter().find(|(variant, _)| match *variant {
-            Variant::Label(key) => self.nodes.clone().any(|node| has(node, key)),
-            Variant::OwnApiservers => self.has_own_apiservers,
+impl Product {
+    pub(crate) fn of(inventory: &Inventory) -> Self {
+        let nodes = inventory.nodes.iter().filter(|node| node.virtual_node.is_none());
+        let platform = Self::default().upgrader(inventory.platform.as_ref());
+        let variant = platform.variants.iter().find(|(variant, _)| match *variant {
+            Variant::Label(key) => nodes.clone().any(|node| node.label(key).is_some()),
+            Variant::OwnApiservers => inventory.hosts_its_apiservers(),
         });
-        variant.map_or(spec, |(_, own)| own)
+        let variant = variant.map(|&(_, spec)| spec);
+        let machines = nodes.filter_map(|node| Some((node, inventory.details.node(&node.name)?)));
+        Self {
+            variant,
+            local: local::find(variant.unwrap_or(platform), &machines),
+        }
     }
 
-    /// The product for laptops, such as minikube, if one has made this cluster.
-    pub(crate) fn local(&self) -> Option<&'static Spec> {
-        local::find(self.upgrader(), &self.nodes)
+    /// What upgrades the control plane: the platform or its variant, or else [`general::UNKNOWN`].
+    pub(crate) fn upgrader(self, detected: Option<&Detected>) -> &'static Spec {
+        let platform = detected.map(|it| it.platform.spec());
+        self.variant.or(platform).unwrap_or(&general::UNKNOWN)
     }
 
-    fn mark(&self, sign: Sign) -> Option<Mark> {
-        let Sign::Labels(keys) = sign else {
-            return None;
-        };
-        let showing = self
-            .nodes
-            .clone()
-            .filter(|&node| keys.iter().all(|key| has(node, key)));
-        let node = showing.clone().map(|(name, _)| name).min()?.to_owned();
-        (2 * showing.count() >= self.nodes.clone().count()).then_some(Mark::Labels { keys, node })
-    }
-}
-
-fn has((_, labels): Labelled<'_>, key: &str) -> bool {
-    labels.iter().any(|(own, _)| own == key)
-}
-
-fn shown(inventory: &Inventory) -> Shown<'_, impl Iterator<Item = Labelled<'_>> + Clone> {
-    let nodes = inventory.nodes.iter().filter(|node| node.virtual_node.is_none());
-    Shown {
-        detected: inventory.platform.as_ref(),
-        nodes: nodes.map(|node| (node.name.as_str(), node.labels.as_slice())),
-        has_own_apiservers: inventory.hosts_its_apiservers(),
+    /// The platform whose procedure the operator follows.
+    pub(crate) fn advised(self, detected: Option<&Detected>) -> &'static Spec {
+        self.local.unwrap_or_else(|| self.upgrader(detected))
     }
 }
 
 impl Spec {
-    /// What upgrades the control plane of this cluster, or else [`general::UNKNOWN`]. It looks at every node.
+    /// [`Product::upgrader`] of this cluster.
     pub(crate) fn of(inventory: &Inventory) -> &'static Self {
-        shown(inventory).upgrader()
+        inventory.product.upgrader(inventory.platform.as_ref())
     }
 
-    /// The platform whose procedure the operator follows.
+    /// [`Product::advised`] of this cluster.
     pub(crate) fn advised(inventory: &Inventory) -> &'static Self {
-        Self::local(inventory).unwrap_or_else(|| Self::of(inventory))
+        inventory.product.advised(inventory.platform.as_ref())
     }
 
     pub(crate) fn local(inventory: &Inventory) -> Option<&'static Self> {
-        shown(inventory).local()
+        inventory.product.local
     }
 
     /// Its title, unless it is not recognised.
@@ -158,7 +130,7 @@ impl Spec {
 }
 
 /// What the platform of this cluster does by itself when its control plane is upgraded.
-pub(crate) fn upgrade(inventory: &Inventory) -> Upgrade {
+pub(crate) fn habits(inventory: &Inventory) -> Habits {
     let spec = Spec::of(inventory);
     let mut habits = spec.habits;
     let is_of_kubeadm = |node: &Node| {
@@ -169,7 +141,7 @@ pub(crate) fn upgrade(inventory: &Inventory) -> Upgrade {
         let distribution = inventory.distribution.as_ref();
         habits.kube_proxies = distribution.map_or(&[], |it| it.platform.spec().habits.kube_proxies);
     }
-    habits.into()
+    habits
 }
 
 /// Whether the platform that the cluster runs on, or the one that upgrades it, chooses the images of its nodes.

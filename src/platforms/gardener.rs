@@ -4,7 +4,6 @@ use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Follows, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{KubeProxy, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 const POOL: &str = "worker.gardener.cloud/pool";
@@ -12,7 +11,6 @@ const POOL: &str = "worker.gardener.cloud/pool";
 pub(crate) static SPEC: Spec = Spec {
     name: "gardener",
     title: "Gardener",
-    released: Some(Platform::Gardener),
     signs: &[Sign::Labels(&[POOL])],
     pools: &[
         PoolLabel::Pool(POOL),

@@ -6,7 +6,6 @@ use super::manager::{AUTOMATIC, BY_HAND, Back, Follows, Group, Is, Manager};
 use super::row::Tested::Rehearsal;
 use super::row::{Row, command, instruction};
 use super::spec::{Asked, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 /// <https://cloud.google.com/kubernetes-engine/docs/concepts/node-pools>
@@ -15,7 +14,6 @@ const POOL: &str = "cloud.google.com/gke-nodepool";
 pub(crate) static SPEC: Spec = Spec {
     name: "gke",
     title: "GKE",
-    released: Some(Platform::Gke),
     build: Some("-gke."),
     signs: &[Sign::Version("-gke."), Sign::Labels(&[POOL])],
     pools: &[PoolLabel::Group(POOL)],

@@ -4,7 +4,6 @@ use super::limits::Limits;
 use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{MANAGED, PoolLabel, Sign, Spec, WayBack};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 const POOL: &str = "hypershift.openshift.io/nodePool";
@@ -12,7 +11,6 @@ const POOL: &str = "hypershift.openshift.io/nodePool";
 pub(crate) static SPEC: Spec = Spec {
     name: "hypershift",
     title: "HyperShift",
-    released: Some(Platform::HyperShift),
     signs: &[Sign::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &UPGRADE,

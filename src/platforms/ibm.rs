@@ -4,7 +4,6 @@ use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Manager};
 use super::row::{Row, instruction};
 use super::spec::{MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 /// <https://cloud.ibm.com/docs/containers?topic=containers-kubernetes-service-cli>
@@ -13,7 +12,6 @@ const POOL: &str = "ibm-cloud.kubernetes.io/worker-pool-name";
 pub(crate) static IKS: Spec = Spec {
     name: "iks",
     title: "IKS",
-    released: Some(Platform::Iks),
     signs: &[Sign::Version("+IKS"), Sign::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &IKS_MASTER,
@@ -35,7 +33,6 @@ pub(crate) static IKS: Spec = Spec {
 pub(crate) static ROKS: Spec = Spec {
     name: "roks",
     title: "ROKS",
-    released: Some(Platform::Roks),
     signs: &[Sign::Labels(&[POOL, crate::inventory::labels::OPENSHIFT])],
     pools: &[PoolLabel::Pool(POOL)],
     workers_have_master_role: true,

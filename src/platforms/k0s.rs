@@ -7,13 +7,11 @@ use super::manager::{AUTOMATIC, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command, instruction};
 use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, ReleaseNotes, SELF_MANAGED, Sign, Spec, WayBack};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 pub(crate) static SPEC: Spec = Spec {
     name: "k0s",
     title: "k0s",
-    released: Some(Platform::K0s),
     build: Some("+k0s."),
     signs: &[Sign::Version("+k0s"), Sign::Version("-k0s")],
     control_plane: &APPLY,

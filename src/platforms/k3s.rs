@@ -7,7 +7,6 @@ use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Reach, Row, command};
 use super::spec::{Habits, Loss, NO_HABITS, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack};
 use super::{general, rancher};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 pub(crate) const BUILD: &str = "+k3s";
@@ -37,7 +36,6 @@ static WITH_CONTROLLER: Spec = Spec {
 pub(super) const PLAIN: Spec = Spec {
     name: "k3s",
     title: "k3s",
-    released: Some(Platform::K3s),
     build: Some(BUILD),
     signs: &[Sign::Version(BUILD)],
     servers_take_pods: true,

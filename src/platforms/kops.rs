@@ -7,7 +7,6 @@ use super::spec::{
     Asked, Ending, KubeProxy, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, undocumented,
 };
 use super::{general, karpenter};
-use crate::inventory::platform::Platform;
 
 /// The label of an instance group, the control plane's included. <https://kops.sigs.k8s.io/labels/>
 pub(crate) const GROUP: &str = "kops.k8s.io/instancegroup";
@@ -29,7 +28,6 @@ static WITH_KARPENTER: Spec = Spec {
 const PLAIN: Spec = Spec {
     name: "kops",
     title: "kOps",
-    released: Some(Platform::Kops),
     signs: &[Sign::Labels(&[GROUP])],
     pools: &[PoolLabel::Pool(GROUP)],
     control_plane: &UPGRADE,

@@ -7,13 +7,11 @@ use super::manager::{BY_HAND, Back, Is, LINUX, Manager};
 use super::row::Tested::{Rehearsal, Shell};
 use super::row::{NO_PRECAUTIONS, Precautions, Reach, Row, command, instruction};
 use super::spec::{Habits, KubeProxy, Loss, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 pub(crate) static SPEC: Spec = Spec {
     name: "kubeadm",
     title: "kubeadm",
-    released: Some(Platform::Kubeadm),
     takes_suffix: false,
     signs: &[Sign::ApiserverAnnotation(
         "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint",

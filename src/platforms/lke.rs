@@ -3,7 +3,6 @@
 use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{MANAGED, PoolLabel, Sign, Spec, WayBack, updates_kube_proxy};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 /// <https://github.com/linode/linode-cloud-controller-manager>
@@ -12,7 +11,6 @@ const POOL: &str = "lke.linode.com/pool-id";
 pub(crate) static SPEC: Spec = Spec {
     name: "lke",
     title: "LKE",
-    released: Some(Platform::Lke),
     signs: &[Sign::Labels(&[POOL])],
     pools: &[PoolLabel::Group(POOL)],
     control_plane: &UPGRADE,

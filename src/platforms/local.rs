@@ -1,13 +1,12 @@
 //! Clusters on a laptop. They run kubeadm or k3s inside, and have its verdict, plan and risks. Only the advice and the way
 //! back are their own, which is why they are not in [`ALL`](super::ALL).
 
-use super::find::Labelled;
 use super::manager::{AUTOMATIC, Keeps, Manager};
 use super::row::{Reach, Row, instruction};
 use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, SELF_MANAGED, Spec, WayBack};
 use super::{general, k3s, kubeadm};
-use crate::inventory::details::key;
-use crate::inventory::platform::Platform;
+use crate::inventory::Node;
+use crate::inventory::details::NodeDetails;
 use crate::policy::rollback::offers::Offered;
 
 /// <https://github.com/kubernetes/minikube/blob/master/pkg/minikube/bootstrapper/kubeadm/kubeadm.go>
@@ -34,27 +33,27 @@ pub(crate) fn known_image(text: &str) -> Option<&'static str> {
 /// The product that has made a cluster with these nodes, and with the platform `inside`.
 pub(super) fn find<'a>(
     inside: &Spec,
-    nodes: &(impl Iterator<Item = Labelled<'a>> + Clone),
+    nodes: &(impl Iterator<Item = (&'a Node, &'a NodeDetails)> + Clone),
 ) -> Option<&'static Spec> {
-    let label = |(_, labels): Labelled<'a>, key: &str| {
-        let found = labels.iter().find(|(own, _)| own == key);
-        found.map(|(_, value)| value.as_str())
-    };
-    let has_image = |node, image| label(node, key::OS_IMAGE) == Some(image);
-    let any = |shows: &dyn Fn(Labelled<'a>) -> bool| nodes.clone().any(shows);
+    let any = |shows: fn(&Node, &NodeDetails) -> bool| nodes.clone().any(|(node, own)| shows(node, own));
     // A real cluster can have one node with such an image or name, and must not get the advice to delete it.
-    let all = |shows: &dyn Fn(Labelled<'a>) -> bool| any(shows) && nodes.clone().all(shows);
+    let all = |shows: fn(&Node, &NodeDetails) -> bool| {
+        any(shows) && nodes.clone().all(|(node, own)| shows(node, own))
+    };
     let is_k3s = *inside == k3s::SPEC;
     let may_be_kubeadm = [&kubeadm::SPEC, &general::UNKNOWN].contains(&inside);
-    if may_be_kubeadm && any(&|node| MINIKUBE_LABELS.iter().any(|key| label(node, key).is_some())) {
+    if may_be_kubeadm && any(|node, _| MINIKUBE_LABELS.iter().any(|key| node.label(key).is_some())) {
         Some(&MINIKUBE)
-    } else if may_be_kubeadm && any(&|node| label(node, key::PROVIDER) == Some(KIND_PROVIDER)) {
+    } else if may_be_kubeadm && any(|_, own| own.is_of_kind) {
         Some(&KIND)
-    } else if may_be_kubeadm && all(&|node| has_image(node, DOCKER_IMAGE)) {
+    } else if may_be_kubeadm && all(|_, own| own.laptop_image == Some(DOCKER_IMAGE)) {
         Some(&DOCKER_DESKTOP)
-    } else if is_k3s && all(&|node| node.0.starts_with("k3d-") && has_image(node, K3S_IMAGE)) {
+    } else if is_k3s && all(|node, own| node.name.starts_with("k3d-") && own.laptop_image == Some(K3S_IMAGE))
+    {
         Some(&K3D)
-    } else if is_k3s && all(&|node| node.0 == "lima-rancher-desktop" || has_image(node, RANCHER_IMAGE)) {
+    } else if is_k3s
+        && all(|node, own| node.name == "lima-rancher-desktop" || own.laptop_image == Some(RANCHER_IMAGE))
+    {
         Some(&RANCHER_DESKTOP)
     } else {
         None
@@ -62,7 +61,6 @@ pub(super) fn find<'a>(
 }
 
 const LOCAL: Spec = Spec {
-    released: Some(Platform::Kubeadm),
     takes_suffix: false,
     habits: Habits {
         sets_one_version: true,

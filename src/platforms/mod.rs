@@ -10,7 +10,6 @@ mod hazards;
 mod kept;
 mod limits;
 mod manager;
-mod released;
 mod row;
 mod spec;
 
@@ -42,40 +41,72 @@ pub(crate) mod rke2;
 pub(crate) mod talos;
 
 pub(crate) use carried::Carried;
-pub(crate) use find::{Labelled, Shown, supports_downgrade, way_back};
-pub(crate) use find::{joins_only_if_level, picks_image, upgrade};
+pub(crate) use find::Product;
+pub(crate) use find::{habits, joins_only_if_level, picks_image};
+pub(crate) use find::{supports_downgrade, way_back};
 pub(crate) use hazards::{EmbeddedEtcd, Image, ImageEnd, Source};
 pub(crate) use kept::{is_kept_value, is_kept_workload, kept_name_prefix, kept_owner_kind};
 pub(crate) use manager::{Back, Follows, Keeps, Manager, Owner};
-pub(crate) use released::offer;
 pub use row::Tested;
 pub(crate) use row::{Purpose, Reach, Row};
-pub(crate) use spec::{Asked, KubeProxy, Loss, PoolLabel, Sign, Spec, Variant, WayBack};
+pub(crate) use spec::{Asked, Habits, KubeProxy, Loss, PoolLabel, Sign, Spec, Variant, WayBack};
 
-/// All platforms. If several match, the first one upgrades the control plane: Cluster API upgrades clusters of kubeadm,
-/// k0s, k3s, RKE2, Talos or a cloud, and OpenShift and kOps upgrade their own, whatever else the nodes show.
-pub(crate) static ALL: &[&Spec] = &[
-    &ibm::ROKS,
-    &hypershift::SPEC,
-    &openshift::SPEC,
-    &kops::SPEC,
-    &cluster_api::SPEC,
-    &gke::SPEC,
-    &eks::SPEC,
-    &aks::SPEC,
-    &oke::SPEC,
-    &doks::SPEC,
-    &lke::SPEC,
-    &ibm::IKS,
-    &ack::SPEC,
-    &gardener::SPEC,
-    &k0s::SPEC,
-    &k3s::SPEC,
-    &rke2::SPEC,
-    &talos::SPEC,
-    &kubeadm::SPEC,
-    &kapsule::SPEC,
-];
+macro_rules! platforms {
+    ($($(#[$doc:meta])* $variant:ident: $spec:path,)+) => {
+        /// A platform that runs Kubernetes clusters, or upgrades them.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        #[non_exhaustive]
+        pub enum Platform {
+            $($(#[$doc])* $variant,)+
+        }
+
+        impl Platform {
+            pub fn all() -> impl Iterator<Item = Self> {
+                [$(Self::$variant),+].into_iter()
+            }
+
+            pub fn name(self) -> &'static str {
+                self.spec().name
+            }
+
+            pub(crate) const fn spec(self) -> &'static Spec {
+                match self {
+                    $(Self::$variant => &$spec,)+
+                }
+            }
+        }
+
+        pub(crate) static ALL: &[&Spec] = &[$(&$spec),+];
+    };
+}
+
+// If several match, the first one upgrades the control plane: Cluster API upgrades clusters of kubeadm, k0s, k3s, RKE2,
+// Talos or a cloud, and OpenShift and kOps upgrade their own, whatever else the nodes show.
+platforms! {
+    /// Red Hat OpenShift on IBM Cloud.
+    Roks: ibm::ROKS,
+    /// OpenShift with hosted control planes.
+    HyperShift: hypershift::SPEC,
+    OpenShift: openshift::SPEC,
+    Kops: kops::SPEC,
+    ClusterApi: cluster_api::SPEC,
+    Gke: gke::SPEC,
+    Eks: eks::SPEC,
+    Aks: aks::SPEC,
+    Oke: oke::SPEC,
+    Doks: doks::SPEC,
+    Lke: lke::SPEC,
+    /// IBM Cloud Kubernetes Service.
+    Iks: ibm::IKS,
+    Ack: ack::SPEC,
+    Gardener: gardener::SPEC,
+    K0s: k0s::SPEC,
+    K3s: k3s::SPEC,
+    Rke2: rke2::SPEC,
+    Talos: talos::SPEC,
+    Kubeadm: kubeadm::SPEC,
+    Kapsule: kapsule::SPEC,
+}
 
 /// The first of these labels that a node has names its pool. Karpenter comes before the clouds, because its nodes may
 /// have their labels too.

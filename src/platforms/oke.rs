@@ -5,7 +5,6 @@ use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 /// The annotation with the identifier of a node pool, which OKE itself sets.
@@ -21,7 +20,6 @@ const POOL: [&str; 3] = [
 pub(crate) static SPEC: Spec = Spec {
     name: "oke",
     title: "OKE",
-    released: Some(Platform::Oke),
     signs: &[
         Sign::Labels(&[POOL[0]]),
         Sign::Labels(&[POOL[1]]),

@@ -4,7 +4,6 @@ use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, BY_HAND, Follows, Is, Keeps, LINUX, Manager};
 use super::row::{Reach, Row, instruction};
 use super::spec::{SELF_MANAGED, Sign, Spec, WayBack};
-use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
 use crate::policy::rollback::offers::Offered;
 
@@ -14,7 +13,6 @@ pub(crate) const IMAGES: [&str; 2] = ["Red Hat Enterprise Linux CoreOS", "CentOS
 pub(crate) static SPEC: Spec = Spec {
     name: "openshift",
     title: "OpenShift",
-    released: Some(Platform::OpenShift),
     signs: &[
         Sign::CommitHash,
         Sign::Labels(&[crate::inventory::labels::OPENSHIFT]),

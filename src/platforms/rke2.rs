@@ -7,7 +7,6 @@ use super::row::Tested::Rehearsal;
 use super::row::{AFTER_BACKUP, Reach, Row, command};
 use super::spec::{Habits, Loss, NO_HABITS, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack};
 use super::{general, rancher};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 pub(crate) static SPEC: Spec = Spec {
@@ -37,7 +36,6 @@ static WITH_CONTROLLER: Spec = Spec {
 const PLAIN: Spec = Spec {
     name: "rke2",
     title: "RKE2",
-    released: Some(Platform::Rke2),
     build: Some("+rke2r"),
     signs: &[Sign::Version("+rke2r")],
     servers_take_pods: true,

@@ -6,7 +6,6 @@ use std::ops::RangeInclusive;
 use super::manager::Manager;
 use super::row::Row;
 use super::{general, karpenter};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 /// One platform. A file sets the fields in which it differs from [`MANAGED`] or [`SELF_MANAGED`].
@@ -20,9 +19,6 @@ pub(crate) struct Spec {
     pub(crate) name: &'static str,
     /// Its name for people.
     pub(crate) title: &'static str,
-    /// Its variant in the library's [`Platform`], which cannot grow. A platform without one is recognised by
-    /// [`Sign::Labels`] alone, and only if none of the others matches.
-    pub(crate) released: Option<Platform>,
     /// Each of these shows the platform. The first that matches is named as the evidence.
     pub(crate) signs: &'static [Sign],
     /// Products that look like this platform and are upgraded in another way.
@@ -125,7 +121,6 @@ impl Eq for Spec {}
 pub(super) const SELF_MANAGED: Spec = Spec {
     name: "",
     title: "Kubernetes",
-    released: None,
     signs: &[],
     variants: &[],
     pools: &[],

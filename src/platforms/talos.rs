@@ -6,13 +6,11 @@ use super::manager::{BY_HAND, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command};
 use super::spec::{Asked, Habits, KubeProxy, Loss, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy};
-use crate::inventory::platform::Platform;
 use crate::policy::rollback::offers::Offered;
 
 pub(crate) static SPEC: Spec = Spec {
     name: "talos",
     title: "Talos",
-    released: Some(Platform::Talos),
     signs: &[Sign::OsImage("Talos")],
     only_upgrades: true,
     control_plane: &UPGRADE,

@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::spec::NO_HABITS;
-use super::{ALL, Manager, POOL_LABELS, PoolLabel, Sign, managers};
-use crate::inventory::platform::Upgrade;
+use super::{ALL, Manager, POOL_LABELS, PoolLabel, managers};
 
 #[test]
 fn a_platform_has_its_own_names_a_way_back_and_a_source_for_its_habits() {
@@ -16,10 +15,6 @@ fn a_platform_has_its_own_names_a_way_back_and_a_source_for_its_habits() {
         assert!(spec.way_back.is_some(), "{}", spec.name);
         let is_sourced = spec.habits.source.starts_with("https://");
         assert_eq!(spec.habits != NO_HABITS, is_sourced, "{}", spec.name);
-        match spec.released {
-            Some(platform) => assert_eq!(platform.name(), spec.name),
-            None => assert!(spec.signs.iter().all(|sign| matches!(sign, Sign::Labels(_)))),
-        }
     }
 }
 
@@ -46,8 +41,8 @@ fn no_two_managers_share_a_name() {
 
 #[test]
 fn what_each_platform_does_in_the_hop() {
-    let doing = |does: fn(&Upgrade) -> bool| -> Vec<&str> {
-        let specs = ALL.iter().filter(|spec| does(&spec.habits.into()));
+    let doing = |does: fn(&super::Habits) -> bool| -> Vec<&str> {
+        let specs = ALL.iter().filter(|spec| does(&spec.habits));
         specs.map(|spec| spec.name).collect()
     };
     assert_eq!(

@@ -89,6 +89,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
             detected_from: policy.detected_from.clone(),
         },
         platform: inventory.platform.clone(),
+        product: inventory.product,
         server_version: inventory.server_version.clone(),
         target,
         verdict,

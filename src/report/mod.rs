@@ -12,7 +12,6 @@ mod judgement;
 mod mending;
 mod model;
 mod narrow;
-mod platform;
 mod progress;
 
 pub use crate::collect::location::Location;

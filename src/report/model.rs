@@ -1,5 +1,6 @@
 //! The fields of a report, its totals, and its nodes by pool.
 
+use crate::platforms::{Product, Spec};
 use std::collections::BTreeMap;
 
 use foldhash::HashSet;
@@ -23,6 +24,7 @@ pub struct Report {
     pub policy: PolicyInForce,
     /// The platform that upgrades the control plane.
     pub platform: Option<Detected>,
+    pub(crate) product: Product,
     /// The answer of `/version`.
     pub server_version: Option<String>,
     pub target: Option<TargetAsked>,
@@ -111,6 +113,16 @@ pub struct Source {
 }
 
 impl Report {
+    /// What upgrades the control plane.
+    pub(crate) fn upgrader(&self) -> &'static Spec {
+        self.product.upgrader(self.platform.as_ref())
+    }
+
+    /// The platform whose procedure the operator follows.
+    pub(crate) fn advised(&self) -> &'static Spec {
+        self.product.advised(self.platform.as_ref())
+    }
+
     /// The waivers that accept the finding, or a part of it.
     pub fn waivers_of<'a>(&'a self, finding: &'a FindingRow) -> impl Iterator<Item = &'a Accepted> {
         let accepted = self.accepted.iter();

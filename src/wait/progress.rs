@@ -136,7 +136,7 @@ impl Wait {
         self.follow_nodes(cluster, &runs);
         let start = self.start.as_ref().unwrap_or(now);
         let unpooled = unpooled(&start.nodes);
-        let carried = crate::platforms::upgrade(start).kube_proxies;
+        let carried = crate::platforms::habits(start).kube_proxies;
         let mut all = Vec::new();
         for (index, condition) in self.conditions.iter().enumerate() {
             let matcher = Matcher {

@@ -1,11 +1,11 @@
 //! Objects as a snapshot writes them: the fields that are read, in the form that Kubernetes gives them.
 
+use crate::platforms::local::KIND_PROVIDER;
 use bytes::Bytes;
 use jiff::Timestamp;
 use prost::Message as _;
 use serde::Serialize;
 
-use crate::collect::wire::kept;
 use crate::collect::wire::objects::{
     Condition, Container, ContainerImage, ContainerState, ContainerStatus, LeaseSpec, NodeAddress, NodeSpec,
     NodeStatus, NodeSystemInfo, ObjectMeta, OperandVersion, OperatorCondition, OperatorStatus,
@@ -58,8 +58,6 @@ fn meta(meta: &Meta) -> ObjectMeta {
         name: bytes(&owner.name),
         controller: true,
     });
-    let mut annotations = meta.annotations.clone();
-    annotations.retain(|(key, _)| !kept::is_kept(key));
     ObjectMeta {
         name: bytes(&meta.name),
         namespace: filled(meta.namespace.as_ref()),
@@ -69,7 +67,7 @@ fn meta(meta: &Meta) -> ObjectMeta {
         creation_timestamp: Some(Timestamp::UNIX_EPOCH.into()),
         deletion_timestamp: meta.deleting.then(|| Timestamp::UNIX_EPOCH.into()),
         labels: entries(&meta.labels),
-        annotations: entries(&annotations),
+        annotations: entries(&meta.annotations),
         owner_references: owner.collect(),
     }
 }
@@ -90,25 +88,29 @@ pub(super) fn node(node: &ObservedNode) -> Item {
     let images = node.images.iter().map(|names| ContainerImage {
         names: names.iter().map(|name| bytes(name)).collect(),
     });
+    let system = node.system.map(|it| it.to_string());
     let status = NodeStatus {
         conditions: node.ready.iter().map(|ready| condition("Ready", ready)).collect(),
         addresses: hostname.collect(),
         node_info: NodeSystemInfo {
-            os_image: filled(node.os_image.as_ref()),
+            os_image: filled(
+                system
+                    .or(node.laptop_image.map(str::to_owned))
+                    .as_ref()
+                    .or(node.os_image.as_ref()),
+            ),
+            kernel_version: filled(node.kernel.map(|it| it.to_string()).as_ref()),
             container_runtime_version: filled(node.runtime_version.as_ref()),
             kubelet_version: filled(node.kubelet_version.as_ref()),
             operating_system: filled(node.os.as_ref()),
-            ..NodeSystemInfo::default()
         },
         images: images.map(|image| image.encode_to_vec().into()).collect(),
     };
     let spec = NodeSpec {
         unschedulable: node.cordoned,
         taints: node.taints.iter().map(|key| Taint { key: bytes(key) }).collect(),
-        ..NodeSpec::default()
+        provider_id: bytes(if node.is_of_kind { KIND_PROVIDER } else { "" }),
     };
-    let spec = kept::written(&kept::NODE_SPEC, &node.meta, spec);
-    let status = kept::written(&kept::NODE, &node.meta, status);
     Item {
         api_version: "v1",
         kind: "Node",
@@ -127,7 +129,6 @@ pub(super) fn pod(pod: &ObservedPod) -> Item {
         phase: filled(pod.phase.as_ref()),
         container_statuses: statuses.map(container_status).collect(),
     };
-    let status = kept::written(&kept::POD, &pod.meta, status);
     Item {
         api_version: "v1",
         kind: "Pod",
@@ -168,18 +169,21 @@ pub(super) fn arguments(all: &[String]) -> Vec<String> {
 }
 
 fn container_status(status: &observed::ContainerStatus) -> ContainerStatus {
+    let mut reason = filled(status.not_running.as_ref().and_then(|it| it.reason.as_ref()));
     ContainerStatus {
         name: bytes(&status.name),
         state: ContainerState {
-            waiting: status.waiting.then(Waiting::default),
+            waiting: status.waiting.then(|| Waiting {
+                reason: std::mem::take(&mut reason),
+            }),
             running: status.running.then_some(Presence {}),
-            terminated: status.terminated.then(Terminated::default),
+            terminated: status.terminated.then_some(Terminated { reason }),
         },
         last_state: ContainerState {
             terminated: status.has_last_state.then(Terminated::default),
             ..ContainerState::default()
         },
-        ready: None,
+        ready: status.not_running.as_ref().map(|_| false),
         restart_count: i32::try_from(status.restarts).unwrap_or(i32::MAX),
         image: filled(status.image.as_ref()),
         image_id: filled(status.image_id.as_ref()),
@@ -205,15 +209,24 @@ pub(super) fn operator(operator: &ObservedOperator) -> Item {
         version: bytes(version),
     };
     let progressing = if operator.progressing { "True" } else { "False" };
+    let progressing = OperatorCondition {
+        r#type: bytes("Progressing"),
+        status: bytes(progressing),
+        ..OperatorCondition::default()
+    };
+    let troubles = operator.troubles.iter().map(|(state, trouble)| {
+        let (kind, value) = state.condition();
+        OperatorCondition {
+            r#type: bytes(kind),
+            status: bytes(value),
+            reason: filled(trouble.reason.as_ref()),
+            message: filled(trouble.message.as_ref()),
+        }
+    });
     let status = OperatorStatus {
-        conditions: vec![OperatorCondition {
-            r#type: bytes("Progressing"),
-            status: bytes(progressing),
-            ..OperatorCondition::default()
-        }],
+        conditions: std::iter::once(progressing).chain(troubles).collect(),
         versions: operator.versions.iter().map(version).collect(),
     };
-    let status = kept::written(&kept::OPERATOR, &operator.meta, status);
     Item {
         api_version: "config.openshift.io/v1",
         kind: "ClusterOperator",

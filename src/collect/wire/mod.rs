@@ -9,12 +9,11 @@
 //! ```
 //!
 //! [`objects`] defines each field once, for both encodings, and [`values`] the types of fields. [`proto`] and [`json`]
-//! split an object into its members without decoding them; [`read`] decodes the members that are needed. [`kept`] has the
-//! fields that the released types cannot hold. [`event`] splits a watch, and [`table`] reads the names of pods. `live` and `dump` provide the bytes.
+//! split an object into its members without decoding them; [`read`] decodes the members that are needed.
+//! [`event`] splits a watch, and [`table`] reads the names of pods. `live` and `dump` provide the bytes.
 
 pub mod event;
 pub mod json;
-pub(crate) mod kept;
 pub(crate) mod objects;
 pub mod proto;
 mod read;

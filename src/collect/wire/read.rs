@@ -6,7 +6,6 @@ use jiff::Timestamp;
 use prost::Message;
 use serde::de::DeserializeOwned;
 
-use super::kept;
 use super::objects::{
     Condition, Container, ContainerImage, ContainerState, ContainerStatus, ControlNodeStatus, LeaseSpec,
     NodeSpec, NodeStatus, ObjectMeta, OperatorStatus, PodSpec, PodStatus,
@@ -15,14 +14,17 @@ use super::values::{Entry, Time};
 use crate::inventory::component::is_component_namespace;
 use crate::inventory::component_pod::{is_etcd, may_be_component};
 use crate::inventory::extras::Controller;
+use crate::inventory::health::{NotRunning, OperatorState, Trouble};
 use crate::inventory::image::{Reference, may_name_component, names_component};
 use crate::inventory::k0s::{K0sObject, LEASE_NAMESPACE, LEASE_PREFIX};
 use crate::inventory::labels::{HOSTNAME, Wanted, is_kept_taint};
 use crate::inventory::observed::{
     self, Meta, ObservedContainer, ObservedLease, ObservedNode, ObservedOperator, ObservedPod, Owner,
 };
+use crate::inventory::os_image::{OsImage, Release};
 use crate::inventory::platform::shows_platform;
 use crate::inventory::read_gap::{Malformed, UnreadableObject, bounded};
+use crate::platforms::local::{KIND_PROVIDER, known_image};
 
 /// A member of an object that is not decoded yet.
 pub trait Encoded: Sized {
@@ -103,22 +105,19 @@ impl<E: Encoded> Members<E> {
     /// Reads a Node.
     pub fn node(self, wanted: &Wanted) -> Result<SeenNode, Box<UnreadableObject>> {
         let mut object = self.begin()?;
-        let mut meta = object.meta(wanted)?;
-        let spec = object.spec()?;
-        kept::read(&kept::NODE_SPEC, &spec, &mut meta);
+        let meta = object.meta(wanted)?;
         let NodeSpec {
             unschedulable,
             taints,
-            provider_id: _,
-        } = spec;
-        let status = object.status()?;
-        kept::read(&kept::NODE, &status, &mut meta);
+            provider_id,
+        } = object.spec()?;
         let NodeStatus {
             conditions,
             addresses,
             node_info: info,
             images,
-        } = status;
+        } = object.status()?;
+        let os_image = String::from_utf8_lossy(&info.os_image);
         let mut node = ObservedNode {
             meta,
             cordoned: unschedulable,
@@ -131,10 +130,11 @@ impl<E: Encoded> Members<E> {
             kubelet_version: text(&info.kubelet_version),
             runtime_version: text(&info.container_runtime_version),
             os: text(&info.operating_system),
-            os_image: std::str::from_utf8(&info.os_image)
-                .ok()
-                .and_then(shows_platform)
-                .map(str::to_owned),
+            os_image: shows_platform(&os_image).map(str::to_owned),
+            system: OsImage::parse(&os_image),
+            laptop_image: known_image(&os_image),
+            kernel: Release::parse(&String::from_utf8_lossy(&info.kernel_version)),
+            is_of_kind: provider_id.starts_with(KIND_PROVIDER.as_bytes()),
             hostname: addresses
                 .iter()
                 .find(|address| address.r#type == "Hostname")
@@ -155,7 +155,7 @@ impl<E: Encoded> Members<E> {
         if !is_component_namespace(text(&object.metadata.namespace).as_deref(), hosted) {
             return Ok(SeenPod::Elsewhere);
         }
-        let mut meta = object.meta(wanted)?;
+        let meta = object.meta(wanted)?;
         let PodSpec {
             containers,
             node_name,
@@ -178,7 +178,6 @@ impl<E: Encoded> Members<E> {
             Err(_) if !is_component => return Ok(SeenPod::PassedOver(meta)),
             status => status?,
         };
-        kept::read(&kept::POD, &status, &mut meta);
         let statuses: Vec<_> = status.container_statuses.iter().map(container_status).collect();
         let mut pod = ObservedPod {
             meta,
@@ -237,13 +236,17 @@ impl<E: Encoded> Members<E> {
     /// Reads a `ClusterOperator`.
     pub fn operator(self) -> Result<ObservedOperator, Box<UnreadableObject>> {
         let mut object = self.begin()?;
-        let mut meta = object.meta(&Wanted::default())?;
-        let status = object.status()?;
-        kept::read(&kept::OPERATOR, &status, &mut meta);
-        let OperatorStatus { conditions, versions } = status;
+        let meta = object.meta(&Wanted::default())?;
+        let OperatorStatus { conditions, versions } = object.status()?;
+        let trouble = |state: OperatorState| {
+            let (kind, value) = state.condition();
+            let own = conditions.iter().find(|it| it.r#type == kind)?;
+            (own.status == value).then(|| (state, Trouble::new(&lossy(&own.reason), &lossy(&own.message))))
+        };
         let progressing = conditions.iter().find(|it| it.r#type == "Progressing");
         Ok(ObservedOperator {
             meta,
+            troubles: OperatorState::ALL.into_iter().filter_map(trouble).collect(),
             progressing: progressing.is_some_and(|it| it.status == "True"),
             versions: versions
                 .iter()
@@ -383,7 +386,12 @@ fn container(container: &Container) -> ObservedContainer {
 }
 
 fn container_status(status: &ContainerStatus) -> observed::ContainerStatus {
+    let waiting = status.state.waiting.iter().map(|it| &it.reason);
+    let reason = (waiting.chain(status.state.terminated.iter().map(|it| &it.reason))).find_map(text);
     observed::ContainerStatus {
+        // A state alone shows nothing: files of the form v2 have `waiting: {}`, and claim nothing about what runs.
+        not_running: (status.ready == Some(false) || reason.is_some())
+            .then(|| NotRunning::new(&reason.unwrap_or_default())),
         name: lossy(&status.name),
         image: text(&status.image),
         image_id: text(&status.image_id),

@@ -1,8 +1,8 @@
 //! Finds the platforms that a cluster matches, and the evidence for each.
 
-use super::names::{Platform, has_commit_hash};
+use super::names::has_commit_hash;
 use crate::inventory::observed::{ObservedNode, ObservedPod};
-use crate::platforms::{self, Sign, Spec};
+use crate::platforms::{Platform, Sign, Spec};
 
 /// A platform with its evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,14 +57,11 @@ pub(in crate::inventory) fn platform(seen: &Seen<'_>) -> Option<Detected> {
 }
 
 fn first(seen: &Seen<'_>, may_be: impl Fn(&Spec) -> bool) -> Option<Detected> {
-    platforms::ALL
-        .iter()
-        .filter(|spec| may_be(spec))
-        .find_map(|spec| {
-            Some(Detected {
-                platform: spec.released?,
-                mark: seen.mark_of(spec)?,
-            })
+    Platform::all()
+        .filter(|it| may_be(it.spec()))
+        .find_map(|platform| {
+            let mark = seen.mark_of(platform.spec())?;
+            Some(Detected { platform, mark })
         })
 }
 

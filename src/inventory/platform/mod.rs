@@ -1,5 +1,5 @@
 //! The platform of a cluster: `detect` compares a cluster with the signs of each file in `platforms`, and `names` has
-//! what the library and the decoders know of them.
+//! what the decoders know of them.
 //!
 //! There are two separate questions. The *distribution* decides which skew limits apply (`--policy auto`). The
 //! *platform* upgrades the control plane, and so decides which commands an operator types. For example, a cluster
@@ -8,9 +8,10 @@
 mod detect;
 mod names;
 
+pub use crate::platforms::Platform;
 pub use detect::{Detected, Mark};
 pub(super) use detect::{Seen, distribution, platform};
 pub use names::{
-    Platform, Upgrade, has_commit_hash, node_annotation_keys, node_label_keys, pod_annotation_keys,
-    shows_platform, version_suffixes,
+    has_commit_hash, node_annotation_keys, node_label_keys, pod_annotation_keys, shows_platform,
+    version_suffixes,
 };

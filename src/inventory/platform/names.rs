@@ -1,61 +1,6 @@
-//! The platforms of the library's API, and the keys and texts by which all platforms are recognised.
+//! The keys and texts by which platforms are recognised.
 
 use crate::platforms::{self, Sign, Variant};
-
-/// A platform that runs Kubernetes clusters, or upgrades them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Platform {
-    /// Red Hat OpenShift on IBM Cloud.
-    Roks,
-    /// OpenShift with hosted control planes.
-    HyperShift,
-    OpenShift,
-    Kops,
-    ClusterApi,
-    Gke,
-    Eks,
-    Aks,
-    Oke,
-    Doks,
-    Lke,
-    /// IBM Cloud Kubernetes Service.
-    Iks,
-    Ack,
-    Gardener,
-    K0s,
-    K3s,
-    Rke2,
-    Talos,
-    Kubeadm,
-}
-
-/// What a platform does by itself when its control plane is upgraded, and how it upgrades nodes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Upgrade {
-    /// The kube-proxy DaemonSets in kube-system that it updates at the end of the hop.
-    pub kube_proxies: &'static [&'static str],
-    /// Whether it replaces every node at the end of the hop.
-    pub moves_nodes: bool,
-    /// Whether nodes are upgraded by one minor at a time by default.
-    pub one_minor_a_roll: bool,
-    /// Whether older nodes are allowed only while an upgrade is running.
-    pub lag_only_under_way: bool,
-    pub source: &'static str,
-}
-
-impl Platform {
-    pub fn all() -> impl Iterator<Item = Self> {
-        platforms::ALL.iter().filter_map(|spec| spec.released)
-    }
-
-    pub fn name(self) -> &'static str {
-        self.spec().name
-    }
-
-    pub fn upgrade(self) -> Upgrade {
-        self.spec().habits.into()
-    }
-}
 
 fn signs() -> impl Iterator<Item = Sign> {
     platforms::ALL.iter().flat_map(|spec| spec.signs.iter().copied())

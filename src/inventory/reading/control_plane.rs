@@ -391,6 +391,7 @@ mod tests {
     #[test]
     fn an_operator_tells_the_entry_of_its_own_name() {
         let operator = |name: &str, versions: &[(&str, &str)], progressing| ObservedOperator {
+            troubles: Vec::new(),
             meta: Meta {
                 name: name.to_owned(),
                 ..Meta::default()

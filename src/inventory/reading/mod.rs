@@ -8,6 +8,7 @@ mod emulation;
 mod nodes;
 mod pods;
 
+use crate::platforms::Product;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -112,9 +113,11 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         kubectl: observed.kubectl.as_deref().and_then(|raw| raw.parse().ok()),
         distribution,
         platform,
+        product: Product::default(),
         details,
         extras,
     };
+    inventory.product = Product::of(&inventory);
     gaps::add_derived(&mut inventory);
     inventory
 }

@@ -1,12 +1,11 @@
 //! Turns a Node object into a node of the inventory. Recognises virtual nodes, and control-plane nodes whose kubelet is
 //! upgraded together with the kube-apiserver: both are in one binary, or each upgrade replaces the machine.
 
-use crate::inventory::details::key;
 use crate::inventory::node::{Binding, BindingKind, Kubelet, Node, VirtualNode};
 use crate::inventory::observed::{Meta, ObservedNode, non_empty};
 use crate::inventory::version::Version;
 use crate::inventory::{labels, platform, pool};
-use crate::platforms::{eks, kops, local, openshift};
+use crate::platforms::{eks, kops, openshift};
 
 /// The node, without its kube-proxies.
 pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
@@ -55,15 +54,6 @@ pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
 
 fn sorted_labels(meta: &Meta) -> Vec<(String, String)> {
     let mut labels = meta.labels.clone();
-    // Platforms are found from the inventory, whose released node has no other place for these.
-    labels.extend(
-        meta.annotations
-            .iter()
-            .filter(|(own, value)| {
-                own == key::PROVIDER || own == key::OS_IMAGE && local::known_image(value).is_some()
-            })
-            .cloned(),
-    );
     labels.sort();
     labels
 }

@@ -220,6 +220,7 @@ pub(crate) fn leases(live: usize) -> Listing<ObservedLease> {
 
 pub(crate) fn operator(name: &str, version: &str) -> ObservedOperator {
     ObservedOperator {
+        troubles: Vec::new(),
         meta: meta(name),
         versions: vec![
             ("operator".to_owned(), "4.7.16".to_owned()),

@@ -178,6 +178,7 @@ fn any_status() -> impl Strategy<Value = ContainerStatus> {
     )
         .prop_map(
             |(name, [waiting, running, terminated, has_last_state], restarts, id)| ContainerStatus {
+                not_running: None,
                 name: name.to_owned(),
                 image: None,
                 image_id: id.map(str::to_owned),

@@ -7,12 +7,12 @@ use foldhash::{HashMap, HashSet};
 use super::flags::Skew;
 use super::host::{Host, Pod};
 use crate::inventory::component::Component;
-use crate::inventory::platform::Upgrade;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{self, Inventory, KubeProxy, Node, Unread, sort_distinct};
 use crate::plan::node_groups::NewestInGroup;
 use crate::plan::options::PlanOptions;
+use crate::platforms::Habits;
 use crate::platforms::{self, Carried};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::skew_policy::Policy;
@@ -40,7 +40,7 @@ pub(super) struct Workload<'a> {
 pub(super) struct Replay<'a> {
     pub(super) policy: &'a Policy,
     pub(super) options: &'a PlanOptions,
-    pub(super) upgrade: Upgrade,
+    pub(super) upgrade: Habits,
     pub(super) step: usize,
     /// The minor of each apiserver's binary, and its effective minor.
     pub(super) apiservers: Vec<(Minor, Minor)>,
@@ -97,7 +97,7 @@ impl<'a> Replay<'a> {
         let mut replay = Self {
             policy,
             options,
-            upgrade: platforms::upgrade(inventory),
+            upgrade: platforms::habits(inventory),
             step: 0,
             apiservers,
             min_compatibility: inventory.min_compatibility,

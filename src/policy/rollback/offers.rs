@@ -2,7 +2,7 @@
 
 use crate::inventory::Inventory;
 use crate::inventory::platform::Platform;
-use crate::platforms::{Spec, eks, local, offer};
+use crate::platforms::{Spec, eks, local};
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct Offer {
@@ -28,37 +28,61 @@ pub enum Offered {
     Unknown,
 }
 
+/// The platforms that have the finding `rollback/platform`. Of any other, only the runbook has the way back.
 pub const OFFERS: &[Offer] = &[
-    offer(Platform::Eks.spec()),
-    offer(Platform::Gke.spec()),
-    offer(Platform::Aks.spec()),
-    offer(Platform::Oke.spec()),
-    offer(Platform::K0s.spec()),
-    offer(Platform::K3s.spec()),
-    offer(Platform::Rke2.spec()),
-    offer(Platform::ClusterApi.spec()),
-    offer(Platform::Kubeadm.spec()),
-    offer(Platform::Doks.spec()),
-    offer(Platform::Lke.spec()),
-    offer(Platform::Iks.spec()),
-    offer(Platform::Roks.spec()),
-    offer(Platform::Ack.spec()),
-    offer(Platform::OpenShift.spec()),
-    offer(Platform::HyperShift.spec()),
-    offer(Platform::Kops.spec()),
-    offer(Platform::Talos.spec()),
-    offer(Platform::Gardener.spec()),
+    of_platform(Platform::Eks),
+    of_platform(Platform::Gke),
+    of_platform(Platform::Aks),
+    of_platform(Platform::Oke),
+    of_platform(Platform::K0s),
+    of_platform(Platform::K3s),
+    of_platform(Platform::Rke2),
+    of_platform(Platform::ClusterApi),
+    of_platform(Platform::Kubeadm),
+    of_platform(Platform::Doks),
+    of_platform(Platform::Lke),
+    of_platform(Platform::Iks),
+    of_platform(Platform::Roks),
+    of_platform(Platform::Ack),
+    of_platform(Platform::OpenShift),
+    of_platform(Platform::HyperShift),
+    of_platform(Platform::Kops),
+    of_platform(Platform::Talos),
+    of_platform(Platform::Gardener),
 ];
 
 /// Products that count as one of those platforms, and have another way back.
 static OF_PRODUCTS: [(&Spec, Offer); 6] = [
-    (&eks::ANYWHERE, offer(&eks::ANYWHERE)),
-    (&local::MINIKUBE, offer(&local::MINIKUBE)),
-    (&local::KIND, offer(&local::KIND)),
-    (&local::DOCKER_DESKTOP, offer(&local::DOCKER_DESKTOP)),
-    (&local::K3D, offer(&local::K3D)),
-    (&local::RANCHER_DESKTOP, offer(&local::RANCHER_DESKTOP)),
+    (&eks::ANYWHERE, offer(Platform::Eks, &eks::ANYWHERE)),
+    (&local::MINIKUBE, offer(Platform::Kubeadm, &local::MINIKUBE)),
+    (&local::KIND, offer(Platform::Kubeadm, &local::KIND)),
+    (
+        &local::DOCKER_DESKTOP,
+        offer(Platform::Kubeadm, &local::DOCKER_DESKTOP),
+    ),
+    (&local::K3D, offer(Platform::K3s, &local::K3D)),
+    (
+        &local::RANCHER_DESKTOP,
+        offer(Platform::K3s, &local::RANCHER_DESKTOP),
+    ),
 ];
+
+const fn of_platform(platform: Platform) -> Offer {
+    offer(platform, platform.spec())
+}
+
+/// It is for constants, where a missing way back stops the build.
+const fn offer(platform: Platform, spec: &Spec) -> Offer {
+    let way = spec.way_back.expect("an offer needs a way back");
+    Offer {
+        platform,
+        name: way.name,
+        control_plane: way.offered,
+        terms: way.terms,
+        source: way.source,
+        date: way.date,
+    }
+}
 
 impl Offer {
     /// The offer of the platform that upgrades this cluster.
@@ -80,7 +104,7 @@ mod tests {
 
     #[test]
     fn every_platform_has_one_row_with_its_source_and_date() {
-        for platform in Platform::all() {
+        for platform in Platform::all().filter(|it| *it != Platform::Kapsule) {
             let rows = OFFERS.iter().filter(|offer| offer.platform == platform);
             assert_eq!(rows.count(), 1, "{}", platform.name());
         }

@@ -175,7 +175,8 @@ impl<'a> From<&'a Judgement> for Document<'a> {
         let Report {
             source,
             policy,
-            platform: _,
+            platform,
+            product: _,
             server_version,
             target,
             verdict,
@@ -228,9 +229,9 @@ impl<'a> From<&'a Judgement> for Document<'a> {
             plan: plan
                 .as_ref()
                 .map(|plan| PlanOut::of(plan, &judgement.plan_facts, judgement.advice())),
-            platform: report.named_platform().map(|(name, mark)| Platform {
-                name,
-                detected_from: sentences::detected_from(&mark).to_text(),
+            platform: platform.as_ref().map(|found| Platform {
+                name: found.platform.name(),
+                detected_from: sentences::detected_from(&found.mark).to_text(),
             }),
             findings: LazyList::of(findings, FindingOut::from),
             not_assessed: LazyList::of(not_assessed, |gap| NotAssessed::of(gap, report)),

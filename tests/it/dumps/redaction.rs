@@ -101,6 +101,7 @@ fn unreadable(namespace: Option<&str>) -> Sample<UnreadableObject> {
 
 fn status() -> ContainerStatus {
     ContainerStatus {
+        not_running: None,
         name: mark(),
         image: image(),
         image_id: Some(format!("docker-pullable://{MARK}/x@sha256:{MARK}")),
@@ -115,6 +116,10 @@ fn status() -> ContainerStatus {
 /// A cluster with the mark in every field.
 fn marked() -> Observed {
     let node = ObservedNode {
+        system: None,
+        laptop_image: None,
+        kernel: None,
+        is_of_kind: false,
         meta: meta(
             &[
                 MARK,
@@ -176,6 +181,7 @@ fn marked() -> Observed {
         min_compatibility: Some((mark(), mark())),
     };
     let operator = ObservedOperator {
+        troubles: Vec::new(),
         meta: meta(&[MARK], &[MARK], MARK),
         versions: vec![(mark(), mark())],
         progressing: true,

@@ -25,6 +25,10 @@ fn meta(name: &str, namespace: Option<&str>, labels: &[(&str, &str)]) -> Meta {
 /// A cluster with a value in every field.
 fn cluster() -> Observed {
     let node = |name: &str, pool: &str| ObservedNode {
+        system: None,
+        laptop_image: None,
+        kernel: None,
+        is_of_kind: false,
         meta: meta(
             name,
             None,
@@ -66,6 +70,7 @@ fn cluster() -> Observed {
             arguments: vec!["component".to_owned(), "--emulated-version=1.35".to_owned()],
         }],
         statuses: Some(vec![ContainerStatus {
+            not_running: None,
             name: "kube-apiserver".to_owned(),
             image: Some("registry.k8s.io/kube-apiserver:v1.36.2".to_owned()),
             image_id: Some("sha256:bb".to_owned()),

@@ -4,9 +4,9 @@
 use super::names::{RedactedNames, one_of};
 use super::stand_ins::StandIns;
 use super::versions::{emulated, number, runtime};
-use crate::collect::wire::kept;
 use crate::inventory::component::Component;
 use crate::inventory::extras::{Budget, Controller, Extras};
+use crate::inventory::health::{NotRunning, Trouble};
 use crate::inventory::observed::{
     ContainerStatus, Cut, Listing, Observed, ObservedContainer, ObservedLease, ObservedNode,
     ObservedOperator, ObservedPod, VersionAnswer,
@@ -142,12 +142,19 @@ impl RedactedNames {
             runtime_version,
             os,
             os_image,
+            system,
+            laptop_image,
+            kernel,
+            is_of_kind,
             hostname,
             images,
         } = node;
-        let shared = kept::shared(&kept::NODE, meta, self.meta(meta, self.node_name(&meta.name)));
         ObservedNode {
-            meta: kept::shared(&kept::NODE_SPEC, meta, shared),
+            meta: self.meta(meta, self.node_name(&meta.name)),
+            system: *system,
+            laptop_image: *laptop_image,
+            kernel: *kernel,
+            is_of_kind: *is_of_kind,
             cordoned: *cordoned,
             taints: taints
                 .iter()
@@ -183,7 +190,7 @@ impl RedactedNames {
         } = pod;
         let name = self.pod_name(&meta.name, node.as_deref());
         ObservedPod {
-            meta: kept::shared(&kept::POD, meta, self.meta(meta, name)),
+            meta: self.meta(meta, name),
             node: node.as_deref().map(|name| self.node_name(name)),
             phase: phase
                 .as_deref()
@@ -220,6 +227,7 @@ impl RedactedNames {
             running,
             terminated,
             has_last_state,
+            not_running,
         } = status;
         ContainerStatus {
             name: self.container_name(name),
@@ -230,6 +238,7 @@ impl RedactedNames {
             running: *running,
             terminated: *terminated,
             has_last_state: *has_last_state,
+            not_running: not_running.clone().map(NotRunning::shared),
         }
     }
 
@@ -247,6 +256,7 @@ impl RedactedNames {
             meta,
             versions,
             progressing,
+            troubles,
         } = operator;
         let is_known = Component::named(&meta.name).is_some();
         let name = if is_known {
@@ -254,15 +264,14 @@ impl RedactedNames {
         } else {
             self.operators.of("operator", &meta.name)
         };
-        let mut shared = kept::shared(&kept::OPERATOR, meta, self.meta(meta, name));
         // An operator chooses its reasons freely, so they may say what its name would.
-        for (key, trouble) in &mut shared.annotations {
-            if !is_known && kept::is_kept(key) {
-                trouble.clear();
-            }
-        }
+        let shared = |trouble: &Trouble| Trouble {
+            reason: trouble.reason.clone().filter(|_| is_known),
+            message: None,
+        };
         ObservedOperator {
-            meta: shared,
+            meta: self.meta(meta, name),
+            troubles: troubles.iter().map(|(state, it)| (*state, shared(it))).collect(),
             versions: versions
                 .iter()
                 .filter(|(name, _)| is_known && *name == meta.name)

@@ -1,3 +1,4 @@
+use crate::inventory::os_image::{OsImage, Release};
 use bytes::Bytes;
 
 use super::*;
@@ -83,11 +84,7 @@ fn a_node_keeps_what_is_read_of_it() {
                 uid: Some("uid-1".to_owned()),
                 resource_version: Some("77".to_owned()),
                 labels: vec![("kubernetes.io/hostname".to_owned(), "host1".to_owned())],
-                annotations: vec![
-                    ("kwok.x-k8s.io/node".to_owned(), "fake".to_owned()),
-                    ("status.nodeInfo.kernelVersion".to_owned(), "6.6".to_owned()),
-                    ("status.nodeInfo.osImage".to_owned(), "Talos (v1.7)".to_owned())
-                ],
+                annotations: vec![("kwok.x-k8s.io/node".to_owned(), "fake".to_owned()),],
                 ..Meta::default()
             },
             cordoned: true,
@@ -97,6 +94,10 @@ fn a_node_keeps_what_is_read_of_it() {
             runtime_version: Some("containerd://2.1.0".to_owned()),
             os: Some("linux".to_owned()),
             os_image: Some("Talos".to_owned()),
+            system: OsImage::parse("Talos (v1.7)"),
+            laptop_image: None,
+            kernel: Some(Release::new(6, 6)),
+            is_of_kind: false,
             hostname: Some("host1".to_owned()),
             images: vec![vec![
                 "r.io/kube-proxy@sha256:aa".to_owned(),
