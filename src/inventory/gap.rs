@@ -37,6 +37,15 @@ pub struct Gap {
 pub enum GapReason {
     /// A read that failed or was incomplete.
     Read(ReadGap),
+    /// A limit of a policy file names the minor `1.{minor}`, which is what YAML makes of an unquoted `1.{minor}0`.
+    LostZero {
+        key: String,
+        minor: u16,
+    },
+    /// No kube-apiserver is seen on a node, and these control-plane hosts have an older kubelet than another; sorted.
+    OlderHosts {
+        nodes: Vec<String>,
+    },
     NoNodes,
     /// The nodes of a hosted control plane, which are listed only in its own cluster.
     HostedNodes,
@@ -156,7 +165,8 @@ impl Gap {
     /// Sorts gaps for display: required ones first.
     pub fn sort(gaps: &mut [Self]) {
         let weight = |gap: &Self| (gap.required, gap.is_wrong_namespace());
-        gaps.sort_by(|a, b| weight(b).cmp(&weight(a)).then_with(|| a.cmp(b)));
+        let place = |gap: &Self| (gap.partial, gap.reason.is_late());
+        gaps.sort_by(|a, b| (weight(b), place(a), a).cmp(&(weight(a), place(b), b)));
     }
 
     /// Whether `-n` names no control plane, which is then the cause of the other gaps.
@@ -203,6 +213,16 @@ impl Gap {
 }
 
 impl GapReason {
+    /// Whether it is shown after those that concern an input as a whole.
+    fn is_late(&self) -> bool {
+        match self {
+            Self::Read(ReadGap::Unreadable {
+                resource, objects, ..
+            }) => *resource != Resource::Nodes || objects.first().first().is_some_and(|it| it.name.is_some()),
+            other => *other >= Self::NoNodes,
+        }
+    }
+
     pub const fn capability(&self) -> Capability {
         match self {
             Self::TargetRefused { .. } => Capability::Target,
@@ -225,7 +245,9 @@ impl GapReason {
             | Self::OperatorVersionMissing { component }
             | Self::OperatorProgressing { component, .. }
             | Self::OperatorMissing { component } => Some(*component),
-            Self::NoNodes
+            Self::LostZero { .. }
+            | Self::OlderHosts { .. }
+            | Self::NoNodes
             | Self::HostedNodes
             | Self::NoNodeToJudge { .. }
             | Self::NoPods { .. }
@@ -289,6 +311,7 @@ impl GapReason {
     pub fn objects(&self) -> Vec<String> {
         let mut objects: Vec<String> = match self {
             Self::Read(gap) => gap.objects(),
+            Self::OlderHosts { nodes } => nodes.iter().map(|name| format!("node/{name}")).collect(),
             Self::KubeletsUnread { nodes } => nodes.iter().map(|(name, _)| format!("node/{name}")).collect(),
             Self::PodsUnread { pods, .. } => pods
                 .iter()

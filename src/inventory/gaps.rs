@@ -3,7 +3,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::cause::Cause;
 use super::cluster::Inventory;
 use super::component::{COMPONENT_NAMESPACE, Component, Instance, InstanceSource};
 use super::gap::{Gap, GapReason, UnreadKind, UnreadPod, WhyUnread};
@@ -207,7 +206,7 @@ fn mixed_hosts(
         .filter(|(node, kubelet)| !node.excluded && is_old(*kubelet));
     let nodes: Vec<String> = older.map(|(node, _)| node.name.clone()).collect();
     let is_mixed = !nodes.is_empty() && hosts.any(|(_, kubelet)| is_new(kubelet));
-    (is_mixed && Spec::of(inventory).known_title().is_none()).then(|| Cause::OlderHosts { nodes }.into())
+    (is_mixed && Spec::of(inventory).known_title().is_none()).then_some(GapReason::OlderHosts { nodes })
 }
 
 /// Where kube-apiservers are found, a controller-manager and a scheduler must be running too.

@@ -7,7 +7,6 @@
 //! or servers.
 
 pub mod assumption;
-pub(crate) mod cause;
 mod cluster;
 pub mod component;
 pub mod component_pod;

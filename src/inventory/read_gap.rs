@@ -7,7 +7,6 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::cause::Cause;
 use super::component::{Component, OPENSHIFT_PROXY_NAMESPACE};
 use crate::text::{EXCERPT, truncated};
 
@@ -63,7 +62,7 @@ impl Resource {
     }
 }
 
-/// A read that failed or was incomplete.
+/// A read that failed or was incomplete. A redacted file has no places and no names of files, only their number.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum ReadGap {
@@ -91,8 +90,7 @@ pub enum ReadGap {
         /// The versions, each with its place; `None` for a snapshot, which has its own.
         answers: Sample<(Option<String>, Option<FilePlace>)>,
     },
-    /// Objects that cannot be read. It also stands for every cause that has no variant of its own; the methods of
-    /// [`Gap`](super::gap::Gap) and its sentences tell which.
+    /// Objects that cannot be read.
     Unreadable {
         resource: Resource,
         /// The namespace of their list.
@@ -100,6 +98,35 @@ pub enum ReadGap {
         namespace: Option<String>,
         objects: Sample<UnreadableObject>,
     },
+    /// Lines in or beside a table of nodes that may stand for nodes which were not read.
+    TableLines { lines: Sample<FilePlace> },
+    /// An error of kubectl or of the API server follows Nodes or Pods.
+    ListFailed {
+        at: Option<FilePlace>,
+        message: Option<String>,
+    },
+    /// Files of a directory or an archive that may hold Nodes or Pods, and were not read.
+    FilesSkipped { why: Skipped, files: Sample<String> },
+    /// A saved file holds fewer Nodes than it counts.
+    SavedNodesLost { listed: usize, held: usize },
+    /// kube-proxies run on these nodes, which a dump lacks; sorted.
+    UnlistedNodes { nodes: Vec<String>, required: bool },
+}
+
+/// Why a file was not read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Skipped {
+    /// Its name says that it is plain text.
+    Ending,
+    /// It is empty, was cut, or has a syntax error.
+    Broken,
+    /// It has a password, or a compression that is not read.
+    Packed,
+    /// It is a link or a device.
+    NotRegular,
+    /// It is a zip archive, and other bytes follow its end.
+    AfterEnd,
 }
 
 /// Why a file may have been cut.
@@ -115,9 +142,6 @@ pub enum CutSign {
 impl ReadGap {
     /// The component whose versions are unread, if it is a single one.
     pub(super) fn component(&self) -> Option<Component> {
-        if self.cause().is_some() {
-            return None;
-        }
         let (Self::Failed {
             resource, namespace, ..
         }
@@ -149,23 +173,22 @@ impl ReadGap {
 
     /// Whether some objects of that resource may not have been read.
     pub(super) fn leaves_out(&self, wanted: Resource) -> bool {
-        if let Some(cause) = self.cause() {
-            return cause.leaves_out(wanted);
-        }
         match self {
             Self::Failed { resource, .. }
             | Self::OnePage { resource, .. }
             | Self::Unreadable { resource, .. } => *resource == wanted,
-            Self::FileMayBeCut { .. } => matches!(wanted, Resource::Nodes | Resource::Pods),
+            Self::FileMayBeCut { .. } | Self::ListFailed { .. } | Self::FilesSkipped { .. } => {
+                matches!(wanted, Resource::Nodes | Resource::Pods)
+            }
+            Self::TableLines { .. } | Self::SavedNodesLost { .. } | Self::UnlistedNodes { .. } => {
+                wanted == Resource::Nodes && self.is_required()
+            }
             Self::SeveralServerVersions { .. } => false,
         }
     }
 
     /// Whether the verdict is unknown because of it.
     pub(super) fn is_required(&self) -> bool {
-        if let Some(cause) = self.cause() {
-            return cause.is_required();
-        }
         match self {
             Self::Failed {
                 resource, namespace, ..
@@ -177,15 +200,13 @@ impl ReadGap {
                 Resource::Pods => !is_openshift_proxy(namespace.as_deref()),
                 Resource::Leases | Resource::Version | Resource::ClusterOperators => false,
             },
-            Self::OnePage { .. } | Self::FileMayBeCut { .. } | Self::SeveralServerVersions { .. } => true,
+            Self::UnlistedNodes { required, .. } => *required,
+            _ => true,
         }
     }
 
     /// The affected objects, as far as they were kept.
     pub(super) fn objects(&self) -> Vec<String> {
-        if let Some(cause) = self.cause() {
-            return cause.objects();
-        }
         match self {
             Self::Unreadable {
                 resource, objects, ..
@@ -194,6 +215,7 @@ impl ReadGap {
                 .iter()
                 .filter_map(|object| object.full_name(*resource))
                 .collect(),
+            Self::UnlistedNodes { nodes, .. } => nodes.iter().map(|name| format!("node/{name}")).collect(),
             _ => Vec::new(),
         }
     }
@@ -404,10 +426,7 @@ const KEPT: usize = 10;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Sample<T> {
     first: Vec<T>,
-    pub(crate) total: usize,
-    /// The carrier of a [`Cause`], which only the sample of [`ReadGap::Unreadable`] has.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) cause: Option<Box<Cause>>,
+    total: usize,
 }
 
 impl<T> Default for Sample<T> {
@@ -415,7 +434,6 @@ impl<T> Default for Sample<T> {
         Self {
             first: Vec::new(),
             total: 0,
-            cause: None,
         }
     }
 }
@@ -449,6 +467,14 @@ impl<T> Sample<T> {
 
     pub fn is_empty(&self) -> bool {
         self.total == 0
+    }
+
+    /// Only its number.
+    pub(crate) fn counted(&self) -> Self {
+        Self {
+            first: Vec::new(),
+            total: self.total,
+        }
     }
 
     /// Keeps only the first `total`.

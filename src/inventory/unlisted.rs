@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use super::cause::Cause;
 use super::cluster::Inventory;
 use super::component::Component;
 use super::component_pod::claims;
@@ -21,7 +20,7 @@ pub(crate) fn find<'a>(
     is_listed: impl Fn(&str) -> bool,
     listed: usize,
     has_table: bool,
-) -> Option<Cause> {
+) -> Option<ReadGap> {
     let runs_proxy = |pod: &ObservedPod| {
         let runs = !pod.meta.deleting && pod.phase.as_deref().is_none_or(|phase| phase == "Running");
         runs && (claims(pod, None).iter()).any(|claim| claim.component == Component::KubeProxy)
@@ -29,7 +28,7 @@ pub(crate) fn find<'a>(
     let nodes: BTreeSet<&str> = pods
         .filter_map(|pod| non_empty(pod.node.as_deref()).filter(|node| !is_listed(node) && runs_proxy(pod)))
         .collect();
-    (!nodes.is_empty()).then(|| Cause::UnlistedNodes {
+    (!nodes.is_empty()).then(|| ReadGap::UnlistedNodes {
         required: has_table || nodes.len() * NODES_PER_REMOVED > listed + nodes.len(),
         nodes: nodes.into_iter().map(str::to_owned).collect(),
     })
@@ -37,13 +36,11 @@ pub(crate) fn find<'a>(
 
 /// Takes the nodes that `is_settled` out of a gap for unlisted nodes. Returns whether anything is left of the gap.
 pub(crate) fn narrow(gap: &mut ReadGap, is_settled: impl Fn(&str) -> bool) -> bool {
-    let Some(Cause::UnlistedNodes { nodes, required }) = gap.cause() else {
+    let ReadGap::UnlistedNodes { nodes, .. } = gap else {
         return true;
     };
-    let nodes: Vec<String> = nodes.iter().filter(|name| !is_settled(name)).cloned().collect();
-    let (is_left, required) = (!nodes.is_empty(), *required);
-    *gap = Cause::UnlistedNodes { nodes, required }.into();
-    is_left
+    nodes.retain(|name| !is_settled(name));
+    !nodes.is_empty()
 }
 
 /// What is left of a gap if the nodes that these selectors name are not missed.

@@ -12,9 +12,9 @@ use super::file_error::{FileError, InputFile};
 use super::limits::{POLICY_URL, SkewLimit};
 use super::question::with_lost_zero;
 use super::skew_policy::{Policy, PolicyKind, ServerMinors, StricterLimit};
-use crate::inventory::cause::Cause;
 use crate::inventory::component::Component;
 use crate::inventory::gap::Gap;
+use crate::inventory::gap::GapReason;
 use crate::inventory::version::{Minor, Version};
 
 /// A policy file.
@@ -257,14 +257,14 @@ pub(super) fn lost_zeros(policy: &Policy) -> Vec<Gap> {
             ("serverTo", server_to),
         ]
     });
-    let lost: BTreeSet<Cause> = minors
+    let lost: BTreeSet<GapReason> = minors
         .filter_map(|(key, minor)| {
             let minor = minor.filter(|minor| with_lost_zero(*minor).is_some())?.number();
             let key = key.to_owned();
-            Some(Cause::LostZero { key, minor })
+            Some(GapReason::LostZero { key, minor })
         })
         .collect();
-    lost.into_iter().map(|cause| Gap::of(cause.into())).collect()
+    lost.into_iter().map(Gap::of).collect()
 }
 
 /// The JSON Schema of a policy file, which `policy_file.schema.json` publishes.

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 
 use super::condition::{Condition, Subject};
 use super::matches::{Match, Matcher, State, runs_apiserver};
-use crate::inventory::cause::Cause;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
@@ -107,11 +106,7 @@ impl Wait {
     /// The progress of each condition. The first state without a failed read counts as the start.
     pub(crate) fn check(&mut self, cluster: Cluster<'_>) -> Vec<Progress> {
         let now = cluster.inventory;
-        let is_failed_read = |gap: &Gap| {
-            gap.required
-                && matches!(gap.reason, GapReason::Read(_))
-                && !matches!(gap.reason.cause(), Some(Cause::OlderHosts { .. }))
-        };
+        let is_failed_read = |gap: &Gap| gap.required && matches!(gap.reason, GapReason::Read(_));
         if self
             .start
             .as_ref()

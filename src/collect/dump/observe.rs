@@ -15,8 +15,8 @@ use super::text_buffer::{Lines, TextBuffer};
 use super::unpack::{FREE, Unpacking, failed};
 use super::walk::{self, FileVisitor, FoundFile};
 use crate::collect::cap::Cap;
-use crate::inventory::cause::Skipped;
 use crate::inventory::observed::Observed;
+use crate::inventory::read_gap::Skipped;
 
 /// At most this many ignored files are named with the reason.
 const NAMED_FILES: usize = 5;

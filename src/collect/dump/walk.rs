@@ -10,7 +10,7 @@ use super::error::DumpError;
 use super::file_kind::{FileKind, is_side_file};
 use super::request::Input;
 use super::unpack::{Unpacked, Unpacking, Unread};
-use crate::inventory::cause::Skipped;
+use crate::inventory::read_gap::Skipped;
 
 /// A text, and whether `-f` named it directly.
 pub(super) struct FoundFile<'r> {

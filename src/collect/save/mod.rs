@@ -9,6 +9,7 @@ mod objects;
 mod redact;
 mod state;
 mod worded_gaps;
+mod wrapped_gaps;
 
 use std::io::{self, Read, Write};
 

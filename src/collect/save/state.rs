@@ -3,9 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 use super::worded_gaps::{WordedGap, WordedRead};
+use super::wrapped_gaps::SavedGap;
 use crate::inventory::extras::Extras;
 use crate::inventory::observed::{Connections, Cut, Listing, Observed, Origin, VersionAnswer};
-use crate::inventory::read_gap::{ReadFault, ReadGap, Sample, UnreadableObject};
+use crate::inventory::read_gap::{ReadFault, Sample, UnreadableObject};
 
 /// The form of this member; another one is refused. If the meaning or the type of a field changes, or a field is added
 /// that a reader must not ignore, the form gets a new name, and every older one is still read.
@@ -17,7 +18,7 @@ const OLDER_FORMS: [&str; 3] = ["kubectl-skew/v1", "kubectl-skew/v2", "kubectl-s
 /// The member as it is written and read. The parameters differ only while a file with worded gaps is read.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Saved<Read = SavedRead, Gap = ReadGap> {
+pub(crate) struct Saved<Read = SavedRead, Gap = SavedGap> {
     form: String,
     #[serde(default)]
     from_files: bool,
@@ -85,7 +86,7 @@ impl Saved {
             pods: SavedRead::of(&observed.pods),
             leases: SavedRead::of(&observed.leases),
             operators: SavedRead::of(&observed.operators),
-            gaps: observed.gaps.clone(),
+            gaps: observed.gaps.iter().cloned().map(SavedGap).collect(),
             extras: observed.extras.clone(),
         }
     }
@@ -115,7 +116,7 @@ impl Saved {
             pods: worded.pods.into(),
             leases: worded.leases.into(),
             operators: worded.operators.into(),
-            gaps: worded.gaps.into_iter().map(ReadGap::from).collect(),
+            gaps: worded.gaps.into_iter().map(|gap| SavedGap(gap.into())).collect(),
             extras: worded.extras,
         })
     }
@@ -151,7 +152,7 @@ impl Saved {
         self.pods.restore(&mut observed.pods);
         self.leases.restore(&mut observed.leases);
         self.operators.restore(&mut observed.operators);
-        observed.gaps.extend(self.gaps);
+        observed.gaps.extend(self.gaps.into_iter().map(|it| it.0));
         observed.extras = self.extras;
     }
 }

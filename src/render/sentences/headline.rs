@@ -377,11 +377,14 @@ pub(in crate::render) fn headline_gap(report: &Report) -> Option<&Gap> {
         .iter()
         .filter(|gap| gap.required && is_unknown);
     required.min_by_key(|gap| {
-        let is_failed_read = matches!(gap.reason, GapReason::Read(_));
+        let is_of_input = matches!(
+            gap.reason,
+            GapReason::Read(_) | GapReason::LostZero { .. } | GapReason::OlderHosts { .. }
+        );
         (
             !gap.is_wrong_namespace(),
             gap.capability() != Capability::Target,
-            !is_failed_read,
+            !is_of_input,
             gap.component() != Some(Component::KubeApiserver),
         )
     })

@@ -8,9 +8,9 @@ use super::collector::ObjectCollector;
 use super::kind::Kind;
 use crate::collect::dump::error::{At, DumpError};
 use crate::collect::dump::signs::{self, Sign};
-use crate::inventory::cause::{Cause, Skipped};
 use crate::inventory::component::is_component_namespace;
 use crate::inventory::read_gap::{FilePlace, Malformed, Sample, UnreadableObject, bounded};
+use crate::inventory::read_gap::{ReadGap, Skipped};
 use crate::inventory::unlisted;
 
 /// What kind of text a sign is in.
@@ -31,7 +31,7 @@ pub(super) struct Losses {
     signs: BTreeMap<(Arc<str>, Sign), (At, Unread)>,
     skipped: BTreeMap<Skipped, Sample<String>>,
     /// The first error after a list.
-    failed: Option<Cause>,
+    failed: Option<ReadGap>,
 }
 
 impl Losses {
@@ -111,7 +111,7 @@ impl ObjectCollector<'_> {
     pub(in crate::collect::dump) fn list_failed(&mut self, message: &str, at: &At) {
         self.has_error = true;
         if self.follows_list {
-            self.losses.failed.get_or_insert_with(|| Cause::ListFailed {
+            self.losses.failed.get_or_insert_with(|| ReadGap::ListFailed {
                 at: Some(at.place()),
                 message: bounded(message),
             });
@@ -146,19 +146,19 @@ impl ObjectCollector<'_> {
         let Losses { skipped, failed, .. } = std::mem::take(&mut self.losses);
         let skipped = skipped
             .into_iter()
-            .map(|(why, files)| Cause::FilesSkipped { why, files });
+            .map(|(why, files)| ReadGap::FilesSkipped { why, files });
         let causes = (!lines.is_empty())
-            .then_some(Cause::TableLines { lines })
+            .then_some(ReadGap::TableLines { lines })
             .into_iter();
         let causes = causes
             .chain(failed)
             .chain(skipped)
             .chain(self.unlisted_nodes(has_table));
-        self.gaps.extend(causes.map(Into::into));
+        self.gaps.extend(causes);
     }
 
     /// The nodes that only their kube-proxies show. `save` has done this for its own file, where it applies.
-    fn unlisted_nodes(&self, has_table: bool) -> Option<Cause> {
+    fn unlisted_nodes(&self, has_table: bool) -> Option<ReadGap> {
         if self.nodes.len() == 0 || self.request.hosted.is_some() {
             return None;
         }

@@ -5,7 +5,6 @@ use super::collector::ObjectCollector;
 use super::kind::Kind;
 use crate::collect::dump::DumpSource;
 use crate::collect::dump::error::{At, DumpError, Escaped};
-use crate::inventory::cause::Cause;
 use crate::inventory::extras::Extras;
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::observed::{Cut, Listing, Observed, Origin};
@@ -184,12 +183,12 @@ fn check_saved(observed: &mut Observed) {
             .binary_search_by(|node| node.meta.name.as_str().cmp(name))
             .is_ok()
     };
-    observed.gaps.retain_mut(|gap| {
-        !matches!(gap.cause(), Some(Cause::SavedNodesLost { .. })) && unlisted::narrow(gap, is_read)
-    });
+    observed
+        .gaps
+        .retain_mut(|gap| !matches!(gap, ReadGap::SavedNodesLost { .. }) && unlisted::narrow(gap, is_read));
     let (listed, held) = (*listed, items.len().saturating_add(broken.total()));
     if held < listed {
-        observed.gaps.push(Cause::SavedNodesLost { listed, held }.into());
+        observed.gaps.push(ReadGap::SavedNodesLost { listed, held });
     }
 }
 

@@ -3,9 +3,8 @@
 //! else is kept, and the report stays the same.
 //!
 //! [`stand_ins`] numbers names, [`versions`] rebuilds versions and images, and [`names`] holds all of them.
-//! [`objects`] visits every object and every gap, and [`causes`] what a gap carries. A first pass collects the names, so that none is missed.
+//! [`objects`] visits every object and every gap. A first pass collects the names, so that none is missed.
 
-mod causes;
 mod names;
 mod objects;
 mod stand_ins;

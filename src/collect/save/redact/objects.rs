@@ -338,9 +338,6 @@ impl RedactedNames {
     }
 
     pub(super) fn gap(&self, gap: &ReadGap) -> ReadGap {
-        if let Some(cause) = gap.cause() {
-            return self.cause(cause).into();
-        }
         let namespace = |name: &Option<String>| name.as_deref().map(|name| self.namespace(name));
         match gap {
             ReadGap::Failed {
@@ -361,6 +358,22 @@ impl RedactedNames {
             ReadGap::FileMayBeCut { at: _, sign } => ReadGap::FileMayBeCut {
                 at: None,
                 sign: *sign,
+            },
+            ReadGap::TableLines { lines } => ReadGap::TableLines {
+                lines: lines.counted(),
+            },
+            ReadGap::ListFailed { at: _, message: _ } => ReadGap::ListFailed {
+                at: None,
+                message: None,
+            },
+            ReadGap::FilesSkipped { why, files } => ReadGap::FilesSkipped {
+                why: *why,
+                files: files.counted(),
+            },
+            ReadGap::SavedNodesLost { listed: _, held: _ } => gap.clone(),
+            ReadGap::UnlistedNodes { nodes, required } => ReadGap::UnlistedNodes {
+                nodes: nodes.iter().map(|name| self.node_name(name)).collect(),
+                required: *required,
             },
             ReadGap::SeveralServerVersions { answers } => {
                 let mut answers = answers.clone();

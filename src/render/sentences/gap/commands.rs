@@ -27,14 +27,13 @@ pub(super) fn component_namespaces(of_apiserver: &str) -> Vec<&str> {
 
 /// The kubectl command to verify a gap by hand; with `flags`, it connects to the same cluster.
 pub(super) fn verify(reason: &GapReason, flags: &str) -> Option<String> {
-    if let Some(cause) = reason.cause() {
-        return super::cause::verify(cause).map(|command| format!("{command}{flags}"));
-    }
     let nodes = || "kubectl get nodes -o wide".to_owned();
     let pods = |namespace: &str| format!("kubectl get pods -n {} -o wide", shell_word(namespace));
     let operator = |component: &Component| format!("kubectl get clusteroperator {component} -o yaml");
     let command = match reason {
         GapReason::Read(gap) => verify_read(gap),
+        GapReason::LostZero { .. } => return None,
+        GapReason::OlderHosts { .. } => verify_list(Resource::Nodes, None),
         GapReason::HostedNodes => {
             // `flags` select the hosting cluster, and this command needs the hosted one.
             return Some("kubectl --kubeconfig HOSTED-CLUSTER-KUBECONFIG get nodes -o wide".to_owned());
@@ -91,7 +90,12 @@ fn verify_read(gap: &ReadGap) -> String {
             resource, namespace, ..
         } => verify_list(*resource, namespace.as_deref()),
         ReadGap::OnePage { resource, .. } => format!("{} -o json", verify_list(*resource, None)),
-        ReadGap::FileMayBeCut { .. } => "kubectl get nodes,pods -A -o json".to_owned(),
+        ReadGap::TableLines { .. } | ReadGap::SavedNodesLost { .. } | ReadGap::UnlistedNodes { .. } => {
+            verify_list(Resource::Nodes, None)
+        }
+        ReadGap::FileMayBeCut { .. } | ReadGap::ListFailed { .. } | ReadGap::FilesSkipped { .. } => {
+            "kubectl get nodes,pods -A -o json".to_owned()
+        }
         ReadGap::SeveralServerVersions { .. } => "kubectl version -o json".to_owned(),
         ReadGap::Unreadable {
             resource,

@@ -1,7 +1,6 @@
 //! Writes the texts of a gap from its evidence: the reason, the command to verify it by hand, and the commands to grant
 //! access after a refused read. Commands contain only our own text and quoted names.
 
-mod cause;
 mod commands;
 #[cfg(test)]
 mod grant_tests;

@@ -1,9 +1,9 @@
 //! The reason why a list, a file or an object could not be read.
 
 use crate::inventory::read_gap::{
-    CutSign, FilePlace, Malformed, ReadGap, Resource, Sample, UnreadableObject,
+    CutSign, FilePlace, Malformed, ReadGap, Resource, Sample, Skipped, UnreadableObject,
 };
-use crate::render::sentences::{count, thousands};
+use crate::render::sentences::{count, list, names, thousands};
 
 pub(super) const NAMED: usize = 5;
 
@@ -29,9 +29,6 @@ pub(super) fn of_resource(resource: Resource, namespace: Option<&str>) -> (Strin
 }
 
 pub(super) fn read_gap(gap: &ReadGap) -> String {
-    if let Some(cause) = gap.cause() {
-        return super::cause::reason(cause);
-    }
     match gap {
         ReadGap::Failed {
             resource,
@@ -72,6 +69,37 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
                 ),
             }
         }
+        ReadGap::TableLines { lines } => {
+            let (these, are) = match lines.total() {
+                1 => ("a line".to_owned(), "is not a whole row"),
+                many => (count(many, "line"), "are not whole rows"),
+            };
+            format!(
+                "{these}{} {are} of the table of kubectl get nodes, so nodes may be missing: paste the table as \
+                 kubectl prints it",
+                in_brackets(lines, line)
+            )
+        }
+        ReadGap::ListFailed { at, message } => format!(
+            "an error{} follows the Nodes or Pods, so their list may be incomplete and must be taken again{}",
+            at.as_ref()
+                .map_or_else(String::new, |at| format!(" ({})", line(at))),
+            message
+                .as_ref()
+                .map_or_else(String::new, |message| format!(": {message}"))
+        ),
+        ReadGap::FilesSkipped { why, files } => skipped(*why, files),
+        ReadGap::SavedNodesLost { listed, held } => format!(
+            "the saved file counts {} and holds {}, so it was cut or edited: save the cluster again",
+            count(*listed, "node"),
+            thousands(*held)
+        ),
+        ReadGap::UnlistedNodes { nodes, .. } => format!(
+            "kube-proxy runs on {} that the dump lacks ({}): list all nodes, or add --exclude node/NAME for one that \
+             is gone",
+            count(nodes.len(), "node"),
+            names(nodes, NAMED)
+        ),
         ReadGap::SeveralServerVersions { answers } => {
             let listed: Vec<String> = answers
                 .first()
@@ -129,4 +157,48 @@ fn place(at: Option<&FilePlace>) -> String {
     at.map_or_else(String::new, |FilePlace { file, line, column }| {
         format!(" ({file}:{line}:{column})")
     })
+}
+
+fn skipped(why: Skipped, files: &Sample<String>) -> String {
+    let is_one = files.total() == 1;
+    let (was, them) = if is_one { ("was", "it") } else { ("were", "them") };
+    let these = match files.first() {
+        [only] if is_one => only.clone(),
+        _ => format!(
+            "{}{}",
+            count(files.total(), "file"),
+            in_brackets(files, String::clone)
+        ),
+    };
+    let unread = format!("{these} may hold Nodes or Pods and {was} not read");
+    match why {
+        Skipped::Ending => format!(
+            "{unread}, because of the ending: give {them} with -f, or rename {them} to .json or .yaml"
+        ),
+        Skipped::Broken => {
+            format!("{unread}, because the text is empty or broken: give {them} with -f to see where")
+        }
+        Skipped::Packed => format!("{unread}, because of a password or the compression: unpack {them} first"),
+        Skipped::NotRegular => {
+            format!("{unread}, because links and devices are not followed: give {them} with -f")
+        }
+        Skipped::AfterEnd => {
+            format!(
+                "what follows the end of the zip archive in {these} was not read: give each file with its own -f"
+            )
+        }
+    }
+}
+
+fn line(at: &FilePlace) -> String {
+    format!("{}:{}", at.file, at.line)
+}
+
+/// The first of a sample in brackets; nothing if it was redacted.
+fn in_brackets<T>(sample: &Sample<T>, shown: impl Fn(&T) -> String) -> String {
+    let first: Vec<String> = sample.first().iter().take(NAMED).map(shown).collect();
+    if first.is_empty() {
+        return String::new();
+    }
+    format!(" ({})", list(first.iter().map(String::as_str), sample.total()))
 }

@@ -35,9 +35,7 @@ pub struct GapText {
 /// The texts of a gap; with `flags`, kubectl connects to the cluster of the report.
 pub fn gap(gap: &Gap, flags: &str) -> GapText {
     let more_objects = match &gap.reason {
-        GapReason::Read(ReadGap::Unreadable { objects, .. }) if gap.reason.cause().is_none() => {
-            objects.total() - gap.objects().len()
-        }
+        GapReason::Read(ReadGap::Unreadable { objects, .. }) => objects.total() - gap.objects().len(),
         _ => 0,
     };
     GapText {
@@ -109,6 +107,15 @@ pub fn gap_brief(reason: &GapReason) -> String {
 
 pub fn gap_reason(reason: &GapReason) -> String {
     match reason {
+        GapReason::OlderHosts { nodes } => format!(
+            "kube-apiserver is not seen on {}, and may be as old as the kubelet there: finish the upgrade; if it \
+             is upgraded there, add --assume kube-apiserver=1.NN, or with --verify or a patch, --exclude node/NAME for each",
+            names(nodes, NAMED)
+        ),
+        GapReason::LostZero { key, minor } => format!(
+            "the policy file has {key}: 1.{minor}, which is what YAML makes of an unquoted 1.{minor}0: quote it, \
+             \"1.{minor}0\""
+        ),
         GapReason::Read(gap) => read_gap(gap),
         GapReason::NoNodes => "no nodes are listed, so kubelet skew was not assessed".to_owned(),
         GapReason::HostedNodes => {

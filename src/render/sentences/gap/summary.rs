@@ -6,6 +6,7 @@ use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::platforms::{Spec, gke};
+use crate::render::sentences::count;
 use crate::render::sentences::verdict::seen_today;
 use crate::report::{Judgement, Mode, Report};
 use crate::typed_words::shell_word;
@@ -46,11 +47,31 @@ pub(in crate::render) fn gap_headline(gap: &Gap, report: &Report) -> String {
     if let Some(whole) = with_remedy(gap, report) {
         return whole;
     }
-    if let Some(cause) = gap.reason.cause() {
-        return super::cause::headline(cause);
-    }
     let seen = seen_today(report).filter(|_| report.in_policy.is_none());
     match (&gap.reason, gap.skipped(), gap.component()) {
+        (GapReason::Read(ReadGap::TableLines { .. }), ..) => {
+            "rows of the node table may be missing".to_owned()
+        }
+        (GapReason::Read(ReadGap::ListFailed { .. }), ..) => {
+            "a list of the dump ends with an error".to_owned()
+        }
+        (GapReason::Read(ReadGap::FilesSkipped { .. }), ..) => "a part of the dump was not read".to_owned(),
+        (GapReason::Read(ReadGap::SavedNodesLost { listed, held }), ..) => {
+            format!(
+                "the saved file lacks {}",
+                count(listed.saturating_sub(*held), "node")
+            )
+        }
+        (GapReason::Read(ReadGap::UnlistedNodes { nodes, .. }), ..) => {
+            format!("the dump lacks {}", count(nodes.len(), "node"))
+        }
+        (GapReason::OlderHosts { nodes }, ..) => format!(
+            "{} may run an older kube-apiserver",
+            count(nodes.len(), "control-plane host")
+        ),
+        (GapReason::LostZero { minor, .. }, ..) => {
+            format!("the policy file has 1.{minor} for \"1.{minor}0\"")
+        }
         (GapReason::NoPods { .. }, ..) => seen.unwrap_or_else(|| "kube-proxy not seen".to_owned()),
         (GapReason::NoNodes | GapReason::HostedNodes, ..) => "no node was seen".to_owned(),
         (GapReason::NoNodeToJudge { .. }, ..) => "there is no node to check".to_owned(),
