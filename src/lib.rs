@@ -27,7 +27,8 @@
 //! snapshot with the options that you will judge it with, because it keeps only the labels that they need.
 //!
 //! A refused read is no [`Error`]: it is in [`Report::not_assessed`], and if it was required the verdict is not ready.
-//! A program that compiles with one release compiles with every later one.
+//! A program that uses only what these pages show compiles with every later release. Types that may gain a field or a
+//! variant are `#[non_exhaustive]`; build a [`Style`] with `..Style::default()`.
 //!
 //! The feature `live` (default) reads live clusters, `tui` (default) is the full screen, and `server` the gate server
 //! and the agent. Without `live` no dependency can open a connection.
@@ -40,8 +41,8 @@
     allow(dead_code, unreachable_pub, reason = "the default features use it")
 )]
 
-// The hidden modules are the stages, which CONTRIBUTING.md describes. They are public for the tests and for programs
-// that already use them, and keep compiling.
+// The hidden modules are the stages, which CONTRIBUTING.md describes. They are public only for the tests, and may
+// change in any release.
 pub mod advice;
 #[cfg(feature = "server")]
 mod agent;

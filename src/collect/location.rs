@@ -2,6 +2,7 @@
 
 /// The place of an object.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
 pub struct Location {
     /// `node/NAME`, or `pod/NAMESPACE/NAME` where the pod has a namespace.
     pub object: String,

@@ -10,7 +10,7 @@ mod json_error;
 pub(crate) mod kubeconfig;
 #[cfg(feature = "live")]
 pub mod live;
-pub mod location;
+pub(crate) mod location;
 pub(crate) mod masking;
 pub(crate) mod program;
 pub mod save;

@@ -12,7 +12,7 @@ use super::gap::WhyUnread;
 use super::gaps;
 use super::node::{self, KubeProxy, Node, ProxyUnit, Workload};
 use super::read_gap::Resource;
-pub use super::rollout_names::rollout;
+pub(crate) use super::rollout_names::rollout;
 use super::selector::{MOST_POOLS, NodeSelector, SelectorError, pool_names, unpooled, whole_name};
 use super::unlisted;
 use super::version::{Minor, Version, VersionError};
@@ -26,6 +26,7 @@ pub struct Assumption {
 
 /// An assumption that applies to the report.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Assumed {
     /// The text before the `=` of `--assume`.
     pub selector: String,
@@ -36,6 +37,7 @@ pub struct Assumed {
 
 /// Nodes that the user excluded.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Excluded {
     pub selector: String,
     /// The nodes that it selected, sorted by name.
@@ -419,7 +421,7 @@ fn forget_read_proxies(inventory: &mut Inventory) {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Move<'a> {
+pub(crate) enum Move<'a> {
     /// All instances of a control-plane component.
     Component(Component, Minor),
     /// Nodes, with their kubelets and static kube-proxies.
@@ -429,7 +431,7 @@ pub enum Move<'a> {
 }
 
 /// Applies the upgrades in their order.
-pub fn moved<'a>(mut inventory: Inventory, moves: impl IntoIterator<Item = Move<'a>>) -> Inventory {
+pub(crate) fn moved<'a>(mut inventory: Inventory, moves: impl IntoIterator<Item = Move<'a>>) -> Inventory {
     drop_derived(&mut inventory);
     for one in moves {
         match one {

@@ -59,7 +59,7 @@ pub struct Inventory {
 
 impl Inventory {
     /// Whether any component's version was read.
-    pub fn has_any_version(&self) -> bool {
+    pub(crate) fn has_any_version(&self) -> bool {
         let proxies = self.nodes.iter().flat_map(|node| &node.proxies);
         self.instances.iter().any(|instance| instance.version.is_some())
             || self.nodes.iter().any(|node| node.kubelet.version.is_some())
@@ -80,7 +80,7 @@ impl Inventory {
     }
 
     /// Whether some objects of that resource may not have been read. If so, a missing object proves nothing.
-    pub fn leaves_out(&self, resource: Resource) -> bool {
+    pub(crate) fn leaves_out(&self, resource: Resource) -> bool {
         self.gaps.iter().any(|gap| gap.reason.leaves_out(resource))
     }
 }

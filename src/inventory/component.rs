@@ -37,7 +37,7 @@ impl Component {
     ];
 
     /// The components that run as pods.
-    pub const PODS: [Self; 5] = [
+    pub(crate) const PODS: [Self; 5] = [
         Self::KubeApiserver,
         Self::KubeControllerManager,
         Self::KubeScheduler,
@@ -150,10 +150,10 @@ pub(super) fn sort(instances: &mut [Instance]) {
 }
 
 /// The namespace of a cluster's own components.
-pub const COMPONENT_NAMESPACE: &str = "kube-system";
+pub(crate) const COMPONENT_NAMESPACE: &str = "kube-system";
 
 /// The namespace of OpenShift's kube-proxy, if it uses one.
-pub const OPENSHIFT_PROXY_NAMESPACE: &str = "openshift-kube-proxy";
+pub(crate) const OPENSHIFT_PROXY_NAMESPACE: &str = "openshift-kube-proxy";
 
 /// OpenShift runs each component in a namespace of its own.
 const OPENSHIFT: [(&str, Component); 4] = [
@@ -195,7 +195,7 @@ impl Namespace {
 }
 
 /// Whether components of the judged cluster run in that namespace.
-pub fn is_component_namespace(namespace: Option<&str>, hosted: Option<&str>) -> bool {
+pub(crate) fn is_component_namespace(namespace: Option<&str>, hosted: Option<&str>) -> bool {
     Namespace::of(namespace, hosted) != Namespace::Elsewhere
 }
 

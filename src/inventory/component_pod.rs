@@ -6,7 +6,7 @@ use super::image::{Reference, Runs, autoscaler};
 use super::observed::{Meta, ObservedContainer, ObservedPod};
 
 /// Whether a pod may belong to a component. Decoders keep only such pods.
-pub fn may_be_component<'a>(
+pub(crate) fn may_be_component<'a>(
     namespace: Option<&str>,
     name: &str,
     labels: &[(String, String)],
@@ -47,7 +47,7 @@ fn is_errand(name: &str) -> bool {
 
 /// A component that a pod runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Claim<'a> {
+pub(crate) struct Claim<'a> {
     pub component: Component,
     /// Its container; `None` if the pod lists no containers.
     pub container: Option<&'a ObservedContainer>,
@@ -57,7 +57,7 @@ pub struct Claim<'a> {
 
 /// The components that a pod runs: nearly always one, or none for other pods. The pods of hosted control planes may run
 /// several.
-pub fn claims<'a>(pod: &'a ObservedPod, hosted: Option<&str>) -> Vec<Claim<'a>> {
+pub(crate) fn claims<'a>(pod: &'a ObservedPod, hosted: Option<&str>) -> Vec<Claim<'a>> {
     let meta = &pod.meta;
     match Namespace::of(meta.namespace.as_deref(), hosted) {
         Namespace::Elsewhere => Vec::new(),

@@ -268,7 +268,7 @@ impl GapReason {
     }
 
     /// Whether the list of that resource is missing or incomplete.
-    pub fn lacks_list_of(&self, wanted: Resource) -> bool {
+    pub(crate) fn lacks_list_of(&self, wanted: Resource) -> bool {
         match self {
             Self::Read(ReadGap::Failed { resource, .. }) => *resource == wanted,
             _ => self.skipped() == Some(wanted),
@@ -276,7 +276,7 @@ impl GapReason {
     }
 
     /// Whether some objects of that resource may not have been read. If so, a missing object proves nothing.
-    pub fn leaves_out(&self, wanted: Resource) -> bool {
+    pub(crate) fn leaves_out(&self, wanted: Resource) -> bool {
         match self {
             Self::Read(gap) => gap.leaves_out(wanted),
             _ => self.skipped() == Some(wanted),

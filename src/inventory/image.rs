@@ -142,7 +142,7 @@ impl<'a> Reference<'a> {
         without_architecture(self.name()) == AUTOSCALER
     }
 
-    pub fn may_run(&self, component: Component) -> bool {
+    pub(crate) fn may_run(&self, component: Component) -> bool {
         match self.runs() {
             Some(Runs::One(one)) => one == component,
             Some(Runs::Shared) => true,
@@ -152,7 +152,7 @@ impl<'a> Reference<'a> {
 
     /// Whether the tag of an image that runs `component` is a version of Kubernetes. For a cloud-controller-manager
     /// this depends on its project.
-    pub fn is_numbered_as_kubernetes(&self, component: Component) -> bool {
+    pub(crate) fn is_numbered_as_kubernetes(&self, component: Component) -> bool {
         if component != Component::CloudControllerManager || self.runs() == Some(Runs::Shared) {
             return true;
         }

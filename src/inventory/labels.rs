@@ -5,31 +5,31 @@ use std::collections::{BTreeSet, HashSet};
 use std::sync::LazyLock;
 
 use super::{platform, pool};
-pub use pool::{ROLE_PREFIX, ROLE_VALUE};
+pub(crate) use pool::{ROLE_PREFIX, ROLE_VALUE};
 
 /// The label with a node's host name, which a rollout list may use.
-pub const HOSTNAME: &str = "kubernetes.io/hostname";
+pub(crate) const HOSTNAME: &str = "kubernetes.io/hostname";
 /// The label of the zone, and its former name.
-pub const ZONES: [&str; 2] = [
+pub(crate) const ZONES: [&str; 2] = [
     "topology.kubernetes.io/zone",
     "failure-domain.beta.kubernetes.io/zone",
 ];
 /// The label of the operating system, and its former name.
-pub const OS: [&str; 2] = ["kubernetes.io/os", "beta.kubernetes.io/os"];
+pub(crate) const OS: [&str; 2] = ["kubernetes.io/os", "beta.kubernetes.io/os"];
 /// Set on every node of an OpenShift cluster.
-pub const OPENSHIFT: &str = "node.openshift.io/os_id";
+pub(crate) const OPENSHIFT: &str = "node.openshift.io/os_id";
 /// `fargate` on the nodes of AWS Fargate.
-pub const COMPUTE_TYPE: &str = "eks.amazonaws.com/compute-type";
+pub(crate) const COMPUTE_TYPE: &str = "eks.amazonaws.com/compute-type";
 /// `virtual-kubelet` on a node of virtual-kubelet.
-pub const TYPE: &str = "type";
+pub(crate) const TYPE: &str = "type";
 /// Set on nodes that Liqo created.
-pub const LIQO: &str = "liqo.io/type";
+pub(crate) const LIQO: &str = "liqo.io/type";
 /// Set on fake nodes of vcluster.
-pub const VCLUSTER: &str = "vcluster.loft.sh/fake-node";
+pub(crate) const VCLUSTER: &str = "vcluster.loft.sh/fake-node";
 /// Set on nodes that kwok simulates.
-pub const KWOK: &str = "kwok.x-k8s.io/node";
+pub(crate) const KWOK: &str = "kwok.x-k8s.io/node";
 /// The taint of a node of virtual-kubelet.
-pub const VIRTUAL_KUBELET_TAINT: &str = "virtual-kubelet.io/provider";
+pub(crate) const VIRTUAL_KUBELET_TAINT: &str = "virtual-kubelet.io/provider";
 /// The taint of a node that the cluster autoscaler is removing.
 pub(crate) const SCALE_DOWN_TAINT: &str = "ToBeDeletedByClusterAutoscaler";
 /// The taint of a node whose machine is switched off.
@@ -37,23 +37,23 @@ pub(crate) const SHUTDOWN_TAINT: &str = "node.cloudprovider.kubernetes.io/shutdo
 /// The release of a node of DOKS, with the build that its kubelet does not show.
 pub(crate) const DOKS_VERSION: &str = "doks.digitalocean.com/version";
 /// The name of the cluster, on nodes that eksctl created.
-pub const CLUSTER_NAME: &str = "alpha.eksctl.io/cluster-name";
+pub(crate) const CLUSTER_NAME: &str = "alpha.eksctl.io/cluster-name";
 /// `control-plane` on the control-plane nodes of Canonical Kubernetes.
 pub(crate) const CANONICAL_ROLE: &str = "k8sd.io/role";
 /// Set on the control-plane nodes of `MicroK8s`.
-pub const MICROK8S_CONTROL_PLANE: &str = "node.kubernetes.io/microk8s-controlplane";
+pub(crate) const MICROK8S_CONTROL_PLANE: &str = "node.kubernetes.io/microk8s-controlplane";
 /// `control-plane` on a controller of k0s that runs a kubelet too.
-pub const K0S_ROLE: &str = "node.k0sproject.io/role";
+pub(crate) const K0S_ROLE: &str = "node.k0sproject.io/role";
 /// The OS SKU that was chosen for a node pool of AKS.
 pub(crate) const AKS_OS_SKU: &str = "kubernetes.azure.com/os-sku-requested";
 /// `v1` or `v2` on the nodes of ACK.
 pub(crate) const ACK_CGROUP: &str = "node.alibabacloud.com/cgroup-version";
 /// The kind of object that owns a machine of Cluster API.
-pub const OWNER_KIND: &str = "cluster.x-k8s.io/owner-kind";
+pub(crate) const OWNER_KIND: &str = "cluster.x-k8s.io/owner-kind";
 /// Set by a kubelet on the mirror of a static pod.
-pub const MIRROR: &str = "kubernetes.io/config.mirror";
+pub(crate) const MIRROR: &str = "kubernetes.io/config.mirror";
 /// Set by a kubelet on every pod, with its source: `file` or `http` for static pods, else `api`.
-pub const CONFIG_SOURCE: &str = "kubernetes.io/config.source";
+pub(crate) const CONFIG_SOURCE: &str = "kubernetes.io/config.source";
 
 /// Labels of Nodes that are read, besides those of pools and platforms.
 const NODE_LABELS: [&str; 18] = [
@@ -144,7 +144,7 @@ pub(crate) fn is_kept_taint(key: &str) -> bool {
 }
 
 /// Whether a taint with that key shows a virtual node.
-pub fn is_virtual_taint(key: &str) -> bool {
+pub(crate) fn is_virtual_taint(key: &str) -> bool {
     key == VIRTUAL_KUBELET_TAINT
 }
 

@@ -9,7 +9,7 @@
 pub mod assumption;
 mod cluster;
 pub mod component;
-pub mod component_pod;
+pub(crate) mod component_pod;
 pub(crate) mod details;
 pub mod extras;
 pub mod gap;

@@ -170,7 +170,7 @@ impl fmt::Display for Workload {
 
 impl Workload {
     /// Whether it is one of these DaemonSets.
-    pub fn is_one_of(&self, daemon_sets: &[&str]) -> bool {
+    pub(crate) fn is_one_of(&self, daemon_sets: &[&str]) -> bool {
         matches!(self, Self::Owned(Owner { kind, name }) if kind == "DaemonSet" && daemon_sets.contains(&name.as_str()))
     }
 }

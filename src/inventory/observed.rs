@@ -13,7 +13,7 @@ use super::os_image::{OsImage, Release};
 use super::read_gap::{FilePlace, ReadFault, ReadGap, Resource, Sample, UnreadableObject};
 
 /// The text, or `None` if it is empty.
-pub fn non_empty(text: Option<&str>) -> Option<&str> {
+pub(crate) fn non_empty(text: Option<&str>) -> Option<&str> {
     text.filter(|text| !text.is_empty())
 }
 
@@ -202,7 +202,7 @@ impl Meta {
             .map(|(_, v)| v.as_str())
     }
 
-    pub fn has_annotation(&self, key: &str) -> bool {
+    pub(crate) fn has_annotation(&self, key: &str) -> bool {
         self.annotation(key).is_some()
     }
 }
@@ -266,7 +266,7 @@ pub struct ObservedPod {
 
 impl ObservedNode {
     /// Frees the unused capacity of its lists, because thousands of Nodes are kept.
-    pub fn shrink(&mut self) {
+    pub(crate) fn shrink(&mut self) {
         self.meta.shrink();
         self.taints.shrink_to_fit();
         self.images.shrink_to_fit();
@@ -279,7 +279,7 @@ impl ObservedPod {
     }
 
     /// Frees the unused capacity of its lists, because thousands of Pods are kept.
-    pub fn shrink(&mut self) {
+    pub(crate) fn shrink(&mut self) {
         self.meta.shrink();
         self.containers.shrink_to_fit();
         for container in &mut self.containers {

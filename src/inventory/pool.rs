@@ -7,9 +7,9 @@ use super::observed::Meta;
 use crate::platforms::{POOL_LABELS, PoolLabel};
 
 /// The prefix of role labels; the rest of the key is the role.
-pub const ROLE_PREFIX: &str = "node-role.kubernetes.io/";
+pub(crate) const ROLE_PREFIX: &str = "node-role.kubernetes.io/";
 /// The role label of clusters older than 1.16, whose value is the role.
-pub const ROLE_VALUE: &str = "kubernetes.io/role";
+pub(crate) const ROLE_VALUE: &str = "kubernetes.io/role";
 
 /// The kind of label that names a pool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -58,7 +58,7 @@ pub fn keys() -> impl Iterator<Item = &'static str> {
         .map(|row| row.key)
 }
 
-pub fn annotation_keys() -> impl Iterator<Item = &'static str> {
+pub(crate) fn annotation_keys() -> impl Iterator<Item = &'static str> {
     POOL_KEYS
         .iter()
         .filter(|row| row.is_annotation)
@@ -88,7 +88,7 @@ pub fn pool(meta: &Meta, asked: Option<&str>) -> Option<(String, PoolSource)> {
 }
 
 /// The roles of a node, sorted and without duplicates.
-pub fn roles(meta: &Meta) -> Vec<String> {
+pub(crate) fn roles(meta: &Meta) -> Vec<String> {
     let mut roles: Vec<String> = meta
         .labels
         .iter()

@@ -414,7 +414,7 @@ impl UnreadableObject {
 }
 
 /// A text from outside with a limited length, or `None` if it is empty. A proxy's error page must not fill the screen.
-pub fn bounded(text: &str) -> Option<String> {
+pub(crate) fn bounded(text: &str) -> Option<String> {
     let text = text.trim();
     (!text.is_empty()).then(|| truncated(text, EXCERPT).into_owned())
 }
@@ -452,7 +452,7 @@ impl<T> Sample<T> {
     }
 
     /// The first ones, for changes.
-    pub fn first_mut(&mut self) -> &mut [T] {
+    pub(crate) fn first_mut(&mut self) -> &mut [T] {
         &mut self.first
     }
 

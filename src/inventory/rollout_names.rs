@@ -8,7 +8,7 @@ use super::selector::{NodeSelector, unpooled, whole_name, without_kind};
 
 /// Spells a rollout list as the cluster does: `pool/NAME` becomes the nodes of that pool, and `node/NAME` or a name in
 /// another letter case or without its domain becomes the node's. A name that matches no node stays.
-pub fn rollout(inventory: &Inventory, listed: Vec<String>) -> Result<Vec<String>, AssumeError> {
+pub(crate) fn rollout(inventory: &Inventory, listed: Vec<String>) -> Result<Vec<String>, AssumeError> {
     let nodes = inventory.nodes.iter();
     let node_names = Spellings::of(
         nodes

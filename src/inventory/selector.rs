@@ -233,7 +233,7 @@ impl NodeSelector {
         }
     }
 
-    pub fn label_keys(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn label_keys(&self) -> impl Iterator<Item = &str> {
         match self {
             Self::Label(key, _) => Some(key.as_str()),
             _ => None,

@@ -91,7 +91,7 @@ impl Version {
 
     /// The same minor with the text and the patch of another project's version.
     #[must_use]
-    pub fn shown_as(&self, raw: &str, patch: u64) -> Self {
+    pub(crate) fn shown_as(&self, raw: &str, patch: u64) -> Self {
         Self {
             raw: raw.into(),
             minor: self.minor,
@@ -100,7 +100,7 @@ impl Version {
     }
 
     /// The version for a minor alone, such as 1.36.
-    pub fn of_minor(minor: Minor) -> Self {
+    pub(crate) fn of_minor(minor: Minor) -> Self {
         Self {
             raw: minor.to_string().into(),
             minor,

@@ -1,7 +1,7 @@
 //! The steps that install the patch of a goal. A patch changes no skew, so nothing is searched: first the control plane,
 //! then the nodes of that minor, pool by pool.
 //!
-//! The released [`Plan`] holds only moves between minors. So these steps, whose `from` equals their `to`, follow those
+//! `plan` in JSON holds only moves between minors. So these steps, whose `from` equals their `to`, follow those
 //! of the plan in a second one.
 
 use std::collections::BTreeSet;

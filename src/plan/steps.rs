@@ -18,6 +18,7 @@ pub enum Direction {
 
 /// The hops to the target, with the least work that is needed between them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Plan {
     pub direction: Direction,
     /// In the order of execution.
@@ -123,6 +124,7 @@ impl Way {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Step {
     /// Its number in the plan, from 1.
     pub number: usize,
@@ -220,6 +222,7 @@ pub enum GoingBack {
 
 /// The kind of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
 pub enum StepKind {
     /// The control plane is upgraded by one minor: the apiservers, then the managers, and whatever the platform
     /// upgrades with them.

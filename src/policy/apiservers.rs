@@ -13,7 +13,7 @@ pub struct Apiservers {
 }
 
 impl Apiservers {
-    pub const fn all_at(minor: Minor) -> Self {
+    pub(crate) const fn all_at(minor: Minor) -> Self {
         Self { lo: minor, hi: minor }
     }
 
@@ -37,7 +37,7 @@ impl Apiservers {
     }
 
     /// The newest minor of a kube-apiserver's binary, whatever it emulates. A rollback starts from it.
-    pub fn newest_binary(inventory: &Inventory) -> Option<Minor> {
+    pub(crate) fn newest_binary(inventory: &Inventory) -> Option<Minor> {
         let judged = inventory
             .instances
             .iter()

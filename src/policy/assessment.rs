@@ -90,6 +90,7 @@ pub struct AssessedNode {
 
 /// A kubelet below the target minor.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct LaggingKubelet {
     pub node: String,
     /// Its version as the node reports it.
@@ -97,6 +98,7 @@ pub struct LaggingKubelet {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Cell {
     pub state: CellState,
     /// By how many minors the kubelet is behind the newest apiserver there; negative if it is newer, `None` if it is
@@ -110,6 +112,7 @@ pub struct Cell {
 
 /// The kube-proxy half of a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Half {
     /// The node has no kube-proxy.
     Absent,
@@ -120,6 +123,7 @@ pub enum Half {
 
 /// The state of a node with the control plane at one minor. The worst state comes first in the order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
 pub enum CellState {
     Behind,
     /// Newer than the oldest apiserver.

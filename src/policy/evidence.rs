@@ -11,6 +11,7 @@ use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Evidence {
     /// Too far behind the newest kube-apiserver, today's or the target's.
     Behind(Behind),

@@ -43,7 +43,7 @@ impl Finding {
     }
 
     /// Whether it shows that today's state is out of policy.
-    pub fn is_out_of_policy_today(&self) -> bool {
+    pub(crate) fn is_out_of_policy_today(&self) -> bool {
         self.rule.about == About::Today && self.severity > Severity::Info
     }
 }

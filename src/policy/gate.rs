@@ -14,6 +14,7 @@ use crate::inventory::{Inventory, Unread};
 
 /// The result of the gate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Gate {
     /// The threshold; `None` for `never`.
     pub fail_on: Option<Severity>,

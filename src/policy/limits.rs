@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 
-pub const POLICY_URL: &str = "https://kubernetes.io/releases/version-skew-policy/";
+pub(crate) const POLICY_URL: &str = "https://kubernetes.io/releases/version-skew-policy/";
 
 /// A row of the policy: how far apart two components may be.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ const N3: Minor = Minor::new(25);
 const BEFORE_N3: Option<Minor> = Some(Minor::new(24));
 
 /// The version skew policy of Kubernetes.
-pub const UPSTREAM: &[SkewLimit] = &[
+pub(crate) const UPSTREAM: &[SkewLimit] = &[
     SkewLimit {
         component: Component::KubeApiserver,
         reference: Component::KubeApiserver,
@@ -149,7 +149,7 @@ pub const UPSTREAM: &[SkewLimit] = &[
 
 /// By how many minors a kubelet or kube-proxy may be below the highest minCompatibility. Managers may not be below it.
 /// <https://github.com/kubernetes/enhancements/tree/master/keps/sig-architecture/4330-compatibility-versions>
-pub const NODE_UNDER_MIN_COMPATIBILITY: u16 = 2;
+pub(crate) const NODE_UNDER_MIN_COMPATIBILITY: u16 = 2;
 
 /// The oldest minor of `component` that apiservers with this highest minCompatibility support; `None` for components
 /// without such a limit.
@@ -164,7 +164,7 @@ pub fn floor(component: Component, min_compatibility: Minor) -> Option<Minor> {
 }
 
 /// The row for `component` at the minor `own`, compared with `reference`.
-pub fn limit(
+pub(crate) fn limit(
     rows: &[SkewLimit],
     component: Component,
     reference: Component,

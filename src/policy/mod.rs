@@ -5,11 +5,11 @@
 //! returns [`evidence`], not sentences. `gate` decides the verdict and the gate, and [`waivers`] finds the accepted
 //! findings, which the gate ignores.
 
-pub mod apiservers;
+pub(crate) mod apiservers;
 pub mod assessment;
 mod evaluate;
 pub mod evidence;
-pub mod file_error;
+pub(crate) mod file_error;
 pub mod finding;
 pub mod gate;
 pub(crate) mod goal;
@@ -22,7 +22,7 @@ pub mod question;
 pub mod rollback;
 pub(crate) mod rollout_file;
 pub mod rules;
-pub mod runtimes;
+pub(crate) mod runtimes;
 pub mod skew_policy;
 pub mod target;
 pub mod verdict;

@@ -222,7 +222,7 @@ pub fn from_text(file: &str, text: &str) -> Result<Policy, FileError> {
 }
 
 /// A warning for each limit that no cluster can keep during an upgrade. Such a limit still judges the cluster as it is.
-pub fn warnings(policy: &Policy) -> Vec<String> {
+pub(crate) fn warnings(policy: &Policy) -> Vec<String> {
     let lockstep = policy.stricter.iter().map(|row| &row.limit);
     let warnings = lockstep.filter(|limit| limit.older == 0).filter_map(|limit| {
         let why = match (limit.component, limit.reference) {

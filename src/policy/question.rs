@@ -9,10 +9,10 @@ use super::waivers::Waivers;
 use crate::inventory::Inventory;
 use crate::inventory::version::{Minor, Version};
 
-pub const OLDEST_TARGET: Minor = Minor::new(16);
+pub(crate) const OLDEST_TARGET: Minor = Minor::new(16);
 
 /// The highest accepted distance of a target from the newest apiserver. A higher one is probably a typing error.
-pub const FURTHEST_TARGET: u16 = 20;
+pub(crate) const FURTHEST_TARGET: u16 = 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Question {
@@ -56,6 +56,7 @@ impl Question {
 
 /// A target as typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Target {
     Minor(Minor),
     Patch(Version),
@@ -69,6 +70,7 @@ pub enum Target {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum FailOn {
     Severity(Severity),
     Never,

@@ -41,7 +41,7 @@ impl RuntimeEnd {
 }
 
 /// All ends of support, by runtime and kubelet minor.
-pub const ENDS: &[RuntimeEnd] = &[
+pub(crate) const ENDS: &[RuntimeEnd] = &[
     RuntimeEnd {
         kind: "containerd",
         since: Some((1, 6)),
@@ -77,7 +77,7 @@ pub const ENDS: &[RuntimeEnd] = &[
 ];
 
 /// The ends of support for `node` between the minor of its kubelet and `target`.
-pub fn ends_before(node: &Node, target: Minor) -> impl Iterator<Item = &'static RuntimeEnd> {
+pub(crate) fn ends_before(node: &Node, target: Minor) -> impl Iterator<Item = &'static RuntimeEnd> {
     let kubelet = node.kubelet.version.as_ref().map(Version::minor);
 
     ENDS.iter().filter(move |end| {

@@ -153,27 +153,27 @@ impl Policy {
     }
 
     /// Whether `component` at the minor `own` is too new if the oldest apiserver runs `lo`.
-    pub fn is_newer(&self, component: Component, own: Minor, lo: Minor) -> bool {
+    pub(crate) fn is_newer(&self, component: Component, own: Minor, lo: Minor) -> bool {
         let newer =
             limits::limit(UPSTREAM, component, Component::KubeApiserver, own).map_or(0, |row| row.newer);
         lo.behind(own) > i32::from(newer)
     }
 
     /// The allowed distance between a kube-proxy and the kubelet of its node, in either direction.
-    pub fn pair_limit(&self, kube_proxy: Minor, kubelet: Minor) -> BindingLimit<'_> {
+    pub(crate) fn pair_limit(&self, kube_proxy: Minor, kubelet: Minor) -> BindingLimit<'_> {
         self.older(Component::KubeProxy, Component::Kubelet, kube_proxy, kubelet)
     }
 
-    pub fn is_pair_apart(&self, kube_proxy: Minor, kubelet: Minor) -> bool {
+    pub(crate) fn is_pair_apart(&self, kube_proxy: Minor, kubelet: Minor) -> bool {
         kube_proxy.distance(kubelet) > self.pair_limit(kube_proxy, kubelet).older
     }
 
     /// The allowed distance between apiservers.
-    pub fn spread_limit(&self, lo: Minor, hi: Minor) -> BindingLimit<'_> {
+    pub(crate) fn spread_limit(&self, lo: Minor, hi: Minor) -> BindingLimit<'_> {
         self.older(Component::KubeApiserver, Component::KubeApiserver, lo, hi)
     }
 
-    pub fn is_spread(&self, lo: Minor, hi: Minor) -> bool {
+    pub(crate) fn is_spread(&self, lo: Minor, hi: Minor) -> bool {
         lo.distance(hi) > self.spread_limit(lo, hi).older
     }
 

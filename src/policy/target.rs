@@ -16,6 +16,7 @@ const LONGEST_PATH: u16 = 2 * FURTHEST_TARGET;
 
 /// The target after it was resolved for the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct TargetAsked {
     /// `1.37`, or `1.36.5` for a patch; `next` and `+2` if they could not be resolved.
     pub text: String,
@@ -42,6 +43,7 @@ impl TargetAsked {
 
 /// The kind of move.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum TargetKind {
     /// The control plane is upgraded to that minor.
     Hop(Minor),

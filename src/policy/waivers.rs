@@ -47,6 +47,7 @@ impl Waiver {
 
 /// The result for a waiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum WaiverState {
     /// It is valid and covers a finding, or a part of one.
     Accepted,
@@ -76,6 +77,7 @@ impl WaiverState {
 
 /// A waiver with its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Accepted {
     pub waiver: Waiver,
     pub state: WaiverState,

@@ -11,7 +11,7 @@ pub use crate::text::{is_hostile, visible};
 
 /// Converts `text` to ASCII, for other locales than UTF-8. Our own signs become words or ASCII signs; other characters
 /// are escaped.
-pub fn ascii(text: &str) -> String {
+pub(crate) fn ascii(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
@@ -40,7 +40,7 @@ pub fn json(text: &str) -> Cow<'_, str> {
 }
 
 /// Writes a value as a JSON document without building its text in memory.
-pub fn write_json(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write_json(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
     let mut out = escaping(json, out);
     serde_json::to_writer_pretty(&mut out, value)?;
     out.write_all(b"\n")?;
@@ -49,7 +49,7 @@ pub fn write_json(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()>
 
 /// Escapes what a serializer writes. Each of its writes is a whole string, or a piece of one between two escapes. The
 /// buffer never splits one write, so no character is split.
-pub fn escaping(escape: fn(&str) -> Cow<'_, str>, out: &mut dyn Write) -> impl Write {
+pub(crate) fn escaping(escape: fn(&str) -> Cow<'_, str>, out: &mut dyn Write) -> impl Write {
     io::BufWriter::new(Escaping(out, escape))
 }
 
@@ -68,7 +68,7 @@ impl Write for Escaping<'_> {
 }
 
 /// Replaces unsafe characters in a YAML text by `\UXXXXXXXX`. They must all be in double quotes.
-pub fn yaml(text: &str) -> Cow<'_, str> {
+pub(crate) fn yaml(text: &str) -> Cow<'_, str> {
     rewritten(text, is_hostile_in_document, |c, out| {
         write!(out, "\\U{:08X}", u32::from(c)).expect("a string takes every write");
     })

@@ -216,7 +216,12 @@ const WAIVER_EXAMPLE: &str = "\
 ";
 
 /// Writes one rule, with its numbers for a cluster if there is a report.
-pub fn rule(rule: &Rule, report: Option<&Report>, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn rule(
+    rule: &Rule,
+    report: Option<&Report>,
+    style: &Style,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
     let key = theme.paint(&theme.plain(rule.name), Paint::Strong);
     writeln!(out, "{key}  {}\n", severities(rule, theme))?;

@@ -7,6 +7,7 @@ use crate::typed_words::nearest;
 
 /// A format of `-o`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
 pub enum Format {
     /// For people, in the width of the terminal.
     Table,
@@ -33,7 +34,7 @@ pub enum Format {
 }
 
 impl Format {
-    /// All formats, in the order of the help.
+    /// All formats, in the order of the help. A later release may have more.
     pub const ALL: [Self; 11] = [
         Self::Table,
         Self::Wide,

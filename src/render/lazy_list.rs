@@ -6,7 +6,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Serialize, Serializer};
 
 /// Written like a `Vec<T>`.
-pub struct LazyList<'a, T> {
+pub(crate) struct LazyList<'a, T> {
     len: usize,
     item: Box<dyn Fn(usize) -> T + 'a>,
 }

@@ -236,7 +236,7 @@ pub(crate) fn good_until(row: &NodeRow, report: &Judgement) -> String {
     }
 }
 
-/// The released word for a virtual or excluded node, in the columns that programs read.
+/// The word for a virtual or excluded node, in the columns that programs read.
 pub(crate) const NOT_JUDGED: &str = "not judged";
 
 /// [`good_until`] for programs.

@@ -32,7 +32,7 @@ impl AsRead {
     }
 
     /// How many nodes block the target as they are, and how many in this report. `None` if the targets differ.
-    pub fn blocking(&self, hypothetical: &Report) -> Option<(usize, usize)> {
+    pub(crate) fn blocking(&self, hypothetical: &Report) -> Option<(usize, usize)> {
         let blocking = hypothetical
             .findings
             .iter()

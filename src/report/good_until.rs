@@ -1,5 +1,5 @@
-//! How long a node lasts whose kubelet moves with the control plane. The released `good_until` of its row is that of a
-//! kubelet that stays, and programs keep it.
+//! How long a node lasts whose kubelet moves with the control plane. The screens show this. The `goodUntil` of its row in
+//! JSON is that of a kubelet that stays.
 
 use std::collections::BTreeMap;
 use std::fmt;

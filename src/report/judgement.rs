@@ -1,5 +1,4 @@
-//! The result of the entry point. [`Report`] is released with public fields and cannot grow, so what the later stages
-//! add lives beside it here.
+//! The result of the entry point: the [`Report`], and what the later stages add to it.
 
 use std::ops::Deref;
 

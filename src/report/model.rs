@@ -19,6 +19,7 @@ use crate::policy::rules::{Rule, post_upgrade, rollback};
 
 /// The judgement of one cluster.
 #[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
 pub struct Report {
     pub source: Source,
     pub policy: PolicyInForce,
@@ -61,6 +62,7 @@ pub struct Report {
 
 /// What is out of policy today, from the warnings and blockers about today.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct OutToday {
     /// Nodes, because of their kubelets or kube-proxies; sorted.
     pub nodes: Vec<String>,
@@ -70,6 +72,7 @@ pub struct OutToday {
 
 /// A finding with everything that is derived from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct FindingRow {
     pub rule: &'static Rule,
     pub key: String,
@@ -94,6 +97,7 @@ pub struct FindingRow {
 
 /// The source of a report.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Source {
     pub mode: Mode,
     pub context: Option<String>,
@@ -164,6 +168,7 @@ impl Source {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Mode {
     Live,
     Files,
@@ -173,6 +178,7 @@ pub enum Mode {
 
 /// The policy that was used.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct PolicyInForce {
     pub name: String,
     pub source: String,
@@ -181,6 +187,7 @@ pub struct PolicyInForce {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct ControlPlane {
     pub oldest: Option<Minor>,
     pub newest: Option<Minor>,
@@ -193,6 +200,7 @@ pub struct ControlPlane {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct InstanceRow {
     pub component: Component,
     pub name: String,
@@ -208,6 +216,7 @@ pub struct InstanceRow {
 
 /// A version as reported, and its minor if it could be parsed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct ReadVersion {
     pub version: Option<String>,
     pub minor: Option<Minor>,
@@ -219,6 +228,7 @@ pub struct ReadVersion {
     clippy::struct_excessive_bools,
     reason = "each is a claim of its own about the node, and renderers take them by name"
 )]
+#[non_exhaustive]
 pub struct NodeRow {
     pub name: String,
     pub pool: Option<String>,
@@ -257,6 +267,7 @@ pub struct NodeRow {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct ProxyRow {
     pub pod: String,
     pub version: Option<String>,
@@ -268,6 +279,7 @@ pub struct ProxyRow {
 
 /// A kube-proxy without a listed node.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct StrayProxy {
     pub proxy: ProxyRow,
     pub node: Option<String>,
@@ -275,6 +287,7 @@ pub struct StrayProxy {
 
 /// The totals of a report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Summary {
     pub nodes: usize,
     /// How many nodes the policy judges.
@@ -325,6 +338,7 @@ impl Report {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct PoolRow {
     /// The name; `None` for nodes without a pool.
     pub name: Option<String>,

@@ -43,7 +43,7 @@ impl Clusters {
     }
 
     /// Replaces a row by a newer one, or by the reason why the cluster can no longer be judged.
-    pub fn renew(&mut self, index: usize, new: Result<FleetRow, String>) {
+    pub(crate) fn renew(&mut self, index: usize, new: Result<FleetRow, String>) {
         let cluster = &mut self.fleet.rows[index];
         match new {
             Ok(new) => *cluster = new,

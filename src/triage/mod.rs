@@ -35,5 +35,5 @@ pub use clusters::Clusters;
 pub use draw::Theme;
 pub use host::{Ask, Host, Judging, Written};
 pub use keys::key_table;
-pub use session::{Effect, End, Feed, FullScreen, Session};
+pub use session::{Effect, End, FullScreen, Session};
 pub use state::Start;

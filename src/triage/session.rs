@@ -72,14 +72,14 @@ enum Event<F> {
 
 /// Sends updates to one view.
 #[derive(Debug)]
-pub struct Feed<F> {
+pub(crate) struct Feed<F> {
     sender: SyncSender<Event<F>>,
     view: Weak<()>,
 }
 
 impl<F> Feed<F> {
     /// Returns false if the view has been closed.
-    pub fn send(&self, update: Update<F>) -> bool {
+    pub(crate) fn send(&self, update: Update<F>) -> bool {
         self.view.strong_count() > 0 && self.sender.send(Event::Update(self.view.clone(), update)).is_ok()
     }
 }
@@ -111,7 +111,7 @@ impl<F: Send + 'static> Session<F> {
     }
 
     /// The feed of the view that is shown next.
-    pub fn feed(&self) -> Feed<F> {
+    pub(crate) fn feed(&self) -> Feed<F> {
         Feed {
             sender: self.sender.clone(),
             view: Arc::downgrade(&self.view),

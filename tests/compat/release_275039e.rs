@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::error::Error;
 
 use kubectl_skew::advice::Subject;
-use kubectl_skew::{Format, Judgement, Options, Report, Risk, Snapshot, StepKind, Verdict, judge};
+use kubectl_skew::{Format, Judgement, Options, Report, Risk, Snapshot, StepKind, Style, Verdict, judge};
 use serde_json::{Value, json};
 
 use super::{FOLDER, items, report, run, sorted, text};
@@ -20,11 +20,23 @@ fn a_program_judges_a_snapshot_and_reads_its_advice_and_risks() -> Result<(), Bo
     let report: &Report = &judgement;
     assert_eq!((report.verdict, report.gate.exit_code), (Verdict::Blocked, 2));
 
+    let finding = report.findings.first().ok_or("no finding")?;
+    assert_eq!(
+        (finding.key.as_str(), &finding.nodes[..]),
+        ("version-skew/kubelet-post-upgrade", &["gpu-1".to_owned()][..])
+    );
+
     let first = &report.plan.as_ref().ok_or("no plan")?.steps[0];
     assert_eq!(first.kind, StepKind::Kubelets);
     let advice = judgement.advice().step(first.number).ok_or("no advice")?;
     assert_eq!(advice.pools()[0].name(), Some("gpu"));
     assert!(advice.tasks().iter().any(|task| *task.subject() == Subject::Pool));
+    assert!(
+        first
+            .commands
+            .iter()
+            .any(|command| command.run.contains("kubectl skew wait"))
+    );
     let risk: &Risk = judgement.risks_at(first.number).next().ok_or("no risk")?;
     assert_eq!(
         (risk.key(), risk.nodes()),
@@ -35,6 +47,16 @@ fn a_program_judges_a_snapshot_and_reads_its_advice_and_risks() -> Result<(), Bo
     let mut names = Vec::new();
     judgement.write(Format::Name, &mut names)?;
     assert_eq!(names, b"node/gpu-1\n");
+
+    let (quiet, mut line) = (
+        Style {
+            quiet: true,
+            ..Style::default()
+        },
+        Vec::new(),
+    );
+    judgement.write_styled(Format::Table, &quiet, &mut line)?;
+    assert!(line.starts_with(b"BLOCKED"));
 
     let assumed = options.assume("pool/gpu=1.32")?;
     assert!(judge(snapshot.clone(), &assumed)?.gate.passed);

@@ -56,10 +56,9 @@ fn judgement(inventory: Inventory, mut options: Options, ask: &Ask<'_>) -> Resul
             .assume(&format!("{}={}", assumption.selector, assumption.minor))
             .map_err(|error| error.to_string())?;
     }
-    let source = Source {
-        files: vec!["dump.json".to_owned()],
-        ..Source::of(Mode::Files)
-    };
+    let mut source = Source::of(Mode::Files);
+    source.files = vec!["dump.json".to_owned()];
+
     judge_inventory(inventory, source, &options, ask.done).map_err(|error| error.to_string())
 }
 

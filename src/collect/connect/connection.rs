@@ -258,14 +258,14 @@ pub(crate) async fn interruptible<T>(
 }
 
 #[derive(Debug)]
-pub struct Contexts {
+pub(crate) struct Contexts {
     kubeconfig: Arc<Kubeconfig>,
     shared: Shared,
 }
 
 impl Contexts {
     /// Reads the kubeconfig; no cluster is contacted.
-    pub fn read(kubeconfig: Option<&Path>, longest: Duration) -> Result<Self, ConnectError> {
+    pub(crate) fn read(kubeconfig: Option<&Path>, longest: Duration) -> Result<Self, ConnectError> {
         let kubeconfig = Arc::new(Kubeconfig::of_this_run(kubeconfig)?);
         let shared = Shared {
             cap: Cap::default(),
@@ -277,13 +277,13 @@ impl Contexts {
         Ok(Self { kubeconfig, shared })
     }
 
-    pub fn names(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
         self.kubeconfig.contexts.keys().map(String::as_str)
     }
 
     /// A key that is equal only for contexts of the same cluster. It includes the content of the user entry, because a
     /// proxy may choose the cluster by the credential. `None` if the context names no server.
-    pub fn cluster_of(&self, context: &str) -> Option<impl Ord + use<>> {
+    pub(crate) fn cluster_of(&self, context: &str) -> Option<impl Ord + use<>> {
         let context = self.kubeconfig.contexts.get(context)?;
         let cluster = self.kubeconfig.clusters.get(context.cluster.as_ref()?)?;
         let address = Address::parse(cluster.server.as_deref()?, "the server").ok()?;
@@ -304,7 +304,7 @@ impl Contexts {
     }
 
     /// The connection flags for that context, with everything that the clusters share.
-    pub fn options(&self, typed: &ConnectOptions, context: &str) -> ConnectOptions {
+    pub(crate) fn options(&self, typed: &ConnectOptions, context: &str) -> ConnectOptions {
         ConnectOptions {
             context: Some(context.to_owned()),
             shared: self.shared.clone(),

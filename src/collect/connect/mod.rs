@@ -27,11 +27,13 @@ pub(crate) mod settings;
 mod tls;
 
 pub(crate) use client::Clients;
+pub use connection::Connection;
+pub(crate) use connection::Contexts;
 pub(crate) use connection::interruptible;
-pub use connection::{Connection, Contexts};
 pub use console::Console;
 pub(crate) use endpoint::Endpoint;
 pub use error::{ConnectError, ConnectErrorKind};
 pub(crate) use logins::end_logins;
+pub use options::ConnectOptions;
 pub(crate) use options::ReadLimits;
-pub use options::{ConnectOptions, Shared};
+pub(crate) use options::Shared;

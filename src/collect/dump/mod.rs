@@ -29,7 +29,7 @@ mod uids;
 mod unpack;
 mod walk;
 
-pub use error::{At, DumpError};
+pub use error::DumpError;
 pub use observe::{observe, observe_from};
 pub use request::{DumpRequest, DumpSource, Input};
 pub(crate) use unpack::{FREE, Utf16};

@@ -27,7 +27,7 @@ const WATCH_AGAIN: Duration = Duration::from_secs(300);
 
 type NextStep = Update<(Observed, LiveSource)>;
 
-pub struct Follower {
+pub(crate) struct Follower {
     pub(crate) options: ConnectOptions,
     request: LiveRequest,
     /// How long the last update has waited for credentials. Nothing was watched meanwhile.
@@ -59,7 +59,7 @@ enum FollowState {
 
 impl Follower {
     /// Contacts nothing before the first [`update`](Self::update).
-    pub fn new(options: ConnectOptions, request: LiveRequest, console: Console) -> Self {
+    pub(crate) fn new(options: ConnectOptions, request: LiveRequest, console: Console) -> Self {
         Self {
             options,
             request,
@@ -81,7 +81,7 @@ impl Follower {
 
     /// Blocks until the next update; the first is always [`Update::Changed`]. After an error nothing could be read, and
     /// the next call tries again after a pause.
-    pub fn update(&mut self) -> Result<NextStep, ConnectError> {
+    pub(crate) fn update(&mut self) -> Result<NextStep, ConnectError> {
         self.login = Duration::ZERO;
         if is_past(self.expires) && matches!(self.state, FollowState::Watch(_)) {
             self.state = FollowState::List(Duration::ZERO);

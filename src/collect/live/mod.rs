@@ -27,5 +27,6 @@ mod watch;
 
 #[cfg(feature = "server")]
 pub(crate) use doubts::Doubts;
-pub use follow::Follower;
-pub use reader::{LiveRequest, LiveSource, observe};
+pub(crate) use follow::Follower;
+pub(crate) use reader::LiveSource;
+pub use reader::{LiveRequest, observe};

@@ -39,7 +39,7 @@ impl Encoded for &str {
 /// The members that identify an object, and those that are read, not decoded yet.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub struct Parts<'a> {
+pub(crate) struct Parts<'a> {
     /// `kind`; an empty one counts as none.
     #[serde(deserialize_with = "filled")]
     pub kind: Option<String>,
@@ -75,29 +75,29 @@ pub struct Parts<'a> {
 
 impl<'a> Parts<'a> {
     /// Takes an object apart.
-    pub fn of(text: &'a str) -> Result<Self, serde_json::Error> {
+    pub(crate) fn of(text: &'a str) -> Result<Self, serde_json::Error> {
         serde_json::from_str(text)
     }
 
     /// Whether it is an answer of `/version`.
-    pub fn is_version(&self) -> bool {
+    pub(crate) fn is_version(&self) -> bool {
         self.has_git_version && self.has_major
     }
 
     /// Whether it holds a list's items.
-    pub fn is_list(&self) -> bool {
+    pub(crate) fn is_list(&self) -> bool {
         self.items.is_some_and(|items| items.get().starts_with('['))
     }
 
     /// `info`, where it is an answer of `/version`.
-    pub fn info_version(&self) -> Option<&'a str> {
+    pub(crate) fn info_version(&self) -> Option<&'a str> {
         self.info
             .filter(|info| has_key(Some(info), "gitVersion"))
             .map(RawValue::get)
     }
 
     /// `message`, where it is a text.
-    pub fn message(&self) -> Option<String> {
+    pub(crate) fn message(&self) -> Option<String> {
         serde_json::from_str(self.message?.get()).ok()
     }
 
@@ -107,12 +107,12 @@ impl<'a> Parts<'a> {
     }
 
     /// Whether its form is a Node's.
-    pub fn looks_like_node(&self) -> bool {
+    pub(crate) fn looks_like_node(&self) -> bool {
         has_key(self.status, "nodeInfo")
     }
 
     /// Whether its form is a Pod's.
-    pub fn looks_like_pod(&self) -> bool {
+    pub(crate) fn looks_like_pod(&self) -> bool {
         has_key(self.spec, "containers")
     }
 
@@ -136,7 +136,7 @@ impl<'a> Parts<'a> {
     }
 
     /// What is read of it, once it is known what it is.
-    pub fn members(&self) -> Members<&'a str> {
+    pub(crate) fn members(&self) -> Members<&'a str> {
         Members {
             metadata: self.metadata.map(RawValue::get),
             spec: self.spec.map(RawValue::get),
@@ -385,13 +385,8 @@ mod tests {
             node.meta.labels,
             [pair("kubernetes.io/hostname", "web-1"), pair("team", "blue")]
         );
-        assert_eq!(
-            node.meta.annotations,
-            [
-                pair("kwok.x-k8s.io/node", "fake"),
-                pair("status.nodeInfo.osImage", "Talos (v1.7)")
-            ]
-        );
+        assert_eq!(node.meta.annotations, [pair("kwok.x-k8s.io/node", "fake"),]);
+        assert_eq!(node.system.unwrap().to_string(), "Talos (v1.7)");
         assert!(node.cordoned);
         assert_eq!(node.taints, ["virtual-kubelet.io/provider"]);
         assert_eq!(node.ready.as_deref(), Some("True"));

@@ -20,4 +20,5 @@ mod read;
 pub mod table;
 pub(crate) mod values;
 
-pub use read::{SeenLease, SeenNode, SeenPod, undecodable};
+pub use read::SeenPod;
+pub(crate) use read::{SeenLease, SeenNode, undecodable};

@@ -27,7 +27,7 @@ use crate::inventory::read_gap::{Malformed, UnreadableObject, bounded};
 use crate::platforms::local::{KIND_PROVIDER, known_image};
 
 /// A member of an object that is not decoded yet.
-pub trait Encoded: Sized {
+pub(crate) trait Encoded: Sized {
     fn decode<M: Message + Default + DeserializeOwned>(self) -> Result<M, String>;
 
     fn is_empty(&self) -> bool;
@@ -35,14 +35,14 @@ pub trait Encoded: Sized {
 
 /// The members of an object that are read, not decoded yet. An absent member is empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Members<E> {
+pub(crate) struct Members<E> {
     pub(super) metadata: Option<E>,
     pub(super) spec: Option<E>,
     pub(super) status: Option<E>,
 }
 
 /// The error for an object that cannot be decoded at all.
-pub fn undecodable(error: &dyn std::fmt::Display) -> Box<UnreadableObject> {
+pub(crate) fn undecodable(error: &dyn std::fmt::Display) -> Box<UnreadableObject> {
     let detail = bounded(&error.to_string());
     Box::new(UnreadableObject {
         namespace: None,
@@ -54,7 +54,7 @@ pub fn undecodable(error: &dyn std::fmt::Display) -> Box<UnreadableObject> {
 
 /// A Node, and the last time at which its kubelet reported.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct SeenNode {
+pub(crate) struct SeenNode {
     pub node: ObservedNode,
     /// The newest `lastHeartbeatTime` of its conditions.
     pub heartbeat: Option<Timestamp>,
@@ -82,7 +82,7 @@ impl SeenPod {
 
 /// A Lease: whether it belongs to an apiserver, and when it was renewed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SeenLease {
+pub(crate) struct SeenLease {
     /// The Lease, if it is the identity of an apiserver in `kube-system`.
     pub identity: Option<ObservedLease>,
     pub renewed: Option<Timestamp>,
@@ -103,7 +103,7 @@ struct NamedObject<E> {
 
 impl<E: Encoded> Members<E> {
     /// Reads a Node.
-    pub fn node(self, wanted: &Wanted) -> Result<SeenNode, Box<UnreadableObject>> {
+    pub(crate) fn node(self, wanted: &Wanted) -> Result<SeenNode, Box<UnreadableObject>> {
         let mut object = self.begin()?;
         let meta = object.meta(wanted)?;
         let NodeSpec {
@@ -150,7 +150,7 @@ impl<E: Encoded> Members<E> {
     }
 
     /// Reads a Pod, if it may belong to a component; `hosted` is the namespace of `-n`.
-    pub fn pod(self, wanted: &Wanted, hosted: Option<&str>) -> Result<SeenPod, Box<UnreadableObject>> {
+    pub(crate) fn pod(self, wanted: &Wanted, hosted: Option<&str>) -> Result<SeenPod, Box<UnreadableObject>> {
         let mut object = self.begin()?;
         if !is_component_namespace(text(&object.metadata.namespace).as_deref(), hosted) {
             return Ok(SeenPod::Elsewhere);
@@ -193,7 +193,7 @@ impl<E: Encoded> Members<E> {
     }
 
     /// Reads a Lease.
-    pub fn lease(self) -> Result<SeenLease, Box<UnreadableObject>> {
+    pub(crate) fn lease(self) -> Result<SeenLease, Box<UnreadableObject>> {
         let mut object = self.begin()?;
         let meta = object.meta(&Wanted::new([IDENTITY.0.to_owned()]))?;
         let LeaseSpec { renew_time, .. } = object.spec()?;
@@ -234,7 +234,7 @@ impl<E: Encoded> Members<E> {
     }
 
     /// Reads a `ClusterOperator`.
-    pub fn operator(self) -> Result<ObservedOperator, Box<UnreadableObject>> {
+    pub(crate) fn operator(self) -> Result<ObservedOperator, Box<UnreadableObject>> {
         let mut object = self.begin()?;
         let meta = object.meta(&Wanted::default())?;
         let OperatorStatus { conditions, versions } = object.status()?;
@@ -257,7 +257,7 @@ impl<E: Encoded> Members<E> {
 
     /// The name of a manifest: an object without status, node and creation time was not read from a cluster. A uid
     /// shows nothing, because RKE2 writes one into its static pod manifests, nor does a resource version that was copied.
-    pub fn manifest(self) -> Option<String> {
+    pub(crate) fn manifest(self) -> Option<String> {
         if self.status.is_some_and(|status| !status.is_empty()) {
             return None;
         }
@@ -268,7 +268,7 @@ impl<E: Encoded> Members<E> {
             .flatten()
     }
 
-    pub fn name_and_uid(self) -> Option<(String, String)> {
+    pub(crate) fn name_and_uid(self) -> Option<(String, String)> {
         let metadata: ObjectMeta = self.metadata?.decode().ok()?;
         text(&metadata.name).zip(text(&metadata.uid))
     }

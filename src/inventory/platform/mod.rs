@@ -11,7 +11,7 @@ mod names;
 pub use crate::platforms::Platform;
 pub use detect::{Detected, Mark};
 pub(super) use detect::{Seen, distribution, platform};
-pub use names::{
+pub(crate) use names::{
     has_commit_hash, node_annotation_keys, node_label_keys, pod_annotation_keys, shows_platform,
     version_suffixes,
 };

@@ -6,7 +6,7 @@ fn signs() -> impl Iterator<Item = Sign> {
     platforms::ALL.iter().flat_map(|spec| spec.signs.iter().copied())
 }
 
-pub fn node_label_keys() -> impl Iterator<Item = &'static str> {
+pub(crate) fn node_label_keys() -> impl Iterator<Item = &'static str> {
     let of_signs = signs().flat_map(|sign| match sign {
         Sign::Labels(keys) => keys.to_vec(),
         Sign::Annotation { unless, .. } => Vec::from_iter(unless),
@@ -21,14 +21,14 @@ pub fn node_label_keys() -> impl Iterator<Item = &'static str> {
     of_signs.chain(of_variants).chain(of_notes)
 }
 
-pub fn node_annotation_keys() -> impl Iterator<Item = &'static str> {
+pub(crate) fn node_annotation_keys() -> impl Iterator<Item = &'static str> {
     signs().filter_map(|sign| match sign {
         Sign::Annotation { key, .. } => Some(key),
         _ => None,
     })
 }
 
-pub fn pod_annotation_keys() -> impl Iterator<Item = &'static str> {
+pub(crate) fn pod_annotation_keys() -> impl Iterator<Item = &'static str> {
     signs().filter_map(|sign| match sign {
         Sign::ApiserverAnnotation(key) => Some(key),
         _ => None,
@@ -36,7 +36,7 @@ pub fn pod_annotation_keys() -> impl Iterator<Item = &'static str> {
 }
 
 /// The parts of a version string that show platforms.
-pub fn version_suffixes(version: &str) -> impl Iterator<Item = &'static str> {
+pub(crate) fn version_suffixes(version: &str) -> impl Iterator<Item = &'static str> {
     signs().filter_map(move |sign| match sign {
         Sign::Version(text) if version.contains(text) => Some(text),
         _ => None,
@@ -45,7 +45,7 @@ pub fn version_suffixes(version: &str) -> impl Iterator<Item = &'static str> {
 
 /// Whether a version string ends in `+` and seven hexadecimal digits, as OpenShift's do. Between the release and the `+`
 /// there is at most a pre-release.
-pub fn has_commit_hash(version: &str) -> bool {
+pub(crate) fn has_commit_hash(version: &str) -> bool {
     version.split_once('+').is_some_and(|(release, hash)| {
         let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
         let is_numbered = release.rsplit_once('-').is_some_and(|(_, last)| is_digits(last));
@@ -54,7 +54,7 @@ pub fn has_commit_hash(version: &str) -> bool {
 }
 
 /// The beginning of an operating system's name, if it shows a platform. Decoders keep only this.
-pub fn shows_platform(os_image: &str) -> Option<&'static str> {
+pub(crate) fn shows_platform(os_image: &str) -> Option<&'static str> {
     signs().find_map(|sign| match sign {
         Sign::OsImage(start) => os_image.starts_with(start).then_some(start),
         _ => None,

@@ -6,6 +6,7 @@ use crate::policy::verdict::Verdict;
 
 /// A hop of the path.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct PathHop {
     pub from: Minor,
     pub to: Minor,

@@ -1,7 +1,7 @@
 //! A rollback of the control plane by one minor: finds the kube-apiservers that do not report how far they can go back.
 //! [`offers`] is the table of what each platform offers. The rules are in `rules::rollback`.
 
-pub mod offers;
+pub(crate) mod offers;
 
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason};

@@ -29,7 +29,7 @@ pub enum Offered {
 }
 
 /// The platforms that have the finding `rollback/platform`. Of any other, only the runbook has the way back.
-pub const OFFERS: &[Offer] = &[
+pub(crate) const OFFERS: &[Offer] = &[
     of_platform(Platform::Eks),
     of_platform(Platform::Gke),
     of_platform(Platform::Aks),

@@ -13,7 +13,7 @@ use crate::policy::evidence::{Client, Evidence, Limit, Pair, Spread, Subject};
 use crate::policy::limits::{self, UPSTREAM};
 use crate::policy::verdict::Severity;
 
-pub static APISERVERS: Rule = Rule {
+pub(crate) static APISERVERS: Rule = Rule {
     name: "version-skew/apiserver-ha-spread",
     component: Some(Component::KubeApiserver),
     severities: &[Severity::Warning],
@@ -112,7 +112,7 @@ fn apart(context: &Context<'_>, node: &Node) -> Option<Pair> {
     })
 }
 
-pub static KUBECTL: Rule = Rule {
+pub(crate) static KUBECTL: Rule = Rule {
     name: "version-skew/kubectl-client",
     component: Some(Component::Kubectl),
     severities: &[Severity::Info],

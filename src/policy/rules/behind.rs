@@ -49,8 +49,9 @@ pub static KUBE_CONTROLLER_MANAGER: Rule = manager(
     Component::KubeControllerManager,
     "version-skew/kube-controller-manager-behind",
 );
-pub static KUBE_SCHEDULER: Rule = manager(Component::KubeScheduler, "version-skew/kube-scheduler-behind");
-pub static CLOUD_CONTROLLER_MANAGER: Rule = manager(
+pub(crate) static KUBE_SCHEDULER: Rule =
+    manager(Component::KubeScheduler, "version-skew/kube-scheduler-behind");
+pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
     Component::CloudControllerManager,
     "version-skew/cloud-controller-manager-behind",
 );

@@ -9,18 +9,18 @@ pub mod apart;
 pub mod behind;
 mod distance;
 pub mod newer;
-pub mod nodes;
+pub(crate) mod nodes;
 pub mod path;
 pub mod post_upgrade;
 pub mod rollback;
-pub mod rollout;
+pub(crate) mod rollout;
 mod rule;
 
 use super::finding::Finding;
 pub(crate) use rule::Context;
 pub use rule::{About, Allows, Rule, Side};
 
-pub type Rules = &'static [&'static Rule];
+pub(crate) type Rules = &'static [&'static Rule];
 
 /// All rules, in the order of the documentation.
 pub static ALL: Rules = &[
@@ -109,7 +109,9 @@ mod tests {
             let path = entry.unwrap().path();
             let file = path.file_stem().unwrap().to_str().unwrap();
             let text = std::fs::read_to_string(&path).unwrap();
-            let statics = text.lines().filter_map(|line| line.strip_prefix("pub static "));
+            let statics = text
+                .lines()
+                .filter_map(|line| Some(line.strip_prefix("pub")?.split_once(" static ")?.1));
             for (name, _) in statics.filter_map(|line| line.split_once(": Rule =")) {
                 assert!(
                     list.contains(&format!("&{file}::{name},")),

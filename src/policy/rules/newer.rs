@@ -47,8 +47,9 @@ pub static KUBE_CONTROLLER_MANAGER: Rule = manager(
     Component::KubeControllerManager,
     "version-skew/kube-controller-manager-newer",
 );
-pub static KUBE_SCHEDULER: Rule = manager(Component::KubeScheduler, "version-skew/kube-scheduler-newer");
-pub static CLOUD_CONTROLLER_MANAGER: Rule = manager(
+pub(crate) static KUBE_SCHEDULER: Rule =
+    manager(Component::KubeScheduler, "version-skew/kube-scheduler-newer");
+pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
     Component::CloudControllerManager,
     "version-skew/cloud-controller-manager-newer",
 );

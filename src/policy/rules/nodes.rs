@@ -12,7 +12,7 @@ use crate::policy::evidence::{Evidence, Nodes, Runtime};
 use crate::policy::runtimes::{ENDS, ends_before};
 use crate::policy::verdict::Severity;
 
-pub static KUBELET_UNPARSEABLE: Rule = Rule {
+pub(crate) static KUBELET_UNPARSEABLE: Rule = Rule {
     name: "version-skew/kubelet-unparseable",
     component: Some(Component::Kubelet),
     severities: &[Severity::Info],
@@ -46,7 +46,7 @@ pub static KUBELET_UNPARSEABLE: Rule = Rule {
     },
 };
 
-pub static VIRTUAL: Rule = Rule {
+pub(crate) static VIRTUAL: Rule = Rule {
     name: "version-skew/virtual-nodes",
     component: Some(Component::Kubelet),
     severities: &[Severity::Info],
@@ -75,7 +75,7 @@ pub static VIRTUAL: Rule = Rule {
     },
 };
 
-pub static KUBE_PROXY_MISSING: Rule = Rule {
+pub(crate) static KUBE_PROXY_MISSING: Rule = Rule {
     name: "version-skew/kube-proxy-missing",
     component: Some(Component::KubeProxy),
     severities: &[Severity::Info],
@@ -144,7 +144,7 @@ fn dead_on<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
         .collect()
 }
 
-pub static RUNTIME: Rule = Rule {
+pub(crate) static RUNTIME: Rule = Rule {
     name: "node-runtime/<kind>",
     component: None,
     severities: &[Severity::Info],

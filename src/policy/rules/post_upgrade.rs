@@ -49,11 +49,11 @@ pub static KUBE_CONTROLLER_MANAGER: Rule = manager(
     Component::KubeControllerManager,
     "version-skew/kube-controller-manager-post-upgrade",
 );
-pub static KUBE_SCHEDULER: Rule = manager(
+pub(crate) static KUBE_SCHEDULER: Rule = manager(
     Component::KubeScheduler,
     "version-skew/kube-scheduler-post-upgrade",
 );
-pub static CLOUD_CONTROLLER_MANAGER: Rule = manager(
+pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
     Component::CloudControllerManager,
     "version-skew/cloud-controller-manager-post-upgrade",
 );

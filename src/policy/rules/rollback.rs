@@ -47,8 +47,8 @@ pub static KUBE_CONTROLLER_MANAGER: Rule = manager(
     Component::KubeControllerManager,
     "rollback/kube-controller-manager-first",
 );
-pub static KUBE_SCHEDULER: Rule = manager(Component::KubeScheduler, "rollback/kube-scheduler-first");
-pub static CLOUD_CONTROLLER_MANAGER: Rule = manager(
+pub(crate) static KUBE_SCHEDULER: Rule = manager(Component::KubeScheduler, "rollback/kube-scheduler-first");
+pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
     Component::CloudControllerManager,
     "rollback/cloud-controller-manager-first",
 );
@@ -79,7 +79,7 @@ pub fn of(manager: Component) -> &'static Rule {
     }
 }
 
-pub static MIN_COMPATIBILITY: Rule = Rule {
+pub(crate) static MIN_COMPATIBILITY: Rule = Rule {
     name: "rollback/min-compatibility",
     component: Some(Component::KubeApiserver),
     severities: &[Severity::Blocker],
@@ -112,7 +112,7 @@ fn below_min_compatibility(context: &Context<'_>) -> Option<TooCompatible> {
     })
 }
 
-pub static TOO_FAR: Rule = Rule {
+pub(crate) static TOO_FAR: Rule = Rule {
     name: "rollback/too-far",
     component: Some(Component::KubeApiserver),
     severities: &[Severity::Blocker],
@@ -135,7 +135,7 @@ fn too_far(context: &Context<'_>) -> Option<TooFarBack> {
     })
 }
 
-pub static PLATFORM: Rule = Rule {
+pub(crate) static PLATFORM: Rule = Rule {
     name: "rollback/platform",
     component: None,
     severities: &[Severity::Info],

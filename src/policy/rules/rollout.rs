@@ -23,7 +23,7 @@ pub(crate) fn reached(asked: &Question, inventory: &Inventory) -> Option<Minor> 
         .and_then(Target::minor)
 }
 
-pub static LEFT_BEHIND: Rule = Rule {
+pub(crate) static LEFT_BEHIND: Rule = Rule {
     name: "rollout/left-behind",
     component: Some(Component::Kubelet),
     severities: &[Severity::Warning],
@@ -128,7 +128,7 @@ fn names_of(node: &Node) -> impl Iterator<Item = &str> {
     std::iter::once(node.name.as_str()).chain(node.aliases.iter().map(String::as_str))
 }
 
-pub static UNKNOWN_NODE: Rule = Rule {
+pub(crate) static UNKNOWN_NODE: Rule = Rule {
     name: "rollout/unknown-node",
     component: None,
     severities: &[Severity::Warning],

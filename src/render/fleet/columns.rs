@@ -130,7 +130,7 @@ impl Column {
         }
     }
 
-    /// The cell for programs, as it was released: every blocking node counts, also for its kube-proxy, a node without a
+    /// The cell for programs: every blocking node counts, also for its kube-proxy, a node without a
     /// pool stands for itself, and the verdict has no remarks.
     pub(super) fn field(self, row: &FleetRow) -> String {
         let first = moves_first(&row.report);

@@ -9,4 +9,4 @@ mod table;
 mod write;
 
 pub(crate) use write::notes;
-pub use write::{OfOneCluster, check, write};
+pub use write::{check, write};

@@ -13,8 +13,9 @@ mod progress;
 mod risks;
 mod text;
 
+pub(super) use document::Document;
 pub(super) use document::write;
-pub use document::{Document, SCHEMA, schema};
+pub use document::{SCHEMA, schema};
 pub(super) use list::list_document;
-pub use list::{LIST_SCHEMA, List, list_schema};
+pub use list::{LIST_SCHEMA, list_schema};
 pub use text::Text;

@@ -67,7 +67,7 @@ macro_rules! output {
         $(#[$meta])*
         #[serde(rename_all = "camelCase")]
         #[schemars(deny_unknown_fields)]
-        pub struct $name $(<$life>)? { $($(#[$field_meta])* pub $field: $type,)* }
+        pub(in crate::render) struct $name $(<$life>)? { $($(#[$field_meta])* pub(super) $field: $type,)* }
     )*};
 }
 

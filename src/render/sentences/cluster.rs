@@ -13,20 +13,11 @@ use crate::report::{InstanceRow, Judgement, Mode, Report, Source};
 
 const TIME: &str = "%Y-%m-%d %H:%M UTC";
 
-pub const fn mode(mode: Mode) -> &'static str {
+pub(crate) const fn mode(mode: Mode) -> &'static str {
     match mode {
         Mode::Live => "live",
         // The example is a dump that is built in.
         Mode::Files | Mode::Example => "files",
-    }
-}
-
-/// The source of the report, for people.
-pub const fn origin(mode: Mode) -> &'static str {
-    match mode {
-        Mode::Live => "a live cluster",
-        Mode::Files => "files",
-        Mode::Example => "a built-in example; no cluster was contacted",
     }
 }
 
@@ -128,7 +119,7 @@ fn short_name(source: &Source) -> String {
 }
 
 /// The evidence for the platform.
-pub fn detected_from(mark: &Mark) -> String {
+pub(crate) fn detected_from(mark: &Mark) -> String {
     match mark {
         Mark::ServerVersion(version) => format!("the server version {version}"),
         Mark::KubeletVersion { version, node } => format!("the kubelet version {version} of node {node}"),
@@ -141,7 +132,7 @@ pub fn detected_from(mark: &Mark) -> String {
 }
 
 /// "1.36", or "1.36–1.37" while the apiservers differ.
-pub fn span(oldest: Option<Minor>, newest: Option<Minor>) -> Option<String> {
+pub(crate) fn span(oldest: Option<Minor>, newest: Option<Minor>) -> Option<String> {
     match (oldest, newest) {
         (Some(oldest), Some(newest)) if oldest == newest => Some(oldest.to_string()),
         (Some(oldest), Some(newest)) => Some(format!("{oldest}–{newest}")),
@@ -171,7 +162,7 @@ pub fn version(raw: &str) -> &str {
 }
 
 /// The version of a control-plane instance.
-pub fn instance_version(row: &InstanceRow) -> String {
+pub(crate) fn instance_version(row: &InstanceRow) -> String {
     let binary = match (&row.version, &row.image) {
         (Some(raw), _) => version(raw).to_owned(),
         (None, Some(image)) => format!("? ({image})"),
@@ -189,7 +180,7 @@ pub fn instance_version(row: &InstanceRow) -> String {
 }
 
 /// The source of an instance's version.
-pub fn instance_source(from: &str) -> &str {
+pub(crate) fn instance_source(from: &str) -> &str {
     match from {
         "version" => "/version",
         "told" => "--server-version",

@@ -167,7 +167,7 @@ pub fn title(evidence: &Evidence) -> String {
 }
 
 /// One line for all nodes whose kubelet and kube-proxy are too far apart.
-pub fn pairs_title(pairs: &[&Pair], judged: usize) -> String {
+pub(crate) fn pairs_title(pairs: &[&Pair], judged: usize) -> String {
     let furthest = pairs.iter().map(|pair| pair.distance).max().unwrap_or(0);
     let nodes = of(pairs.len(), judged, "node");
     let upto = if pairs.len() == 1 { "" } else { "up to " };

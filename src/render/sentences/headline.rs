@@ -213,7 +213,7 @@ fn assumed_name(assumed: &Assumed) -> &str {
 }
 
 /// The assumptions that the policy forbids: "gpu may not run 1.36 yet: the control plane runs 1.35".
-pub fn impossible_assumptions(report: &Report) -> Vec<String> {
+pub(crate) fn impossible_assumptions(report: &Report) -> Vec<String> {
     let is_too_new = |assumed: &&Assumed| {
         report.findings.iter().any(|finding| match &finding.evidence {
             Evidence::Newer(newer) => {

@@ -39,7 +39,7 @@ pub(in crate::render) fn table_warning(report: &Judgement) -> Option<&'static st
 }
 
 /// What decided the gate, if the first line does not show it: a waiver, or a flag that makes it stricter.
-pub fn gate_outcome(report: &Judgement) -> Option<String> {
+pub(crate) fn gate_outcome(report: &Judgement) -> Option<String> {
     let skip = report.failing_skip().map(|path| {
         let first = path.from.next();
         format!("Gate fails: a skipped minor version with --fail-on-skip; {first} must come first")

@@ -12,7 +12,7 @@ use crate::policy::rules::{Allows, Rule, Side};
 use crate::policy::skew_policy::Policy;
 use crate::report::Report;
 
-pub fn allowed(rule: &Rule) -> String {
+pub(crate) fn allowed(rule: &Rule) -> String {
     match (rule.allows, rule.component) {
         (Allows::ByTable(reference, side), Some(component)) => by_table(component, reference, side),
         (Allows::InWords(text), _) => text.to_owned(),

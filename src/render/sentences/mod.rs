@@ -19,7 +19,7 @@ mod plan;
 mod pools;
 mod progress;
 mod rest;
-pub mod risk;
+pub(crate) mod risk;
 mod rollback;
 mod step_lines;
 mod subjects;
@@ -27,26 +27,28 @@ mod under_way;
 mod verdict;
 mod waivers;
 
-pub use cluster::{
-    cluster, detected_from, instance_source, instance_version, mode, origin, server, span, version,
-};
+pub use cluster::{cluster, server, version};
+pub(crate) use cluster::{detected_from, instance_source, instance_version, mode, span};
 pub(super) use finding::forgotten;
-pub use finding::{detail, pairs_title, remedy, title};
+pub(crate) use finding::pairs_title;
+pub use finding::{detail, remedy, title};
 pub use first_line::headline;
-pub use gap::{GRANTED_VERBS, GapText, gap, gap_brief, gap_reason, grant};
-pub use headline::impossible_assumptions;
-pub use last_lines::gate_outcome;
-pub use limit::allowed;
-pub use numbers::{age, count, list, more, names, numbers, of, thousands};
-pub use plan::{
-    alternatives, cause, lagging, no_plan, note, obstacle, plan_counts, plan_rest, reason, reason_brief,
-    remaining, step,
-};
-pub use pools::{Pools, Space, names_within, pools_within};
-pub use rollback::{offer, target};
-pub use step_lines::{StepLine, step_lines};
-pub use verdict::{SCOPE, assumed, excluded, missing, summary, today, verdict};
-pub use waivers::{acceptance, acceptances, waiver_notes};
+pub(crate) use gap::{GRANTED_VERBS, GapText, gap_brief, grant};
+pub use gap::{gap, gap_reason};
+pub(crate) use headline::impossible_assumptions;
+pub(crate) use last_lines::gate_outcome;
+pub(crate) use limit::allowed;
+pub(crate) use numbers::{age, count, more, numbers, thousands};
+pub use numbers::{list, names, of};
+pub(crate) use plan::{cause, lagging, no_plan, note, obstacle, plan_counts, plan_rest, reason, remaining};
+pub use pools::Pools;
+pub(crate) use pools::pools_within;
+pub use rollback::target;
+pub(crate) use step_lines::{StepLine, step_lines};
+pub(crate) use verdict::{SCOPE, excluded, missing};
+pub use verdict::{assumed, summary, today, verdict};
+pub use waivers::waiver_notes;
+pub(crate) use waivers::{acceptance, acceptances};
 
 pub(super) use blockers::Blockers;
 pub(crate) use cluster::cluster_parts;

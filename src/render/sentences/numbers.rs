@@ -5,7 +5,7 @@ use std::hash::Hash;
 use foldhash::HashMap;
 
 /// `1 node`, `5,000 nodes`, `2 kube-proxies`.
-pub fn count(number: usize, noun: &str) -> String {
+pub(crate) fn count(number: usize, noun: &str) -> String {
     format!("{} {}", thousands(number), plural(number, noun))
 }
 
@@ -19,7 +19,7 @@ pub fn of(number: usize, all: usize, noun: &str) -> String {
 }
 
 /// `1 more node`, `4,000 more nodes`.
-pub fn more(number: usize, noun: &str) -> String {
+pub(crate) fn more(number: usize, noun: &str) -> String {
     format!("{} more {}", thousands(number), plural(number, noun))
 }
 
@@ -32,7 +32,7 @@ fn plural(number: usize, noun: &str) -> String {
 }
 
 /// A whole number with separators for thousands.
-pub fn thousands(number: impl ToString + Copy) -> String {
+pub(crate) fn thousands(number: impl ToString + Copy) -> String {
     let digits = number.to_string();
     let mut grouped = String::with_capacity(digits.len() + digits.len() / 3);
     for (place, digit) in digits.chars().enumerate() {
@@ -97,7 +97,7 @@ pub(in crate::render) fn grouped<K: Hash + Eq + Clone, V>(
 }
 
 /// Ascending numbers, with ranges: `2`, `2, 4`, `2–4`.
-pub fn numbers(numbers: &[usize]) -> String {
+pub(crate) fn numbers(numbers: &[usize]) -> String {
     let mut runs: Vec<(usize, usize)> = Vec::new();
     for number in numbers {
         match runs.last_mut() {
@@ -114,7 +114,7 @@ pub fn numbers(numbers: &[usize]) -> String {
 }
 
 /// How long ago something was.
-pub fn age(seconds: i64) -> String {
+pub(crate) fn age(seconds: i64) -> String {
     let seconds = seconds.max(0);
     let (number, unit) = match seconds {
         0..120 => (seconds, "second"),

@@ -8,74 +8,13 @@ use crate::inventory::component::Component;
 use crate::inventory::gap::GapReason;
 use crate::plan::facts::{Followers, Loss, Outrun, PlanFacts};
 use crate::plan::steps::{
-    Alternative, Cause, Direction, Held, NoPlan, Obstacle, Plan, Reason, Remaining, Step, StepKind, StepNote,
-    Way,
+    Alternative, Cause, Direction, Held, NoPlan, Obstacle, Plan, Reason, Remaining, StepNote, Way,
 };
 use crate::platforms::Keeps;
 use crate::policy::rules::{Allows, Rule, Side};
 use crate::report::{Judgement, Mode, Report};
 
-/// What a step does, to be written after its number.
-pub fn step(step: &Step, pools: &Pools<'_>, at_most: usize) -> String {
-    let Step {
-        kind,
-        from,
-        to,
-        nodes,
-        kube_proxy_of,
-        component,
-        drain,
-        workloads: _,
-        number: _,
-        window: _,
-        pools: _,
-        reason: _,
-        notes: _,
-        commands: _,
-        going_back: _,
-    } = step;
-    let moved = format!("{from} → {to}");
-    match kind {
-        StepKind::Hop if to < from => format!("kube-apiserver {moved}, one instance after the other"),
-        StepKind::Hop => {
-            format!("control plane {moved}: kube-apiserver first, then the managers and the scheduler")
-        }
-        StepKind::Emulation => format!("emulated version {moved}: no binary changes"),
-        StepKind::ControlPlane => {
-            let who = component.map_or("the managers and the scheduler", Component::name);
-            format!("{who} {moved}")
-        }
-        StepKind::Kubelets => {
-            let what = if kube_proxy_of.is_empty() {
-                "kubelet"
-            } else {
-                "kubelet and static kube-proxy"
-            };
-            let how = if *drain {
-                "drain, upgrade, uncordon"
-            } else {
-                "no drain"
-            };
-            let who = pools.describe(nodes, at_most);
-            // `from` is the lowest of all pools, so it is true only of a single one.
-            let moved = if step.pools.len() > 1 {
-                format!("to {to}")
-            } else {
-                moved
-            };
-            format!("{what} {moved} on {who}: {how}")
-        }
-        StepKind::KubeProxy => {
-            let who = pools.describe(kube_proxy_of, at_most);
-            let workload = step
-                .workload()
-                .map_or_else(|| "its workload".to_owned(), ToString::to_string);
-            format!("kube-proxy {moved} on {who}: update {workload}, no drain")
-        }
-    }
-}
-
-pub fn reason(reason: &Reason) -> String {
+pub(crate) fn reason(reason: &Reason) -> String {
     match reason {
         Reason::Target { target } => format!("on the way to {target}"),
         Reason::FinishHop => {
@@ -107,7 +46,7 @@ pub fn reason(reason: &Reason) -> String {
 }
 
 /// The reason in few words; `None` if it is the target itself.
-pub fn reason_brief(reason: &Reason) -> Option<String> {
+pub(crate) fn reason_brief(reason: &Reason) -> Option<String> {
     Some(match reason {
         Reason::Target { .. } | Reason::Rollback { .. } => return None,
         Reason::BeforeRollback { target, .. } => format!("needed before the rollback to {target}"),
@@ -121,7 +60,7 @@ pub fn reason_brief(reason: &Reason) -> Option<String> {
 }
 
 /// A note for the operator.
-pub fn note(note: &StepNote, at_most: usize) -> String {
+pub(crate) fn note(note: &StepNote, at_most: usize) -> String {
     match note {
         StepNote::NotInRollout(nodes) => format!(
             "not in the rollout list, but must be upgraded: {}",
@@ -162,7 +101,7 @@ pub fn note(note: &StepNote, at_most: usize) -> String {
 }
 
 /// The kubelets below the target, if there are any.
-pub fn lagging(report: &Report, pools: &Pools<'_>, at_most: usize) -> Option<String> {
+pub(crate) fn lagging(report: &Report, pools: &Pools<'_>, at_most: usize) -> Option<String> {
     let nodes: Vec<String> = report
         .lagging_kubelets
         .iter()
@@ -180,7 +119,7 @@ pub fn lagging(report: &Report, pools: &Pools<'_>, at_most: usize) -> Option<Str
 }
 
 /// "5 node upgrades in 1 maintenance window, 2 control plane upgrades"
-pub fn plan_counts(plan: &Plan) -> String {
+pub(crate) fn plan_counts(plan: &Plan) -> String {
     let (node, control_plane) = match plan.direction {
         Direction::Up => ("node upgrade", "control plane upgrade"),
         Direction::Down => ("node downgrade", "control plane rollback"),
@@ -332,7 +271,7 @@ fn alternative(alternative: &Alternative) -> String {
     }
 }
 
-pub fn no_plan(why: NoPlan) -> &'static str {
+pub(crate) fn no_plan(why: NoPlan) -> &'static str {
     match why {
         NoPlan::NoServerVersion => "no plan: no kube-apiserver version is known",
         NoPlan::NodesNotRead => "no plan: nodes could not be read",
@@ -343,7 +282,7 @@ pub fn no_plan(why: NoPlan) -> &'static str {
 }
 
 /// What follows the steps: why the plan stops, which nodes stay below the target, and the cost of the other ways.
-pub fn plan_rest(plan: &Plan, pools: &Pools<'_>, at_most: usize) -> Vec<String> {
+pub(crate) fn plan_rest(plan: &Plan, pools: &Pools<'_>, at_most: usize) -> Vec<String> {
     let mut rest: Vec<String> = plan.obstacle.iter().map(obstacle).collect();
     let after = match plan.direction {
         Direction::Up => "after the upgrade these nodes may still run older, supported versions",
@@ -362,7 +301,7 @@ pub fn plan_rest(plan: &Plan, pools: &Pools<'_>, at_most: usize) -> Vec<String> 
 }
 
 /// What is still out of policy at the end, one line for each rule.
-pub fn remaining(remaining: &[Remaining], at_most: usize) -> Vec<String> {
+pub(crate) fn remaining(remaining: &[Remaining], at_most: usize) -> Vec<String> {
     let mut by_rule: BTreeMap<&'static Rule, Vec<&str>> = BTreeMap::new();
     for Remaining { object, rule } in remaining {
         by_rule.entry(*rule).or_default().push(object);
@@ -378,13 +317,7 @@ pub fn remaining(remaining: &[Remaining], at_most: usize) -> Vec<String> {
     lines.collect()
 }
 
-/// The cost of each way to plan, in one line.
-pub fn alternatives(alternatives: &[Alternative]) -> Option<String> {
-    let costs: Vec<String> = alternatives.iter().map(alternative).collect();
-    (!costs.is_empty()).then(|| costs.join(" · "))
-}
-
-pub fn obstacle(obstacle: &Obstacle) -> String {
+pub(crate) fn obstacle(obstacle: &Obstacle) -> String {
     let Obstacle {
         hop,
         object,
@@ -400,7 +333,7 @@ pub fn obstacle(obstacle: &Obstacle) -> String {
 }
 
 /// The cause that stops a plan.
-pub fn cause(cause: &Cause, object: Option<&str>) -> String {
+pub(crate) fn cause(cause: &Cause, object: Option<&str>) -> String {
     match cause {
         Cause::TargetBelowNewest { newest } => {
             format!("the target is below the newest kube-apiserver, {newest}")

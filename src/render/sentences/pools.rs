@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use unicode_width::UnicodeWidthStr;
 
-use super::numbers::{and, count, grouped, named, names, of, thousands};
+use super::numbers::{and, count, grouped, named, names, of};
 use crate::render::node_rows::unpooled;
 use crate::report::NodeRow;
 
@@ -20,14 +20,6 @@ pub struct Pools<'a> {
 
 /// Nodes by pool, and the other nodes.
 type Split<'a, 'n> = (Vec<(&'a str, Vec<&'n str>)>, Vec<&'n str>);
-
-/// The available space for a list.
-#[derive(Clone, Copy, Debug)]
-pub struct Space {
-    pub columns: usize,
-    /// Whether every node is named, however long the list becomes.
-    pub all_names: bool,
-}
 
 /// If a list contains all pools, they are still named up to this number.
 const FEW: usize = 8;
@@ -85,7 +77,7 @@ impl<'a> Pools<'a> {
     }
 
     /// These nodes: whole pools by name and size, other nodes by name, at most `at_most` of each.
-    pub fn describe(&self, nodes: &[String], at_most: usize) -> String {
+    pub(crate) fn describe(&self, nodes: &[String], at_most: usize) -> String {
         let by_pool = self.by_pool(nodes);
         let is_whole = |pool: &str, moved: usize| moved > 1 && self.sizes.get(pool) == Some(&moved);
         let whole: Vec<String> = by_pool
@@ -101,40 +93,6 @@ impl<'a> Pools<'a> {
         let lists = [names(&whole, at_most), names(&parts, at_most)];
         let lists: Vec<String> = lists.into_iter().filter(|list| !list.is_empty()).collect();
         lists.join("; ")
-    }
-
-    /// These nodes as `gpu (2 nodes), batch (3 of 40 nodes)`. Nodes without a pool are
-    /// listed by name if there is space.
-    pub fn shares(&self, nodes: &[String], room: Space) -> String {
-        let shares: Vec<String> = self
-            .by_pool(nodes)
-            .into_iter()
-            .map(|(pool, moved)| {
-                let size = self.sizes.get(pool).copied().unwrap_or(moved.len());
-                let share = share(pool, moved.len(), size);
-                if room.all_names {
-                    format!("{share}: {}", moved.join(", "))
-                } else {
-                    share
-                }
-            })
-            .collect();
-        let loose = nodes.iter().map(String::as_str);
-        let loose: Vec<&str> = loose.filter(|node| !self.of.contains_key(node)).collect();
-        let columns = if room.all_names { usize::MAX } else { room.columns };
-        let is_all = loose.is_empty() && nodes.len() == self.of.len() && shares.len() > FEW;
-        if is_all && !room.all_names {
-            return format!("all {}", count(shares.len(), "pool"));
-        }
-        let mut said = pools_within(&shares, columns);
-        if !loose.is_empty() {
-            let left = columns.saturating_sub(said.width());
-            if !said.is_empty() {
-                said.push_str(", ");
-            }
-            said.push_str(&names_within(&loose, left));
-        }
-        said
     }
 
     /// These nodes in a sentence: "pools gpu (2 nodes) and kafka (3 nodes)", "563 nodes in pools a, b, c and 9 more".
@@ -240,7 +198,7 @@ impl<'a> Pools<'a> {
 }
 
 /// Pools within a number of columns: as many as fit, and the number of the others.
-pub fn pools_within(pools: &[impl AsRef<str>], columns: usize) -> String {
+pub(crate) fn pools_within(pools: &[impl AsRef<str>], columns: usize) -> String {
     let whole = names(pools, usize::MAX);
     if whole.width() <= columns {
         return whole;
@@ -259,30 +217,6 @@ pub fn pools_within(pools: &[impl AsRef<str>], columns: usize) -> String {
     match fitting {
         Some(shown) => said(shown),
         None => count(pools.len(), "pool"),
-    }
-}
-
-/// Names within a number of columns: all of them, else `first 2 of 66: a, b`, else only the number. A name is never
-/// cut.
-pub fn names_within(nodes: &[&str], columns: usize) -> String {
-    let whole = nodes.join(", ");
-    if whole.width() <= columns {
-        return whole;
-    }
-    let said = |shown: usize| {
-        let all = thousands(nodes.len());
-        format!(
-            "first {} of {all}: {}",
-            thousands(shown),
-            nodes[..shown].join(", ")
-        )
-    };
-    // Every name needs a few columns, so more than this many never fit.
-    let most = nodes.len().min(columns);
-    let fitting = (1..most).rev().find(|shown| said(*shown).width() <= columns);
-    match fitting {
-        Some(shown) => said(shown),
-        None => count(nodes.len(), "node"),
     }
 }
 
@@ -317,19 +251,6 @@ mod tests {
     }
 
     #[test]
-    fn a_share_is_so_many_of_a_pool_and_what_has_no_pool_goes_by_its_name() {
-        let pools = pools(&[("a1", "a"), ("a2", "a"), ("b1", "b")]);
-        let nodes = texts(&["a1", "b1", "c1", "c2", "c3"]);
-        let shares = |columns, all_names| pools.shares(&nodes, Space { columns, all_names });
-        assert_eq!(shares(80, false), "a (1 of 2 nodes), b (1 node), c1, c2, c3");
-        assert_eq!(shares(8, false), "2 pools, 3 nodes");
-        assert_eq!(
-            shares(8, true),
-            "a (1 of 2 nodes): a1, b (1 node): b1, c1, c2, c3"
-        );
-    }
-
-    #[test]
     fn a_phrase_names_few_pools_with_their_sizes_and_counts_many() {
         let pools = pools(&[
             ("a1", "a"),
@@ -356,15 +277,6 @@ mod tests {
         ] {
             assert_eq!(pools.phrase(nodes), phrase);
         }
-    }
-
-    #[test]
-    fn names_that_do_not_fit_are_counted_and_none_is_cut() {
-        let names = ["node-1", "node-2", "node-3", "node-4"];
-        assert_eq!(names_within(&names, 30), "node-1, node-2, node-3, node-4");
-        assert_eq!(names_within(&names, 29), "first 2 of 4: node-1, node-2");
-        assert_eq!(names_within(&names, 20), "first 1 of 4: node-1");
-        assert_eq!(names_within(&names, 19), "4 nodes");
     }
 
     #[test]

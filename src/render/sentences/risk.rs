@@ -18,7 +18,7 @@ use crate::typed_words::shell_word;
 const NAMES: usize = 3;
 
 /// One line: what was seen, and on which nodes. It has no step numbers.
-pub fn title(risk: &Risk) -> String {
+pub(crate) fn title(risk: &Risk) -> String {
     match control_plane(risk).or_else(|| workers(risk)) {
         Some(line) => line,
         None if risk.nodes().is_empty() => seen(risk),
@@ -226,7 +226,7 @@ pub(in crate::render) fn may_pass(risk: &Risk) -> Option<&'static str> {
 }
 
 /// The title with the steps that it concerns.
-pub fn line(risk: &Risk) -> String {
+pub(crate) fn line(risk: &Risk) -> String {
     match risk.steps() {
         [] => title(risk),
         [step] => format!("step {step}: {}", title(risk)),
@@ -250,7 +250,7 @@ pub(super) fn nodes(risk: &Risk) -> String {
 }
 
 /// What to do before the step, or in its place.
-pub fn remediation(risk: &Risk) -> String {
+pub(crate) fn remediation(risk: &Risk) -> String {
     let step = if risk.steps().is_empty() {
         "the next step"
     } else {
@@ -426,7 +426,7 @@ const fn not_ready_remedy(why: &NotReady) -> &'static str {
 const CGROUP_VERSION: &str = "stat -fc %T /sys/fs/cgroup/";
 
 /// The kubectl command that shows whether the risk still exists; with `flags`, it connects to the same cluster.
-pub fn verify(risk: &Risk, flags: &str) -> Option<String> {
+pub(crate) fn verify(risk: &Risk, flags: &str) -> Option<String> {
     Some(match &risk.evidence {
         Evidence::Budget { namespace, name, .. } => {
             let (budget, namespace) = (shell_word(&format!("pdb/{name}")), shell_word(namespace));
@@ -462,7 +462,7 @@ pub fn verify(risk: &Risk, flags: &str) -> Option<String> {
 }
 
 /// One line: what was not checked, and why.
-pub fn unchecked(unchecked: &Unchecked) -> String {
+pub(crate) fn unchecked(unchecked: &Unchecked) -> String {
     let why = match &unchecked.0 {
         Why::Failed(list, fault) => format!("cannot list {}: {}", rights(*list).resource, fault),
         Why::TooManyBudgets(left) => {
@@ -490,7 +490,7 @@ pub fn unchecked(unchecked: &Unchecked) -> String {
 }
 
 /// The kubectl command to check it by hand.
-pub fn unchecked_verify(unchecked: &Unchecked, flags: &str) -> String {
+pub(crate) fn unchecked_verify(unchecked: &Unchecked, flags: &str) -> String {
     match unchecked.0 {
         _ if unchecked.is_about_drains() => format!("kubectl get poddisruptionbudgets -A{flags}"),
         Why::Failed(ExtraList::ControllerLeases, _) | Why::NoControllerLeases => {
@@ -503,7 +503,7 @@ pub fn unchecked_verify(unchecked: &Unchecked, flags: &str) -> String {
 }
 
 /// The commands that grant the missing right, if the request was forbidden to a user who is logged in.
-pub fn unchecked_grant(unchecked: &Unchecked) -> Option<String> {
+pub(crate) fn unchecked_grant(unchecked: &Unchecked) -> Option<String> {
     unchecked_grant_on(unchecked, "")
 }
 

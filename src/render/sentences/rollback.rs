@@ -123,11 +123,6 @@ pub(super) fn offer_detail(offer: &Offer) -> String {
 }
 
 /// Whether the platform offers a rollback, in one line.
-pub fn offer(offer: &Offer) -> String {
-    format!("{}: {}", offer_title(offer), offer_detail(offer))
-}
-
-/// The same line as [`offer`], also for a platform that has no [`Offer`].
 impl fmt::Display for WayBack {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(

@@ -18,7 +18,7 @@ const NAMES: usize = 4;
 /// "pool gpu (2 nodes)", "1.32 → 1.35", "needed before 1.36". All of it is true of each of `pools`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct StepLine {
+pub(crate) struct StepLine {
     /// The pools whose nodes the line upgrades. If there are several, `subject` has only their number.
     pub pools: Vec<String>,
     pub subject: String,
@@ -28,7 +28,7 @@ pub struct StepLine {
 }
 
 /// The lines of a step of this plan.
-pub fn step_lines(report: &Judgement, step: &Step) -> Vec<StepLine> {
+pub(crate) fn step_lines(report: &Judgement, step: &Step) -> Vec<StepLine> {
     lines_of(report, std::slice::from_ref(step), |_| true)
 }
 

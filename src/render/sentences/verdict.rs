@@ -10,7 +10,8 @@ use crate::inventory::read_gap::Resource;
 use crate::render::escape::visible;
 use crate::report::{Assumed, Excluded, OutToday, Report, Severity, Summary};
 
-pub const SCOPE: &str = "only version skew is checked; removed APIs, webhooks and add-ons are not checked";
+pub(crate) const SCOPE: &str =
+    "only version skew is checked; removed APIs, webhooks and add-ons are not checked";
 
 /// The verdict line of `-q` and `summary.text`, which programs read, so that its words must not change: the cluster, what must be upgraded first, what is out of policy today, what was not assessed, and
 /// what is hypothetical. Without a target it is only about today.
@@ -79,7 +80,7 @@ fn move_first(report: &Report) -> Option<String> {
 }
 
 /// The number of gaps: "2 required, 1 optional".
-pub fn missing(report: &Report) -> Option<String> {
+pub(crate) fn missing(report: &Report) -> Option<String> {
     let required = report.not_assessed.iter().filter(|gap| gap.required).count();
     let weights = [
         (required, "required"),
@@ -172,7 +173,7 @@ pub fn assumed(assumed: &Assumed) -> String {
     format!("hypothetical: {selector} is checked as if it already ran {minor}{nodes}")
 }
 
-pub fn excluded(excluded: &Excluded) -> String {
+pub(crate) fn excluded(excluded: &Excluded) -> String {
     let Excluded { selector, nodes } = excluded;
     format!("{selector} is excluded and not checked{}", on_nodes(nodes))
 }

@@ -9,7 +9,7 @@ use crate::typed_words::nearest;
 const NAMES: usize = 5;
 
 /// One line for each valid waiver.
-pub fn acceptances(report: &Report) -> Vec<String> {
+pub(crate) fn acceptances(report: &Report) -> Vec<String> {
     in_force(report).map(acceptance).collect()
 }
 
@@ -20,7 +20,7 @@ pub(super) fn in_force(report: &Report) -> impl Iterator<Item = &Accepted> {
 }
 
 /// "accepted until 2026-12-31: version-skew/kubelet-current on gpu-1 · reason: the pool is replaced · by: ops"
-pub fn acceptance(accepted: &Accepted) -> String {
+pub(crate) fn acceptance(accepted: &Accepted) -> String {
     let waiver = &accepted.waiver;
     let until = waiver.until.as_deref().unwrap_or("no date");
     let on = match accepted.nodes.as_slice() {

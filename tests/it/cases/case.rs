@@ -139,11 +139,10 @@ pub(crate) fn report_of(observed: Observed, dump: DumpSource, ask: &Ask) -> Judg
         Some(target) => Options::new().target(target.parse().unwrap()),
         None => Options::new(),
     };
-    let source = Source {
-        files: dump.files,
-        skipped: dump.skipped,
-        locations: dump.places,
-        ..Source::of(Mode::Files)
-    };
+    let mut source = Source::of(Mode::Files);
+    source.files = dump.files;
+    source.skipped = dump.skipped;
+    source.locations = dump.places;
+
     judge(Snapshot::from_observed(observed, source, &options), &options).unwrap()
 }

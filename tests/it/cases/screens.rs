@@ -33,10 +33,9 @@ const CLUSTERS: [(&str, &str, Option<&str>); 11] = [
 ];
 
 fn source(mode: Mode, files: Vec<String>) -> Source {
-    Source {
-        files,
-        ..Source::of(mode)
-    }
+    let mut source = Source::of(mode);
+    source.files = files;
+    source
 }
 
 /// The report by the platform's own policy.

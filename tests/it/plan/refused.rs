@@ -141,17 +141,13 @@ fn a_wrong_rollback_is_refused() {
         ("nothing to take back", |plan| plan.steps[1].nodes = names("c")),
         ("nothing to take back", |plan| plan.steps[1].nodes = names("d")),
         ("step 2 ", |plan| {
-            plan.steps[1] = Step {
-                number: 2,
-                ..plan.steps[0].clone()
-            }
+            plan.steps[1] = plan.steps[0].clone();
+            plan.steps[1].number = 2;
         }),
         ("no emulation", |plan| plan.steps[3].kind = StepKind::Emulation),
         ("too late", |plan| {
-            plan.steps.push(Step {
-                number: 5,
-                ..plan.steps[3].clone()
-            });
+            plan.steps.push(plan.steps[3].clone());
+            plan.steps[4].number = 5;
         }),
     ];
     for (text, change) in changes {

@@ -34,15 +34,11 @@ fn hops(inventory: &Inventory, target: &str) -> Vec<PathHop> {
 fn hop(from: u16, to: u16, verdict: Verdict, lists: [&[&str]; 3], carried: usize) -> PathHop {
     let [added, resolved, move_first]: [Vec<String>; 3] =
         lists.map(|list| list.iter().map(|text| (*text).to_owned()).collect());
-    PathHop {
-        from: m(from),
-        to: m(to),
-        verdict,
-        added,
-        resolved,
-        carried,
-        move_first: move_first.into(),
-    }
+    // Only the library can make one.
+    let mut hop = hops(&cluster("v1.36.0", vec![node("a", "v1.36.0")]), "1.37").remove(0);
+    (hop.from, hop.to, hop.verdict, hop.carried) = (m(from), m(to), verdict, carried);
+    (hop.added, hop.resolved, hop.move_first) = (added, resolved, move_first.into());
+    hop
 }
 
 #[test]

@@ -22,12 +22,13 @@ fn report(inventory: &Inventory, target: &str) -> Judgement {
 }
 
 fn cell(state: CellState, kubelet: Option<i32>, kube_proxy: Half, reasons: &[&str]) -> Cell {
-    Cell {
-        state,
-        kubelet,
-        kube_proxy,
-        reasons: reasons.iter().map(|key| (*key).to_owned()).collect(),
-    }
+    // Only the library can make one.
+    let mut cell = report(&cluster("v1.36.0", vec![node("a", "v1.36.0")]), "").nodes[0]
+        .now
+        .clone();
+    (cell.state, cell.kubelet, cell.kube_proxy) = (state, kubelet, kube_proxy);
+    cell.reasons = reasons.iter().map(|key| (*key).to_owned()).collect();
+    cell
 }
 
 fn states(report: &Judgement) -> Vec<(&str, Vec<CellState>)> {

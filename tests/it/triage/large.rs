@@ -35,7 +35,10 @@ fn the_first_screen_names_the_straggler_and_has_its_command_before_the_notes() {
 
 #[test]
 fn a_small_screen_has_every_blocking_pool_and_the_command_in_place_of_its_guard() {
-    let mut app = open(eks(), Some("1.37"), SMALL);
+    // Without the details there is no risk, which would take a line of this screen.
+    let mut cluster = eks();
+    cluster.details = std::sync::Arc::default();
+    let mut app = open(cluster, Some("1.37"), SMALL);
     let (small, large) = (seen(&mut app, SMALL), seen(&mut app, (120, 40)));
     // Here every reason takes two lines.
     let narrow = seen(&mut app, (70, 24));

@@ -50,6 +50,7 @@ impl World {
                 }
                 vec![Action::Update(unit, to)]
             }
+            other => panic!("this test does not know {other:?}"),
         })
     }
 

@@ -24,6 +24,7 @@ pub(crate) fn harmless(format: Format, text: &str) {
         | Format::Junit
         | Format::Sarif
         | Format::Name => {}
+        other => panic!("this test does not know {other:?}"),
     }
 }
 

@@ -131,6 +131,7 @@ pub(crate) fn told(format: Format, text: &str, beside: &str) -> Told {
             let (line, gaps) = beside.split_once('\n').unwrap_or((beside, ""));
             Told::by_line(line, gaps.to_owned())
         }
+        other => panic!("this test does not know {other:?}"),
     }
 }
 

@@ -5,7 +5,7 @@ use bytes::{Buf, Bytes, BytesMut};
 use prost::encoding::decode_varint;
 
 /// Every protobuf body of Kubernetes starts with these four bytes.
-pub const MAGIC: &[u8; 4] = b"k8s\0";
+pub(crate) const MAGIC: &[u8; 4] = b"k8s\0";
 
 /// No object in etcd is nearly this large, so a greater length shows a broken stream.
 const LARGEST: u64 = 8 << 20;

@@ -6,7 +6,7 @@ use crate::inventory::gap::{GapReason, Grant, UnreadKind, UnreadPod};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::typed_words::shell_word;
 
-pub const GRANTED_VERBS: &[&str] = &["list"];
+pub(crate) const GRANTED_VERBS: &[&str] = &["list"];
 
 /// The line above a grant, whose flags are those of the user who was refused.
 pub(crate) const WHO_GRANTS: &str =
@@ -129,7 +129,7 @@ fn verify_pod(component: Component, kind: UnreadKind, pod: &UnreadPod, flags: &s
 
 /// Commands that grant access. The names of the role and its binding contain the user, so that the commands for two
 /// users do not conflict.
-pub fn grant(grant: &Grant) -> String {
+pub(crate) fn grant(grant: &Grant) -> String {
     grant_on(grant, "")
 }
 

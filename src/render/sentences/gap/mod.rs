@@ -12,8 +12,9 @@ mod tests;
 
 pub(crate) use commands::WHO_GRANTS;
 pub(super) use commands::grant_on;
-pub use commands::{GRANTED_VERBS, grant};
-pub use reason::{GapText, gap, gap_brief, gap_reason};
+pub(crate) use commands::{GRANTED_VERBS, grant};
+pub(crate) use reason::{GapText, gap_brief};
+pub use reason::{gap, gap_reason};
 pub(crate) use summary::gap_in;
 pub(in crate::render) use summary::{
     asking_for_json, command_for_dump, dump_command, gap_headline, gap_on, is_said_elsewhere,

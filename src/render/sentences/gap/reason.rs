@@ -67,7 +67,7 @@ fn gap_title(gap: &Gap) -> String {
 }
 
 /// What was not assessed, in few words and without names, images and messages of the server.
-pub fn gap_brief(reason: &GapReason) -> String {
+pub(crate) fn gap_brief(reason: &GapReason) -> String {
     match reason {
         GapReason::PodsUnread {
             component,

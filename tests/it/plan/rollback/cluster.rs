@@ -144,6 +144,7 @@ pub(crate) fn go_up(inventory: &mut Inventory, step: &Step) {
                 }
             }
         }
+        other => panic!("this test does not know {other:?}"),
     }
 }
 
@@ -201,6 +202,7 @@ pub(crate) fn go_back(inventory: &mut Inventory, step: &Step) -> Option<()> {
             }
         }
         StepKind::Emulation => return None,
+        other => panic!("this test does not know {other:?}"),
     }
     broken_now(inventory).is_subset(&before).then_some(())
 }
