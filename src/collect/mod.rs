@@ -4,6 +4,7 @@
 pub mod cap;
 #[cfg(feature = "live")]
 pub mod connect;
+mod decoding;
 pub mod dump;
 pub(crate) mod error_chain;
 mod json_error;

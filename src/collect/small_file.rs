@@ -5,7 +5,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use super::dump::Utf16;
+use super::decoding::decoded;
 
 /// A kubeconfig of ten thousand clusters is smaller.
 const LARGEST: u64 = 64 << 20;
@@ -37,7 +37,7 @@ pub(crate) fn read_text(path: impl AsRef<Path>) -> io::Result<String> {
 
 /// The same from a reader. An error never quotes the file, which may hold secrets.
 pub(crate) fn text_of(file: impl Read) -> io::Result<String> {
-    decode(bytes_of(file)?).map_err(|cause| io::Error::new(io::ErrorKind::InvalidData, cause))
+    decode(&bytes_of(file)?).map_err(|cause| io::Error::new(io::ErrorKind::InvalidData, cause))
 }
 
 fn bytes_of(file: impl Read) -> io::Result<Vec<u8>> {
@@ -52,14 +52,18 @@ fn bytes_of(file: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-fn decode(bytes: Vec<u8>) -> Result<String, String> {
+fn decode(bytes: &[u8]) -> Result<String, String> {
     if let Some((_, cause)) = NOT_TEXT.iter().find(|(start, _)| bytes.starts_with(start)) {
         return Err((*cause).to_owned());
     }
-    let text = match bytes.as_slice() {
-        [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => utf16(&bytes)?,
-        _ => utf8(bytes)?,
-    };
+    let text = io::read_to_string(decoded(bytes)).map_err(|error| error.to_string())?;
+    if let Some(at) = text.find('\0') {
+        return Err(format!(
+            "line {} has zero bytes: it is not text, or it is UTF-16 without a byte order mark, which >> of PowerShell \
+             appends; save it as UTF-8",
+            line_at(text.as_bytes(), at)
+        ));
+    }
     if let Some(at) = text.find("\x1b[") {
         let line = line_at(text.as_bytes(), at);
         return Err(format!(
@@ -67,30 +71,6 @@ fn decode(bytes: Vec<u8>) -> Result<String, String> {
         ));
     }
     Ok(text.trim_start_matches('\u{feff}').to_owned())
-}
-
-fn utf8(bytes: Vec<u8>) -> Result<String, String> {
-    if let Some(at) = memchr::memchr(0, &bytes) {
-        return Err(format!(
-            "line {} has zero bytes: it is not text, or it is UTF-16 without a byte order mark, which >> of PowerShell \
-             appends; save it as UTF-8",
-            line_at(&bytes, at)
-        ));
-    }
-    String::from_utf8(bytes).map_err(|error| {
-        let line = line_at(error.as_bytes(), error.utf8_error().valid_up_to());
-        format!("line {line} is not UTF-8, and may be in a code page of Windows; save it as UTF-8")
-    })
-}
-
-fn utf16(bytes: &[u8]) -> Result<String, String> {
-    let text = io::read_to_string(Utf16::new(bytes));
-    // Appended UTF-8 decodes as CJK characters; its last line break is then half of one.
-    let is_mixed = |text: &str| bytes.ends_with(b"\n") && !text.ends_with('\n');
-    let text = text.ok().filter(|text| !is_mixed(text));
-    text.ok_or_else(|| {
-        "it starts as UTF-16 and is cut, or goes on in another encoding; save it as UTF-8".to_owned()
-    })
 }
 
 fn line_at(bytes: &[u8], at: usize) -> usize {
@@ -117,9 +97,8 @@ mod tests {
     fn what_is_not_text_is_refused_with_the_cause() {
         for (bytes, cause) in [
             (&b"a\nb\0\n\0"[..], "line 2 has zero bytes"),
-            (b"a\nJos\xe9\n", "line 2 is not UTF-8"),
             (b"\x1b[32ma\x1b[0m\n", "line 1 has the colour codes"),
-            (b"\xff\xfea\0\n\0b-1\n", "goes on in another encoding"),
+            (b"\xff\xfea\0\n\0b-1\n", "goes on as UTF-8"),
             (b"\xff\xfea\0\n", "is cut"),
             (b"\xff\xfe\0\0a\0\0\0", "UTF-32"),
             (b"PK\x03\x04", "spreadsheet"),

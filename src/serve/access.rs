@@ -1,6 +1,7 @@
 //! Decides which callers are allowed. A caller sends a token, or a certificate that the handshake has verified. If
 //! neither is required, the server listens only on loopback, and requests from web pages of other sites are rejected.
 
+use crate::collect::small_file;
 use std::sync::{Arc, PoisonError, RwLock};
 
 use axum::extract::{Request, State};
@@ -29,13 +30,20 @@ impl Access {
     /// Sets the tokens from a file with one on each line; `#` starts a comment.
     pub(super) fn set_tokens(&self, text: &[u8]) -> Result<(), String> {
         let Self::Tokens(tokens) = self else { return Ok(()) };
-        let text = std::str::from_utf8(text).map_err(|_| "it is not UTF-8".to_owned())?;
+        let text = small_file::text_of(text).map_err(|error| error.to_string())?;
         let lines = text.lines().map(str::trim);
         let read: Vec<_> = lines
             .filter(|line| !line.is_empty() && !line.starts_with('#'))
             .collect();
         if read.is_empty() {
             return Err("it holds no token".to_owned());
+        }
+        // All invalid bytes are decoded alike, so such a token would be easy to guess.
+        if read
+            .iter()
+            .any(|token| token.contains(char::REPLACEMENT_CHARACTER))
+        {
+            return Err("a token in it is not UTF-8".to_owned());
         }
         if read.iter().any(|token| token.len() < SHORTEST_TOKEN) {
             return Err(format!(
@@ -128,7 +136,7 @@ mod tests {
         let access = Access::Tokens(RwLock::default());
         assert!(access.set_tokens(b"# none\n\n").is_err());
         assert!(access.set_tokens(b"short\n").is_err());
-        assert!(access.set_tokens(b"\xff\xff").is_err());
+        assert!(access.set_tokens(&[0xff; 32]).is_err());
         access
             .set_tokens(b"# a\naaaaaaaaaaaaaaaa\r\n  bbbbbbbbbbbbbbbb\n")
             .unwrap();

@@ -32,4 +32,4 @@ mod walk;
 pub use error::DumpError;
 pub use observe::{observe, observe_from};
 pub use request::{DumpRequest, DumpSource, Input};
-pub(crate) use unpack::{FREE, Utf16};
+pub(crate) use unpack::{Damage, FREE};

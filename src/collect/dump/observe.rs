@@ -1,6 +1,7 @@
 //! Reads all inputs of a run, and decides whether an unreadable file in a directory or an archive is an error or
 //! ignored.
 
+use super::stray_bytes;
 use std::io::{self, Read};
 
 use super::error::{At, DumpError, Escaped};
@@ -22,6 +23,8 @@ use crate::inventory::read_gap::Skipped;
 const NAMED_FILES: usize = 5;
 /// The server's version, or an error of kubectl, is looked for in this much of a text file.
 const TEXT_HEAD: usize = 32 << 10;
+/// So many bytes show UTF-16.
+const UTF16_HEAD: usize = 17;
 
 /// Reads the inputs.
 ///
@@ -220,11 +223,22 @@ impl FileVisitor for Reading<'_> {
     fn text(&mut self, found: FoundFile<'_>) -> Result<(), DumpError> {
         let FoundFile { name, text, is_named } = found;
         self.objects.text_begins();
-        let buffer = TextBuffer::new(text, name.as_str().into(), Lines::Own);
-        if is_named || !matches!(FileKind::of(&name), FileKind::Text | FileKind::Other) {
-            return self.documents(&name, buffer, is_named);
+        let mut buffer = TextBuffer::new(text, name.as_str().into(), Lines::Own);
+        let begun = buffer.byte(UTF16_HEAD).map_err(|error| failed(&buffer, error));
+        if let Some(error) = stray_bytes::unmarked(buffer.rest(), At::start(&name)) {
+            if is_named {
+                return Err(error);
+            }
+            self.passed_over(&name, Skipped::Broken, &error.to_string());
+            let at = At::start(&name);
+            return Signs::default().read(&mut buffer, |sign| {
+                self.objects.unread(sign, &at, Unread::File(Skipped::Broken))
+            });
         }
-        match self.unread_file(&name, buffer) {
+        if is_named || !matches!(FileKind::of(&name), FileKind::Text | FileKind::Other) {
+            return begun.and_then(|_| self.documents(&name, buffer, is_named));
+        }
+        match begun.and_then(|_| self.unread_file(&name, buffer)) {
             Err(error @ (DumpError::Cut { .. } | DumpError::Broken { .. })) if !self.objects.has_shown() => {
                 self.passed_over(&name, Skipped::Broken, &error.to_string());
                 Ok(())

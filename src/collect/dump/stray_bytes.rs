@@ -8,27 +8,28 @@ const ESCAPE: u8 = 0x1b;
 
 /// The text without the sequences that colour it or set a terminal's title.
 pub(super) fn without_colours(text: &[u8]) -> Cow<'_, [u8]> {
+    // The library drops zero bytes too.
     if !text.contains(&ESCAPE) {
         return Cow::Borrowed(text);
     }
-    let mut parts = text.split(|byte| *byte == ESCAPE);
-    let mut plain = parts.next().unwrap_or_default().to_vec();
-    for part in parts {
-        let last = match part.first() {
-            Some(b']') => part.iter().position(|byte| *byte == 7),
-            _ => part.iter().position(u8::is_ascii_alphabetic),
-        };
-        plain.extend_from_slice(last.map_or(&[], |last| &part[last + 1..]));
-    }
-    Cow::Owned(plain)
+    Cow::Owned(anstream::adapter::strip_bytes(text).into_vec())
 }
 
 /// Whether bytes start like ASCII text in UTF-16 with the low byte first, which is what Windows writes.
-pub(super) fn is_utf16(bytes: &[u8]) -> bool {
+fn is_utf16(bytes: &[u8]) -> bool {
     let (units, _) = bytes.as_chunks::<2>();
     let is_ascii =
         |[low, high]: &[u8; 2]| *high == 0 && (low.is_ascii_graphic() || low.is_ascii_whitespace());
     units.len() >= 8 && units[..8].iter().all(is_ascii)
+}
+
+/// The error for a text that starts as UTF-16 in either byte order, and so had no byte order mark.
+pub(super) fn unmarked(start: &[u8], at: At) -> Option<DumpError> {
+    (is_utf16(start) || start.strip_prefix(&[0]).is_some_and(is_utf16)).then(|| DumpError::Syntax {
+        at,
+        expected: "UTF-8".to_owned(),
+        found: "UTF-16 without a byte order mark: save the file as UTF-8".to_owned(),
+    })
 }
 
 /// The error for a syntax error at the start of `rest`, if such bytes are its cause.
@@ -37,7 +38,8 @@ pub(super) fn cause(rest: &[u8], at: At) -> Option<DumpError> {
     if near.first() == Some(&ESCAPE) {
         return Some(colours(at));
     }
-    let is_wide = (0..near.len().min(4)).any(|start| is_utf16(&near[start..]));
+    // Its byte order mark has become two replacement characters.
+    let is_wide = (0..near.len().min(8)).any(|start| is_utf16(&near[start..]));
     is_wide.then(|| DumpError::Syntax {
         at,
         expected: "UTF-8".to_owned(),
@@ -56,7 +58,7 @@ pub(super) fn colours(at: At) -> DumpError {
     }
 }
 
-/// The error for the byte at the start of `rest`, which is not UTF-8.
+/// The error for the byte at the start of `rest`, which no text has.
 pub(super) fn not_utf8(rest: &[u8], at: At) -> DumpError {
     cause(rest, at.clone()).unwrap_or_else(|| DumpError::Syntax {
         at,

@@ -38,15 +38,35 @@ fn text_that_is_no_json_names_line_column_and_what_was_expected() {
     ] {
         assert_eq!(refused(text), wanted, "{text}");
     }
-    let node = with_kind("Node", &node("a", "v1.36.2"));
-    let mut latin = node.into_bytes();
-    let at = latin.iter().position(|byte| *byte == b':').unwrap() + 2;
-    latin[at] = 0xe9;
-    let error = refused(&latin);
-    assert!(
-        error.starts_with("0:1:16: expected UTF-8") && error.contains("found the byte 0xe9"),
-        "{error}"
+}
+
+#[test]
+fn a_byte_of_windows_1252_loses_no_node() {
+    let json = with_kind("Node", &node("a", "v1.36.2")).replacen(
+        "\"name\"",
+        "\"annotations\":{\"by\":\"Jos~\"},\"name\"",
+        1,
     );
+    let yaml = "kind: Node
+apiVersion: v1
+metadata:
+  name: a
+  annotations: {by: Jos~}
+status:
+  nodeInfo:
+    kubeletVersion: v1.36.2
+";
+    for text in [json.as_str(), yaml] {
+        assert!(text.contains('~'));
+        let latin: Vec<u8> = text
+            .bytes()
+            .map(|byte| if byte == b'~' { 0xe9 } else { byte })
+            .collect();
+        assert_eq!(
+            kubelets(&read(latin).unwrap().0),
+            kubelets(&read(text).unwrap().0)
+        );
+    }
 }
 
 #[test]

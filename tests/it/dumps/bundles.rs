@@ -300,11 +300,16 @@ fn colours_and_mixed_encodings_are_named_as_the_cause_also_in_a_bundle() {
             assert!(error.contains(wanted), "{wanted}: {error}");
         }
     }
-    assert_eq!(
-        kubelets(&read(wide(&json)).unwrap().0).len(),
-        1,
-        "UTF-16 without a mark"
-    );
+    assert!(refused(wide(&json)).contains("UTF-16 without a byte order mark: save the file as UTF-8"));
+    let other = wide(&with_kind("Node", &node("other", "v1.30.0")));
+    for name in ["b.json", "b.txt", "b"] {
+        let bundle = zip(
+            &[("a.json", nodes().as_bytes()), (name, &other)],
+            true,
+            Sizes::After,
+        );
+        assert_eq!(gaps(&read(bundle).unwrap().0).len(), 1, "{name}");
+    }
     read(format!("\u{1b}[32mme@host\u{1b}[0m:~$ cat dump\n{json}")).unwrap();
 }
 

@@ -41,9 +41,9 @@ fn text_of(bytes: &[u8]) -> Option<String> {
         [0xff, 0xfe, rest @ ..] => {
             let (pairs, odd) = rest.as_chunks::<2>();
             let units: Vec<u16> = pairs.iter().map(|pair| u16::from_le_bytes(*pair)).collect();
-            String::from_utf16(&units).ok().filter(|_| odd.is_empty())?
+            odd.is_empty().then(|| String::from_utf16_lossy(&units))?
         }
-        _ => String::from_utf8(bytes.to_vec()).ok()?,
+        _ => String::from_utf8_lossy(bytes).into_owned(),
     };
     Some(text.trim_start_matches('\u{feff}').to_owned())
 }

@@ -43,7 +43,7 @@ impl Unpacking {
 /// What is wrong with packed data or with its encoding, and what to do.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
-pub(super) struct Damage(pub(super) &'static str);
+pub(crate) struct Damage(pub(crate) &'static str);
 
 impl Damage {
     pub(super) const CUT: Self = Self("the archive has no end: it was cut, take the dump again");

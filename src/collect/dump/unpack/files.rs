@@ -5,11 +5,10 @@ use std::io::{self, Cursor, Read};
 use flate2::read::MultiGzDecoder;
 
 use super::bound::{Bounded, Counted, Unpacking, broken};
-use super::utf16::Utf16;
 use super::{tar, zip};
+use crate::collect::decoding::decoded;
 use crate::collect::dump::error::DumpError;
 use crate::collect::dump::file_kind::is_side_file;
-use crate::collect::dump::stray_bytes::is_utf16;
 
 /// The deepest nesting, such as gzip in tar in gzip in zip.
 const MAX_LEVELS: usize = 6;
@@ -45,8 +44,6 @@ enum Packing {
     Gzip,
     Tar,
     Zip,
-    /// With the byte order mark that it lacks.
-    Utf16(&'static [u8]),
     Unread(&'static str),
     None,
 }
@@ -54,15 +51,12 @@ enum Packing {
 fn packing(start: &[u8]) -> Packing {
     match start {
         [0x1f, 0x8b, ..] => Packing::Gzip,
-        [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => Packing::Utf16(&[]),
         _ if start.starts_with(zip::MEMBER) => Packing::Zip,
         [0xfd, b'7', b'z', b'X', b'Z', 0, ..] => Packing::Unread("xz"),
         [0x28, 0xb5, 0x2f, 0xfd, ..] => Packing::Unread("zstd"),
         [b'B', b'Z', b'h', b'1'..=b'9', ..] => Packing::Unread("bzip2"),
         [b'7', b'z', 0xbc, 0xaf, ..] => Packing::Unread("7z"),
         _ if start.get(257..262) == Some(b"ustar") => Packing::Tar,
-        _ if is_utf16(start) => Packing::Utf16(&[0xff, 0xfe]),
-        [0, rest @ ..] if is_utf16(rest) => Packing::Utf16(&[0xfe, 0xff]),
         _ => Packing::None,
     }
 }
@@ -179,8 +173,7 @@ impl Unpacking {
                 unread = Some(Unread::Packed(packing));
                 Box::new(io::empty())
             }
-            Packing::Utf16(mark) => Box::new(Utf16::new(mark.chain(whole))),
-            Packing::None => Box::new(whole),
+            Packing::None => Box::new(decoded(whole)),
         };
         each(Unpacked {
             name,

@@ -1,15 +1,13 @@
-//! Returns the texts in a file. gzip, tar, zip and UTF-16 may be nested, and are decoded as a stream.
+//! Returns the texts in a file. gzip, tar and zip may be nested, and are unpacked as a stream.
 //!
-//! [`files`] finds out how a file is packed, [`tar`] and [`zip`] read the members of an archive, [`utf16`] decodes
-//! text. [`bound`] limits the size, since a hostile archive could unpack without end.
+//! [`files`] finds out how a file is packed, [`tar`] and [`zip`] read the members of an archive.
+//! [`bound`] limits the size, since a hostile archive could unpack without end.
 
 mod bound;
 mod files;
 mod tar;
-mod utf16;
 mod zip;
 
-pub(crate) use bound::FREE;
+pub(crate) use bound::{Damage, FREE};
 pub(super) use bound::{Unpacking, failed};
 pub(super) use files::{Unpacked, Unread};
-pub(crate) use utf16::Utf16;
