@@ -175,6 +175,12 @@ impl<'a> Cluster<'a> {
         self.platform == platform
     }
 
+    /// The machine config daemon skips the drain on a single host:
+    /// <https://github.com/openshift/machine-config-operator/blob/main/pkg/daemon/drain.go>
+    pub(super) fn is_single_openshift(&self) -> bool {
+        self.is_on(&platforms::openshift::SPEC) && self.inventory.nodes.len() == 1
+    }
+
     /// The platform whose releases the cluster runs, which an installer such as Cluster API is not.
     pub(super) fn distribution(&self) -> &'static Spec {
         let own = self.inventory.distribution.as_ref();
@@ -354,13 +360,22 @@ impl<'a> Cluster<'a> {
     /// What a wait asks of the control plane, and of all that moves with it, after a step to this minor.
     pub(super) fn awaited(&self, to: Minor) -> Release {
         let typed = self.typed(to).filter(|_| !self.is_vendors_choice(None));
-        typed.map_or(to.into(), |goal| goal.release)
+        typed.map_or(to.into(), |goal| self.installed(goal))
     }
 
-    /// The same for a node.
+    /// A package command takes no suffix, and so installs the release of a typed pre-release.
+    fn installed(&self, goal: &Goal) -> Release {
+        if self.platform.takes_suffix {
+            goal.release
+        } else {
+            goal.release.released()
+        }
+    }
+
+    /// [`Self::awaited`] for a node.
     pub(super) fn awaited_on(&self, node: usize, to: Minor) -> Release {
         let typed = self.typed(to).filter(|_| !self.is_vendors_choice(Some(node)));
-        typed.map_or(to.into(), |goal| goal.release)
+        typed.map_or(to.into(), |goal| self.installed(goal))
     }
 
     /// The lowest release of the kube-apiservers once they have met the goal, if that is a patch of their minor.

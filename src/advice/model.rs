@@ -1,7 +1,5 @@
 //! The types of the advice.
 
-use std::collections::BTreeSet;
-
 use super::shell;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Command, Plan, Reason, StepPool};
@@ -60,6 +58,14 @@ impl Advice {
         &self.steps
     }
 
+    /// Whether any step drains a node.
+    pub(crate) fn drains(&self) -> bool {
+        self.steps
+            .iter()
+            .flat_map(|step| &step.moved)
+            .any(|it| it.is_drained)
+    }
+
     /// The command that prints the runbook again.
     pub(crate) fn again(&self) -> Option<&Task> {
         self.again.as_ref()
@@ -111,8 +117,8 @@ impl Advice {
 pub struct StepAdvice {
     pub(super) pools: Vec<PoolMove>,
     pub(super) replaced: Option<Replaced>,
-    /// The nodes of the step that their platform upgrades without a drain.
-    pub(crate) undrained: BTreeSet<String>,
+    /// The nodes that it certainly moves, whether the plan lists them or its commands take them along.
+    pub(crate) moved: Vec<MovedNode>,
     pub(super) is_final: bool,
     pub(super) without_downgrade: Option<&'static str>,
     /// Whether the platform's terms for a rollback are unknown, so that it may offer none.
@@ -130,6 +136,13 @@ pub struct StepAdvice {
     pub(super) release: Option<String>,
     pub(super) patch: Option<Patch>,
     pub(super) tasks: Vec<Task>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct MovedNode {
+    /// Its index in the inventory.
+    pub(crate) node: usize,
+    pub(crate) is_drained: bool,
 }
 
 /// The versions of a step, or of a pool in it, where only the patch changes.

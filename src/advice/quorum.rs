@@ -6,15 +6,27 @@ use super::draft::Draft;
 use super::script::Script;
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
+use crate::inventory::static_pods::Missing;
 use crate::platforms::general;
 
 /// Hosts get their blocks in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum State {
-    /// Its node or its member of etcd is down, so its restart costs no quorum.
-    Down,
+    /// It is Ready, and its member of etcd is down or missing. So its restart certainly costs no quorum.
+    WithoutEtcd,
+    NotReady,
+    WithoutApiserver,
     Unwell,
     Healthy,
+    /// It is NotReady, and no Ready host runs a kube-apiserver. So it may be the one that answers.
+    MayServe,
+}
+
+impl State {
+    /// Whether its block needs nothing of the other hosts.
+    const fn is_down(self) -> bool {
+        matches!(self, Self::WithoutEtcd | Self::NotReady)
+    }
 }
 
 /// The hosts at the beginning of a step.
@@ -22,7 +34,8 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<Host> {
     let is_set_aside = |node| {
         cluster.platform.has_control_nodes
             && cluster.node(node).excluded
-            && state(cluster, node) == State::Down
+            && cluster.health.node(cluster.node(node)).is_some()
+            && !cluster.restarted.contains(&node)
     };
     let nodes = cluster
         .real()
@@ -33,7 +46,7 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<Host> {
             cluster
                 .node(node)
                 .kubelet_minor()
-                .filter(|_| lacks_pods(cluster, node))
+                .filter(|_| missing(cluster, node).is_some())
         };
         Host {
             node,
@@ -54,13 +67,17 @@ pub(super) fn protect(
     host: usize,
     of_step: &[usize],
 ) {
-    let is_repair = state(cluster, host) == State::Down;
+    let is_repair = state(cluster, host).is_down();
     cluster.restarted.insert(host);
     for other in cluster.hosts.iter().filter(|it| it.node != host && !is_repair) {
         let own = cluster.node(other.node);
         let name = script.name(&own.name);
         // Two unwell hosts would otherwise wait for each other.
-        let is_mended_later = state(cluster, other.node) == State::Unwell && of_step.contains(&other.node);
+        let later = of_step.contains(&other.node).then(|| state(cluster, other.node));
+        if later == Some(State::MayServe) {
+            continue;
+        }
+        let is_mended_later = matches!(later, Some(State::WithoutApiserver | State::Unwell));
         if let Some(minor) = other.control_plane.filter(|_| !is_mended_later) {
             draft.others_run.add(&format!("control-plane,node/{name}"), minor);
         } else if let Some(minor) = other.kubelet {
@@ -84,20 +101,38 @@ pub(super) fn state(cluster: &Cluster<'_>, node: usize) -> State {
     let (own, health) = (cluster.node(node), &cluster.health);
     if !cluster.is_control_plane(node) || cluster.restarted.contains(&node) {
         State::Healthy
-    } else if health.node(own).or_else(|| health.etcd_on(own)).is_some() {
-        State::Down
-    } else if lacks_pods(cluster, node) || instances(cluster, node).any(|it| health.instance(it).is_some()) {
+    } else if health.node(own).is_some() {
+        let serves = |other: usize| {
+            let own = cluster.node(other);
+            own.is_control_plane() && !own.is_not_ready() && !lacks_apiserver(cluster, other)
+        };
+        if !own.is_control_plane() || cluster.real().any(serves) {
+            State::NotReady
+        } else {
+            State::MayServe
+        }
+    } else if health.etcd_on(own).is_some() || missing(cluster, node).is_some_and(|it| it.etcd) {
+        State::WithoutEtcd
+    } else if lacks_apiserver(cluster, node) {
+        State::WithoutApiserver
+    } else if missing(cluster, node).is_some()
+        || instances(cluster, node).any(|it| health.instance(it).is_some())
+    {
         State::Unwell
     } else {
         State::Healthy
     }
 }
 
-fn lacks_pods(cluster: &Cluster<'_>, node: usize) -> bool {
-    let missing = cluster.health.missing();
-    missing
-        .iter()
-        .any(|(host, _)| host.name == cluster.node(node).name)
+fn lacks_apiserver(cluster: &Cluster<'_>, node: usize) -> bool {
+    let mut own = instances(cluster, node).filter(|it| it.component == Component::KubeApiserver);
+    own.any(|it| cluster.health.instance(it).is_some())
+        || missing(cluster, node).is_some_and(|it| it.components.contains(&Component::KubeApiserver))
+}
+
+fn missing(cluster: &Cluster<'_>, node: usize) -> Option<Missing> {
+    let mut missing = cluster.health.missing().into_iter();
+    missing.find_map(|(host, own)| (host.name == cluster.node(node).name).then_some(own))
 }
 
 fn instances<'a>(cluster: &Cluster<'a>, node: usize) -> impl Iterator<Item = &'a Instance> + use<'a> {

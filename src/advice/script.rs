@@ -35,6 +35,8 @@ pub(super) struct Script {
     shown: BTreeMap<&'static str, String>,
     releases: Releases,
     is_rollback: bool,
+    /// Whether the only host is restarted without a drain.
+    is_single_host: bool,
     /// Whether the tasks at this point change only the patch.
     pub(super) is_patching: bool,
     variables: BTreeMap<String, Variable>,
@@ -57,6 +59,7 @@ impl Script {
             shown: access.names(inventory),
             releases: Releases::new(inventory, goal),
             is_rollback,
+            is_single_host: cluster.is_single_openshift(),
             is_patching: false,
             variables: BTreeMap::new(),
             unsafe_names: BTreeMap::new(),
@@ -123,7 +126,7 @@ impl Script {
     pub(super) fn version(&mut self, minor: Minor, newest: Option<Release>) -> String {
         if let Some(release) = self.releases.to_install(minor, newest) {
             return match self.releases.typed(minor).cloned() {
-                _ if !self.platform.takes_suffix => release.without_build().to_string(),
+                _ if !self.platform.takes_suffix => release.without_build().released().to_string(),
                 Some(goal) if goal.release == release && !release.has_build() => self.as_typed(&goal),
                 _ => release.to_string(),
             };
@@ -433,9 +436,11 @@ impl Script {
             "new-minor" => (!self.is_patching).then(|| to.to_string())?,
             "new-patch" => self.is_patching.then(|| self.version(to, draft.newest))?,
             "tag" => match self.releases.to_install(to, None) {
-                Some(release) => release.without_build().to_string(),
+                Some(release) => release.without_build().released().to_string(),
                 None => self.version(to, None),
             },
+            "restarts" if self.is_single_host => "restarts".to_owned(),
+            "restarts" => "drains and restarts".to_owned(),
             "platform" => self.platform.title.to_owned(),
             "region" | "talos-from" => String::new(),
             "install-kubeadm" => (draft.packages?).install(&["kubeadm"], &self.value("version", draft, node)?),

@@ -1,6 +1,9 @@
 //! Goes through the steps of a plan in order, and puts the advice together.
 
-use std::collections::{BTreeMap, BTreeSet};
+use super::model::MovedNode;
+use crate::inventory::sort_distinct;
+use crate::platforms::{Reach, Spec};
+use std::collections::BTreeMap;
 
 use super::access::Access;
 use super::closing::Request;
@@ -14,7 +17,7 @@ use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Instance, Inventory, selector};
 
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Keeps, Purpose, Tested, eks, general, openshift};
+use crate::platforms::{self, Back, Follows, Keeps, Purpose, Tested, eks, general};
 use crate::policy::rollback::offers::{Offer, Offered};
 use crate::policy::skew_policy::Policy;
 
@@ -90,7 +93,7 @@ pub(crate) fn advise(
             advice = StepAdvice {
                 tasks: vec![remark(text, way.source)],
                 pools: advice.pools,
-                undrained: advice.undrained,
+                moved: advice.moved,
                 ..StepAdvice::default()
             };
         }
@@ -183,12 +186,16 @@ fn step_advice(
     cluster.hosts = quorum::hosts(cluster);
     let is_all_of_talos = step.kind == StepKind::Kubelets && talos::can_upgrade_all(cluster, &own, step.to);
     let mut replaced = Vec::new();
+    // An earlier command may have taken a node along, and then this step only waits for it.
+    let mut moved = own.clone();
+    moved.retain(|&node| step.kind != StepKind::KubeProxy && !cluster.is_carried_to(node, step.to));
     match step.kind {
         StepKind::Kubelets => {
             let with_hop = hop.filter(|_| cluster.direction == Direction::Down);
             let is_later =
                 |node: usize| with_hop.is_some() && cluster.manager(node).back == Back::WithControlPlane;
             let now: Vec<usize> = own.iter().copied().filter(|&node| !is_later(node)).collect();
+            moved.retain(|&node| !is_later(node));
             (advice.tasks, replaced) = nodes::tasks(cluster, script, deadlines, &now);
             if let Some(hop) = with_hop.filter(|_| now.is_empty()) {
                 advice.part_of = Some(hop.number);
@@ -219,7 +226,13 @@ fn step_advice(
     advice.tasks = advice.tasks.into_iter().flat_map(Task::after_previews).collect();
     advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
     advice.by_platform = cluster.count_once(&replaced, step.to);
-    advice.undrained = undrained(cluster, step, (&own, &replaced), is_all_of_talos);
+    moved.extend(&replaced);
+    sort_distinct(&mut moved);
+    let moved = moved.into_iter().map(|node| MovedNode {
+        node,
+        is_drained: is_drained(cluster, step, node, is_all_of_talos),
+    });
+    advice.moved = moved.collect();
     let keeps = replaced.iter().map(|&node| {
         // A snap is refreshed in place, unless a platform such as Cluster API replaces its machine.
         let is_snap = cluster.is_on(&general::UNKNOWN)
@@ -245,26 +258,24 @@ fn step_advice(
     advice
 }
 
-/// Those of the step's `own` nodes that their platform upgrades without a drain.
-fn undrained(
-    cluster: &Cluster<'_>,
-    step: &Step,
-    (own, replaced): (&[usize], &[usize]),
-    is_all_of_talos: bool,
-) -> BTreeSet<String> {
-    let is_in_place = |node: &usize| cluster.is_patched_in_place(*node, step.to);
-    // The patch of a pool also drains its nodes of an older minor, which the step does not list.
-    let replaces_none = replaced.iter().all(is_in_place);
-    // The machine config daemon skips the drain there:
-    // https://github.com/openshift/machine-config-operator/blob/main/pkg/daemon/drain.go
-    let is_single_openshift = cluster.is_on(&openshift::SPEC) && cluster.inventory.nodes.len() == 1;
-    let is_such = |&&node: &&usize| {
-        is_all_of_talos && talos::manages(cluster, node)
-            || replaces_none && is_in_place(&node)
-            || is_single_openshift && cluster.is_control_plane(node)
-    };
-    let such = own.iter().filter(is_such);
-    such.map(|&node| cluster.node(node).name.clone()).collect()
+/// Whether a node that this step moves is drained for that.
+fn is_drained(cluster: &Cluster<'_>, step: &Step, node: usize, is_all_of_talos: bool) -> bool {
+    let (own, is_server) = (cluster.node(node), cluster.is_control_plane(node));
+    // A node that moves with the control plane is replaced, unless only its binary is restarted.
+    let is_restarted = step.kind == StepKind::Hop
+        && own.binding.is_some_and(|it| it.kind == BindingKind::OneBinary)
+        || is_server
+            && cluster
+                .manager(node)
+                .server
+                .is_some_and(|row| row.reach == Reach::Hosts)
+            && cluster.direction == Direction::Up;
+    !(own.fargate
+        || is_restarted
+        || Spec::local(cluster.inventory).is_some()
+        || is_all_of_talos && talos::manages(cluster, node)
+        || cluster.is_patched_in_place(node, step.to)
+        || is_server && cluster.is_single_openshift())
 }
 
 /// Whether the step installs a release of the cluster. An add-on has patches of its own, and an emulation has none.

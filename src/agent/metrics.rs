@@ -152,7 +152,7 @@ impl Results {
         for Judged { target, outcome } in judged {
             let report = outcome.as_ref().ok();
             // A reached target does not count, and must not fire the alert for an unknown verdict.
-            if report.is_some_and(|report| is_reached(target, report.control_plane.oldest)) {
+            if report.is_some_and(|report| is_reached(target, report)) {
                 continue;
             }
             results.add_verdict(target, report.map_or(Verdict::Unknown, |report| report.verdict));

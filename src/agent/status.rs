@@ -1,6 +1,8 @@
 //! Turns a round into the status of the resource. Pure: the time and the last status are arguments, so that two agents
 //! at the same time write the same.
 
+use crate::inventory::gap::Capability;
+use crate::report::Report;
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -119,7 +121,7 @@ fn target_status(judged: &Judged) -> TargetStatus {
             };
         }
     };
-    if is_reached(target, report.control_plane.oldest) {
+    if is_reached(target, report) {
         return TargetStatus {
             reason: REACHED.to_owned(),
             message: with_unseen(&format!("every kube-apiserver runs {target} or newer"), report),
@@ -161,10 +163,20 @@ fn target_status(judged: &Judged) -> TargetStatus {
     }
 }
 
-/// Whether the control plane already runs the target.
-pub(super) fn is_reached(target: &str, oldest: Option<Minor>) -> bool {
+pub(super) fn is_reached(target: &str, report: &Report) -> bool {
+    let mut gaps = report.not_assessed.iter();
+    let is_unread = gaps.any(|gap| gap.required && gap.capability() == Capability::Versions);
+    runs(
+        target,
+        report.control_plane.oldest,
+        !is_unread || report.gate.allow_incomplete,
+    )
+}
+
+/// Unless all `is_seen`, a kube-apiserver may be one minor below the `oldest`, and no more.
+fn runs(target: &str, oldest: Option<Minor>, is_seen: bool) -> bool {
     match (target.parse(), oldest) {
-        (Ok(Target::Minor(minor)), Some(oldest)) => minor <= oldest,
+        (Ok(Target::Minor(minor)), Some(oldest)) => minor < oldest || minor == oldest && is_seen,
         _ => false,
     }
 }
@@ -268,8 +280,10 @@ mod tests {
     fn only_a_minor_at_or_below_the_oldest_apiserver_is_reached() {
         let oldest = Some(Minor::new(36));
         for (target, reached) in [("1.35", true), ("1.36", true), ("1.37", false), ("next", false)] {
-            assert_eq!(is_reached(target, oldest), reached, "{target}");
+            assert_eq!(runs(target, oldest, true), reached, "{target}");
         }
-        assert!(!is_reached("1.35", None));
+        assert!(!runs("1.35", None, true));
+        let oldest = Some(Minor::new(35));
+        assert!(!runs("1.35", oldest, false) && runs("1.34", oldest, false));
     }
 }

@@ -1,6 +1,7 @@
 //! Everything that was read of one cluster.
 
 use crate::platforms::Product;
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use super::component::{Component, Instance};
@@ -66,6 +67,20 @@ impl Inventory {
             || proxies
                 .chain(&self.stray_proxies)
                 .any(|proxy| proxy.version.is_some())
+    }
+
+    /// The cluster once the kube-proxies that are starting run. The plan is made for that.
+    pub(crate) fn started(&self) -> Cow<'_, Self> {
+        let mut started = Cow::Borrowed(self);
+        for (at, node) in self.nodes.iter().enumerate() {
+            for (place, proxy) in node.proxies.iter().enumerate() {
+                if proxy.version.is_none() && proxy.starting.is_some() {
+                    let own = &mut started.to_mut().nodes[at].proxies[place];
+                    (own.version, own.unread) = (own.starting.take(), None);
+                }
+            }
+        }
+        started
     }
 
     pub(crate) fn node(&self, name: &str) -> Option<&Node> {

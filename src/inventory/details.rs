@@ -150,13 +150,8 @@ fn unwell(pod: &ObservedPod, hosted: Option<&str>) -> Vec<((Component, CompactSt
 }
 
 fn unwell_operator(operator: &ObservedOperator) -> impl Iterator<Item = UnwellOperator> {
-    // Some operators are not Available while they deploy.
-    let is_deploying = |state| state == OperatorState::Unavailable && operator.progressing;
-    let troubles = operator
-        .troubles
-        .iter()
-        .filter(move |(state, _)| !is_deploying(*state));
-    troubles.map(|(state, trouble)| UnwellOperator {
+    operator.troubles.iter().map(|(state, trouble)| UnwellOperator {
+        may_be_deploying: *state == OperatorState::Unavailable && operator.progressing,
         name: operator.meta.name.clone(),
         state: *state,
         trouble: trouble.clone(),

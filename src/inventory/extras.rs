@@ -14,9 +14,9 @@ pub struct Extras {
     /// The budgets that keep a pod from being evicted, sorted; `None` if drains were not asked about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) budgets: Option<Vec<Budget>>,
-    /// How many budgets that allow no disruption were not followed to their pods, because there are too many.
+    /// How many budgets that allow no disruption were not followed to their pods, by the release that saved the file.
     pub(crate) unfollowed_budgets: usize,
-    /// How many namespaces with several budgets were not searched for pods that two select, because there are too many.
+    /// How many namespaces with several budgets were not searched for pods that two select, by the release that saved the file.
     pub(crate) unlisted_namespaces: usize,
     /// The first failure of each list.
     #[serde(skip_serializing_if = "Vec::is_empty")]

@@ -120,6 +120,10 @@ impl Unwell {
         }
     }
 
+    pub(super) fn cannot_pull(&self) -> bool {
+        (self.reason.as_deref()).is_some_and(|reason| FAILING.contains(&reason) && reason.contains("Image"))
+    }
+
     /// Whether it has failed, and is not only starting or about to be replaced.
     pub(crate) fn has_failed(&self) -> bool {
         self.reason
@@ -170,4 +174,6 @@ pub(crate) struct UnwellOperator {
     pub(crate) name: String,
     pub(crate) state: OperatorState,
     pub(crate) trouble: Trouble,
+    /// Whether it is not Available while it is Progressing, as some operators are while they deploy.
+    pub(crate) may_be_deploying: bool,
 }

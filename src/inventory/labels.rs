@@ -46,6 +46,8 @@ pub(crate) const MICROK8S_CONTROL_PLANE: &str = "node.kubernetes.io/microk8s-con
 pub(crate) const K0S_ROLE: &str = "node.k0sproject.io/role";
 /// The OS SKU that was chosen for a node pool of AKS.
 pub(crate) const AKS_OS_SKU: &str = "kubernetes.azure.com/os-sku-requested";
+/// Takes kube-proxy off a node while a cluster migrates to Cilium's replacement for it.
+pub(crate) const CILIUM_REPLACES_PROXY: &str = "io.cilium.migration/kube-proxy-replacement";
 /// `v1` or `v2` on the nodes of ACK.
 pub(crate) const ACK_CGROUP: &str = "node.alibabacloud.com/cgroup-version";
 /// The kind of object that owns a machine of Cluster API.
@@ -56,7 +58,8 @@ pub(crate) const MIRROR: &str = "kubernetes.io/config.mirror";
 pub(crate) const CONFIG_SOURCE: &str = "kubernetes.io/config.source";
 
 /// Labels of Nodes that are read, besides those of pools and platforms.
-const NODE_LABELS: [&str; 18] = [
+const NODE_LABELS: [&str; 19] = [
+    CILIUM_REPLACES_PROXY,
     DOKS_VERSION,
     AKS_OS_SKU,
     ACK_CGROUP,

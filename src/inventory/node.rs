@@ -125,6 +125,9 @@ pub struct KubeProxy {
     pub version: Option<Version>,
     /// Whether the unread version makes the verdict unknown; `None` if the version is read.
     pub unread: Option<Unread>,
+    /// The version that it will run, while it is only starting. That counts only for what is ahead: see
+    /// [`Self::coming`].
+    pub starting: Option<Version>,
     /// The image in the pod's spec.
     pub image: Option<String>,
     /// How it is upgraded.
@@ -176,6 +179,11 @@ impl Workload {
 }
 
 impl KubeProxy {
+    /// The version that an upgrade will meet.
+    pub(crate) fn coming(&self) -> Option<&Version> {
+        self.version.as_ref().or(self.starting.as_ref())
+    }
+
     /// `None` for a static pod.
     pub fn workload(&self) -> Option<Workload> {
         match &self.unit {

@@ -1,6 +1,7 @@
-//! A release: a minor, perhaps a patch, perhaps a vendor's build. Goals, waits, commands and the etcd risk all use its one
+//! A release: a minor, perhaps a patch or its pre-release, perhaps a vendor's build. Goals, waits, commands and the etcd risk all use its one
 //! comparison.
 
+use super::platform::has_commit_hash;
 use std::cmp::Ordering;
 use std::fmt;
 
@@ -15,8 +16,45 @@ use crate::platforms;
 pub(crate) struct Release {
     pub(crate) minor: Minor,
     patch: Option<u64>,
+    stage: Stage,
     /// The form that a platform's file names, such as `-gke.`, and the number after it.
     build: Option<(&'static str, u64)>,
+}
+
+/// How a pre-release begins, in ascending order. k3s and RKE2 write `-rc1`, which means the same as `-rc.1`.
+const PRE_RELEASES: [&str; 4] = ["-alpha.", "-beta.", "-rc.", "-rc"];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+enum Stage {
+    Pre {
+        rank: usize,
+        number: u64,
+        form: &'static str,
+    },
+    Released,
+}
+
+impl Stage {
+    fn of(version: &Version) -> Self {
+        let pre = PRE_RELEASES.into_iter().enumerate().find_map(|(place, form)| {
+            let (number, _) = leading_number(version.suffix().strip_prefix(form)?)?;
+            Some(Self::Pre {
+                rank: place.min(2),
+                number: number.parse().ok()?,
+                form,
+            })
+        });
+        // OpenShift has shipped such suffixes for good.
+        pre.filter(|_| version.patch().is_some() && !has_commit_hash(version.raw()))
+            .unwrap_or(Self::Released)
+    }
+
+    const fn order(self) -> (usize, u64) {
+        match self {
+            Self::Pre { rank, number, .. } => (rank, number),
+            Self::Released => (usize::MAX, 0),
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,6 +93,7 @@ impl Release {
     pub(crate) fn of_image(tag: &Version) -> Self {
         Self {
             patch: tag.patch(),
+            stage: Stage::of(tag),
             ..tag.minor().into()
         }
     }
@@ -62,6 +101,10 @@ impl Release {
     /// A kube-apiserver pod has the build of the kubelet beside it, if both have one patch: RKE2 installs them together.
     pub(crate) fn of_instance(instance: &Instance, host: Option<&Node>) -> Option<Self> {
         let version = instance.version.as_ref()?;
+        // An operator of OpenShift leaves out the hash, which shows that its pre-release was shipped for good.
+        if instance.from == InstanceSource::ClusterOperator {
+            return Some(Self::of(version).released());
+        }
         if instance.from != InstanceSource::Pod {
             return Some(Self::of(version));
         }
@@ -79,7 +122,9 @@ impl Release {
         };
         let order = match (self.minor.cmp(&wanted.minor), self.patch, wanted.patch) {
             (Ordering::Equal, None, Some(_)) => return Order::Unknown,
-            (Ordering::Equal, Some(own), Some(other)) => own.cmp(&other).then(builds),
+            (Ordering::Equal, Some(own), Some(other)) => (own, self.stage.order())
+                .cmp(&(other, wanted.stage.order()))
+                .then(builds),
             (minors, ..) => minors,
         };
         match order {
@@ -114,6 +159,14 @@ impl Release {
         Self { build: None, ..self }
     }
 
+    /// The release that a pre-release leads to.
+    pub(crate) const fn released(self) -> Self {
+        Self {
+            stage: Stage::Released,
+            ..self
+        }
+    }
+
     /// As much of it as a reader needs to tell it from `other`.
     pub(crate) fn up_to_difference(self, other: Self) -> Self {
         if self.minor != other.minor {
@@ -130,6 +183,11 @@ impl Release {
         Self {
             minor: self.minor,
             patch: self.patch.filter(|_| wanted.has_patch()),
+            stage: if wanted.has_patch() {
+                self.stage
+            } else {
+                Stage::Released
+            },
             build: self
                 .build
                 .filter(|own| wanted.build.is_some_and(|it| it.0 == own.0)),
@@ -142,6 +200,7 @@ impl From<Minor> for Release {
         Self {
             minor,
             patch: None,
+            stage: Stage::Released,
             build: None,
         }
     }
@@ -152,6 +211,9 @@ impl fmt::Display for Release {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.minor)?;
         self.patch.map_or(Ok(()), |patch| write!(f, ".{patch}"))?;
+        if let Stage::Pre { number, form, .. } = self.stage {
+            write!(f, "{form}{number}")?;
+        }
         self.build
             .map_or(Ok(()), |(form, number)| write!(f, "{form}{number}"))
     }

@@ -301,6 +301,17 @@ pub(crate) fn unpooled(nodes: &[Node]) -> &'static str {
     }))
 }
 
+/// Whether the node of a name is in the pool of a name, as reports print it. `fargate` always means Fargate's nodes.
+pub(crate) fn is_in_pool(inventory: &super::Inventory) -> impl Fn(&str, &str) -> bool {
+    let unpooled = std::cell::LazyCell::new(|| unpooled(&inventory.nodes));
+    move |node, pool| {
+        let is_in = |it: &Node| {
+            it.pool.as_deref().unwrap_or_else(|| *unpooled) == pool || pool == "fargate" && it.fargate
+        };
+        inventory.node(node).is_some_and(is_in)
+    }
+}
+
 /// How many of the [`pool_names`] an error lists.
 pub(crate) const MOST_POOLS: usize = 40;
 

@@ -2,6 +2,7 @@
 //!
 //! A static pod with a broken manifest does not fail. The kubelet removes it, so only its absence shows the fault.
 
+use super::platform::Platform;
 use std::collections::BTreeSet;
 
 use super::component::Component;
@@ -42,6 +43,8 @@ pub(crate) struct EtcdMember {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Missing {
     pub(crate) components: Vec<Component>,
+    /// Whether it lacks its member of etcd.
+    pub(crate) etcd: bool,
     /// What shows the cause on that host.
     pub(crate) look_at: &'static str,
 }
@@ -84,7 +87,8 @@ impl StaticPods {
             && self.etcd.iter().all(|it| it.version.is_some())
     }
 
-    /// The Ready control-plane hosts that lack a component, although another host has it or they have the other two.
+    /// The Ready control-plane hosts that lack a component, although another host has it or they have the other two,
+    /// or that lack the member of etcd which another has.
     pub(super) fn missing<'a>(&self, inventory: &'a Inventory) -> Vec<(&'a Node, Missing)> {
         let platform = inventory.platform.as_ref().map(|it| it.platform.spec());
         let look_at = match platform.and_then(|spec| spec.static_pods) {
@@ -98,13 +102,29 @@ impl StaticPods {
             .collect();
         let [apiserver, manager, scheduler] =
             ON_EVERY_HOST.map(|it| (it, hosts.iter().any(|host| has(it, host))));
+        let has_member = |host: &Node| self.etcd.iter().any(|it| it.node.as_ref() == Some(&host.name));
+        // With stacked etcd, kubeadm puts a member on every control-plane host.
+        let is_stacked = inventory
+            .platform
+            .as_ref()
+            .is_some_and(|it| it.platform == Platform::Kubeadm)
+            && hosts.iter().any(|host| has_member(host))
+            && self.etcd.iter().all(|it| it.node.is_some());
         let of_host = |&host: &&'a Node| {
             let mut lacking = vec![apiserver, manager, scheduler];
             lacking.retain(|(it, _)| !has(*it, host) && !self.present.contains(&(*it, None)));
             let has_two = ON_EVERY_HOST.iter().filter(|it| has(**it, host)).count() == 2;
             lacking.retain(|(_, is_on_another)| has_two || *is_on_another);
             let components: Vec<Component> = lacking.into_iter().map(|(it, _)| it).collect();
-            (!components.is_empty()).then_some((host, Missing { components, look_at }))
+            let etcd = is_stacked && !has_member(host);
+            (etcd || !components.is_empty()).then_some((
+                host,
+                Missing {
+                    components,
+                    etcd,
+                    look_at,
+                },
+            ))
         };
         let ready = hosts.iter().filter(|host| !host.is_not_ready());
         ready.filter_map(of_host).collect()

@@ -7,6 +7,7 @@ mod error;
 mod live;
 mod options;
 mod risks;
+mod rollout;
 mod seen;
 mod snapshot;
 mod stages;

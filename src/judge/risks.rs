@@ -1,5 +1,6 @@
 //! Adds the stage after the advice to a judgement: the risks, and what was not checked.
 
+use crate::report::Evidence;
 use std::cell::OnceCell;
 
 use super::options::Options;
@@ -28,13 +29,14 @@ pub(super) fn replacing_commands(
 pub(super) fn add(judgement: &mut Judgement, inventory: &Inventory, options: &Options) {
     (judgement.risks, judgement.report.accepted) = find(&risks::CHECKS, judgement, inventory, options);
 
-    let needs_drains = options.check_drains || steps(judgement).iter().any(|step| !step.nodes.is_empty());
+    let drains = judgement.advice.drains();
     judgement.unchecked = risks::unchecked(inventory, options.check_drains);
     judgement
         .unchecked
-        .retain(|it| needs_drains || !it.is_about_drains());
-    judgement.lacks_drain_check = risks::unchecked_drains(&inventory.extras).next().is_some()
-        && steps(judgement).iter().any(|step| step.drain);
+        .retain(|it| options.check_drains || drains || !it.is_about_drains());
+    judgement.lacks_drain_check = drains && risks::unchecked_drains(&inventory.extras).next().is_some();
+    judgement.requires_drain_check =
+        drains && options.check_drains && options.fail_on_risk && !options.question.allow_incomplete;
 }
 
 fn steps(judgement: &Judgement) -> &[Step] {
@@ -62,6 +64,10 @@ fn find(
         _ => None,
     };
     let rest = judgement.rest.as_ref();
+    let missing = report
+        .findings
+        .iter()
+        .find(|it| matches!(it.evidence, Evidence::WithoutKubeProxy(_)));
     let context = Context {
         inventory,
         exclude: &options.exclude,
@@ -78,10 +84,13 @@ fn find(
         rest,
         is_done: judgement.outcome.has_nothing_left(),
         verifies: judgement.expects == Expects::End,
+        without_kube_proxy: missing.map_or(&[], |it| &it.nodes),
         moves: OnceCell::new(),
     };
     let (mut found, mut waivers) = (risks::find(checks, &context), report.accepted.clone());
     let today = options.question.waivers.today;
     risks::accept(&mut found, &mut waivers, today, inventory, options.fail_on_risk);
+    // The waivers have seen these, so that the one file serves a pipeline before and after the upgrade.
+    found.retain(|risk| context.verifies || !risk.is_only_for_verify());
     (found, waivers)
 }

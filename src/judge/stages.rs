@@ -16,6 +16,7 @@ use crate::policy::rules::rollout;
 use crate::policy::{self, platforms};
 use crate::report::good_until::GoodUntil;
 use crate::report::{self, AsRead, Judgement, ReportParts, Source};
+use std::borrow::Cow;
 
 /// Checks a cluster against the version skew policy, and plans the way to the target.
 ///
@@ -70,8 +71,16 @@ impl Seen {
         };
         let rest = Goal::of(&options.question, inventory, reached.is_some())
             .map(|goal| Rest::of(goal, options.question.rollback, inventory, &plan_flags));
+        if let Some((names, rest)) = question.rollout.as_ref().zip(rest.as_ref()) {
+            super::rollout::check(names, &rest.goal, inventory, options)?;
+        }
+        let started = if question.rollback {
+            Cow::Borrowed(inventory)
+        } else {
+            inventory.started()
+        };
         let planned = (rest.as_ref())
-            .and_then(|rest| plan::if_needed(rest, inventory, &policy, &assessment, plan_flags));
+            .and_then(|rest| plan::if_needed(rest, &started, &policy, &assessment, plan_flags));
         let (plan, plan_facts) = planned.unzip();
         let obstacle = plan.as_ref().and_then(Planned::obstacle);
         let path = plan::path::path(inventory, &policy, &question, &assessment, obstacle);
@@ -110,7 +119,7 @@ impl Seen {
         let stopping = risks::replacing_commands(&judgement, inventory, options);
         advice::add(
             &mut judgement,
-            inventory,
+            &started,
             &stopping,
             self.cluster_entry,
             &policy,

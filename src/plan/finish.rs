@@ -17,7 +17,9 @@ use crate::inventory::assumption::{Move, moved};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Workload};
+use crate::platforms::KubeProxy;
 use crate::platforms::Spec;
+use foldhash::HashSet;
 
 /// `None` if there is no such rest, or no legal place for it.
 pub(super) fn plan(
@@ -66,8 +68,32 @@ pub(super) fn plan(
             }
         }
         let before_hop = plan.steps.iter().take_while(|it| !it.kind.moves_apiservers());
-        let mut candidates = (0..=before_hop.count()).map(|place| inserted(plan.clone(), &rest, place));
-        candidates.find(&is_legal)
+        let mut places: Vec<usize> = (0..=before_hop.count()).collect();
+        // The kube-proxy of a pool goes only with its node, so a wait for it before that node's step would never end.
+        let is_with_pool = matches!(Spec::of(inventory).kube_proxy, KubeProxy::WithPool);
+        let rolls = plan
+            .steps
+            .iter()
+            .filter(|it| is_with_pool && it.kind == StepKind::Kubelets && it.to >= minor);
+        let rolled: HashSet<&String> = rolls.flat_map(|step| &step.nodes).collect();
+        if rest
+            .iter()
+            .flat_map(|step| &step.nodes)
+            .any(|node| rolled.contains(node))
+        {
+            places.reverse();
+        }
+        let place = places
+            .into_iter()
+            .find(|&place| is_legal(&inserted(plan.clone(), &rest, place)))?;
+        let goes_with_nodes = |step: &mut Step| {
+            step.kind == StepKind::KubeProxy
+                && is_with_pool
+                && step.nodes.iter().all(|node| rolled.contains(node))
+        };
+        let needless = rest.extract_if(.., goes_with_nodes).count();
+        plan.kube_proxy_updates -= needless;
+        Some(inserted(plan, &rest, place))
     };
     with_rest(plan_for(&updated(inventory.clone()))?).or_else(|| {
         let mut plan = plan_for(inventory)?;

@@ -161,6 +161,11 @@ pub struct Step {
 }
 
 impl Step {
+    /// Whether it moves the kubelets of its nodes, and not only a kube-proxy on them.
+    pub(crate) const fn moves_kubelets(&self) -> bool {
+        matches!(self.kind, StepKind::Hop | StepKind::Kubelets)
+    }
+
     /// A step without any nodes yet.
     pub fn new(kind: StepKind, from: Minor, to: Minor, reason: Reason) -> Self {
         Self {

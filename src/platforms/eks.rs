@@ -177,7 +177,7 @@ pub(crate) static NODE_GROUPS: Manager = Manager {
     ..BY_HAND
 };
 
-static OWN_NODES: Manager = Manager {
+pub(crate) static OWN_NODES: Manager = Manager {
     name: "self-managed EKS nodes",
     nodes: &[IN_THE_CLOUD],
     keeps: Keeps::Nothing,

@@ -23,7 +23,7 @@ pub(crate) static SPEC: Spec = Spec {
     managers: &[&MACHINE_CONFIG_POOLS, &WINDOWS_OPERATOR],
     before: &[
         "# Check that `oc adm upgrade` shows no `Upgradeable=False` on the way to {new-minor}, except for old kubelets, which the steps fix. If it does, do what its message says: a missing acknowledgement by an administrator also blocks a minor update.",
-        "# Check that no machine config pool is paused, except for one that a step below resumes. Resuming a pool applies its pending changes at once, which drains and restarts its nodes. The steps below pause none, so each one restarts all nodes.
+        "# Check that no machine config pool is paused, except for one that a step below resumes. Resuming a pool applies its pending changes at once, which {restarts} its nodes. The steps below pause none, so each one restarts all nodes.
 # On the way to {new-minor}, the exception is a Control Plane Only update between two even releases: keep its worker pools paused until the second release, and resume them then. Until then skip their steps, and wait only for `control-plane`.",
     ],
     picks_image: true,
@@ -113,13 +113,13 @@ const UPDATES: &str = "https://docs.redhat.com/en/documentation/openshift_contai
 pub(crate) static UPGRADE: Row = instruction(
     UPDATES,
     "# Update the cluster to an OpenShift release with Kubernetes {to} that `oc adm upgrade` recommends, from that release's channel.
-# The machine config operator then drains and restarts the nodes. Go on when `oc adm upgrade` shows the new version.
+# The machine config operator then {restarts} the nodes. Go on when `oc adm upgrade` shows the new version.
 {wait}",
 );
 
 pub(crate) static RESUME_POOL: Row = instruction(
     UPDATES,
-    "# These nodes have not followed the control plane, and `oc get machineconfigpools` shows why. Resume or repair their pool; the operator then drains and restarts them at once.
+    "# These nodes have not followed the control plane, and `oc get machineconfigpools` shows why. Resume or repair their pool; the operator then {restarts} them at once.
 # Half-way through a Control Plane Only update, leave them paused and skip this step to {new-minor}: resume them after the second release.
 {wait}",
 );

@@ -1,7 +1,7 @@
 //! Judges an inventory: the range of the apiservers, the target, the rules, the matrix and the gate, in that order.
 //! Pure and total. `rules` has the rules, `matrix` the cells.
 
-use std::collections::BTreeMap;
+use crate::inventory::selector;
 
 use super::apiservers::Apiservers;
 use super::assessment::{AssessedNode, Assessment, LaggingKubelet};
@@ -89,10 +89,7 @@ pub(crate) fn evaluate_by(
 }
 
 fn accepted(inventory: &Inventory, question: &Question, findings: &[Finding]) -> Acceptance {
-    let pools = inventory.nodes.iter();
-    let pools = pools.filter_map(|node| Some((node.name.as_str(), node.pool.as_deref()?)));
-    let pools = std::cell::LazyCell::new(|| pools.collect::<BTreeMap<_, _>>());
-    Acceptance::new(&question.waivers, findings, |node| pools.get(node).copied())
+    Acceptance::new(&question.waivers, findings, selector::is_in_pool(inventory))
 }
 
 fn gaps(

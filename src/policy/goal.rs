@@ -141,9 +141,7 @@ impl Goal {
     }
 
     pub(crate) fn is_pre_release(&self) -> bool {
-        ["-alpha", "-beta", "-rc"]
-            .iter()
-            .any(|it| self.suffix().starts_with(it))
+        self.release != self.release.released()
     }
 
     /// Whether a suffix was typed, and this instance meets the goal by its patch alone.

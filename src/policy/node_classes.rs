@@ -54,7 +54,7 @@ impl<'a> NodeClasses<'a> {
                 continue;
             }
             let proxies = node.proxies.iter().map(|proxy| {
-                let version = proxy.version.as_ref().map(Version::raw);
+                let version = proxy.coming().map(Version::raw);
                 (version, proxy.unread, proxy.unit == ProxyUnit::Static)
             });
             let key = ClassKey {

@@ -43,6 +43,15 @@ struct Fields {
     )]
     #[schemars(with = "String", length(min = 1))]
     pool: Option<Written<String>>,
+    /// For the key drain/disruption-budget, in place of nodes and pool: the budgets that it covers, at least one, each as
+    /// NAMESPACE/NAME or NAMESPACE/*.
+    #[serde(
+        default,
+        deserialize_with = "written",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[schemars(with = "Vec<String>", length(min = 1))]
+    budgets: Option<Written<Vec<String>>>,
     /// The last day on which the waiver applies, in UTC: YYYY-MM-DD. A waiver without it does not apply.
     #[schemars(extend("format" = "date"))]
     until: Option<String>,
@@ -65,6 +74,9 @@ impl TryFrom<Fields> for Entry {
 
     fn try_from(fields: Fields) -> Result<Self, Self::Error> {
         let is_blank = |name: &String| name.trim().is_empty();
+        if let Some(Written(budgets)) = &fields.budgets {
+            return check_budgets(budgets.as_deref().unwrap_or_default(), &fields).map(|()| Self(fields));
+        }
         // A blank field must never widen a waiver to all nodes. Beside the other one, null only means "not this one".
         match (&fields.nodes, &fields.pool) {
             (Some(Written(Some(_))), Some(Written(Some(_)))) => {
@@ -76,6 +88,26 @@ impl TryFrom<Fields> for Entry {
             (None, Some(_)) => Err("pool is empty: name the pool, or remove the field to cover all nodes"),
             (None, None) => Ok(Self(fields)),
         }
+    }
+}
+
+fn check_budgets(budgets: &[String], fields: &Fields) -> Result<(), &'static str> {
+    let is_name = |name: &str| !name.is_empty() && !name.contains(['/', '*', ' ']);
+    let is_budget = |it: &String| {
+        it.trim()
+            .split_once('/')
+            .is_some_and(|(namespace, name)| is_name(namespace) && (name == "*" || is_name(name)))
+    };
+    if fields.key != "drain/disruption-budget" {
+        Err("only a waiver of drain/disruption-budget takes budgets")
+    } else if fields.nodes.is_some() || fields.pool.is_some() {
+        Err("a waiver takes budgets, nodes or a pool, not several of them")
+    } else if budgets.is_empty() {
+        Err("budgets is empty: name the budgets, or remove the field to cover all")
+    } else if budgets.iter().all(is_budget) {
+        Ok(())
+    } else {
+        Err("write each of the budgets as NAMESPACE/NAME, or as NAMESPACE/* for all of a namespace")
     }
 }
 
@@ -154,6 +186,9 @@ impl Fields {
     fn waivers(self, file: &str, line: u64) -> Vec<Waiver> {
         let whole = Waiver {
             key: self.key,
+            budgets: (self.budgets.iter().flat_map(|it| &it.0).flatten())
+                .map(|it| it.trim().to_owned())
+                .collect(),
             until: self.until,
             reason: self.reason,
             by: self.by,
@@ -308,6 +343,9 @@ mod tests {
     fn the_published_schema_is_the_one_of_the_types() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/src/policy/waiver_file.schema.json");
         let ours = serde_json::to_string_pretty(&schema()).unwrap() + "\n";
+        if std::env::var_os("UPDATE_SCHEMA").is_some() {
+            std::fs::write(path, &ours).unwrap();
+        }
         let published = std::fs::read_to_string(path).unwrap_or_default();
         assert!(published == ours, "waiver_file.schema.json should be:\n{ours}");
     }

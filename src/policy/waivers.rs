@@ -25,6 +25,8 @@ pub struct Waiver {
     /// The nodes that it covers; all nodes if neither nodes nor a pool are named.
     pub nodes: Vec<String>,
     pub pool: Option<String>,
+    /// The disruption budgets that it covers, in place of nodes: `NAMESPACE/NAME` or `NAMESPACE/*`.
+    pub budgets: Vec<String>,
     /// Its last day, as written in the file.
     pub until: Option<String>,
     pub reason: Option<String>,
@@ -34,6 +36,13 @@ pub struct Waiver {
 }
 
 impl Waiver {
+    pub(crate) fn covers_budget(&self, budget: &str) -> bool {
+        self.budgets.iter().any(|own| {
+            own.strip_suffix('*')
+                .map_or(own == budget, |namespace| budget.starts_with(namespace))
+        })
+    }
+
     /// Its state by its date alone, before it is compared with what was found.
     pub(crate) fn state_without_match(&self, today: Date) -> WaiverState {
         match day(self.until.as_deref()) {
@@ -95,7 +104,7 @@ impl Accepted {
 
     /// Whether it covers all nodes.
     pub fn is_whole(&self) -> bool {
-        self.waiver.pool.is_none() && self.waiver.nodes.is_empty()
+        self.waiver.pool.is_none() && self.waiver.nodes.is_empty() && self.waiver.budgets.is_empty()
     }
 }
 
@@ -114,26 +123,26 @@ struct Coverage {
 }
 
 impl Acceptance {
-    /// Applies the waivers to these findings; `pool_of` returns the pool of a node.
-    pub(super) fn new<'a>(
+    /// Applies the waivers to these findings; `is_in_pool` takes the names of a node and of a pool.
+    pub(super) fn new(
         waivers: &Waivers,
         findings: &[Finding],
-        pool_of: impl Fn(&str) -> Option<&'a str>,
+        is_in_pool: impl Fn(&str, &str) -> bool,
     ) -> Self {
         let mut acceptance = Self::default();
         for waiver in &waivers.list {
-            let judged = acceptance.judge(waiver, waivers.today, findings, &pool_of);
+            let judged = acceptance.judge(waiver, waivers.today, findings, &is_in_pool);
             acceptance.waivers.push(judged);
         }
         acceptance
     }
 
-    fn judge<'a>(
+    fn judge(
         &mut self,
         waiver: &Waiver,
         today: Date,
         findings: &[Finding],
-        pool_of: &impl Fn(&str) -> Option<&'a str>,
+        is_in_pool: &impl Fn(&str, &str) -> bool,
     ) -> Accepted {
         let mut named = waiver.nodes.clone();
         named.sort_unstable();
@@ -162,10 +171,7 @@ impl Acceptance {
             let found = finding.evidence.nodes();
             let nodes: Vec<String> = match (&waiver.pool, named.as_slice()) {
                 (None, []) => found,
-                (Some(pool), _) => {
-                    let is_in_pool = |node: &String| pool_of(node) == Some(pool);
-                    found.into_iter().filter(is_in_pool).collect()
-                }
+                (Some(pool), _) => found.into_iter().filter(|node| is_in_pool(node, pool)).collect(),
                 (None, _) => {
                     let is_named = |node: &String| lower_case.contains(&node.to_ascii_lowercase());
                     found.into_iter().filter(is_named).collect()

@@ -203,7 +203,7 @@ pub fn waivers(style: &Style, out: &mut dyn Write) -> io::Result<()> {
 
 /// An example with two waivers.
 const WAIVER_EXAMPLE: &str = "\
-# A YAML list. key, until and reason are what a reader needs; nodes or pool make it smaller.
+# A YAML list. key, until and reason are what a reader needs; nodes, pool or budgets make it smaller.
 - key: version-skew/kubelet-current
   nodes: [gpu-1, gpu-2]
   until: 2099-12-31  # the last day; choose a near one

@@ -9,7 +9,7 @@ use crate::plan::rest::Rest;
 use crate::policy::evidence::{Evidence, Path};
 use crate::policy::gate::Gate;
 use crate::policy::verdict::Severity;
-use crate::risks::Risk;
+use crate::risks::{Risk, Unchecked};
 
 #[derive(Clone, Copy)]
 pub(crate) enum GateCause<'a> {
@@ -20,6 +20,10 @@ pub(crate) enum GateCause<'a> {
     Left(&'a Rest),
     /// With `--verify`: the patch of something is unknown.
     UnknownPatch(&'a Rest),
+    /// With `--verify`: the goal includes nodes, and none of them stays.
+    AllLeaving,
+    /// A step drains a node, and the check that was asked for was not made.
+    Drains(&'a Unchecked),
 }
 
 /// The answer of `--verify`.
@@ -35,8 +39,8 @@ impl<'a> GateCause<'a> {
     pub(crate) fn key(self) -> &'a str {
         match self {
             Self::Finding(finding) => &finding.key,
-            Self::Left(_) => "not-done",
-            Self::Gap(_) | Self::UnknownPatch(_) => "not-assessed",
+            Self::Left(_) | Self::AllLeaving => "not-done",
+            Self::Gap(_) | Self::UnknownPatch(_) | Self::Drains(_) => "not-assessed",
             Self::Risk(risk) => risk.key(),
         }
     }
@@ -75,16 +79,39 @@ impl Judgement {
             .iter()
             .filter(move |gap| of_gaps.fails_on_gap(gap));
         let risks = self.risks.iter().filter(|risk| risk.fails_gate());
+        let are_all_leaving = left.is_none() && rest.is_some_and(|rest| self.are_all_leaving(rest));
+        let drains = self.unchecked.iter().filter(|it| self.is_required(it));
         (left.map(GateCause::Left).into_iter())
+            .chain(are_all_leaving.then_some(GateCause::AllLeaving))
             .chain(findings.map(GateCause::Finding))
             .chain(gaps.map(GateCause::Gap))
             .chain(unknown.map(GateCause::UnknownPatch))
             .chain(risks.map(GateCause::Risk))
+            .chain(drains.map(GateCause::Drains))
+    }
+
+    /// Whether the gate fails because this was not checked.
+    pub(crate) fn is_required(&self, unchecked: &Unchecked) -> bool {
+        self.requires_drain_check && unchecked.is_about_drains()
+    }
+
+    fn are_all_leaving(&self, rest: &Rest) -> bool {
+        let included = || {
+            self.nodes
+                .iter()
+                .filter(|row| row.is_judged() && rest.includes(&row.name))
+        };
+        included().next().is_some() && included().all(|row| self.leaving.binary_search(&row.name).is_ok())
     }
 
     /// `None` without `--verify`.
     pub(crate) fn verified(&self) -> Option<Verified> {
-        let is_seen = |cause| !matches!(cause, GateCause::Gap(_) | GateCause::UnknownPatch(_));
+        let is_seen = |cause| {
+            !matches!(
+                cause,
+                GateCause::Gap(_) | GateCause::UnknownPatch(_) | GateCause::Drains(_)
+            )
+        };
         (self.expects == Expects::End).then(|| {
             if self.gate_causes().any(is_seen) {
                 Verified::NotDone
@@ -98,7 +125,8 @@ impl Judgement {
 
     /// Whether `--fail-on-risk` is among the reasons.
     pub(crate) fn fails_on_risk(&self) -> bool {
-        self.risks.iter().any(Risk::fails_gate)
+        self.gate_causes()
+            .any(|it| matches!(it, GateCause::Risk(_) | GateCause::Drains(_)))
     }
 
     /// The last stage: the gate passes exactly if there is no cause. With `--verify`, the findings that fail without a

@@ -57,6 +57,7 @@ impl PartialEq for ReadAt {
 
 /// The answer about one cluster. It dereferences to its [`Report`]: `verdict`, `gate`, `nodes`, `findings`, `plan` …
 #[derive(Clone, Debug, PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub struct Judgement {
     pub(crate) report: Report,
     pub(crate) plan_facts: PlanFacts,
@@ -70,6 +71,8 @@ pub struct Judgement {
     pub(crate) unchecked: Vec<Unchecked>,
     /// Whether the plan drains nodes, and the disruption budgets were not read in full.
     pub(crate) lacks_drain_check: bool,
+    /// Whether the gate fails if so: `--check-drains` was typed beside `--fail-on-risk`.
+    pub(crate) requires_drain_check: bool,
     /// Whether a row of a table counts as a node.
     pub(crate) has_table_rows: bool,
     /// Whether a dump has the pods of OpenShift's control plane, and not the ClusterOperators with their versions.
@@ -105,6 +108,7 @@ impl Judgement {
             risks: Vec::new(),
             unchecked: Vec::new(),
             lacks_drain_check: false,
+            requires_drain_check: false,
             has_table_rows: false,
             lacks_operators: false,
             reached: None,
@@ -158,7 +162,8 @@ impl Judgement {
         self.risks.iter().filter(move |risk| risk.steps().contains(&step))
     }
 
-    /// Drains and k0s controllers that could not be checked. This changes neither the verdict nor the gate.
+    /// Drains and k0s controllers that could not be checked. This changes no verdict. Drains fail the gate if
+    /// a step has one, with both `check_drains` and `fail_on_risk`.
     pub fn unchecked(&self) -> &[Unchecked] {
         &self.unchecked
     }

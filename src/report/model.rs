@@ -117,6 +117,16 @@ pub struct Source {
 }
 
 impl Report {
+    /// The schedulers and controller managers that must be upgraded before kube-apiserver is.
+    pub(crate) fn blocking_managers(&self) -> Vec<&'static str> {
+        let ahead = self
+            .findings
+            .iter()
+            .filter(|it| matches!(&it.evidence, Evidence::Behind(own) if own.is_ahead));
+        let managers = ahead.filter_map(|it| it.rule.component.filter(|it| it.is_manager()));
+        managers.map(Component::name).collect()
+    }
+
     /// What upgrades the control plane.
     pub(crate) fn upgrader(&self) -> &'static Spec {
         self.product.upgrader(self.platform.as_ref())

@@ -8,8 +8,8 @@ pub(super) static CHECK: Check = Check {
     key: "control-plane/not-ready",
     what: "A control-plane or etcd node is NotReady, or the container of a control-plane component or of etcd is not \
            running and ready. On kubeadm and Talos also: a control-plane node has no pod of a component, although another \
-           one has, or it has the other two; an incomplete list of pods is not used for that. Of etcd, only the state of \
-           its static pods counts here: no version, no quorum and no missing member. On k0s also: the Lease of a controller \
+           one has, or it has the other two; on kubeadm that includes etcd. An incomplete list of pods is not used for \
+           that. Of etcd, only its static pods count here, and not its version or its quorum. On k0s also: the Lease of a controller \
            is released or stale.",
     why: "An upgrade restarts the control plane host by host, and needs the other hosts to serve meanwhile. kubeadm \
           refuses to start while a control-plane node is NotReady. A static pod with a broken manifest does not fail: it \

@@ -3,16 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::risk::{Check, Context, Evidence, Found, Source};
+use crate::inventory::Node;
 use crate::inventory::extras::{Budget, BudgetOperator};
-use crate::inventory::{BindingKind, Node};
-use crate::plan::steps::{Step, StepKind};
 use crate::platforms;
 
 pub(super) static CHECK: Check = Check {
     key: "drain/disruption-budget",
     what: "A pod on a node that the plan drains has a PodDisruptionBudget that allows no disruption, or has two \
-           budgets. Checked on a live cluster with --check-drains, and for -o runbook. Pods are listed for at most 50 such \
-           budgets and 50 such namespaces.",
+           budgets. Checked on a live cluster with --check-drains, and for -o runbook.",
     why: "The API server refuses to evict the pod. kubectl drain then waits until the budget allows a disruption, and \
           fails on a pod with two budgets. A platform's own upgrade may override the budget: GKE deletes the pod after 60 \
           minutes and DOKS after 15, and k0sctl by default upgrades the worker undrained after 5. An EKS node group update \
@@ -54,6 +52,12 @@ const CLOUD_NATIVE_PG: Source = Source {
 type Drains<'a> = Vec<(&'a Node, usize)>;
 
 fn find(context: &Context<'_>, found: &mut Found) {
+    let held = context.upgrader.held_drain.map(|it| it.text);
+    // What the platform does holds only where it drains: not for Karpenter's nodes, or the operator's own.
+    let is_of_platform = |node: &Node| {
+        let manager = context.manager(node);
+        context.upgrader.managers.contains(&manager) && *manager != platforms::eks::OWN_NODES
+    };
     let mut of_operators: BTreeMap<BudgetOperator, (BTreeSet<String>, Drains<'_>)> = BTreeMap::new();
     for budget in context.inventory.extras.budgets.iter().flatten() {
         let drains = drains(context, budget);
@@ -73,7 +77,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
                     namespace,
                     name,
                     cordoned: cordoned.map(|node| node.name.clone()).collect(),
-                    then: context.upgrader.held_drain.map(|it| it.text),
+                    then: held.filter(|_| drains.iter().any(|it| is_of_platform(it.0))),
                 };
                 add(found, evidence, SOURCE, &drains);
             }
@@ -117,13 +121,7 @@ fn drains<'a>(context: &Context<'a>, budget: &Budget) -> Drains<'a> {
         .nodes
         .iter()
         .filter_map(|name| context.inventory.node(name));
-    let mut all = Vec::new();
-    for node in nodes.filter(|node| !node.fargate) {
-        // A node that moves with the control plane is replaced, unless only its binary is restarted.
-        let is_restarted = node.binding.is_some_and(|it| it.kind == BindingKind::OneBinary);
-        let drains = |step: &&Step| step.drain || step.kind == StepKind::Hop && !is_restarted;
-        let steps = context.may_drain(node).filter(drains);
-        all.extend(steps.map(|step| (node, step.number)));
-    }
-    all
+    nodes
+        .flat_map(|node| context.drains(node).map(move |step| (node, step.number)))
+        .collect()
 }

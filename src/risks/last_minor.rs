@@ -8,6 +8,8 @@ use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
 use crate::platforms::talos::SUPPORT;
 use crate::platforms::{self, Image, ImageEnd, Spec, karpenter};
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
 
 pub(super) static CHECK: Check = Check {
     key: "node-image/last-minor",
@@ -40,6 +42,23 @@ fn find(context: &Context<'_>, found: &mut Found) {
     let mut control_plane = context.machines().filter(|(node, _)| node.is_control_plane());
     let talos_upgrades = context.is_on(Platform::Talos) || control_plane.any(|(_, it)| talos(it).is_some());
     let platforms = context.platforms();
+    // Only the nodes that the plan lists change the command for their pool, and for those that it takes along.
+    let listed = LazyCell::new(|| {
+        let mut listed = BTreeSet::new();
+        for step in context.steps.iter().filter(|step| step.moves_kubelets()) {
+            for node in step.nodes.iter().filter_map(|name| context.inventory.node(name)) {
+                let machine = context.inventory.details.node(&node.name);
+                let end = machine.and_then(|it| end_of(platforms, node, it));
+                listed.extend(end.map(|end| (step.number, node.pool.as_deref(), end.image)));
+            }
+        }
+        listed
+    });
+    let is_listed_in = |steps: &[usize], node: &Node, end: &ImageEnd| {
+        steps
+            .iter()
+            .any(|&step| listed.contains(&(step, node.pool.as_deref(), end.image)))
+    };
     for (node, machine) in context.machines() {
         let (evidence, source, steps) = if let Some(end) = end_of(platforms, node, machine) {
             let (image, last) = (end.image, Minor::new(end.last));
@@ -67,7 +86,10 @@ fn find(context: &Context<'_>, found: &mut Found) {
                 last,
                 instead: for_karpenter.map_or(end.instead, |it| it.text),
                 refusal: hop.as_ref().and(end.stops_control_plane).map(|it| it.text),
-                needs_new_pool: moves.is_some() && matches!(end.shown_by, Image::System(..)),
+                needs_new_pool: matches!(end.shown_by, Image::System(..))
+                    && moves
+                        .as_ref()
+                        .is_some_and(|steps| steps.is_empty() || is_listed_in(steps, node, end)),
             };
             (evidence, end.source, [moves, hop])
         } else if let Some(minor) = talos(machine) {

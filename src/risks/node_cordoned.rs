@@ -35,8 +35,8 @@ fn find(context: &Context<'_>, found: &mut Found) {
     let first_drain = |node: &Node| {
         let manager = context.manager(node);
         let by_hand = |to| manager.is_drained_by_hand() || manager.stranded.is_some() && Some(to) < newest;
-        let mut drains = context.may_drain(node);
-        let drain = drains.find(|step| by_hand(step.to) && step.drain && step.kind == StepKind::Kubelets);
+        let mut drains = context.drains(node);
+        let drain = drains.find(|step| by_hand(step.to) && step.kind == StepKind::Kubelets);
         drain.map(|step| step.number)
     };
     let has_too_new = Apiservers::of(context.inventory)

@@ -1,5 +1,6 @@
 //! `node/kube-proxy`: a kube-proxy on a Ready node does not run.
 
+use crate::inventory::labels::CILIUM_REPLACES_PROXY;
 use std::collections::BTreeSet;
 
 use super::risk::{Check, Context, Evidence, Found, Source};
@@ -9,7 +10,8 @@ use crate::inventory::runs::Down;
 pub(super) static CHECK: Check = Check {
     key: "node/kube-proxy",
     what: "A kube-proxy on a Ready node is in a crash loop, or cannot pull its image. With --verify also one that \
-           is starting, is not ready, or has ended without a replacement. One on a leaving worker is not reported.",
+           is starting, is not ready, or has ended without a replacement, and a Ready node that version-skew/kube-proxy-missing \
+           names, unless it has the label of a migration to Cilium. One on a leaving worker is not reported.",
     why: "Its node stays Ready, but no longer follows the changes of Services. A DaemonSet counts the pod as \
           unavailable, and a wait for it does not end.",
     remedy: "Find the cause in its log or its events. Repair it first, unless the first step of the plan is the repair. \
@@ -25,6 +27,15 @@ const SOURCE: Source = Source {
 
 fn find(context: &Context<'_>, found: &mut Found) {
     let runs = &context.runs;
+    for node in context
+        .without_kube_proxy
+        .iter()
+        .filter_map(|name| context.inventory.node(name))
+    {
+        if node.ready == Some(true) && runs.must_run(node) && node.label(CILIUM_REPLACES_PROXY).is_none() {
+            found.add(Evidence::NoKubeProxy, SOURCE, Some(node), None);
+        }
+    }
     let has_one = |node: &Node| !node.proxies.is_empty() || runs.ended_kube_proxy(node).is_some();
     let nodes = context
         .inventory

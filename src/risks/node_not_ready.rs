@@ -7,8 +7,8 @@ use super::risk::{Check, Context, Evidence, Found, NotReady, Source};
 use crate::inventory::component::Component;
 use crate::inventory::version::Version;
 use crate::inventory::{KubeProxy, Node, ProxyUnit, Workload};
-use crate::plan::steps::{Step, StepKind};
-use crate::platforms::{self, Carried, Follows};
+use crate::plan::steps::Step;
+use crate::platforms::{self};
 
 pub(super) static CHECK: Check = Check {
     key: "node/not-ready",
@@ -44,17 +44,19 @@ fn find(context: &Context<'_>, found: &mut Found) {
     let is_due = |node: &Node| {
         context.verifies || context.is_done && context.rest.is_some_and(|it| it.includes(&node.name))
     };
-    let carried = LazyCell::new(|| Carried::of(context.inventory));
     let machines = || context.machines().map(|(node, _)| node);
     let is_all = machines().all(Node::is_not_ready);
     for node in machines().filter(|node| node.is_not_ready() && !runs.is_server(node)) {
         let mut reasons = Vec::new();
         // After its own step the node is Ready or replaced, or the runbook has stopped.
-        let upgrade = first_upgrade(context, &carried, node);
+        let first = context.moves_and_drains(node).next();
+        let upgrade = first.map(|(step, _)| step.number);
         let before = |step: &&Step| upgrade.is_none_or(|upgrade| step.number < upgrade);
         let earlier = || context.steps.iter().take_while(before);
         if !context.manager(node).replaces_nodes() {
-            reasons.extend(upgrade.map(|step| (NotReady::Upgraded, Some(step))));
+            reasons.extend(
+                first.map(|(step, is_drained)| (NotReady::Upgraded { is_drained }, Some(step.number))),
+            );
         } else if runs.must_run(node) {
             // The wait leaves out a host by its name. A provider's node may have another name on the day of the change.
             let wait = earlier().find(|step| moves_pool_of(step, node));
@@ -100,33 +102,8 @@ fn find(context: &Context<'_>, found: &mut Found) {
     }
 }
 
-/// The first step that moves a node: because the plan says so, with the rest of its group, or with the control plane.
-fn first_upgrade(context: &Context<'_>, carried: &Carried<'_>, node: &Node) -> Option<usize> {
-    let manager = context.manager(node);
-    let is_grouped = manager.group_label(node).is_some();
-    let takes_along = |step: &&Step| {
-        let own = node.kubelet_minor();
-        let is_short = own.is_some_and(|own| {
-            if step.to < step.from {
-                own > step.to
-            } else {
-                own < step.to
-            }
-        });
-        is_short
-            && match (step.kind, manager.follows) {
-                (StepKind::Hop, Follows::Always) => true,
-                (StepKind::Hop, Follows::IfLevel) => carried.moves_node(node),
-                _ => is_grouped && moves_pool_of(step, node),
-            }
-    };
-    let steps = [context.moves(node).next(), context.steps.iter().find(takes_along)];
-    steps.into_iter().flatten().map(|step| step.number).min()
-}
-
 fn moves_pool_of(step: &Step, node: &Node) -> bool {
-    matches!(step.kind, StepKind::Hop | StepKind::Kubelets)
-        && step.pools.iter().any(|it| it.name == node.pool)
+    step.moves_kubelets() && step.pools.iter().any(|it| it.name == node.pool)
 }
 
 fn daemon_set(proxy: &KubeProxy) -> Option<&str> {

@@ -125,6 +125,8 @@ pub(crate) enum Evidence {
         /// How many nodes have a kube-proxy.
         of: usize,
     },
+    /// Most other nodes of the pool have a kube-proxy.
+    NoKubeProxy,
     /// A kube-proxy of this minor writes iptables chains that the control plane's minor does not remove.
     OldChains(Minor),
     /// The Flannel of these k3s agents may not list Nodes under servers of this minor.
@@ -150,7 +152,7 @@ pub(crate) enum NotReady {
     /// No node is Ready.
     All,
     /// A step upgrades the host.
-    Upgraded,
+    Upgraded { is_drained: bool },
     /// It has a pod of this DaemonSet.
     StallsDaemonSet(String),
     /// This platform upgrades its control plane only while all nodes are Ready.
@@ -229,6 +231,27 @@ impl Risk {
         self.fails_gate
     }
 
+    /// Whether it is ordinary for a moment, and so counts only with `--verify`.
+    pub(crate) const fn is_only_for_verify(&self) -> bool {
+        match &self.evidence {
+            Evidence::Operator(operator) => operator.may_be_deploying,
+            Evidence::NoKubeProxy => true,
+            _ => false,
+        }
+    }
+
+    /// Its disruption budgets, each as `NAMESPACE/NAME`.
+    pub(super) fn budgets(&self) -> Vec<String> {
+        match &self.evidence {
+            Evidence::Budget { namespace, name, .. } => vec![format!("{namespace}/{name}")],
+            Evidence::SeveralBudgets { namespace, names } => {
+                names.iter().map(|name| format!("{namespace}/{name}")).collect()
+            }
+            Evidence::OperatorBudgets { budgets, .. } => budgets.clone(),
+            _ => Vec::new(),
+        }
+    }
+
     /// Whether the usual command that upgrades its nodes cannot succeed, so that the remedy takes its place. The control
     /// plane keeps its command. The remedy of any other risk comes before the command, as does that of a risk that
     /// waivers accept.
@@ -266,8 +289,11 @@ pub(crate) struct Context<'a> {
     pub(crate) is_done: bool,
     /// `--verify`: nodes and components must run by now, also what is only joining or starting.
     pub(crate) verifies: bool,
-    /// The steps that move the kubelet of each node. Most clusters have no risk, so it is made on first use.
-    pub(crate) moves: OnceCell<HashMap<&'a str, Vec<&'a Step>>>,
+    /// The nodes of `version-skew/kube-proxy-missing`.
+    pub(crate) without_kube_proxy: &'a [String],
+    /// The steps that move the kubelet of each node, and whether they drain it. Most clusters have no risk, so it is
+    /// made on first use.
+    pub(crate) moves: OnceCell<HashMap<&'a str, Vec<(&'a Step, bool)>>>,
 }
 
 /// An upgrade without a plan, as from a pasted table of nodes.
@@ -338,14 +364,20 @@ impl<'a> Context<'a> {
         is_on_the_way.then(Vec::new)
     }
 
-    /// The steps that move the kubelet of a node, in their order.
-    pub(super) fn moves(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
+    /// The steps that move the kubelet of a node, in their order, and whether each drains it. Until there is advice,
+    /// only the plan's own nodes are known.
+    pub(super) fn moves_and_drains(&self, node: &Node) -> impl Iterator<Item = (&'a Step, bool)> {
         let moves = self.moves.get_or_init(|| {
-            let mut moves: HashMap<&str, Vec<&Step>> = HashMap::default();
-            let steps = self.steps.iter();
-            for step in steps.filter(|step| matches!(step.kind, StepKind::Hop | StepKind::Kubelets)) {
-                for name in &step.nodes {
-                    moves.entry(name).or_default().push(step);
+            let mut moves: HashMap<&str, Vec<_>> = HashMap::default();
+            for step in self.steps {
+                let mut add =
+                    |name: &'a String, is_drained| moves.entry(name).or_default().push((step, is_drained));
+                if let Some(advice) = self.advice.step(step.number) {
+                    for it in &advice.moved {
+                        add(&self.inventory.nodes[it.node].name, it.is_drained);
+                    }
+                } else if step.moves_kubelets() {
+                    step.nodes.iter().for_each(|name| add(name, step.drain));
                 }
             }
             moves
@@ -353,12 +385,13 @@ impl<'a> Context<'a> {
         moves.get(node.name.as_str()).into_iter().flatten().copied()
     }
 
-    /// The same without the steps in which the platform upgrades the node without a drain.
-    pub(super) fn may_drain(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
-        self.moves(node).filter(|step| {
-            let advice = self.advice.step(step.number);
-            advice.is_none_or(|it| !it.undrained.contains(&node.name))
-        })
+    pub(super) fn moves(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
+        self.moves_and_drains(node).map(|(step, _)| step)
+    }
+
+    pub(super) fn drains(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
+        self.moves_and_drains(node)
+            .filter_map(|(step, is_drained)| is_drained.then_some(step))
     }
 
     /// Whether the upgrade takes a kubelet above `last`, and in which steps; without a plan there are none. A kubelet

@@ -1,5 +1,6 @@
 //! Runs all checks, and applies the waivers to their risks.
 
+use crate::inventory::selector;
 use std::collections::BTreeSet;
 
 use super::risk::{Check, Context, Found, Risk};
@@ -55,6 +56,7 @@ pub(crate) fn accept(
     inventory: &Inventory,
     fail_on_risk: bool,
 ) {
+    let is_in_pool = selector::is_in_pool(inventory);
     let mut waivers: Vec<_> = waivers
         .iter_mut()
         .filter(|it| check_named(&it.waiver.key).is_some())
@@ -68,14 +70,15 @@ pub(crate) fn accept(
             .map(|name| name.to_ascii_lowercase())
             .collect();
         let is_covered = |name: &&String| match &waiver.pool {
-            Some(pool) => inventory
-                .node(name)
-                .is_some_and(|node| node.pool.as_ref() == Some(pool)),
+            Some(pool) => is_in_pool(name, pool),
+            None if !waiver.budgets.is_empty() => false,
             None => named.is_empty() || named.contains(&name.to_ascii_lowercase()),
         };
         let own = || risks.iter().filter(|risk| risk.key == waiver.key);
         let nodes: BTreeSet<&String> = own().flat_map(|risk| &risk.nodes).filter(is_covered).collect();
-        let is_matched = !nodes.is_empty() || accepted.is_whole() && own().next().is_some();
+        let is_matched = !nodes.is_empty()
+            || own().flat_map(Risk::budgets).any(|it| waiver.covers_budget(&it))
+            || accepted.is_whole() && own().next().is_some();
         if accepted.state == WaiverState::Unmatched && is_matched {
             accepted.state = WaiverState::Accepted;
             accepted.without_finding = accepted
@@ -94,7 +97,12 @@ pub(crate) fn accept(
                 .filter(|it| it.state == WaiverState::Accepted && it.waiver.key == risk.key)
         };
         let is_covered = |node: &String| own().any(|it| it.nodes.binary_search(node).is_ok());
-        let is_whole = own().any(|it| it.is_whole());
+        let budgets = risk.budgets();
+        let is_whole = own().any(|it| it.is_whole())
+            || !budgets.is_empty()
+                && budgets
+                    .iter()
+                    .all(|budget| own().any(|it| it.waiver.covers_budget(budget)));
         let open = risk.nodes.iter().filter(|node| !is_whole && !is_covered(node));
         risk.open_nodes = open.cloned().collect();
         let is_accepted = is_whole || !risk.nodes.is_empty() && risk.open_nodes.is_empty();

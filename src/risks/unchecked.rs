@@ -1,5 +1,5 @@
-//! What could not be read for the check of drains, or of the controllers of k0s. Unlike a gap, it changes neither the
-//! verdict nor the exit code.
+//! What could not be read for the check of drains, or of the controllers of k0s. Unlike a gap, it never changes the
+//! verdict.
 
 use crate::inventory::Inventory;
 use crate::inventory::extras::{Controller, ExtraList, Extras};
@@ -12,7 +12,7 @@ pub struct Unchecked(pub(crate) Why);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Why {
     Failed(ExtraList, ReadFault),
-    /// So many budgets were not followed to their pods.
+    /// So many budgets were not followed to their pods. Only a saved file of an earlier release has this and the next.
     TooManyBudgets(usize),
     /// So many namespaces with several budgets were not searched for pods that two select.
     TooManyNamespaces(usize),

@@ -315,8 +315,10 @@ impl Matcher<'_> {
         let mut matches = Vec::new();
         for (node, missing) in self.runs.missing() {
             let awaited = missing.components.iter().filter(|it| self.condition.covers(**it));
-            matches.extend(awaited.filter(|_| self.is_selected(node)).map(|component| Match {
-                name: component.name().to_owned(),
+            let etcd = (missing.etcd && self.condition.subject == Subject::ControlPlane).then_some("etcd");
+            let awaited = awaited.map(|it| it.name()).chain(etcd);
+            matches.extend(awaited.filter(|_| self.is_selected(node)).map(|name| Match {
+                name: name.to_owned(),
                 node: Some(node.name.clone()),
                 state: State::Missing,
                 down: Some(Down::Missing(node.name.clone(), missing.clone())),

@@ -105,6 +105,7 @@ impl Shape {
         let behind = [3, 1, 4, 2][number % 4];
         let raw = version(self.apiserver() - behind, 1);
         KubeProxy {
+            starting: None,
             pod: format!("kube-proxy-{number:02}-{index:05}"),
             node: Some(node.to_owned()),
             version: raw.parse().ok(),

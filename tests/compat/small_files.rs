@@ -96,18 +96,23 @@ fn waiver_files_accept_the_same_findings() {
         "notAcceptable",
         "unmatched",
     ];
-    for (file, exit_code, states) in [
-        ("one.yaml", 2, &["accepted"][..]),
-        ("list.yaml", 0, &["accepted"; 2]),
-        ("list.json", 0, &["accepted"; 2]),
-        ("documents.yaml", 0, &["accepted"; 2]),
-        ("not-in-force.yaml", 2, &not_in_force),
+    // The cluster also has an old scheduler, which none of them accepts.
+    for (file, accepts_nodes, states) in [
+        ("one.yaml", false, &["accepted"][..]),
+        ("list.yaml", true, &["accepted"; 2]),
+        ("list.json", true, &["accepted"; 2]),
+        ("documents.yaml", true, &["accepted"; 2]),
+        ("not-in-force.yaml", false, &not_in_force),
     ] {
         let path = format!("waivers/{file}");
         let report = report(&["-f", "cluster.json", "--target", "1.36", "--accept", &path]);
         let reported: Vec<&Value> = items(&report["accepted"]).iter().map(|it| &it["state"]).collect();
         assert_eq!(json!(reported), json!(states), "{file}");
         assert_eq!(report["verdict"], "blocked", "{file}");
-        assert_eq!(report["gate"]["exitCode"], exit_code, "{file}");
+        assert_eq!(
+            report["gateCauses"] == json!(["version-skew/kube-scheduler-post-upgrade"]),
+            accepts_nodes,
+            "{file}"
+        );
     }
 }

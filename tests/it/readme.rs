@@ -272,7 +272,7 @@ fn every_link_leads_to_a_file_and_its_heading() {
 }
 
 #[test]
-fn the_job_of_the_manual_is_that_of_the_help_and_lets_an_old_scheduler_through() {
+fn the_job_of_the_manual_is_that_of_the_help_and_stops_at_an_old_scheduler() {
     let manual = std::fs::read_to_string(path("docs/pipelines.md")).unwrap();
     let job = manual
         .lines()
@@ -280,8 +280,7 @@ fn the_job_of_the_manual_is_that_of_the_help_and_lets_an_old_scheduler_through()
         .unwrap();
     assert!(skew(["--help"]).stdout.contains(job), "{job}");
     let words = "-f tests/screens/talos -t 1.34 --allow-reached --fail-on-skip".split(' ');
-    let passed = skew(words.clone());
-    passed.ends(0);
-    assert!(passed.stdout.contains("kube-scheduler-post-upgrade"));
-    skew(words.chain(["--fail-on", "warning"])).ends(2);
+    let failed = skew(words);
+    failed.ends(2);
+    assert!(failed.stdout.contains("kube-scheduler-post-upgrade"));
 }

@@ -19,9 +19,7 @@ use crate::collect::connect::request_error::RequestError;
 use crate::inventory::extras::{Budget, BudgetOperator, ExtraList, Extras};
 use crate::inventory::labels::MIRROR;
 
-/// At most this many budgets are followed to their pods, and this many namespaces searched for pods with two budgets.
-const MOST_FOLLOWED: usize = 50;
-/// The pods of this many budgets are listed at once.
+/// The pods of this many namespaces are listed at once.
 const AT_ONCE: usize = 4;
 /// Pods in other phases are evicted whatever their budgets say.
 const PROTECTED_PHASES: &str = "status.phase!=Pending,status.phase!=Succeeded,status.phase!=Failed";
@@ -41,18 +39,29 @@ struct PodStatus {
     conditions: Option<Vec<PodCondition>>,
 }
 
+/// A budget that selects pods.
+struct Listed {
+    name: String,
+    selector: Selector,
+    /// The whole object, if it allows no disruption.
+    strict: Option<PodDisruptionBudget>,
+}
+
 impl ClusterReader<'_> {
     pub(super) async fn add_budgets(&self, extras: &mut Extras) {
         let client = self.typed_client();
-        let mut strict = Vec::new();
-        let mut namespaces: BTreeMap<String, Vec<(String, Selector)>> = BTreeMap::new();
-        let keep = |budget: PodDisruptionBudget| {
+        let mut namespaces: BTreeMap<String, Vec<Listed>> = BTreeMap::new();
+        let keep = |mut budget: PodDisruptionBudget| {
+            budget.metadata.managed_fields = None;
             if let Some(selector) = selector(&budget) {
                 let own = namespaces
                     .entry(budget.namespace().unwrap_or_default())
                     .or_default();
-                own.push((budget.name_any(), selector.clone()));
-                strict.extend(allows_nothing(&budget).then_some((budget, selector)));
+                own.push(Listed {
+                    name: budget.name_any(),
+                    selector,
+                    strict: allows_nothing(&budget).then_some(budget),
+                });
             }
         };
         let listed = self
@@ -61,83 +70,64 @@ impl ClusterReader<'_> {
         extras
             .failed
             .extend(listed.err().map(|fault| (ExtraList::Budgets, (&fault).into())));
-        // A budget without pods allows no disruption either. Such budgets are followed last, and not missed. Longhorn
-        // has one for each node, which must not take the place of the others.
-        strict.sort_by_key(|(budget, _)| (is_without_pods(budget), operator(budget).is_some()));
-        let unfollowed = strict.drain(strict.len().min(MOST_FOLLOWED)..);
-        extras.unfollowed_budgets = unfollowed.filter(|(budget, _)| !is_without_pods(budget)).count();
-        namespaces.retain(|_, budgets| budgets.len() > 1);
-        extras.unlisted_namespaces = namespaces.len().saturating_sub(MOST_FOLLOWED);
+        // A budget without pods allows no disruption either.
+        let may_hold = |it: &Listed| it.strict.as_ref().is_some_and(|budget| !is_without_pods(budget));
+        namespaces.retain(|_, budgets| budgets.len() > 1 || budgets.iter().any(may_hold));
 
-        let followed = iter(&strict).map(|(budget, selector)| self.follow(&client, budget, selector));
-        let mut found: Vec<_> = followed.buffered(AT_ONCE).collect().await;
-        let searched = iter(namespaces.iter().take(MOST_FOLLOWED));
-        let searched = searched.map(|(namespace, budgets)| self.overlaps(&client, namespace, budgets));
-        found.extend(searched.buffered(AT_ONCE).collect::<Vec<_>>().await);
+        let followed = iter(&namespaces).map(|(namespace, budgets)| self.follow(&client, namespace, budgets));
+        let found: Vec<_> = followed.buffered(AT_ONCE).collect().await;
         let fault = found.iter().find_map(|budgets| budgets.as_ref().err());
         extras
             .failed
             .extend(fault.map(|fault| (ExtraList::BudgetPods, fault.into())));
         let mut budgets: Vec<Budget> = found.into_iter().flatten().flatten().collect();
-        budgets.retain(|budget| !budget.nodes.is_empty());
         budgets.sort();
         extras.budgets = Some(budgets);
     }
 
-    /// A budget that allows no disruption, with the nodes of the pods that it protects.
+    /// The budgets of one namespace that keep a pod, alone or because they select the same one, with the nodes of such pods.
     async fn follow(
         &self,
         client: &Client,
-        budget: &PodDisruptionBudget,
-        selector: &Selector,
-    ) -> Result<Vec<Budget>, RequestError> {
-        let (namespace, name) = (budget.namespace().unwrap_or_default(), budget.name_any());
-        let mut nodes = BTreeSet::new();
-        let keep = |pod: EvictedPod| {
-            if is_protected(&pod, budget) {
-                nodes.extend(pod.spec.node_name);
-            }
-        };
-        self.each_evicted(client, &namespace, selector, keep).await?;
-        Ok(vec![Budget {
-            is_plain: BudgetOperator::of_name(&name).is_some() && operator(budget).is_none(),
-            namespace,
-            name,
-            nodes: nodes.into_iter().collect(),
-            overlaps: Vec::new(),
-        }])
-    }
-
-    /// Each set of budgets that select the same pod, with the nodes of such pods.
-    async fn overlaps(
-        &self,
-        client: &Client,
         namespace: &str,
-        budgets: &[(String, Selector)],
+        budgets: &[Listed],
     ) -> Result<Vec<Budget>, RequestError> {
-        let mut sets: BTreeMap<BTreeSet<&String>, BTreeSet<String>> = BTreeMap::new();
+        let mut held: BTreeMap<Vec<usize>, BTreeSet<String>> = BTreeMap::new();
         let keep = |pod: EvictedPod| {
-            let own = budgets
-                .iter()
-                .filter(|(_, selector)| selector.matches(pod.labels()));
-            let names: BTreeSet<&String> = own.map(|(name, _)| name).collect();
-            if names.len() > 1 {
-                sets.entry(names).or_default().extend(pod.spec.node_name);
+            let Some(node) = &pod.spec.node_name else { return };
+            let own: Vec<usize> = (0..budgets.len())
+                .filter(|&at| budgets[at].selector.matches(pod.labels()))
+                .collect();
+            let protects = |&&at: &&usize| {
+                budgets[at]
+                    .strict
+                    .as_ref()
+                    .is_some_and(|it| is_protected(&pod, it))
+            };
+            let alone = own.iter().filter(protects).map(|&at| vec![at]);
+            for set in alone.chain((own.len() > 1).then(|| own.clone())) {
+                held.entry(set).or_default().insert(node.clone());
             }
         };
-        self.each_evicted(client, namespace, &Selector::default(), keep)
-            .await?;
-        let budget = |(names, nodes): (BTreeSet<&String>, BTreeSet<String>)| {
-            let mut names = names.into_iter().cloned();
-            Some(Budget {
-                namespace: namespace.to_owned(),
-                name: names.next()?,
-                nodes: nodes.into_iter().collect(),
-                overlaps: names.collect(),
-                is_plain: false,
-            })
+        let selector = match budgets {
+            [only] => &only.selector,
+            _ => &Selector::default(),
         };
-        Ok(sets.into_iter().filter_map(budget).collect())
+        self.each_evicted(client, namespace, selector, keep).await?;
+        let budget = |(set, nodes): (Vec<usize>, BTreeSet<String>)| {
+            let mut names: Vec<String> = set.iter().map(|&at| budgets[at].name.clone()).collect();
+            names.sort();
+            let alone = budgets[set[0]].strict.as_ref().filter(|_| set.len() == 1);
+            Budget {
+                is_plain: BudgetOperator::of_name(&names[0]).is_some()
+                    && alone.is_some_and(|it| operator(it).is_none()),
+                namespace: namespace.to_owned(),
+                name: names.remove(0),
+                nodes: nodes.into_iter().collect(),
+                overlaps: names,
+            }
+        };
+        Ok(held.into_iter().map(budget).collect())
     }
 
     /// Passes the selected pods to `keep` that a drain would ask the budgets about.

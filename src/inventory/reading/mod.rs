@@ -20,6 +20,7 @@ use super::details::Details;
 use super::gap::{Gap, GapReason, UnreadPod};
 use super::node::{self, KubeProxy, Node};
 use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, live_leases, non_empty};
+use super::runs::Runs;
 use super::{gaps, platform};
 use control_plane::{DistinctAnswer, OperatorVersion, Sources};
 use pods::{Counting, Digests, Pods};
@@ -118,8 +119,24 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         extras,
     };
     inventory.product = Product::of(&inventory);
+    forget_needless_starts(&mut inventory);
     gaps::add_derived(&mut inventory);
     inventory
+}
+
+/// No upgrade meets a kube-proxy that starts on a node which is leaving, or is not listed.
+fn forget_needless_starts(inventory: &mut Inventory) {
+    for proxy in &mut inventory.stray_proxies {
+        proxy.starting = None;
+    }
+    let runs = std::cell::LazyCell::new(|| Runs::of(inventory));
+    let is_needless =
+        |node: &Node| node.proxies.iter().any(|it| it.starting.is_some()) && runs.is_leaving(node);
+    let needless: Vec<bool> = inventory.nodes.iter().map(is_needless).collect();
+    drop(runs);
+    for (node, _) in inventory.nodes.iter_mut().zip(needless).filter(|it| it.1) {
+        node.proxies.iter_mut().for_each(|proxy| proxy.starting = None);
+    }
 }
 
 /// The nodes sorted by name, and then by all other fields.

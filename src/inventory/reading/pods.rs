@@ -1,6 +1,7 @@
 //! Finds the component pods, decides for each whether it counts, and reads the version from its image. The tag for a
 //! digest comes from the nodes' lists of images.
 
+use crate::inventory::health::Unwell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use foldhash::HashSet;
@@ -25,6 +26,8 @@ pub(super) struct Counting<'a> {
     pub(super) version: Result<Version, WhyUnread>,
     /// Whether it has the version numbers of Kubernetes.
     pub(super) is_kubernetes: bool,
+    /// The version of a container that has not run yet, and that nothing keeps from starting.
+    starting: Option<Version>,
 }
 
 impl Counting<'_> {
@@ -79,6 +82,7 @@ impl Counting<'_> {
                     Unread::Optional
                 }
             }),
+            starting: self.starting.clone(),
             image: self.image().map(str::to_owned),
             unit: match &self.pod.meta.owner {
                 _ if is_static(&self.pod.meta) => ProxyUnit::Static,
@@ -163,9 +167,15 @@ fn counting<'a>(
     digests: &Digests<'_>,
 ) -> Counting<'a> {
     let reference = Reference::parse(image(&claim).unwrap_or_default());
+    let cannot_pull = claim
+        .container
+        .and_then(|it| Unwell::of(pod, it))
+        .is_some_and(|it| it.cannot_pull());
+    let is_starting = state == RunState::NeverRun && !pod.meta.deleting && !cannot_pull;
     Counting {
         pod,
         claim,
+        starting: is_starting.then(|| version(pod, &claim, digests).ok()).flatten(),
         version: if state == RunState::NeverRun {
             Err(WhyUnread::NeverRan)
         } else {
@@ -184,15 +194,20 @@ fn version(pod: &ObservedPod, claim: &Claim<'_>, digests: &Digests<'_>) -> Resul
     if claim.is_named
         && let Some(version) = reference.version()
     {
-        // Beside a digest the runtime ignores the tag, and the status has the tag that it knows for that digest.
+        // Beside a digest the runtime ignores the tag, and the status and the Nodes have the tag of that digest.
         let running = statuses
             .find(|status| status.running && reference.digest.is_some())
             .and_then(|status| Some(Reference::parse(status.image.as_deref()?)))
             .filter(|image| image.may_run(claim.component))
             .and_then(|image| image.version());
-        return Ok(running
-            .filter(|it| it.minor() != version.minor())
-            .unwrap_or(version));
+        let listed = reference
+            .digest
+            .and_then(|digest| digests.version(digest, claim.component));
+        let other = running
+            .into_iter()
+            .chain(listed)
+            .find(|it| it.minor() != version.minor());
+        return Ok(other.unwrap_or(version));
     }
     // If the spec has no digest, the runtime reports the one that it pulled.
     let pulled = statuses.filter_map(|status| Reference::parse(status.image_id.as_deref()?).digest);

@@ -203,11 +203,12 @@ impl PathJudge<'_> {
         moved.collect()
     }
 
-    /// The nodes in the findings that block a move.
+    /// The nodes in the findings that block a move. The host of a manager that blocks it need not move.
     fn move_first(&self, findings: &[Finding]) -> Names {
         let forbidding = findings
             .iter()
-            .filter(|finding| finding.rule.about == About::Target && finding.severity == Severity::Blocker);
+            .filter(|finding| finding.rule.about == About::Target && finding.severity == Severity::Blocker)
+            .filter(|finding| !finding.rule.component.is_some_and(Component::is_manager));
         let mut names: Vec<String> = Vec::new();
         let with_its_class =
             |node: &str| -> Vec<String> { self.classes.names_like(node).map(str::to_owned).collect() };

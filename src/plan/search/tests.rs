@@ -24,6 +24,7 @@ fn cluster(nodes: &[Versions]) -> Inventory {
             version: version(kubelet),
         },
         proxies: vec![KubeProxy {
+            starting: None,
             pod: index.to_string(),
             node: None,
             version: version(proxy),

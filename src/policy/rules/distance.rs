@@ -57,8 +57,8 @@ fn kubelets<'a>(context: &Context<'a>) -> impl Iterator<Item = RunningComponent<
     })
 }
 
-/// The judged kube-proxies with a known version, including those on unlisted nodes.
-fn kube_proxies<'a>(context: &Context<'a>) -> impl Iterator<Item = RunningComponent<'a>> {
+/// The judged kube-proxies with a known version, including those on unlisted nodes. `is_ahead` adds those that are starting.
+fn kube_proxies<'a>(context: &Context<'a>, is_ahead: bool) -> impl Iterator<Item = RunningComponent<'a>> {
     let listed = context.judged_nodes().flat_map(|node| {
         let of_node = node.proxies.iter();
         of_node.map(|proxy| {
@@ -69,8 +69,12 @@ fn kube_proxies<'a>(context: &Context<'a>) -> impl Iterator<Item = RunningCompon
     let stray = context.inventory.stray_proxies.iter();
     listed
         .chain(stray.map(|proxy| (proxy.node.as_deref(), proxy, false)))
-        .filter_map(|(node, proxy, is_bound)| {
-            let version = proxy.version.as_ref()?;
+        .filter_map(move |(node, proxy, is_bound)| {
+            let version = if is_ahead {
+                proxy.coming()
+            } else {
+                proxy.version.as_ref()
+            }?;
             Some(RunningComponent {
                 node,
                 instance: node.is_none().then_some(proxy.pod.as_str()),
@@ -108,7 +112,7 @@ pub(super) fn instances<'a>(
 fn judged<'a>(context: &Context<'a>, component: Component) -> Vec<RunningComponent<'a>> {
     match component {
         Component::Kubelet => kubelets(context).collect(),
-        Component::KubeProxy => kube_proxies(context).collect(),
+        Component::KubeProxy => kube_proxies(context, false).collect(),
         _ => instances(context, component).collect(),
     }
 }
@@ -140,7 +144,10 @@ pub(super) fn behind_among(
         Against::Newest => (context.apiservers?.hi, context.min_compatibility, false),
         Against::Coming(minor) => (minor, None, true),
     };
-    let all = judged(context, component);
+    let all = match component {
+        Component::KubeProxy => kube_proxies(context, is_ahead).collect(),
+        _ => judged(context, component),
+    };
     // A component that is upgraded with its kube-apiserver is never behind a future one.
     let may_lag = || all.iter().filter(|one| !(is_ahead && one.is_bound));
     let is_out = |minor| policy.is_behind_today(component, minor, apiserver, min_compatibility);

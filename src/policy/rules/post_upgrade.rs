@@ -62,7 +62,7 @@ const fn manager(component: Component, name: &'static str) -> Rule {
     Rule {
         name,
         component: Some(component),
-        severities: &[Severity::Warning],
+        severities: &[Severity::Blocker],
         about: About::Target,
         what: "Instances that lag already, and that the next minor of kube-apiserver would leave too far behind.",
         why: "kube-apiserver is upgraded before these components. One that was left behind by the upgrade before is \
@@ -70,7 +70,7 @@ const fn manager(component: Component, name: &'static str) -> Rule {
         allows: Allows::ByTable(Component::KubeApiserver, Side::Older),
         remedy: "Upgrade this component to the minor of the oldest kube-apiserver before kube-apiserver is upgraded.",
         source: "https://kubernetes.io/releases/version-skew-policy/#kube-controller-manager-kube-scheduler-and-cloud-controller-manager",
-        judge: |rule, context| found(Severity::Warning, managers_behind(rule, context)),
+        judge: |rule, context| found(Severity::Blocker, managers_behind(rule, context)),
     }
 }
 

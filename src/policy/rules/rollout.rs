@@ -114,12 +114,12 @@ fn controllers<'a>(context: &Context<'a>, listed: &BTreeSet<&str>) -> Vec<(&'a s
 }
 
 /// The names in a rollout list, as a set.
-pub(in crate::policy) fn listed(rollout: &[String]) -> BTreeSet<&str> {
+pub(crate) fn listed(rollout: &[String]) -> BTreeSet<&str> {
     rollout.iter().map(String::as_str).collect()
 }
 
 /// Whether a rollout list contains `node`, under any of its names.
-pub(in crate::policy) fn is_listed(node: &Node, listed: &BTreeSet<&str>) -> bool {
+pub(crate) fn is_listed(node: &Node, listed: &BTreeSet<&str>) -> bool {
     names_of(node).any(|name| listed.contains(name))
 }
 

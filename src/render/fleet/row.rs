@@ -105,8 +105,10 @@ fn counted_as(row: &FleetRow) -> (u8, &'static str) {
 fn failing_as(row: &FleetRow) -> Option<(u8, &'static str)> {
     let cause = sentences::causes_beside_verdict(&row.report).next();
     Some(match cause.filter(|_| row.unjudged.is_none())? {
-        GateCause::Left(_) => return None,
-        GateCause::Gap(_) | GateCause::UnknownPatch(_) => (0, "could not be checked in full"),
+        GateCause::Left(_) | GateCause::AllLeaving => return None,
+        GateCause::Gap(_) | GateCause::UnknownPatch(_) | GateCause::Drains(_) => {
+            (0, "could not be checked in full")
+        }
         GateCause::Risk(_) => (1, "with a risk that fails the gate"),
         GateCause::Finding(_) => (2, "with a finding that fails the gate"),
     })

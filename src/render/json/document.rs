@@ -1,5 +1,6 @@
 //! The top level of the JSON report.
 
+use crate::advice::Task;
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 
@@ -9,7 +10,7 @@ use serde::Serialize;
 use super::cluster::{ControlPlane, Node, StrayKubeProxy};
 use super::findings::{AcceptedOut, Assumed, Excluded, FindingOut, LaggingKubelet, NotAssessed};
 use super::patch::PatchPlan;
-use super::plan::{Hop, PlanOut};
+use super::plan::{Hop, PlanCommand, PlanOut};
 use super::pools::{Pool, Summary};
 use super::progress::Progress;
 use super::risks::{NotChecked, Risk};
@@ -93,13 +94,15 @@ output! {
         risks: Vec<Risk>,
         /// Drains and k0s controllers that could not be checked.
         not_checked: Vec<NotChecked>,
-        /// Why the gate fails: the keys of findings and risks, `not-assessed` for required gaps, and with `--verify`
+        /// Why the gate fails: the keys of findings and risks, `not-assessed` for required gaps and drains, and with `--verify`
         /// `not-done` while something is left. Empty if it passes.
         gate_causes: Vec<Text>,
         /// What is left on the way to the target; null without a target, and for one below the control plane.
         progress: Option<Progress>,
         /// The steps for the patch of the target; null if it needs none besides those of `plan`.
         patch_plan: Option<PatchPlan>,
+        /// What must be true before the first step, as in "Before you start" of the runbook.
+        before_you_start: Vec<PlanCommand>,
     }
 
     /// The program.
@@ -172,6 +175,7 @@ impl<'a> From<&'a Judgement> for Document<'a> {
         let flags = &judgement.source.kubectl_flags;
         let causes: BTreeSet<&str> = judgement.gate_causes().map(report::GateCause::key).collect();
         let report = &judgement.report;
+        let before = judgement.advice().before().iter().flat_map(Task::commands);
         let Report {
             source,
             policy,
@@ -248,6 +252,7 @@ impl<'a> From<&'a Judgement> for Document<'a> {
             gate_causes: causes.into_iter().map(|key| key.to_owned().to_text()).collect(),
             progress: Progress::of(judgement),
             patch_plan: PatchPlan::of(judgement),
+            before_you_start: before.map(|it| PlanCommand::from(&it)).collect(),
         }
     }
 }

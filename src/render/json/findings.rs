@@ -107,6 +107,8 @@ output! {
         key: Text,
         /// The nodes that the waiver covers. If it is not in force, the nodes that it lists.
         nodes: Vec<Text>,
+        /// The disruption budgets that it covers in place of nodes, as they were written.
+        budgets: Vec<Text>,
         /// The last day on which the waiver applies, as written in the file.
         until: Option<Text>,
         /// Why it is accepted.
@@ -244,6 +246,7 @@ impl From<&report::Accepted> for AcceptedOut {
         Self {
             key: waiver.key.to_text(),
             nodes: nodes.to_text(),
+            budgets: waiver.budgets.to_text(),
             until: waiver.until.to_text(),
             reason: waiver.reason.to_text(),
             by: waiver.by.to_text(),

@@ -86,19 +86,18 @@ fn verdict(report: &Judgement) -> Case {
         .concat()
         .join("; ");
     let outcome = match report.gate_causes().next() {
-        _ if report.gate.passed => Outcome::Passed,
-        // The gate of a report that a caller of the library has put together need not follow from its findings.
-        None => Outcome::Failed {
-            kind: report.verdict.name().to_owned(),
-            message,
-        },
-        Some(GateCause::Gap(_) | GateCause::UnknownPatch(_)) => Outcome::NotAssessed { message },
+        None => Outcome::Passed,
+        Some(GateCause::Gap(_) | GateCause::UnknownPatch(_) | GateCause::Drains(_)) => {
+            Outcome::NotAssessed { message }
+        }
         Some(GateCause::Finding(_)) if report.verdict == Verdict::Unknown => Outcome::NotAssessed { message },
         Some(GateCause::Finding(_)) if report.verdict == Verdict::Blocked => Outcome::Failed {
             kind: report.verdict.name().to_owned(),
             message,
         },
-        Some(cause @ (GateCause::Finding(_) | GateCause::Risk(_) | GateCause::Left(_))) => Outcome::Failed {
+        Some(
+            cause @ (GateCause::Finding(_) | GateCause::Risk(_) | GateCause::Left(_) | GateCause::AllLeaving),
+        ) => Outcome::Failed {
             kind: cause.key().to_owned(),
             message,
         },

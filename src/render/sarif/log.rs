@@ -45,7 +45,7 @@ fn log<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> Log<'a> {
                     .not_assessed
                     .iter()
                     .map(|gap| notification(locator, gap, report))
-                    .chain(unverified(report, locator))
+                    .chain(other_causes(report, locator))
                     .collect(),
             }],
             results: results::all(report, locator),
@@ -103,13 +103,23 @@ fn risk_descriptor(check: &Check, report: &Judgement) -> Descriptor {
 }
 
 /// A failed `--verify` can have a cause that is neither a result nor a gap.
-fn unverified(report: &Judgement, locator: &Locator<'_>) -> Option<Notification> {
-    let is_such = |cause| matches!(cause, GateCause::Left(_) | GateCause::UnknownPatch(_));
-    report.gate_causes().any(is_such).then(|| Notification {
+/// The causes of the gate that are neither a result nor a gap.
+fn other_causes(report: &Judgement, locator: &Locator<'_>) -> Vec<Notification> {
+    let messages = report.gate_causes().filter_map(|cause| match cause {
+        GateCause::Left(_) | GateCause::AllLeaving | GateCause::UnknownPatch(_) => {
+            Some(sentences::whole_headline(report))
+        }
+        GateCause::Drains(unchecked) => Some(sentences::risk::unchecked(unchecked)),
+        GateCause::Finding(_) | GateCause::Gap(_) | GateCause::Risk(_) => None,
+    });
+    let mut messages: Vec<String> = messages.collect();
+    messages.dedup();
+    let notification = |message: &String| Notification {
         level: "error",
-        message: text(&sentence(&sentences::whole_headline(report))),
+        message: text(&sentence(message)),
         locations: locator.location("cluster", std::iter::empty::<&String>()),
-    })
+    };
+    messages.iter().map(notification).collect()
 }
 
 fn notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notification {

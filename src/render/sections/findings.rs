@@ -205,9 +205,14 @@ impl<'a> Context<'a, '_> {
         let facts = [verify]
             .into_iter()
             .chain(grant(sentences::risk::unchecked_grant_on(unchecked, flags)));
-        let facts = facts.filter(|_| !self.depth.is_brief()).collect();
+        let is_required = self.report.is_required(unchecked);
+        let facts = facts.filter(|_| is_required || !self.depth.is_brief()).collect();
         Item {
-            mark: Mark::Optional,
+            mark: if is_required {
+                Mark::Required
+            } else {
+                Mark::Optional
+            },
             text: sentences::risk::unchecked(unchecked),
             key: None,
             facts,

@@ -2,6 +2,7 @@
 
 use super::{BEFORE, Context, Depth, Fact, Note, Part, PlanStep, Section};
 use crate::advice::{self, StepAdvice, Subject, Task};
+use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
 use crate::platforms::Purpose;
 use crate::render::advice::{rollback_cost, rollback_terms};
@@ -63,8 +64,19 @@ impl<'a> Context<'a, '_> {
     fn hop_reason(&self, hop: &PathHop, blockers: &Blockers<'_>, earlier: &Blockers<'_>) -> String {
         let report = self.report;
         let at_most = if self.depth.is_brief() { NAMES } else { usize::MAX };
-        let names =
-            (!blockers.is_empty()).then(|| blockers.names_up_to(at_most, earlier, &self.pools).join(", "));
+        let mut names = blockers.names_up_to(at_most, earlier, &self.pools);
+        // A manager blocks every minor above the newest kube-apiserver, and is named at the first.
+        let managers = report.blocking_managers();
+        let first = report
+            .control_plane
+            .newest
+            .map(Minor::next)
+            .filter(|_| !managers.is_empty());
+        if first == Some(hop.to) {
+            names.splice(..0, managers.into_iter().map(str::to_owned));
+        }
+        let is_first = earlier.is_empty() && first.is_none_or(|first| first >= hop.to);
+        let names = (!blockers.is_empty() || first.is_some_and(|it| it <= hop.to)).then(|| names.join(", "));
         let is_under_way = hop.to > hop.from && Some(hop.to) <= report.control_plane.newest;
         // Most k0s controllers have no row in the matrix.
         let controllers = report.control_plane.instances.iter();
@@ -78,7 +90,7 @@ impl<'a> Context<'a, '_> {
         match (names, is_under_way, hop.verdict) {
             (Some(names), true, _) => format!("under way{on}, already too new for {names}"),
             (None, true, _) => format!("under way{on}"),
-            (Some(names), false, _) if earlier.is_empty() => format!("blocked by {names}"),
+            (Some(names), false, _) if is_first => format!("blocked by {names}"),
             (Some(names), false, _) if names.is_empty() => "as before".to_owned(),
             (Some(names), false, _) => format!("also by {names}"),
             (None, false, Verdict::Ready) => String::new(),

@@ -12,6 +12,8 @@ use crate::report::{GateCause, Judgement, Severity, Verdict};
 /// The rule on pairs has a finding for each node, so there may be thousands of causes.
 const LINES: usize = 5;
 
+pub(super) const ALL_LEAVING: &str = "every node of the upgrade is leaving, and no replacement has joined";
+
 /// The key of a cause, and what was seen.
 fn gate_cause(cause: GateCause<'_>, report: &Judgement) -> String {
     let seen = match cause {
@@ -21,6 +23,8 @@ fn gate_cause(cause: GateCause<'_>, report: &Judgement) -> String {
         GateCause::Left(rest) => Line::new(String::new())
             .with(left(rest, &Pools::new(&report.nodes)))
             .whole(),
+        GateCause::AllLeaving => ALL_LEAVING.to_owned(),
+        GateCause::Drains(unchecked) => risk::unchecked(unchecked),
         GateCause::UnknownPatch(rest) => unknown_patch(report, rest).unwrap_or_default(),
     };
     format!("{}: {seen}", cause.key())
@@ -57,8 +61,8 @@ pub(in crate::render) fn causes_beside_verdict(report: &Judgement) -> impl Itera
         GateCause::Gap(_) => {
             report.verdict != Verdict::Unknown || report.target.is_none() && report.in_policy.is_some()
         }
-        GateCause::Risk(_) => true,
-        GateCause::Left(_) | GateCause::UnknownPatch(_) => false,
+        GateCause::Risk(_) | GateCause::Drains(_) => true,
+        GateCause::Left(_) | GateCause::AllLeaving | GateCause::UnknownPatch(_) => false,
     })
 }
 

@@ -17,6 +17,7 @@ use crate::inventory::gap::{Capability, Gap, GapReason, WhyUnread};
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Reason, Step, StepKind};
 use crate::policy::rollback::offers::Offered;
+use crate::policy::rules::About;
 use crate::report::{
     AsRead, Assumed, Evidence, FindingRow, Judgement, Mode, Report, Severity, TargetAsked, TargetKind,
     Verdict,
@@ -334,13 +335,19 @@ fn blocked(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
                 .naming(format!("to {verb}: {}", blockers.labelled(pools))),
         })
     };
+    let managers = report.blocking_managers();
     let mut others = report
         .findings
         .iter()
         .filter(|finding| finding.severity == Severity::Blocker);
-    let other = others.find(|finding| !is_described || !Blockers::describes(finding));
-    first
+    let is_of_manager = |it: &FindingRow| {
+        it.rule.about == About::Target && it.rule.component.is_some_and(|it| managers.contains(&it.name()))
+    };
+    let other = others.find(|it| !(is_of_manager(it) || is_described && Blockers::describes(it)));
+    (!managers.is_empty())
+        .then(|| Clause::from(format!("upgrade {} first", and(&managers))))
         .into_iter()
+        .chain(first)
         .chain(other.map(|finding| title(&finding.evidence).into()))
         .collect()
 }

@@ -32,7 +32,8 @@ pub(in crate::render) fn unwell(container: &Unwell) -> String {
 
 /// "kube-scheduler is missing"
 pub(in crate::render) fn missing(missing: &Missing) -> String {
-    let names: Vec<&str> = missing.components.iter().map(|it| it.name()).collect();
+    let names = missing.components.iter().map(|it| it.name());
+    let names: Vec<&str> = names.chain(missing.etcd.then_some("etcd")).collect();
     let is = if names.len() == 1 { "is" } else { "are" };
     format!("{} {is} missing", and(&names))
 }

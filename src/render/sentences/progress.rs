@@ -158,6 +158,7 @@ fn not_done(report: &Judgement, pools: &Pools<'_>) -> Line {
         .filter(|_| !is_explained)
         .find_map(|cause| match cause {
             GateCause::Finding(finding) => Some(title(&finding.evidence).into()),
+            GateCause::AllLeaving => Some(super::gate_causes::ALL_LEAVING.to_owned().into()),
             GateCause::Risk(own) => {
                 Some(Clause::or_counted(risk::title(own), risk::seen(own)).naming(risk::nodes(own)))
             }

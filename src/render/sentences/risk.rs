@@ -60,7 +60,8 @@ fn workers(risk: &Risk) -> Option<String> {
     Some(match &risk.evidence {
         Evidence::NotReady(why) => match why {
             NotReady::All => "no node is Ready".to_owned(),
-            NotReady::Upgraded => are("NotReady, and cannot be drained or upgraded"),
+            NotReady::Upgraded { is_drained: true } => are("NotReady, and cannot be drained or upgraded"),
+            NotReady::Upgraded { is_drained: false } => are("NotReady, and cannot be upgraded"),
             NotReady::StallsDaemonSet(name) => {
                 are(&format!("NotReady, which stalls the update of DaemonSet {name}"))
             }
@@ -78,6 +79,7 @@ fn workers(risk: &Risk) -> Option<String> {
             of(nodes.len(), *all, "node"),
             names(reasons, NAMES)
         ),
+        Evidence::NoKubeProxy => format!("kube-proxy is missing on {named}"),
         Evidence::Unmanaged { platform, .. } => are(&format!(
             "not {platform}, so the command for all nodes would fail"
         )),
@@ -158,7 +160,7 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             match operator {
                 BudgetOperator::Longhorn => {
                     format!(
-                        "Longhorn holds a drain only if a volume has no healthy replica elsewhere (budget {budgets})"
+                        "Longhorn holds a drain while a volume is attached, or has no healthy replica elsewhere (budget {budgets})"
                     )
                 }
                 BudgetOperator::CloudNativePg => {
@@ -175,7 +177,9 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             Some(container) => format!("{name} does not run in pod {}", container.pod),
             None => format!("{name} is on a NotReady node"),
         },
-        Evidence::Operator(UnwellOperator { name, state, trouble }) => {
+        Evidence::Operator(UnwellOperator {
+            name, state, trouble, ..
+        }) => {
             let state = match state {
                 OperatorState::Unavailable => "not Available",
                 OperatorState::Degraded => "Degraded",
@@ -191,7 +195,10 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
         }
         Evidence::NotReady(why) => match why {
             NotReady::All => "No node is Ready".to_owned(),
-            NotReady::Upgraded => "A NotReady host cannot be drained or upgraded".to_owned(),
+            NotReady::Upgraded { is_drained: true } => {
+                "A NotReady host cannot be drained or upgraded".to_owned()
+            }
+            NotReady::Upgraded { is_drained: false } => "A NotReady host cannot be upgraded".to_owned(),
             NotReady::StallsDaemonSet(name) => {
                 format!("A NotReady node stalls the update of DaemonSet {name}")
             }
@@ -202,6 +209,7 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             NotReady::AfterUpgrade => "A node is NotReady after the upgrade".to_owned(),
         },
         Evidence::KubeProxy { .. } => "kube-proxy does not run".to_owned(),
+        Evidence::NoKubeProxy => "kube-proxy is missing".to_owned(),
         Evidence::OldChains(minor) => {
             format!("A direct update of kube-proxy {minor} to 1.28 or newer can break Services")
         }
@@ -218,6 +226,10 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
 pub(in crate::render) fn may_pass(risk: &Risk) -> Option<&'static str> {
     match &risk.evidence {
         Evidence::NotReady(NotReady::AfterUpgrade) => Some("if only joining, check again in a minute"),
+        Evidence::Operator(operator) if operator.may_be_deploying => {
+            Some("if only deploying, check again in a minute")
+        }
+        Evidence::NoKubeProxy => Some("if only joining, check again in a minute"),
         Evidence::KubeProxy { first, .. } if !first.has_failed() => {
             Some("if only starting, check again in a minute")
         }
@@ -331,6 +343,11 @@ pub(crate) fn remediation(risk: &Risk) -> String {
         Evidence::NotRunning { .. } => {
             format!("Find the cause in the events, and repair it before {step}.")
         }
+        Evidence::Operator(operator) if operator.may_be_deploying => {
+            "It is Progressing, so check again in a minute. If it stays unavailable, repair what it reports.".to_owned()
+        }
+        Evidence::NoKubeProxy => "If the node is only joining, check again in a minute. Otherwise find out why no pod is placed there: \
+            a taint, a selector or a manifest. If it needs no kube-proxy, accept this risk with a waiver.".to_owned(),
         Evidence::Operator(operator) => match operator.state {
             OperatorState::Unavailable | OperatorState::Degraded => "Repair what the operator reports first; an update does not finish until then.",
             OperatorState::NotUpgradeable => "Do what the operator asks first; OpenShift refuses the update until then.",
@@ -401,7 +418,7 @@ fn budget_remedy(cordoned: &[String], then: Option<&str>) -> String {
 const fn not_ready_remedy(why: &NotReady) -> &'static str {
     match why {
         NotReady::All => "Find the cause in the conditions of a node, and repair it before anything else.",
-        NotReady::Upgraded => {
+        NotReady::Upgraded { .. } => {
             "Repair these hosts first. If one is gone for good, remove its Node and plan again."
         }
         NotReady::StallsDaemonSet(_) => {
@@ -442,6 +459,7 @@ pub(crate) fn verify(risk: &Risk, flags: &str) -> Option<String> {
         | Evidence::KubeProxy { first: container, .. } => log_command(container, flags),
         Evidence::NotRunning { container: None, .. }
         | Evidence::ControlPlaneNodeNotReady
+        | Evidence::NoKubeProxy
         | Evidence::NotReady(_) => node_command(risk.nodes().first()?, flags),
         Evidence::ControllerDown => format!("kubectl get leases -n {LEASE_NAMESPACE}{flags}"),
         Evidence::Missing(_) => {
@@ -512,10 +530,14 @@ pub(in crate::render) fn unchecked_grant_on(unchecked: &Unchecked, flags: &str) 
     let Why::Failed(list, fault @ ReadFault::Status { code: 403, user, .. }) = &unchecked.0 else {
         return None;
     };
-    let grant = Grant {
+    let mut grant = Grant {
         user: user.clone(),
         ..rights(*list)
     };
+    // The next run would be refused the other one.
+    if unchecked.is_about_drains() {
+        (grant.group, grant.resource) = ("policy", "pods,poddisruptionbudgets");
+    }
     (!fault.is_anonymous()).then(|| grant_on(&grant, flags))
 }
 

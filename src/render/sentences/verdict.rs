@@ -30,6 +30,7 @@ pub fn verdict(report: &Report) -> String {
     let parts = [
         Some(format!("{head} by version skew")),
         Some(cluster(&report.source)),
+        managers_first(report),
         move_first(report),
         today,
         missing(report).map(|missing| format!("not assessed: {missing}")),
@@ -44,6 +45,11 @@ pub fn verdict(report: &Report) -> String {
         listed("accepted", in_force(report).map(|it| it.waiver.key.clone())),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
+}
+
+fn managers_first(report: &Report) -> Option<String> {
+    let managers = report.blocking_managers();
+    (!managers.is_empty()).then(|| format!("{} must be upgraded first", super::numbers::and(&managers)))
 }
 
 /// How many nodes must be upgraded before the control plane reaches the target.

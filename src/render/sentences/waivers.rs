@@ -24,7 +24,8 @@ pub(crate) fn acceptance(accepted: &Accepted) -> String {
     let waiver = &accepted.waiver;
     let until = waiver.until.as_deref().unwrap_or("no date");
     let on = match accepted.nodes.as_slice() {
-        [] => String::new(),
+        [] if waiver.budgets.is_empty() => String::new(),
+        [] => format!(" for {}", names(&waiver.budgets, NAMES)),
         nodes => format!(" on {}", names(nodes, NAMES)),
     };
     let reason = waiver.reason.as_deref().unwrap_or("none is given");

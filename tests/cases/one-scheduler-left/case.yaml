@@ -4,10 +4,10 @@ why: >
 asks:
   - target: next
     expect:
-      verdict: ready
+      verdict: blocked
       inPolicy: true
-      exit: 0
+      exit: 2
       controlPlane: {oldest: "1.34", newest: "1.34"}
       instances: {kube-apiserver: 3, kube-controller-manager: 3, kube-scheduler: 3}
       findings:
-        - {key: version-skew/kube-scheduler-post-upgrade, severity: warning, nodes: [cp-2]}
+        - {key: version-skew/kube-scheduler-post-upgrade, severity: blocker, nodes: [cp-2]}

@@ -348,27 +348,40 @@ fn a_budget_is_an_operators_only_if_its_selector_says_so_too() {
 }
 
 #[test]
-fn at_most_fifty_budgets_are_followed_and_the_rest_is_disclosed() {
-    let many = (0..52).map(|number| budget("shop", &format!("db-{number:02}"), of_app("db"), 0));
-    let cluster = SINGLE.scenario(
-        nodes()
-            .into_iter()
-            .chain(many)
-            .chain([app("shop", "db", "old-1")]),
-    );
+fn three_hundred_blocking_budgets_are_all_followed_with_one_list_for_each_namespace() {
+    let place = |number: usize| {
+        if number < 240 {
+            "shop".to_owned()
+        } else {
+            format!("team-{number}")
+        }
+    };
+    let many = (0..300).flat_map(|number| {
+        let (namespace, name) = (place(number), format!("db-{number:03}"));
+        let own = [
+            budget(&namespace, &name, of_app(&name), 0),
+            app(&namespace, &name, "old-1"),
+        ];
+        let new = (number >= 240).then(|| Object::new("v1", "Namespace", None, &namespace));
+        new.into_iter().chain(own)
+    });
+    let cluster = SINGLE.scenario(nodes().into_iter().chain(many));
     let report = cluster.skew().args(CHECK).report();
-    assert_eq!(budgets(&report).len(), 50);
-    assert!(
-        report
-            .text("/notChecked/0/reason")
-            .contains("2 budgets not followed"),
-        "{:#}",
-        report.json
+    assert_eq!(
+        (budgets(&report).len(), &report.json["notChecked"]),
+        (300, &json!([]))
+    );
+    let log = cluster.skew().args(CHECK).arg("-v=6").run().stderr;
+    let lists = |path: &str| log.lines().filter(|line| line.contains(path)).count();
+    assert_eq!(
+        (lists("/namespaces/shop/pods"), lists("labelSelector=app%3Ddb-")),
+        (1, 60),
+        "{log}"
     );
 }
 
 #[test]
-fn a_refused_list_names_the_right_and_changes_no_exit_code() {
+fn a_refused_list_names_the_right_and_fails_the_gate_that_asked_for_it() {
     let user = "drain-blind";
     let rights = [
         grant(user, None, "", "nodes"),
@@ -384,7 +397,7 @@ fn a_refused_list_names_the_right_and_changes_no_exit_code() {
             .report()
     };
     let skew = || Program::skew(&kubeconfig).args(CHECK);
-    let is_refused = |report: &Report, resource: &str| {
+    let is_refused = |report: &Report| {
         let warning = "Warning: drains not checked: cannot list ";
         assert!(skew().arg("-q").run().stderr.contains(warning));
         skew().args(["-q", "-w"]).start().until_stderr(warning);
@@ -396,7 +409,7 @@ fn a_refused_list_names_the_right_and_changes_no_exit_code() {
         assert!(!by_default.stderr.contains("drains"), "{}", by_default.stderr);
         assert_eq!(
             (report.code, report.gaps(), budgets(report)),
-            (Some(0), vec![], vec![])
+            (Some(2), vec![], vec![])
         );
         assert!(
             report
@@ -411,14 +424,14 @@ fn a_refused_list_names_the_right_and_changes_no_exit_code() {
         assert!(
             report
                 .text("/notChecked/0/grant")
-                .contains(&format!("--resource={resource} ")),
+                .contains("--resource=pods,poddisruptionbudgets.policy "),
             "{:#}",
             report.json
         );
     };
-    is_refused(&check(), "poddisruptionbudgets.policy");
+    is_refused(&check());
     cluster.add(grant(user, None, "policy", "poddisruptionbudgets"));
-    is_refused(&check(), "pods");
+    is_refused(&check());
 
     let shipped = std::fs::read_to_string(repository().join("plugin-manifest/rbac-drains.yaml")).unwrap();
     let role = Object::from_json(serde_saphyr::from_multiple::<Value>(&shipped).unwrap().remove(0));

@@ -3,6 +3,7 @@
 pub(crate) mod command;
 mod commands;
 mod fleet;
+mod gates;
 mod hints;
 mod inputs;
 mod mistakes;

@@ -74,7 +74,7 @@ fn a_rollout_file_of_several_columns_is_refused() {
 
 fn waivers(scope: &str) -> String {
     let waiver = |of: &str| format!("- key: {of}-post-upgrade\n  until: 2999-12-31\n  {scope}\n");
-    waiver("kubelet") + &waiver("kube-proxy")
+    waiver("kubelet") + &waiver("kube-proxy") + "- key: kube-scheduler-post-upgrade\n  until: 2999-12-31\n"
 }
 
 #[test]

@@ -56,7 +56,7 @@ fn a_grant_for_people_names_the_cluster_and_not_the_user() {
             .lacks("--user=USER --context prod --");
     }
     shown(&format!("{typed} --check-drains --details"))
-        .has("--resource=poddisruptionbudgets.policy --context prod &&");
+        .has("--resource=pods,poddisruptionbudgets.policy --context prod &&");
     shown(&format!("{typed} --check-drains -o json"))
         .has("--resource=nodes &&")
         .lacks("--user=USER --");

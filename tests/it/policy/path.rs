@@ -198,8 +198,8 @@ fn a_manager_that_lags_is_named_by_the_first_hop() {
     assert_eq!(
         hops(&inventory, "1.35"),
         [
-            hop(33, 34, Verdict::Ready, [&[scheduler], &[], &[]], 0),
-            hop(34, 35, Verdict::Ready, [&[], &[scheduler], &[]], 0),
+            hop(33, 34, Verdict::Blocked, [&[scheduler], &[], &[]], 0),
+            hop(34, 35, Verdict::Blocked, [&[], &[scheduler], &[]], 0),
         ]
     );
 }

@@ -441,13 +441,15 @@ const CASES: &[Case] = &[
         change: |inventory| of(inventory, Component::KubeScheduler, 1, "v1.35.2"),
         findings: &[
             (
-                Warning,
+                Blocker,
                 "version-skew/kube-scheduler-post-upgrade",
                 &["cp-2"],
                 &["v1.35.2"],
             ),
             (Info, "version-skew/upgrade-path", &[], &["1.37", "1.38"]),
         ],
+        verdict: Verdict::Blocked,
+        exit: 2,
         ..READY
     },
     Case {
@@ -467,13 +469,15 @@ const CASES: &[Case] = &[
                 &["v1.34.8"],
             ),
             (
-                Warning,
+                Blocker,
                 "version-skew/kube-controller-manager-post-upgrade",
                 &["cp-3"],
                 &["v1.34.8"],
             ),
         ],
         in_policy: Some(false),
+        verdict: Verdict::Blocked,
+        exit: 2,
         ..READY
     },
     Case {
@@ -481,11 +485,13 @@ const CASES: &[Case] = &[
         target: "1.37",
         change: |inventory| of(inventory, Component::CloudControllerManager, 0, "v1.35.0"),
         findings: &[(
-            Warning,
+            Blocker,
             "version-skew/cloud-controller-manager-post-upgrade",
             &["cp-1"],
             &["v1.35.0"],
         )],
+        verdict: Verdict::Blocked,
+        exit: 2,
         ..READY
     },
     Case {

@@ -252,7 +252,9 @@ proptest! {
     ) {
         // A target that looks like a typo is an error, and gives no report.
         let target = question.target.clone().filter(|_| question.check_target(&inventory).is_ok());
-        let question = Question { target, fail_on, ..question };
+        // So is a rollout list that matches no node.
+        let rollout = question.rollout.clone().filter(|names| inventory.nodes.iter().any(|it| names.contains(&it.name)));
+        let question = Question { target, rollout, fail_on, ..question };
         let plain = report(&inventory, &policy, &question);
         let waived = report(&inventory, &policy, &accepting(question, list.clone()));
         prop_assert_eq!(waived.verdict, plain.verdict);

@@ -108,7 +108,7 @@ fn the_fields_stand_as_published_and_in_that_order() {
         top,
         "apiVersion kind tool source policy serverVersion target verdict ready inPolicy gate summary pools controlPlane kubectl \
          nodes strayKubeProxies path plan platform findings notAssessed laggingKubelets assumed excluded accepted risks notChecked \
-         gateCauses progress patchPlan"
+         gateCauses progress patchPlan beforeYouStart"
             .split(' ')
             .collect::<Vec<_>>()
     );

@@ -147,7 +147,7 @@ pub(in crate::render) fn grant_on(grant: &Grant, flags: &str) -> String {
         let plain = |c: char| c.is_ascii_alphanumeric() || "-_.:@".contains(c);
         format!(":{}", user.replace(|c| !plain(c), "-"))
     });
-    let name = format!("kubectl-skew-{resource}{whom}");
+    let name = format!("kubectl-skew-{}{whom}", resource.replace(',', "-"));
     let verbs = GRANTED_VERBS.join(",");
     let dot = if group.is_empty() { "" } else { "." };
     let rule = format!("--verb={verbs} --resource={resource}{dot}{group}");

@@ -337,7 +337,7 @@ fn only_a_typed_check_of_drains_that_did_not_happen_is_a_warning() {
     ] {
         let typed = format!("{words} --check-drains");
         let ran = unchecked.run(&typed);
-        ran.ends(0);
+        ran.ends(if words.contains("--fail-on-risk") { 2 } else { 0 });
         assert!(
             ran.stderr.contains(&format!("{start}: drains not checked: ")),
             "{}",
@@ -367,4 +367,20 @@ fn the_closing_check_claims_nothing_of_add_ons() {
         words.contains("does not check workloads, or add-ons"),
         "{closing}"
     );
+}
+
+#[test]
+fn an_operator_that_deploys_fails_only_the_last_check() {
+    let deploying = openshift_operator("ingress", "Available", "False", true);
+    assert_eq!(deploying.risks("-t 1.35"), [""; 0]);
+    let ran = deploying.run("-t 1.34 --verify");
+    ran.ends(2);
+    assert!(
+        ran.stdout.starts_with("NOT DONE") && ran.stdout.contains("check again in a minute"),
+        "{}",
+        ran.stdout
+    );
+    openshift_operator("ingress", "Available", "True", true)
+        .run("-t 1.34 --verify")
+        .ends(0);
 }

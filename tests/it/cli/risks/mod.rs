@@ -10,6 +10,7 @@ mod gate;
 mod health;
 mod k0s;
 mod leaving;
+mod moved;
 mod static_pods;
 mod undrained;
 mod workers;

@@ -62,7 +62,7 @@ fn a_pod_that_is_gone_is_a_risk_and_holds_the_wait_for_its_host() {
         (
             without(&TWO, |name| name.ends_with("-cp-2")),
             "cp-2",
-            "kube-apiserver, kube-controller-manager and kube-scheduler are missing on cp-2",
+            "kube-apiserver, kube-controller-manager, kube-scheduler and etcd are missing on cp-2",
         ),
     ] {
         let risks = &dump.report("--target 1.35")["risks"];
@@ -103,8 +103,8 @@ fn what_no_host_shows_is_not_missing() {
         (without(&TWO, is_manager), "a dump of kube-apiservers alone"),
         (without(&TWO, |name| name.starts_with("kube-")), "a dump of none"),
         (
-            without(&TWO, |name| name == "etcd-cp-2"),
-            "etcd need not run on every host",
+            without(&TWO, |name| name.starts_with("etcd-")),
+            "etcd may be external",
         ),
         (unplaced, "the pod without a node may be that one"),
         (other_installer, "its hosts may differ"),
@@ -174,7 +174,85 @@ fn other_pods_with_the_label_of_etcd_are_not_its_members() {
         [|pod| pod.namespaced("shop"), |pod| pod.of_daemon_set("backup")];
     for change in changes {
         let dump = changed("etcd-cp-2", |pod| change(pod.crash_looping()));
-        assert_eq!(dump.risks(""), [""; 0]);
+        assert_eq!(dump.risks(""), ["etcd is missing on cp-2"]);
         assert!(!dump.saved("").text().contains("etcd-cp-2"));
     }
+}
+
+const THREE: [&str; 3] = ["cp-1", "cp-2", "cp-3"];
+
+/// The hosts in the order of their blocks, each with the hosts that its block first waits for.
+fn blocks(dump: &Dump) -> Vec<(String, Vec<&'static str>)> {
+    let runbook = dump.run("-t 1.35 -o runbook").stdout;
+    let blocks = runbook.split("**Node ").skip(1).map(|block| {
+        let host = block.split_once("**").unwrap().0;
+        let check = block
+            .lines()
+            .find(|line| line.contains("kubectl skew wait") && line.contains("=1."));
+        let waits =
+            |other: &&str| *other != host && check.is_some_and(|it| it.contains(&format!("node/{other}=")));
+        (host.to_owned(), THREE.into_iter().filter(waits).collect())
+    });
+    blocks.collect()
+}
+
+fn order(dump: &Dump) -> Vec<String> {
+    blocks(dump).into_iter().map(|(host, _)| host).collect()
+}
+
+fn not_ready(node: Object) -> Object {
+    node.with("/status/conditions/0/status", "False".into())
+}
+
+#[test]
+fn a_host_without_its_member_of_etcd_goes_first_and_the_others_wait_for_it() {
+    let dump = without(&THREE, |name| name == "etcd-cp-2");
+    assert_eq!(dump.risks("-t 1.35"), ["etcd is missing on cp-2"]);
+    dump.run("-t 1.34 --verify").ends(2);
+    dump.run("wait control-plane,node/cp-2=1.34").ends(2);
+    dump.run("wait control-plane,node/cp-1=1.34").ends(0);
+    let blocks = blocks(&dump);
+    assert_eq!(blocks[0], ("cp-2".to_owned(), vec![]));
+    assert!(
+        blocks[1..].iter().all(|(_, others)| others.contains(&"cp-2")),
+        "{blocks:?}"
+    );
+
+    let whole = without(&THREE, |_| false);
+    whole.run("-t 1.34 --verify").ends(0);
+    let unplaced = kubeadm(&THREE, |it| {
+        Some(if it.name() == "etcd-cp-2" {
+            it.with("/spec/nodeName", "".into())
+        } else {
+            it
+        })
+    });
+    assert_eq!(unplaced.risks("-t 1.35"), [""; 0]);
+}
+
+#[test]
+fn unwell_hosts_go_in_the_order_that_keeps_a_quorum_and_a_kube_apiserver() {
+    let with = |down: &[&str]| {
+        kubeadm(&THREE, |it| {
+            Some(match it.kind() {
+                _ if !down.contains(&it.name()) => it,
+                "Node" => not_ready(it),
+                _ => it.crash_looping(),
+            })
+        })
+    };
+    assert_eq!(order(&with(&[])), THREE);
+    assert_eq!(order(&with(&["cp-1", "etcd-cp-3"])), ["cp-3", "cp-1", "cp-2"]);
+    assert_eq!(
+        order(&with(&["kube-scheduler-cp-1", "kube-apiserver-cp-2", "cp-3"])),
+        ["cp-3", "cp-2", "cp-1"]
+    );
+
+    // Only cp-1 can have answered. No block waits for it, and it waits for both.
+    let blocks = blocks(&with(&["cp-1", "kube-apiserver-cp-2", "kube-apiserver-cp-3"]));
+    assert_eq!(blocks[2], ("cp-1".to_owned(), vec!["cp-2", "cp-3"]));
+    assert!(
+        blocks[..2].iter().all(|(_, others)| !others.contains(&"cp-1")),
+        "{blocks:?}"
+    );
 }

@@ -460,7 +460,7 @@ fn managers(sight: &Sight<'_>, target: Option<u16>, found: &mut Findings) {
         if target.is_some_and(|minor| minor > sight.hi) {
             say(
                 key("post-upgrade"),
-                Weight::Warning,
+                Weight::Blocker,
                 nodes(of(&|own| own < sight.lo)),
             );
         }
