@@ -42,10 +42,11 @@ pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_
     }
     super::memory::limit_run(&mut reading);
     output::abandon_on_signal();
-    let (observed, masker) = match sources::collect(&reading) {
+    let (observed, masker, captured_at) = match sources::collect(&reading) {
         Ok(snapshot) => {
             sources::warn_of_drains(&snapshot, reading.scope.check_drains, "");
-            (snapshot.observed, snapshot.masker)
+            let captured_at = snapshot.source.captured_at.and_then(|time| time.parse().ok());
+            (snapshot.observed, snapshot.masker, captured_at)
         }
         Err(unread) => return sources::end(unread),
     };
@@ -58,7 +59,7 @@ pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_
         let mut lines = CommandFree::new(&mut masked, Escapes::JSON);
         // The same values, escaped so that a terminal can show them safely.
         let mut escaped = escape::escaping(escape::json, &mut lines);
-        save::save(&observed, redact, &mut escaped)?;
+        save::save(&observed, captured_at, redact, &mut escaped)?;
         escaped.flush()?;
         drop(escaped);
         lines.finish()

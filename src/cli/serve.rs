@@ -7,8 +7,8 @@ use std::sync::Arc;
 use clap::parser::ValueSource;
 use clap::{ArgAction, ArgMatches, FromArgMatches as _};
 
-use super::definition::command;
-use super::flags::CommandLine;
+use super::definition::{command, typed_of};
+use super::flags::{CommandLine, group};
 use super::message::{self, Failure};
 use super::server_flags::{ServeAction, ServeFlags};
 use super::{output, request, usage};
@@ -29,7 +29,17 @@ pub(super) fn serve(
             openapi::document(&query_flags().map(parameter).collect::<Vec<_>>()).as_bytes(),
         );
     }
-    crate::serve::serve(program(flags, matches, words)?, typed.options()).map_err(|error| {
+    let options = typed.options();
+    let mut naming = typed_of(matches, &[group::CONNECTION]).into_iter();
+    if !options.contexts.is_empty()
+        && let Some(flag) = naming.find(|flag| flag == "--cluster" || flag == "--server")
+    {
+        let what = format!(
+            "{flag} cannot be used with --allow-context: every context would get the answer of that cluster"
+        );
+        return Err(usage::usage(what).hint("choose the server's own cluster with --context NAME"));
+    }
+    crate::serve::serve(program(flags, matches, words)?, options).map_err(|error| {
         let failure = Failure::from_error(&error);
         match error.hint() {
             Some(hint) => failure.hint(hint),

@@ -21,8 +21,8 @@ pub struct Extras {
     /// The first failure of each list.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) failed: Vec<(ExtraList, ReadFault)>,
-    /// Whether a row of a table counts as a node. It describes the input, and is not saved.
-    #[serde(skip)]
+    /// Whether a row of a table counts as a node.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) has_table_rows: bool,
 }
 

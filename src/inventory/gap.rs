@@ -55,6 +55,8 @@ pub enum GapReason {
     },
     NoPods {
         namespace: String,
+        /// Whether the cluster itself listed none.
+        is_live: bool,
     },
     NoComponentPods {
         namespace: String,

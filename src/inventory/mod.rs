@@ -38,6 +38,7 @@ pub mod version;
 pub use cluster::{Inventory, SetAside, WhySetAside};
 pub use component::{Instance, InstanceSource};
 pub use node::{Binding, BindingKind, KubeProxy, Kubelet, Node, ProxyUnit, Unread, VirtualNode, Workload};
+pub(crate) use reading::has_no_pods;
 pub use reading::{ReadOptions, read};
 
 /// Sorts and removes duplicates. Names from an inventory are in order already, which one look at each shows.

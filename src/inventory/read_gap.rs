@@ -109,8 +109,13 @@ pub enum ReadGap {
     FilesSkipped { why: Skipped, files: Sample<String> },
     /// A saved file holds fewer Nodes than it counts.
     SavedNodesLost { listed: usize, held: usize },
-    /// kube-proxies run on these nodes, which a dump lacks; sorted.
-    UnlistedNodes { nodes: Vec<String>, required: bool },
+    /// Pods run on these nodes, which a dump or the list of a live cluster lacks; sorted.
+    UnlistedNodes {
+        nodes: Vec<String>,
+        required: bool,
+        #[serde(default, rename = "isLive")]
+        is_live: bool,
+    },
 }
 
 /// Why a file was not read.
@@ -188,7 +193,7 @@ impl ReadGap {
     }
 
     /// Whether the verdict is unknown because of it.
-    pub(super) fn is_required(&self) -> bool {
+    pub(crate) fn is_required(&self) -> bool {
         match self {
             Self::Failed {
                 resource, namespace, ..

@@ -1,36 +1,62 @@
-//! Nodes that a dump lacks although their kube-proxies run, as after `kubectl get nodes -l` or a lost row of a table.
+//! Nodes that a list lacks although their pods run: after `kubectl get nodes -l`, a lost row of a table, or a proxy's
+//! filter.
 
 use std::collections::BTreeSet;
 
 use super::cluster::Inventory;
-use super::component::Component;
+use super::component::{COMPONENT_NAMESPACE, Component};
 use super::component_pod::claims;
 use super::gap::{Gap, GapReason};
-use super::observed::{ObservedPod, non_empty};
+use super::observed::{Meta, ObservedPod, non_empty};
 use super::read_gap::ReadGap;
 use super::selector::NodeSelector;
 
 /// Of so many nodes, an autoscaler may have removed one between the list of nodes and that of pods.
 const NODES_PER_REMOVED: usize = 10;
 
-/// The gap for the nodes of these pods that are not `is_listed`. `listed` nodes were read, some of them from a table
-/// if `has_table`: a row is easily lost, so nothing else explains a missing one.
-pub(crate) fn find<'a>(
+pub(crate) fn is_of_daemon_set(pod: &Meta) -> bool {
+    pod.namespace.as_deref() == Some(COMPONENT_NAMESPACE)
+        && pod.owner.as_ref().is_some_and(|it| it.kind == "DaemonSet")
+}
+
+pub(crate) fn runs(pod: &Meta, phase: Option<&str>) -> bool {
+    !pod.deleting && phase.is_none_or(|phase| phase == "Running")
+}
+
+/// The nodes that are not `is_listed`, sorted: those on which one of these pods runs kube-proxy or a `DaemonSet`, and
+/// those that `other` pods show.
+pub(crate) fn nodes<'a>(
     pods: impl Iterator<Item = &'a ObservedPod>,
+    other: impl Iterator<Item = &'a str>,
     is_listed: impl Fn(&str) -> bool,
-    listed: usize,
-    has_table: bool,
-) -> Option<ReadGap> {
-    let runs_proxy = |pod: &ObservedPod| {
-        let runs = !pod.meta.deleting && pod.phase.as_deref().is_none_or(|phase| phase == "Running");
-        runs && (claims(pod, None).iter()).any(|claim| claim.component == Component::KubeProxy)
+) -> Vec<String> {
+    let shows_node = |pod: &ObservedPod| {
+        let is_proxy = || (claims(pod, None).iter()).any(|claim| claim.component == Component::KubeProxy);
+        runs(&pod.meta, pod.phase.as_deref()) && (is_of_daemon_set(&pod.meta) || is_proxy())
     };
     let nodes: BTreeSet<&str> = pods
-        .filter_map(|pod| non_empty(pod.node.as_deref()).filter(|node| !is_listed(node) && runs_proxy(pod)))
+        .filter_map(|pod| non_empty(pod.node.as_deref()).filter(|node| !is_listed(node) && shows_node(pod)))
+        .chain(other.filter(|node| !is_listed(node)))
         .collect();
+    nodes.into_iter().map(str::to_owned).collect()
+}
+
+/// The gap of a dump with `listed` nodes, some of them from a table if `has_table`: a row is easily lost, so nothing
+/// else explains a missing one.
+pub(crate) fn of_dump(nodes: Vec<String>, listed: usize, has_table: bool) -> Option<ReadGap> {
     (!nodes.is_empty()).then(|| ReadGap::UnlistedNodes {
         required: has_table || nodes.len() * NODES_PER_REMOVED > listed + nodes.len(),
-        nodes: nodes.into_iter().map(str::to_owned).collect(),
+        nodes,
+        is_live: false,
+    })
+}
+
+/// The gap of a live cluster. Pods outlive a deleted Node by about a minute, and a whole pool may have just gone.
+pub(crate) fn of_cluster(nodes: Vec<String>, listed: usize) -> Option<ReadGap> {
+    (!nodes.is_empty()).then_some(ReadGap::UnlistedNodes {
+        required: nodes.len() > listed,
+        nodes,
+        is_live: true,
     })
 }
 
@@ -58,16 +84,18 @@ pub(crate) fn without(mut gap: Gap, excluded: &[NodeSelector]) -> Option<Gap> {
 }
 
 /// `--exclude node/NAME` for a node that is not listed: its kube-proxies are not judged, and it is not missed. Returns
-/// its name, if any kube-proxy is on it.
+/// its name, if any pod shows it.
 pub(super) fn exclude(inventory: &mut Inventory, selector: &NodeSelector) -> Option<String> {
     let NodeSelector::Node(name) = selector else {
         return None;
     };
     let is_there = |node: &Option<String>| node.as_ref() == Some(name);
-    inventory
-        .stray_proxies
-        .iter()
-        .find(|proxy| is_there(&proxy.node))?;
+    let is_missed = |gap: &Gap| matches!(&gap.reason, GapReason::Read(ReadGap::UnlistedNodes { nodes, .. }) if nodes.contains(name));
+    if !inventory.stray_proxies.iter().any(|proxy| is_there(&proxy.node))
+        && !inventory.gaps.iter().any(is_missed)
+    {
+        return None;
+    }
     inventory.stray_proxies.retain(|proxy| !is_there(&proxy.node));
     (inventory.unread).retain(|pod| pod.component != Component::KubeProxy || !is_there(&pod.node));
     let gaps = std::mem::take(&mut inventory.gaps).into_iter();

@@ -51,6 +51,7 @@ impl Snapshot {
     ) -> Self {
         let source = Source {
             context: live.context,
+            elsewhere: live.elsewhere,
             api_server: Some(live.api_server),
             kubectl_flags: live.kubectl_flags,
             ..Source::of(Mode::Live)

@@ -101,6 +101,8 @@ pub struct FindingRow {
 pub struct Source {
     pub mode: Mode,
     pub context: Option<String>,
+    /// The cluster or address of `--cluster` or `--server`, if that is not where the context leads.
+    pub elsewhere: Option<String>,
     pub api_server: Option<String>,
     /// The flags with which kubectl connects to the same cluster, quoted for a shell, each after a blank.
     pub kubectl_flags: String,
@@ -156,6 +158,7 @@ impl Source {
         Self {
             mode,
             context: None,
+            elsewhere: None,
             api_server: None,
             kubectl_flags: String::new(),
             files: Vec::new(),
@@ -166,9 +169,12 @@ impl Source {
         }
     }
 
-    /// The name of the cluster: its context, else its server, else the first of its files.
+    /// The name of the cluster: its context if that leads there, else its own name, its server or the first of its files.
     pub fn cluster(&self) -> &str {
-        let named = self.context.as_ref().or(self.api_server.as_ref());
+        let named = [&self.elsewhere, &self.context, &self.api_server]
+            .into_iter()
+            .flatten()
+            .next();
         match (self.mode, named.or(self.files.first())) {
             (Mode::Example, _) => "example",
             (_, Some(name)) => name,

@@ -197,8 +197,14 @@ impl ControlPlane {
         text
     }
 
-    /// Clears the cluster, creates the objects, and locks the cluster for the caller.
+    /// A cluster with these objects. Like any real one, it also has a pod in kube-system.
     pub(crate) fn scenario(&self, objects: impl IntoIterator<Item = Object>) -> Scenario<'_> {
+        let dns = super::objects::pod("coredns-0", "dns-host", "coredns", "coredns:v1.12.0");
+        self.bare(objects.into_iter().chain([dns]))
+    }
+
+    /// Clears the cluster, creates the objects, and locks the cluster for the caller.
+    pub(crate) fn bare(&self, objects: impl IntoIterator<Item = Object>) -> Scenario<'_> {
         let objects: Vec<_> = objects.into_iter().collect();
         // After a failed test the lock is poisoned, but the cluster is cleared anyway.
         let mut seeded = self.seeded.lock().unwrap_or_else(PoisonError::into_inner);

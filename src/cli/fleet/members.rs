@@ -127,9 +127,10 @@ fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failu
     let mut members: Vec<Member> = Vec::new();
     let mut known = BTreeMap::new();
     for name in chosen {
-        if let Some(hidden) = contexts.hidden_cluster_of(name) {
+        if let Some(hidden) = contexts.hidden_cluster_of(connect, name) {
             return Err(Failure::from_error(&hidden).hint(format!(
-                "rename the cluster and its user in {}, or leave its context out with --contexts {}{}",
+                "rename {} in {}, or leave its context out with --contexts {}{}",
+                hidden.to_rename(),
                 hidden.file.display(),
                 shell_word(&format!("^{name}")),
                 if flags.fleet.all_contexts {

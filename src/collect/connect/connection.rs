@@ -38,6 +38,8 @@ pub struct Connection {
     pub(crate) context: Option<String>,
     /// The name of its cluster in the kubeconfig.
     pub(crate) cluster_entry: Option<String>,
+    /// The cluster or address that a flag has put in place of the context's.
+    pub(crate) elsewhere: Option<String>,
     /// The connection flags in kubectl's form, for the commands that verify a gap by hand.
     pub(crate) flags: String,
     /// When the credential of a plugin expires.
@@ -119,6 +121,7 @@ impl Connection {
             address,
             context: settings.context,
             cluster_entry: settings.cluster_name,
+            elsewhere: settings.elsewhere,
             flags: options.kubectl_flags(),
             expires: credentials.expires,
         })
@@ -298,9 +301,10 @@ impl Contexts {
         ))
     }
 
-    /// The cluster that a context means, if it leads to another one.
-    pub(crate) fn hidden_cluster_of(&self, context: &str) -> Option<HiddenCluster> {
-        HiddenCluster::meant_by(&self.kubeconfig, context)
+    /// A cluster that has this context in its file, and that the context does not lead to.
+    pub(crate) fn hidden_cluster_of(&self, typed: &ConnectOptions, context: &str) -> Option<HiddenCluster> {
+        HiddenCluster::meant_by(&self.kubeconfig, context, &typed.clone().given())
+            .or_else(|| HiddenCluster::behind(&self.kubeconfig, context))
     }
 
     /// The connection flags for that context, with everything that the clusters share.

@@ -39,6 +39,7 @@ fn from(account: &Path, variable: impl Fn(&str) -> Option<String>) -> Option<Set
     Some(Settings {
         context: None,
         cluster_name: None,
+        elsewhere: None,
         cluster: ClusterEntry {
             server: Some(format!("https://{host}:{port}")),
             certificate_authority: authority.is_file().then(|| shown(&authority)),

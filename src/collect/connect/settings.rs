@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use super::ConnectOptions;
-use super::hidden::HiddenCluster;
+use super::hidden::{HiddenCluster, address};
 use crate::collect::kubeconfig::{ClusterEntry, Kubeconfig, UserEntry};
 use crate::collect::masking::SecretString;
 use crate::typed_words::{nearest, shell_word};
@@ -16,6 +16,8 @@ use crate::typed_words::{nearest, shell_word};
 pub(crate) struct Settings {
     pub(crate) context: Option<String>,
     pub(crate) cluster_name: Option<String>,
+    /// The cluster or address of `--cluster` or `--server`, if that is not where the context leads.
+    pub(crate) elsewhere: Option<String>,
     pub(crate) cluster: ClusterEntry,
     pub(crate) user_name: Option<String>,
     pub(crate) user: UserEntry,
@@ -40,8 +42,8 @@ impl Settings {
                 found => found,
             },
         };
-        if let (Some(name), None, None) = (&context_name, &options.cluster, &options.server)
-            && let Some(source) = HiddenCluster::meant_by(kubeconfig, name)
+        if let Some(name) = &context_name
+            && let Some(source) = HiddenCluster::meant_by(kubeconfig, name, options)
         {
             let context = name.clone();
             return Err(SettingsError::Hidden { context, source });
@@ -71,14 +73,27 @@ impl Settings {
                 None => return Err(unknown(kubeconfig, "user", name, kubeconfig.users.keys())),
             },
         };
+        let named = cluster.unwrap_or_default();
         let mut settings = Self {
             context: context_name,
             cluster_name,
-            cluster: cluster.unwrap_or_default(),
+            elsewhere: None,
+            cluster: named.clone(),
             user_name,
             user,
         };
         settings.override_with(options)?;
+        if let Some(context) = context {
+            let own = context
+                .cluster
+                .as_ref()
+                .and_then(|name| kubeconfig.clusters.get(name));
+            // Behind one address, a proxy may route by the rest of the entry.
+            settings.elsewhere = match address(&settings.cluster) {
+                read if read == address(&named) => options.cluster.clone().filter(|_| own != Some(&named)),
+                read => read.filter(|read| own.and_then(address).as_ref() != Some(read)),
+            };
+        }
         match (&settings.cluster.server, &settings.cluster_name) {
             (None, Some(name)) => Err(SettingsError::NoServer(name.clone())),
             (None, None) => Ok(None),
@@ -342,8 +357,9 @@ impl SettingsError {
                     .to_owned(),
             ),
             Self::Hidden { source, .. } => Some(format!(
-                "add --kubeconfig {}, or rename the cluster and its user in that file",
-                value(&name_of(&source.file))
+                "add --kubeconfig {}, or rename {} in that file",
+                value(&name_of(&source.file)),
+                source.to_rename()
             )),
             Self::Moved { .. } => {
                 Some("restore the kubeconfig, or start again for the new server".to_owned())

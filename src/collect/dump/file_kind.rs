@@ -54,6 +54,16 @@ pub(super) fn is_file_of_node(name: &str) -> bool {
     folders.eq(["nodes", "core"]) && FileKind::of(name) == FileKind::Manifest
 }
 
+/// Whether it is a JSON or YAML file directly in a folder `nodes` at the top of this input, as a script writes one for
+/// each Node. Deeper in a bundle, such a folder is about something else.
+pub(super) fn is_in_top_nodes(name: &str, input: &str) -> bool {
+    let parts = |path| str::split(path, ['/', '\\', ':']).filter(|part| !matches!(*part, "" | "."));
+    let is_below = name
+        .strip_prefix(input)
+        .is_some_and(|below| parts(below).count() <= 2);
+    is_below && parts(name).nth_back(1) == Some("nodes") && FileKind::of(name) == FileKind::Manifest
+}
+
 /// Whether the name of a file says that it holds Nodes or Pods, and not something about them or another resource.
 pub(super) fn is_named_for_objects(name: &str) -> bool {
     let base = base_name(name);

@@ -15,6 +15,7 @@
 //! [`signs`].
 
 mod copies;
+mod cut_list;
 mod error;
 mod file_kind;
 mod json;

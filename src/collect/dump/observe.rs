@@ -1,12 +1,14 @@
 //! Reads all inputs of a run, and decides whether an unreadable file in a directory or an archive is an error or
 //! ignored.
 
+use super::cut_list;
 use super::stray_bytes;
 use std::io::{self, Read};
 
 use super::error::{At, DumpError, Escaped};
 use super::file_kind::{
-    FileKind, base_name, begins_with_objects, is_file_of_node, is_named_for_objects, is_of_macos,
+    FileKind, base_name, begins_with_objects, is_file_of_node, is_in_top_nodes, is_named_for_objects,
+    is_of_macos,
 };
 use super::objects::{ObjectCollector, Unread};
 use super::request::{DumpRequest, DumpSource, Input};
@@ -43,6 +45,7 @@ pub fn observe_from(
 ) -> Result<(Observed, DumpSource), DumpError> {
     let unpacking = Unpacking::new(free);
     let mut reading = Reading {
+        inputs: &request.inputs,
         objects: ObjectCollector::new(request, unpacking.clone(), cap),
         without_objects: Count::default(),
         by_name: Count::default(),
@@ -59,6 +62,7 @@ pub fn observe_from(
         by_name,
         unreadable,
         expected,
+        ..
     } = reading;
     for (file, why) in &unreadable.first {
         objects.warn(format!("{} was skipped: {}", Escaped(file), Escaped(why)));
@@ -107,6 +111,7 @@ impl Count {
 }
 
 struct Reading<'q> {
+    inputs: &'q [Input],
     objects: ObjectCollector<'q>,
     /// Files without any object that is read.
     without_objects: Count,
@@ -158,6 +163,7 @@ impl Reading<'_> {
 
     fn documents(&mut self, name: &str, mut buffer: TextBuffer<'_>, is_named: bool) -> Result<(), DumpError> {
         let objects = &mut self.objects;
+        let head = buffer.rest()[..buffer.rest().len().min(cut_list::HEAD)].to_vec();
         let (held, read) = stream::read(&mut buffer, objects, is_named);
         let is_manifest = FileKind::of(name) == FileKind::Manifest;
         // A failed kubectl leaves an empty file, an error, or a text that ends before its first Node or Pod.
@@ -168,9 +174,18 @@ impl Reading<'_> {
                 Err(DumpError::NotObjects { .. }) => is_manifest,
                 Err(error) => matches!(error, DumpError::Cut { .. }),
             };
+        let is_lost_list = read.as_ref().is_err_and(|error| cut_list::is_loss(&head, error));
+        let is_lost_node = !held.any
+            && self
+                .inputs
+                .iter()
+                .any(|input| is_in_top_nodes(name, &input.name()));
         if !is_named
             && !objects.has_shown()
-            && (held.seems_to_hold || has_failed && is_named_for_objects(name))
+            && (held.seems_to_hold
+                || has_failed && is_named_for_objects(name)
+                || is_lost_list
+                || is_lost_node)
         {
             objects.skipped(name, Skipped::Broken);
         }

@@ -8,6 +8,7 @@ use jiff::Timestamp;
 
 use super::doubts::{ASK_AGAIN, Doubts, FIRST_PAUSE};
 use super::reader::{LiveRequest, LiveSource, read};
+use super::store::Store;
 use super::watch::{WatchError, Watches};
 use crate::collect::connect::{
     ConnectError, ConnectErrorKind, ConnectOptions, Connection, Console, Endpoint,
@@ -161,7 +162,7 @@ impl Follower {
             Some(versions) if begun >= self.watch_from => {
                 self.is_polling = false;
                 FollowState::Watch(Box::new(Watches::new(
-                    read.observed.clone(),
+                    Store::new(read.observed.clone(), read.other_pods),
                     versions,
                     read.watched_pods,
                     begun.into(),
@@ -194,7 +195,7 @@ impl Follower {
         }
         let as_of = watches.as_of.into_std();
         let update = match outcome {
-            Ok(true) => Update::Changed((watches.store.observed.clone(), source), as_of),
+            Ok(true) => Update::Changed((watches.store.observed(), source), as_of),
             Ok(false) => Update::Unchanged(as_of),
             Err(error) => return self.failed(&error, watches.rounds == 0),
         };

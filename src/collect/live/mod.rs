@@ -15,6 +15,7 @@ mod follow;
 mod kubectl;
 mod list;
 mod log;
+mod other_pods;
 mod pods;
 mod reader;
 mod request;

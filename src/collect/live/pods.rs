@@ -54,16 +54,20 @@ impl ClusterReader<'_> {
     /// Every pod of a namespace, as far as it may be a component's.
     pub(super) async fn whole_namespace(&self, namespace: &str) -> Collected<ObservedPod> {
         let (wanted, hosted) = (&self.request.wanted, self.hosted);
+        let kept = |pod: SeenPod| {
+            if namespace == COMPONENT_NAMESPACE {
+                self.note(&pod);
+            }
+            pod.kept()
+        };
         let spec = Spec {
             path: pods_of(namespace),
             query: Query::All.parameters(),
             kind: "PodList",
             accept: PROTOBUF,
             pages: self.pages(PODS),
-            protobuf: Box::new(|bytes| proto::pod(bytes, wanted, hosted).map(SeenPod::kept)),
-            json: JsonPage::List(Box::new(|text| {
-                json::pod(text, wanted, hosted).map(SeenPod::kept)
-            })),
+            protobuf: Box::new(|bytes| proto::pod(bytes, wanted, hosted).map(kept)),
+            json: JsonPage::List(Box::new(|text| json::pod(text, wanted, hosted).map(kept))),
         };
         list(&self.requests, &spec, &self.pods_seen).await
     }
@@ -153,12 +157,19 @@ impl ClusterReader<'_> {
         whole(list(&self.requests, &self.sightings(query, pages), &self.pods_seen).await)
     }
 
+    fn note(&self, pod: &SeenPod) {
+        self.other_pods.borrow_mut().add(pod, self.connection.limits.cap);
+    }
+
     fn sightings(&self, query: &Query, pages: Pages) -> Spec<'_, Sighting> {
         let wanted = &self.request.wanted;
-        let sighting = |pod| match pod {
-            SeenPod::Kept(pod) => Some(Sighting::component(pod)),
-            SeenPod::PassedOver(meta) => Some(Sighting::other(meta)),
-            SeenPod::Elsewhere => None,
+        let sighting = |pod| {
+            self.note(&pod);
+            match pod {
+                SeenPod::Kept(pod) => Some(Sighting::component(pod)),
+                SeenPod::PassedOver { meta, .. } => Some(Sighting::other(meta)),
+                SeenPod::Elsewhere => None,
+            }
         };
         Spec {
             path: pods_of(COMPONENT_NAMESPACE),

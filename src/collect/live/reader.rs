@@ -1,6 +1,6 @@
 //! Reads a live cluster once: runs all reads concurrently, and combines their results.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::time::Duration;
 
 use tokio::task::JoinSet;
@@ -9,6 +9,7 @@ use tokio::time::{Instant, sleep};
 use super::collected::{Collected, listing};
 use super::kubectl;
 use super::list::Pages;
+use super::other_pods::OtherPods;
 use super::request::Requests;
 use super::selection::Query;
 use crate::collect::connect::request_error::RequestError;
@@ -22,6 +23,8 @@ use crate::inventory::observed::{Observed, ObservedLease, ObservedNode, Observed
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LiveSource {
     pub context: Option<String>,
+    /// The cluster or address that a flag has put in place of the context's.
+    pub elsewhere: Option<String>,
     /// Scheme, host and port.
     pub api_server: String,
     /// The flags with which kubectl connects to the same cluster, quoted for a shell, each after a blank.
@@ -63,6 +66,7 @@ impl LiveSource {
     pub(super) fn of(connection: &Connection, nodes_out_of_reach: bool) -> Self {
         Self {
             context: connection.context.clone(),
+            elsewhere: connection.elsewhere.clone(),
             api_server: connection.api_server(),
             kubectl_flags: connection.flags.clone(),
             nodes_out_of_reach,
@@ -99,6 +103,7 @@ pub(super) struct Read {
     pub(super) versions: Option<Vec<(List, String)>>,
     /// The pods whose changes matter.
     pub(super) watched_pods: Query,
+    pub(super) other_pods: OtherPods,
 }
 
 /// A list that can be watched.
@@ -125,6 +130,7 @@ pub(super) struct ClusterReader<'a> {
     pub(super) nodes_seen: Cell<usize>,
     pub(super) pods_seen: Cell<usize>,
     pub(super) watched_pods: Cell<Query>,
+    pub(super) other_pods: RefCell<OtherPods>,
 }
 
 impl<'a> ClusterReader<'a> {
@@ -138,6 +144,7 @@ impl<'a> ClusterReader<'a> {
             nodes_seen: Cell::default(),
             pods_seen: Cell::default(),
             watched_pods: Cell::new(Query::All),
+            other_pods: RefCell::default(),
         }
     }
 
@@ -169,8 +176,11 @@ impl<'a> ClusterReader<'a> {
         }
         self.add_unwatched(version, &mut observed).await;
         observed.kubectl = kubectl.join_all().await.pop().flatten();
+        let other_pods = self.other_pods.take();
+        observed.gaps.extend(other_pods.unlisted_nodes(&observed));
         Ok(Read {
             observed,
+            other_pods,
             nodes_out_of_reach,
             versions: versions.into_iter().flatten().collect(),
             watched_pods: self.watched_pods.replace(Query::All),

@@ -1,28 +1,65 @@
 //! The objects of a watched cluster. Each event is applied to them, and only a change of a field that is read counts as
 //! a change: heartbeats and renewals do not.
 
+use compact_str::CompactString;
+
+use super::other_pods::OtherPods;
 use super::reader::List;
 use crate::collect::cap::Cap;
 use crate::collect::wire::event::{Change, Object};
-use crate::collect::wire::{json, proto};
+use crate::collect::wire::{SeenPod, json, proto};
 use crate::inventory::component::OPENSHIFT_PROXY_NAMESPACE;
 use crate::inventory::extras::Extras;
+use crate::inventory::has_no_pods;
 use crate::inventory::labels::Wanted;
 use crate::inventory::observed::{
     Listing, Meta, Observed, ObservedLease, ObservedNode, ObservedPod, live_leases,
 };
+use crate::inventory::read_gap::ReadGap;
 
 pub(super) struct Store {
-    /// Each list is sorted by [`key`], and its objects have no resource version.
-    pub(super) observed: Observed,
+    /// Each list is sorted by [`key`], and its objects have no resource version. The gap for unlisted nodes is left out,
+    /// because any event can change it.
+    observed: Observed,
+    other_pods: OtherPods,
 }
 
 impl Store {
-    pub(super) fn new(mut observed: Observed) -> Self {
+    pub(super) fn new(observed: Observed, other_pods: OtherPods) -> Self {
+        let mut store = Self {
+            observed: Observed::default(),
+            other_pods,
+        };
+        store.replace(observed);
+        store
+    }
+
+    /// Returns whether anything is different now.
+    pub(super) fn replace(&mut self, mut observed: Observed) -> bool {
         normalize(&mut observed.nodes);
         normalize(&mut observed.pods);
         normalize(&mut observed.leases);
-        Self { observed }
+        observed
+            .gaps
+            .retain(|gap| !matches!(gap, ReadGap::UnlistedNodes { .. }));
+        std::mem::replace(&mut self.observed, observed) != self.observed
+    }
+
+    /// What a list would give now.
+    pub(super) fn observed(&self) -> Observed {
+        let mut observed = self.observed.clone();
+        observed.gaps.extend(self.other_pods.unlisted_nodes(&observed));
+        observed
+    }
+
+    pub(super) fn hosted(&self) -> Option<&str> {
+        self.observed.hosted.as_deref()
+    }
+
+    /// If the lists seem to be filtered, whether that is a required gap.
+    pub(super) fn filtered(&self) -> Option<bool> {
+        let unlisted = || Some(self.other_pods.unlisted_nodes(&self.observed)?.is_required());
+        has_no_pods(&self.observed).then_some(true).or_else(unlisted)
     }
 
     /// Applies a change, and returns whether it can affect a report. `None` if the object cannot be read or the list has
@@ -52,11 +89,33 @@ impl Store {
             List::Pods => {
                 let hosted = hosted.as_deref();
                 let pod = match object {
-                    Some(Object::Protobuf(bytes)) => proto::pod(bytes, wanted, hosted).ok()?.kept(),
-                    Some(Object::Json(text)) => json::pod(&text, wanted, hosted).ok()?.kept(),
-                    None => None,
+                    Some(Object::Protobuf(bytes)) => proto::pod(bytes, wanted, hosted).ok()?,
+                    Some(Object::Json(text)) => json::pod(&text, wanted, hosted).ok()?,
+                    None => SeenPod::Elsewhere,
                 };
-                set(pods, cap, (hosted == Some(OPENSHIFT_PROXY_NAMESPACE), &name), pod)
+                let others = &mut self.other_pods;
+                let (known, shown) = (others.len(), others.node_of(&name));
+                others.remove(&name);
+                others.add(&pod, cap);
+                let is_changed = set(
+                    pods,
+                    cap,
+                    (hosted == Some(OPENSHIFT_PROXY_NAMESPACE), &name),
+                    pod.kept(),
+                )?;
+                if let (Listing::Read { listed, .. }, None) = (pods, hosted) {
+                    *listed = (*listed + others.len()).saturating_sub(known);
+                }
+                // Other pods matter only as the first or the last one, or on a node that is not listed.
+                let shown = [shown, others.node_of(&name)];
+                let is_unlisted = |node: &CompactString| {
+                    nodes
+                        .items()
+                        .binary_search_by(|it| it.meta.name.as_str().cmp(node))
+                        .is_err()
+                };
+                let shows_other = shown[0] != shown[1] && shown.iter().flatten().any(is_unlisted);
+                Some(is_changed || shows_other || (known == 0) != (others.len() == 0))
             }
             List::Leases => {
                 let lease = match object {
@@ -157,11 +216,14 @@ mod tests {
     use super::*;
 
     fn store() -> Store {
-        Store::new(Observed {
-            nodes: Listing::whole(Vec::new()),
-            pods: Listing::whole(Vec::new()),
-            ..Observed::default()
-        })
+        Store::new(
+            Observed {
+                nodes: Listing::whole(Vec::new()),
+                pods: Listing::whole(Vec::new()),
+                ..Observed::default()
+            },
+            OtherPods::default(),
+        )
     }
 
     fn write(store: &mut Store, list: List, object: &Value) -> Option<bool> {
@@ -210,7 +272,8 @@ mod tests {
     fn a_pod_is_kept_only_while_it_runs_a_components_image() {
         let mut store = store();
         for (image, is_changed, kept) in [
-            ("dns:1", false, 0),
+            ("dns:1", true, 0),
+            ("dns:2", false, 0),
             ("kube-proxy:v1.36.0", true, 1),
             ("dns:1", true, 0),
         ] {

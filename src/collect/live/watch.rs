@@ -20,12 +20,13 @@ use crate::collect::connect::Connection;
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::wire::event::{Change, EventError, EventReader};
 use crate::inventory::component::COMPONENT_NAMESPACE;
-use crate::inventory::observed::Observed;
 use crate::text::excerpt;
 
 const ROUND: Duration = Duration::from_secs(10);
 /// For how many rounds a selection of pods is used.
 const SELECTED_ROUNDS: u64 = 30;
+/// After how many rounds lists that lack a few nodes are read again: pods outlive a deleted Node by about a minute.
+const UNLISTED_ROUNDS: u64 = 6;
 /// Changes within this time are reported together.
 const DEBOUNCE: Duration = Duration::from_millis(200);
 
@@ -70,14 +71,9 @@ struct WatchRound {
 }
 
 impl Watches {
-    pub(super) fn new(
-        observed: Observed,
-        versions: Vec<(List, String)>,
-        pods: Query,
-        as_of: Instant,
-    ) -> Self {
+    pub(super) fn new(store: Store, versions: Vec<(List, String)>, pods: Query, as_of: Instant) -> Self {
         Self {
-            store: Store::new(observed),
+            store,
             as_of,
             rounds: 0,
             ended: versions,
@@ -86,9 +82,16 @@ impl Watches {
         }
     }
 
-    /// Whether it is time to list again: a workload that is left out may run a component by now.
+    /// Whether it is time to list again: a workload that is left out may run a component by now, and no event tells that
+    /// a proxy has stopped filtering.
     pub(super) fn needs_list(&self) -> bool {
-        self.pods != Query::All && self.rounds >= SELECTED_ROUNDS
+        let rounds = match self.store.filtered() {
+            Some(true) => 1,
+            Some(false) => UNLISTED_ROUNDS,
+            None if self.pods == Query::All => return false,
+            None => SELECTED_ROUNDS,
+        };
+        self.rounds >= rounds
     }
 
     /// Waits for a change or the end of a round, and returns whether anything has changed.
@@ -161,13 +164,12 @@ impl Watches {
         listed?;
         let mut observed = self.store.watched();
         reader.add_unwatched(version, &mut observed).await;
-        let before = std::mem::replace(&mut self.store, Store::new(observed));
-        Ok(before.observed != self.store.observed)
+        Ok(self.store.replace(observed))
     }
 
     /// The path of a list, ready for more parameters.
     fn path(&self, list: List) -> String {
-        let namespace = self.store.observed.hosted.as_deref();
+        let namespace = self.store.hosted();
         match list {
             List::Nodes => format!("{NODES_PATH}?"),
             List::Pods if self.pods != Query::All => {
@@ -216,11 +218,24 @@ async fn watch(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::collect::live::other_pods::OtherPods;
+    use crate::inventory::observed::{Listing, Observed};
 
     #[test]
     fn a_selection_of_pods_is_made_again_after_five_minutes() {
         let needs_list = |pods, seconds| {
-            let mut watches = Watches::new(Observed::default(), Vec::new(), pods, Instant::now());
+            let mut watches = Watches::new(
+                Store::new(
+                    Observed {
+                        pods: Listing::whole(Vec::new()),
+                        ..Observed::default()
+                    },
+                    OtherPods::default(),
+                ),
+                Vec::new(),
+                pods,
+                Instant::now(),
+            );
             watches.rounds = seconds / ROUND.as_secs();
             watches.needs_list()
         };

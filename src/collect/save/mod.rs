@@ -13,6 +13,8 @@ mod wrapped_gaps;
 
 use std::io::{self, Read, Write};
 
+use jiff::Timestamp;
+
 use crate::inventory::observed::Observed;
 pub(crate) use state::Saved;
 
@@ -28,11 +30,17 @@ pub(crate) fn is_saved(file: impl Read) -> bool {
     is_read && start.starts_with(own.as_bytes())
 }
 
-/// Writes a snapshot; with `redact`, every name is replaced by a stable stand-in.
-pub fn save(observed: &Observed, redact: bool, into: &mut dyn Write) -> io::Result<()> {
+/// Writes a snapshot; with `redact`, every name is replaced by a stable stand-in. `captured_at` is when the
+/// dump was taken that the objects come from.
+pub fn save(
+    observed: &Observed,
+    captured_at: Option<Timestamp>,
+    redact: bool,
+    into: &mut dyn Write,
+) -> io::Result<()> {
     let redacted = redact.then(|| redact::redact(observed));
     let observed = redacted.as_ref().unwrap_or(observed);
-    let saved = serde_json::to_string(&Saved::of(observed))?;
+    let saved = serde_json::to_string(&Saved::of(observed, captured_at))?;
     write!(
         into,
         "{{\n\"apiVersion\": \"v1\",\n\"kind\": \"List\",\n\"metadata\": {{\"resourceVersion\": \"\"}},\n\

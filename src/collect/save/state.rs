@@ -1,5 +1,6 @@
 //! The content of a snapshot besides its objects: the answers of `/version`, the result of each read, and the gaps.
 
+use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::worded_gaps::{WordedGap, WordedRead};
@@ -10,10 +11,16 @@ use crate::inventory::read_gap::{ReadFault, Sample, UnreadableObject};
 
 /// The form of this member; another one is refused. If the meaning or the type of a field changes, or a field is added
 /// that a reader must not ignore, the form gets a new name, and every older one is still read.
-const FORM: &str = "kubectl-skew/v4";
+const FORM: &str = "kubectl-skew/v5";
 /// v1 has no `extras`, and its objects lack what risks need. v2 does not show which containers run, what is wrong with
 /// an operator, or which pods have several budgets. v3 has no pods of etcd, and no operator's condition Available.
-const OLDER_FORMS: [&str; 3] = ["kubectl-skew/v1", "kubectl-skew/v2", "kubectl-skew/v3"];
+/// v4 wraps some gaps, has few taints, and does not show that nodes came from a table, or when a dump was taken.
+const OLDER_FORMS: [&str; 4] = [
+    "kubectl-skew/v1",
+    "kubectl-skew/v2",
+    "kubectl-skew/v3",
+    "kubectl-skew/v4",
+];
 
 /// The member as it is written and read. The parameters differ only while a file with worded gaps is read.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,6 +29,9 @@ pub(crate) struct Saved<Read = SavedRead, Gap = SavedGap> {
     form: String,
     #[serde(default)]
     from_files: bool,
+    /// When the dump was taken that this file was saved from.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) captured_at: Option<Timestamp>,
     #[serde(default)]
     server_versions: Vec<SavedVersion>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -72,8 +82,9 @@ pub(crate) enum SavedRead {
 
 impl Saved {
     /// Everything that was observed except the objects.
-    pub(super) fn of(observed: &Observed) -> Self {
+    pub(super) fn of(observed: &Observed, captured_at: Option<Timestamp>) -> Self {
         Self {
+            captured_at,
             form: FORM.to_owned(),
             from_files: observed.origin == Origin::Files,
             server_versions: observed.versions.iter().map(SavedVersion::of).collect(),
@@ -108,6 +119,7 @@ impl Saved {
         let worded: Saved<WordedRead, WordedGap> = serde_json::from_str(text).ok()?;
         Some(Self {
             form: worded.form,
+            captured_at: None,
             from_files: worded.from_files,
             server_versions: worded.server_versions,
             told_version: worded.told_version,
@@ -150,6 +162,15 @@ impl Saved {
         });
         self.nodes.restore(&mut observed.nodes);
         self.pods.restore(&mut observed.pods);
+        // Before v5, a live cluster without pods counted as one whose pods are no components.
+        if let Listing::Read {
+            listed: listed @ 0, ..
+        } = &mut observed.pods
+            && !self.from_files
+            && self.form != FORM
+        {
+            *listed = 1;
+        }
         self.leases.restore(&mut observed.leases);
         self.operators.restore(&mut observed.operators);
         observed.gaps.extend(self.gaps.into_iter().map(|it| it.0));

@@ -495,7 +495,7 @@ mod tests {
         );
         assert!(matches!(
             of("kube-system", "coredns:v1.12"),
-            SeenPod::PassedOver(_)
+            SeenPod::PassedOver { .. }
         ));
         assert!(matches!(
             of("kube-system", "registry.k8s.io/kube-proxy:v1.36.2"),

@@ -241,6 +241,15 @@ pub(crate) struct PodStatus {
     pub(crate) container_statuses: Vec<ContainerStatus>,
 }
 
+/// The status of a pod that is no component's.
+#[derive(Clone, PartialEq, Message, Deserialize)]
+#[serde(default)]
+pub(crate) struct PodPhase {
+    #[prost(bytes = "bytes", tag = "1")]
+    #[serde(with = "text")]
+    pub(crate) phase: Bytes,
+}
+
 #[derive(Clone, PartialEq, Message, Deserialize, Serialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct ContainerStatus {

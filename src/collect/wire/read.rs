@@ -1,6 +1,7 @@
 //! Turns objects in either encoding into [`observed`](crate::inventory::observed) values. A member is decoded only when
 //! it is needed, and objects that are not needed are not decoded further.
 
+use crate::inventory::unlisted;
 use bytes::Bytes;
 use jiff::Timestamp;
 use prost::Message;
@@ -8,7 +9,7 @@ use serde::de::DeserializeOwned;
 
 use super::objects::{
     Condition, Container, ContainerImage, ContainerState, ContainerStatus, ControlNodeStatus, LeaseSpec,
-    NodeSpec, NodeStatus, ObjectMeta, OperatorStatus, PodSpec, PodStatus,
+    NodeSpec, NodeStatus, ObjectMeta, OperatorStatus, PodPhase, PodSpec, PodStatus,
 };
 use super::values::{Entry, Time};
 use crate::inventory::component::is_component_namespace;
@@ -65,8 +66,8 @@ pub(crate) struct SeenNode {
 pub enum SeenPod {
     /// Ignored, because components do not run in its namespace.
     Elsewhere,
-    /// Ignored, although components run in its namespace.
-    PassedOver(Meta),
+    /// Ignored, although components run in its namespace. If it is the running pod of a `DaemonSet`, it shows its node.
+    PassedOver { meta: Meta, shown_node: Option<String> },
     /// It may be a component's pod, or it runs cluster-autoscaler or etcd.
     Kept(ObservedPod),
 }
@@ -75,7 +76,7 @@ impl SeenPod {
     pub fn kept(self) -> Option<ObservedPod> {
         match self {
             Self::Kept(pod) => Some(pod),
-            Self::Elsewhere | Self::PassedOver(_) => None,
+            Self::Elsewhere | Self::PassedOver { .. } => None,
         }
     }
 }
@@ -171,11 +172,21 @@ impl<E: Encoded> Members<E> {
                 return Err(object.error(Malformed::NoContainers));
             }
             if !is_etcd(&meta, hosted) && !images.map(Reference::parse).any(|it| it.is_autoscaler()) {
-                return Ok(SeenPod::PassedOver(meta));
+                let mut phase = || object.status::<PodPhase>().ok().and_then(|it| text(&it.phase));
+                let shown_node = (unlisted::is_of_daemon_set(&meta)
+                    && unlisted::runs(&meta, phase().as_deref()))
+                .then(|| text(&node_name))
+                .flatten();
+                return Ok(SeenPod::PassedOver { meta, shown_node });
             }
         }
         let status: PodStatus = match object.status() {
-            Err(_) if !is_component => return Ok(SeenPod::PassedOver(meta)),
+            Err(_) if !is_component => {
+                return Ok(SeenPod::PassedOver {
+                    meta,
+                    shown_node: None,
+                });
+            }
             status => status?,
         };
         let statuses: Vec<_> = status.container_statuses.iter().map(container_status).collect();

@@ -8,6 +8,7 @@ mod emulation;
 mod nodes;
 mod pods;
 
+use super::labels::{COMPUTE_TYPE, OPENSHIFT};
 use crate::platforms::Product;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -292,10 +293,11 @@ fn gaps_of_reading(
             .filter(|component| !operators.is_empty() && !operators.contains_key(component));
         reasons.extend(missing.map(|component| GapReason::OperatorMissing { component }));
     }
-    reasons.extend(has_no_pods(observed, hosted).then(|| {
+    reasons.extend(has_no_pods(observed).then(|| {
         // OpenShift has no component in kube-system, which is often empty there.
         let is_openshift = hosted.is_none() && observed.nodes.items().iter().any(nodes::is_openshift);
         GapReason::NoPods {
+            is_live: observed.origin == Origin::Live && observed.pods != Listing::NotAsked,
             namespace: if is_openshift {
                 "openshift-kube-apiserver".to_owned()
             } else {
@@ -316,18 +318,31 @@ fn has_no_nodes<T>(nodes: &Listing<T>) -> bool {
     }
 }
 
-fn has_no_pods(observed: &Observed, hosted: Option<&str>) -> bool {
+/// Whether the pods are missing: a dump lacks them, or a proxy has filtered their list.
+pub(crate) fn has_no_pods(observed: &Observed) -> bool {
+    let hosted = non_empty(observed.hosted.as_deref());
     match &observed.pods {
         Listing::NotAsked => true,
         Listing::Failed(_) => false,
-        // In a live cluster without such pods the control plane is hidden. In a dump they may only be missing.
-        Listing::Read { listed, items, .. } => {
+        Listing::Read {
+            listed, items, cut, ..
+        } => {
             let apart = items
                 .iter()
                 .filter(|pod| !is_evidence_of_reading(non_empty(pod.meta.namespace.as_deref()), hosted));
-            observed.origin == Origin::Files && hosted.is_none() && *listed <= apart.count()
+            hosted.is_none()
+                && *listed <= apart.count()
+                && (observed.origin == Origin::Files
+                    || cut.is_none() && !needs_no_pods(observed.nodes.items()))
         }
     }
+}
+
+/// Whether kube-system may well be empty, as with EKS Auto Mode, Fargate and OpenShift.
+fn needs_no_pods(nodes: &[ObservedNode]) -> bool {
+    let is_serverless =
+        |node: &ObservedNode| matches!(node.meta.label(COMPUTE_TYPE), Some("auto" | "fargate"));
+    nodes.iter().all(is_serverless) || nodes.iter().any(|node| node.meta.label(OPENSHIFT).is_some())
 }
 
 /// The gap of an operator. During an upgrade, its version may have just changed; without a version, the component is

@@ -235,7 +235,13 @@ pub(crate) fn cluster(git: &str, nodes: Vec<ObservedNode>, pods: Vec<ObservedPod
     Observed {
         versions: vec![version(git)],
         nodes: Listing::whole(nodes),
-        pods: Listing::whole(pods),
+        // Every cluster has a pod that is no component.
+        pods: Listing::Read {
+            listed: pods.len() + 1,
+            items: pods,
+            cut: None,
+            broken: crate::inventory::read_gap::Sample::default(),
+        },
         leases: Listing::whole(Vec::new()),
         ..Observed::default()
     }

@@ -107,10 +107,13 @@ fn refused_pods_are_a_required_gap() {
 }
 
 #[test]
-fn a_dump_without_pods_of_the_component_namespace_is_a_required_gap_and_a_live_one_is_not() {
+fn a_cluster_or_a_dump_without_pods_of_the_component_namespace_is_a_required_gap() {
     let mut observed = healthy();
     observed.pods = Listing::whole(Vec::new());
-    assert_eq!(inventory(observed.clone()).gaps, [], "an empty kube-system");
+    assert_eq!(
+        required(&inventory(observed.clone()))[0].skipped(),
+        Some(Resource::Pods)
+    );
     observed.origin = Origin::Files;
     for pods in [Listing::whole(Vec::new()), Listing::NotAsked] {
         observed.pods = pods;

@@ -118,7 +118,7 @@ output! {
         /// `live` or `files`; the built-in example is a file of that name.
         #[schemars(extend("enum" = ["live", "files"]))]
         mode: &'static str,
-        /// The kubeconfig context.
+        /// The kubeconfig context. Null if `--cluster` or `--server` leads to another cluster than the context does.
         context: Option<Text>,
         /// Scheme, host and port of the API server.
         api_server: Option<Text>,
@@ -262,6 +262,7 @@ impl From<&report::Source> for Source {
         let report::Source {
             mode,
             context,
+            elsewhere,
             api_server,
             kubectl_flags: _,
             files,
@@ -272,7 +273,7 @@ impl From<&report::Source> for Source {
         } = source;
         Self {
             mode: sentences::mode(*mode),
-            context: context.to_text(),
+            context: context.to_text().filter(|_| elsewhere.is_none()),
             api_server: api_server.to_text(),
             files: match mode {
                 Mode::Example => ["example".to_owned()].to_text(),

@@ -415,7 +415,7 @@ pub(in crate::render) fn why_no_plan(report: &Report) -> Option<&'static str> {
         report.source.mode == Mode::Files && report.not_assessed.iter().any(|gap| is(&gap.reason))
     };
     Some(match report.no_plan? {
-        NoPlan::PodsNotRead if lacks(|it| matches!(it, GapReason::NoPods { .. })) => {
+        NoPlan::PodsNotRead if lacks(|it| matches!(it, GapReason::NoPods { is_live: false, .. })) => {
             "no plan: the dump has no pods"
         }
         NoPlan::NodesNotRead if lacks(|it| *it == GapReason::NoNodes) => "no plan: the dump has no nodes",

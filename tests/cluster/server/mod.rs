@@ -3,6 +3,7 @@
 pub(crate) mod control_planes;
 mod encodings;
 mod faults;
+mod filtered;
 mod fleet;
 mod hostile;
 pub(crate) mod k0s;

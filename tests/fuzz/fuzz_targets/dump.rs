@@ -12,7 +12,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         .flatten()
         .filter_map(dump)
     {
-        save(&observed, true, &mut std::io::sink()).unwrap();
+        save(&observed, None, true, &mut std::io::sink()).unwrap();
         judge(observed);
     }
 });

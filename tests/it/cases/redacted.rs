@@ -184,7 +184,7 @@ fn every_case_is_the_same_without_its_names() {
             let id = folder.file_name().unwrap().to_string_lossy().into_owned();
             let (seen, _) = observed(&folder, &case, ask).unwrap();
             let mut bytes = Vec::new();
-            save(&seen, true, &mut bytes).unwrap();
+            save(&seen, None, true, &mut bytes).unwrap();
             let text = String::from_utf8(bytes.clone()).unwrap();
             let leaked: Vec<String> = names(&seen)
                 .into_iter()

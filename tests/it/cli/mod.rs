@@ -13,6 +13,7 @@ mod reached;
 mod risks;
 mod rollback;
 mod rollout;
+mod saved;
 mod skips;
 mod small_files;
 mod streams;

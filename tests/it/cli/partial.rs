@@ -76,7 +76,7 @@ fn a_node_that_only_its_kube_proxy_shows_is_a_gap_that_exclude_closes() {
     let files = Files::new(&["web-0", "gpu-1"]);
     files.objects("8.json", &web(8));
     let dump = "-f 8.json -f pods.json";
-    files.is_unknown(dump, "kube-proxy runs on 1 node that the dump lacks (gpu-1)");
+    files.is_unknown(dump, "pods run on 1 node that the dump lacks (gpu-1)");
     files.is_ready(&format!("{dump} --exclude node/gpu-1"));
     files
         .run(&format!("{dump} --exclude node/gpu-2"))
@@ -169,7 +169,7 @@ fn a_saved_file_keeps_each_cause_and_a_redacted_one_none_of_its_texts() {
         "a line is not a whole row",
         "an error follows the Nodes or Pods",
         "1 file may hold Nodes or Pods and was not read, because of the ending",
-        "kube-proxy runs on 1 node that the dump lacks (node-1)",
+        "pods run on 1 node that the dump lacks (node-1)",
     ] {
         files.is_unknown("-f shared.json", reason);
     }
@@ -265,4 +265,106 @@ fn the_advice_does_not_ask_again_for_an_empty_list_that_was_given() {
             "{text}"
         );
     }
+}
+
+fn cilium(node: &str) -> Object {
+    pod(&format!("cilium-{node}"), node, "cilium-agent", "cilium:v1.18.0").of_daemon_set("cilium")
+}
+
+#[test]
+fn a_running_pod_of_any_daemon_set_shows_its_node() {
+    let files = Files::new(&[]);
+    files.objects("nodes.json", &web(1));
+    let dump = "-f nodes.json -f pods.json";
+    files.objects("pods.json", &[cilium("web-0"), cilium("gpu-1")]);
+    files.is_unknown(dump, "pods run on 1 node that the dump lacks (gpu-1)");
+    files.is_ready(&format!("{dump} --exclude node/gpu-1"));
+    files.run(&format!("save saved.json {dump}")).ends(0);
+    files.is_unknown("-f saved.json", "(gpu-1)");
+    for quiet in [
+        cilium("gpu-1").evicted(),
+        cilium("gpu-1").terminating(),
+        cilium("gpu-1").pending(),
+        cilium("gpu-1").namespaced("monitoring"),
+        pod("coredns-1", "gpu-1", "coredns", "coredns:v1.12.0"),
+    ] {
+        files.objects("pods.json", &[cilium("web-0"), quiet]);
+        files.is_ready(dump);
+    }
+}
+
+#[test]
+fn a_list_that_is_cut_before_it_shows_other_objects_is_a_gap() {
+    let files = Files::new(&["web-0"]);
+    files.objects("d/web.json", &web(1));
+    let dump = "-f d -f pods.json";
+    let json = |item: &str| {
+        (
+            "d/gpu.json",
+            format!("{{\n    \"apiVersion\": \"v1\",\n    \"items\": [{item}"),
+        )
+    };
+    let yaml = |item: &str| ("d/gpu.yaml", format!("apiVersion: v1\nitems:\n{item}"));
+    let cuts = [
+        (json(""), true),
+        (json(r#"{"apiVersion": "v"#), true),
+        (json(r#"{"apiVersion": "v1", "kind"#), true),
+        (json(r#"{"apiVersion": "v1", "kind": "No"#), true),
+        (json(r#"{"apiVersion": "v1", "kind": "Pod", "meta"#), true),
+        (yaml(""), true),
+        (yaml("- apiVersion: v1\n"), true),
+        (yaml("- apiVersion: v1\n  ki"), true),
+        (yaml("- apiVersion: v1\n  kind: No"), true),
+        (
+            (
+                "d/gpu.json",
+                r#"{"kind": "NodeList", "apiVersion": "v1", "meta"#.to_owned(),
+            ),
+            true,
+        ),
+        (json(r#"{"apiVersion": "apps/v1", "kind"#), false),
+        (json(r#"{"apiVersion": "v1", "data": {"a"#), false),
+        (json(r#"{"apiVersion": "v1", "kind": "Service", "meta"#), false),
+        (yaml("- apiVersion: v1\n  kind: Service\n"), false),
+        (
+            (
+                "d/gpu.json",
+                r#"{"kind": "EventList", "apiVersion": "v1", "items": ["#.to_owned(),
+            ),
+            false,
+        ),
+        (("d/gpu.json", r#"{"items": [{"#.to_owned()), false),
+    ];
+    for ((name, text), is_loss) in cuts {
+        files.write(name, &text);
+        assert_eq!(
+            files.check(dump).0,
+            if is_loss { "unknown" } else { "ready" },
+            "{text}"
+        );
+        fs::remove_file(files.0.path().join(name)).unwrap();
+    }
+}
+
+#[test]
+fn an_empty_file_is_a_gap_only_in_a_folder_of_nodes_at_the_top() {
+    let files = Files::new(&["web-0"]);
+    files.objects("d/nodes/web-0.json", &web(1));
+    for other in [
+        "d/nodes/notes.txt",
+        "d/nodes/gpu-1/stats.json",
+        "d/longhorn/nodes/gpu-1.yaml",
+        "d/gpu-1.json",
+    ] {
+        files.write(other, "");
+    }
+    files.is_ready("-f d -f pods.json");
+    files.write("d/nodes/gpu-1.yaml", "\n");
+    for folder in ["d", "d/", "./d", "d/nodes"] {
+        files.is_unknown(
+            &format!("-f {folder} -f pods.json"),
+            "gpu-1.yaml may hold Nodes or Pods",
+        );
+    }
+    files.is_ready("-f .");
 }

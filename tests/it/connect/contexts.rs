@@ -83,7 +83,7 @@ fn a_hidden_cluster_stops_a_fleet_with_its_context_and_warns_otherwise() {
         ("prod", "--contexts ^prod"),
         ("prod", "--context prod --cluster kubernetes"),
         ("prod", "--context dev"),
-        ("dev", "--all-contexts"),
+        ("dev", ""),
     ] {
         let ran = first.skew(&[&dev, &admin_conf(later, &second)], words);
         ran.ends(0);
@@ -148,4 +148,158 @@ fn a_file_that_only_overrides_the_server_is_not_refused() {
         tunnel.skew(&[&earlier, &prod, &second], words).ends(0);
     }
     assert_eq!(direct.requests.load(Ordering::SeqCst), 0);
+}
+
+/// The file of a login at a proxy that routes by the credential: the user is always called `me`.
+fn login(cluster: &str, proxy: &AccessProxy, token: &str) -> Value {
+    let mut file = kubeconfig(cluster, cluster, &proxy.cluster, &json!({"token": token}));
+    file["contexts"][0]["context"]["user"] = "me".into();
+    file["users"][0]["name"] = "me".into();
+    file
+}
+
+#[test]
+fn a_context_does_not_get_the_credential_of_another_cluster_at_its_proxy() {
+    let proxy = AccessProxy::start();
+    let (dev, prod) = (login("dev", &proxy, READY), login("prod", &proxy, BLOCKED));
+    let refused = proxy.skew(&[&dev, &prod], "--context prod --target 1.35");
+    refused.fails("cluster \"prod\" of 2.conf is hidden");
+    refused.fails("add --kubeconfig 2.conf, or rename the user");
+    proxy
+        .skew(&[&dev, &prod], "--all-contexts")
+        .fails("rename the user in 2.conf");
+    assert_eq!(proxy.requests.load(Ordering::SeqCst), 0);
+    for (words, code) in [
+        ("--context dev".to_owned(), 0),
+        ("--kubeconfig 2.conf".to_owned(), 2),
+        (format!("--context prod --token {BLOCKED}"), 2),
+    ] {
+        proxy
+            .skew(&[&dev, &prod], &format!("--target 1.35 {words}"))
+            .ends(code);
+    }
+}
+
+#[test]
+fn a_second_login_and_a_personal_token_are_quiet() {
+    let (proxy, other) = (AccessProxy::start(), AccessProxy::start());
+    let prod = login("prod", &proxy, BLOCKED);
+    let mut second_login = login("prod", &proxy, READY);
+    second_login["contexts"][0]["name"] = "admin".into();
+    let personal = json!({"users": second_login["users"]});
+    for earlier in [
+        &login("prod", &proxy, READY),
+        &second_login,
+        &personal,
+        &login("dev", &other, READY),
+    ] {
+        for words in ["--context prod", "--all-contexts"] {
+            let ran = proxy.skew(&[earlier, &prod], &format!("--target 1.35 {words}"));
+            assert_eq!(
+                (ran.code, ran.stderr.as_str()),
+                (Some(0), ""),
+                "{earlier} {words}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_context_that_a_first_file_repeats_is_refused_like_its_original() {
+    let (first, second) = (AccessProxy::start(), AccessProxy::start());
+    let (dev, prod) = (admin_conf("dev", &first), admin_conf("prod", &second));
+    let repeated =
+        |file: &Value| json!({"current-context": file["current-context"], "contexts": file["contexts"]});
+    for session in [repeated(&prod), admin_conf("prod", &first)] {
+        let refused = first.skew(&[&session, &dev, &prod], "");
+        refused.fails("cluster \"kubernetes\" of 3.conf is hidden");
+        refused.fails("add --kubeconfig 3.conf");
+    }
+    assert_eq!(first.requests.load(Ordering::SeqCst), 0);
+    for session in [&repeated(&dev), &dev, &prod] {
+        first.skew(&[session, &dev, &prod], "").ends(0);
+    }
+}
+
+#[test]
+fn many_clusters_are_refused_if_one_has_all_names_of_another() {
+    let (first, second) = (AccessProxy::start(), AccessProxy::start());
+    let own = admin_conf("default", &first);
+    let with = |member: &str, value: &Value| {
+        let mut file = own.clone();
+        file["clusters"][0]["cluster"][member] = value.clone();
+        file
+    };
+    let authority = "certificate-authority-data";
+    let tunnel = with("server", &second.cluster["server"]);
+    let mut without_authority = tunnel.clone();
+    without_authority["clusters"][0]["cluster"][authority] = Value::Null;
+    for other in [
+        admin_conf("default", &second),
+        with(authority, &second.cluster[authority]),
+        without_authority,
+    ] {
+        let refused = first.skew(&[&own, &other], "--all-contexts");
+        refused.fails(HIDDEN);
+        refused.fails("rename the context, the cluster and its user in 2.conf");
+        first.skew(&[&own, &other], "").ends(0);
+    }
+    for same in [&own, &tunnel, &with(authority, &Value::Null)] {
+        first.skew(&[&own, same], "--all-contexts").ends(0);
+    }
+}
+
+#[test]
+fn a_report_names_the_cluster_that_a_flag_leads_to() {
+    let (first, second) = (AccessProxy::start(), AccessProxy::start());
+    let file = |name, proxy: &AccessProxy| {
+        kubeconfig(
+            name,
+            &format!("{name}-entry"),
+            &proxy.cluster,
+            &json!({"token": READY}),
+        )
+    };
+    let files = [&file("prod", &first), &file("dev", &second)];
+    let [own, other] = [&first, &second].map(|it| it.cluster["server"].as_str().unwrap());
+    for (flags, name) in [
+        ("--cluster dev-entry".to_owned(), "dev-entry"),
+        (format!("--cluster dev-entry --server {other}"), "dev-entry"),
+        (format!("--server {other} --insecure-skip-tls-verify"), other),
+        ("--cluster prod-entry".to_owned(), "prod"),
+        (format!("--server {own}/"), "prod"),
+    ] {
+        let output = |format: &str| {
+            first
+                .skew(&files, &format!("--target 1.35 {flags} {format}"))
+                .stdout
+        };
+        assert!(
+            output("").contains(&format!("\n{name} -- EKS")),
+            "{flags}: {}",
+            output("")
+        );
+        let runbook = output("-o runbook").replace('\\', "");
+        assert!(
+            runbook.lines().next().unwrap().contains(name),
+            "{flags}: {runbook}"
+        );
+        let report: Value = serde_json::from_str(&output("-o json")).unwrap();
+        assert_eq!(
+            report["source"]["context"],
+            json!((name == "prod").then_some(name)),
+            "{flags}"
+        );
+    }
+}
+
+#[cfg(feature = "server")]
+#[test]
+fn a_server_of_many_contexts_takes_no_flag_that_names_one_cluster() {
+    let proxy = AccessProxy::start();
+    for flag in ["--cluster", "--server"] {
+        let words = format!("serve {flag} kubernetes --allow-context prod --listen 127.0.0.1:0");
+        let refused = proxy.skew(&[&admin_conf("prod", &proxy)], &words);
+        refused.fails(&format!("{flag} cannot be used with --allow-context"));
+    }
 }

@@ -247,7 +247,7 @@ fn marked() -> Observed {
 
 fn redacted(observed: &Observed) -> String {
     let mut bytes = Vec::new();
-    save(observed, true, &mut bytes).unwrap();
+    save(observed, None, true, &mut bytes).unwrap();
     String::from_utf8(bytes).unwrap()
 }
 
@@ -255,7 +255,7 @@ fn redacted(observed: &Observed) -> String {
 fn nothing_of_any_field_survives() {
     let observed = marked();
     let mut plain = Vec::new();
-    save(&observed, false, &mut plain).unwrap();
+    save(&observed, None, false, &mut plain).unwrap();
     let plain = String::from_utf8(plain).unwrap();
     assert!(plain.matches(MARK).count() > 60, "the mark is planted");
     let text = redacted(&observed);
@@ -299,7 +299,7 @@ fn a_user_whom_a_file_names_is_granted_nothing() {
         ..Observed::default()
     };
     let mut bytes = Vec::new();
-    save(&observed, false, &mut bytes).unwrap();
+    save(&observed, None, false, &mut bytes).unwrap();
     let text = String::from_utf8(bytes).unwrap();
     // Other content of a file must not create a command either.
     let text = text.replacen(

@@ -162,7 +162,7 @@ fn cluster() -> Observed {
 
 fn saved(observed: &Observed, redact: bool) -> String {
     let mut bytes = Vec::new();
-    save(observed, redact, &mut bytes).unwrap();
+    save(observed, None, redact, &mut bytes).unwrap();
     String::from_utf8(bytes).unwrap()
 }
 

@@ -62,7 +62,7 @@ fn nothing_that_a_server_said_survives() {
             // If the server is not Kubernetes, it is an error, and nothing is saved.
             let Ok(observed) = read(&server) else { continue };
             let mut bytes = Vec::new();
-            save(&observed, true, &mut bytes).unwrap();
+            save(&observed, None, true, &mut bytes).unwrap();
             let text = String::from_utf8(bytes).unwrap();
             let of_cluster = ["\"n1\"", "\"n2\"", "127.0.0.1"];
             for mark in MARKS.into_iter().chain(of_cluster) {

@@ -463,14 +463,14 @@ const CASES: &[Case] = &[
         change: |inventory| of(inventory, Component::KubeControllerManager, 2, "v1.34.8"),
         findings: &[
             (
-                Warning,
-                "version-skew/kube-controller-manager-behind",
+                Blocker,
+                "version-skew/kube-controller-manager-post-upgrade",
                 &["cp-3"],
                 &["v1.34.8"],
             ),
             (
-                Blocker,
-                "version-skew/kube-controller-manager-post-upgrade",
+                Warning,
+                "version-skew/kube-controller-manager-behind",
                 &["cp-3"],
                 &["v1.34.8"],
             ),

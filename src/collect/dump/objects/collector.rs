@@ -1,5 +1,6 @@
 //! Collects the objects of all inputs while they are read.
 
+use foldhash::HashSet;
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
@@ -70,6 +71,8 @@ pub(in crate::collect::dump) struct ObjectCollector<'q> {
     pub(super) met: [bool; 4],
     /// Ignored Pods of the namespaces that components run in.
     pub(super) passed_over: usize,
+    /// The nodes that those pods show.
+    pub(super) shown_nodes: HashSet<String>,
     /// Pods of other namespaces.
     pub(super) elsewhere: usize,
     pub(super) versions: Vec<(VersionAnswer, At)>,
@@ -125,6 +128,7 @@ impl<'q> ObjectCollector<'q> {
             ends_with_manifest: false,
             met: [false; 4],
             passed_over: 0,
+            shown_nodes: HashSet::default(),
             elsewhere: 0,
             versions: Vec::new(),
             saved: None,
@@ -221,7 +225,7 @@ impl<'q> ObjectCollector<'q> {
             let pod = parts
                 .members()
                 .pod(&self.request.wanted, self.request.hosted.as_deref());
-            parts.looks_like_pod() && matches!(pod, Ok(SeenPod::Elsewhere | SeenPod::PassedOver(_)))
+            parts.looks_like_pod() && matches!(pod, Ok(SeenPod::Elsewhere | SeenPod::PassedOver { .. }))
         };
         self.ends_with_manifest = match seen {
             Seen::Other => parts.members().manifest().is_some(),
@@ -337,8 +341,9 @@ impl<'q> ObjectCollector<'q> {
                 self.nodes.add(seen.node, at)?;
             }
             Seen::Pod(SeenPod::Elsewhere) => self.elsewhere += 1,
-            Seen::Pod(SeenPod::PassedOver(meta)) => {
+            Seen::Pod(SeenPod::PassedOver { meta, shown_node }) => {
                 self.passed_over += 1;
+                self.shown_nodes.extend(shown_node);
                 self.pods.pass_over(&meta, at)?;
             }
             // It is no component, so its fields are no sign of a cut.

@@ -157,7 +157,7 @@ impl ObjectCollector<'_> {
         self.gaps.extend(causes);
     }
 
-    /// The nodes that only their kube-proxies show. `save` has done this for its own file, where it applies.
+    /// The nodes that only their pods show. `save` has done this for its own file, where it applies.
     fn unlisted_nodes(&self, has_table: bool) -> Option<ReadGap> {
         if self.nodes.len() == 0 || self.request.hosted.is_some() {
             return None;
@@ -168,7 +168,9 @@ impl ObjectCollector<'_> {
         let is_listed = |name: &str| {
             self.nodes.knows(None, name) || unreadable.iter().any(|node| node.name.as_deref() == Some(name))
         };
-        unlisted::find(pods.map(|(pod, _)| pod), is_listed, self.nodes.len(), has_table)
+        let others = self.shown_nodes.iter().map(String::as_str);
+        let nodes = unlisted::nodes(pods.map(|(pod, _)| pod), others, is_listed);
+        unlisted::of_dump(nodes, self.nodes.len(), has_table)
     }
 }
 

@@ -77,7 +77,9 @@ impl ObjectCollector<'_> {
         source.places.extend(self.nodes.places());
         source.places.extend(self.pods.places());
         source.places.sort();
-        source.captured_at = self.captured_at;
+        source.captured_at = self
+            .captured_at
+            .max(saved.as_ref().and_then(|(saved, _)| saved.captured_at));
         source.warnings.append(&mut self.warnings);
         let nodes = self.nodes.into_objects();
         let pods = self.pods.into_objects();
@@ -133,7 +135,7 @@ impl ObjectCollector<'_> {
             saved.restore(&mut observed);
             check_saved(&mut observed);
         }
-        observed.extras.has_table_rows = has_table_rows;
+        observed.extras.has_table_rows |= has_table_rows;
         let controllers = self.control_nodes.into_objects().into_iter();
         self.k0s
             .extend(controllers.map(|it| k0s::K0sObject::ControlNode(it.controller)));

@@ -371,9 +371,14 @@ impl RedactedNames {
                 files: files.counted(),
             },
             ReadGap::SavedNodesLost { listed: _, held: _ } => gap.clone(),
-            ReadGap::UnlistedNodes { nodes, required } => ReadGap::UnlistedNodes {
+            ReadGap::UnlistedNodes {
+                nodes,
+                required,
+                is_live,
+            } => ReadGap::UnlistedNodes {
                 nodes: nodes.iter().map(|name| self.node_name(name)).collect(),
                 required: *required,
+                is_live: *is_live,
             },
             ReadGap::SeveralServerVersions { answers } => {
                 let mut answers = answers.clone();

@@ -187,7 +187,7 @@ fn other_pods_are_passed_over_and_bare_ones_are_not() {
         field(2, field(2, field(2, "r.io/app:1"))),
     ]);
     let seen = pod(other.into(), &Wanted::default(), None).unwrap();
-    assert!(matches!(seen, SeenPod::PassedOver(meta) if meta.name == "app"));
+    assert!(matches!(seen, SeenPod::PassedOver { meta, .. } if meta.name == "app"));
     let bare = message(&[field(1, field(1, "app"))]);
     let error = pod(bare.into(), &Wanted::default(), None).unwrap_err();
     assert_eq!(

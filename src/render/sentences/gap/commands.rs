@@ -39,7 +39,7 @@ pub(super) fn verify(reason: &GapReason, flags: &str) -> Option<String> {
             return Some("kubectl --kubeconfig HOSTED-CLUSTER-KUBECONFIG get nodes -o wide".to_owned());
         }
         GapReason::NoNodes | GapReason::NoNodeToJudge { .. } => nodes(),
-        GapReason::NoPods { namespace }
+        GapReason::NoPods { namespace, .. }
         | GapReason::NoComponentPods { namespace }
         | GapReason::ManagerNotSeen { namespace, .. }
         | GapReason::NoServerVersion {

@@ -94,8 +94,16 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
             count(*listed, "node"),
             thousands(*held)
         ),
+        ReadGap::UnlistedNodes {
+            nodes, is_live: true, ..
+        } => format!(
+            "pods run on {} that the cluster does not list ({}): check again in a minute, because pods outlive a deleted \
+             node; if this stays, a proxy filters the list, so use a role that sees all nodes",
+            count(nodes.len(), "node"),
+            names(nodes, NAMED)
+        ),
         ReadGap::UnlistedNodes { nodes, .. } => format!(
-            "kube-proxy runs on {} that the dump lacks ({}): list all nodes, or add --exclude node/NAME for one that \
+            "pods run on {} that the dump lacks ({}): list all nodes, or add --exclude node/NAME for one that \
              is gone",
             count(nodes.len(), "node"),
             names(nodes, NAMED)

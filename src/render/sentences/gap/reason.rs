@@ -127,7 +127,11 @@ pub fn gap_reason(reason: &GapReason) -> String {
             let why = if *excluded { "excluded or virtual" } else { "virtual" };
             format!("every node is {why}, so kubelet skew was not assessed")
         }
-        GapReason::NoPods { namespace } => {
+        GapReason::NoPods { namespace, is_live: true } => format!(
+            "the cluster lists no pod in namespace {namespace}, so kube-proxy and control-plane skew were not assessed: \
+             a proxy may filter the list, so use a role that sees all pods, or add --allow-incomplete if there are none"
+        ),
+        GapReason::NoPods { namespace, .. } => {
             let namespaces = match component_namespaces(namespace)[..] {
                 [only] => format!("namespace {only}"),
                 ref all => format!("namespaces {}", names(all, NAMED)),

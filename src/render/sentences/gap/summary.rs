@@ -62,8 +62,9 @@ pub(in crate::render) fn gap_headline(gap: &Gap, report: &Report) -> String {
                 count(listed.saturating_sub(*held), "node")
             )
         }
-        (GapReason::Read(ReadGap::UnlistedNodes { nodes, .. }), ..) => {
-            format!("the dump lacks {}", count(nodes.len(), "node"))
+        (GapReason::Read(ReadGap::UnlistedNodes { nodes, is_live, .. }), ..) => {
+            let list = if *is_live { "list" } else { "dump" };
+            format!("the {list} lacks {}", count(nodes.len(), "node"))
         }
         (GapReason::OlderHosts { nodes }, ..) => format!(
             "{} may run an older kube-apiserver",
@@ -160,7 +161,10 @@ pub(in crate::render) fn dump_command(
     let operators = |lack| (lack, OPERATORS.to_owned(), "operators.json");
     let (lack, command, file) = match reason {
         GapReason::NoNodes => ("no nodes", "kubectl get nodes -o json".to_owned(), "nodes.json"),
-        GapReason::NoPods { namespace } if report.has_table_rows => {
+        GapReason::NoPods {
+            namespace,
+            is_live: false,
+        } if report.has_table_rows => {
             let scope = match component_namespaces(namespace)[..] {
                 [only] => format!("-n {}", shell_word(only)),
                 _ => "-A".to_owned(),
@@ -168,7 +172,10 @@ pub(in crate::render) fn dump_command(
             let command = format!("kubectl get nodes,pods {scope} -o json");
             ("no Node or Pod objects", command, "objects.json")
         }
-        GapReason::NoPods { namespace } => match component_namespaces(namespace)[..] {
+        GapReason::NoPods {
+            namespace,
+            is_live: false,
+        } => match component_namespaces(namespace)[..] {
             [only] => ("no pods", pods_of(only), "pods.json"),
             // A loop over the namespaces would not fit on one line.
             _ => (

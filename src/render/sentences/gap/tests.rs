@@ -280,6 +280,7 @@ fn what_follows_from_an_inventory() {
         ),
         (
             GapReason::NoPods {
+                is_live: false,
                 namespace: namespace(),
             },
             "there are no pods of namespace tenants, so kube-proxy and control-plane skew were not assessed",

@@ -167,7 +167,7 @@ fn drains_cannot_be_checked_in_a_dump_and_that_fails_no_gate() {
 fn a_saved_dump_keeps_the_risks_and_a_redacted_one_no_name() {
     let dump = eks();
     let saved = dump.saved("");
-    assert!(saved.text().contains(r#""form":"kubectl-skew/v4""#));
+    assert!(saved.text().contains(r#""form":"kubectl-skew/v5""#));
     assert_eq!(saved.report(PLAN)["risks"], dump.report(PLAN)["risks"]);
     let redacted = dump.saved("--redact");
     assert!(!redacted.text().contains("acme"), "{}", redacted.text());
