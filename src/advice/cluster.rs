@@ -14,10 +14,9 @@ use crate::inventory::release::Release;
 use crate::inventory::runs::Runs;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, Node, ProxyUnit, Workload};
-use crate::policy::apiservers::Apiservers;
-
 use crate::plan::steps::{Direction, StepPool};
 use crate::platforms::{self, Keeps, KubeProxy, Manager, Spec, eks};
+use crate::policy::apiservers::Apiservers;
 use crate::policy::goal::{Goal, Running};
 
 /// For a node of an inventory that comes without its objects. It gets more instructions and fewer commands.

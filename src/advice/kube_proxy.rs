@@ -9,7 +9,6 @@ use super::script::Script;
 use super::wait::Wait;
 use crate::inventory::Workload;
 use crate::inventory::image::Reference;
-
 use crate::plan::steps::{Direction, Step};
 use crate::platforms::{KubeProxy, Reach, Row, general, talos};
 

@@ -6,12 +6,11 @@ use super::access::{ASKED_CONTEXT, Access};
 use super::cluster::Cluster;
 use super::draft::{Draft, Uncordons};
 use super::hosts::Hosts;
-use super::wait::Wait;
-use crate::inventory::release::Release;
-
 use super::model::{Part, Subject, Task, Variable};
 use super::release::Releases;
 use super::shell;
+use super::wait::Wait;
+use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
 use crate::platforms::{Asked, Purpose, Spec, general};

@@ -1,23 +1,22 @@
 //! Goes through the steps of a plan in order, and puts the advice together.
 
-use super::model::MovedNode;
-use crate::inventory::sort_distinct;
-use crate::platforms::{Reach, Spec};
 use std::collections::BTreeMap;
 
 use super::access::Access;
 use super::closing::Request;
 use super::cluster::Cluster;
 use super::deadline::Deadlines;
+use super::model::MovedNode;
 use super::model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::script::Script;
 use super::{checklist, closing, control_plane, cordoned, fargate, kube_proxy, nodes, quorum, talos};
 use crate::inventory::component::Component;
+use crate::inventory::sort_distinct;
 use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Instance, Inventory, selector};
-
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
 use crate::platforms::{self, Back, Follows, Keeps, Purpose, Tested, eks, general};
+use crate::platforms::{Reach, Spec};
 use crate::policy::rollback::offers::{Offer, Offered};
 use crate::policy::skew_policy::Policy;
 

@@ -1,8 +1,6 @@
 //! Turns a round into the status of the resource. Pure: the time and the last status are arguments, so that two agents
 //! at the same time write the same.
 
-use crate::inventory::gap::Capability;
-use crate::report::Report;
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -10,9 +8,11 @@ use jiff::Timestamp;
 use super::resource::{
     ClusterSkewSpec, ClusterSkewStatus, Condition, LaggingKubelet, MOST_LAGGING, MoveFirst, TargetStatus,
 };
+use crate::inventory::gap::Capability;
 use crate::inventory::version::Minor;
 use crate::policy::question::Target;
 use crate::render::sentences;
+use crate::report::Report;
 use crate::report::{Judgement, TargetAsked, Verdict};
 use crate::serve::unseen::with_unseen;
 

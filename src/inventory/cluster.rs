@@ -1,6 +1,5 @@
 //! Everything that was read of one cluster.
 
-use crate::platforms::Product;
 use std::borrow::Cow;
 use std::sync::Arc;
 
@@ -13,6 +12,7 @@ use super::observed::{Connections, Origin};
 use super::platform::Detected;
 use super::read_gap::Resource;
 use super::version::{Minor, Version};
+use crate::platforms::Product;
 
 /// Everything that was read of one cluster.
 #[derive(Clone, Debug, Default)]

@@ -1,13 +1,13 @@
 //! A release: a minor, perhaps a patch or its pre-release, perhaps a vendor's build. Goals, waits, commands and the etcd risk all use its one
 //! comparison.
 
-use super::platform::has_commit_hash;
 use std::cmp::Ordering;
 use std::fmt;
 
 use super::component::{Component, Instance, InstanceSource};
 use super::labels::DOKS_VERSION;
 use super::node::Node;
+use super::platform::has_commit_hash;
 use super::version::{Minor, Version, leading_number};
 use crate::platforms;
 

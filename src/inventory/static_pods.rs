@@ -2,7 +2,6 @@
 //!
 //! A static pod with a broken manifest does not fail. The kubelet removes it, so only its absence shows the fault.
 
-use super::platform::Platform;
 use std::collections::BTreeSet;
 
 use super::component::Component;
@@ -10,6 +9,7 @@ use super::component_pod::{claims, is_etcd};
 use super::health::Unwell;
 use super::image::Reference;
 use super::observed::{ObservedPod, non_empty};
+use super::platform::Platform;
 use super::read_gap::Resource;
 use super::{Inventory, Node};
 

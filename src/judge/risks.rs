@@ -1,17 +1,15 @@
 //! Adds the stage after the advice to a judgement: the risks, and what was not checked.
 
-use crate::report::Evidence;
 use std::cell::OnceCell;
 
 use super::options::Options;
-
 use crate::inventory::Inventory;
 use crate::inventory::runs::Runs;
 use crate::plan::steps::Step;
 use crate::platforms::Spec;
-
 use crate::policy::target::{TargetAsked, TargetKind};
 use crate::policy::waivers::Accepted;
+use crate::report::Evidence;
 use crate::report::{Expects, Judgement};
 use crate::risks::{self, Check, Context, Risk, Unplanned};
 

@@ -2,6 +2,8 @@
 //! together, and the advice for the steps and their risks are added. The stages meet only here. The first ones
 //! return values, and the last ones add to the [`Judgement`].
 
+use std::borrow::Cow;
+
 use super::error::Error;
 use super::options::Options;
 use super::seen::Seen;
@@ -16,7 +18,6 @@ use crate::policy::rules::rollout;
 use crate::policy::{self, platforms};
 use crate::report::good_until::GoodUntil;
 use crate::report::{self, AsRead, Judgement, ReportParts, Source};
-use std::borrow::Cow;
 
 /// Checks a cluster against the version skew policy, and plans the way to the target.
 ///

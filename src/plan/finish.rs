@@ -7,6 +7,8 @@
 //! There may be no such place: with kubelet and kube-proxy at 1.28, neither can go to 1.32 before the other. Then the
 //! other steps are planned for the cluster as it is, which may take more updates of kube-proxy than the least plan.
 
+use foldhash::HashSet;
+
 use super::options::PlanOptions;
 use super::problem::build::Problem;
 use super::problem::groups::DaemonSet;
@@ -19,7 +21,6 @@ use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Workload};
 use crate::platforms::KubeProxy;
 use crate::platforms::Spec;
-use foldhash::HashSet;
 
 /// `None` if there is no such rest, or no legal place for it.
 pub(super) fn plan(

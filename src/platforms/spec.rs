@@ -1,8 +1,8 @@
 //! The form of a platform's file.
 
-use super::hazards::{EmbeddedEtcd, Hint, ImageEnd, Source};
 use std::ops::RangeInclusive;
 
+use super::hazards::{EmbeddedEtcd, Hint, ImageEnd, Source};
 use super::manager::Manager;
 use super::row::Row;
 use super::{general, karpenter};

@@ -1,8 +1,6 @@
 //! Judges an inventory: the range of the apiservers, the target, the rules, the matrix and the gate, in that order.
 //! Pure and total. `rules` has the rules, `matrix` the cells.
 
-use crate::inventory::selector;
-
 use super::apiservers::Apiservers;
 use super::assessment::{AssessedNode, Assessment, LaggingKubelet};
 use super::finding::Finding;
@@ -14,6 +12,7 @@ use super::target::{self, TargetAsked};
 use super::waivers::Acceptance;
 use super::{gate, matrix, rollback};
 use crate::inventory::gap::Gap;
+use crate::inventory::selector;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node};
 

@@ -5,9 +5,8 @@ use super::apiservers::Apiservers;
 use super::goal::{Goal, Running};
 use super::question::{FURTHEST_TARGET, Question, Target};
 use crate::inventory::Inventory;
-use crate::inventory::release::{Order, Release};
-
 use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
+use crate::inventory::release::{Order, Release};
 use crate::inventory::version::{Minor, Version};
 
 /// The longest path that is judged: up to `FURTHEST_TARGET` minors from the oldest apiserver to the newest, and as many

@@ -5,13 +5,12 @@ use std::ops::Deref;
 use super::as_read::AsRead;
 use super::good_until::GoodUntil;
 use super::model::Report;
-use crate::policy::question::Target;
-
 use crate::advice::Advice;
 use crate::collect::masking::Masker;
 use crate::plan::facts::PlanFacts;
 use crate::plan::rest::Rest;
 use crate::plan::steps::Plan;
+use crate::policy::question::Target;
 use crate::risks::{Risk, Unchecked};
 
 /// How far the cluster is from the goal, by its versions.

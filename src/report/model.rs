@@ -1,6 +1,5 @@
 //! The fields of a report, its totals, and its nodes by pool.
 
-use crate::platforms::{Product, Spec};
 use std::collections::BTreeMap;
 
 use foldhash::HashSet;
@@ -15,6 +14,7 @@ use crate::inventory::gap::Gap;
 use crate::inventory::platform::{Detected, Mark};
 use crate::inventory::version::Minor;
 use crate::plan::steps::{NoPlan, Plan};
+use crate::platforms::{Product, Spec};
 use crate::policy::rules::{Rule, post_upgrade, rollback};
 
 /// The judgement of one cluster.

@@ -1,5 +1,8 @@
 //! `node-image/last-minor`: a step goes beyond the last minor that the image of a node supports.
 
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
+
 use super::risk::{Check, Context, Evidence, Found};
 use crate::inventory::Node;
 use crate::inventory::details::NodeDetails;
@@ -8,8 +11,6 @@ use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
 use crate::platforms::talos::SUPPORT;
 use crate::platforms::{self, Image, ImageEnd, Spec, karpenter};
-use std::cell::LazyCell;
-use std::collections::BTreeSet;
 
 pub(super) static CHECK: Check = Check {
     key: "node-image/last-minor",

@@ -1,10 +1,10 @@
 //! `node/kube-proxy`: a kube-proxy on a Ready node does not run.
 
-use crate::inventory::labels::CILIUM_REPLACES_PROXY;
 use std::collections::BTreeSet;
 
 use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
+use crate::inventory::labels::CILIUM_REPLACES_PROXY;
 use crate::inventory::runs::Down;
 
 pub(super) static CHECK: Check = Check {

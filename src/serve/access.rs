@@ -1,7 +1,6 @@
 //! Decides which callers are allowed. A caller sends a token, or a certificate that the handshake has verified. If
 //! neither is required, the server listens only on loopback, and requests from web pages of other sites are rejected.
 
-use crate::collect::small_file;
 use std::sync::{Arc, PoisonError, RwLock};
 
 use axum::extract::{Request, State};
@@ -13,6 +12,7 @@ use subtle::{Choice, ConstantTimeEq as _};
 
 use super::answer::Problem;
 use crate::collect::masking::SecretString;
+use crate::collect::small_file;
 
 /// A shorter token could be guessed.
 const SHORTEST_TOKEN: usize = 16;

@@ -6,10 +6,10 @@ mod engine;
 #[path = "../support/reading/harmless.rs"]
 mod harmless;
 
-use kubectl_skew::collect::cap::Cap;
 use std::io::Read;
 use std::sync::LazyLock;
 
+use kubectl_skew::collect::cap::Cap;
 use kubectl_skew::collect::dump::{DumpRequest, Input, observe_from};
 use kubectl_skew::inventory::labels::Wanted;
 use kubectl_skew::inventory::observed::Observed;

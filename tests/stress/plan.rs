@@ -2,7 +2,6 @@
 //! must end within its limit. The plan must be valid, and if it is not proved to be the least, it must say so and give
 //! a lower bound.
 
-use crate::support::plans::plan;
 use kubectl_skew::inventory::version::Minor;
 use kubectl_skew::inventory::{Inventory, Node};
 use kubectl_skew::plan::PlanOptions;
@@ -10,6 +9,7 @@ use kubectl_skew::plan::steps::{Cause, Plan};
 use kubectl_skew::policy::skew_policy::Policy;
 
 use crate::support::fixtures::by_minor::{kube_proxy, node, with_apiservers};
+use crate::support::plans::plan;
 
 const APISERVER: u16 = 28;
 

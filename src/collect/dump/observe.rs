@@ -1,10 +1,9 @@
 //! Reads all inputs of a run, and decides whether an unreadable file in a directory or an archive is an error or
 //! ignored.
 
-use super::cut_list;
-use super::stray_bytes;
 use std::io::{self, Read};
 
+use super::cut_list;
 use super::error::{At, DumpError, Escaped};
 use super::file_kind::{
     FileKind, base_name, begins_with_objects, is_file_of_node, is_in_top_nodes, is_named_for_objects,
@@ -13,6 +12,7 @@ use super::file_kind::{
 use super::objects::{ObjectCollector, Unread};
 use super::request::{DumpRequest, DumpSource, Input};
 use super::signs::{Sign, Signs};
+use super::stray_bytes;
 use super::stream::{self, Held};
 use super::text_buffer::{Lines, TextBuffer};
 use super::unpack::{FREE, Unpacking, failed};

@@ -8,23 +8,23 @@ mod emulation;
 mod nodes;
 mod pods;
 
-use super::labels::{COMPUTE_TYPE, OPENSHIFT};
-use crate::platforms::Product;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use control_plane::{DistinctAnswer, OperatorVersion, Sources};
 use foldhash::HashMap;
+use pods::{Counting, Digests, Pods};
 
 use super::cluster::Inventory;
 use super::component::{COMPONENT_NAMESPACE, Component, is_evidence_of_reading, is_openshift_control_plane};
 use super::details::Details;
 use super::gap::{Gap, GapReason, UnreadPod};
+use super::labels::{COMPUTE_TYPE, OPENSHIFT};
 use super::node::{self, KubeProxy, Node};
 use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, live_leases, non_empty};
 use super::runs::Runs;
 use super::{gaps, platform};
-use control_plane::{DistinctAnswer, OperatorVersion, Sources};
-use pods::{Counting, Digests, Pods};
+use crate::platforms::Product;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReadOptions {

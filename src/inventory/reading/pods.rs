@@ -1,7 +1,6 @@
 //! Finds the component pods, decides for each whether it counts, and reads the version from its image. The tag for a
 //! digest comes from the nodes' lists of images.
 
-use crate::inventory::health::Unwell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use foldhash::HashSet;
@@ -11,6 +10,7 @@ use crate::inventory::cluster::{SetAside, WhySetAside};
 use crate::inventory::component::Component;
 use crate::inventory::component_pod::{Claim, claims};
 use crate::inventory::gap::{UnreadPod, WhyUnread};
+use crate::inventory::health::Unwell;
 use crate::inventory::image::{Reference, Runs};
 use crate::inventory::labels;
 use crate::inventory::node::{KubeProxy, ProxyUnit, Unread};

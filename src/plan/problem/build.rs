@@ -1,10 +1,10 @@
 //! Divides an inventory into node groups and DaemonSets, and these into independent subproblems.
 
-use crate::inventory::details::Details;
 use foldhash::HashMap;
 
 use super::groups::{DaemonSet, Follows, NodeClass, NodeGroup, Profile, Subproblem};
 use crate::inventory::component::Component;
+use crate::inventory::details::Details;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, KubeProxy, Node, ProxyUnit, Unread, Workload};
 use crate::plan::node_groups::NewestInGroup;

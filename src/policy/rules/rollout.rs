@@ -9,7 +9,6 @@ use crate::inventory::extras::Controller;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Inventory, Node};
-
 use crate::policy::evidence::{Evidence, LeftBehind, SetBy};
 use crate::policy::question::{Question, Target};
 use crate::policy::target::is_reached;

@@ -1,6 +1,5 @@
 //! The top level of the JSON report.
 
-use crate::advice::Task;
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 
@@ -15,6 +14,7 @@ use super::pools::{Pool, Summary};
 use super::progress::Progress;
 use super::risks::{NotChecked, Risk};
 use super::text::{Text, ToText, output, text};
+use crate::advice::Task;
 use crate::render::lazy_list::LazyList;
 use crate::render::{escape, sentences};
 use crate::report::{self, Judgement, Mode, Report, Severity, Verdict};

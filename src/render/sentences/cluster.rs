@@ -8,7 +8,6 @@ use crate::inventory::platform::Mark;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::policy::platforms::PolicyChoice;
-
 use crate::report::{InstanceRow, Judgement, Mode, Report, Source};
 
 const TIME: &str = "%Y-%m-%d %H:%M UTC";

@@ -1,10 +1,11 @@
 //! Tests of broken dumps: the error names the place and what to do, and an incomplete dump never counts as complete.
 
-use super::support::*;
 use kubectl_skew::inventory::gap::GapReason;
 use kubectl_skew::inventory::observed::Listing;
 use kubectl_skew::inventory::read_gap::{FilePlace, Malformed, ReadGap, Resource};
 use kubectl_skew::render::sentences::gap_reason;
+
+use super::support::*;
 
 #[test]
 fn text_that_is_no_json_names_line_column_and_what_was_expected() {

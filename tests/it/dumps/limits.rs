@@ -1,9 +1,9 @@
 //! Tests of the limits on size with small inputs, and of what an interrupt leaves behind.
 
-use kubectl_skew::collect::cap::Cap;
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
+use kubectl_skew::collect::cap::Cap;
 use kubectl_skew::collect::dump::{DumpError, DumpRequest, Input, observe_from};
 
 use super::support::*;

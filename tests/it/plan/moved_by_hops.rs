@@ -1,6 +1,5 @@
 //! Plans with nodes and kube-proxies that a hop can move: control-plane machines, DOKS, and kubeadm's DaemonSet.
 
-use crate::support::plans::plan;
 use kubectl_skew::inventory::platform::Platform;
 use kubectl_skew::inventory::pool::PoolSource;
 use kubectl_skew::inventory::{Inventory, Node, Unread};
@@ -11,6 +10,7 @@ use kubectl_skew::policy::skew_policy::Policy;
 use super::rare::{machine, on, with_static};
 use crate::support::fixtures::by_minor::{cluster, kube_proxy, node};
 use crate::support::fixtures::m;
+use crate::support::plans::plan;
 use crate::support::plans::world::summary;
 
 fn planned(inventory: &Inventory, target: u16, whole_pools: bool) -> Plan {

@@ -1,6 +1,5 @@
 //! Plans written by hand, as an operator would make them.
 
-use crate::support::plans::plan;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::gap::{Gap, GapReason};
 use kubectl_skew::inventory::observed::Owner;
@@ -17,6 +16,7 @@ use kubectl_skew::policy::skew_policy::Policy;
 
 use crate::support::fixtures::by_minor::{cluster, instance, kube_proxy, node, with_proxy};
 use crate::support::fixtures::m;
+use crate::support::plans::plan;
 use crate::support::plans::world::summary;
 
 pub(crate) fn with_daemon_set(name: &str, kubelet: u16, proxy: u16) -> Node {

@@ -1,6 +1,5 @@
 //! Tests of what all formats must have in common.
 
-use crate::render::samples::Sample;
 use kubectl_skew::Judgement;
 use kubectl_skew::inventory::observed::{
     Listing, Meta, Observed, ObservedContainer, ObservedNode, ObservedPod,
@@ -10,6 +9,7 @@ use kubectl_skew::render::{Format, GroupBy, Style, notes};
 use kubectl_skew::{Options, Snapshot, judge};
 
 use crate::render::samples;
+use crate::render::samples::Sample;
 use crate::render::{piped, rendered, shown};
 use crate::support::reading;
 use crate::support::reading::hostile::PAGE;

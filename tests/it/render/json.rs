@@ -1,12 +1,12 @@
 //! Tests of JSON and YAML: they match the committed schema and each other.
 
-use crate::render::samples::Sample;
 use kubectl_skew::render::{Format, fleet, json};
 use kubectl_skew::report::fleet::{Fleet, FleetRow};
+use serde_json::Value;
 
 use crate::render::samples;
+use crate::render::samples::Sample;
 use crate::render::{piped, rendered};
-use serde_json::Value;
 
 fn parsed(report: &kubectl_skew::Judgement) -> Value {
     serde_json::from_str(&rendered(report, Format::Json, &piped())).unwrap()

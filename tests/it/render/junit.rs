@@ -1,11 +1,11 @@
 //! Tests of `JUnit`, read by an independent XML parser.
 
-use crate::render::samples::Sample;
 use kubectl_skew::Judgement;
 use kubectl_skew::render::Format;
 use roxmltree::{Document, Node};
 
 use crate::render::samples;
+use crate::render::samples::Sample;
 use crate::render::{piped, rendered, shown};
 
 /// The cases of a report as `suite`, `name`, `outcome`.

@@ -1,11 +1,11 @@
 //! Tests of Markdown, read by pulldown-cmark in GitHub's dialect.
 
-use crate::render::samples::Sample;
 use kubectl_skew::Judgement;
 use kubectl_skew::render::{Format, GroupBy, Style};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 use crate::render::samples;
+use crate::render::samples::Sample;
 use crate::render::{piped, rendered, shown};
 
 fn events(text: &str) -> Vec<Event<'_>> {

@@ -1,9 +1,9 @@
 //! Tests that no format contains a command for a CI runner, wherever a name can insert one.
 
-use crate::render::samples::Sample;
 use kubectl_skew::render::Format;
 use roxmltree::Document;
 
+use crate::render::samples::Sample;
 use crate::render::{piped, rendered, samples};
 
 const NAMES: [&str; 5] = [

@@ -1,9 +1,8 @@
 //! Tests of SARIF, read by serde-sarif.
 
-use crate::render::samples::Sample;
-use kubectl_skew::Judgement;
 use std::collections::BTreeSet;
 
+use kubectl_skew::Judgement;
 use kubectl_skew::policy::rules::{self};
 use kubectl_skew::render::Format;
 use kubectl_skew::report::Location;
@@ -11,6 +10,7 @@ use serde_json::Value;
 use serde_sarif::sarif::{ResultLevel, Run, Sarif};
 
 use crate::render::samples;
+use crate::render::samples::Sample;
 use crate::render::{piped, rendered};
 use crate::support::reading::hostile::PAGE;
 

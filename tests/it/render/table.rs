@@ -1,12 +1,12 @@
 //! Tests of the table at the widths of real terminals, in a pipe, with and without colours, and in a locale without
 //! UTF-8.
 
-use crate::render::samples::Sample;
 use kubectl_skew::render::sentences;
 use kubectl_skew::render::{Format, GroupBy, SortBy, Style, View};
 use unicode_width::UnicodeWidthStr;
 
 use crate::render::samples;
+use crate::render::samples::Sample;
 use crate::render::{piped, rendered, shown};
 
 /// A terminal with that many columns, high enough for all rows.

@@ -1,6 +1,5 @@
 //! Makes a cluster, a policy and options from a number, with every feature that the engine looks at.
 
-use crate::support::plans::plan;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
 use kubectl_skew::inventory::pool::PoolSource;
@@ -16,6 +15,7 @@ use kubectl_skew::policy::skew_policy::Policy;
 
 use crate::support::fixtures::by_minor::{instance, kube_proxy, node};
 use crate::support::fixtures::m;
+use crate::support::plans::plan;
 use crate::support::plans::world::pairs_within;
 
 /// Pseudo-random numbers, the same in every run.

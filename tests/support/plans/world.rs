@@ -3,7 +3,6 @@
 
 use std::sync::OnceLock;
 
-use crate::support::plans::plan;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
 use kubectl_skew::inventory::pool::PoolSource;
@@ -16,6 +15,7 @@ use kubectl_skew::policy::platforms::{self, PolicyChoice};
 use kubectl_skew::policy::skew_policy::Policy;
 
 use crate::support::fixtures::by_minor::{daemon_set, instance, kube_proxy, node};
+use crate::support::plans::plan;
 use crate::support::plans::solver::{Action, Cost, Habit, State, World};
 
 fn name(node: usize) -> String {

@@ -1,8 +1,8 @@
 //! Collects the objects of all inputs while they are read.
 
-use foldhash::HashSet;
 use std::collections::BTreeMap;
 
+use foldhash::HashSet;
 use jiff::Timestamp;
 use serde_json::value::RawValue;
 

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use crate::support::plans::plan;
 use kubectl_skew::collect::dump::{DumpRequest, Input, observe};
 use kubectl_skew::inventory::labels::Wanted;
 use kubectl_skew::inventory::version::Minor;
@@ -16,6 +15,8 @@ use kubectl_skew::policy::policy_file;
 use kubectl_skew::policy::rules;
 use kubectl_skew::policy::skew_policy::Policy;
 use serde::Deserialize;
+
+use crate::support::plans::plan;
 
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]

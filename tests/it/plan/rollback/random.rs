@@ -1,7 +1,6 @@
 //! Random clusters: an upgrade by one hop and its rollback, states in the middle of a hop, and the cost of a rollback
 //! that a plan shows.
 
-use crate::support::plans::plan;
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
@@ -15,6 +14,7 @@ use proptest::prelude::*;
 
 use super::cluster::{apiservers, broken_now, go_up, gone_back, has_an_order, managers, newest_node, span};
 use crate::support::fixtures::by_minor::{instance, kube_proxy, node};
+use crate::support::plans::plan;
 use crate::support::plans::world::summary;
 use crate::support::random;
 
