@@ -7,11 +7,11 @@ use super::draft::Draft;
 use super::model::{Subject, Task, Variable};
 use super::script::Script;
 use super::wait::Wait;
-use crate::plan::rest::Rest;
-
 use crate::inventory::KubeProxy;
+use crate::plan::rest::Rest;
 use crate::plan::steps::{Plan, StepKind};
 use crate::platforms::{self, Row, general};
+use crate::policy::goal::is_add_on;
 
 /// The question that a plan answers.
 pub(crate) struct Request<'a> {
@@ -155,10 +155,30 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
             .is_none_or(|own| cluster.has_reached(own, to))
     };
     let have_arrived = rest.ahead.is_empty() && cluster.judged().filter(stays).all(has_arrived);
-    if rest.includes_all() && are_seen(&|_| true) && have_arrived {
-        wait.add("kube-proxy", cluster.awaited(to).without_build());
-    } else {
-        for name in platforms::habits(cluster.inventory).kube_proxies {
+    let (carried, inventory) = (
+        platforms::habits(cluster.inventory).kube_proxies,
+        cluster.inventory,
+    );
+    let mut proxies = inventory
+        .nodes
+        .iter()
+        .flat_map(|node| &node.proxies)
+        .chain(&inventory.stray_proxies);
+    // No step installs a patch of an add-on.
+    let is_by_minor = cluster.awaited(to).has_patch() && proxies.any(|it| is_add_on(it, carried));
+    let is_for_all = rest.includes_all() && are_seen(&|_| true) && have_arrived;
+    if is_for_all {
+        wait.add(
+            "kube-proxy",
+            if is_by_minor {
+                to.into()
+            } else {
+                cluster.awaited(to).without_build()
+            },
+        );
+    }
+    if !is_for_all || is_by_minor {
+        for name in carried {
             if are_seen(&|proxy| proxy.workload().is_some_and(|it| it.is_one_of(&[name]))) {
                 wait.add(&format!("daemonset/{name}"), cluster.awaited(to));
             }

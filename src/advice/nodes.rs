@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use foldhash::HashSet;
+
 use super::cluster::{Cluster, split};
 use super::deadline::Deadlines;
 use super::draft::{Draft, Uncordons};
@@ -295,17 +297,11 @@ fn on_hosts(
     }
     if draft.row.reach == Reach::DrainedHosts {
         draft.note(general::DRAIN_MAY_HANG, []);
-        let is_alike = |&node: &usize| cluster.node(node).is_windows() == first.is_windows();
-        let alike = || cluster.real().filter(is_alike);
-        let takes_pods = |&node: &usize| {
-            let own = cluster.node(node);
-            // The block that has upgraded a node has also waited until it is Ready.
-            let is_ready = !own.is_not_ready() || cluster.has_moved(node);
-            let counts =
-                nodes == [node] || is_ready && !cordoned::stays(cluster, node, cluster.control_plane);
-            counts && cluster.platform.takes_pods(own, cluster.machine(node))
-        };
-        if alike().filter(takes_pods).eq([nodes[0]]) || alike().eq([nodes[0]]) {
+        let mut taints = HashSet::default();
+        let mut differing = nodes
+            .iter()
+            .filter(|&&node| taints.insert(&cluster.machine(node).repelling));
+        if differing.any(|&drained| is_only_worker(cluster, drained, nodes.len() == 1)) {
             // A runbook has each caveat once, and the only worker of each system needs its own.
             let worker = if first.is_windows() { "Windows node" } else { "one" };
             draft.note(general::ONLY_WORKER, [("worker", worker.to_owned())]);
@@ -318,6 +314,26 @@ fn on_hosts(
     if *cluster.manager(nodes[0]) == general::HOSTS && !cluster.is_control_plane(nodes[0]) {
         draft.ending = general::OR_REPLACED;
     }
+}
+
+/// Whether no other node takes the pods of this one. `is_alone` if its task drains no other.
+fn is_only_worker(cluster: &Cluster<'_>, drained: usize, is_alone: bool) -> bool {
+    let is_alike = |&node: &usize| cluster.node(node).is_windows() == cluster.node(drained).is_windows();
+    let alike = || cluster.real().filter(is_alike);
+    let takes_pods = |&node: &usize| {
+        let (own, machine) = (cluster.node(node), cluster.machine(node));
+        // The block that has upgraded a node has also waited until it is Ready.
+        let is_ready = !own.is_not_ready() || cluster.has_moved(node);
+        let is_open = is_ready && !cordoned::stays(cluster, node, cluster.control_plane);
+        let counts = match node == drained {
+            true => is_alone || is_open,
+            false => {
+                is_open && !cluster.health.is_leaving(own) && machine.admits_pods_of(cluster.machine(drained))
+            }
+        };
+        counts && cluster.platform.takes_pods(own, machine)
+    };
+    alike().filter(takes_pods).eq([drained]) || alike().eq([drained])
 }
 
 /// The notes for nodes that their manager upgrades.

@@ -13,6 +13,7 @@ use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::inventory::{Node, Workload};
 use crate::plan::steps::Step;
+use crate::platforms;
 use crate::platforms::{KubeProxy, cluster_api};
 
 /// The most nodes that a command names one by one.
@@ -119,9 +120,14 @@ impl Wait {
         let is_of_pool = matches!(cluster.platform.kube_proxy, KubeProxy::WithPool);
         for workload in step.workloads.iter().filter(|_| !is_of_pool) {
             if let Workload::Owned(owner) = workload {
+                let is_carried = workload.is_one_of(platforms::habits(cluster.inventory).kube_proxies);
                 self.add(
                     &format!("daemonset/{}", script.name(&owner.name)),
-                    cluster.awaited(step.to),
+                    if is_carried {
+                        cluster.awaited(step.to)
+                    } else {
+                        step.to.into()
+                    },
                 );
             }
         }

@@ -12,6 +12,7 @@ use super::labels::{OWNER_KIND, SCALE_DOWN_TAINT, SHUTDOWN_TAINT, is_server_tain
 use super::observed::{Observed, ObservedNode, ObservedOperator, ObservedPod, non_empty};
 use super::os_image::{OsImage, Release};
 use super::static_pods::StaticPods;
+use super::taint::Taint;
 use super::version::{Minor, Version};
 use crate::platforms::{Owner, cluster_api, oke};
 
@@ -44,6 +45,8 @@ pub(crate) struct NodeDetails {
     pub(crate) kubelet: Option<Minor>,
     pub(crate) owner: Owner,
     pub(crate) has_server_taint: bool,
+    /// The taints that keep pods away.
+    pub(crate) repelling: Box<[Taint]>,
     pub(super) is_being_removed: bool,
     /// The taint stays until the node is Ready again, so it counts only while the kubelet reports nothing.
     pub(super) is_shut_down: bool,
@@ -95,6 +98,13 @@ impl Details {
 }
 
 impl NodeDetails {
+    /// Whether the pods of `drained` may tolerate all taints of this node.
+    pub(crate) fn admits_pods_of(&self, drained: &Self) -> bool {
+        self.repelling
+            .iter()
+            .all(|taint| drained.repelling.contains(taint))
+    }
+
     fn of(node: &ObservedNode) -> Self {
         let kubelet: Option<Version> = node.kubelet_version.as_deref().and_then(|raw| raw.parse().ok());
         let annotation = |key| node.meta.annotation(key).map(str::to_owned);
@@ -109,9 +119,15 @@ impl NodeDetails {
             is_of_kind: node.is_of_kind,
             has_general_system: node.os_image.is_none()
                 && (node.system.is_some() || node.laptop_image.is_some() || node.kernel.is_some()),
-            has_server_taint: node.taints.iter().any(|key| is_server_taint(key)),
-            is_being_removed: node.meta.deleting || node.taints.iter().any(|key| key == SCALE_DOWN_TAINT),
-            is_shut_down: node.taints.iter().any(|key| key == SHUTDOWN_TAINT)
+            has_server_taint: node.taints.iter().any(|it| is_server_taint(&it.key)),
+            repelling: node
+                .taints
+                .iter()
+                .filter(|it| it.effect.is_some())
+                .cloned()
+                .collect(),
+            is_being_removed: node.meta.deleting || node.taints.iter().any(|it| it.key == SCALE_DOWN_TAINT),
+            is_shut_down: node.taints.iter().any(|it| it.key == SHUTDOWN_TAINT)
                 && node.ready.as_deref() == Some("Unknown"),
             kubelet: kubelet.as_ref().map(Version::minor),
         }

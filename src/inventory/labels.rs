@@ -142,7 +142,7 @@ pub(crate) fn is_server_taint(key: &str) -> bool {
         )
 }
 
-pub(crate) fn is_kept_taint(key: &str) -> bool {
+pub(crate) fn is_known_taint(key: &str) -> bool {
     is_virtual_taint(key) || is_server_taint(key) || [SCALE_DOWN_TAINT, SHUTDOWN_TAINT].contains(&key)
 }
 

@@ -30,6 +30,7 @@ mod rollout_names;
 pub(crate) mod runs;
 pub mod selector;
 pub(crate) mod static_pods;
+pub mod taint;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod unlisted;

@@ -2,15 +2,16 @@
 //! the product uses. Live lists in either encoding, dumps and the demo all produce these values, and [`super::read`]
 //! takes them.
 
-use super::extras::Extras;
 use compact_str::CompactString;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::component::COMPONENT_NAMESPACE;
+use super::extras::Extras;
 use super::health::{NotRunning, OperatorState, Trouble};
 use super::os_image::{OsImage, Release};
 use super::read_gap::{FilePlace, ReadFault, ReadGap, Resource, Sample, UnreadableObject};
+use super::taint::Taint;
 
 /// The text, or `None` if it is empty.
 pub(crate) fn non_empty(text: Option<&str>) -> Option<&str> {
@@ -227,8 +228,8 @@ impl Owner {
 pub struct ObservedNode {
     pub meta: Meta,
     pub cordoned: bool,
-    /// The keys of `spec.taints` that show a virtual node, a leaving one, or a server that takes no pods.
-    pub taints: Vec<String>,
+    /// Those of `spec.taints` that [matter](Taint::is_kept).
+    pub taints: Vec<Taint>,
     /// The status of the Ready condition: `True`, `False`, `Unknown`; `None` where there is no such condition.
     pub ready: Option<String>,
     pub kubelet_version: Option<String>,

@@ -6,10 +6,13 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum System {
     AmazonLinux,
+    /// Container-Optimized OS. Its name shows no release, which is then 0.
+    Cos,
     Debian,
     /// Red Hat Enterprise Linux, or a rebuild of it.
     EnterpriseLinux,
     Fedora,
+    Flatcar,
     /// SUSE Linux Enterprise Server. Its service pack is the second number of the release.
     Sles,
     Talos,
@@ -18,8 +21,9 @@ pub(crate) enum System {
 }
 
 /// How `osImage` names a system: the text before the release, and the text that is written after it.
-const NAMES: [(System, &str, &str); 15] = [
+const NAMES: [(System, &str, &str); 17] = [
     (System::AmazonLinux, "Amazon Linux ", ""),
+    (System::Cos, "Container-Optimized OS", ""),
     (System::Debian, "Debian GNU/Linux ", ""),
     (System::EnterpriseLinux, "AlmaLinux ", ""),
     (System::EnterpriseLinux, "CentOS Linux ", ""),
@@ -29,6 +33,7 @@ const NAMES: [(System, &str, &str); 15] = [
     (System::EnterpriseLinux, "Red Hat Enterprise Linux Server ", ""),
     (System::EnterpriseLinux, "Rocky Linux ", ""),
     (System::Fedora, "Fedora ", ""),
+    (System::Flatcar, "Flatcar Container Linux by Kinvolk ", ""),
     (System::Sles, "SUSE Linux Enterprise Server ", ""),
     (System::Talos, "Talos (v", ")"),
     (System::Talos, "Talos Enterprise (v", ")"),
@@ -85,6 +90,10 @@ impl OsImage {
             Some(Self {
                 system,
                 release: match system {
+                    System::Cos => Release {
+                        major: 0,
+                        minor: None,
+                    },
                     System::Sles => Release::parse(&rest.replacen(" SP", ".", 1))?,
                     _ => Release::parse(rest)?,
                 },
@@ -98,6 +107,7 @@ impl fmt::Display for OsImage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (before, after) = self.name;
         match (self.system, self.release.minor) {
+            (System::Cos, _) => f.write_str(before),
             (System::Ubuntu, Some(month)) => write!(f, "{before}{}.{month:02}", self.release.major),
             (System::Sles, Some(pack)) if self.release.major < 16 => {
                 write!(f, "{before}{} SP{pack}", self.release.major)

@@ -34,14 +34,14 @@ pub(crate) static SPEC: Spec = Spec {
 pub(super) const LIMITS: Limits = Limits {
     name: "ack",
     title: "Alibaba Cloud ACK",
-    source: "https://www.alibabacloud.com/help/en/ack/ack-managed-and-ack-dedicated/user-guide/node-pool-updates",
+    source: POOL_UPDATES,
     date: "2026-03-25",
-    note: "nodes have to match the control plane before its next step, so none is ever two behind",
-    rows: &[kubelet(
-        1,
-        "https://www.alibabacloud.com/help/en/ack/ack-managed-and-ack-dedicated/user-guide/node-pool-updates",
-        "2026-03-25",
-    )],
+    note: "nodes have to match the control plane before its next step, so none is ever two releases behind. Before 1.31 \
+           ACK has only even minor versions, so one release is two of them",
+    rows: &[
+        kubelet(2, POOL_UPDATES, "2026-03-25").on_servers(0..=EVERY_MINOR_FROM - 1),
+        kubelet(1, POOL_UPDATES, "2026-03-25").on_servers(EVERY_MINOR_FROM..=u16::MAX),
+    ],
 };
 
 static NODE_POOLS: Manager = Manager {
@@ -52,6 +52,9 @@ static NODE_POOLS: Manager = Manager {
     upgrade: &UPGRADE_POOL,
     ..BY_HAND
 };
+
+const POOL_UPDATES: &str =
+    "https://www.alibabacloud.com/help/en/ack/ack-managed-and-ack-dedicated/user-guide/node-pool-updates";
 
 const UPGRADES: &str =
     "https://www.alibabacloud.com/help/en/ack/ack-managed-and-ack-dedicated/user-guide/upgrade-clusters";
@@ -66,7 +69,7 @@ pub(crate) const EVEN_MINORS: &str =
     "# Before 1.31 ACK has only even minor versions, so this step goes to {to}, not to {planned}.";
 
 pub(crate) static UPGRADE_POOL: Row = instruction(
-    "https://www.alibabacloud.com/help/en/ack/ack-managed-and-ack-dedicated/user-guide/node-pool-updates",
+    POOL_UPDATES,
     "# Upgrade the kubelet of node pool `{group}` to the control plane's version of {to}, and wait until its task has succeeded.
 {wait}",
 );

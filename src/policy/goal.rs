@@ -67,17 +67,20 @@ impl<'a> Running<'a> {
         own.filter_map(|it| Self::instance(it, inventory))
     }
 
-    /// `carried` are the DaemonSets that the platform updates with the control plane. Any other is an add-on, which
-    /// providers do not build for every patch.
+    /// A kube-proxy for the goal of an upgrade. `carried` are the DaemonSets that the platform updates with the control
+    /// plane. Any other is an add-on, which providers do not build for every patch.
     pub(crate) fn kube_proxy(proxy: &'a KubeProxy, carried: &[&str]) -> Option<Self> {
-        let is_carried = || proxy.workload().is_some_and(|it| it.is_one_of(carried));
-        let binary = proxy.version.as_ref()?;
         Some(Self {
-            binary,
-            release: Release::of_image(binary),
-            emulated: None,
-            has_own_patches: proxy.unit != ProxyUnit::Static && !is_carried(),
+            has_own_patches: is_add_on(proxy, carried),
+            ..Self::image(proxy.version.as_ref()?)
         })
+    }
+
+    pub(crate) fn image(binary: &'a Version) -> Self {
+        Self {
+            release: Release::of_image(binary),
+            ..Self::of(binary)
+        }
     }
 
     /// A newer version meets the goal of an upgrade, and an older one that of a rollback. An upgrade is done when the
@@ -98,6 +101,11 @@ impl<'a> Running<'a> {
             Order::Unknown => None,
         }
     }
+}
+
+/// Whether no step for a patch updates this kube-proxy. `carried` are the DaemonSets that go with the control plane.
+pub(crate) fn is_add_on(proxy: &KubeProxy, carried: &[&str]) -> bool {
+    proxy.unit != ProxyUnit::Static && !proxy.workload().is_some_and(|it| it.is_one_of(carried))
 }
 
 impl Goal {

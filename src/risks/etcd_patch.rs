@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use super::risk::{Check, Context, Evidence, Found};
 use crate::inventory::InstanceSource;
+use crate::inventory::Node;
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 use crate::platforms::{self, EmbeddedEtcd};
@@ -57,7 +58,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
                 }
             }
         }
-        for (node, _) in context.machines().filter(|(node, _)| node.has_etcd_role()) {
+        for node in members(context) {
             let is_such = |own: Release| own.has_build() && lacks(etcd, own);
             if let Some(version) = node
                 .kubelet
@@ -104,20 +105,44 @@ fn release(name: &str) -> Release {
 
 /// The steps that may bring the new etcd, if the upgrade does.
 fn steps(context: &Context<'_>, etcd: &EmbeddedEtcd) -> Option<Vec<usize>> {
-    let certain = context.hop_to(Minor::new(etcd.upgrade.from));
+    let joined = |one: Option<Vec<usize>>, other: Option<Vec<usize>>| {
+        one.into_iter()
+            .chain(other)
+            .reduce(|one, other| [one, other].concat())
+    };
+    let next = Minor::new(etcd.upgrade.from);
+    let certain = joined(context.hop_to(next), members_to(context, next));
     let Some(backported) = etcd.backported.map(release) else {
         return certain;
     };
-    // The step to the minor before must already choose the right patch.
-    let earlier = context.hop_to(backported.minor);
+    // The step to the minor before must already choose the right patch. A member that follows gets that of the servers.
+    let is_installed = Running::apiservers(context.inventory).any(|it| !it.release.is_below(backported));
+    let following = members_to(context, backported.minor).filter(|_| is_installed);
+    let earlier = joined(context.hop_to(backported.minor), following);
     let typed = context.patch.filter(|it| it.minor == backported.minor);
     match (certain, typed) {
-        (Some(steps), _) => Some([earlier.unwrap_or_default(), steps].concat()),
-        (None, Some(typed)) => (!typed.is_below(backported))
-            .then(|| earlier.unwrap_or_else(|| context.hops_up().map(|step| step.number).collect())),
+        (certain @ Some(_), _) => joined(earlier, certain),
+        (None, Some(typed)) => (!typed.is_below(backported)).then(|| {
+            let moves = members(context).flat_map(|node| context.moves(node));
+            earlier.unwrap_or_else(|| context.hops_up().chain(moves).map(|step| step.number).collect())
+        }),
         // Whoever types no patch will take the latest.
         (None, None) => earlier.filter(|_| !context.upgrader.picks_release),
     }
+}
+
+fn members<'a>(context: &Context<'a>) -> impl Iterator<Item = &'a Node> {
+    context
+        .machines()
+        .map(|(node, _)| node)
+        .filter(|node| node.has_etcd_role())
+}
+
+/// The steps that take a server with only etcd to this minor or beyond. They come after those of the kube-apiservers.
+fn members_to(context: &Context<'_>, minor: Minor) -> Option<Vec<usize>> {
+    let apart = members(context).filter(|node| !node.is_control_plane());
+    let steps = apart.filter_map(|node| context.moves_above(node, minor.older_by(1)));
+    steps.reduce(|one, other| [one, other].concat())
 }
 
 /// Whether this release is from before the fix.

@@ -9,6 +9,7 @@ mod cluster_autoscaler;
 mod control_plane_not_ready;
 mod cri_o_minor;
 mod disruption_budget;
+mod etcd_image_volume;
 mod etcd_patch;
 mod k3s_flannel;
 mod last_minor;

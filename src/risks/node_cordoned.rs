@@ -1,14 +1,19 @@
 //! `node/cordoned`: cordons leave no worker for the pods, today or during a drain.
 
+use foldhash::HashMap;
+
 use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
+use crate::inventory::details::NodeDetails;
+use crate::inventory::taint::Taint;
 use crate::plan::steps::StepKind;
 use crate::policy::apiservers::Apiservers;
 
 pub(super) static CHECK: Check = Check {
     key: "node/cordoned",
     what: "Every worker is cordoned, or a step drains a worker by hand while no other worker takes pods and at least one \
-           of them is cordoned. A server of k3s or RKE2 counts as a worker, unless it has the taint of its role or \
+           of them is cordoned. A worker takes none if it is NotReady or leaving, or has a NoSchedule or NoExecute taint that the \
+           drained one lacks. A server of k3s or RKE2 counts as a worker, unless it has the taint of its role or \
            CriticalAddonsOnly.",
     why: "A cordoned node takes no new pods. Evicted pods then stay pending, and a drain that a disruption budget holds \
           does not finish. An interrupted drain leaves such a cordon behind.",
@@ -48,17 +53,28 @@ fn find(context: &Context<'_>, found: &mut Found) {
         found.add_all(evidence, SOURCE, cordoned(), step);
         return;
     }
-    let open = context.workers().filter(|it| !it.cordoned && !it.is_not_ready());
-    let step = match open.take(2).collect::<Vec<_>>()[..] {
-        [last] => first_drain(last),
-        // The others are NotReady. The drain of the only cordoned worker has no other cordon to blame.
-        [] => {
-            let are_several = cordoned().nth(1).is_some();
-            let has_other = |node: &&Node| are_several || !node.cordoned;
-            context.workers().filter(has_other).filter_map(first_drain).min()
-        }
-        _ => None,
+    let unseen = NodeDetails::default();
+    let machine = |node: &Node| context.inventory.details.node(&node.name).unwrap_or(&unseen);
+    let is_open = |node: &&Node| !node.cordoned && !node.is_not_ready() && !context.runs.is_leaving(node);
+    // Two nodes stand for all with their taints: if one is drained, the other is room.
+    let mut counts: HashMap<&[Taint], usize> = HashMap::default();
+    let is_needed = |node: &&Node| {
+        *counts
+            .entry(&machine(node).repelling)
+            .and_modify(|it| *it += 1)
+            .or_default()
+            < 2
     };
+    let open: Vec<&Node> = context.workers().filter(is_open).filter(is_needed).collect();
+    let has_room = |drained: &Node| {
+        (open.iter()).any(|it| it.name != drained.name && machine(it).admits_pods_of(machine(drained)))
+    };
+    // The drain of the only cordoned worker has no other cordon to blame.
+    let are_several = cordoned().nth(1).is_some();
+    let stranded = context
+        .workers()
+        .filter(|node| (are_several || !node.cordoned) && !has_room(node));
+    let step = stranded.filter_map(first_drain).min();
     if step.is_some() {
         found.add_all(evidence, SOURCE, cordoned(), step);
     }

@@ -70,6 +70,10 @@ pub(crate) enum Evidence {
         /// Whether a server is beyond `needed`, so that this target would take it back.
         has_newer_server: bool,
     },
+    /// The hosts have the containerd of their image, which has no image volumes.
+    EtcdImageVolume {
+        containerd: os_image::Release,
+    },
     TalosEnds {
         talos: os_image::Release,
         last: Minor,

@@ -1,21 +1,22 @@
 //! Runs all checks, and applies the waivers to their risks.
 
-use crate::inventory::selector;
 use std::collections::BTreeSet;
 
 use super::risk::{Check, Context, Found, Risk};
 use super::{
-    cgroup_v1, cluster_autoscaler, control_plane_not_ready, cri_o_minor, disruption_budget, etcd_patch,
-    k3s_flannel, last_minor, node_cordoned, node_kube_proxy, node_not_ready, node_unmanaged,
-    old_iptables_chains, operator,
+    cgroup_v1, cluster_autoscaler, control_plane_not_ready, cri_o_minor, disruption_budget,
+    etcd_image_volume, etcd_patch, k3s_flannel, last_minor, node_cordoned, node_kube_proxy, node_not_ready,
+    node_unmanaged, old_iptables_chains, operator,
 };
 use crate::inventory::Inventory;
+use crate::inventory::selector;
 use crate::policy::waivers::{Accepted, WaiverState};
 
-pub(crate) static CHECKS: [&Check; 14] = [
+pub(crate) static CHECKS: [&Check; 15] = [
     &control_plane_not_ready::CHECK,
     &operator::CHECK,
     &etcd_patch::CHECK,
+    &etcd_image_volume::CHECK,
     &node_not_ready::CHECK,
     &node_kube_proxy::CHECK,
     &old_iptables_chains::CHECK,

@@ -59,8 +59,6 @@ pub(super) struct Matcher<'a> {
     pub(super) now: &'a Inventory,
     pub(super) runs: &'a Runs<'a>,
     pub(super) controllers: &'a [Controller],
-    /// The kube-proxy DaemonSets that the platform updates with the control plane.
-    pub(super) carried: &'a [&'a str],
     /// The name of the nodes without a pool when the wait began. A pool that disappears does not pass its name to them.
     pub(super) unpooled: &'a str,
 }
@@ -120,14 +118,14 @@ impl Matcher<'_> {
     }
 
     fn proxy_state(&self, proxy: &KubeProxy) -> State {
-        self.state(Component::KubeProxy, Running::kube_proxy(proxy, self.carried))
+        self.state(Component::KubeProxy, proxy.version.as_ref().map(Running::image))
     }
 
     fn of_node(&self, node: &Node) -> Match {
         let mut own = self.on_node(node, self.node_state(node));
         let proxies = self
             .proxies_of(node)
-            .map(|it| Running::kube_proxy(it, self.carried));
+            .map(|it| it.version.as_ref().map(Running::image));
         own.is_beyond = proxies
             .chain([Running::kubelet(node)])
             .any(|it| self.is_beyond(it));
@@ -239,7 +237,7 @@ impl Matcher<'_> {
             node: proxy.node.clone(),
             state: self.proxy_state(proxy),
             down: self.runs.kube_proxy(proxy),
-            is_beyond: self.is_beyond(Running::kube_proxy(proxy, self.carried)),
+            is_beyond: self.is_beyond(proxy.version.as_ref().map(Running::image)),
         };
         let mut matches = Vec::new();
         for node in self.nodes() {

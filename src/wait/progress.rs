@@ -131,7 +131,6 @@ impl Wait {
         self.follow_nodes(cluster, &runs);
         let start = self.start.as_ref().unwrap_or(now);
         let unpooled = unpooled(&start.nodes);
-        let carried = crate::platforms::habits(start).kube_proxies;
         let mut all = Vec::new();
         for (index, condition) in self.conditions.iter().enumerate() {
             let matcher = Matcher {
@@ -142,7 +141,6 @@ impl Wait {
                 now,
                 runs: &runs,
                 controllers: &cluster.inventory.extras.controllers,
-                carried,
                 unpooled,
             };
             let matches = matcher.matches();

@@ -1,6 +1,5 @@
 //! Objects as a snapshot writes them: the fields that are read, in the form that Kubernetes gives them.
 
-use crate::platforms::local::KIND_PROVIDER;
 use bytes::Bytes;
 use jiff::Timestamp;
 use prost::Message as _;
@@ -15,6 +14,7 @@ use crate::collect::wire::values::Entry;
 use crate::inventory::observed::{
     self, Meta, ObservedContainer, ObservedLease, ObservedNode, ObservedOperator, ObservedPod,
 };
+use crate::platforms::local::KIND_PROVIDER;
 
 /// An object of a List.
 #[derive(Serialize)]
@@ -108,7 +108,15 @@ pub(super) fn node(node: &ObservedNode) -> Item {
     };
     let spec = NodeSpec {
         unschedulable: node.cordoned,
-        taints: node.taints.iter().map(|key| Taint { key: bytes(key) }).collect(),
+        taints: node
+            .taints
+            .iter()
+            .map(|it| Taint {
+                key: bytes(&it.key),
+                value: bytes(&it.value),
+                effect: bytes(it.effect.unwrap_or_default()),
+            })
+            .collect(),
         provider_id: bytes(if node.is_of_kind { KIND_PROVIDER } else { "" }),
     };
     Item {

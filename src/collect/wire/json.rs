@@ -388,7 +388,8 @@ mod tests {
         assert_eq!(node.meta.annotations, [pair("kwok.x-k8s.io/node", "fake"),]);
         assert_eq!(node.system.unwrap().to_string(), "Talos (v1.7)");
         assert!(node.cordoned);
-        assert_eq!(node.taints, ["virtual-kubelet.io/provider"]);
+        let taints: Vec<_> = node.taints.iter().map(|it| &it.key).collect();
+        assert_eq!(taints, ["virtual-kubelet.io/provider"]);
         assert_eq!(node.ready.as_deref(), Some("True"));
         assert_eq!(node.kubelet_version.as_deref(), Some("v1.36.2"));
         assert_eq!(node.runtime_version, None, "an empty text is none");

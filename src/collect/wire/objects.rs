@@ -110,6 +110,12 @@ pub(crate) struct Taint {
     #[prost(bytes = "bytes", tag = "1")]
     #[serde(with = "text")]
     pub(crate) key: Bytes,
+    #[prost(bytes = "bytes", tag = "2")]
+    #[serde(with = "text", skip_serializing_if = "Bytes::is_empty")]
+    pub(crate) value: Bytes,
+    #[prost(bytes = "bytes", tag = "3")]
+    #[serde(with = "text", skip_serializing_if = "Bytes::is_empty")]
+    pub(crate) effect: Bytes,
 }
 
 #[derive(Clone, PartialEq, Message, Deserialize, Serialize)]

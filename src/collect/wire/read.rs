@@ -1,7 +1,6 @@
 //! Turns objects in either encoding into [`observed`](crate::inventory::observed) values. A member is decoded only when
 //! it is needed, and objects that are not needed are not decoded further.
 
-use crate::inventory::unlisted;
 use bytes::Bytes;
 use jiff::Timestamp;
 use prost::Message;
@@ -18,13 +17,15 @@ use crate::inventory::extras::Controller;
 use crate::inventory::health::{NotRunning, OperatorState, Trouble};
 use crate::inventory::image::{Reference, may_name_component, names_component};
 use crate::inventory::k0s::{K0sObject, LEASE_NAMESPACE, LEASE_PREFIX};
-use crate::inventory::labels::{HOSTNAME, Wanted, is_kept_taint};
+use crate::inventory::labels::{HOSTNAME, Wanted, is_known_taint};
 use crate::inventory::observed::{
     self, Meta, ObservedContainer, ObservedLease, ObservedNode, ObservedOperator, ObservedPod, Owner,
 };
 use crate::inventory::os_image::{OsImage, Release};
 use crate::inventory::platform::shows_platform;
 use crate::inventory::read_gap::{Malformed, UnreadableObject, bounded};
+use crate::inventory::taint::Taint;
+use crate::inventory::unlisted;
 use crate::platforms::local::{KIND_PROVIDER, known_image};
 
 /// A member of an object that is not decoded yet.
@@ -124,8 +125,14 @@ impl<E: Encoded> Members<E> {
             cordoned: unschedulable,
             taints: taints
                 .iter()
-                .filter_map(|taint| text(&taint.key))
-                .filter(|key| is_kept_taint(key))
+                .filter_map(|it| {
+                    Some(Taint::new(
+                        text(&it.key)?,
+                        text(&it.value).unwrap_or_default(),
+                        &it.effect,
+                    ))
+                })
+                .filter(Taint::is_kept)
                 .collect(),
             ready: condition(&conditions, "Ready").and_then(|ready| text(&ready.status)),
             kubelet_version: text(&info.kubelet_version),

@@ -69,7 +69,7 @@ pub(super) fn virtual_node(seen: &ObservedNode) -> Option<VirtualNode> {
     } else if meta.label(labels::VCLUSTER).is_some() {
         Some(VirtualNode::Vcluster)
     } else if meta.label(labels::TYPE) == Some("virtual-kubelet")
-        || seen.taints.iter().any(|key| labels::is_virtual_taint(key))
+        || seen.taints.iter().any(|it| labels::is_virtual_taint(&it.key))
         || version.contains("-vk-")
     {
         Some(VirtualNode::VirtualKubelet)
@@ -168,7 +168,11 @@ mod tests {
     #[test]
     fn each_mark_tells_a_virtual_node() {
         let mut tainted = seen("a", "v1.30.0");
-        tainted.taints.push("virtual-kubelet.io/provider".to_owned());
+        tainted.taints.push(crate::inventory::taint::Taint::new(
+            "virtual-kubelet.io/provider".to_owned(),
+            String::new(),
+            b"",
+        ));
         let mut kwok = seen("a", "v1.30.0");
         kwok.meta
             .annotations

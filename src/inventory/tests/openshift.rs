@@ -140,6 +140,9 @@ fn the_kube_proxies_of_openshift_alone_say_nothing_of_its_other_pods() {
         .ran();
     let mut observed = cluster("v1.33.2", vec![node("a", "v1.33.2")], vec![kube_proxy]);
     observed.origin = Origin::Files;
+    if let Listing::Read { listed, items, .. } = &mut observed.pods {
+        *listed = items.len();
+    }
     let alone = inventory(observed.clone());
     let skipped: Vec<_> = required(&alone).iter().map(|gap| gap.skipped()).collect();
     assert_eq!(skipped, [Some(Resource::Pods)]);

@@ -213,6 +213,11 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
         Evidence::OldChains(minor) => {
             format!("A direct update of kube-proxy {minor} to 1.28 or newer can break Services")
         }
+        Evidence::EtcdImageVolume { containerd } => {
+            format!(
+                "With kOps 1.34 or newer, etcd may not start on the containerd {containerd} of this image"
+            )
+        }
         Evidence::K3sFlannel { .. } => {
             "With k3s's Flannel, these agents start no pods after a reboot".to_owned()
         }
@@ -333,6 +338,11 @@ pub(crate) fn remediation(risk: &Risk) -> String {
             )
         }
         Evidence::OldChains(_) => OLD_CHAINS_REMEDY.to_owned(),
+        Evidence::EtcdImageVolume { .. } => {
+            "First give the instance groups of the control plane a newer image, with containerd 2.1 or newer: kOps \
+             mounts etcd as an image volume, and does not replace the containerd of Flatcar or Container-Optimized OS."
+                .to_owned()
+        }
         Evidence::K3sFlannel { servers } => format!(
             "Upgrade these agents as soon as all servers run {servers}, and do not restart them at their old version. \
              Plan that first, with --target {servers} --finish-nodes."

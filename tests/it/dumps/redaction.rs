@@ -6,6 +6,7 @@ use std::time::Duration;
 use kubectl_skew::collect::save::save;
 use kubectl_skew::inventory::observed::*;
 use kubectl_skew::inventory::read_gap::*;
+use kubectl_skew::inventory::taint::Taint;
 
 use super::support::read;
 
@@ -137,7 +138,11 @@ fn marked() -> Observed {
             MARK,
         ),
         cordoned: true,
-        taints: vec![mark()],
+        taints: vec![Taint {
+            key: mark(),
+            value: mark(),
+            effect: Some("NoSchedule"),
+        }],
         ready: some(),
         kubelet_version: Some(version()),
         runtime_version: Some(format!("{MARK}://1.7.2-{MARK}")),

@@ -3,6 +3,7 @@
 use kubectl_skew::collect::save::save;
 use kubectl_skew::inventory::observed::*;
 use kubectl_skew::inventory::read_gap::*;
+use kubectl_skew::inventory::taint::Taint;
 
 use super::support::*;
 
@@ -39,7 +40,17 @@ fn cluster() -> Observed {
             ],
         ),
         cordoned: name.ends_with('1'),
-        taints: vec!["virtual-kubelet.io/provider".to_owned()],
+        taints: vec![
+            Taint {
+                key: "virtual-kubelet.io/provider".to_owned(),
+                ..Taint::default()
+            },
+            Taint {
+                key: "dedicated".to_owned(),
+                value: "gpu".to_owned(),
+                effect: Some("NoExecute"),
+            },
+        ],
         ready: Some("True".to_owned()),
         kubelet_version: Some("v1.36.2".to_owned()),
         runtime_version: Some("containerd://2.1.5".to_owned()),

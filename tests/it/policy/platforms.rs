@@ -135,6 +135,14 @@ const OPENSHIFT: [Line; 25] = [
     (40, 38),
 ];
 
+/// ACK: one release older, which up to 1.30 is two minors.
+#[rustfmt::skip]
+const ACK: [Line; 25] = [
+    (16, 14), (17, 15), (18, 16), (19, 17), (20, 18), (21, 19), (22, 20), (23, 21), (24, 22),
+    (25, 23), (26, 24), (27, 25), (28, 26), (29, 27), (30, 28), (31, 30), (32, 31), (33, 32),
+    (34, 33), (35, 34), (36, 35), (37, 36), (38, 37), (39, 38), (40, 39),
+];
+
 /// kubeadm: one older up to 1.28, then as upstream.
 #[rustfmt::skip]
 const KUBEADM: [Line; 25] = [
@@ -167,7 +175,8 @@ const KUBEADM: [Line; 25] = [
 
 fn table(platform: &str) -> &'static [Line; 25] {
     match platform {
-        "k0s" | "roks" | "ack" => &ONE,
+        "k0s" | "roks" => &ONE,
+        "ack" => &ACK,
         "gke" | "iks" | "aks" | "gardener" | "kubeone" => &TWO,
         "openshift" => &OPENSHIFT,
         "kubeadm" => &KUBEADM,

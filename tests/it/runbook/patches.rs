@@ -358,17 +358,17 @@ fn a_suffix_that_means_something_to_a_shell_is_a_variable() {
 }
 
 #[test]
-fn wait_and_the_report_hold_an_add_on_to_the_minor_alone() {
+fn the_report_holds_an_add_on_to_the_minor_alone_and_a_wait_to_what_was_typed() {
     let old = "registry.k8s.io/kube-proxy:v1.34.0";
     for (platform, is_done) in [("unknown", true), ("kubeadm", false)] {
         let cluster = of(platform).proxied(old);
         let report = cluster.report("--target 1.34.3 --finish-nodes");
-        let wait = cluster.run("wait control-plane=1.34.3 kube-proxy=1.34.3".split(' '));
-        assert_eq!(
-            (report["progress"]["done"] == true, wait.status.success()),
-            (is_done, is_done),
-            "{platform}"
-        );
+        assert_eq!(report["progress"]["done"] == true, is_done, "{platform}");
+        for selector in ["kube-proxy", "daemonset/kube-proxy"] {
+            let codes = ["1.34.3", "1.34.0", "1.34"]
+                .map(|it| cluster.run(["wait", &format!("{selector}={it}")]).status.code());
+            assert_eq!(codes, [2, 0, 0].map(Some), "{platform} {selector}");
+        }
     }
 }
 

@@ -413,3 +413,20 @@ fn only_on_eks_a_sentence_says_how_to_see_which_cluster_aws_would_change() {
         }
     }
 }
+
+#[test]
+fn one_release_of_ack_is_two_minors_before_1_31() {
+    for (server, kubelet, target, verdict) in [
+        (28, 28, "1.30", "ready"),
+        (28, 26, "1.30", "blocked"),
+        (30, 30, "1.31", "ready"),
+        (30, 28, "1.31", "blocked"),
+        (30, 30, "1.32", "blocked"),
+        (32, 31, "1.33", "blocked"),
+    ] {
+        let version = |minor| format!("v1.{minor}.4-aliyun.1");
+        let nodes = super::clusters::pool("alibabacloud.com/nodepool-id", "web", 2, &version(kubelet));
+        let report = super::clusters::cluster(&version(server), nodes).report(&format!("--target {target}"));
+        assert_eq!(report["verdict"], verdict, "{server} {kubelet} {target}");
+    }
+}

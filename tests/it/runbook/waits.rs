@@ -2,7 +2,9 @@
 
 use serde_json::Value;
 
-use super::clusters::{Cluster, EKS, KARPENTER, NODE_GROUP, Page, cluster, node, of, pool};
+use super::clusters::{
+    Cluster, EKS, KARPENTER, MANAGED, NODE_GROUP, Page, SELF_MANAGED, cluster, node, of, pool,
+};
 
 /// The arguments of the waits of a step, with the loops unrolled: the checks of other hosts, and the waits for changes.
 pub(super) fn waits(step: &Page) -> [Vec<Vec<String>>; 2] {
@@ -150,4 +152,58 @@ fn a_wait_that_can_hold_before_its_step_says_so() {
     let words = format!("--target 1.35 --rollout-file {}", rollout.path().display());
     spot.runbook(&words).has(warning);
     spot.runbook(FINISH).lacks(warning);
+}
+
+#[test]
+fn no_wait_asks_for_a_patch_of_kube_proxy_that_no_step_installs() {
+    let image = |release: &str| format!("registry.k8s.io/kube-proxy:v{release}");
+    let carriers = [
+        "kubeadm",
+        "cluster-api",
+        "eks-anywhere",
+        "talos",
+        "aks",
+        "aks-auto",
+        "doks",
+        "lke",
+    ];
+    let mut checked = 0;
+    for platform in MANAGED.into_iter().chain(SELF_MANAGED) {
+        for (name, minor) in [
+            ("kube-proxy", "1.34"),
+            ("kube-proxy", "1.35"),
+            ("kube-proxy-windows", "1.35"),
+        ] {
+            let mut cluster = of(platform);
+            cluster.kube_proxy = Some((name.to_owned(), image("1.34.1")));
+            let words = format!("--target {minor}.9 --finish-nodes");
+            let page = cluster.runbook(&words);
+            let patched = |version: &str| version.replace("1.34.3", &format!("{minor}.9"));
+            cluster.server = patched(&cluster.server);
+            cluster
+                .nodes
+                .iter_mut()
+                .for_each(|node| node.version = patched(&node.version));
+            // An add-on stays at the vendor's patch. What the platform updates with the control plane gets the typed one.
+            cluster.kube_proxy = Some((name.to_owned(), image(&format!("{minor}.1"))));
+            if name == "kube-proxy" && carriers.contains(&platform) || platform == "k0s" {
+                cluster.kube_proxy = Some((name.to_owned(), image(&format!("{minor}.9"))));
+            }
+            let is_of_proxies =
+                |word: &String| word.starts_with("kube-proxy") || word.starts_with("daemonset/");
+            let conditions = waits(&page)
+                .into_iter()
+                .flatten()
+                .filter(|words| words[0] == "wait")
+                .flatten();
+            for condition in conditions.filter(is_of_proxies) {
+                assert!(
+                    holds(&cluster, &["wait".to_owned(), condition.clone()]),
+                    "{platform} {words}: {condition}"
+                );
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked > 60, "{checked}");
 }

@@ -7,11 +7,13 @@ use super::versions::{emulated, number, runtime};
 use crate::inventory::component::Component;
 use crate::inventory::extras::{Budget, Controller, Extras};
 use crate::inventory::health::{NotRunning, Trouble};
+use crate::inventory::labels::is_known_taint;
 use crate::inventory::observed::{
     ContainerStatus, Cut, Listing, Observed, ObservedContainer, ObservedLease, ObservedNode,
     ObservedOperator, ObservedPod, VersionAnswer,
 };
 use crate::inventory::read_gap::{Malformed, ReadFault, ReadGap, UnreadableObject};
+use crate::inventory::taint::Taint;
 
 /// The redacted copy of everything that was read.
 pub(in crate::collect::save) fn redact(observed: &Observed) -> Observed {
@@ -156,11 +158,7 @@ impl RedactedNames {
             kernel: *kernel,
             is_of_kind: *is_of_kind,
             cordoned: *cordoned,
-            taints: taints
-                .iter()
-                .filter(|key| crate::inventory::labels::is_kept_taint(key))
-                .cloned()
-                .collect(),
+            taints: taints.iter().map(|it| self.taint(it)).collect(),
             ready: ready
                 .as_deref()
                 .map(|ready| one_of(&["True", "False"], ready, "Unknown")),
@@ -176,6 +174,22 @@ impl RedactedNames {
                 .iter()
                 .map(|names| names.iter().map(|image| self.image(image)).collect())
                 .collect(),
+        }
+    }
+
+    fn taint(&self, Taint { key, value, effect }: &Taint) -> Taint {
+        Taint {
+            key: if is_known_taint(key) {
+                key.clone()
+            } else {
+                self.value(key)
+            },
+            value: if value.is_empty() {
+                String::new()
+            } else {
+                self.value(value)
+            },
+            effect: *effect,
         }
     }
 

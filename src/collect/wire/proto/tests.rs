@@ -1,11 +1,12 @@
-use crate::inventory::os_image::{OsImage, Release};
 use bytes::Bytes;
 
 use super::*;
 use crate::collect::wire::SeenPod;
 use crate::inventory::labels::Wanted;
 use crate::inventory::observed::{ContainerStatus, Meta, ObservedContainer, ObservedNode, Owner};
+use crate::inventory::os_image::{OsImage, Release};
 use crate::inventory::read_gap::Malformed;
+use crate::inventory::taint::Taint;
 
 /// A length-delimited field.
 fn field(tag: u8, content: impl AsRef<[u8]>) -> Vec<u8> {
@@ -43,7 +44,14 @@ fn a_node_keeps_what_is_read_of_it() {
     let spec = message(&[
         field(1, "10.0.0.0/24"),
         number(4, 1),
-        field(5, field(1, "virtual-kubelet.io/provider")),
+        field(
+            5,
+            message(&[
+                field(1, "virtual-kubelet.io/provider"),
+                field(2, "x"),
+                field(3, "NoSchedule"),
+            ]),
+        ),
         field(5, field(1, "node.kubernetes.io/unschedulable")),
     ]);
     let info = message(&[
@@ -88,7 +96,11 @@ fn a_node_keeps_what_is_read_of_it() {
                 ..Meta::default()
             },
             cordoned: true,
-            taints: vec!["virtual-kubelet.io/provider".to_owned()],
+            taints: vec![Taint {
+                key: "virtual-kubelet.io/provider".to_owned(),
+                value: "x".to_owned(),
+                effect: Some("NoSchedule")
+            }],
             ready: Some("True".to_owned()),
             kubelet_version: Some("v1.36.2".to_owned()),
             runtime_version: Some("containerd://2.1.0".to_owned()),

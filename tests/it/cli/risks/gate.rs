@@ -119,6 +119,7 @@ fn explain_knows_every_key() {
         "node-image/cgroup-v1",
         "node/old-iptables-chains",
         "node/k3s-flannel",
+        "control-plane/etcd-image-volume",
         "node-runtime/cri-o-minor",
         "add-on/cluster-autoscaler",
         "drain/disruption-budget",

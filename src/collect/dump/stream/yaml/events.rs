@@ -15,6 +15,7 @@ use serde_saphyr::granit_parser::{BufferedInput, Event, Marker, Options, Parser,
 use super::cause::cause;
 use super::progress::{Members, Progress};
 use super::text::DocumentText;
+use super::text::{MASK, PLAIN_MASK};
 use crate::collect::dump::error::{At, DumpError};
 use crate::collect::dump::text_buffer::Marks;
 
@@ -180,7 +181,10 @@ impl Writer<'_> {
         self.open.last().map(|open| open.next)
     }
 
-    fn take(&mut self, event: Event<'_>) -> Result<(), DumpError> {
+    fn take(&mut self, mut event: Event<'_>) -> Result<(), DumpError> {
+        if let (Event::Scalar(text, ..), true) = (&mut event, self.progress.has_mask.get()) {
+            *text = text.replace(PLAIN_MASK, MASK).into();
+        }
         let is_key = self.next() == Some(Next::Key);
         match event {
             Event::Scalar(text, ScalarStyle::Plain, ..) if is_key && text == "<<" => {

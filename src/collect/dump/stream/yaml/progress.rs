@@ -12,6 +12,8 @@ pub(super) struct Progress {
     pub(super) members: Cell<Members>,
     /// The size that aliases may still expand to.
     pub(super) aliases: Cell<usize>,
+    /// Whether the parser got a [`PLAIN_MASK`](super::text::PLAIN_MASK).
+    pub(super) has_mask: Cell<bool>,
     /// What follows the document.
     pub(super) end: Cell<End>,
 }
@@ -60,6 +62,7 @@ impl Progress {
             failure: RefCell::default(),
             bytes: Cell::default(),
             members: Cell::default(),
+            has_mask: Cell::default(),
             end: Cell::new(End::Last),
         }
     }

@@ -14,6 +14,11 @@ use crate::collect::dump::text_buffer::TextBuffer;
 /// How much of the text is in memory, besides what the parser keeps.
 const PIECE: usize = 64 << 10;
 
+/// Troubleshoot puts this in place of a value, without quotes.
+pub(super) const MASK: &str = "***HIDDEN***";
+/// The parser gets this instead, because a value that begins with `*` is an alias. The character is for private use.
+pub(super) const PLAIN_MASK: &str = "\u{e000}**HIDDEN***";
+
 pub(super) struct DocumentText<'b, 'r> {
     buffer: &'b mut TextBuffer<'r>,
     progress: &'b Progress,
@@ -110,6 +115,10 @@ impl<'b, 'r> DocumentText<'b, 'r> {
             }
         }
         *self.has_object = *self.has_object || signs::has_object(self.piece.as_bytes());
+        if memchr::memmem::find(self.piece.as_bytes(), MASK.as_bytes()).is_some() {
+            self.piece = self.piece.replace(MASK, PLAIN_MASK);
+            self.progress.has_mask.set(true);
+        }
         let bytes = self.progress.bytes.get() + self.piece.len();
         self.progress.bytes.set(bytes);
         if bytes > MAX_OBJECT << 20 {

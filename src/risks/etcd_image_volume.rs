@@ -1,0 +1,61 @@
+//! `control-plane/etcd-image-volume`: kOps mounts etcd in a way that the containerd of a host's image may not support.
+
+use super::risk::{Check, Context, Evidence, Found, Source};
+use crate::inventory::os_image::{Release, System};
+use crate::inventory::version::Minor;
+use crate::platforms::kops;
+
+pub(super) static CHECK: Check = Check {
+    key: "control-plane/etcd-image-volume",
+    what: "On kOps, a step takes the control plane to 1.33 or newer, or to a patch of it, and one of its hosts runs \
+           Flatcar or Container-Optimized OS with a containerd older than 2.1.",
+    why: "From kOps 1.34 on, etcd is mounted as an image volume, which needs containerd 2.1. kOps goes by \
+          spec.containerd.version, but these systems bring their own containerd, so etcd may not start on a new host. A \
+          cluster shows neither that field nor the release of kOps: if you use an older kOps, or up to kOps 1.36 set \
+          that field below 2.1, accept the risk with a waiver.",
+    remedy: "First give the instance groups of the control plane an image with containerd 2.1 or newer.",
+    sources: || SOURCES.to_vec(),
+    find,
+};
+
+/// The last minor for which kOps 1.34 uses no image volume.
+const LAST: Minor = Minor::new(32);
+const CONTAINERD: Release = Release::new(2, 1);
+
+const SOURCES: [Source; 2] = [
+    Source {
+        url: "https://github.com/kubernetes/kops/blob/release-1.34/pkg/apis/kops/cluster.go",
+        date: "2027-01-05",
+    },
+    Source {
+        url: "https://github.com/kubernetes/kops/blob/release-1.34/nodeup/pkg/model/containerd.go",
+        date: "2027-01-05",
+    },
+];
+
+fn find(context: &Context<'_>, found: &mut Found) {
+    if context.upgrader.name != kops::SPEC.name {
+        return;
+    }
+    let step = context.hops_up().find(|hop| hop.to > LAST).map(|hop| hop.number);
+    if step.is_none() && context.hops_above(LAST).is_none() {
+        return;
+    }
+    for (node, machine) in context.machines().filter(|(node, _)| node.is_control_plane()) {
+        let has_own = machine
+            .image
+            .is_some_and(|it| matches!(it.system, System::Flatcar | System::Cos));
+        let version = node
+            .runtime
+            .as_deref()
+            .and_then(|it| it.strip_prefix("containerd://"));
+        if let Some(containerd) = version
+            .and_then(Release::parse)
+            .filter(|it| has_own && *it < CONTAINERD)
+        {
+            for source in SOURCES {
+                found.add(Evidence::EtcdImageVolume { containerd }, source, Some(node), step);
+            }
+        }
+    }
+}
