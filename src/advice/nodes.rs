@@ -325,11 +325,10 @@ fn is_only_worker(cluster: &Cluster<'_>, drained: usize, is_alone: bool) -> bool
         // The block that has upgraded a node has also waited until it is Ready.
         let is_ready = !own.is_not_ready() || cluster.has_moved(node);
         let is_open = is_ready && !cordoned::stays(cluster, node, cluster.control_plane);
-        let counts = match node == drained {
-            true => is_alone || is_open,
-            false => {
-                is_open && !cluster.health.is_leaving(own) && machine.admits_pods_of(cluster.machine(drained))
-            }
+        let counts = if node == drained {
+            is_alone || is_open
+        } else {
+            is_open && !cluster.health.is_leaving(own) && machine.admits_pods_of(cluster.machine(drained))
         };
         counts && cluster.platform.takes_pods(own, machine)
     };

@@ -24,6 +24,7 @@ const ANSWER: &str = "$(echo \"$nodes\")";
 
 const OTHERS_RUN: &str = "{others-run}";
 
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub(super) struct Script {
     platform: &'static Spec,
     /// The flags of every `kubectl`; `None` if the operator names the context.
@@ -64,7 +65,6 @@ impl Script {
             unsafe_names: BTreeMap::new(),
             said: BTreeSet::new(),
             previewed: BTreeSet::new(),
-
             needs_backup: false,
         }
     }

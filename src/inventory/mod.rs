@@ -39,6 +39,7 @@ pub mod version;
 pub use cluster::{Inventory, SetAside, WhySetAside};
 pub use component::{Instance, InstanceSource};
 pub use node::{Binding, BindingKind, KubeProxy, Kubelet, Node, ProxyUnit, Unread, VirtualNode, Workload};
+#[cfg(feature = "live")]
 pub(crate) use reading::has_no_pods;
 pub use reading::{ReadOptions, read};
 

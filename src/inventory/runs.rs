@@ -159,7 +159,7 @@ impl<'a> Runs<'a> {
 }
 
 /// The nodes with the role of a server, a kube-apiserver or a member of etcd.
-fn servers<'a>(inventory: &'a Inventory) -> HashSet<&'a str> {
+fn servers(inventory: &Inventory) -> HashSet<&str> {
     let apiservers = inventory
         .instances
         .iter()

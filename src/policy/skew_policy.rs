@@ -153,6 +153,7 @@ impl Policy {
     }
 
     /// Whether `component` at the minor `own` is too new if the oldest apiserver runs `lo`.
+    #[expect(clippy::unused_self, reason = "no platform tightens this direction")]
     pub(crate) fn is_newer(&self, component: Component, own: Minor, lo: Minor) -> bool {
         let newer =
             limits::limit(UPSTREAM, component, Component::KubeApiserver, own).map_or(0, |row| row.newer);

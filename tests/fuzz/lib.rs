@@ -14,8 +14,8 @@ use kubectl_skew::collect::dump::{DumpRequest, Input, observe_from};
 use kubectl_skew::inventory::labels::Wanted;
 use kubectl_skew::inventory::observed::Observed;
 use kubectl_skew::inventory::{Inventory, ReadOptions, read};
-use kubectl_skew::render::{Format, Style, render};
-use kubectl_skew::report::{Report, Severity, Verdict};
+use kubectl_skew::render::{Format, Style};
+use kubectl_skew::report::{Judgement, Severity, Verdict};
 use kubectl_skew::triage::{App, Ask, Host, Start};
 
 pub fn demo() -> Inventory {
@@ -35,12 +35,12 @@ pub fn dump(stream: impl Read) -> Option<Observed> {
 }
 
 /// Judges and plans the next minor.
-pub fn judge(observed: Observed) -> Report {
+pub fn judge(observed: Observed) -> Judgement {
     report(read(observed, &ReadOptions::default()), "next")
 }
 
 /// The report, which is never ready with a blocker or a required gap.
-pub fn report(inventory: Inventory, target: &str) -> Report {
+pub fn report(inventory: Inventory, target: &str) -> Judgement {
     let ask = Ask {
         target: target.parse().ok(),
         ..Ask::default()
@@ -85,9 +85,9 @@ pub fn named(text: &str) -> Inventory {
 }
 
 /// The report in a format, in which no text from the cluster has an effect.
-pub fn rendered(report: &Report, format: Format, style: &Style) -> String {
+pub fn rendered(report: &Judgement, format: Format, style: &Style) -> String {
     let mut bytes = Vec::new();
-    render(report, format, style, &mut bytes).unwrap();
+    report.write_styled(format, style, &mut bytes).unwrap();
     let text = String::from_utf8(bytes).unwrap();
     harmless::harmless(format, &text);
     text

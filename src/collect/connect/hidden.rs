@@ -50,9 +50,10 @@ impl HiddenCluster {
             // A file that only overrides the server, as for a tunnel, has neither a context for it nor another user.
             let takes_cluster = |earlier: &&Kubeconfig| {
                 let has_context = earlier.contexts.values().any(|it| it.cluster == entry.cluster);
-                let is_its_own = match is_repeated {
-                    true => has_context && !hides(merged, earlier, name),
-                    false => has_context || hides_user(earlier, own, entry),
+                let is_its_own = if is_repeated {
+                    has_context && !hides(merged, earlier, name)
+                } else {
+                    has_context || hides_user(earlier, own, entry)
                 };
                 is_its_own && hides(earlier, own, name)
             };

@@ -21,4 +21,6 @@ pub mod table;
 pub(crate) mod values;
 
 pub use read::SeenPod;
-pub(crate) use read::{SeenLease, SeenNode, undecodable};
+#[cfg(feature = "live")]
+pub(crate) use read::undecodable;
+pub(crate) use read::{SeenLease, SeenNode};

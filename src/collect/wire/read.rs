@@ -17,7 +17,7 @@ use crate::inventory::extras::Controller;
 use crate::inventory::health::{NotRunning, OperatorState, Trouble};
 use crate::inventory::image::{Reference, may_name_component, names_component};
 use crate::inventory::k0s::{K0sObject, LEASE_NAMESPACE, LEASE_PREFIX};
-use crate::inventory::labels::{HOSTNAME, Wanted, is_known_taint};
+use crate::inventory::labels::{HOSTNAME, Wanted};
 use crate::inventory::observed::{
     self, Meta, ObservedContainer, ObservedLease, ObservedNode, ObservedOperator, ObservedPod, Owner,
 };

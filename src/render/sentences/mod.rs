@@ -38,13 +38,13 @@ pub use gap::{gap, gap_reason};
 pub(crate) use headline::impossible_assumptions;
 pub(crate) use last_lines::gate_outcome;
 pub(crate) use limit::allowed;
-pub(crate) use numbers::{age, count, more, numbers, thousands};
+pub(crate) use numbers::{count, more, numbers, thousands};
 pub use numbers::{list, names, of};
-pub(crate) use plan::{cause, lagging, no_plan, note, obstacle, plan_counts, plan_rest, reason, remaining};
+pub(crate) use plan::{cause, lagging, note, obstacle, reason, remaining};
 pub use pools::Pools;
 pub(crate) use pools::pools_within;
 pub use rollback::target;
-pub(crate) use step_lines::{StepLine, step_lines};
+pub(crate) use step_lines::StepLine;
 pub(crate) use verdict::{SCOPE, excluded, missing};
 pub use verdict::{assumed, summary, today, verdict};
 pub use waivers::waiver_notes;
@@ -53,8 +53,6 @@ pub(crate) use waivers::{acceptance, acceptances};
 pub(super) use blockers::Blockers;
 pub(crate) use cluster::cluster_parts;
 pub(super) use cluster::{dump_time, read_time, undated_parts};
-#[cfg(feature = "tui")]
-pub(crate) use finding::reasons;
 pub(super) use first_line::whole_headline;
 pub(crate) use first_line::{below_headline, summary_lines, verdict_line};
 pub(crate) use gap::{WHO_GRANTS, gap_in};
@@ -76,3 +74,10 @@ pub(super) use progress::is_plainly_done;
 pub(super) use rest::{outside_goal, postponed};
 pub(super) use step_lines::{hop_warnings, lines_of, runs, step_reasons};
 pub(crate) use verdict::{exit_code, gate};
+#[cfg(feature = "tui")]
+pub(crate) use {
+    finding::reasons,
+    numbers::age,
+    plan::{no_plan, plan_counts, plan_rest},
+    step_lines::step_lines,
+};

@@ -230,11 +230,12 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
 /// For a report without remedies: that the risk may be gone in a moment.
 pub(in crate::render) fn may_pass(risk: &Risk) -> Option<&'static str> {
     match &risk.evidence {
-        Evidence::NotReady(NotReady::AfterUpgrade) => Some("if only joining, check again in a minute"),
+        Evidence::NotReady(NotReady::AfterUpgrade) | Evidence::NoKubeProxy => {
+            Some("if only joining, check again in a minute")
+        }
         Evidence::Operator(operator) if operator.may_be_deploying => {
             Some("if only deploying, check again in a minute")
         }
-        Evidence::NoKubeProxy => Some("if only joining, check again in a minute"),
         Evidence::KubeProxy { first, .. } if !first.has_failed() => {
             Some("if only starting, check again in a minute")
         }

@@ -121,29 +121,29 @@ fn colour_adds_nothing_but_colour() {
 fn the_verdict_line_for_programs_keeps_its_words() {
     for (report, line) in [
         (
-            samples::ready(),
+            samples::ready as fn() -> _,
             "READY for 1.37 by version skew · prod-eu-1 · no node must be upgraded first · today: in policy",
         ),
         (
-            samples::blocked(),
+            samples::blocked,
             "BLOCKED for 1.37 by version skew · prod-eu-1 · 13 of 15 nodes must be upgraded first · today: 2 of 15 nodes \
              out of policy · not assessed: 1 optional",
         ),
         (
-            samples::unknown(),
+            samples::unknown,
             "UNKNOWN for 1.37 by version skew · prod-eu-1 · no node must be upgraded first · today: 1 of 2 kubelets in \
              policy; kube-proxy not seen · not assessed: 2 required, 1 optional",
         ),
         (
-            samples::patch(),
+            samples::patch,
             "READY for 1.36.5 (a patch move) by version skew · prod-eu-1 · today: in policy",
         ),
         (
-            samples::today(),
+            samples::today,
             "OUT OF POLICY today by version skew · nodes.json and 1 more · 2 of 15 nodes out of policy · not assessed: 1 optional",
         ),
         (
-            samples::hypothetical(),
+            samples::hypothetical,
             "READY for 1.37 by version skew · prod-eu-1 · no node must be upgraded first · today: in policy · \
              hypothetical: pool/web=1.36 · excluded: node/db-1",
         ),
@@ -152,7 +152,7 @@ fn the_verdict_line_for_programs_keeps_its_words() {
             quiet: true,
             ..piped()
         };
-        assert_eq!(rendered(&report, Format::Table, &quiet), format!("{line}\n"));
+        assert_eq!(rendered(&report(), Format::Table, &quiet), format!("{line}\n"));
     }
 }
 
