@@ -2,6 +2,7 @@
 //! builds the servers and runs these tests.
 
 #![expect(clippy::unwrap_used, reason = "a test fails if its setup fails")]
+#![expect(clippy::print_stdout, reason = "it is shown if a test fails")]
 
 #[path = "../support/mod.rs"]
 mod support;

@@ -81,7 +81,7 @@ fn checks_other_hosts(call: &[String]) -> bool {
 
 impl Operator {
     pub(super) fn of(version: &str, lag: u16, objects: Vec<Object>) -> Self {
-        let cluster = Cluster::start(SINGLE.scenario(objects), version);
+        let cluster = Cluster::start(SINGLE.bare(objects), version);
         let directory = tempfile::tempdir().unwrap();
         for name in PROGRAMS.into_iter().chain(["kubectl"]) {
             let program = repository().join("tests/cluster/rehearsal/program");

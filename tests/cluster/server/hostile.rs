@@ -136,9 +136,7 @@ fn row(format: Format, name: &str, pool: Option<&str>, kubelet: &str, kube_proxy
         Format::Json | Format::Yaml => raw.to_owned(),
         Format::Markdown => cut_behind(&shown(raw), 600),
         Format::Table | Format::Wide => cut_in_the_middle(&shown(raw), 300),
-        Format::Junit | Format::Sarif | Format::Csv | Format::Html | Format::Name | Format::Runbook => {
-            shown(raw)
-        }
+        _ => shown(raw),
     };
     let version = |raw: &str| match format {
         Format::Json | Format::Yaml => raw.to_owned(),

@@ -15,7 +15,7 @@ use crate::support::{ControlPlane, Server};
 
 #[test]
 fn seeded_objects_are_what_kubectl_lists() {
-    let cluster = SINGLE.scenario([
+    let cluster = SINGLE.bare([
         node("a", "v1.36.2").cordoned(),
         node("b", "v1.35.0"),
         kube_proxy("a", "v1.36.2"),
@@ -58,7 +58,7 @@ fn seeded_objects_are_what_kubectl_lists() {
     assert_ne!(cluster.kubectl().args(leaving).run().success(), "");
     drop(cluster);
 
-    let empty = SINGLE.scenario([]);
+    let empty = SINGLE.bare([]);
     let everything = ["get", "nodes,pods", "-A", "--ignore-not-found"];
     assert_eq!(empty.kubectl().args(everything).run().success(), "");
 }

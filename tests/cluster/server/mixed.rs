@@ -234,9 +234,10 @@ fn nothing_read_is_lost() {
     told.sort();
     told.dedup();
     let listed = names(&["get", "pods", "-n", "kube-system"]);
-    // Pods that have ended or not started yet do not count; these are all of them.
+    // Pods that are no component, have ended or have not started do not count; these are all of them.
     let passed_over = [
         "pod/cilium-x7k2p",
+        "pod/coredns-0",
         "pod/kube-proxy-nowhere",
         "pod/kube-proxy-odd-3-old",
     ];

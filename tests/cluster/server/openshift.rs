@@ -49,8 +49,8 @@ fn an_operator_that_lags_is_a_finding() {
     assert_eq!(
         report.findings(),
         [
+            ("version-skew/kube-scheduler-post-upgrade", "blocker", vec![]),
             ("version-skew/kube-scheduler-behind", "warning", vec![]),
-            ("version-skew/kube-scheduler-post-upgrade", "warning", vec![])
         ]
     );
 }

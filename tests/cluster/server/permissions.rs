@@ -240,7 +240,10 @@ fn only_a_user_who_is_logged_out_is_told_to_log_in_and_gets_no_grant() {
             }
             let json = skew().report().json.to_string();
             assert!(json.contains("cannot list poddisruptionbudgets"), "{json}");
-            assert_eq!(json.contains("--resource=poddisruptionbudgets"), is_known);
+            assert_eq!(
+                json.contains("--resource=pods,poddisruptionbudgets.policy"),
+                is_known
+            );
         }
     }
 }

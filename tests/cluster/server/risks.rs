@@ -358,12 +358,10 @@ fn three_hundred_blocking_budgets_are_all_followed_with_one_list_for_each_namesp
     };
     let many = (0..300).flat_map(|number| {
         let (namespace, name) = (place(number), format!("db-{number:03}"));
-        let own = [
+        [
             budget(&namespace, &name, of_app(&name), 0),
             app(&namespace, &name, "old-1"),
-        ];
-        let new = (number >= 240).then(|| Object::new("v1", "Namespace", None, &namespace));
-        new.into_iter().chain(own)
+        ]
     });
     let cluster = SINGLE.scenario(nodes().into_iter().chain(many));
     let report = cluster.skew().args(CHECK).report();

@@ -43,12 +43,12 @@ fn the_rules_judge_every_kind_of_component() {
                 vec!["cp-1"]
             ),
             ("version-skew/kube-proxy-post-upgrade", "blocker", vec!["digest"]),
-            ("version-skew/kubelet-post-upgrade", "blocker", vec!["old"]),
             (
                 "version-skew/kube-scheduler-post-upgrade",
-                "warning",
+                "blocker",
                 vec!["cp-1"]
             ),
+            ("version-skew/kubelet-post-upgrade", "blocker", vec!["old"]),
             ("node-runtime/containerd", "info", vec!["runtime"]),
         ]
     );

@@ -76,14 +76,11 @@ fn a_wait_prints_each_of_its_quotes_while_it_runs_or_at_the_timeout() {
 
 #[test]
 fn an_unknown_verdict_prints_each_of_its_quotes() {
-    let mut cluster = SINGLE.scenario(grant("lister-of-nodes", None, "", "nodes"));
+    let mut cluster = SINGLE.bare(grant("lister-of-nodes", None, "", "nodes"));
     cluster.add([node("a", "v1.36.0")]);
-    let live = |user| {
-        Program::skew(&cluster.user(user))
-            .args(["-t", "next"])
-            .run()
-            .stdout
-    };
+    let live = |user| Program::skew(&user).args(["-t", "next"]).run().stdout;
+    let without_pods = live(cluster.admin());
+    cluster.add(["b", "c"].map(|it| kube_proxy(it, "v1.36.0")));
     let dump = |target, files: &[&str]| {
         let folder = tempfile::tempdir().unwrap();
         for (name, text) in ["a.json", "b.json", "nodes.txt"].iter().zip(files) {
@@ -113,8 +110,8 @@ fn an_unknown_verdict_prints_each_of_its_quotes() {
     )
     .namespaced("openshift-kube-scheduler");
     let outputs = [
-        live("lister-of-nothing"),
-        live("lister-of-nodes"),
+        live(cluster.user("lister-of-nothing")),
+        live(cluster.user("lister-of-nodes")),
         dump("1.36", &[version, &with(&[node("b", "v1.35.0")])]),
         dump("1.36", &[version, &with(&[])]),
         dump("1.37", &[&with(&[])]),
@@ -127,6 +124,8 @@ fn an_unknown_verdict_prints_each_of_its_quotes() {
             &[version, &with(&["b", "c"].map(|it| kube_proxy(it, "v1.36.0")))],
         ),
         dump("1.37", &[version, &format!("{table}\nc      Ready")]),
+        live(cluster.admin()),
+        without_pods,
         dump("1.37", &[version, &with(&hosts)]),
         dump("1.37", &[version, &with(&[node("b", "v1.36.0"), pinned])]),
     ];
