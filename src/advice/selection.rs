@@ -13,8 +13,7 @@ use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::inventory::{Node, Workload};
 use crate::plan::steps::Step;
-use crate::platforms;
-use crate::platforms::{KubeProxy, cluster_api};
+use crate::platforms::{self, KubeProxy, cluster_api};
 
 /// The most nodes that a command names one by one.
 pub(super) const MOST_NAMES: usize = 20;

@@ -12,8 +12,7 @@ use crate::inventory::gap::Capability;
 use crate::inventory::version::Minor;
 use crate::policy::question::Target;
 use crate::render::sentences;
-use crate::report::Report;
-use crate::report::{Judgement, TargetAsked, Verdict};
+use crate::report::{Judgement, Report, TargetAsked, Verdict};
 use crate::serve::unseen::with_unseen;
 
 /// A target of the spec with its judgement, or the reason why there is none.

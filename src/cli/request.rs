@@ -13,8 +13,7 @@ use super::inputs::{self, Inputs, is_dash};
 use super::message::{self, Failure};
 use super::terminal::{self, Terminal};
 use super::usage::usage;
-use super::values::FileFormat;
-use super::values::NodeStep;
+use super::values::{FileFormat, NodeStep};
 use crate::advice::Variable;
 use crate::collect::cap::Cap;
 #[cfg(feature = "live")]
@@ -26,12 +25,10 @@ use crate::inventory::version::Minor;
 use crate::judge::{Options, Origin, Reading, Scope, today};
 use crate::plan::PlanOptions;
 use crate::policy::platforms::PolicyChoice;
-use crate::policy::policy_file;
 use crate::policy::question::{FailOn, Question, Target};
-use crate::policy::rollout_file;
 use crate::policy::skew_policy::Policy;
-use crate::policy::waiver_file;
 use crate::policy::waivers::Waivers;
+use crate::policy::{policy_file, rollout_file, waiver_file};
 use crate::render::{Format, Style};
 use crate::typed_words::shell_word;
 

@@ -16,7 +16,7 @@ pub struct Extras {
     pub(crate) budgets: Option<Vec<Budget>>,
     /// How many budgets that allow no disruption were not followed to their pods, by the release that saved the file.
     pub(crate) unfollowed_budgets: usize,
-    /// How many namespaces with several budgets were not searched for pods that two select, by the release that saved the file.
+    /// How many namespaces with several budgets were not searched for pods that two select, by that release.
     pub(crate) unlisted_namespaces: usize,
     /// The first failure of each list.
     #[serde(skip_serializing_if = "Vec::is_empty")]

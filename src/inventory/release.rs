@@ -1,5 +1,5 @@
-//! A release: a minor, perhaps a patch or its pre-release, perhaps a vendor's build. Goals, waits, commands and the etcd risk all use its one
-//! comparison.
+//! A release: a minor, perhaps a patch or its pre-release, perhaps a vendor's build. Goals, waits, commands and
+//! the etcd risk all use its one comparison.
 
 use std::cmp::Ordering;
 use std::fmt;

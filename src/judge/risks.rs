@@ -9,8 +9,7 @@ use crate::plan::steps::Step;
 use crate::platforms::Spec;
 use crate::policy::target::{TargetAsked, TargetKind};
 use crate::policy::waivers::Accepted;
-use crate::report::Evidence;
-use crate::report::{Expects, Judgement};
+use crate::report::{Evidence, Expects, Judgement};
 use crate::risks::{self, Check, Context, Risk, Unplanned};
 
 /// The risks whose remedy takes the place of a command. The advice needs them, and the other risks need the advice.

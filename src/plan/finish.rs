@@ -19,8 +19,7 @@ use crate::inventory::assumption::{Move, moved};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Workload};
-use crate::platforms::KubeProxy;
-use crate::platforms::Spec;
+use crate::platforms::{KubeProxy, Spec};
 
 /// `None` if there is no such rest, or no legal place for it.
 pub(super) fn plan(

@@ -12,9 +12,8 @@ use super::target::{self, TargetAsked};
 use super::waivers::Acceptance;
 use super::{gate, matrix, rollback};
 use crate::inventory::gap::Gap;
-use crate::inventory::selector;
 use crate::inventory::version::Minor;
-use crate::inventory::{Inventory, Node};
+use crate::inventory::{Inventory, Node, selector};
 
 /// Judges `inventory` by `policy`.
 pub fn evaluate(inventory: &Inventory, policy: &Policy, question: &Question) -> Assessment {

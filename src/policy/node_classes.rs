@@ -4,9 +4,8 @@
 use foldhash::HashMap;
 
 use super::rules::rollout;
-use crate::inventory::Binding;
 use crate::inventory::version::Version;
-use crate::inventory::{Inventory, Node, ProxyUnit, Unread};
+use crate::inventory::{Binding, Inventory, Node, ProxyUnit, Unread};
 
 /// The judged nodes of an inventory, by class.
 pub(crate) struct NodeClasses<'a> {

@@ -13,8 +13,7 @@ use super::limits::{POLICY_URL, SkewLimit};
 use super::question::with_lost_zero;
 use super::skew_policy::{Policy, PolicyKind, ServerMinors, StricterLimit};
 use crate::inventory::component::Component;
-use crate::inventory::gap::Gap;
-use crate::inventory::gap::GapReason;
+use crate::inventory::gap::{Gap, GapReason};
 use crate::inventory::version::{Minor, Version};
 
 /// A policy file.

@@ -4,10 +4,9 @@
 use std::collections::BTreeSet;
 
 use super::risk::{Check, Context, Evidence, Found};
-use crate::inventory::InstanceSource;
-use crate::inventory::Node;
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
+use crate::inventory::{InstanceSource, Node};
 use crate::platforms::{self, EmbeddedEtcd};
 use crate::policy::goal::Running;
 

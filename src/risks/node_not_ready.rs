@@ -8,7 +8,7 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Version;
 use crate::inventory::{KubeProxy, Node, ProxyUnit, Workload};
 use crate::plan::steps::Step;
-use crate::platforms::{self};
+use crate::platforms;
 
 pub(super) static CHECK: Check = Check {
     key: "node/not-ready",

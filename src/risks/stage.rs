@@ -8,8 +8,7 @@ use super::{
     etcd_image_volume, etcd_patch, k3s_flannel, last_minor, node_cordoned, node_kube_proxy, node_not_ready,
     node_unmanaged, old_iptables_chains, operator,
 };
-use crate::inventory::Inventory;
-use crate::inventory::selector;
+use crate::inventory::{Inventory, selector};
 use crate::policy::waivers::{Accepted, WaiverState};
 
 pub(crate) static CHECKS: [&Check; 15] = [

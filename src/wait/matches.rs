@@ -1,14 +1,13 @@
 //! The objects that a condition is about, each with its state. `progress` adds what was not read or has disappeared.
 
 use super::condition::{Condition, Subject, is_named, selects};
-use crate::inventory::BindingKind;
 use crate::inventory::component::Component;
 use crate::inventory::extras::Controller;
 use crate::inventory::release::Order;
 use crate::inventory::runs::{Down, Runs};
 use crate::inventory::selector::NodeSelector;
 use crate::inventory::version::Minor;
-use crate::inventory::{Instance, Inventory, KubeProxy, Node, ProxyUnit, Workload};
+use crate::inventory::{BindingKind, Instance, Inventory, KubeProxy, Node, ProxyUnit, Workload};
 use crate::policy::goal::Running;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

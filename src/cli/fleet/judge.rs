@@ -1,18 +1,15 @@
 //! Judges several clusters at a time and shows them together. No cluster affects the result of another, and the rows
 //! are in the order of the names, whichever cluster is finished first.
 
-use std::sync::Mutex;
-use std::sync::PoisonError;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Mutex, PoisonError};
 
 use clap::ArgMatches;
 
 use super::members::{Member, members};
 use crate::cli::flags::CommandLine;
 use crate::cli::message::{self, Failure};
-use crate::cli::output;
-use crate::cli::request;
-use crate::cli::sources;
+use crate::cli::{output, request, sources};
 use crate::collect::masking::Masker;
 use crate::inventory::observed::{Listing, Observed};
 use crate::inventory::read_gap::ReadFault;

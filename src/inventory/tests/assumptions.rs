@@ -2,8 +2,7 @@
 
 use super::build::*;
 use crate::inventory::Inventory;
-use crate::inventory::assumption::Assumed;
-use crate::inventory::assumption::{AssumeError, Assumption, assume, exclude};
+use crate::inventory::assumption::{AssumeError, Assumed, Assumption, assume, exclude};
 use crate::inventory::component::Component;
 use crate::inventory::gap::Gap;
 use crate::inventory::observed::{Listing, Observed};

@@ -12,8 +12,7 @@ use crate::inventory::version::{Minor, Version};
 use crate::inventory::{self, Inventory, KubeProxy, Node, Unread, sort_distinct};
 use crate::plan::node_groups::NewestInGroup;
 use crate::plan::options::PlanOptions;
-use crate::platforms::Habits;
-use crate::platforms::{self, Carried};
+use crate::platforms::{self, Carried, Habits};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::skew_policy::Policy;
 

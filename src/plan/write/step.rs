@@ -3,11 +3,10 @@
 
 use foldhash::HashMap;
 
-use crate::inventory::BindingKind;
 use crate::inventory::component::Component;
 use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
-use crate::inventory::{Inventory, Node, ProxyUnit, sort_distinct};
+use crate::inventory::{BindingKind, Inventory, Node, ProxyUnit, sort_distinct};
 use crate::plan::options::{PlanOptions, RolloutNames};
 use crate::plan::problem::groups::{DaemonSet, NodeClass};
 use crate::plan::problem::hops::behind_today;

@@ -8,8 +8,7 @@ use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{ProxyUnit, sort_distinct};
 use crate::policy::apiservers::Apiservers;
-use crate::policy::evidence::{Behind, Evidence, Group, Limit, Newer, SetBy};
-use crate::policy::evidence::{MustGoFirst, Subject};
+use crate::policy::evidence::{Behind, Evidence, Group, Limit, MustGoFirst, Newer, SetBy, Subject};
 use crate::policy::limits::{self, UPSTREAM};
 use crate::policy::verdict::Severity;
 

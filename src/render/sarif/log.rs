@@ -102,7 +102,6 @@ fn risk_descriptor(check: &Check, report: &Judgement) -> Descriptor {
     }
 }
 
-/// A failed `--verify` can have a cause that is neither a result nor a gap.
 /// The causes of the gate that are neither a result nor a gap.
 fn other_causes(report: &Judgement, locator: &Locator<'_>) -> Vec<Notification> {
     let messages = report.gate_causes().filter_map(|cause| match cause {

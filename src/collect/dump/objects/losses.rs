@@ -9,8 +9,7 @@ use super::kind::Kind;
 use crate::collect::dump::error::{At, DumpError};
 use crate::collect::dump::signs::{self, Sign};
 use crate::inventory::component::is_component_namespace;
-use crate::inventory::read_gap::{FilePlace, Malformed, Sample, UnreadableObject, bounded};
-use crate::inventory::read_gap::{ReadGap, Skipped};
+use crate::inventory::read_gap::{FilePlace, Malformed, ReadGap, Sample, Skipped, UnreadableObject, bounded};
 use crate::inventory::unlisted;
 
 /// What kind of text a sign is in.

@@ -18,8 +18,7 @@ use crate::collect::dump::signs::{Sign, Signs};
 use crate::collect::dump::stray_bytes::{self, without_colours};
 use crate::collect::dump::text_buffer::TextBuffer;
 use crate::collect::dump::unpack::failed;
-use crate::inventory::read_gap::CutSign;
-use crate::inventory::read_gap::Skipped;
+use crate::inventory::read_gap::{CutSign, Skipped};
 
 /// A text that `-f` names must start a document within this many bytes. It may be a device or a pipe without an end.
 const MAX_PREAMBLE: u64 = 100 << 20;

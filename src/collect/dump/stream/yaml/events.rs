@@ -14,8 +14,7 @@ use serde_saphyr::granit_parser::{BufferedInput, Event, Marker, Options, Parser,
 
 use super::cause::cause;
 use super::progress::{Members, Progress};
-use super::text::DocumentText;
-use super::text::{MASK, PLAIN_MASK};
+use super::text::{DocumentText, MASK, PLAIN_MASK};
 use crate::collect::dump::error::{At, DumpError};
 use crate::collect::dump::text_buffer::Marks;
 

@@ -5,11 +5,10 @@
 use super::progress::{End, Progress};
 use crate::collect::dump::error::DumpError;
 use crate::collect::dump::json::MAX_OBJECT;
-use crate::collect::dump::signs;
-use crate::collect::dump::stray_bytes;
 use crate::collect::dump::stream::line_kind::{LOGS, Root, item, member};
 use crate::collect::dump::stream::lines::{is_separator, is_stub, line_end};
 use crate::collect::dump::text_buffer::TextBuffer;
+use crate::collect::dump::{signs, stray_bytes};
 
 /// How much of the text is in memory, besides what the parser keeps.
 const PIECE: usize = 64 << 10;
