@@ -5,6 +5,7 @@
 
 #[cfg(feature = "server")]
 mod cluster_skew;
+mod form_v5;
 mod outputs;
 mod release_00a9beb;
 mod release_275039e;
