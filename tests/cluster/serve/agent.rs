@@ -229,6 +229,39 @@ fn a_failed_round_and_a_new_spec_do_not_wait_for_the_interval() {
     agent.wait_for_log("1.37 Reached");
 }
 
+/// Without pods, a kube-apiserver of 1.36 may run beside the one that answers.
+#[test]
+fn a_target_is_not_reached_while_a_required_version_is_unread() {
+    let targets = json!(["1.36", "1.37"]);
+    let scenario = install(PLANE.bare([node("web-1", "v1.36.0")]), &targets);
+    let mut command = skew();
+    command.env("KUBECONFIG", account("kubectl-skew-agent").path);
+    let agent = Server::start_agent(command, &["--interval=24h"]);
+    let answer = |generation: u32| {
+        wait_until("a status", || {
+            status(&scenario)["observedGeneration"] == generation
+        });
+        let found = status(&scenario);
+        json!([
+            found["targets"][0]["reason"],
+            found["targets"][1]["reason"],
+            found["conditions"][0]["status"]
+        ])
+    };
+    let has_verdict = || agent.probe("/metrics").text().contains("target=\"1.37\"");
+    assert_eq!(answer(1), json!(["Reached", "NotAssessed", "Unknown"]));
+    wait_until("a verdict in the metrics", has_verdict);
+
+    let allowed = r#"{"spec": {"allowIncomplete": true}}"#;
+    scenario
+        .kubectl()
+        .args(["patch", "csk", "cluster", "--type=merge", "-p", allowed])
+        .run()
+        .success();
+    assert_eq!(answer(2), json!(["Reached", "Reached", "True"]));
+    wait_until("no verdict in the metrics", || !has_verdict());
+}
+
 /// The interval is a day, and neither the spec nor a node changes.
 #[test]
 fn an_upgrade_of_the_server_does_not_wait_for_the_interval() {

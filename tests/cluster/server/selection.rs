@@ -3,12 +3,13 @@
 
 use proptest::prelude::*;
 use proptest::sample::select;
-use proptest::test_runner::{Config, TestRunner};
+use proptest::test_runner::TestRunner;
 
 use crate::server::control_planes::SINGLE;
 use crate::support::control_plane::Scenario;
 use crate::support::objects::{Object, grant, kube_proxy, node, pod};
 use crate::support::outcome::Program;
+use crate::support::random;
 
 /// How a workload names its pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -185,24 +186,21 @@ fn is_selected(cluster: &Scenario<'_>, pages: &str) -> bool {
 
 #[test]
 fn random_namespaces_are_judged_as_by_their_whole_list() {
-    let mut runner = TestRunner::new(Config {
-        cases: 12,
-        failure_persistence: None,
-        ..Config::default()
-    });
+    let mut runner = TestRunner::new(random::config(12));
+    let cases = runner.config().cases;
     let selected = std::cell::Cell::new(0);
     runner
         .run(&prop::collection::vec(workload(), 1..14), |mut workloads| {
             workloads.sort_by_key(|workload| (workload.kind, workload.name));
             workloads.dedup_by_key(|workload| (workload.kind, workload.name));
-            let cluster = SINGLE.scenario(nodes().chain(workloads.iter().flat_map(pods_of)));
-            selected.set(selected.get() + usize::from(is_selected(&cluster, "7")));
+            let cluster = SINGLE.bare(nodes().chain(workloads.iter().flat_map(pods_of)));
+            selected.set(selected.get() + u32::from(is_selected(&cluster, "7")));
             Ok(())
         })
         .unwrap();
     assert!(
-        selected.get() >= 6,
-        "in {} of 12 clusters pods were selected",
+        selected.get() >= cases / 2,
+        "in {} of {cases} clusters pods were selected",
         selected.get()
     );
 }
