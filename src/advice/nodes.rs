@@ -298,13 +298,16 @@ fn on_hosts(
     if draft.row.reach == Reach::DrainedHosts {
         draft.note(general::DRAIN_MAY_HANG, []);
         let mut taints = HashSet::default();
-        let mut differing = nodes
-            .iter()
-            .filter(|&&node| taints.insert(&cluster.machine(node).repelling));
-        if differing.any(|&drained| is_only_worker(cluster, drained, nodes.len() == 1)) {
-            // A runbook has each caveat once, and the only worker of each system needs its own.
-            let worker = if first.is_windows() { "Windows node" } else { "one" };
-            draft.note(general::ONLY_WORKER, [("worker", worker.to_owned())]);
+        let mut without_room = nodes.to_vec();
+        // Nodes with the same taints are room for each other, so the first stands for all.
+        without_room.retain(|&node| {
+            taints.insert(&cluster.machine(node).repelling) && is_only_worker(cluster, node, nodes.len() == 1)
+        });
+        if !without_room.is_empty() {
+            // A runbook has each caveat once, so the name also keeps that of another node.
+            let this = if nodes.len() == 1 { "this one, " } else { "" };
+            let names = script.names(cluster, &without_room);
+            draft.note(general::ONLY_WORKER, [("workers", format!("{this}{names}"))]);
         }
     }
 

@@ -169,7 +169,7 @@ pub(crate) const REST_STAYS: &str = "# This checkbox does not touch the pool's {
 
 pub(crate) const DRAIN_MAY_HANG: &str = "#! If a drain repeats `Cannot evict pod`, a PodDisruptionBudget holds it: look for Pending pods and cordoned nodes. A block that you stop leaves its node cordoned, so print the runbook again.";
 
-pub(crate) const ONLY_WORKER: &str = "#! No other node takes the pods of this {worker}: they stop until it is uncordoned, and a PodDisruptionBudget on them holds the drain.";
+pub(crate) const ONLY_WORKER: &str = "#! No other node takes the pods of {workers}: they stop until their node is uncordoned, and a PodDisruptionBudget on them holds the drain.";
 
 pub(crate) const OTHERS_RUN: &str = "#! A block for a control-plane host first waits until the other hosts run, excluded ones too. A host shows as down only after a minute or two, so leave that time after you reboot one.";
 

@@ -70,3 +70,26 @@ fn a_worker_is_no_room_if_it_leaves_or_has_a_taint_that_the_drained_one_lacks() 
         }
     }
 }
+
+#[test]
+fn the_warning_names_each_node_without_room_and_no_other() {
+    let team = |value| json!([taint("acme.example/team", value, "NoSchedule")]);
+    for (web_taints, ml_pool, expected) in [
+        (json!([]), "a", &["`web`"][..]),
+        (team("web"), "a", &["`ml`, `web`"]),
+        (team("web"), "b", &["this one, `web`", "this one, `ml`"]),
+        (team("ml"), "a", &[]),
+    ] {
+        let workers = [("web", "a", web_taints), ("ml", ml_pool, team("ml"))].map(|(name, pool, taints)| {
+            node(name, "v1.33.1")
+                .label("pool", pool)
+                .with("/spec/taints", taints)
+        });
+        let objects = control_plane_node("cp", "v1.34.1").into_iter().chain(workers);
+        let dump = Dump::of("v1.34.1", objects.map(|it| it.json));
+        let runbook = dump.run("-t 1.34 --finish-nodes --pool-label pool -o runbook");
+        let warnings = runbook.stdout.split("No other node takes the pods of ").skip(1);
+        let named: Vec<&str> = warnings.filter_map(|it| it.split(':').next()).collect();
+        assert_eq!(named, expected, "{}", runbook.stdout);
+    }
+}
