@@ -61,6 +61,9 @@ const EXCLUDED_OLD: &str = "# `--exclude` hides nodes only from this plan, not f
 
 const EXCLUDED_DEAD: &str = "# `--exclude` hides nodes only from this plan. These are NotReady, and can stall the update of kube-proxy or the blocks for the control plane until they are repaired or removed: {nodes}.";
 
+const NO_KUBE_PROXY: &str = "# These nodes have no kube-proxy, which most nodes of their pool have: {nodes}.
+# The last check fails while that is so. Find out what keeps the pod away, such as a taint, or accept `node/kube-proxy` with a waiver if they need none.";
+
 const SSH: &str = "# Check that `ssh NODE sudo …` works for each node by its name, without a password. After Ctrl-C, such a command may still run on the node: let it end before you go on.";
 
 const CGROUPS: &str = "# Check that the nodes use cgroup v2: from 1.35 on, Kubernetes refuses cgroup v1 by default. On a node, `stat -fc %T /sys/fs/cgroup` prints `cgroup2fs`.";
@@ -94,7 +97,9 @@ pub(super) fn before(
             .collect();
     }
     let hops = plan.steps.iter().filter(|step| step.kind.moves_apiservers());
-    let hops: BTreeSet<Minor> = hops.map(|step| step.to).collect();
+    // A step that passes over a minor has its changes too.
+    let hops = hops.flat_map(|step| [step.from.next().min(step.to), step.to]);
+    let hops: BTreeSet<Minor> = hops.collect();
     let mut before = vec![owner(cluster, script)];
     // A later item can already replace nodes, as Karpenter's pin does.
     before.push(item(script, LOCAL_DISKS, cluster.control_plane));
@@ -152,6 +157,7 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
     if cluster.direction == Direction::Up {
         texts.extend(cluster.platform.before);
         let inventory = cluster.inventory;
+        texts.extend(platforms::chosen_manager(inventory).map(|it| it.before));
         if platforms::joins_only_if_level(inventory) && !hops.is_empty() {
             texts.push(if script.is_patching {
                 cluster_api::REFUSES_PATCH
@@ -387,6 +393,18 @@ fn excluded(cluster: &Cluster<'_>, script: &mut Script, policy: &Policy) -> Vec<
         (!nodes.is_empty()).then(|| script.task(draft))
     });
     tasks.collect()
+}
+
+pub(super) fn without_kube_proxy(
+    cluster: &Cluster<'_>,
+    script: &mut Script,
+    nodes: &[usize],
+) -> Option<Task> {
+    (!nodes.is_empty()).then(|| {
+        let mut draft = check(cluster);
+        draft.note(NO_KUBE_PROXY, [("nodes", script.names(cluster, nodes))]);
+        script.task(draft)
+    })
 }
 
 /// An item that gets its text from notes.

@@ -20,6 +20,8 @@ pub(crate) struct Request<'a> {
     pub(crate) planned: usize,
     /// The flags that ask it again, besides the target and the connection.
     pub(crate) flags: String,
+    /// The nodes for whose lack of a kube-proxy the closing check fails.
+    pub(crate) without_kube_proxy: Vec<String>,
 }
 
 impl Request<'_> {

@@ -33,6 +33,8 @@ pub(super) struct Cluster<'a> {
     pub(super) control_plane: Minor,
     /// The goal of an upgrade, if it has a patch.
     patched: Option<&'a Goal>,
+    /// What every component has, at the least, once the commands for that patch have run.
+    installed: Option<Release>,
     /// Whether the step at this point changes only the patch.
     pub(super) is_patching: bool,
     /// Whether a kube-apiserver or a manager has the minor of the goal and a lower patch, at this point.
@@ -94,6 +96,22 @@ struct Moved {
     carried: Option<Minor>,
 }
 
+/// A package command takes no suffix, and so installs the release of a typed pre-release. But it leaves alone what
+/// meets the goal already.
+fn installed(goal: &Goal, inventory: &Inventory) -> Release {
+    let (typed, released) = (goal.release, goal.release.released());
+    let instances = inventory.instances.iter().map(|it| &it.version);
+    let proxies = inventory.nodes.iter().flat_map(|it| &it.proxies);
+    let kubelets = inventory.nodes.iter().map(|it| &it.kubelet.version);
+    let versions = instances.chain(kubelets).chain(proxies.map(|it| &it.version));
+    let stays = |it: Release| !it.is_below(typed) && it.is_below(released);
+    if Spec::advised(inventory).takes_suffix || versions.flatten().map(Release::of).any(stays) {
+        typed
+    } else {
+        released
+    }
+}
+
 impl<'a> Cluster<'a> {
     pub(super) fn new(inventory: &'a Inventory, direction: Direction, goal: Option<&'a Goal>) -> Self {
         let patched = goal.filter(|goal| goal.release.has_patch() && direction == Direction::Up);
@@ -107,6 +125,7 @@ impl<'a> Cluster<'a> {
             direction,
             control_plane: oldest.unwrap_or(Minor::new(0)),
             patched,
+            installed: patched.map(|goal| installed(goal, inventory)),
             is_patching: false,
             control_plane_lacks_patch: false,
             repaired: None,
@@ -359,22 +378,13 @@ impl<'a> Cluster<'a> {
     /// What a wait asks of the control plane, and of all that moves with it, after a step to this minor.
     pub(super) fn awaited(&self, to: Minor) -> Release {
         let typed = self.typed(to).filter(|_| !self.is_vendors_choice(None));
-        typed.map_or(to.into(), |goal| self.installed(goal))
-    }
-
-    /// A package command takes no suffix, and so installs the release of a typed pre-release.
-    fn installed(&self, goal: &Goal) -> Release {
-        if self.platform.takes_suffix {
-            goal.release
-        } else {
-            goal.release.released()
-        }
+        typed.and(self.installed).unwrap_or(to.into())
     }
 
     /// [`Self::awaited`] for a node.
     pub(super) fn awaited_on(&self, node: usize, to: Minor) -> Release {
         let typed = self.typed(to).filter(|_| !self.is_vendors_choice(Some(node)));
-        typed.map_or(to.into(), |goal| self.installed(goal))
+        typed.and(self.installed).unwrap_or(to.into())
     }
 
     /// The lowest release of the kube-apiservers once they have met the goal, if that is a patch of their minor.

@@ -22,13 +22,8 @@ const POOLS: usize = 5;
 /// The tasks of a hop, which then counts as done, and the nodes that it also replaces.
 pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> (Vec<Task>, Vec<usize>) {
     let is_up = cluster.direction == Direction::Up;
-    let is_done = is_up && cluster.control_plane >= step.to && !cluster.is_patching;
-    let number = step.to.number();
-    let is_skipped =
-        step.from < step.to && cluster.is_on(&ack::SPEC) && number < ack::EVERY_MINOR_FROM && number % 2 == 1;
-    let to = if is_skipped { step.to.next() } else { step.to };
+    let (to, number) = (step.to, step.to.number());
     let row = match cluster.direction {
-        _ if is_done => &general::ONLY_WAIT,
         Direction::Up if cluster.would_go_back(step.to) => &general::OLDER_SERVERS,
         Direction::Up => match (
             cluster.platform.patches_itself,
@@ -43,12 +38,12 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     let mut draft = Draft::new(row, Subject::ControlPlane, to);
     draft.is_vendors_choice = cluster.is_vendors_choice(None);
     draft.words.push(("from", step.from.to_string()));
-    if is_skipped {
-        draft.note(ack::EVEN_MINORS, [("planned", step.to.to_string())]);
+    if to > step.from.next() {
+        draft.note(ack::EVEN_MINORS, [("skipped", step.from.next().to_string())]);
     }
     let planned = cluster.find_all(&step.nodes);
     let moved = moved_nodes(cluster, step, &planned);
-    let is_own_row = is_up && !is_done && !cluster.would_go_back(step.to);
+    let is_own_row = is_up && !cluster.would_go_back(step.to);
     draft.newest = newest(cluster, row, to).filter(|_| is_up);
     let is_kubeadm = cluster.is_on(&platforms::kubeadm::SPEC);
     let servers = match cluster.direction {
@@ -72,7 +67,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     }
     cluster.control_plane = to;
     cluster.control_plane_lacks_patch &= !cluster.has_typed_patch(to);
-    if is_up && !is_done {
+    if is_up {
         notes(&mut draft, cluster, script, step, &moved);
     }
     // The tasks of servers name their nodes, and wait for each.
@@ -360,7 +355,7 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
 /// `None` if the platform has no such command, or it would take something back.
 fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option<Vec<Task>> {
     let mut wait = Wait::default();
-    // `control-plane` would also wait for a cloud-controller-manager, which has a step of its own.
+    // The command does not move a cloud-controller-manager.
     let instances = cluster.inventory.instances.iter();
     for instance in instances.filter(|it| it.judged && it.component != Component::CloudControllerManager) {
         wait.add(instance.component.name(), cluster.awaited(step.to));

@@ -7,13 +7,14 @@
 //! `deadline` gives each pool its own deadline, `selection` names the nodes for a `wait`, and `loops` the `hosts` of a
 //! loop. The result is a `draft`, whose text `access`, `script` and `shell` write.
 //!
-//! `checklist` has the lists before and after the steps, `cordoned` the checkboxes for cordoned hosts, `closing` the last
-//! check, `quorum` the check of the other control-plane hosts, and `release` the patch that commands name. `stage` puts
-//! everything together.
+//! `checklist` has the lists before and after the steps, `cordoned` and `cloud_manager` the checkboxes for cordoned hosts
+//! and for that add-on, `closing` the last check, `quorum` the check of the other control-plane hosts, and `release` the
+//! patch that commands name. `stage` puts everything together.
 
 mod access;
 mod checklist;
 mod closing;
+mod cloud_manager;
 mod cluster;
 mod control_plane;
 mod cordoned;

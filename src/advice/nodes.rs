@@ -219,6 +219,11 @@ fn task(
     if kubeadm::manages(cluster, first) {
         kubeadm::node_notes(&mut draft, cluster, nodes);
     }
+    if deadlines.rest.has_rollout && *row == platforms::kubeadm::JOIN {
+        draft.notes.push(general::RENAMED_IN_ROLLOUT);
+    } else if deadlines.rest.has_rollout && draft.ending == general::OR_REPLACED {
+        draft.ending = general::OR_REPLACED_IN_ROLLOUT;
+    }
     if *row == general::NODES_BACK {
         cluster.replace(nodes);
     }

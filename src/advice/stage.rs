@@ -8,7 +8,9 @@ use super::cluster::Cluster;
 use super::deadline::Deadlines;
 use super::model::{Advice, MovedNode, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::script::Script;
-use super::{checklist, closing, control_plane, cordoned, fargate, kube_proxy, nodes, quorum, talos};
+use super::{
+    checklist, closing, cloud_manager, control_plane, cordoned, fargate, kube_proxy, nodes, quorum, talos,
+};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Instance, Inventory, selector, sort_distinct};
@@ -67,7 +69,7 @@ pub(crate) fn advise(
         };
         (cluster.is_patching, script.is_patching) = (place >= planned, place >= planned);
         let mut advice = step_advice(&mut cluster, &mut script, &deadlines, hop);
-        if step.kind.moves_apiservers() && step.from < step.to {
+        if step.raises_minor() {
             newest = newest.max(step.to);
             // The command for GKE is the upgrade in one step.
             advice.is_final = way_back.is_some_and(|way| way.offered != Offered::Yes);
@@ -101,6 +103,7 @@ pub(crate) fn advise(
             .tasks
             .extend(cordoned::after_step(&cluster, &mut script, step));
     }
+    cloud_manager::add_tasks((inventory, policy), &mut script, plan, &mut steps);
     let left_behind = left_behind(&cluster, plan);
     let mut older = left_behind.iter().filter_map(|name| cluster.find(name));
     let takes_pool =
@@ -125,6 +128,10 @@ pub(crate) fn advise(
     if refusal.is_none() {
         script.is_patching = planned == 0;
         advice.before = checklist::before(&cluster, &mut script, policy, plan, &steps);
+        let lacking = cluster.find_all(&request.without_kube_proxy);
+        advice
+            .before
+            .extend(checklist::without_kube_proxy(&cluster, &mut script, &lacking));
         // What an earlier runbook has paused is resumed, also if no step is left.
         if !steps.is_empty() || rest.has_arrived {
             advice.afterwards = checklist::afterwards(&cluster, &mut script, plan);

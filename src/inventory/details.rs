@@ -47,7 +47,7 @@ pub(crate) struct NodeDetails {
     pub(crate) has_server_taint: bool,
     /// The taints that keep pods away.
     pub(crate) repelling: Box<[Taint]>,
-    pub(super) is_being_removed: bool,
+    pub(crate) is_being_removed: bool,
     /// The taint stays until the node is Ready again, so it counts only while the kubelet reports nothing.
     pub(super) is_shut_down: bool,
 }

@@ -141,6 +141,11 @@ pub enum TargetRefusal {
         /// By its binary.
         newest: Minor,
     },
+    /// The platform has no release of this minor.
+    NotOffered {
+        platform: &'static str,
+        next: Minor,
+    },
     /// No upgrade spans this many minors.
     FarAboveOldest {
         oldest: Minor,

@@ -16,9 +16,9 @@ use crate::platforms;
 pub(crate) struct Release {
     pub(crate) minor: Minor,
     patch: Option<u64>,
-    stage: Stage,
     /// The form that a platform's file names, such as `-gke.`, and the number after it.
     build: Option<(&'static str, u64)>,
+    stage: Stage,
 }
 
 /// How a pre-release begins, in ascending order. k3s and RKE2 write `-rc1`, which means the same as `-rc.1`.
@@ -35,18 +35,16 @@ enum Stage {
 }
 
 impl Stage {
-    fn of(version: &Version) -> Self {
+    /// The stage, and the rest of the suffix.
+    fn of(version: &Version) -> (Self, &str) {
         let pre = PRE_RELEASES.into_iter().enumerate().find_map(|(place, form)| {
-            let (number, _) = leading_number(version.suffix().strip_prefix(form)?)?;
-            Some(Self::Pre {
-                rank: place.min(2),
-                number: number.parse().ok()?,
-                form,
-            })
+            let (number, rest) = leading_number(version.suffix().strip_prefix(form)?)?;
+            let (rank, number) = (place.min(2), number.parse().ok()?);
+            Some((Self::Pre { rank, number, form }, rest))
         });
         // OpenShift has shipped such suffixes for good.
         pre.filter(|_| version.patch().is_some() && !has_commit_hash(version.raw()))
-            .unwrap_or(Self::Released)
+            .unwrap_or((Self::Released, version.suffix()))
     }
 
     const fn order(self) -> (usize, u64) {
@@ -55,6 +53,11 @@ impl Stage {
             Self::Released => (usize::MAX, 0),
         }
     }
+}
+
+/// What follows the numbers and any pre-release. It is empty for a build of Kubernetes itself.
+pub(crate) fn vendors_suffix(version: &Version) -> &str {
+    Stage::of(version).1
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,7 +72,9 @@ pub(crate) enum Order {
 impl Release {
     /// For a target, `/version` or a `ControlNode`.
     pub(crate) fn of(version: &Version) -> Self {
-        let name = version.suffix().get(1..).filter(|_| version.patch().is_some());
+        let name = vendors_suffix(version)
+            .get(1..)
+            .filter(|_| version.patch().is_some());
         let mut forms = platforms::ALL.iter().filter_map(|spec| spec.build);
         let build = forms.find_map(|form| {
             let (number, _) = leading_number(name?.strip_prefix(&form[1..])?)?;
@@ -93,7 +98,7 @@ impl Release {
     pub(crate) fn of_image(tag: &Version) -> Self {
         Self {
             patch: tag.patch(),
-            stage: Stage::of(tag),
+            stage: Stage::of(tag).0,
             ..tag.minor().into()
         }
     }
@@ -114,7 +119,8 @@ impl Release {
         Some(kubelet.filter(|it| it.without_build() == own).unwrap_or(own))
     }
 
-    /// Only what `wanted` has is asked for. Builds count only if both have one of the same form.
+    /// Only what `wanted` has is asked for. Builds count only if both have one of the same form, and then before
+    /// pre-releases: `1.36.1-rc1+k3s2` leads from `1.36.1+k3s1` to `1.36.1+k3s2`.
     pub(crate) fn compare(self, wanted: Self) -> Order {
         let builds = match (self.build, wanted.build) {
             (Some(own), Some(other)) if own.0 == other.0 => own.1.cmp(&other.1),
@@ -122,9 +128,10 @@ impl Release {
         };
         let order = match (self.minor.cmp(&wanted.minor), self.patch, wanted.patch) {
             (Ordering::Equal, None, Some(_)) => return Order::Unknown,
-            (Ordering::Equal, Some(own), Some(other)) => (own, self.stage.order())
-                .cmp(&(other, wanted.stage.order()))
-                .then(builds),
+            (Ordering::Equal, Some(own), Some(other)) => own
+                .cmp(&other)
+                .then(builds)
+                .then(self.stage.order().cmp(&wanted.stage.order())),
             (minors, ..) => minors,
         };
         match order {

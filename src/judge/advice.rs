@@ -8,11 +8,17 @@ use crate::policy::skew_policy::Policy;
 use crate::report::{Judgement, Mode, Source};
 use crate::risks::Risk;
 
-/// The remedy of each of the `stopping` risks takes the place of a command.
+/// The risks that change the advice.
+pub(super) struct Foreseen {
+    /// The remedy of each takes the place of a command.
+    pub(super) stopping: Vec<Risk>,
+    pub(super) without_kube_proxy: Vec<String>,
+}
+
 pub(super) fn add(
     judgement: &mut Judgement,
     inventory: &Inventory,
-    stopping: &[Risk],
+    foreseen: Foreseen,
     cluster_entry: Option<String>,
     policy: &Policy,
     options: &Options,
@@ -26,12 +32,13 @@ pub(super) fn add(
         rest,
         planned: report.plan.as_ref().map_or(0, |plan| plan.steps.len()),
         flags: options.flags(report.source.mode == Mode::Live) + &reading_flags,
+        without_kube_proxy: foreseen.without_kube_proxy,
     };
     let access = Access {
         cluster_entry,
         ..report.source.access(reading_flags)
     };
-    let ending_images: Vec<_> = stopping
+    let ending_images: Vec<_> = (foreseen.stopping)
         .iter()
         .map(|risk| (risk.steps(), &risk.open_nodes[..]))
         .collect();

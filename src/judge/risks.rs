@@ -23,8 +23,36 @@ pub(super) fn replacing_commands(
     found
 }
 
+/// The nodes whose lack of a kube-proxy is no risk yet, and will fail `--verify`.
+pub(super) fn without_kube_proxy(
+    judgement: &Judgement,
+    inventory: &Inventory,
+    options: &Options,
+) -> Vec<String> {
+    let is_ahead = judgement.expects != Expects::End && !missing_kube_proxies(judgement).is_empty();
+    let Some(check) = risks::check_named("node/kube-proxy").filter(|_| is_ahead) else {
+        return Vec::new();
+    };
+    let found = find(&[check], judgement, inventory, options).0.into_iter();
+    found
+        .filter(Risk::is_only_for_verify)
+        .flat_map(|it| it.open_nodes)
+        .collect()
+}
+
+fn missing_kube_proxies(judgement: &Judgement) -> &[String] {
+    let mut findings = judgement.findings.iter();
+    let missing = findings.find(|it| matches!(it.evidence, Evidence::WithoutKubeProxy(_)));
+    missing.map_or(&[], |it| &it.nodes)
+}
+
 pub(super) fn add(judgement: &mut Judgement, inventory: &Inventory, options: &Options) {
     (judgement.risks, judgement.report.accepted) = find(&risks::CHECKS, judgement, inventory, options);
+    // The waivers have seen these, so that the one file serves a pipeline before and after the upgrade.
+    let verifies = judgement.expects == Expects::End;
+    judgement
+        .risks
+        .retain(|risk| verifies || !risk.is_only_for_verify());
 
     let drains = judgement.advice.drains();
     judgement.unchecked = risks::unchecked(inventory, options.check_drains);
@@ -61,10 +89,6 @@ fn find(
         _ => None,
     };
     let rest = judgement.rest.as_ref();
-    let missing = report
-        .findings
-        .iter()
-        .find(|it| matches!(it.evidence, Evidence::WithoutKubeProxy(_)));
     let context = Context {
         inventory,
         exclude: &options.exclude,
@@ -81,13 +105,11 @@ fn find(
         rest,
         is_done: judgement.outcome.has_nothing_left(),
         verifies: judgement.expects == Expects::End,
-        without_kube_proxy: missing.map_or(&[], |it| &it.nodes),
+        without_kube_proxy: missing_kube_proxies(judgement),
         moves: OnceCell::new(),
     };
     let (mut found, mut waivers) = (risks::find(checks, &context), report.accepted.clone());
     let today = options.question.waivers.today;
     risks::accept(&mut found, &mut waivers, today, inventory, options.fail_on_risk);
-    // The waivers have seen these, so that the one file serves a pipeline before and after the upgrade.
-    found.retain(|risk| context.verifies || !risk.is_only_for_verify());
     (found, waivers)
 }

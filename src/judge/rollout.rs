@@ -55,5 +55,5 @@ pub(super) fn check(
         "the rollout list matches no node: {}",
         names(rollout, NAMES)
     ))
-    .hint("give the names that kubectl get nodes prints, or pool/NAME"))
+    .hint("give the names that kubectl get nodes prints, or pool/NAME; for a node that was replaced, give the new name"))
 }

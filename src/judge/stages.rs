@@ -71,7 +71,7 @@ impl Seen {
             ..options.plan.clone()
         };
         let rest = Goal::of(&options.question, inventory, reached.is_some())
-            .map(|goal| Rest::of(goal, options.question.rollback, inventory, &plan_flags));
+            .map(|goal| Rest::of(goal, options.question.rollback, (inventory, &policy), &plan_flags));
         if let Some((names, rest)) = question.rollout.as_ref().zip(rest.as_ref()) {
             super::rollout::check(names, &rest.goal, inventory, options)?;
         }
@@ -117,11 +117,14 @@ impl Seen {
         };
         judgement.show_controllers(inventory);
         judgement.settle_progress(rest, inventory);
-        let stopping = risks::replacing_commands(&judgement, inventory, options);
+        let foreseen = advice::Foreseen {
+            stopping: risks::replacing_commands(&judgement, inventory, options),
+            without_kube_proxy: risks::without_kube_proxy(&judgement, inventory, options),
+        };
         advice::add(
             &mut judgement,
             &started,
-            &stopping,
+            foreseen,
             self.cluster_entry,
             &policy,
             options,

@@ -1,7 +1,7 @@
 //! What a goal includes, and which of that has not met it yet.
 //!
 //! A goal includes the kube-apiservers and the managers, what the platform moves with them, and the nodes that the
-//! options ask for. The goal of a rollback includes everything, because nothing may stay newer.
+//! options ask for. A cloud-controller-manager need only be within the policy. The goal of a rollback includes everything, because nothing may stay newer.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,17 +9,19 @@ use super::options::{PlanOptions, Unfinished};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::runs::Runs;
-use crate::inventory::version::Version;
+use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Inventory, KubeProxy, Node, ProxyUnit};
-use crate::platforms::{Carried, Spec};
+use crate::platforms::{self, Carried, Spec};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::goal::{Goal, Running};
+use crate::policy::skew_policy::Policy;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub(crate) struct Rest {
     pub(crate) goal: Goal,
     pub(crate) is_rollback: bool,
+    pub(crate) has_rollout: bool,
     /// Whether all kube-apiservers have met the goal.
     pub(crate) has_arrived: bool,
     /// Whether the binary of one has the minor of the goal and a lower patch, whatever it emulates.
@@ -35,6 +37,8 @@ pub(crate) struct Rest {
     pub(crate) kubelets: BTreeSet<Release>,
     /// Whether a kube-proxy workload has not met the goal, whether it includes it or not.
     pub(crate) has_older_add_on: bool,
+    /// The minor of the oldest cloud-controller-manager, if it is below the goal of an upgrade.
+    pub(crate) older_cloud_manager: Option<Minor>,
     /// The names of the nodes, if their version is known, by what they have left.
     pub(crate) left: BTreeMap<Lag, BTreeSet<String>>,
     /// The judged nodes whose kubelet or static kube-proxy has not met the goal, whether it includes them or not.
@@ -42,6 +46,8 @@ pub(crate) struct Rest {
     /// The nodes that have only their static kube-proxy left, because their kubelet is of a newer minor than the goal of
     /// an upgrade. They get no step, which would take that kubelet back.
     pub(crate) ahead: BTreeSet<String>,
+    /// Whether it includes nodes, and all of them are leaving, so that nothing shows an upgraded node that works.
+    pub(crate) is_all_leaving: bool,
     /// The nodes that it includes; `None` for all nodes and kube-proxies.
     nodes: Option<BTreeSet<String>>,
     /// What the platform's own step has left.
@@ -72,11 +78,18 @@ impl Lag {
 }
 
 impl Rest {
-    pub(crate) fn of(goal: Goal, is_rollback: bool, inventory: &Inventory, options: &PlanOptions) -> Self {
+    pub(crate) fn of(
+        goal: Goal,
+        is_rollback: bool,
+        (inventory, policy): (&Inventory, &Policy),
+        options: &PlanOptions,
+    ) -> Self {
         let includes_all = is_rollback || options.settle(inventory).finish_nodes;
         let mut rest = Self {
             goal,
             is_rollback,
+            has_rollout: options.rollout.is_some(),
+            is_all_leaving: false,
             has_arrived: false,
             lacks_patch_on_apiserver: false,
             awaited_vendor: None,
@@ -85,13 +98,14 @@ impl Rest {
             apiservers: BTreeSet::new(),
             kubelets: BTreeSet::new(),
             has_older_add_on: false,
+            older_cloud_manager: None,
             left: BTreeMap::new(),
             short: BTreeSet::new(),
             ahead: BTreeSet::new(),
             nodes: (!includes_all).then(BTreeSet::new),
             unfinished: Unfinished::default(),
         };
-        rest.add_control_plane(inventory);
+        rest.add_control_plane(inventory, policy);
         let (carried, rollout) = (Carried::of(inventory), options.rollout_names());
         let runs = Runs::of(inventory);
         for node in inventory.nodes.iter().filter(|node| node.is_judged()) {
@@ -113,7 +127,27 @@ impl Rest {
                 rest.add_workload_pod(proxy, None, &carried);
             }
         }
+        rest.is_all_leaving = rest.finds_all_leaving(inventory, &runs);
         rest
+    }
+
+    /// A pool that was stopped on purpose will come back, and any worker that stays can show that the goal works.
+    fn finds_all_leaving(&self, inventory: &Inventory, runs: &Runs<'_>) -> bool {
+        let judged = || inventory.nodes.iter().filter(|node| node.is_judged());
+        let included = || judged().filter(|node| self.includes(&node.name));
+        let is_stopped = |node: &Node| {
+            inventory
+                .details
+                .node(&node.name)
+                .is_some_and(|it| !it.is_being_removed)
+        };
+        let shows_goal = |node: &Node| {
+            let meets = Running::kubelet(node).and_then(|it| it.meets(self.goal.release, self.is_rollback));
+            meets == Some(true) && runs.must_run(node) && !runs.is_server(node)
+        };
+        included().next().is_some()
+            && included().all(|node| runs.is_leaving(node))
+            && !(included().all(is_stopped) && judged().any(shows_goal))
     }
 
     /// Whether an instance is known not to have met the goal. If the goal includes it, what it does not show is recorded.
@@ -182,7 +216,7 @@ impl Rest {
         self.left.entry(lag).or_default().extend(node.cloned());
     }
 
-    fn add_control_plane(&mut self, inventory: &Inventory) {
+    fn add_control_plane(&mut self, inventory: &Inventory, policy: &Policy) {
         let goal = self.goal.release;
         for instance in inventory.instances.iter().filter(|it| it.judged) {
             let running = Running::instance(instance, inventory);
@@ -197,6 +231,15 @@ impl Rest {
                 .filter(|it| !self.is_rollback && *it < goal.minor);
             let emulated = emulated.map(Version::of_minor);
             let running = emulated.as_ref().map_or(running, Running::of);
+            if instance.component == Component::CloudControllerManager && !self.is_rollback {
+                let own = running.release.minor;
+                self.older_cloud_manager = Some(self.older_cloud_manager.map_or(own, |it| it.min(own)));
+                let oldest =
+                    policy.oldest_allowed(instance.component, goal.minor, inventory.min_compatibility);
+                if own >= oldest || platforms::chosen_manager(inventory).is_some() {
+                    continue;
+                }
+            }
             self.add(
                 Lag::of(instance.component, running, false),
                 instance.node.as_ref(),

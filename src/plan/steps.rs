@@ -166,6 +166,11 @@ impl Step {
         matches!(self.kind, StepKind::Hop | StepKind::Kubelets)
     }
 
+    /// Whether it takes the kube-apiservers to a newer minor, by their binaries or by their emulation.
+    pub(crate) fn raises_minor(&self) -> bool {
+        self.kind.moves_apiservers() && self.from < self.to
+    }
+
     /// A step without any nodes yet.
     pub fn new(kind: StepKind, from: Minor, to: Minor, reason: Reason) -> Self {
         Self {

@@ -4,6 +4,7 @@ use super::steps::{Step, StepKind};
 use crate::inventory::assumption::{Assumed, Move, moved};
 use crate::inventory::component::Component;
 use crate::inventory::{InstanceSource, Inventory};
+use crate::platforms;
 
 /// The inventory after these steps, in their order.
 pub fn after(inventory: Inventory, steps: &[Step]) -> Inventory {
@@ -16,6 +17,7 @@ pub fn after(inventory: Inventory, steps: &[Step]) -> Inventory {
         .filter(|component| {
             let mut own = inventory.instances.iter().filter(|it| it.component == *component);
             own.any(|instance| instance.judged && instance.from != InstanceSource::Assumed)
+                && platforms::chooser_of(*component, &inventory).is_none()
         })
         .collect();
     let moves = steps.iter().flat_map(|step| moves(step, &managers));
@@ -27,6 +29,7 @@ fn moves<'a>(step: &'a Step, managers: &[Component]) -> Vec<Move<'a>> {
     let proxies = Move::Workloads(&step.workloads, to);
     // In a rollback the hop names the kube-apiserver, because the managers have gone before.
     let managers = managers.iter().filter(|_| step.component.is_none());
+    let managers = managers.filter(|it| step.raises_minor() || **it != Component::CloudControllerManager);
     let control_plane = managers.map(|component| Move::Component(*component, to));
     match step.kind {
         StepKind::Hop => std::iter::once(Move::Component(Component::KubeApiserver, to))

@@ -12,13 +12,14 @@ const POOL: [&str; 2] = [
 ];
 
 /// From this minor on ACK offers every one, and before it only the even ones.
-pub(crate) const EVERY_MINOR_FROM: u16 = 31;
+const EVERY_MINOR_FROM: u16 = 31;
 
 pub(crate) static SPEC: Spec = Spec {
     name: "ack",
     title: "ACK",
     signs: &[Sign::Version("-aliyun."), Sign::Labels(&[POOL[0]])],
     pools: &[PoolLabel::Group(POOL[0]), PoolLabel::Group(POOL[1])],
+    every_minor_from: EVERY_MINOR_FROM,
     control_plane: &UPGRADE,
     habits: Habits {
         lag_only_under_way: true,
@@ -66,7 +67,7 @@ pub(crate) static UPGRADE: Row = instruction(
 );
 
 pub(crate) const EVEN_MINORS: &str =
-    "# Before 1.31 ACK has only even minor versions, so this step goes to {to}, not to {planned}.";
+    "# Before 1.31 ACK has only even minor versions, so this step goes to {to}, not to {skipped}.";
 
 pub(crate) static UPGRADE_POOL: Row = instruction(
     POOL_UPDATES,

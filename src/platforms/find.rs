@@ -1,9 +1,11 @@
 //! Finds the platform that upgrades a cluster, and the manager of each of its nodes.
 
 use super::manager::{Follows, Manager, Owner};
-use super::spec::{Habits, SELF_MANAGED, Spec, Variant, WayBack};
+use super::spec::{ChosenManager, Habits, SELF_MANAGED, Spec, Variant, WayBack};
 use super::{ALL, cluster_api, eks, general, local};
+use crate::inventory::component::Component;
 use crate::inventory::details::NodeDetails;
+use crate::inventory::image::Reference;
 use crate::inventory::labels::CANONICAL_ROLE;
 use crate::inventory::platform::Detected;
 use crate::inventory::version::Minor;
@@ -60,6 +62,22 @@ impl Spec {
 
     pub(crate) fn local(inventory: &Inventory) -> Option<&'static Self> {
         inventory.product.local
+    }
+
+    /// Whether it offers this minor.
+    pub(crate) const fn has_release(&self, minor: Minor) -> bool {
+        minor.number() >= self.every_minor_from || minor.number().is_multiple_of(2)
+    }
+
+    /// The first minor above this one that it offers.
+    pub(crate) const fn release_after(&self, minor: Minor) -> Minor {
+        minor.newer_by(if self.has_release(minor.next()) { 1 } else { 2 })
+    }
+
+    /// All minors above this one that it offers, in order.
+    pub(crate) fn releases_after(&self, minor: Minor) -> impl Iterator<Item = Minor> {
+        let newer = (minor.number()..u16::MAX).map(|it| Minor::new(it).next());
+        newer.filter(|it| self.has_release(*it))
     }
 
     /// Its title, unless it is not recognised.
@@ -142,6 +160,21 @@ pub(crate) fn habits(inventory: &Inventory) -> Habits {
         habits.kube_proxies = distribution.map_or(&[], |it| it.platform.spec().habits.kube_proxies);
     }
     habits
+}
+
+/// The terms on which the platform chooses the version of this cluster's cloud-controller-manager, if it does.
+pub(crate) fn chosen_manager(inventory: &Inventory) -> Option<&'static ChosenManager> {
+    let chosen = Spec::of(inventory).chosen_manager?;
+    let mut paths =
+        (inventory.instances.iter()).filter_map(|it| Reference::parse(it.image.as_deref()?).known_path());
+    paths
+        .any(|path| chosen.images.contains(&path.as_str()))
+        .then_some(chosen)
+}
+
+/// The same for any component. No step of an upgrade moves one that the platform chooses.
+pub(crate) fn chooser_of(component: Component, inventory: &Inventory) -> Option<&'static ChosenManager> {
+    (component == Component::CloudControllerManager).then(|| chosen_manager(inventory))?
 }
 
 /// Whether the platform that the cluster runs on, or the one that upgrades it, chooses the images of its nodes.

@@ -63,6 +63,26 @@ pub(crate) static COMPONENT: Row = instruction(
 {wait}",
 );
 
+/// After a step of the control plane that another one follows.
+pub(crate) static CLOUD_MANAGER: Row = instruction(
+    CLUSTER_UPGRADE,
+    "# Bring this add-on to its release for {minor} with the tool that installed it, unless this step has done that. The next upgrade of the control plane needs it.
+{wait}",
+);
+
+/// After the last such step.
+pub(crate) static CLOUD_MANAGER_LAST: Row = instruction(
+    CLUSTER_UPGRADE,
+    "# Bring this add-on to its release for {minor} with the tool that installed it, unless this step has done that. If its vendor has none yet, it may stay at {awaited} until the next upgrade.",
+);
+
+/// The same, if it would be out of policy where it is.
+pub(crate) static CLOUD_MANAGER_OUT: Row = instruction(
+    CLUSTER_UPGRADE,
+    "# Bring this add-on to its release for {minor} with the tool that installed it, unless this step has done that. If its vendor has none yet, bring it to {awaited}, where it may stay until the next upgrade.
+{wait}",
+);
+
 pub(crate) static EMULATION: Row = instruction(
     COMPATIBILITY,
     "# Set `--emulated-version={to}` with the tool that installed the control plane: for each kube-apiserver in turn, then for the other components.
@@ -85,6 +105,14 @@ kubectl uncordon {node}",
 /// Follows [`HOST`] for workers, whose unknown manager may replace them.
 pub(crate) const OR_REPLACED: &str = "# If your tool or provider replaces nodes, use it in place of the block above, and then run only this one.
 {wait}";
+
+/// The same with a rollout list, whose last check refuses a list of names that are gone.
+pub(crate) const OR_REPLACED_IN_ROLLOUT: &str = "# If your tool or provider replaces nodes, use it in place of the block above, and then run only this one.
+# If a node gets a new name, put that name in the rollout list, also for the last check.
+{wait}";
+
+pub(crate) const RENAMED_IN_ROLLOUT: &str =
+    "#! Put the name of each new node in the rollout list, also for the last check.";
 
 pub(crate) static WINDOWS: Row = command(
     Shell,

@@ -4,7 +4,8 @@ use super::manager::{BY_HAND, Follows, Group, Is, Manager};
 use super::row::Tested::Shell;
 use super::row::{Row, command, instruction};
 use super::spec::{
-    Asked, Ending, KubeProxy, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, undocumented,
+    Asked, ChosenManager, Ending, KubeProxy, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant,
+    undocumented,
 };
 use super::{general, karpenter};
 
@@ -39,6 +40,7 @@ const PLAIN: Spec = Spec {
         variable: "CLUSTER",
         meaning: "the name of the kOps cluster",
     }],
+    chosen_manager: Some(&CLOUD_MANAGER),
     managers: &[&INSTANCE_GROUPS],
     karpenter: &KARPENTER_GROUPS,
     before: &[
@@ -60,6 +62,19 @@ const PLAIN: Spec = Spec {
         "https://kops.sigs.k8s.io/operations/updates_and_upgrades/",
     )),
     ..SELF_MANAGED
+};
+
+/// Each release of kOps has one default image for AWS and one for Azure. That of OpenStack follows Kubernetes.
+/// <https://github.com/kubernetes/kops/blob/master/pkg/model/components/awscloudcontrollermanager.go>
+static CLOUD_MANAGER: ChosenManager = ChosenManager {
+    images: &[
+        "provider-aws/cloud-controller-manager",
+        "azure-cloud-controller-manager",
+    ],
+    remedy: "kOps chooses this image by its own release, unless spec.cloudControllerManager.image is set. To run another \
+             version, set that field to the image for the minor version of the control plane. kOps then no longer \
+             changes it, so raise or remove the field at each upgrade.",
+    before: "# If `spec.cloudControllerManager.image` is set, kOps does not change that image. Remove the field, so that kOps chooses the image by its own release, or raise it after each step of the control plane, up to {new-minor}.",
 };
 
 static INSTANCE_GROUPS: Manager = Manager {

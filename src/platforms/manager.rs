@@ -5,6 +5,7 @@ use std::hash::{Hash, Hasher};
 use super::general;
 use super::row::{Reach, Row};
 use crate::inventory::Node;
+use crate::inventory::release::vendors_suffix;
 
 /// One way in which nodes are upgraded. A file sets the fields in which it differs from [`BY_HAND`].
 #[derive(Clone, Copy, Debug)]
@@ -133,7 +134,7 @@ pub(crate) enum Is {
     OwnedBy(&'static [&'static str]),
     /// The version of its kubelet contains this text.
     Built(&'static str),
-    /// The version of its kubelet is a bare release, such as `v1.34.2`.
+    /// The version of its kubelet has no vendor's suffix, such as `v1.34.2` or `v1.38.0-rc.1`.
     Upstream,
 }
 
@@ -212,7 +213,8 @@ impl Manager {
                 kind.is_some_and(|kind| endings.iter().any(|ending| kind.ends_with(ending)))
             }
             Is::Built(text) => version.contains(text),
-            Is::Upstream => !version.contains(['+', '-']),
+            Is::Upstream => (node.kubelet.version.as_ref())
+                .map_or(!version.contains(['+', '-']), |it| vendors_suffix(it).is_empty()),
         }
     }
 

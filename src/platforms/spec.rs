@@ -38,6 +38,8 @@ pub(crate) struct Spec {
     /// The tool that owns the versions, in a variant that its labels show.
     pub(crate) owner: Option<&'static str>,
 
+    /// Below this minor it has only the even ones.
+    pub(crate) every_minor_from: u16,
     /// The text between the patch and the number of a build, if its builds can be ordered.
     pub(crate) build: Option<&'static str>,
     /// Whether its commands take the suffix of a typed version.
@@ -63,6 +65,7 @@ pub(crate) struct Spec {
     pub(crate) emulation: &'static Row,
     /// How a kube-proxy is updated in a step of its own.
     pub(crate) kube_proxy: KubeProxy,
+    pub(crate) chosen_manager: Option<&'static ChosenManager>,
     /// Who upgrades its nodes. The first that matches a node counts; other nodes are plain hosts.
     pub(crate) managers: &'static [&'static Manager],
     /// Who upgrades the nodes that Karpenter made.
@@ -130,6 +133,7 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     workers_have_master_role: false,
     servers_take_pods: false,
     owner: None,
+    every_minor_from: 0,
     build: None,
     takes_suffix: true,
     control_plane: &general::CONTROL_PLANE,
@@ -142,6 +146,7 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     habits: NO_HABITS,
     emulation: &general::EMULATION,
     kube_proxy: KubeProxy::OfPlatform,
+    chosen_manager: None,
     managers: &[],
     karpenter: &karpenter::NODES,
     before: &[],
@@ -193,6 +198,17 @@ pub(crate) enum Sign {
     ApiserverAnnotation(&'static str),
     /// The name of a node's operating system begins with this text.
     OsImage(&'static str),
+}
+
+/// A cloud-controller-manager whose version the platform chooses by its own release, whatever Kubernetes runs.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct ChosenManager {
+    /// The known paths of its images.
+    pub(crate) images: &'static [&'static str],
+    /// What to do if it is out of policy.
+    pub(crate) remedy: &'static str,
+    /// What the operator makes sure of before an upgrade.
+    pub(crate) before: &'static str,
 }
 
 /// A value that the operator gives.

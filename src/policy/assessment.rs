@@ -12,6 +12,7 @@ use super::rules::{self, Rules};
 use super::target::TargetAsked;
 use super::verdict::{Severity, Verdict};
 use super::waivers::Acceptance;
+use crate::inventory::component::Component;
 use crate::inventory::gap::Gap;
 use crate::inventory::version::Minor;
 
@@ -38,14 +39,18 @@ pub struct Assessment {
     pub rows: Vec<AssessedNode>,
     /// Kubelets below the target minor, by node name.
     pub lagging_kubelets: Vec<LaggingKubelet>,
+    /// The managers that block every minor above the newest kube-apiserver.
+    pub(crate) lagging_managers: Vec<Component>,
 }
 
 impl Assessment {
-    /// The keys of the findings for which the same question fails as OUT OF POLICY without a target.
+    /// The keys of the findings for which the same question fails as OUT OF POLICY without a target, but for those
+    /// about a version that the platform chooses.
     pub(crate) fn failing_today(&self, fail_on: Option<FailOn>) -> BTreeSet<String> {
         let threshold = gate::threshold(fail_on, false);
         let failing = self.findings.iter().filter(|it| {
             it.is_out_of_policy_today()
+                && it.evidence.chosen().is_none()
                 && threshold.is_some_and(|least| it.severity >= least)
                 && !self.accepted.covers(it)
         });

@@ -14,6 +14,7 @@ use super::{gate, matrix, rollback};
 use crate::inventory::gap::Gap;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node, selector};
+use crate::platforms::Spec;
 
 /// Judges `inventory` by `policy`.
 pub fn evaluate(inventory: &Inventory, policy: &Policy, question: &Question) -> Assessment {
@@ -65,7 +66,7 @@ pub(crate) fn evaluate_by(
     }
     let columns = match back_to {
         Some(minor) => apiservers.map(|_| minor).into_iter().collect(),
-        None => matrix::columns(apiservers, hop, asked.is_none()),
+        None => matrix::columns((apiservers, Spec::of(inventory)), hop, asked.is_none()),
     };
     let (rows, lagging_kubelets) = rows(&context, &columns);
     let verdict = gate::verdict(&findings, &gaps);
@@ -78,6 +79,7 @@ pub(crate) fn evaluate_by(
         gate: gate::gate(question, &findings, &accepted, &gaps, verdict),
         accepted,
         lagging_kubelets,
+        lagging_managers: rules::post_upgrade::lagging_managers(&context),
         columns,
         findings,
         gaps,

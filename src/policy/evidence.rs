@@ -9,6 +9,7 @@ use super::runtimes::{self, RuntimeEnd};
 use super::skew_policy::{BindingLimit, Policy, PolicyKind};
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
+use crate::platforms::ChosenManager;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -160,6 +161,7 @@ pub struct Behind {
     pub judged: usize,
     /// Those nodes that run on AWS Fargate, sorted.
     pub fargate: Vec<String>,
+    pub(crate) chosen: Option<&'static ChosenManager>,
 }
 
 /// Instances of a component newer than the oldest kube-apiserver.
@@ -174,6 +176,7 @@ pub struct Newer {
     pub judged: usize,
     /// The minor that the control plane goes back to, in a rollback.
     pub back_to: Option<Minor>,
+    pub(crate) chosen: Option<&'static ChosenManager>,
 }
 
 /// A kube-proxy and the kubelet on its node.
@@ -267,6 +270,14 @@ pub struct NoLegalPlan {
 }
 
 impl Evidence {
+    /// If it is about a version that the platform chooses, and that no step can mend: the platform's terms.
+    pub(crate) const fn chosen(&self) -> Option<&'static ChosenManager> {
+        match self {
+            Self::Behind(Behind { chosen, .. }) | Self::Newer(Newer { chosen, .. }) => *chosen,
+            _ => None,
+        }
+    }
+
     /// All affected nodes, sorted and without duplicates.
     pub fn nodes(&self) -> Vec<String> {
         let subjects = |groups: &[Group]| -> Vec<String> {

@@ -76,6 +76,14 @@ impl<'a> Running<'a> {
         })
     }
 
+    /// The same, compared by its patch too, as for a wait that names it.
+    pub(crate) const fn by_patch(self) -> Self {
+        Self {
+            has_own_patches: false,
+            ..self
+        }
+    }
+
     pub(crate) fn image(binary: &'a Version) -> Self {
         Self {
             release: Release::of_image(binary),
@@ -117,18 +125,18 @@ impl Goal {
             (None, true) => Self::new(Version::of_minor(
                 Apiservers::newest_binary(inventory)?.older_by(1),
             )),
-            (Some(target), _) => Self::of_target(target, apiservers)?,
+            (Some(target), _) => Self::of_target(target, inventory)?,
         };
         let is_passed = !question.rollback && apiservers.is_some_and(|it| it.hi > goal.minor());
         (!is_passed || is_reached).then_some(Self { is_passed, ..goal })
     }
 
     /// `None` if the target counts from kube-apiservers that are not known.
-    pub(crate) fn of_target(target: &Target, apiservers: Option<Apiservers>) -> Option<Self> {
+    pub(crate) fn of_target(target: &Target, inventory: &Inventory) -> Option<Self> {
         Some(Self::new(match target {
             Target::Patch(version) => version.clone(),
             Target::Build { version, suffix } => format!("{version}{suffix}").parse().ok()?,
-            _ => Version::of_minor(target.resolved(apiservers)?),
+            _ => Version::of_minor(target.resolved(inventory)?),
         }))
     }
 

@@ -8,23 +8,25 @@ use super::skew_policy::Policy;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Node, ProxyUnit, Unread};
+use crate::platforms::Spec;
 
 /// The number of minors that are shown without a target.
-const PREVIEW: u16 = 3;
+const PREVIEW: usize = 3;
 
-/// The minors on the way to `target`, or those of the preview.
-pub(super) fn columns(apiservers: Option<Apiservers>, target: Option<Minor>, preview: bool) -> Vec<Minor> {
-    let Some(Apiservers { lo, .. }) = apiservers else {
-        return Vec::new();
-    };
-    let last = match target {
-        Some(target) => target,
-        None if preview => lo.newer_by(PREVIEW),
-        None => return Vec::new(),
-    };
-    (lo.number()..last.number())
-        .map(|minor| Minor::new(minor).next())
-        .collect()
+/// The platform's minors on the way to `target`, or those of the preview.
+pub(super) fn columns(
+    (apiservers, platform): (Option<Apiservers>, &Spec),
+    target: Option<Minor>,
+    preview: bool,
+) -> Vec<Minor> {
+    let newer = apiservers
+        .into_iter()
+        .flat_map(|it| platform.releases_after(it.lo));
+    match target {
+        Some(target) => newer.take_while(|it| *it <= target).collect(),
+        None if preview => newer.take(PREVIEW).collect(),
+        None => Vec::new(),
+    }
 }
 
 /// What the cells of a node depend on: its minors, and what is unread.

@@ -8,6 +8,7 @@ use super::verdict::Severity;
 use super::waivers::Waivers;
 use crate::inventory::Inventory;
 use crate::inventory::version::{Minor, Version};
+use crate::platforms::Spec;
 
 pub(crate) const OLDEST_TARGET: Minor = Minor::new(16);
 
@@ -178,11 +179,16 @@ impl Target {
         }
     }
 
-    /// Its minor on a cluster with these kube-apiservers; `None` if that depends on them and they are not known.
-    pub(super) fn resolved(&self, apiservers: Option<Apiservers>) -> Option<Minor> {
+    /// Its minor on this cluster; `None` if that depends on kube-apiservers that are not known.
+    pub(super) fn resolved(&self, inventory: &Inventory) -> Option<Minor> {
+        let (apiservers, platform) = (Apiservers::of(inventory), Spec::of(inventory));
         match self {
-            Self::Next => apiservers.map(|Apiservers { lo, hi }| if lo < hi { hi } else { hi.next() }),
-            Self::Plus(steps) => apiservers.map(|it| it.hi.newer_by(*steps)),
+            Self::Next => {
+                apiservers.map(|Apiservers { lo, hi }| if lo < hi { hi } else { platform.release_after(hi) })
+            }
+            Self::Plus(steps) => {
+                apiservers.map(|it| (0..*steps).fold(it.hi, |at, _| platform.release_after(at)))
+            }
             Self::Minor(_) | Self::Patch(_) | Self::Build { .. } => self.minor(),
         }
     }

@@ -174,6 +174,19 @@ impl Policy {
         self.older(Component::KubeApiserver, Component::KubeApiserver, lo, hi)
     }
 
+    /// The oldest minor of `component` that is not [behind](Self::is_behind_today) this kube-apiserver.
+    pub(crate) fn oldest_allowed(
+        &self,
+        component: Component,
+        newest: Minor,
+        min_compatibility: Option<Minor>,
+    ) -> Minor {
+        let older = (0..newest.number()).rev().map(Minor::new);
+        let allowed =
+            older.take_while(|&own| !self.is_behind_today(component, own, newest, min_compatibility));
+        allowed.last().unwrap_or(newest)
+    }
+
     pub(crate) fn is_spread(&self, lo: Minor, hi: Minor) -> bool {
         lo.distance(hi) > self.spread_limit(lo, hi).older
     }

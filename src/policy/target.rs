@@ -8,6 +8,7 @@ use crate::inventory::Inventory;
 use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
 use crate::inventory::release::{Order, Release};
 use crate::inventory::version::{Minor, Version};
+use crate::platforms::Spec;
 
 /// The longest path that is judged: up to `FURTHEST_TARGET` minors from the oldest apiserver to the newest, and as many
 /// from there to the target.
@@ -103,7 +104,7 @@ fn rollback(target: Option<&Target>, inventory: &Inventory) -> Resolved {
 
 /// The target of a rollback, if a kube-apiserver runs a later patch or build of it, and none a later minor.
 pub(crate) fn patch_to_go_back_to(target: &Target, inventory: &Inventory) -> Option<Release> {
-    let goal = Goal::of_target(target, None)?.release;
+    let goal = Goal::of_target(target, inventory)?.release;
     let is_ahead = Running::apiservers(inventory).any(|it| it.release.is_above(goal));
     (is_ahead && Apiservers::newest_binary(inventory) == Some(goal.minor)).then_some(goal)
 }
@@ -113,13 +114,21 @@ fn upgrade(target: &Target, inventory: &Inventory, apiservers: Option<Apiservers
         return without_server(target);
     };
     let resolved = match target {
-        Target::Next | Target::Plus(_) => hop(target.resolved(Some(apiservers)).unwrap_or(apiservers.hi)),
+        Target::Next | Target::Plus(_) => hop(target.resolved(inventory).unwrap_or(apiservers.hi)),
         Target::Minor(minor) => to_minor(*minor, minor.to_string(), apiservers),
         Target::Patch(version) | Target::Build { version, .. } => {
             to_patch(target, version, inventory, apiservers)
         }
     };
+    let platform = Spec::of(inventory);
     match resolved.asked.kind {
+        TargetKind::Hop(minor) if !platform.has_release(minor) => {
+            let why = TargetRefusal::NotOffered {
+                platform: platform.title,
+                next: platform.release_after(minor),
+            };
+            refused(resolved.asked.text, why)
+        }
         TargetKind::Hop(minor) if apiservers.lo.distance(minor) > LONGEST_PATH => {
             let why = TargetRefusal::FarAboveOldest {
                 oldest: apiservers.lo,
@@ -138,7 +147,7 @@ pub fn is_done(target: &Target, inventory: &Inventory) -> bool {
 
 /// The same by the release alone, whatever suffix `/version` has.
 fn is_met(target: &Target, inventory: &Inventory) -> bool {
-    let both = Goal::of_target(target, None).zip(Apiservers::of(inventory));
+    let both = Goal::of_target(target, inventory).zip(Apiservers::of(inventory));
     both.is_some_and(|(goal, apiservers)| {
         // Where only an emulation flag was read, nothing shows the patch.
         let is_shown = !goal.release.has_patch()

@@ -8,6 +8,7 @@ use super::sentences::health::{
 use super::sentences::{asking_for_json, count, gap_reason, list, names, risk, thousands};
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
+use crate::inventory::gap::GapReason;
 use crate::inventory::runs::Down;
 use crate::inventory::selector::{MOST_POOLS, NodeSelector, pool_names};
 use crate::platforms::Spec;
@@ -17,7 +18,7 @@ use crate::wait::{Alarm, Condition, Doubt, Match, Progress, State, Subject, Wait
 
 /// How many objects a line names.
 const NAMED: usize = 5;
-/// How many of the nodes at the old version it names.
+/// How many of those that are left it names.
 const AWAITED: usize = 3;
 
 /// `pool gpu: 1 of 2 nodes run 1.35`, and whatever else keeps the condition from holding.
@@ -31,7 +32,7 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
         Subject::DaemonSet(_) => Component::KubeProxy.name(),
         Subject::ControlPlane => "component",
     };
-    let number = |is: fn(&State) -> bool| matches.iter().filter(|it| is(&it.state)).count();
+    let number = |is: &dyn Fn(&State) -> bool| matches.iter().filter(|it| is(&it.state)).count();
     let not_running = matches
         .iter()
         .filter(|it| it.state == State::Reached && !it.has_arrived())
@@ -52,7 +53,7 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
         (true, false) => " or newer",
         (true, true) => " or older",
     };
-    let mut parts = vec![match number(|state| *state != State::Etcd) {
+    let mut parts = vec![match number(&|state| !matches!(state, State::Stopped(_))) {
         0 => format!("no {noun} matches"),
         all => format!(
             "{} of {} {} {}{beyond}",
@@ -62,17 +63,22 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
             condition.goal
         ),
     }];
+    let stopped = |name| number(&|state| *state == State::Stopped(name));
     let others = [
-        (number(|state| *state == State::NotReady), "not Ready"),
+        (number(&|state| *state == State::NotReady), "not Ready"),
         (not_running + not_started, "not running"),
-        (number(|state| *state == State::Etcd), "etcd not running"),
-        (number(|state| *state == State::Missing), "missing"),
+        (stopped("etcd"), "etcd not running"),
         (
-            number(|state| matches!(state, State::Unread(_))) - not_started,
+            stopped(Component::CloudControllerManager.name()),
+            "cloud-controller-manager not running",
+        ),
+        (number(&|state| *state == State::Missing), "missing"),
+        (
+            number(&|state| matches!(state, State::Unread(_))) - not_started,
             "with an unknown version",
         ),
         (
-            number(|state| *state == State::LacksProxy),
+            number(&|state| *state == State::LacksProxy),
             "without a kube-proxy pod",
         ),
     ];
@@ -82,6 +88,11 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
         (!progress.leaving.is_empty()).then(|| format!("leaving: {}", names(&progress.leaving, NAMED))),
     );
     parts.extend(progress.doubt.as_ref().map(|doubt| match doubt {
+        Doubt::Unread(GapReason::NoPods { namespace, is_live: true }) => format!(
+            "the cluster lists no pod in namespace {namespace}: a proxy may filter the list, so use a role that sees all \
+             pods, or if there are none, {}",
+            without_pods(progress)
+        ),
         Doubt::Unread(reason) => {
             asking_for_json(reason, mode, platform).unwrap_or_else(|| gap_reason(reason))
         }
@@ -103,26 +114,53 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
     format!("{}: {}", title(condition), parts.join("; "))
 }
 
-/// `waiting for gpu-2 (cordoned)`. Among many nodes at the old version, a stuck drain is on a cordoned one.
+/// What to ask instead of a condition that needs pods.
+fn without_pods(progress: &Progress) -> String {
+    let Condition { nodes, goal, .. } = &progress.condition;
+    if progress.condition.is_about_control_plane() {
+        let back = if progress.is_rollback { " --rollback" } else { "" };
+        return format!("check with --target {goal}{back} --verify --allow-incomplete");
+    }
+    let terms = std::iter::once(Component::Kubelet.to_string()).chain(nodes.iter().map(ToString::to_string));
+    let condition = format!("{}={goal}", terms.collect::<Vec<_>>().join(","));
+    format!("wait for {}", shell_word(&condition))
+}
+
+/// `waiting for gpu-2 (cordoned)`: the last few of what is left, else the first. Among many nodes, a stuck drain is on
+/// a cordoned one. `None` also for one node, which the title names.
 pub(crate) fn awaited(progress: &Progress, inventory: &Inventory) -> Option<String> {
-    if !progress.condition.is_about_nodes() || progress.condition.is_about_one_node() {
+    let is_about_nodes = progress.condition.is_about_nodes();
+    if is_about_nodes && progress.condition.is_about_one_node() {
         return None;
     }
-    let old = progress
-        .pending()
-        .filter(|it| matches!(it.state, State::Runs { .. }));
-    let old: Vec<_> = old.filter_map(|it| inventory.node(&it.name)).collect();
-    let named = old.iter().filter(|node| node.cordoned || old.len() <= AWAITED);
-    let named: Vec<String> = named
+    let left: Vec<&Match> = progress.pending().collect();
+    let is_cordoned =
+        |it: &Match| is_about_nodes && inventory.node(&it.name).is_some_and(|node| node.cordoned);
+    let mut named: Vec<&Match> = left.clone();
+    named.retain(|it| is_cordoned(it) || left.len() <= AWAITED);
+    if named.is_empty() {
+        named.push(left.first()?);
+    }
+    let named = named
+        .into_iter()
         .take(AWAITED)
-        .map(|node| node.name.clone() + if node.cordoned { " (cordoned)" } else { "" })
-        .collect();
-    (!named.is_empty()).then(|| {
-        format!(
-            "waiting for {}",
-            list(named.iter().map(String::as_str), old.len())
-        )
-    })
+        .map(|it| match (&it.state, &it.node) {
+            _ if is_cordoned(it) => format!("{} (cordoned)", it.name),
+            // An answer of `/version` has no other name than its version.
+            (
+                State::Runs {
+                    component, version, ..
+                },
+                _,
+            ) if *version == it.name => component.to_string(),
+            (_, Some(node)) if !it.name.ends_with(node) => format!("{} on {node}", it.name),
+            _ => it.name.clone(),
+        });
+    let named: Vec<String> = named.collect();
+    Some(format!(
+        "waiting for {}",
+        list(named.iter().map(String::as_str), left.len())
+    ))
 }
 
 fn title(condition: &Condition) -> String {
@@ -150,7 +188,7 @@ fn title(condition: &Condition) -> String {
 pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String {
     let pending = progress.pending().map(|it| {
         let name = &it.name;
-        if let (Some(down), State::Reached | State::Unread(_) | State::Missing | State::Etcd) =
+        if let (Some(down), State::Reached | State::Unread(_) | State::Missing | State::Stopped(_)) =
             (&it.down, &it.state)
         {
             return not_running(it, down);
@@ -174,7 +212,7 @@ pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String 
             State::Unread(component) => format!("{name} shows no {component} version"),
             State::LacksProxy => format!("{name} has no kube-proxy pod"),
             State::Missing => format!("{name} is missing"),
-            State::NotReady | State::Reached | State::Etcd => format!("{name} is not Ready"),
+            State::NotReady | State::Reached | State::Stopped(_) => format!("{name} is not Ready"),
         }
     });
     let pending: Vec<String> = pending.collect();

@@ -77,6 +77,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         gate,
         accepted,
         lagging_kubelets,
+        lagging_managers,
         ..
     } = assessment;
     let steps = plan.as_ref().map_or(&[][..], |plan| plan.steps.as_slice());
@@ -107,6 +108,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         findings,
         not_assessed: gaps,
         lagging_kubelets,
+        lagging_managers,
         assumed,
         excluded,
         accepted: accepted.waivers,

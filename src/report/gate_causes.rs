@@ -79,7 +79,7 @@ impl Judgement {
             .iter()
             .filter(move |gap| of_gaps.fails_on_gap(gap));
         let risks = self.risks.iter().filter(|risk| risk.fails_gate());
-        let are_all_leaving = left.is_none() && rest.is_some_and(|rest| self.are_all_leaving(rest));
+        let are_all_leaving = left.is_none() && rest.is_some_and(|rest| rest.is_all_leaving);
         let drains = self.unchecked.iter().filter(|it| self.is_required(it));
         (left.map(GateCause::Left).into_iter())
             .chain(are_all_leaving.then_some(GateCause::AllLeaving))
@@ -93,15 +93,6 @@ impl Judgement {
     /// Whether the gate fails because this was not checked.
     pub(crate) fn is_required(&self, unchecked: &Unchecked) -> bool {
         self.requires_drain_check && unchecked.is_about_drains()
-    }
-
-    fn are_all_leaving(&self, rest: &Rest) -> bool {
-        let included = || {
-            self.nodes
-                .iter()
-                .filter(|row| row.is_judged() && rest.includes(&row.name))
-        };
-        included().next().is_some() && included().all(|row| self.leaving.binary_search(&row.name).is_ok())
     }
 
     /// `None` without `--verify`.

@@ -47,6 +47,7 @@ impl<'a> Mending<'a> {
     /// The numbers of the steps that resolve the finding with this evidence.
     pub(super) fn steps(&self, evidence: &Evidence) -> Vec<usize> {
         match evidence {
+            _ if evidence.chosen().is_some() => Vec::new(),
             Evidence::Behind(behind) if behind.component.is_manager() => self.managers(behind),
             Evidence::Behind(behind) => self.nodes(behind),
             Evidence::Newer(newer) if newer.back_to.is_some() => self.rollback(newer),

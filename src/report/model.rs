@@ -54,6 +54,7 @@ pub struct Report {
     /// What was not assessed: required gaps first.
     pub not_assessed: Vec<Gap>,
     pub lagging_kubelets: Vec<LaggingKubelet>,
+    pub(crate) lagging_managers: Vec<Component>,
     pub assumed: Vec<Assumed>,
     pub excluded: Vec<Excluded>,
     /// The waivers of `--accept`, with the result for each.
@@ -119,14 +120,17 @@ pub struct Source {
 }
 
 impl Report {
-    /// The schedulers and controller managers that must be upgraded before kube-apiserver is.
+    /// The schedulers and controller managers that must be upgraded before kube-apiserver reaches this minor.
+    pub(crate) fn managers_blocking(&self, minor: Minor) -> Vec<&'static str> {
+        let is_ahead = self.control_plane.newest < Some(minor);
+        let managers = self.lagging_managers.iter().filter(|_| is_ahead);
+        managers.map(|it| it.name()).collect()
+    }
+
+    /// The same for the target.
     pub(crate) fn blocking_managers(&self) -> Vec<&'static str> {
-        let ahead = self
-            .findings
-            .iter()
-            .filter(|it| matches!(&it.evidence, Evidence::Behind(own) if own.is_ahead));
-        let managers = ahead.filter_map(|it| it.rule.component.filter(|it| it.is_manager()));
-        managers.map(Component::name).collect()
+        let target = self.target.as_ref().and_then(TargetAsked::hop);
+        target.map_or_else(Vec::new, |minor| self.managers_blocking(minor))
     }
 
     /// What upgrades the control plane.

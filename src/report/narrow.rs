@@ -91,14 +91,7 @@ impl FindingRow {
     #[must_use]
     pub fn of_unlisted(&self, listed: &BTreeSet<&str>) -> Option<Self> {
         let is_listed = |subject: &Subject| subject.node().is_some_and(|node| listed.contains(node));
-        let unlisted = |groups: &[Group]| -> Vec<Group> {
-            let groups = groups.iter().cloned().filter_map(|mut group| {
-                group.subjects.retain(|subject| !is_listed(subject));
-                group.count = group.subjects.len();
-                (group.count > 0).then_some(group)
-            });
-            groups.collect()
-        };
+        let unlisted = |groups: &[Group]| with_only(groups, |subject| !is_listed(subject));
         let evidence = match &self.evidence {
             Evidence::Behind(behind) => Evidence::Behind(Behind {
                 groups: some(unlisted(&behind.groups))?,
@@ -136,6 +129,16 @@ impl FindingRow {
     }
 }
 
+/// The groups with only such subjects; one that has none is left out.
+fn with_only(groups: &[Group], is_such: impl Fn(&Subject) -> bool) -> Vec<Group> {
+    let groups = groups.iter().cloned().filter_map(|mut group| {
+        group.subjects.retain(&is_such);
+        group.count = group.subjects.len();
+        (group.count > 0).then_some(group)
+    });
+    groups.collect()
+}
+
 /// `list`, or `None` if it is empty.
 fn some<T>(list: Vec<T>) -> Option<Vec<T>> {
     (!list.is_empty()).then_some(list)
@@ -152,19 +155,19 @@ impl NodeSubset<'_> {
         match evidence {
             Evidence::Behind(behind) => Evidence::Behind(Behind {
                 groups: self.groups(behind.component, &behind.groups),
-                judged: self.judged(behind.component),
+                judged: self.judged(behind.component, behind.judged),
                 fargate: self.names(&behind.fargate),
                 ..*behind
             }),
             Evidence::Newer(newer) => Evidence::Newer(Newer {
                 groups: self.groups(newer.component, &newer.groups),
-                judged: self.judged(newer.component),
+                judged: self.judged(newer.component, newer.judged),
                 ..*newer
             }),
             Evidence::MustGoFirst(first) => Evidence::MustGoFirst(MustGoFirst {
                 newer: Newer {
                     groups: self.groups(first.newer.component, &first.newer.groups),
-                    judged: self.judged(first.newer.component),
+                    judged: self.judged(first.newer.component, first.newer.judged),
                     ..first.newer
                 },
                 fargate: self.names(&first.fargate),
@@ -191,7 +194,7 @@ impl NodeSubset<'_> {
                     .filter(|(_, nodes)| !nodes.is_empty())
                     .collect(),
                 versions: versions(Component::Kubelet, self.named, &left.versions),
-                judged: self.judged(Component::Kubelet),
+                judged: self.judged(Component::Kubelet, left.judged),
                 set_by: left.set_by.clone(),
                 source: left.source.clone(),
                 ..*left
@@ -209,6 +212,11 @@ impl NodeSubset<'_> {
     }
 
     fn groups(&self, component: Component, groups: &[Group]) -> Vec<Group> {
+        if component.is_manager() {
+            return with_only(groups, |it| {
+                self.named.iter().any(|row| it.node() == Some(&row.name))
+            });
+        }
         let mut by_minor: BTreeMap<_, Vec<&NodeRow>> = BTreeMap::new();
         for row in self.named {
             let proxies = row.kube_proxy.iter().filter_map(|proxy| proxy.minor);
@@ -239,10 +247,11 @@ impl NodeSubset<'_> {
         own.collect()
     }
 
-    /// How many instances of the component are judged on these nodes.
-    fn judged(&self, component: Component) -> usize {
+    /// How many instances of the component are judged on these nodes. A manager counts among all of the `whole` cluster.
+    fn judged(&self, component: Component, whole: usize) -> usize {
         let judged = self.all.iter().filter(|row| row.is_judged());
         match component {
+            _ if component.is_manager() => whole,
             Component::KubeProxy => {
                 let proxies = judged.flat_map(|row| &row.kube_proxy);
                 proxies.filter(|proxy| proxy.minor.is_some()).count()

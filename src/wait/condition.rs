@@ -145,6 +145,12 @@ impl Condition {
         )
     }
 
+    pub(crate) fn is_about_control_plane(&self) -> bool {
+        Component::PODS
+            .into_iter()
+            .any(|it| it != Component::KubeProxy && self.covers(it))
+    }
+
     /// Whether it names one node, and not a group.
     pub(crate) fn is_about_one_node(&self) -> bool {
         let is_name = |term: &NodeSelector| matches!(term, NodeSelector::Node(name) if !name.ends_with('*'));

@@ -44,8 +44,9 @@ pub(crate) enum State {
     LacksProxy,
     /// A control-plane node has no pod of the component, or a controller no Lease.
     Missing,
-    /// A member of etcd that does not run. It is not counted, so that the whole stays the same.
-    Etcd,
+    /// This part of the control plane does not run, and its version is not asked for. It is not counted, so that the
+    /// whole stays the same.
+    Stopped(&'static str),
 }
 
 /// A condition, applied to one state of a cluster.
@@ -298,7 +299,7 @@ impl Matcher<'_> {
             matches.extend(members.map(|(member, down)| Match {
                 name: member.pod.clone(),
                 node: member.node.clone(),
-                state: State::Etcd,
+                state: State::Stopped("etcd"),
                 down: Some(down),
                 is_beyond: false,
             }));
@@ -325,7 +326,8 @@ impl Matcher<'_> {
         matches
     }
 
-    /// `None` for a cloud-controller-manager with version numbers of its own.
+    /// `None` for a cloud-controller-manager with version numbers of its own, and for one that runs while an upgrade
+    /// waits for the control plane: it is an add-on, and may stay behind.
     fn of_instance(&self, instance: &Instance) -> Option<Match> {
         let mut unread = self.now.unread.iter();
         let is_unread = unread.any(|pod| pod.component == instance.component && pod.pod == instance.name);
@@ -333,11 +335,19 @@ impl Matcher<'_> {
             return None;
         }
         let running = Running::instance(instance, self.now).filter(|_| !is_unread);
-        Some(Match {
+        let is_named = self.condition.subject != Subject::ControlPlane;
+        let running = running.map(|it| if is_named { it.by_patch() } else { it });
+        let is_awaited = is_named || self.rollback || instance.component != Component::CloudControllerManager;
+        let down = self.runs.instance(instance);
+        (is_awaited || down.is_some()).then(|| Match {
             name: instance.name.clone(),
             node: instance.node.clone(),
-            state: self.state(instance.component, running),
-            down: self.runs.instance(instance),
+            state: if is_awaited {
+                self.state(instance.component, running)
+            } else {
+                State::Stopped(instance.component.name())
+            },
+            down,
             is_beyond: self.is_beyond(running),
         })
     }

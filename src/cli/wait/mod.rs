@@ -19,7 +19,6 @@ use crate::inventory::{self, ReadOptions};
 use crate::judge::{Origin, Reading, Snapshot};
 use crate::platforms::Spec;
 use crate::render::{self, escape::visible};
-use crate::report::Mode;
 use crate::risks;
 use crate::wait::{Alarm, Alarms, Cluster, Condition, Progress, Wait};
 
@@ -137,9 +136,7 @@ impl Printer {
         self.lines.resize(all.len(), String::new());
         for (progress, last) in all.iter().zip(&mut self.lines) {
             let mut parts = vec![render::wait::progress(progress, cluster.source.mode, platform)];
-            parts.extend(
-                render::wait::awaited(progress, &inventory).filter(|_| cluster.source.mode == Mode::Live),
-            );
+            parts.extend(render::wait::awaited(progress, &inventory));
             let line = format!("{}\n", visible(&masker.mask(&parts.join("; "))));
             if line != *last {
                 // A closed pipe does not end the wait: the exit code is what the next command depends on.

@@ -19,7 +19,11 @@ impl Replay<'_> {
             if self.span() != Apiservers::all_at(target) {
                 return Err(Broken::End(format!("the apiservers do not all reach {target}")));
             }
-            if let Some(manager) = self.managers.iter().find(|manager| manager.minor < target) {
+            let mut own = self
+                .managers
+                .iter()
+                .filter(|it| it.component != Component::CloudControllerManager);
+            if let Some(manager) = own.find(|manager| manager.minor < target) {
                 return Err(Broken::End(format!("{} does not reach {target}", manager.name)));
             }
             unfinished.extend(self.unfinished(target));

@@ -7,6 +7,7 @@ use crate::inventory::Inventory;
 use crate::inventory::version::Minor;
 use crate::plan::options::PlanOptions;
 use crate::plan::steps::{Plan, Reason};
+use crate::platforms;
 use crate::policy::skew_policy::Policy;
 
 /// Checks that `plan` upgrades `inventory` as far as it claims, and that no state on the way breaks a rule that was not
@@ -21,6 +22,8 @@ pub fn check(
     let Some(mut replay) = Replay::new(inventory, policy, options) else {
         return Err(Broken::End("no kube-apiserver's version is known".to_owned()));
     };
+    // Nothing is known of the version that the platform will choose.
+    (replay.managers).retain(|it| platforms::chooser_of(it.component, inventory).is_none());
     for (index, step) in plan.steps.iter().enumerate() {
         replay.step = index + 1;
         replay.take(step)?;

@@ -12,7 +12,7 @@ use crate::inventory::version::{Minor, Version};
 use crate::inventory::{self, Inventory, KubeProxy, Node, Unread, sort_distinct};
 use crate::plan::node_groups::NewestInGroup;
 use crate::plan::options::PlanOptions;
-use crate::platforms::{self, Carried, Habits};
+use crate::platforms::{self, Carried, Habits, Spec};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::skew_policy::Policy;
 
@@ -39,6 +39,7 @@ pub(super) struct Workload<'a> {
 pub(super) struct Replay<'a> {
     pub(super) policy: &'a Policy,
     pub(super) options: &'a PlanOptions,
+    pub(super) platform: &'static Spec,
     pub(super) upgrade: Habits,
     pub(super) step: usize,
     /// The minor of each apiserver's binary, and its effective minor.
@@ -96,6 +97,7 @@ impl<'a> Replay<'a> {
         let mut replay = Self {
             policy,
             options,
+            platform: Spec::of(inventory),
             upgrade: platforms::habits(inventory),
             step: 0,
             apiservers,

@@ -44,7 +44,10 @@ impl Replay<'_> {
 
     fn hop(&mut self, step: &Step) -> Result<(), Broken> {
         let before = self.span();
-        if step.from != before.lo || step.to != before.lo.next() || step.window.is_some() {
+        if step.from != before.lo
+            || step.to != self.platform.release_after(before.lo)
+            || step.window.is_some()
+        {
             return Err(self.impossible(format!("the oldest kube-apiserver is at {}", before.lo)));
         }
         let moves: Vec<usize> = (0..self.apiservers.len())
@@ -64,13 +67,22 @@ impl Replay<'_> {
                 lo: before.lo,
                 hi: step.to,
             };
-            let is_spread = self.are_apart || self.policy.is_spread(half.lo, half.hi);
+            // A provider that passes over a minor answers for its own control plane up to the last one.
+            let last = Apiservers {
+                lo: step.to.older_by(1),
+                ..half
+            };
+            let is_spread = self.are_apart || self.policy.is_spread(last.lo, last.hi);
             self.pass(
                 &Skew::new(self.policy, half, None),
                 Pass::Half(half.lo),
                 false,
                 is_spread,
             )?;
+            for manager in self.managers.iter_mut().filter(|it| it.minor == before.lo) {
+                manager.minor = last.lo;
+            }
+            self.judge_managers(&Skew::new(self.policy, last, None))?;
         }
         for index in moves {
             let (binary, effective) = &mut self.apiservers[index];
@@ -102,6 +114,7 @@ impl Replay<'_> {
             Pass::Levelled
         };
         self.pass(&self.skew(), pass, has_moved, self.is_spread())?;
+        self.judge_managers(&self.skew())?;
         for manager in &mut self.managers {
             manager.minor = manager.minor.max(step.to);
         }
@@ -209,7 +222,8 @@ impl Replay<'_> {
             if let Some(floor) = host.floor.filter(|&floor| step.to < floor) {
                 return Err(self.impossible(format!("the group of node {name} has a node at {floor}")));
             }
-            let is_far = is_one && Some(step.to) > host.shared_floor.max(Some(kubelet.next()));
+            let is_far =
+                is_one && Some(step.to) > host.shared_floor.max(Some(self.platform.release_after(kubelet)));
             if is_far || !host.differs_from(step.to) {
                 return Err(self.impossible(format!("node {name} does not go to {} from {kubelet}", step.to)));
             }
@@ -335,7 +349,7 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Judges everything after a change of the apiservers.
+    /// Judges the hosts and the apiservers after a change of the apiservers.
     fn pass(&mut self, skew: &Skew<'_>, pass: Pass, has_moved: bool, is_spread: bool) -> Result<(), Broken> {
         for index in 0..self.hosts.len() {
             let host = &mut self.hosts[index];
@@ -352,7 +366,6 @@ impl Replay<'_> {
                 return Err(self.newly_broken(self.hosts[index].name, flags::rule(component, bits)));
             }
         }
-        self.judge_managers(skew)?;
         if is_spread && !self.are_apart {
             return Err(self.newly_broken("kube-apiserver", &rules::apart::APISERVERS));
         }

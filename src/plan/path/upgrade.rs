@@ -9,6 +9,7 @@ use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, sort_distinct};
 use crate::plan::names::Names;
 use crate::plan::steps::Obstacle;
+use crate::platforms;
 use crate::policy::apiservers::Apiservers;
 use crate::policy::assessment::Assessment;
 use crate::policy::evidence::{Behind, Evidence, Newer, Subject};
@@ -185,11 +186,11 @@ impl PathJudge<'_> {
     }
 
     /// The control plane after all kube-apiservers have reached `minor`, and the managers have followed. A newer one
-    /// keeps its minor.
+    /// keeps its minor, and so does one that the platform chooses.
     fn moved_to(&self, minor: Minor) -> Vec<Instance> {
         let instances = self.inventory.instances.iter().cloned();
         let moved = instances.map(|mut instance| {
-            let follows = instance.component == Component::KubeApiserver || instance.component.is_manager();
+            let follows = platforms::chooser_of(instance.component, self.inventory).is_none();
             if let (true, Some(effective)) = (follows, instance.effective()) {
                 let binary = instance.version.as_ref().map_or(effective, Version::minor);
                 if binary < minor {

@@ -9,10 +9,11 @@ use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, KubeProxy, Node, ProxyUnit, Unread, Workload};
 use crate::plan::node_groups::NewestInGroup;
 use crate::plan::options::{PlanOptions, Settings};
-use crate::platforms::Carried;
+use crate::platforms::{self, Carried, Spec};
 use crate::policy::apiservers::Apiservers;
 
 pub(crate) struct Problem {
+    pub(crate) platform: &'static Spec,
     /// Today's effective minors of the apiservers.
     pub(crate) today: Apiservers,
     /// The highest minCompatibility that is reported today.
@@ -40,6 +41,8 @@ pub(crate) struct Manager {
     pub(crate) component: Component,
     pub(crate) name: String,
     pub(crate) minor: Minor,
+    /// Whether the platform chooses its version, so that no step of an upgrade moves it.
+    pub(crate) is_chosen: bool,
 }
 
 impl Problem {
@@ -107,10 +110,13 @@ impl Problem {
         }
         let subproblems = subproblems(groups, daemon_sets);
         Some(Self {
+            platform: Spec::of(inventory),
             today,
             min_compatibility: inventory.min_compatibility,
             apiservers,
-            managers: inventory.instances.iter().filter_map(manager).collect(),
+            managers: (inventory.instances.iter())
+                .filter_map(|it| manager(it, inventory))
+                .collect(),
             subproblems,
             unplanned,
         })
@@ -215,11 +221,12 @@ fn apiserver(instance: &Instance) -> Option<Apiserver> {
     })
 }
 
-fn manager(instance: &Instance) -> Option<Manager> {
+fn manager(instance: &Instance, inventory: &Inventory) -> Option<Manager> {
     (instance.judged && instance.component.is_manager()).then_some(Manager {
         component: instance.component,
         name: instance.name.clone(),
         minor: instance.effective()?,
+        is_chosen: platforms::chooser_of(instance.component, inventory).is_some(),
     })
 }
 

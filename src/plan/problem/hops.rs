@@ -18,7 +18,7 @@ pub(crate) struct Slot {
     pub(crate) hop: Option<Hop>,
 }
 
-/// A hop: the oldest apiservers are upgraded by one minor.
+/// A hop: the oldest apiservers are upgraded to the next minor that the platform has.
 pub(crate) struct Hop {
     pub(crate) from: Minor,
     pub(crate) to: Minor,
@@ -47,13 +47,15 @@ impl Hops {
         };
         let mut apiservers = problem.apiservers.clone();
         let mut managers = problem.managers.clone();
+        managers.retain(|it| !it.is_chosen);
         let mut at = Moment {
             lo: problem.today.lo,
             hi: problem.today.hi,
             min_compatibility: problem.min_compatibility,
         };
         loop {
-            let hop = (at.lo < target && at.hi <= target).then(|| next_hop(&mut apiservers, at));
+            let hop = (at.lo < target && at.hi <= target)
+                .then(|| next_hop(&mut apiservers, at, problem.platform.release_after(at.lo)));
             let steps = raise(policy, &mut managers, at, hop.as_ref());
             hops.obstacle = hop
                 .as_ref()
@@ -68,6 +70,7 @@ impl Hops {
             });
             let Some(after) = after else { return hops };
             at = after;
+            // A cloud-controller-manager follows by a checkbox of its own.
             for manager in &mut managers {
                 manager.minor = manager.minor.max(at.lo);
             }
@@ -106,8 +109,7 @@ impl Hop {
 }
 
 /// The hop from `at`; changes `apiservers`.
-fn next_hop(apiservers: &mut [Apiserver], at: Moment) -> Hop {
-    let to = at.lo.next();
+fn next_hop(apiservers: &mut [Apiserver], at: Moment, to: Minor) -> Hop {
     let mut kind = StepKind::Emulation;
     for apiserver in apiservers.iter_mut().filter(|apiserver| apiserver.effective < to) {
         if apiserver.binary < to {
@@ -129,7 +131,7 @@ fn next_hop(apiservers: &mut [Apiserver], at: Moment) -> Hop {
 }
 
 /// Upgrades the managers that are out of policy and can be corrected, that the hop would leave too far behind, or that
-/// lag although no hop is left to take them along.
+/// lag although no hop is left to take them along. A cloud-controller-manager may then stay as far behind as is allowed.
 fn raise(policy: &Policy, managers: &mut [Manager], at: Moment, hop: Option<&Hop>) -> Vec<Step> {
     let mut steps = Vec::new();
     if hop.is_some_and(|hop| !hop.raises_newest()) {
@@ -140,21 +142,28 @@ fn raise(policy: &Policy, managers: &mut [Manager], at: Moment, hop: Option<&Hop
         let lagging = |manager: &&mut Manager| manager.component == component && manager.minor < at.lo;
         let minors = managers.iter_mut().filter(lagging).map(|manager| manager.minor);
         let Some(from) = minors.min() else { continue };
+        let is_add_on = component == Component::CloudControllerManager;
         let can_be_mended = at.is_behind(policy, component, from) && !at.is_behind(policy, component, at.lo);
         let reason = match hop.filter(|hop| policy.is_behind(component, from, hop.to)) {
             _ if can_be_mended => Reason::MendToday {
                 rule: behind_today(component),
             },
             Some(hop) => before_hop(policy, component, from, hop.to),
-            None if hop.is_none() => Reason::FinishHop,
+            None if hop.is_none() && !is_add_on => Reason::FinishHop,
             None => continue,
         };
+        // Its vendor may have no newer release yet.
+        let to = if hop.is_none() && is_add_on {
+            policy.oldest_allowed(component, at.hi, at.min_compatibility)
+        } else {
+            at.lo
+        };
         for manager in managers.iter_mut().filter(lagging) {
-            manager.minor = at.lo;
+            manager.minor = manager.minor.max(to);
         }
         steps.push(Step {
             component: Some(component),
-            ..Step::new(StepKind::ControlPlane, from, at.lo, reason)
+            ..Step::new(StepKind::ControlPlane, from, to, reason)
         });
     }
     steps
@@ -162,10 +171,9 @@ fn raise(policy: &Policy, managers: &mut [Manager], at: Moment, hop: Option<&Hop
 
 /// The manager that the hop would put out of policy although it was upgraded as far as possible.
 fn manager_in_the_schedule(policy: &Policy, managers: &[Manager], hop: &Hop) -> Option<Obstacle> {
-    let manager = managers.iter().find(|manager| {
-        hop.half
-            .is_some_and(|half| half.is_behind(policy, manager.component, manager.minor))
-    })?;
+    // A provider that passes over a minor upgrades its own managers on the way.
+    let is_behind = |it: &&Manager| policy.is_behind(it.component, it.minor, hop.from.next());
+    let manager = managers.iter().find(is_behind).filter(|_| hop.raises_newest())?;
     Some(Obstacle {
         hop: Some(hop.to),
         object: Some(manager.name.clone()),

@@ -207,13 +207,13 @@ impl Model<'_> {
             // A node group on 1.33 and 1.35 cannot be set to 1.34, so even `--node-step one` takes it to 1.35.
             let floor = group.floor().unwrap_or(lowest).max(lowest);
             let highest = if self.settings.node_step_one {
-                lo.min(lowest.next().max(floor))
+                lo.min(self.problem.platform.release_after(lowest).max(floor))
             } else {
                 lo
             };
             floor.max(self.base).number()..=highest.number()
         });
-        minors.map(Minor::new).filter_map(move |to| {
+        self.releases(minors, slot).filter_map(move |to| {
             let moved = group
                 .classes
                 .iter()
@@ -306,7 +306,19 @@ impl Model<'_> {
         let minors = span
             .into_iter()
             .flat_map(move |(low, high)| high.max(low.next()).max(base).number()..=lo.number());
-        minors.map(Minor::new)
+        self.releases(minors, slot)
+    }
+
+    /// Those of these minors that the platform has. It has that of its control plane, whatever that is.
+    fn releases<I: Iterator<Item = u16>>(
+        &self,
+        minors: I,
+        slot: usize,
+    ) -> impl Iterator<Item = Minor> + use<I> {
+        let (platform, lo) = (self.problem.platform, self.lo(slot));
+        minors
+            .map(Minor::new)
+            .filter(move |it| platform.has_release(*it) || *it == lo)
     }
 
     /// The version of a DaemonSet after the hop.

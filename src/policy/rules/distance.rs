@@ -188,6 +188,7 @@ pub(super) fn behind_among(
         groups,
         judged: all.len(),
         fargate: fargate.into_iter().map(str::to_owned).collect(),
+        chosen: context.chooser_of(component),
     }))
 }
 
@@ -254,6 +255,7 @@ fn newer_among<'a>(
         groups,
         judged: all.len(),
         back_to: context.rollback,
+        chosen: context.chooser_of(component),
     };
     let newer = all.iter().filter(|one| is_out(one.minor));
     Some((newer.copied().collect(), evidence))

@@ -61,7 +61,8 @@ const fn manager(component: Component, name: &'static str) -> Rule {
         severities: &[Severity::Blocker, Severity::Warning],
         about: About::Today,
         what: "Instances newer than the oldest kube-apiserver. It is only a warning if each has a new enough \
-               kube-apiserver on its own node, as during an upgrade, and the control plane is not hosted.",
+               kube-apiserver on its own node, as during an upgrade, and the control plane is not hosted, or if \
+               kOps chooses its image.",
         why: "Installers such as kubeadm and kOps connect these components to the kube-apiserver of their own node. \
               Behind a load balancer they may reach any of them, the oldest too, and request what that one does not \
               serve.",
@@ -85,7 +86,8 @@ fn severity(context: &Context<'_>, newer: &[RunningComponent<'_>]) -> Severity {
             && distance::instances(context, Component::KubeApiserver)
                 .any(|apiserver| apiserver.node == manager.node && apiserver.minor >= manager.minor)
     };
-    if context.inventory.hosted.is_none() && newer.iter().all(has_its_own) {
+    let is_chosen = newer.iter().all(|it| context.chooser_of(it.component).is_some());
+    if is_chosen || context.inventory.hosted.is_none() && newer.iter().all(has_its_own) {
         Severity::Warning
     } else {
         Severity::Blocker

@@ -7,6 +7,7 @@ use super::distance;
 use super::rule::{About, Allows, Context, Rule, found};
 use crate::inventory::Node;
 use crate::inventory::component::Component;
+use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::read_gap::Resource;
 use crate::policy::evidence::{Evidence, Nodes, Runtime};
 use crate::policy::runtimes::{ENDS, ends_before};
@@ -128,9 +129,11 @@ fn without_kube_proxy(context: &Context<'_>) -> Option<Evidence> {
     })
 }
 
-/// Fargate nodes never run kube-proxy as a pod, and Windows nodes often run it as a service.
+/// Nodes of Fargate and of EKS Auto Mode never run kube-proxy as a pod, and Windows nodes often run it as a service.
 fn may_run_it(node: &Node) -> bool {
-    !node.fargate && node.os.as_deref().is_none_or(|os| os == "linux")
+    !node.fargate
+        && node.label(COMPUTE_TYPE) != Some("auto")
+        && node.os.as_deref().is_none_or(|os| os == "linux")
 }
 
 /// The nodes with a failed kube-proxy pod: the pod exists but does not run.

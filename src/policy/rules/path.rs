@@ -3,6 +3,7 @@
 use super::rule::{About, Allows, Context, Rule, found};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
+use crate::platforms::Spec;
 use crate::policy::evidence::{Evidence, Path};
 use crate::policy::verdict::Severity;
 
@@ -22,13 +23,9 @@ pub static UPGRADE_PATH: Rule = Rule {
 
 fn minors_on_the_way(context: &Context<'_>) -> Option<Evidence> {
     let (target, from) = (context.target?, context.apiservers?.lo);
-    (target > from.next()).then(|| {
-        let minors = (from.number()..target.number()).map(|minor| Minor::new(minor).next());
-        Evidence::Path(Path {
-            from,
-            minors: minors.collect(),
-        })
-    })
+    let minors = Spec::of(context.inventory).releases_after(from);
+    let minors: Vec<Minor> = minors.take_while(|it| *it <= target).collect();
+    (minors.len() > 1).then_some(Evidence::Path(Path { from, minors }))
 }
 
 pub static NO_LEGAL_PLAN: Rule = Rule {

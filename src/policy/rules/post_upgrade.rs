@@ -3,6 +3,7 @@
 use super::distance::{self, Against};
 use super::rule::{About, Allows, Context, Rule, Side, found};
 use crate::inventory::component::Component;
+use crate::platforms::Spec;
 use crate::policy::evidence::Evidence;
 use crate::policy::verdict::Severity;
 
@@ -76,11 +77,27 @@ const fn manager(component: Component, name: &'static str) -> Rule {
 
 /// The hop to the next minor already leaves them too far behind, however far away the target is.
 fn managers_behind(rule: &Rule, context: &Context<'_>) -> Option<Evidence> {
+    let is_ahead = context.target? > context.apiservers?.hi;
+    behind_next(rule, context).filter(|_| is_ahead)
+}
+
+/// The managers that block the next minor, whatever the target is.
+pub(crate) fn lagging_managers(context: &Context<'_>) -> Vec<Component> {
+    let rules = [
+        &KUBE_CONTROLLER_MANAGER,
+        &KUBE_SCHEDULER,
+        &CLOUD_CONTROLLER_MANAGER,
+    ]
+    .into_iter();
+    rules
+        .filter_map(|rule| behind_next(rule, context).and(rule.component))
+        .collect()
+}
+
+fn behind_next(rule: &Rule, context: &Context<'_>) -> Option<Evidence> {
     let apiservers = context.apiservers?;
-    if context.target? <= apiservers.hi {
-        return None;
-    }
-    let next = Against::Coming(apiservers.hi.next());
+    let next = Against::Coming(Spec::of(context.inventory).release_after(apiservers.hi));
     // A manager with the minor of the oldest kube-apiserver is upgraded when the running upgrade is completed.
-    distance::behind_among(rule, context, next, |minor| minor < apiservers.lo)
+    let behind = distance::behind_among(rule, context, next, |minor| minor < apiservers.lo);
+    behind.filter(|it| it.chosen().is_none())
 }

@@ -6,6 +6,7 @@ use std::fmt;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, Node};
+use crate::platforms::{self, ChosenManager};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::evidence::Evidence;
 use crate::policy::skew_policy::Policy;
@@ -129,6 +130,11 @@ pub(crate) struct Context<'a> {
 impl<'a> Context<'a> {
     pub(super) fn judged_nodes(&self) -> impl Iterator<Item = &'a Node> + use<'a> {
         self.nodes.iter().copied()
+    }
+
+    /// The terms on which the platform chooses the version of this component. A rollback takes it back all the same.
+    pub(super) fn chooser_of(&self, component: Component) -> Option<&'static ChosenManager> {
+        platforms::chooser_of(component, self.inventory).filter(|_| self.rollback.is_none())
     }
 
     /// The minor at which a kubelet, or a kube-proxy that moves with its node, is judged.

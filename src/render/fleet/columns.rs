@@ -44,7 +44,8 @@ impl Column {
         let judged = || fleet.rows.iter().filter(|row| row.unjudged.is_none());
         let targets_differ =
             row::shared_target(fleet).is_none() && judged().any(|row| row.report.target.is_some());
-        let any_blocks = judged().any(|row| !moves_first(&row.report).is_empty());
+        let any_blocks = judged()
+            .any(|row| !moves_first(&row.report).is_empty() || !row.report.blocking_managers().is_empty());
         let is_needed = |column: &Self| match column {
             Self::Target => targets_differ,
             Self::BlockingPools => any_blocks,
@@ -124,21 +125,26 @@ impl Column {
             Self::BlockingPools => {
                 let (nodes, has_daemon_set) = Blockers::first(report);
                 let pools = pools(report, &nodes, Some(node_rows::unpooled(&report.nodes)));
-                listed(has_daemon_set.then_some("kube-proxy").into_iter().chain(pools))
+                let components = report.blocking_managers().into_iter();
+                listed(
+                    components
+                        .chain(has_daemon_set.then_some("kube-proxy"))
+                        .chain(pools),
+                )
             }
             Self::Policy | Self::Target | Self::UpgradeFirst => "-".to_owned(),
         }
     }
 
     /// The cell for programs: every blocking node counts, also for its kube-proxy, a node without a
-    /// pool stands for itself, and the verdict has no remarks.
+    /// pool stands for itself, no component stands among the pools, and the verdict has no remarks.
     pub(super) fn field(self, row: &FleetRow) -> String {
         let first = moves_first(&row.report);
         let is_blocked = row.unjudged.is_none() && !first.is_empty();
         match self {
             Self::Verdict => row::verdict(row),
             Self::UpgradeFirst if is_blocked && row.report.target.is_some() => first.len().to_string(),
-            Self::BlockingPools if is_blocked => listed(pools(&row.report, first, None)),
+            Self::BlockingPools if row.unjudged.is_none() => listed(pools(&row.report, first, None)),
             _ if self.is_count() => self.cell(row).replace(',', ""),
             _ => self.cell(row),
         }

@@ -199,6 +199,7 @@ impl<'a> From<&'a Judgement> for Document<'a> {
             findings,
             not_assessed,
             lagging_kubelets,
+            lagging_managers: _,
             assumed,
             excluded,
             accepted,

@@ -151,6 +151,9 @@ fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> S
             _ => {}
         }
         facts.extend([pool_versions(moves), pool_need(moves)]);
+    } else if step.raises_minor() && matches!(task.subject(), Subject::Component(_)) {
+        // An add-on may come from another minor than the control plane.
+        facts.push(format!("to {}", step.to));
     } else {
         // A command for the control plane or a host updates kube-proxy, and these are not their versions.
         let whose = match (step.kind, task.subject()) {

@@ -2,7 +2,6 @@
 
 use super::{BEFORE, Context, Depth, Fact, Note, Part, PlanStep, Section};
 use crate::advice::{self, StepAdvice, Subject, Task};
-use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
 use crate::platforms::Purpose;
 use crate::render::advice::{rollback_cost, rollback_terms};
@@ -65,18 +64,15 @@ impl<'a> Context<'a, '_> {
         let report = self.report;
         let at_most = if self.depth.is_brief() { NAMES } else { usize::MAX };
         let mut names = blockers.names_up_to(at_most, earlier, &self.pools);
-        // A manager blocks every minor above the newest kube-apiserver, and is named at the first.
-        let managers = report.blocking_managers();
-        let first = report
-            .control_plane
-            .newest
-            .map(Minor::next)
-            .filter(|_| !managers.is_empty());
-        if first == Some(hop.to) {
-            names.splice(..0, managers.into_iter().map(str::to_owned));
+        let (managers, before) = (
+            report.managers_blocking(hop.to),
+            report.managers_blocking(hop.from),
+        );
+        if before.is_empty() {
+            names.splice(..0, managers.iter().map(|it| (*it).to_owned()));
         }
-        let is_first = earlier.is_empty() && first.is_none_or(|first| first >= hop.to);
-        let names = (!blockers.is_empty() || first.is_some_and(|it| it <= hop.to)).then(|| names.join(", "));
+        let is_first = earlier.is_empty() && before.is_empty();
+        let names = (!blockers.is_empty() || !managers.is_empty()).then(|| names.join(", "));
         let is_under_way = hop.to > hop.from && Some(hop.to) <= report.control_plane.newest;
         // Most k0s controllers have no row in the matrix.
         let controllers = report.control_plane.instances.iter();

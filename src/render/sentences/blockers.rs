@@ -179,7 +179,7 @@ impl<'a> Blockers<'a> {
     /// many of each there were.
     pub(super) fn without_followers(&mut self, report: &Report) -> (usize, usize) {
         let steps = || report.plan.iter().flat_map(|plan| &plan.steps);
-        let hops = || steps().filter(|step| step.kind.moves_apiservers() && step.from < step.to);
+        let hops = || steps().filter(|step| step.raises_minor());
         let mut nodes: HashSet<&str> = hops().flat_map(|step| &step.nodes).map(String::as_str).collect();
         let mut workloads: BTreeSet<&Workload> = hops().flat_map(|step| &step.workloads).collect();
         for step in steps() {

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use super::numbers::{age, count, names};
-use crate::inventory::component::Component;
+use crate::inventory::component::{Component, InstanceSource};
 use crate::inventory::platform::Mark;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
@@ -81,7 +81,15 @@ pub(in crate::render) fn undated_parts(report: &Report) -> Vec<String> {
 fn patches(report: &Report, minor: Minor) -> Option<String> {
     let instances = report.control_plane.instances.iter();
     let own = instances.filter(|it| it.component == Component::KubeApiserver && it.judged);
-    let releases = own.filter_map(|it| Some(Release::of_image(&it.version.as_ref()?.parse().ok()?)));
+    let releases = own.filter_map(|it| {
+        let release = Release::of_image(&it.version.as_ref()?.parse().ok()?);
+        // OpenShift has shipped the suffix of a pre-release for good.
+        Some(if it.from == InstanceSource::ClusterOperator.name() {
+            release.released()
+        } else {
+            release
+        })
+    });
     let (oldest, newest) = (releases.clone().min()?, releases.max()?);
     let binaries = if oldest == newest {
         newest.to_string()

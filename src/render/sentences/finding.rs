@@ -86,11 +86,11 @@ pub fn title(evidence: &Evidence) -> String {
             }
         }
         Evidence::Path(path) => {
-            let (passes, from) = (path.minors.len(), path.from);
+            let from = path.from;
             let target = path.minors.last().copied().unwrap_or(from);
             format!(
                 "{target} is {} above kube-apiserver {from}",
-                minor_versions(passes)
+                minor_versions(from.distance(target))
             )
         }
         Evidence::Runtime(runtime) => {
@@ -323,6 +323,9 @@ pub(crate) fn reasons(
 
 /// What to do: the rule's own remedy, or a more precise one if the evidence has the minors.
 pub fn remedy(rule: &Rule, evidence: &Evidence) -> String {
+    if let Some(chosen) = evidence.chosen() {
+        return chosen.remedy.to_owned();
+    }
     match evidence {
         Evidence::Behind(behind) => {
             let required = behind.is_ahead.then(|| required_before(behind)).flatten();

@@ -159,9 +159,11 @@ pub(super) fn next_minor(report: &Report) -> Option<(usize, Minor)> {
     columns.find(|(_, minor)| *minor > newest || (is_under_way && *minor == newest))
 }
 
-/// Whether a node blocks the next minor.
+/// Whether a node or a manager blocks the next minor.
 pub(super) fn is_next_blocked(report: &Report) -> bool {
-    next_minor(report).is_some_and(|(column, _)| !Blockers::previewed(report, column).is_empty())
+    next_minor(report).is_some_and(|(column, minor)| {
+        !Blockers::previewed(report, column).is_empty() || !report.managers_blocking(minor).is_empty()
+    })
 }
 
 /// " No node blocks 1.37."
@@ -169,8 +171,7 @@ fn outlook(report: &Judgement, pools: &Pools<'_>) -> String {
     let Some((column, minor)) = next_minor(report) else {
         return String::new();
     };
-    let blockers = Blockers::previewed(report, column);
-    if blockers.is_empty() {
+    if !is_next_blocked(report) {
         return match UnderWay::of(report) {
             Some(under_way) => format!(
                 " The upgrade to {minor} is under way: {}.",
@@ -179,8 +180,12 @@ fn outlook(report: &Judgement, pools: &Pools<'_>) -> String {
             None => format!(" No node blocks {minor}."),
         };
     }
-    let (mut who, is_plural) = blockers.phrase(pools);
-    if !who.starts_with("kube-proxy") {
+    let (mut who, mut is_plural) = Blockers::previewed(report, column).phrase(pools);
+    let mut managers = report.managers_blocking(minor);
+    if !managers.is_empty() {
+        managers.extend(Some(who.as_str()).filter(|it| !it.is_empty()));
+        (is_plural, who) = (managers.len() > 1, and(&managers));
+    } else if !who.starts_with("kube-proxy") {
         who[..1].make_ascii_uppercase();
     }
     let blocks = if is_plural { "block" } else { "blocks" };

@@ -40,10 +40,12 @@ pub(in crate::render) fn table_warning(report: &Judgement) -> Option<&'static st
 
 /// What decided the gate, if the first line does not show it: a waiver, or a flag that makes it stricter.
 pub(crate) fn gate_outcome(report: &Judgement) -> Option<String> {
-    let skip = report.failing_skip().map(|path| {
-        let first = path.from.next();
-        format!("Gate fails: a skipped minor version with --fail-on-skip; {first} must come first")
-    });
+    let skip = report
+        .failing_skip()
+        .and_then(|path| path.minors.first())
+        .map(|first| {
+            format!("Gate fails: a skipped minor version with --fail-on-skip; {first} must come first")
+        });
     let parts: Vec<String> = skip.into_iter().chain(outcome_beside_skip(report)).collect();
     (!parts.is_empty()).then(|| parts.join(" · "))
 }
@@ -120,13 +122,14 @@ fn not_accepted(report: &Report, failing: &[&FindingRow]) -> String {
 }
 
 /// Without a target: the flags of the plan that repairs what is too old, and leaves the control plane at its minor.
-/// No such plan helps with what is too new, or with kube-apiservers that differ.
+/// No such plan helps with what is too new, with what the platform chooses, or with kube-apiservers that differ.
 pub(crate) fn repair_flags(report: &Judgement) -> Option<String> {
     let plane = &report.control_plane;
     let minor = plane.oldest.filter(|_| plane.oldest == plane.newest)?;
-    let mut today = report.findings.iter().filter(|it| is_about_today(it));
+    let today = report.findings.iter().filter(|it| is_about_today(it));
+    let mut today = today.filter(|it| it.evidence.chosen().is_none()).peekable();
     let is_repair = report.target.is_none()
-        && report.in_policy == Some(false)
+        && today.peek().is_some()
         && today.all(|it| matches!(it.evidence, Evidence::Behind(_) | Evidence::Pair(_)));
     is_repair.then(|| format!("--target {minor} --allow-reached"))
 }
@@ -145,7 +148,7 @@ fn stay(report: &Judgement) -> Option<String> {
     let newer = report
         .findings
         .iter()
-        .filter(|it| matches!(it.evidence, Evidence::Newer(_)));
+        .filter(|it| matches!(it.evidence, Evidence::Newer(_)) && it.evidence.chosen().is_none());
     let kubelets = newer
         .clone()
         .find(|it| it.rule.component == Some(Component::Kubelet))?;

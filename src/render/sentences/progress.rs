@@ -108,11 +108,10 @@ fn all_run(report: &Judgement, rest: &Rest) -> String {
 
 /// What no line may lose when nothing is left.
 fn left_out(report: &Judgement) -> String {
-    let parts = report
-        .rest
-        .as_ref()
-        .and_then(unseen_build)
-        .into_iter()
+    let rest = report.rest.as_ref();
+    let manager = rest.and_then(|it| it.older_cloud_manager);
+    let parts = (rest.and_then(unseen_build).into_iter())
+        .chain(manager.map(|minor| format!("{} runs {minor}", Component::CloudControllerManager)))
         .chain(outside_goal(report));
     parts.flat_map(|part| ["; ".to_owned(), part]).collect()
 }

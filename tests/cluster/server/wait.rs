@@ -86,7 +86,10 @@ fn only_a_node_of_a_group_that_was_broken_before_may_stay_not_ready() {
     set_ready("sound", "False");
     cluster.api().upgrade("sound", "v1.35.0");
     cluster.api().upgrade("broken", "v1.35.0");
-    shows(&mut group, "pool gpu: 2 of 2 nodes run 1.35; 1 not Ready");
+    shows(
+        &mut group,
+        "pool gpu: 2 of 2 nodes run 1.35; 1 not Ready; waiting for sound",
+    );
     set_ready("sound", "True");
     assert_eq!(group.end().0, Some(0));
     shows(&mut one, "node broken: 1 of 1 node runs 1.35; 1 not Ready");
@@ -107,8 +110,14 @@ fn a_pod_that_is_gone_is_not_done() {
     let cluster = SINGLE.scenario(objects);
     let [mut plane, mut proxies] =
         ["control-plane=1.37", "ds/kube-proxy=1.37"].map(|it| wait(&cluster.admin(), it).start());
-    shows(&mut plane, "control plane: 3 of 6 components run 1.37");
-    shows(&mut proxies, "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.37");
+    shows(
+        &mut plane,
+        "control plane: 3 of 6 components run 1.37; waiting for kube-apiserver-cp-2, kube-controller-manager-cp-2, kube-scheduler-cp-2",
+    );
+    shows(
+        &mut proxies,
+        "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.37; waiting for kube-proxy-cp-2",
+    );
 
     let new = control_plane("cp-2", "v1.37.0");
     cluster.api().delete(&new);
@@ -128,7 +137,7 @@ fn a_pod_that_is_gone_is_not_done() {
     cluster.api().delete(&new);
     shows(
         &mut proxies,
-        "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.37; 1 without a kube-proxy pod",
+        "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.37; 1 without a kube-proxy pod; waiting for cp-2",
     );
     cluster.api().create(&new);
     assert_eq!(proxies.end().0, Some(0));
@@ -390,7 +399,10 @@ fn it_names_the_cordoned_nodes_and_the_last_three() {
         )
     };
     let mut running = wait(&cluster.admin(), "pool/gpu=1.35").start();
-    shows(&mut running, "pool gpu: 1 of 5 nodes run 1.35");
+    shows(
+        &mut running,
+        "pool gpu: 1 of 5 nodes run 1.35; waiting for a and 3 more",
+    );
     cordon("b");
     shows(
         &mut running,

@@ -49,7 +49,11 @@ fn pools() -> Vec<Object> {
 #[test]
 fn a_condition_holds_when_all_matches_run_the_version() {
     for (words, code, lines) in [
-        ("pool/gpu=1.35", 2, "pool gpu: 1 of 2 nodes run 1.35"),
+        (
+            "pool/gpu=1.35",
+            2,
+            "pool gpu: 1 of 2 nodes run 1.35; waiting for gpu-2",
+        ),
         ("pool/gpu=1.34", 0, "pool gpu: 2 of 2 nodes run 1.34 or newer"),
         ("pool/gpu=v1.33", 0, "pool gpu: 2 of 2 nodes run 1.33 or newer"),
         ("pool/gpu=1.8", 0, "pool gpu: 2 of 2 nodes run 1.8 or newer"),
@@ -66,7 +70,11 @@ fn a_condition_holds_when_all_matches_run_the_version() {
             0,
             "node gpu-1: 1 of 1 node runs 1.34.10 or newer",
         ),
-        ("node/gpu*=1.35", 2, "node gpu*: 1 of 2 nodes run 1.35"),
+        (
+            "node/gpu*=1.35",
+            2,
+            "node gpu*: 1 of 2 nodes run 1.35; waiting for gpu-2",
+        ),
         ("pool/w*=1.36", 0, "pool w*: 1 of 1 node runs 1.36"),
         ("team=ml=1.35", 0, "team=ml: 1 of 1 node runs 1.35"),
         (
@@ -79,7 +87,11 @@ fn a_condition_holds_when_all_matches_run_the_version() {
             0,
             "pool ml: 1 of 1 node runs 1.35",
         ),
-        ("nodes=1.35", 2, "all nodes: 2 of 3 nodes run 1.35 or newer"),
+        (
+            "nodes=1.35",
+            2,
+            "all nodes: 2 of 3 nodes run 1.35 or newer; waiting for gpu-2",
+        ),
         (
             "nodes=1.35 --exclude node/gpu-2",
             0,
@@ -90,11 +102,15 @@ fn a_condition_holds_when_all_matches_run_the_version() {
             0,
             "all nodes: 1 of 1 node runs 1.36",
         ),
-        ("kubelet=1.36", 2, "kubelet: 1 of 3 kubelets run 1.36"),
+        (
+            "kubelet=1.36",
+            2,
+            "kubelet: 1 of 3 kubelets run 1.36; waiting for gpu-1, gpu-2",
+        ),
         (
             "kube-proxy=1.34",
             2,
-            "kube-proxy: 2 of 3 kube-proxies run 1.34 or newer",
+            "kube-proxy: 2 of 3 kube-proxies run 1.34 or newer; waiting for kube-proxy-gpu-1",
         ),
         (
             "kube-proxy=1.34 --exclude team=ml",
@@ -114,23 +130,27 @@ fn a_condition_holds_when_all_matches_run_the_version() {
         (
             "ds/kube-proxy-gpu=1.34",
             2,
-            "DaemonSet kube-proxy-gpu: 1 of 2 kube-proxies run 1.34",
+            "DaemonSet kube-proxy-gpu: 1 of 2 kube-proxies run 1.34; waiting for kube-proxy-gpu-1",
         ),
         (
             "pool/gpu=1.35 --rollback",
             0,
             "pool gpu: 2 of 2 nodes run 1.35 or older",
         ),
-        ("pool/gpu=1.34 --rollback", 2, "pool gpu: 1 of 2 nodes run 1.34"),
+        (
+            "pool/gpu=1.34 --rollback",
+            2,
+            "pool gpu: 1 of 2 nodes run 1.34; waiting for gpu-1",
+        ),
         (
             "pool/gpu=1.35.1 --rollback",
             2,
-            "pool gpu: 1 of 2 nodes run 1.35.1 or older",
+            "pool gpu: 1 of 2 nodes run 1.35.1 or older; waiting for gpu-1",
         ),
         (
             "pool/web=1.36 pool/gpu=1.36",
             2,
-            "pool web: 1 of 1 node runs 1.36\npool gpu: 0 of 2 nodes run 1.36",
+            "pool web: 1 of 1 node runs 1.36\npool gpu: 0 of 2 nodes run 1.36; waiting for gpu-1, gpu-2",
         ),
     ] {
         wait(&pools(), words, code, lines);
@@ -139,7 +159,8 @@ fn a_condition_holds_when_all_matches_run_the_version() {
 
 #[test]
 fn the_end_names_what_is_missing() {
-    let lines = "pool web: 1 of 1 node runs 1.35 or newer\npool gpu: 1 of 2 nodes run 1.35";
+    let lines =
+        "pool web: 1 of 1 node runs 1.35 or newer\npool gpu: 1 of 2 nodes run 1.35; waiting for gpu-2";
     assert_eq!(
         wait(&pools(), "pool/web=1.35 pool/gpu=1.35", 2, lines),
         "pool/gpu=1.35 is not reached: gpu-2 runs kubelet v1.34.9\n"
@@ -220,14 +241,14 @@ fn a_node_includes_its_static_kube_proxy_and_must_be_ready() {
         &objects,
         "kubelet=1.36",
         2,
-        "kubelet: 2 of 2 kubelets run 1.36; 1 not Ready",
+        "kubelet: 2 of 2 kubelets run 1.36; 1 not Ready; waiting for b",
     );
     // It may stay NotReady, but it must run the version.
     wait(
         &objects[2..],
         "kubelet=1.37",
         2,
-        "kubelet: 0 of 1 kubelet runs 1.37",
+        "kubelet: 0 of 1 kubelet runs 1.37; waiting for b",
     );
 }
 
@@ -245,7 +266,7 @@ fn the_control_plane_is_its_components_and_not_its_kubelets() {
         (
             "control-plane=1.36",
             2,
-            "control plane: 5 of 6 components run 1.36",
+            "control plane: 5 of 6 components run 1.36; waiting for kube-scheduler-cp-2",
         ),
         (
             "control-plane=1.35",
@@ -265,17 +286,17 @@ fn the_control_plane_is_its_components_and_not_its_kubelets() {
         (
             "kube-scheduler,node/cp-2=1.36",
             2,
-            "kube-scheduler on node cp-2: 0 of 1 kube-scheduler runs 1.36",
+            "kube-scheduler on node cp-2: 0 of 1 kube-scheduler runs 1.36; waiting for kube-scheduler-cp-2",
         ),
         (
             "control-plane=1.36 --exclude node/cp-2",
             2,
-            "control plane: 5 of 6 components run 1.36",
+            "control plane: 5 of 6 components run 1.36; waiting for kube-scheduler-cp-2",
         ),
         (
             "pool/control-plane=1.36",
             2,
-            "pool control-plane: 0 of 2 nodes run 1.36",
+            "pool control-plane: 0 of 2 nodes run 1.36; waiting for cp-1, cp-2",
         ),
     ] {
         wait(&objects, words, code, lines);
@@ -291,7 +312,11 @@ fn the_control_plane_is_its_components_and_not_its_kubelets() {
         "control plane: 6 of 6 components run 1.35 or newer",
     );
     for (version, code, lines) in [
-        ("1.35.4", 2, "control plane: 0 of 1 component runs 1.36"),
+        (
+            "1.35.4",
+            2,
+            "control plane: 0 of 1 component runs 1.36; waiting for kube-apiserver",
+        ),
         ("1.36.0", 0, "control plane: 1 of 1 component runs 1.36"),
     ] {
         wait(
@@ -304,31 +329,34 @@ fn the_control_plane_is_its_components_and_not_its_kubelets() {
 }
 
 #[test]
-fn a_cloud_controller_manager_counts_if_it_has_the_version_numbers_of_kubernetes() {
+fn a_cloud_controller_manager_has_its_own_wait_if_it_has_the_version_numbers_of_kubernetes() {
     let follows = "registry.k8s.io/provider-aws/cloud-controller-manager";
+    let left = "waiting for aws-cloud-controller-manager-x on cp-1";
+    let own = "cloud-controller-manager";
     for (image, code, line) in [
-        (format!("{follows}:v1.36.0"), 0, "4 of 4 components run 1.36"),
-        (format!("{follows}:v1.35.2"), 2, "3 of 4 components run 1.36"),
+        (format!("{follows}:v1.36.0"), 0, format!("1 of 1 {own} runs 1.36")),
+        (
+            format!("{follows}:v1.35.2"),
+            2,
+            format!("0 of 1 {own} runs 1.36; {left}"),
+        ),
         (
             format!("{follows}:latest"),
             2,
-            "3 of 4 components run 1.36; 1 with an unknown version",
+            format!("0 of 1 {own} runs 1.36; 1 with an unknown version; {left}"),
         ),
         (
             "hetznercloud/hcloud-cloud-controller-manager:v1.20.0".to_owned(),
-            0,
-            "3 of 3 components run 1.36",
+            2,
+            format!("no {own} matches"),
         ),
     ] {
         let mut objects = control_plane_node("cp-1", "v1.36.0");
         let name = "aws-cloud-controller-manager";
         objects.push(pod(&format!("{name}-x"), "cp-1", name, &image).label("k8s-app", name));
-        wait(
-            &objects,
-            "control-plane=1.36",
-            code,
-            &format!("control plane: {line}"),
-        );
+        wait(&objects, &format!("{own}=1.36"), code, &format!("{own}: {line}"));
+        let all = "control plane: 3 of 3 components run 1.36";
+        wait(&objects, "control-plane=1.36", 0, all);
     }
 }
 
@@ -346,9 +374,10 @@ fn an_emulating_apiserver_has_neither_arrived_nor_gone_back() {
     let emulating = [control_plane_pod("kube-apiserver", "cp", "v1.37.0")
         .command(&["kube-apiserver", "--emulated-version=1.36"])];
     let line = |reached, minor| format!("kube-apiserver: {reached} of 1 kube-apiserver runs {minor}");
-    wait(&emulating, "kube-apiserver=1.37", 2, &line(0, "1.37"));
+    let left = |minor| line(0, minor) + "; waiting for kube-apiserver-cp";
+    wait(&emulating, "kube-apiserver=1.37", 2, &left("1.37"));
     wait(&emulating, "kube-apiserver=1.36", 0, &line(1, "1.36 or newer"));
-    wait(&emulating, "kube-apiserver=1.36 --rollback", 2, &line(0, "1.36"));
+    wait(&emulating, "kube-apiserver=1.36 --rollback", 2, &left("1.36"));
 }
 
 #[test]
@@ -430,7 +459,12 @@ fn unread_nodes_can_hide_an_apiserver_only_if_it_has_no_pod() {
 #[test]
 fn names_from_the_cluster_stay_text() {
     let objects = [node("a\u{1b}[2J\n::error::x", "v1.35.0"), dns()];
-    let why = wait(&objects, "nodes=1.36", 2, "all nodes: 0 of 1 node runs 1.36");
+    let why = wait(
+        &objects,
+        "nodes=1.36",
+        2,
+        "all nodes: 0 of 1 node runs 1.36; waiting for a\\u{1b}[2J\\n::error::x",
+    );
     assert!(!why.contains('\u{1b}') && why.lines().count() == 1, "{why:?}");
 }
 
@@ -507,37 +541,38 @@ fn upgraded(name: &str, change: fn(Object) -> Object) -> Vec<Object> {
 
 #[test]
 fn a_component_that_does_not_run_has_not_arrived_and_is_named_with_its_command() {
-    let one_down = "control plane: 2 of 3 components run 1.37; 1 not running";
+    let one_down =
+        "control plane: 2 of 3 components run 1.37; 1 not running";
     for (objects, words, line, said) in [
         (
             upgraded("kube-scheduler-cp-1", Object::crash_looping),
             "control-plane=1.37",
-            one_down,
+            &*format!("{one_down}; waiting for kube-scheduler-cp-1"),
             "kube-scheduler-cp-1 does not run (CrashLoopBackOff, 4 restarts); see: kubectl logs \
              pod/kube-scheduler-cp-1 -n kube-system -c kube-scheduler",
         ),
         (
             upgraded("kube-apiserver-cp-1", Object::unready),
             "control-plane=1.37",
-            one_down,
+            &format!("{one_down}; waiting for kube-apiserver-cp-1"),
             "is not reached: kube-apiserver-cp-1 is not ready",
         ),
         (
             upgraded("cp-1", Object::switched_off),
             "control-plane=1.37",
-            "control plane: 0 of 3 components run 1.37; 3 not running",
+            "control plane: 0 of 3 components run 1.37; 3 not running; waiting for kube-apiserver-cp-1, kube-controller-manager-cp-1, kube-scheduler-cp-1",
             "node cp-1 is NotReady; see: kubectl describe node/cp-1",
         ),
         (
             upgraded("kube-proxy-w-1", Object::crash_looping),
             "ds/kube-proxy=1.37",
-            "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.37; 1 not running",
+            "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.37; 1 not running; waiting for kube-proxy-w-1",
             "kube-proxy-w-1 does not run (CrashLoopBackOff",
         ),
         (
             upgraded("kube-proxy-w-1", Object::never_pulled),
             "ds/kube-proxy=1.37",
-            "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.37; 1 not running",
+            "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.37; 1 not running; waiting for kube-proxy-w-1",
             "kube-proxy-w-1 does not run (ImagePullBackOff); see: kubectl describe pod/kube-proxy-w-1",
         ),
     ] {
@@ -575,7 +610,7 @@ fn a_dead_node_that_stalls_a_daemon_set_is_named_although_it_is_excluded() {
         kube_proxy("dead", "v1.36.0").terminating(),
         kube_proxy("sound", "v1.36.0"),
     ];
-    let line = "DaemonSet kube-proxy: 0 of 1 kube-proxy runs 1.37";
+    let line = "DaemonSet kube-proxy: 0 of 1 kube-proxy runs 1.37; waiting for kube-proxy-sound";
     let stderr = wait(&objects, "ds/kube-proxy=1.37 --exclude node/dead", 2, line);
     assert!(
         stderr.contains("node dead is NotReady and can stall the update"),
@@ -594,7 +629,7 @@ fn a_dead_worker_of_a_pool_is_named_with_the_way_out() {
         &objects,
         "pool/web=1.36",
         2,
-        "pool web: 2 of 2 nodes run 1.36; 1 not Ready",
+        "pool web: 2 of 2 nodes run 1.36; 1 not Ready; waiting for dead",
     );
     assert!(
         stderr.contains("to go on without it: --exclude node/dead"),
@@ -675,7 +710,7 @@ fn each_condition_has_its_own_ten_warnings_and_none_is_given_twice() {
 fn a_kube_proxy_that_is_starting_is_counted_as_not_running() {
     for host in [node("a", "v1.37.0"), not_ready(node("a", "v1.37.0"))] {
         let objects = [host, kube_proxy("a", "v1.37.0").starting()];
-        let line = "kube-proxy: 0 of 1 kube-proxy runs 1.37; 1 not running";
+        let line = "kube-proxy: 0 of 1 kube-proxy runs 1.37; 1 not running; waiting for kube-proxy-a";
         wait(&objects, "kube-proxy=1.37", 2, line);
     }
 }
@@ -704,6 +739,6 @@ fn only_a_counted_version_beyond_the_goal_widens_the_line() {
         &objects,
         "kube-proxy=1.34",
         2,
-        "kube-proxy: 1 of 2 kube-proxies run 1.34; 1 not running",
+        "kube-proxy: 1 of 2 kube-proxies run 1.34; 1 not running; waiting for kube-proxy-b",
     );
 }

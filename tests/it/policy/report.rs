@@ -398,3 +398,20 @@ fn a_finding_of_some_nodes_has_their_counts_and_versions_alone() {
     assert_eq!(rest.nodes, ["unlisted"]);
     assert!(finding("kubelet-post-upgrade").of_unlisted(&listed).is_none());
 }
+
+#[test]
+fn a_lagging_manager_keeps_its_count_in_the_finding_of_its_host() {
+    let mut inventory = cluster("v1.34.0", vec![node("cp-1", "v1.34.0"), node("cp-2", "v1.34.0")]);
+    let scheduler = |(host, version)| instance(Component::KubeScheduler, host, version);
+    (inventory.instances).extend([("cp-1", "v1.33.0"), ("cp-2", "v1.34.0")].map(scheduler));
+    let report = report(&inventory, "1.35");
+    let of_host = |name| {
+        let rows: Vec<_> = report.nodes.iter().filter(|row| row.name == name).collect();
+        Some(sentences::title(&report.findings[0].of_nodes(&rows)?.evidence))
+    };
+    assert_eq!(
+        of_host("cp-1").unwrap(),
+        "1 of 2 kube-schedulers would be too old for 1.35"
+    );
+    assert_eq!(of_host("cp-2"), None);
+}

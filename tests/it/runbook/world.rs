@@ -9,13 +9,16 @@ use regex_lite::Regex;
 use serde_json::{Value, json};
 
 use super::clusters::{Node, of, run};
-use crate::support::random;
+use crate::support::{objects, random};
 
 /// A minor, a patch and a build; 0 for what a text lacks.
 pub(super) type Release = (u64, u64, u64);
 
 /// The patch that a step installs unless the target names one. It is above those of the clusters.
 const LATEST: u64 = 4;
+
+pub(super) const CLOUD: &str = "cloud-controller-manager";
+pub(super) const WINDOWS_PROXY: &str = "kube-proxy-windows";
 
 /// Something with a version: a kubelet, a pod, or the answer of `/version`.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,7 +27,7 @@ pub(super) struct Unit {
     pub(super) node: String,
     pub(super) release: Release,
     /// Its object; for `/version` the text.
-    json: Value,
+    pub(super) json: Value,
 }
 
 #[derive(Clone)]
@@ -77,6 +80,17 @@ impl Unit {
         self.release = to;
     }
 
+    pub(super) fn crash(&mut self) {
+        let state = json!({"waiting": {"reason": "CrashLoopBackOff"}});
+        self.json["status"]["containerStatuses"] =
+            json!([{"name": self.component, "ready": false, "restartCount": 4, "state": state}]);
+    }
+
+    /// The name of the DaemonSet of a pod.
+    pub(super) fn owner(&self) -> Option<&str> {
+        self.json["metadata"]["ownerReferences"][0]["name"].as_str()
+    }
+
     pub(super) fn is_server(&self) -> bool {
         self.json["metadata"]["labels"]["node-role.kubernetes.io/control-plane"].is_string()
     }
@@ -125,6 +139,48 @@ impl World {
         Self(units.collect())
     }
 
+    fn with_pod(mut self, pod: objects::Object, release: Release) -> Self {
+        let text = |value: &Value| value.as_str().unwrap().to_owned();
+        let unit = Unit {
+            component: text(&pod.json["spec"]["containers"][0]["name"]),
+            node: text(&pod.json["spec"]["nodeName"]),
+            release,
+            json: pod.json,
+        };
+        self.0.insert(0, unit);
+        self
+    }
+
+    fn kubelets(&self) -> impl DoubleEndedIterator<Item = &Unit> {
+        self.0.iter().filter(|it| it.component == "kubelet")
+    }
+
+    /// The same with a cloud-controller-manager of this image and minor.
+    pub(super) fn with_manager(self, image: &str, minor: u64) -> Self {
+        let (node, image) = (
+            &self.kubelets().next().unwrap().node,
+            format!("{image}:v1.{minor}.1"),
+        );
+        let pod = objects::pod(CLOUD, node, CLOUD, &image).of_daemon_set(CLOUD);
+        self.with_pod(pod, (minor, 1, 0))
+    }
+
+    /// The same with Windows on the last worker, whose kube-proxy then has a DaemonSet of its own.
+    pub(super) fn with_windows(mut self) -> Self {
+        let node = self.last_worker().to_owned();
+        self.0
+            .retain(|it| it.node != node || it.component != "kube-proxy");
+        let own = self.0.iter_mut().rfind(|it| it.component == "kubelet").unwrap();
+        own.json["metadata"]["labels"]["kubernetes.io/os"] = "windows".into();
+        own.json["status"]["nodeInfo"]["operatingSystem"] = "windows".into();
+        let pod = objects::kube_proxy(&node, "v1.34.1").of_daemon_set(WINDOWS_PROXY);
+        self.with_pod(pod, (34, 1, 0))
+    }
+
+    pub(super) fn last_worker(&self) -> &str {
+        &self.kubelets().next_back().unwrap().node
+    }
+
     pub(super) fn run<'a>(&self, words: impl IntoIterator<Item = &'a str>) -> Output {
         let (server, objects) = self.0.split_last().unwrap();
         let items: Vec<&Value> = objects.iter().map(|unit| &unit.json).collect();
@@ -146,13 +202,10 @@ impl World {
             .filter(|it| it.component.starts_with("kube"))
             .collect();
         let unit = which.get_mut(&mut units);
-        let status = &mut unit.json["status"];
         if unit.component == "kubelet" {
-            status["conditions"] = json!([{"type": "Ready", "status": "False"}]);
+            unit.json["status"]["conditions"] = json!([{"type": "Ready", "status": "False"}]);
         } else {
-            let state = json!({"waiting": {"reason": "CrashLoopBackOff"}});
-            status["containerStatuses"] =
-                json!([{"name": unit.component, "ready": false, "restartCount": 4, "state": state}]);
+            unit.crash();
         }
         self
     }
@@ -172,12 +225,16 @@ impl World {
         let order = |unit: &Unit| match unit.component.as_str() {
             "kubelet" if kind == "kubeProxy" || !nodes.contains(&unit.node.as_str()) => None,
             "kubelet" => Some(if unit.is_server() { 0 } else { 3 }),
+            "kube-proxy" if is_patch && unit.owner() == Some(WINDOWS_PROXY) => {
+                (kind != "kubelets" && platform == "k0s").then_some(2)
+            }
             "kube-proxy" if is_patch => (kind != "kubelets" && carries_kube_proxy).then_some(2),
             "kube-proxy" => names(&step["kubeProxyOf"])
                 .contains(&unit.node.as_str())
                 .then_some(2),
             "server" => is_hop.then_some(1),
             "coredns" => None,
+            CLOUD => (step["component"] == CLOUD).then_some(0),
             component => (is_hop || step["component"] == component).then_some(0),
         };
         let mut moves: Vec<usize> = (0..self.0.len())

@@ -5,6 +5,8 @@
 use super::stand_ins::StandIns;
 use crate::inventory::image::Reference;
 use crate::inventory::platform::{has_commit_hash, version_suffixes};
+use crate::inventory::release::vendors_suffix;
+use crate::inventory::version::Version;
 
 /// Replaces a text without a version.
 const UNREADABLE: &str = "unreadable";
@@ -26,6 +28,12 @@ impl Versions {
             let (place, _) = self.0.place(UNREADABLE, raw);
             return numbered(UNREADABLE, place);
         };
+        // A pre-release is public, and changes the answer.
+        let version = raw
+            .parse::<Version>()
+            .ok()
+            .filter(|it| it.suffix() == &raw[numbers.len()..]);
+        let numbers = version.map_or(numbers, |it| &raw[..raw.len() - vendors_suffix(&it).len()]);
         let rest = &raw[numbers.len()..];
         let mut rebuilt = numbers.to_owned();
         for suffix in version_suffixes(raw).chain([VIRTUAL_KUBELET, crate::platforms::others::TKE_BUILD]) {

@@ -283,6 +283,9 @@ fn target_refused(target: &str, why: &TargetRefusal) -> String {
                 "the target {target} is not above kube-apiserver {running}; to let a gate pass: --allow-reached"
             )
         }
+        TargetRefusal::NotOffered { platform, next } => {
+            format!("{platform} has no release {target}; its next one is --target {next}")
+        }
         TargetRefusal::FarAboveOldest { oldest, limit } => {
             format!(
                 "the target {target} is more than {limit} minor versions above the oldest kube-apiserver, {oldest}"

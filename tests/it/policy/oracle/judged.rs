@@ -439,7 +439,10 @@ fn managers(sight: &Sight<'_>, target: Option<u16>, found: &mut Findings) {
             let mut there = sight.apiservers.iter().filter(|(_, _, on)| *on == Some(node));
             there.any(|(minor, ..)| *minor >= own)
         };
-        let weight = if newer.iter().all(|(own, node)| is_beside_its_own(*own, node)) {
+        let own_nodes = || sight.cluster.nodes.iter().filter(|node| !node.is_virtual);
+        let is_kops = own_nodes().filter(|node| node.is_kops).count() * 2 >= own_nodes().count().max(1);
+        let is_chosen = is_kops && kind == Kind::CloudControllerManager;
+        let weight = if is_chosen || newer.iter().all(|(own, node)| is_beside_its_own(*own, node)) {
             Weight::Warning
         } else {
             Weight::Blocker
@@ -457,7 +460,7 @@ fn managers(sight: &Sight<'_>, target: Option<u16>, found: &mut Findings) {
             Weight::Warning,
             nodes(of(&|own| own + 1 < sight.hi || own < floor)),
         );
-        if target.is_some_and(|minor| minor > sight.hi) {
+        if !is_chosen && target.is_some_and(|minor| minor > sight.hi) {
             say(
                 key("post-upgrade"),
                 Weight::Blocker,

@@ -1,0 +1,50 @@
+//! The checkboxes for a cloud-controller-manager. It is an add-on, which no command for the control plane is known to
+//! upgrade, and whose vendor may have no release for a new minor yet.
+
+use super::draft::Draft;
+use super::model::{StepAdvice, Subject};
+use super::script::Script;
+use crate::inventory::component::Component;
+use crate::inventory::{Instance, Inventory};
+use crate::plan::steps::{Direction, Plan, Step};
+use crate::platforms::{self, general};
+use crate::policy::skew_policy::Policy;
+
+const MANAGER: Component = Component::CloudControllerManager;
+
+/// Ends each step that takes the control plane to a minor which the manager lacks with a checkbox for it.
+pub(super) fn add_tasks(
+    (inventory, policy): (&Inventory, &Policy),
+    script: &mut Script,
+    plan: &Plan,
+    advice: &mut [StepAdvice],
+) {
+    let own = inventory.instances.iter();
+    let own = own.filter(|it| it.component == MANAGER && it.judged);
+    let is_ours = plan.direction == Direction::Up && platforms::chosen_manager(inventory).is_none();
+    let Some(mut runs) = own.filter_map(Instance::effective).min().filter(|_| is_ours) else {
+        return;
+    };
+    for (place, (step, advice)) in plan.steps.iter().zip(advice).enumerate() {
+        if step.component == Some(MANAGER) {
+            runs = step.to;
+        }
+        if !step.raises_minor() || runs >= step.to {
+            continue;
+        }
+        let oldest = policy.oldest_allowed(MANAGER, step.to, None);
+        let (row, awaited) = if plan.steps[place + 1..].iter().any(Step::raises_minor) {
+            (&general::CLOUD_MANAGER, step.to)
+        } else if runs < oldest {
+            (&general::CLOUD_MANAGER_OUT, oldest)
+        } else {
+            (&general::CLOUD_MANAGER_LAST, runs)
+        };
+        let mut draft = Draft::new(row, Subject::Component(MANAGER.name()), step.to);
+        draft.is_by_minor = true;
+        draft.words.push(("awaited", awaited.to_string()));
+        draft.wait.add(MANAGER.name(), awaited);
+        advice.tasks.push(script.task(draft));
+        runs = awaited;
+    }
+}
