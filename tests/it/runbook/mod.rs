@@ -16,6 +16,7 @@ mod distributions;
 mod ends;
 mod etcd;
 mod even_minors;
+mod followed;
 mod formats;
 mod interrupted;
 mod k0s;

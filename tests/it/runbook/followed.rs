@@ -1,0 +1,231 @@
+//! On every platform, the runbook of a random cluster is followed to its end, checkbox by checkbox.
+//!
+//! The reader is lazy: they move only what a checkbox or the platform's step says, and no further than it demands.
+//! They run each wait, but never read one to learn what to move.
+
+use std::cell::Cell;
+
+use proptest::prelude::*;
+use proptest::sample::Index;
+use proptest::test_runner::TestRunner;
+use regex_lite::Regex;
+use serde_json::Value;
+
+use super::clusters::{MANAGED, Page, SELF_MANAGED};
+use super::waits::waits;
+use super::world::{CLOUD, Unit, World, installed, release, steps};
+use crate::support::random;
+
+const MANAGERS: [&str; 3] = [
+    "registry.k8s.io/provider-aws/cloud-controller-manager",
+    "mcr.microsoft.com/oss/kubernetes/azure-cloud-controller-manager",
+    "registry.k8s.io/provider-os/openstack-cloud-controller-manager",
+];
+
+/// The first group of a pattern in the text.
+fn found(pattern: &str, text: &str) -> Option<String> {
+    Some(Regex::new(pattern).unwrap().captures(text)?[1].to_owned())
+}
+
+/// The words of a checkbox, without its blocks.
+fn prose(checkbox: &Page) -> String {
+    Page(checkbox.0.split("```").step_by(2).collect()).joined()
+}
+
+fn checkboxes(section: &str) -> Vec<Page> {
+    let all = section.split("\n- [ ] ").skip(1);
+    all.map(|it| Page(format!("- [ ] {it}"))).collect()
+}
+
+#[track_caller]
+fn run(world: &World, commands: &[Vec<String>], page: &Page) {
+    for words in commands {
+        let ran = world.run(words.iter().map(String::as_str));
+        assert!(ran.status.success(), "{words:?}: {ran:?}\n{}", page.0);
+    }
+}
+
+/// One step of a report, and its text in the runbook.
+struct Step<'a> {
+    report: &'a Value,
+    json: &'a Value,
+    text: String,
+}
+
+impl Step<'_> {
+    /// Whether the node is in the pool of this name. Any other name than a pool's stands for the nodes without one.
+    fn is_in(&self, node: &str, pool: &str) -> bool {
+        let rows = self.report["nodes"].as_array().unwrap();
+        let own = &rows.iter().find(|it| it["name"] == node).unwrap()["pool"];
+        own == pool || own.is_null() && rows.iter().all(|it| it["pool"] != pool)
+    }
+
+    /// Does what a checkbox says. With the last one for the control plane, the platform does the rest of its step.
+    fn tick(&self, world: &mut World, checkbox: &str, is_last_host: bool) {
+        let title = found(r"^- \[ \] \*\*(.+?)\*\*", checkbox).unwrap();
+        let (kind, name) = title.split_once(' ').unwrap_or((&title, ""));
+        let planned = world.moves(self.json, self.report);
+        let other = found(
+            r"(?:always goes to the version of the control plane,|may stay at|none yet, bring it to) (1\.\d+)",
+            checkbox,
+        );
+        let minor = release(other.as_deref().or(self.json["to"].as_str()).unwrap()).0;
+        let also = found(r"\*\*This step also (.+?)\*\*", &self.text).unwrap_or_default();
+        let is_also_replaced = |unit: &Unit| {
+            let mut pools = also
+                .split("pool ")
+                .skip(1)
+                .flat_map(|it| it.split([' ', '.']).next());
+            // Nodes without a pool are only counted. Those with Windows have a step of their own.
+            let is_counted = !also.is_empty() && !also.contains(':');
+            let is_linux = unit.json["status"]["nodeInfo"]["operatingSystem"] != "windows";
+            unit.component == "kubelet"
+                && (is_counted && is_linux || pools.any(|pool| self.is_in(&unit.node, pool)))
+        };
+        for (at, unit) in world.0.iter_mut().enumerate() {
+            let is_planned = planned.contains(&at);
+            let moves = match kind {
+                CLOUD => unit.component == CLOUD,
+                _ if is_last_host => is_planned || is_also_replaced(unit),
+                "Node" => is_planned && unit.node == name && unit.component != "kube-proxy",
+                "Pool" => {
+                    let is_whole = checkbox.contains("This upgrades all of") && unit.component == "kubelet";
+                    (is_planned || is_whole) && self.is_in(&unit.node, name) || is_also_replaced(unit)
+                }
+                "DaemonSet" => unit.owner() == Some(name) || is_also_replaced(unit),
+                "Check" | "Risk" | "Clean" | "Uncordon" => false,
+                _ => panic!("the reader does not know {title}"),
+            };
+            // An add-on has patches of its own.
+            let is_add_on = matches!(kind, CLOUD | "DaemonSet") && unit.component != "kubelet";
+            let to = if is_add_on && !self.text.contains("completes an upgrade") {
+                (minor, 0, 0)
+            } else {
+                installed(minor, self.report)
+            };
+            if moves && unit.release < to {
+                unit.set(to);
+            }
+        }
+    }
+}
+
+/// Follows a runbook, and prints it again after the checkbox `stop`. Returns how many waits were for the manager.
+fn follow(mut world: World, words: &str, stop: Option<Index>) -> usize {
+    let (report, page) = (
+        world.report(words),
+        Page(world.ask(&format!("{words} -o runbook"))),
+    );
+    let commands = || {
+        page.blocks()
+            .into_iter()
+            .flat_map(|block| waits(&Page(format!("```\n{block}```"))))
+    };
+    let again = commands()
+        .flatten()
+        .find(|it| it.ends_with(&["-o".to_owned(), "runbook".to_owned()]));
+    let again = again.map(|it| it[..it.len() - 2].join(" "));
+    let printed = page.steps();
+    assert_eq!(printed.len(), steps(&report).len(), "{}", page.0);
+    let all: usize = printed.iter().map(|it| checkboxes(&it.0).len()).sum();
+    let mut left = stop.map(|it| it.index(all));
+    let mut for_manager = 0;
+    for (json, printed) in steps(&report).into_iter().zip(printed) {
+        let (report, text) = (&report, printed.joined());
+        let (step, boxes) = (Step { report, json, text }, checkboxes(&printed.0));
+        let is_host =
+            |it: &Page| it.0.starts_with("- [ ] **Control plane") || it.0.starts_with("- [ ] **Node");
+        let last_host = boxes
+            .iter()
+            .rposition(is_host)
+            .filter(|_| json["kind"] != "kubelets");
+        for (place, checkbox) in boxes.iter().enumerate() {
+            let [checks, own] = waits(checkbox);
+            run(&world, &checks, &page);
+            step.tick(&mut world, &prose(checkbox), last_host == Some(place));
+            run(&world, &own, &page);
+            for_manager += own.iter().filter(|it| it[1].starts_with(CLOUD)).count();
+            if left == Some(0) {
+                return for_manager + follow(world, &again.unwrap(), None);
+            }
+            left = left.map(|it| it - 1);
+        }
+    }
+    let last = checkboxes(&page.0).pop().unwrap();
+    let [_, closing] = waits(&last);
+    if last.joined().contains("Verify the patch, and go on") {
+        run(&world, &closing[..closing.len() - 1], &page);
+        return for_manager + follow(world, &again.unwrap(), None);
+    }
+    assert!(
+        closing.last().unwrap().contains(&"--verify".to_owned()),
+        "{}",
+        page.0
+    );
+    run(&world, &closing, &page);
+    for_manager
+}
+
+/// Each platform comes in pairs of cases, of which the second has what the first lacks.
+fn follow_on_each(platforms: &[&str]) {
+    let lags = prop::array::uniform3((prop::sample::select(&[0, 0, 1, 2][..]), 0..2_u64));
+    let flags = prop::sample::select(&["", "", "--finish-nodes", "--lockstep"][..]);
+    let manager = (
+        prop::sample::select(&MANAGERS[..]),
+        prop::sample::select(&[34, 34, 33][..]),
+    );
+    let cases = (
+        lags,
+        flags,
+        manager,
+        35..=36,
+        any::<[bool; 4]>(),
+        any::<[Index; 2]>(),
+    );
+    let (next, for_manager) = (Cell::new(0), Cell::new(0));
+    let mut runner = TestRunner::new(ProptestConfig {
+        max_shrink_iters: 0,
+        ..random::config(u32::try_from(platforms.len()).unwrap())
+    });
+    let result = runner.run(&cases, |(lags, flags, (image, runs), minor, has, stops)| {
+        let platform = platforms[next.replace(next.get() + 1) % platforms.len()];
+        for (is_second, stop) in [false, true].into_iter().zip(stops) {
+            let [has_manager, has_windows, has_list, has_patch] = has.map(|it| it != is_second);
+            let mut world = World::of(platform, &lags);
+            if has_manager {
+                world = world.with_manager(image, runs);
+            }
+            if has_windows {
+                world = world.with_windows();
+            }
+            let mut words = match (has_patch, minor) {
+                (false, _) => format!("--target 1.{minor} {flags}"),
+                (true, _) => format!("--target 1.{}.9 {flags}", minor - 1),
+            };
+            if has_list {
+                words = format!("{words} --rollout {}", world.last_worker());
+            }
+            let followed = std::panic::catch_unwind(|| {
+                follow(world.clone(), &words, None) + follow(world, &words, Some(stop))
+            });
+            prop_assert!(
+                followed.is_ok(),
+                "{platform} {words}, manager: {has_manager}, Windows: {has_windows}"
+            );
+            for_manager.set(for_manager.get() + followed.unwrap());
+        }
+        Ok(())
+    });
+    result.unwrap();
+    assert!(for_manager.get() > 0, "no runbook has waited for the manager");
+}
+
+#[test]
+fn a_runbook_of_a_managed_platform_can_be_followed_to_its_end() {
+    follow_on_each(&MANAGED);
+}
+
+#[test]
+fn a_runbook_of_a_self_managed_platform_can_be_followed_to_its_end() {
+    follow_on_each(&SELF_MANAGED);
+}
