@@ -126,8 +126,8 @@ fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failu
     // Contexts of the same cluster and user are one member. A context without a cluster is a member of its own.
     let mut members: Vec<Member> = Vec::new();
     let mut known = BTreeMap::new();
-    for name in chosen {
-        if let Some(hidden) = contexts.hidden_cluster_of(connect, name) {
+    for &name in &chosen {
+        if let Some(hidden) = contexts.hidden_cluster_of(connect, name, &chosen) {
             return Err(Failure::from_error(&hidden).hint(format!(
                 "rename {} in {}, or leave its context out with --contexts {}{}",
                 hidden.to_rename(),

@@ -301,10 +301,16 @@ impl Contexts {
         ))
     }
 
-    /// A cluster that has this context in its file, and that the context does not lead to.
-    pub(crate) fn hidden_cluster_of(&self, typed: &ConnectOptions, context: &str) -> Option<HiddenCluster> {
+    /// A cluster that has this context in its file, and that a run on the `checked` contexts would miss.
+    pub(crate) fn hidden_cluster_of(
+        &self,
+        typed: &ConnectOptions,
+        context: &str,
+        checked: &[&str],
+    ) -> Option<HiddenCluster> {
         HiddenCluster::meant_by(&self.kubeconfig, context, &typed.clone().given())
             .or_else(|| HiddenCluster::behind(&self.kubeconfig, context))
+            .or_else(|| HiddenCluster::left_out(&self.kubeconfig, context, checked))
     }
 
     /// The connection flags for that context, with everything that the clusters share.

@@ -19,17 +19,21 @@ pub struct HiddenCluster {
 enum Cause {
     #[error("has that name with another server")]
     Server,
+    #[error("has that name with another certificate authority")]
+    Authority,
     #[error("has the name of its user with the credentials for another cluster at that server")]
     User,
     #[error("has that name, and that of its context, for another cluster")]
     Context,
+    #[error("has the name of its context for another cluster")]
+    ContextName,
 }
 
 impl HiddenCluster {
-    /// All that have this name and another server.
+    /// All that have this name and another server or authority.
     pub(super) fn named(merged: &Kubeconfig, name: &str) -> impl Iterator<Item = Self> {
-        let files = merged.unmerged.iter().filter(|(_, own)| hides(merged, own, name));
-        files.map(|(file, _)| Self::new(name, file, Cause::Server))
+        let files = merged.unmerged.iter();
+        files.filter_map(|(file, own)| Some(Self::new(name, file, why_hidden(merged, own, name)?)))
     }
 
     /// The cluster that a context means, if it leads to that of another file and no flag overrides it.
@@ -68,8 +72,10 @@ impl HiddenCluster {
                 hides_user(earlier, own, entry) && earlier.contexts.values().any(is_neighbour)
             };
             if own_entry.cluster == entry.cluster {
-                if hides(merged, own, name) && others.iter().any(takes_cluster) {
-                    return Some(Self::new(name, file, Cause::Server));
+                if let Some(cause) = why_hidden(merged, own, name)
+                    && others.iter().any(takes_cluster)
+                {
+                    return Some(Self::new(name, file, cause));
                 }
                 if !has_own_login && hides_user(merged, own, entry) && others.iter().any(takes_user) {
                     return Some(Self::new(name, file, Cause::User));
@@ -89,7 +95,7 @@ impl HiddenCluster {
             named == Some(name) && own.clusters.contains_key(name)
         });
         let (_, first) = files.next()?;
-        // All files of k3s have the same address, and a tunnel gives one cluster two.
+        // A tunnel gives one cluster two addresses.
         let is_other = |later: &Kubeconfig| match [first, later].map(|it| authority(&it.clusters[name])) {
             [Some(one), Some(other)] => one != other,
             _ => hides(first, later, name),
@@ -98,12 +104,29 @@ impl HiddenCluster {
         Some(Self::new(name, file, Cause::Context))
     }
 
+    /// A cluster of another name that a later file has under the name of this context, as with OpenShift's installer, and
+    /// that none of the `checked` contexts leads to.
+    pub(super) fn left_out(merged: &Kubeconfig, context: &str, checked: &[&str]) -> Option<Self> {
+        let cluster_of = |context: &str| merged.contexts.get(context)?.cluster.as_ref();
+        merged.unmerged.iter().find_map(|(file, own)| {
+            let name = own.contexts.get(context)?.cluster.as_ref();
+            let name = name.filter(|_| name != cluster_of(context))?;
+            let cluster = own.clusters.get(name).or_else(|| merged.clusters.get(name))?;
+            let mut reached = checked
+                .iter()
+                .filter_map(|it| merged.clusters.get(cluster_of(it)?));
+            let is_left_out = reached.all(|it| difference(it, cluster).is_some());
+            is_left_out.then(|| Self::new(name, file, Cause::ContextName))
+        })
+    }
+
     /// What to rename in its file.
     pub(crate) const fn to_rename(&self) -> &'static str {
         match self.cause {
-            Cause::Server => "the cluster and its user",
+            Cause::Server | Cause::Authority => "the cluster and its user",
             Cause::User => "the user",
             Cause::Context => "the context, the cluster and its user",
+            Cause::ContextName => "the context and its user",
         }
     }
 
@@ -137,10 +160,21 @@ fn authority(cluster: &ClusterEntry) -> Option<String> {
     )
 }
 
-/// Whether both have a cluster of this name, and `later` gives it another server.
+/// What shows that `later` is another cluster. All files of k3s have the same address.
+fn difference(earlier: &ClusterEntry, later: &ClusterEntry) -> Option<Cause> {
+    if later.server.is_some() && address(later) != address(earlier) {
+        return Some(Cause::Server);
+    }
+    (authority(earlier)? != authority(later)?).then_some(Cause::Authority)
+}
+
+fn why_hidden(earlier: &Kubeconfig, later: &Kubeconfig, name: &str) -> Option<Cause> {
+    difference(earlier.clusters.get(name)?, later.clusters.get(name)?)
+}
+
+/// Whether both have a cluster of this name, and `later` means another one.
 fn hides(earlier: &Kubeconfig, later: &Kubeconfig, name: &str) -> bool {
-    let own = server(later, name);
-    earlier.clusters.contains_key(name) && own.is_some() && own != server(earlier, name)
+    why_hidden(earlier, later, name).is_some()
 }
 
 /// Whether both have the user of this context, with other content.

@@ -250,6 +250,71 @@ fn many_clusters_are_refused_if_one_has_all_names_of_another() {
 }
 
 #[test]
+fn many_clusters_are_refused_if_a_context_hides_one_that_no_other_leads_to() {
+    const AUTHORITY: &str = "certificate-authority-data";
+    let (first, second) = (AccessProxy::start(), AccessProxy::start());
+    let file = |context, name, cluster: &Value| kubeconfig(context, name, cluster, &json!({"token": READY}));
+    let with = |member: &str| {
+        let mut cluster = first.cluster.clone();
+        cluster[member] = second.cluster[member].clone();
+        cluster
+    };
+    let dev = file("admin", "dev", &first.cluster);
+    let prod = file("admin", "prod", &second.cluster);
+    let login = file("login", "api-prod", &second.cluster);
+    for cluster in [second.cluster.clone(), with("server"), with(AUTHORITY)] {
+        let refused = first.skew(&[&dev, &file("admin", "prod", &cluster)], "--all-contexts");
+        refused.fails("cluster \"prod\" of 2.conf is hidden");
+        refused.fails("rename the context and its user in 2.conf");
+    }
+    first
+        .skew(&[&dev, &prod, &login], "--contexts admin")
+        .fails("cluster \"prod\" of 2.conf is hidden");
+    assert_eq!(first.requests.load(Ordering::SeqCst), 0);
+
+    let renamed = file("admin", "copy", &first.cluster);
+    for (files, words, summary) in [
+        (&[&dev, &prod, &login][..], "--all-contexts", "2 clusters"),
+        (&[&dev, &prod, &login], "--contexts ^admin", "1 cluster"),
+        (&[&dev, &renamed], "--all-contexts", "1 cluster"),
+        (&[&dev, &prod], "", "READY"),
+    ] {
+        let ran = first.skew(files, &format!("--target 1.35 {words}"));
+        assert_eq!((ran.code, ran.stderr.as_str()), (Some(0), ""), "{words}");
+        assert!(ran.stdout.contains(summary), "{words}: {}", ran.stdout);
+    }
+}
+
+/// All files of k3s have one address.
+#[test]
+fn another_embedded_authority_is_another_cluster() {
+    const AUTHORITY: &str = "certificate-authority-data";
+    let (first, second) = (AccessProxy::start(), AccessProxy::start());
+    let dev = admin_conf("dev", &first);
+    let prod = |authority: &Value| {
+        let mut file = admin_conf("prod", &first);
+        file["clusters"][0]["cluster"][AUTHORITY] = authority.clone();
+        file
+    };
+    let other = prod(&second.cluster[AUTHORITY]);
+    for words in ["--context prod", "--all-contexts"] {
+        let refused = first.skew(&[&dev, &other], words);
+        refused.fails(HIDDEN);
+        refused.fails("has that name with another certificate authority");
+    }
+    assert_eq!(first.requests.load(Ordering::SeqCst), 0);
+    let warned = first.skew(&[&dev, &other], "--context dev");
+    warned.ends(0);
+    assert!(warned.stderr.contains(HIDDEN), "{}", warned.stderr);
+
+    let (start, rest) = first.cluster[AUTHORITY].as_str().unwrap().split_at(64);
+    for same in [json!(format!("{start}\n{rest}")), Value::Null] {
+        let ran = first.skew(&[&dev, &prod(&same)], "--context prod");
+        assert_eq!((ran.code, ran.stderr.as_str()), (Some(0), ""), "{same}");
+    }
+}
+
+#[test]
 fn a_report_names_the_cluster_that_a_flag_leads_to() {
     let (first, second) = (AccessProxy::start(), AccessProxy::start());
     let file = |name, proxy: &AccessProxy| {
