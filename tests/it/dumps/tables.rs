@@ -86,6 +86,47 @@ fn a_table_is_read_however_it_was_pasted() {
     }
 }
 
+/// The text as Windows-1252 has it.
+fn windows_1252(text: &str) -> Vec<u8> {
+    let byte = |c| {
+        if c == '…' {
+            0x85
+        } else {
+            u8::try_from(c).unwrap()
+        }
+    };
+    text.chars().map(byte).collect()
+}
+
+#[test]
+fn a_byte_that_is_not_utf8_separates_words() {
+    let (above, last) = TABLE.split_at(TABLE.find("b  ").unwrap());
+    for text in [
+        format!("{above}{}", last.replace("  ", "\u{a0} ")),
+        format!("{above}{}", last.replace(' ', "\u{a0}")),
+        TABLE.replace(' ', "\u{a0}"),
+        format!("ana@cp:~$\u{a0}kubectl get nodes\n{TABLE}ana@cp:~$\u{a0}\n"),
+        format!("{TABLE}\u{a0}\n"),
+        format!("{TABLE}Voilà les résultats\n"),
+    ] {
+        let (observed, _) = read(windows_1252(&text)).unwrap_or_else(|error| panic!("{error}\n{text}"));
+        assert_eq!((kubelets(&observed), gaps(&observed)), (two(), vec![]), "{text}");
+    }
+}
+
+#[test]
+fn a_byte_that_is_not_utf8_hides_no_lost_row() {
+    for text in [
+        TABLE.replace("\nb ", "\n…\nb "),
+        TABLE.replace("\nb ", "\n[…]\nb "),
+        format!("{TABLE}c\u{a0}Ready\u{a0}<none>\n"),
+    ] {
+        let (observed, _) = read(windows_1252(&text)).unwrap();
+        assert_eq!(kubelets(&observed), two(), "{text}");
+        assert!(is_incomplete(&observed), "{text}");
+    }
+}
+
 #[test]
 fn the_wide_table_gives_runtime_system_and_labels() {
     let text = "NAME STATUS ROLES AGE VERSION INTERNAL-IP EXTERNAL-IP OS-IMAGE KERNEL-VERSION CONTAINER-RUNTIME LABELS\n\

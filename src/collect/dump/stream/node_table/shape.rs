@@ -6,9 +6,17 @@ use std::net::Ipv4Addr;
 /// The characters of a node's name.
 const NAME: &str = "abcdefghijklmnopqrstuvwxyz0123456789-.";
 
-/// The words of a line, without the bars, quotes and emphasis of Markdown.
+/// What a byte becomes that is not UTF-8, such as the no-break space of Windows-1252.
+const INVALID: &str = "\u{fffd}";
+
+/// The words of a line, without the bars, quotes and emphasis of Markdown. An invalid byte separates words. Alone on its
+/// line it is a word, because it may be the ellipsis that stands for rows.
 pub(super) fn words(line: &str) -> Vec<&str> {
-    let words = line.split(|c: char| c.is_whitespace() || matches!(c, '|' | '│'));
+    if line.trim() == INVALID {
+        return vec![INVALID];
+    }
+    let words =
+        line.split(|c: char| c.is_whitespace() || matches!(c, '|' | '│' | char::REPLACEMENT_CHARACTER));
     let words = words.map(|word| word.trim_matches(['`', '*']));
     words.filter(|word| !matches!(*word, "" | ">")).collect()
 }
