@@ -184,7 +184,7 @@ fn files() -> Vec<File> {
         (
             "managers.yaml",
             "- apiVersion: longhorn.io/v1beta1\n  metadata:\n    ownerReferences:\n    - apiVersion: v1\n      kind: Node\n      \
-             name: web-9\n  status:\n    ip: ***HIDDEN***\n",
+             name: web-9\n  status:\n    ip: ***HIDDEN***\n    storageIP: ***TOKEN_IP_A1B2C3***\n",
         ),
         ("kubelet.log.1", &node("old", "v1.28.0").json.to_string()),
         ("README.md", &format!("The cluster:\n\n```\n{}```\n", table())),

@@ -14,7 +14,7 @@ use serde_saphyr::granit_parser::{BufferedInput, Event, Marker, Options, Parser,
 
 use super::cause::cause;
 use super::progress::{Members, Progress};
-use super::text::{DocumentText, MASK, PLAIN_MASK};
+use super::text::{DocumentText, PLAIN_STARS, STARS};
 use crate::collect::dump::error::{At, DumpError};
 use crate::collect::dump::text_buffer::Marks;
 
@@ -182,7 +182,7 @@ impl Writer<'_> {
 
     fn take(&mut self, mut event: Event<'_>) -> Result<(), DumpError> {
         if let (Event::Scalar(text, ..), true) = (&mut event, self.progress.has_mask.get()) {
-            *text = text.replace(PLAIN_MASK, MASK).into();
+            *text = text.replace(PLAIN_STARS, STARS).into();
         }
         let is_key = self.next() == Some(Next::Key);
         match event {

@@ -12,7 +12,7 @@ pub(super) struct Progress {
     pub(super) members: Cell<Members>,
     /// The size that aliases may still expand to.
     pub(super) aliases: Cell<usize>,
-    /// Whether the parser got a [`PLAIN_MASK`](super::text::PLAIN_MASK).
+    /// Whether the parser got [`PLAIN_STARS`](super::text::PLAIN_STARS).
     pub(super) has_mask: Cell<bool>,
     /// What follows the document.
     pub(super) end: Cell<End>,

@@ -133,11 +133,18 @@ fn pieces_of_a_text_meet_without_a_seam() {
 }
 
 #[test]
-fn the_mask_of_troubleshoot_is_a_string_and_no_other_alias_is() {
-    let text = "a: ***HIDDEN***\nb:\n- ***HIDDEN***:6443\n- \"***HIDDEN***\"\n***HIDDEN***: [***HIDDEN***, x ***HIDDEN***]\n";
-    assert_eq!(
-        json(text).replace("***HIDDEN***", "M"),
-        r#"{"a":"M","b":["M:6443","M"],"M":["M","x M"]}"#
-    );
+fn the_masks_of_troubleshoot_are_strings_and_no_other_alias_is() {
+    let text = "a: M\nb:\n- M:6443\n- \"M\"\nM: [M, x M]\n";
+    for mask in [
+        "***HIDDEN***",
+        "***TOKEN_IP_A1B2C3***",
+        "***TOKEN_GENERIC_A1B2C3***_1",
+        "***TOKEN_IP_A1B2C3***/***HIDDEN***",
+    ] {
+        assert_eq!(
+            json(&text.replace('M', mask)).replace(mask, "M"),
+            r#"{"a":"M","b":["M:6443","M"],"M":["M","x M"]}"#
+        );
+    }
     assert!(read("a: ***OTHER***\n").is_err_and(|error| error.contains("without an anchor")));
 }

@@ -13,10 +13,13 @@ use crate::collect::dump::{signs, stray_bytes};
 /// How much of the text is in memory, besides what the parser keeps.
 const PIECE: usize = 64 << 10;
 
-/// Troubleshoot puts this in place of a value, without quotes.
-pub(super) const MASK: &str = "***HIDDEN***";
-/// The parser gets this instead, because a value that begins with `*` is an alias. The character is for private use.
-pub(super) const PLAIN_MASK: &str = "\u{e000}**HIDDEN***";
+/// Troubleshoot puts a mask in place of a value, without quotes: `***HIDDEN***`, or with `--tokenize` one such as
+/// `***TOKEN_IP_A1B2C3***`. This is how they start.
+const MASKS: [&str; 2] = ["***HIDDEN***", "***TOKEN_"];
+pub(super) const STARS: &str = "***";
+/// The parser gets this for the first stars of a mask, because a value that begins with `*` is an alias. The character is
+/// for private use.
+pub(super) const PLAIN_STARS: &str = "\u{e000}**";
 
 pub(super) struct DocumentText<'b, 'r> {
     buffer: &'b mut TextBuffer<'r>,
@@ -114,9 +117,11 @@ impl<'b, 'r> DocumentText<'b, 'r> {
             }
         }
         *self.has_object = *self.has_object || signs::has_object(self.piece.as_bytes());
-        if memchr::memmem::find(self.piece.as_bytes(), MASK.as_bytes()).is_some() {
-            self.piece = self.piece.replace(MASK, PLAIN_MASK);
-            self.progress.has_mask.set(true);
+        for mask in MASKS {
+            if memchr::memmem::find(self.piece.as_bytes(), mask.as_bytes()).is_some() {
+                self.piece = self.piece.replace(mask, &mask.replacen(STARS, PLAIN_STARS, 1));
+                self.progress.has_mask.set(true);
+            }
         }
         let bytes = self.progress.bytes.get() + self.piece.len();
         self.progress.bytes.set(bytes);
