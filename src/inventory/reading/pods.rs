@@ -2,6 +2,7 @@
 //! digest comes from the nodes' lists of images.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use foldhash::HashSet;
 
@@ -200,14 +201,8 @@ fn version(pod: &ObservedPod, claim: &Claim<'_>, digests: &Digests<'_>) -> Resul
             .and_then(|status| Some(Reference::parse(status.image.as_deref()?)))
             .filter(|image| image.may_run(claim.component))
             .and_then(|image| image.version());
-        let listed = reference
-            .digest
-            .and_then(|digest| digests.version(digest, claim.component));
-        let other = running
-            .into_iter()
-            .chain(listed)
-            .find(|it| it.minor() != version.minor());
-        return Ok(other.unwrap_or(version));
+        let listed = (reference.digest.into_iter()).flat_map(|digest| digests.tags(digest, claim.component));
+        return Ok(overriding(&version, running.as_ref(), listed.collect()).unwrap_or(version));
     }
     // If the spec has no digest, the runtime reports the one that it pulled.
     let pulled = statuses.filter_map(|status| Reference::parse(status.image_id.as_deref()?).digest);
@@ -222,6 +217,30 @@ fn version(pod: &ObservedPod, claim: &Claim<'_>, digests: &Digests<'_>) -> Resul
             (true, None, None) => WhyUnread::NoTag,
             (true, Some(_), _) => WhyUnread::NotAVersion,
         })
+}
+
+/// The version that overrides the `own` tag beside a digest: that of the `running` container, or the oldest of those that
+/// the Nodes have `listed` for the digest.
+fn overriding(own: &Version, running: Option<&Version>, mut listed: Vec<&Version>) -> Option<Version> {
+    listed.sort_by_key(|it| (it.patch().is_none(), it.patch(), it.raw()));
+    let agreed =
+        (listed.first().copied()).filter(|first| listed.iter().all(|it| it.minor() == first.minor()));
+    if let Some(other) = running
+        .into_iter()
+        .chain(agreed)
+        .find(|it| it.minor() != own.minor())
+    {
+        return Some(other.clone());
+    }
+    listed.retain(|it| it.minor() == own.minor());
+    let patch = own.patch()?;
+    if listed.iter().any(|it| it.patch() == Some(patch)) {
+        return None;
+    }
+    let mut shown = running.into_iter().chain(listed);
+    shown
+        .find(|it| it.patch().is_some_and(|other| other != patch))
+        .cloned()
 }
 
 fn image<'a>(claim: &Claim<'a>) -> Option<&'a str> {
@@ -322,72 +341,46 @@ fn is_static(meta: &Meta) -> bool {
             .any(|(key, value)| key == labels::CONFIG_SOURCE && matches!(value.as_str(), "file" | "http"))
 }
 
-/// The releases in the tags of one digest.
-#[derive(Clone, Debug, PartialEq, Eq)]
-enum Tagged {
-    /// All tags name the same release.
-    As(Version),
-    Differently,
-}
-
-impl Tagged {
-    fn and(self, other: Self) -> Self {
-        match (self, other) {
-            (Self::As(a), Self::As(b)) if a.release() == b.release() => {
-                Self::As(if a.raw() <= b.raw() { a } else { b })
-            }
-            _ => Self::Differently,
-        }
-    }
-}
-
-/// The releases in the tags of an image, for each component that it may run.
-type Tags = BTreeMap<Runs, Tagged>;
-
-fn add(tags: &mut Tags, runs: Runs, tagged: Tagged) {
-    let tagged = match tags.remove(&runs) {
-        Some(known) => known.and(tagged),
-        None => tagged,
-    };
-    tags.insert(runs, tagged);
-}
+/// The versions in the tags of an image, each with what an image of that name runs.
+type Tags = Rc<[(Runs, Version)]>;
 
 /// The digests in the image lists of all nodes.
 #[derive(Debug, Default)]
 pub(super) struct Digests<'a> {
-    by_digest: BTreeMap<&'a str, Tags>,
+    by_digest: BTreeMap<&'a str, Vec<Tags>>,
 }
 
 impl<'a> Digests<'a> {
     pub(super) fn of(nodes: &'a [ObservedNode]) -> Self {
-        let mut by_digest: BTreeMap<&str, Tags> = BTreeMap::new();
-        for image in nodes.iter().flat_map(|node| &node.images) {
-            let mut tags = Tags::new();
+        let mut by_digest: BTreeMap<&str, Vec<Tags>> = BTreeMap::new();
+        let images: BTreeSet<&Vec<String>> = nodes.iter().flat_map(|node| &node.images).collect();
+        for image in images {
             let references = || image.iter().map(|name| Reference::parse(name));
-            for reference in references() {
-                if let (Some(runs), Some(version)) = (reference.runs(), reference.version()) {
-                    add(&mut tags, runs, Tagged::As(version));
-                }
-            }
-            for digest in references().filter_map(|reference| reference.digest) {
-                let known = by_digest.entry(digest).or_default();
-                for (runs, tagged) in &tags {
-                    add(known, *runs, tagged.clone());
-                }
+            let tags: Tags = references()
+                .filter_map(|it| it.runs().zip(it.version()))
+                .collect();
+            let digests: BTreeSet<&str> = references().filter_map(|it| it.digest).collect();
+            for digest in digests {
+                by_digest.entry(digest).or_default().push(Rc::clone(&tags));
             }
         }
         Self { by_digest }
     }
 
+    /// The versions of `component` in the tags of a digest.
+    fn tags(&self, digest: &str, component: Component) -> impl Iterator<Item = &Version> + use<'_> {
+        let images = self.by_digest.get(digest).into_iter().flatten();
+        (images.flat_map(|tags| tags.iter()))
+            .filter(move |(runs, _)| [Runs::One(component), Runs::Shared].contains(runs))
+            .map(|(_, version)| version)
+    }
+
     /// The version of `component` for a digest, if all its tags name the same release.
     pub(super) fn version(&self, digest: &str, component: Component) -> Option<Version> {
-        let tags = self.by_digest.get(digest)?;
-        let may_run = [Runs::One(component), Runs::Shared];
-        let tagged = may_run.iter().filter_map(|runs| tags.get(runs)).cloned();
-        match tagged.reduce(Tagged::and)? {
-            Tagged::As(version) => Some(version),
-            Tagged::Differently => None,
-        }
+        let mut tags = self.tags(digest, component);
+        let first = self.tags(digest, component).min_by_key(|it| it.raw())?;
+        tags.all(|it| it.release() == first.release())
+            .then(|| first.clone())
     }
 }
 

@@ -148,7 +148,8 @@ fn a_tag_beside_a_digest_yields_to_the_running_container() {
     for (spec, shown, is_running, want) in [
         (pinned, "r.io/kube-proxy:v1.32.3", true, "v1.32.3"),
         (pinned, "r.io/kube-proxy:v1.32.3", false, "v1.33.4"),
-        (pinned, "r.io/kube-proxy:v1.33.1", true, "v1.33.4"),
+        (pinned, "r.io/kube-proxy:v1.33.1", true, "v1.33.1"),
+        (pinned, "r.io/kube-proxy:v1.33", true, "v1.33.4"),
         (pinned, "r.io/other:v1.32.3", true, "v1.33.4"),
         (pinned, "sha256:cd", true, "v1.33.4"),
         (plain, "r.io/kube-proxy:v1.32.3", true, "v1.33.4"),
@@ -160,6 +161,35 @@ fn a_tag_beside_a_digest_yields_to_the_running_container() {
         let read = inventory(cluster("v1.33.0", vec![node("a", "v1.33.0")], vec![pod]));
         let want = [("p".to_owned(), Some(want.to_owned()))];
         assert_eq!(proxies(&read, "a"), want, "{spec} {shown} {is_running}");
+    }
+}
+
+#[test]
+fn a_tag_beside_a_digest_yields_to_the_nodes_unless_they_list_it_too() {
+    let image = |tag: &str| format!("r.io/kube-proxy:{tag}");
+    for (own, running, listed, want) in [
+        ("v1.33.4", None, &["v1.33.1"][..], "v1.33.1"),
+        ("v1.33.4", None, &["v1.33", "v1.33.10", "v1.33.2"], "v1.33.2"),
+        ("v1.33.4", None, &["v1.33.1", "v1.33.4"], "v1.33.4"),
+        ("v1.33.4", Some("v1.33.1"), &["v1.33.1", "v1.33.4"], "v1.33.4"),
+        ("v1.33.4", None, &["v1.33.4-eksbuild.2"], "v1.33.4"),
+        ("v1.33.4", None, &["v1.33"], "v1.33.4"),
+        ("v1.33", Some("v1.33.1"), &["v1.33.1"], "v1.33"),
+        ("v1.33.4", None, &["v1.31", "v1.31.4"], "v1.31.4"),
+        ("v1.33.4", None, &["v1.31.5", "v1.31.4"], "v1.31.4"),
+        ("v1.33.4", None, &["v1.31.4", "v1.33.4"], "v1.33.4"),
+        ("v1.33.4", Some("v1.31.4"), &["v1.31.4", "v1.33.4"], "v1.31.4"),
+    ] {
+        let mut pod = proxy("p", "a", &format!("{}@sha256:ab", image(own)));
+        for status in pod.statuses.iter_mut().flatten() {
+            (status.image, status.running) = (running.map(image), true);
+        }
+        let host = listed.iter().fold(node("a", "v1.33.0"), |host, tag| {
+            host.with_image(&["r.io/kube-proxy@sha256:ab", &image(tag)])
+        });
+        let read = inventory(cluster("v1.33.0", vec![host], vec![pod]));
+        let want = [("p".to_owned(), Some(want.to_owned()))];
+        assert_eq!(proxies(&read, "a"), want, "{own} {running:?} {listed:?}");
     }
 }
 
