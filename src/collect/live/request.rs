@@ -37,8 +37,9 @@ pub(super) struct Requests {
     client: Client,
     pub(super) console: Arc<Console>,
     limits: ReadLimits,
-    /// When the whole run must be over.
+    /// When all requests must be over, and the error that names this limit.
     deadline: Instant,
+    overdue: RequestError,
     /// The server's address, to be shown.
     base: String,
     headers: Arc<[(HeaderName, HeaderValue)]>,
@@ -74,6 +75,7 @@ impl Requests {
             console: Arc::clone(&connection.console),
             limits: connection.limits,
             deadline,
+            overdue: RequestError::RunTimedOut(connection.limits.run),
             base: connection
                 .address
                 .uri
@@ -89,10 +91,11 @@ impl Requests {
         self.limits.cap
     }
 
-    /// Requests that may take this long, whatever `--request-timeout` is.
+    /// Requests that may each take this long, and together twice as long, whatever `--request-timeout` is.
     pub(super) fn within(connection: &Connection, limit: Duration) -> Self {
         let mut requests = Self::new(connection, Instant::now() + limit * 2);
         requests.limits.request = Some(limit);
+        requests.overdue = RequestError::TimedOut(limit * 2);
         requests
     }
 
@@ -165,7 +168,7 @@ impl Requests {
             Some(limit) if started + limit < self.deadline => {
                 (started + limit, RequestError::TimedOut(limit))
             }
-            _ => (self.deadline, RequestError::RunTimedOut(self.limits.run)),
+            _ => (self.deadline, self.overdue.clone()),
         };
         let url: Uri = format!("{}{path}", self.base)
             .parse()
@@ -232,6 +235,7 @@ fn warning_text(value: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::collect::connect::ConnectOptions;
     use crate::collect::connect::request_error::StatusError;
 
     /// The pauses in milliseconds while a server repeats one answer.
@@ -263,6 +267,33 @@ mod tests {
         let mut tries = Tries::default();
         pauses(&mut tries, 429, Some(1));
         assert_eq!(pauses(&mut tries, 500, None), [200, 400, 800]);
+    }
+
+    #[test]
+    fn a_round_that_runs_out_of_time_names_its_own_limit() {
+        let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let kubeconfig = tempfile::NamedTempFile::new().unwrap();
+        let options = ConnectOptions {
+            kubeconfig: Some(kubeconfig.path().to_owned()),
+            server: Some(format!("http://{}", silent.local_addr().unwrap())),
+            ..ConnectOptions::default()
+        };
+        let connection = Connection::open(&options).unwrap();
+        let at_deadline = |requests: Requests| {
+            let answer = connection.runtime.block_on(async {
+                tokio::time::sleep_until(requests.deadline).await;
+                requests.text("/version").await
+            });
+            answer.unwrap_err().to_string()
+        };
+        assert_eq!(
+            at_deadline(Requests::within(&connection, Duration::from_millis(10))),
+            "no complete answer within 20 ms"
+        );
+        assert_eq!(
+            at_deadline(Requests::new(&connection, Instant::now())),
+            "the time for the whole run, 300 s, was up"
+        );
     }
 
     #[test]
