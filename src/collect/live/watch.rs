@@ -25,7 +25,7 @@ use crate::text::excerpt;
 const ROUND: Duration = Duration::from_secs(10);
 /// For how many rounds a selection of pods is used.
 const SELECTED_ROUNDS: u64 = 30;
-/// After how many rounds lists that lack a few nodes are read again: pods outlive a deleted Node by about a minute.
+/// After how many rounds lists that lack a few nodes are read again: pods outlive a deleted Node by a minute or more.
 const UNLISTED_ROUNDS: u64 = 6;
 /// Changes within this time are reported together.
 const DEBOUNCE: Duration = Duration::from_millis(200);

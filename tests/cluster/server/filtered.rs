@@ -75,7 +75,7 @@ fn nodes_that_only_pods_show_are_required_once_they_outnumber_the_others() {
     let file = folder.path().join("saved.json");
     assert_eq!(gaps(&report(cluster.skew())), []);
     for (deleted, required, names) in [
-        ("c", false, "(c): check again in a minute"),
+        ("c", false, "(c): check again in a few minutes"),
         ("b", true, "(b, c)"),
     ] {
         cluster.api().delete(&[worker(deleted)]);

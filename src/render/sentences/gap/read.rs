@@ -97,8 +97,8 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
         ReadGap::UnlistedNodes {
             nodes, is_live: true, ..
         } => format!(
-            "pods run on {} that the cluster does not list ({}): check again in a minute, because pods outlive a deleted \
-             node; if this stays, a proxy filters the list, so use a role that sees all nodes",
+            "pods run on {} that the cluster does not list ({}): check again in a few minutes, because pods outlive a \
+             deleted node; if this stays, a proxy filters the list, so use a role that sees all nodes",
             count(nodes.len(), "node"),
             names(nodes, NAMED)
         ),

@@ -390,3 +390,19 @@ fn a_name_stays_one_word_of_the_shell_and_is_never_a_flag() {
         assert_eq!(words, expected, "{command}");
     }
 }
+
+#[test]
+fn only_a_live_cluster_is_checked_again_for_unlisted_nodes() {
+    for is_live in [true, false] {
+        let (reason, _) = texts(GapReason::Read(ReadGap::UnlistedNodes {
+            nodes: vec![owned("a")],
+            required: true,
+            is_live,
+        }));
+        assert_eq!(
+            reason.contains("check again in a few minutes"),
+            is_live,
+            "{reason}"
+        );
+    }
+}
