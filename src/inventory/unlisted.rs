@@ -51,7 +51,7 @@ pub(crate) fn of_dump(nodes: Vec<String>, listed: usize, has_table: bool) -> Opt
     })
 }
 
-/// The gap of a live cluster. Pods outlive a deleted Node by about a minute, and a whole pool may have just gone.
+/// The gap of a live cluster. Pods outlive a deleted Node by a minute or more, and a whole pool may have just gone.
 pub(crate) fn of_cluster(nodes: Vec<String>, listed: usize) -> Option<ReadGap> {
     (!nodes.is_empty()).then_some(ReadGap::UnlistedNodes {
         required: nodes.len() > listed,
