@@ -2,8 +2,10 @@
 //! writes nothing else.
 //!
 //! [`resource`] is the resource with its schema and its two requests, [`status`] turns the reports into its status,
-//! [`rounds`] is the loop, and [`metrics`] has what the probes show.
+//! [`rounds`] is the loop, [`gaps`] shortens its pause while something is not assessed, and [`metrics`] has what the
+//! probes show.
 
+mod gaps;
 mod metrics;
 mod resource;
 mod rounds;

@@ -1,5 +1,5 @@
-//! The loop: a round at every interval, and sooner after a failure, a change of the spec or of the server's version, and
-//! during an upgrade of the control plane. A signal ends it.
+//! The loop: a round at every interval, and sooner after a failure, a required gap, a change of the spec or of the
+//! server's version, and during an upgrade of the control plane. A signal ends it.
 
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::io;
@@ -9,12 +9,14 @@ use std::time::{Duration, Instant};
 
 use jiff::Timestamp;
 
+use super::gaps::OpenGaps;
 use super::metrics::Metrics;
 use super::resource::{ClusterSkew, ClusterSkewSpec, ResourceClient, ResourceError};
 use super::status::{self, Judged, Round};
 use crate::collect::connect::ConnectOptions;
 use crate::collect::error_chain::{chain, joined};
 use crate::collect::live::Doubts;
+use crate::inventory::gap::Gap;
 use crate::inventory::observed::VersionAnswer;
 use crate::judge::Snapshot;
 use crate::serve::question::{Program, Question, Refusal};
@@ -114,6 +116,8 @@ struct Done {
     /// What `/version` answered before the cluster was read.
     version: Option<VersionAnswer>,
     is_upgrading: bool,
+    /// The required gaps of the targets that are not reached.
+    gaps: Vec<Gap>,
     /// A line for the log.
     line: String,
 }
@@ -129,17 +133,19 @@ impl Agent {
             }
         };
         let (mut judged_version, mut doubts) = (None, Doubts::default());
+        let mut gaps = OpenGaps::default();
         loop {
             let begun = Instant::now();
             match self.round(begun, judged_version.as_ref(), &mut doubts) {
                 Ok(done) => {
                     log(done.line);
                     (retry, judged_version) = (FIRST_RETRY, done.version);
-                    let pause = if done.is_upgrading {
+                    let longest = if done.is_upgrading {
                         interval.min(DURING_UPGRADE)
                     } else {
                         interval
                     };
+                    let pause = gaps.pause_after(&done.gaps, begun, longest);
                     wait_for_next_round(&done.client, judged_version.as_ref(), begun, jittered(pause));
                 }
                 Err(error) => {
@@ -206,6 +212,7 @@ impl Agent {
             client,
             version,
             is_upgrading: reports.any(|report| report.control_plane.oldest != report.control_plane.newest),
+            gaps: judged.iter().flat_map(Judged::required_gaps).cloned().collect(),
             line: format!("clusterskew/{}: {}", self.options.name, verdicts.join(", ")),
         })
     }

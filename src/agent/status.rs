@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use super::resource::{
     ClusterSkewSpec, ClusterSkewStatus, Condition, LaggingKubelet, MOST_LAGGING, MoveFirst, TargetStatus,
 };
-use crate::inventory::gap::Capability;
+use crate::inventory::gap::{Capability, Gap};
 use crate::inventory::version::Minor;
 use crate::policy::question::Target;
 use crate::render::sentences;
@@ -19,6 +19,18 @@ use crate::serve::unseen::with_unseen;
 pub(super) struct Judged {
     pub(super) target: String,
     pub(super) outcome: Result<Judgement, String>,
+}
+
+impl Judged {
+    /// None for a target that is reached, whose verdict does not count.
+    pub(super) fn required_gaps(&self) -> impl Iterator<Item = &Gap> {
+        let open = self
+            .outcome
+            .iter()
+            .filter(|report| !is_reached(&self.target, report));
+        open.flat_map(|report| &report.not_assessed)
+            .filter(|gap| gap.required)
+    }
 }
 
 /// The time of a round, and the generation of the spec that it checks.
@@ -134,10 +146,18 @@ fn target_status(judged: &Judged) -> TargetStatus {
         Verdict::Ready if !report.gate.passed => (false, GATE_FAILED),
         Verdict::Ready | Verdict::Unknown => (true, "Ready"),
     };
-    let line = match reason {
+    let mut line = match reason {
         GATE_FAILED => sentences::verdict_with_causes(report),
         _ => sentences::verdict(report),
     };
+    // A target that already runs is a gap too, but only an unread version keeps it from being reached.
+    let gaps = judged.required_gaps();
+    if let Some(gap) = gaps.min_by_key(|gap| gap.capability() == Capability::Target) {
+        line = format!(
+            "{line} · {}",
+            report.masker.mask(&sentences::gap_brief(&gap.reason))
+        );
+    }
     let move_first = report.path.last().map_or(&[][..], |hop| &hop.move_first);
     let rows = report
         .nodes
@@ -228,6 +248,7 @@ fn count(number: usize) -> i64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::judge::{Options, Snapshot, judge};
 
     fn round(second: i64) -> Round {
         Round {
@@ -273,6 +294,50 @@ mod tests {
             &ClusterSkewStatus::default(),
         );
         assert_eq!(never.valid_until, "1970-01-01T00:00:00Z");
+    }
+
+    /// The condition of a dump with these lists for a target, and how many gaps make the agent check early.
+    fn outcome(target: &str, lists: &[&str]) -> (Condition, usize) {
+        let options = Options::new()
+            .server_version("v1.36.1")
+            .target(target.parse().unwrap());
+        let snapshot = Snapshot::from_reader(lists.join("\n").as_bytes(), &options).unwrap();
+        let judged = [Judged {
+            target: target.to_owned(),
+            outcome: Ok(judge(snapshot, &options).unwrap()),
+        }];
+        let mut status = after(round(1_800_000_000), &judged, &ClusterSkewStatus::default());
+        (status.conditions.remove(0), judged[0].required_gaps().count())
+    }
+
+    #[test]
+    fn the_condition_names_the_first_required_gap() {
+        let nodes = r#"{"kind":"NodeList","apiVersion":"v1","items":[{"metadata":{"name":"a"},"status":{"nodeInfo":{"kubeletVersion":"v1.36.0"}}}]}"#;
+        let pods = |image: &str| {
+            serde_json::json!({"kind": "PodList", "apiVersion": "v1", "items": [{
+                "metadata": {"name": "p", "namespace": "kube-system", "labels": {"k8s-app": "kube-proxy"}},
+                "spec": {"nodeName": "a", "containers": [{"name": "kube-proxy", "image": image}]},
+                "status": {"phase": "Running", "containerStatuses": [{"name": "kube-proxy", "imageID": "1"}]},
+            }]})
+            .to_string()
+        };
+        let unread = pods("r.io/kube-proxy:latest");
+        for (target, lists, reason, gaps) in [
+            ("1.37", [nodes, &unread], "NotAssessed", 1),
+            // The other gap is that the control plane runs this target.
+            ("1.36", [nodes, &unread], "NotAssessed", 2),
+            ("1.35", [nodes, &unread], REACHED, 0),
+            ("1.37", [nodes, &pods("r.io/vendors-proxy:7")], "Ready", 0),
+        ] {
+            let (ready, counted) = outcome(target, &lists);
+            assert_eq!(
+                (ready.reason.as_str(), counted),
+                (reason, gaps),
+                "{target}: {ready:?}"
+            );
+            let is_named = ready.message.contains(" · 1 kube-proxy version is unknown");
+            assert_eq!(is_named, gaps > 0, "{target}: {ready:?}");
+        }
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Tests of the start and the end of the server, and of the start of the agent.
 
 use std::io::Write as _;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
 use serde_json::json;
 
@@ -122,31 +122,46 @@ fn metrics_are_openmetrics_and_name_no_node() {
     );
 }
 
-/// The log up to the first verdict, if so many lists of nodes are refused.
-fn first_round_of_agent(refusals: usize) -> String {
-    let asked = AtomicUsize::new(0);
+/// An agent with an interval of a day, whose lists of nodes are refused while `is_refused` says so.
+fn agent(is_refused: impl Fn() -> bool + Send + Sync + 'static) -> (Server, fake_apiserver::Server) {
     let server = fake_apiserver::Server::start(move |target| match Place::of(target) {
-        Some(Place::Nodes(_)) if asked.fetch_add(1, Ordering::SeqCst) < refusals => {
+        Some(Place::Nodes(_)) if is_refused() => {
             Reply::json(403, json_status(403, "Forbidden", "nodes is forbidden"))
         }
         None if target.contains("/clusterskews/") => {
+            // Without a status of this generation, the spec would always be new.
             let resource = json!({
                 "apiVersion": "kubectl-skew.github.io/v1alpha1", "kind": "ClusterSkew",
                 "metadata": {"name": "cluster", "generation": 1}, "spec": {"targets": ["next"]},
+                "status": {
+                    "observedGeneration": 1, "serverVersion": "", "evaluatedAt": "", "validUntil": "",
+                    "conditions": [], "targets": [], "laggingKubelets": [], "laggingKubeletsTotal": 0,
+                },
             });
             Reply::json(200, resource.to_string())
         }
         _ => cluster(target, Encoding::Json),
     });
     let agent = Server::start_agent(skew(), &["--interval=24h", "--server", &server.address()]);
-    agent.wait_for_log("clusterskew/cluster: next ");
-    agent.log()
+    (agent, server)
 }
 
 #[test]
 fn the_agent_believes_a_refusal_only_when_it_is_repeated() {
     for (refusals, verdict) in [(1, "next Ready"), (usize::MAX, "next NotAssessed")] {
-        let log = first_round_of_agent(refusals);
+        let asked = AtomicUsize::new(0);
+        let (agent, _server) = agent(move || asked.fetch_add(1, Ordering::SeqCst) < refusals);
+        agent.wait_for_log("clusterskew/cluster: next ");
+        let log = agent.log();
         assert!(log.contains(verdict), "{log}");
     }
+}
+
+#[test]
+fn the_agent_does_not_wait_for_the_interval_after_a_required_gap() {
+    static IS_REFUSED: AtomicBool = AtomicBool::new(true);
+    let (agent, _server) = agent(|| IS_REFUSED.load(Ordering::SeqCst));
+    agent.wait_for_log("next NotAssessed");
+    IS_REFUSED.store(false, Ordering::SeqCst);
+    agent.wait_for_log("next Ready");
 }
