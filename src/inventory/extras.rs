@@ -63,6 +63,9 @@ pub(crate) struct Budget {
     /// Whether it is named like the budget of an operator, and its selector shows that it is none.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_plain: bool,
+    /// Whether the controller cannot count its pods, so that it allows no disruption however many are ready.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_uncounted: bool,
 }
 
 impl Budget {

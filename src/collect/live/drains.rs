@@ -7,6 +7,7 @@ use std::fmt::Debug;
 use futures_util::stream::{StreamExt, iter};
 use k8s_openapi::api::core::v1::{Pod, PodCondition};
 use k8s_openapi::api::policy::v1::{PodDisruptionBudget, PodDisruptionBudgetStatus};
+use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use kube::api::{Api, ApiResource, ListParams, Object};
 use kube::client::Body;
 use kube::core::{Selector, SelectorExt as _};
@@ -70,9 +71,7 @@ impl ClusterReader<'_> {
         extras
             .failed
             .extend(listed.err().map(|fault| (ExtraList::Budgets, (&fault).into())));
-        // A budget without pods allows no disruption either.
-        let may_hold = |it: &Listed| it.strict.as_ref().is_some_and(|budget| !is_without_pods(budget));
-        namespaces.retain(|_, budgets| budgets.len() > 1 || budgets.iter().any(may_hold));
+        namespaces.retain(|_, budgets| budgets.len() > 1 || budgets.iter().any(|it| it.strict.is_some()));
 
         let followed = iter(&namespaces).map(|(namespace, budgets)| self.follow(&client, namespace, budgets));
         let found: Vec<_> = followed.buffered(AT_ONCE).collect().await;
@@ -121,6 +120,7 @@ impl ClusterReader<'_> {
             Budget {
                 is_plain: BudgetOperator::of_name(&names[0]).is_some()
                     && alone.is_some_and(|it| operator(it).is_none()),
+                is_uncounted: alone.is_some_and(is_uncounted),
                 namespace: namespace.to_owned(),
                 name: names.remove(0),
                 nodes: nodes.into_iter().collect(),
@@ -222,10 +222,19 @@ fn allows_nothing(budget: &PodDisruptionBudget) -> bool {
     is_outdated(budget) || status(budget).disruptions_allowed <= Some(0)
 }
 
-fn is_without_pods(budget: &PodDisruptionBudget) -> bool {
+/// Whether the budget needs the scale of its pods' owners, and the controller has found none: an owner has no scale, as
+/// a Job, or the pods have no owner. See `getExpectedPodCount` in pkg/controller/disruption/disruption.go of Kubernetes.
+fn is_uncounted(budget: &PodDisruptionBudget) -> bool {
+    let needs_scale = budget.spec.as_ref().is_some_and(|spec| {
+        spec.max_unavailable.is_some() || matches!(spec.min_available, Some(IntOrString::String(_)))
+    });
     let status = status(budget);
-    let is_counted = status.observed_generation.is_some() && !is_outdated(budget);
-    is_counted && status.expected_pods.max(status.current_healthy) <= Some(0)
+    let has_failed = status
+        .conditions
+        .iter()
+        .flatten()
+        .any(|it| it.reason == "SyncFailed");
+    needs_scale && (has_failed || status.expected_pods <= Some(0) && status.current_healthy > Some(0))
 }
 
 /// Whether a drain leaves the pod alone, or it is going already.

@@ -42,6 +42,7 @@ impl RedactedNames {
                 None => self.value(&it.name),
             },
             is_plain: it.is_plain,
+            is_uncounted: it.is_uncounted,
             overlaps: it.overlaps.iter().map(|name| self.value(name)).collect(),
             nodes: it.nodes.iter().map(|name| self.node_name(name)).collect(),
         };
