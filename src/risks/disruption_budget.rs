@@ -15,7 +15,8 @@ pub(super) static CHECK: Check = Check {
           fails on a pod with two budgets. A platform's own upgrade may override the budget: GKE deletes the pod after 60 \
           minutes and DOKS after 15, and k0sctl by default upgrades the worker undrained after 5. An EKS node group update \
           fails after 15 minutes, and an AKS upgrade by default after 30.",
-    remedy: "Add replicas or repair the pods that are not ready, and give each pod one budget. Longhorn and \
+    remedy: "Add replicas or repair the pods that are not ready, and give each pod one budget. If the controller \
+             cannot count the pods, as those of a Job, give the budget minAvailable as a whole number, or let them finish. Longhorn and \
              CloudNativePG release their budgets by themselves when that is safe, so do not change those. Longhorn holds a \
              node with an attached volume or the last healthy replica of one, and CloudNativePG a primary without a ready \
              replica.",
@@ -23,7 +24,7 @@ pub(super) static CHECK: Check = Check {
         let held = platforms::ALL
             .iter()
             .filter_map(|spec| Some(spec.held_drain?.source));
-        [SOURCE, EVICTION, LONGHORN, CLOUD_NATIVE_PG]
+        [SOURCE, EVICTION, CONTROLLER, LONGHORN, CLOUD_NATIVE_PG]
             .into_iter()
             .chain(held)
             .collect()
@@ -38,6 +39,10 @@ const SOURCE: Source = Source {
 const EVICTION: Source = Source {
     url: "https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/pod/storage/eviction.go",
     date: "2026-12-26",
+};
+const CONTROLLER: Source = Source {
+    url: "https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/disruption/disruption.go",
+    date: "2027-01-05",
 };
 const LONGHORN: Source = Source {
     url: "https://longhorn.io/docs/1.13.0/maintenance/maintenance/#node-drain-policy-recommendations",
@@ -76,6 +81,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
                 let evidence = Evidence::Budget {
                     namespace,
                     name,
+                    is_uncounted: budget.is_uncounted,
                     cordoned: cordoned.map(|node| node.name.clone()).collect(),
                     then: held.filter(|_| drains.iter().any(|it| is_of_platform(it.0))),
                 };

@@ -96,6 +96,8 @@ pub(crate) enum Evidence {
     Budget {
         namespace: String,
         name: String,
+        /// Whether the controller cannot count its pods.
+        is_uncounted: bool,
         /// The cordoned workers without a pod of it. Its other pods may be waiting for one of them.
         cordoned: Vec<String>,
         /// What the platform does with a drain that the budget holds.

@@ -308,7 +308,7 @@ pub(crate) fn remediation(risk: &Risk) -> String {
                     .to_owned()
             }
         },
-        Evidence::Budget { cordoned, then, .. } => budget_remedy(cordoned, *then),
+        Evidence::Budget { is_uncounted, cordoned, then, .. } => budget_remedy(*is_uncounted, cordoned, *then),
         Evidence::SeveralBudgets { .. } => "Change the selectors first, so that each pod has one budget.".to_owned(),
         Evidence::OperatorBudgets { operator, .. } => match operator {
             BudgetOperator::Longhorn => "Longhorn removes these budgets by itself during the drain. One stays while its \
@@ -414,13 +414,19 @@ fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>, has_n
     )
 }
 
-fn budget_remedy(cordoned: &[String], then: Option<&str>) -> String {
-    let cause = (!cordoned.is_empty()).then(|| {
+fn budget_remedy(is_uncounted: bool, cordoned: &[String], then: Option<&str>) -> String {
+    let cause = (!is_uncounted && !cordoned.is_empty()).then(|| {
         let nodes = names(cordoned, NAMES);
         format!("If its pods are pending, they may be waiting for a cordoned node: {nodes}.")
     });
-    let remedy = "Add replicas, repair the pods that are not ready, or relax the budget first. A relaxed budget lets any \
-                  drain or autoscaler evict its pods at once, so restore it after the step.";
+    let remedy = if is_uncounted {
+        "Kubernetes cannot count the pods of this budget, as with a Job or KubeVirt, so more replicas or another percentage \
+         do not help. First let its pods finish, or give it minAvailable as a whole number, in place of maxUnavailable or the \
+         percentage. Any drain or autoscaler can then evict the ready pods above that number."
+    } else {
+        "Add replicas, repair the pods that are not ready, or relax the budget first. A relaxed budget lets any \
+         drain or autoscaler evict its pods at once, so restore it after the step."
+    };
     let then = then.unwrap_or("kubectl drain waits until the budget allows a disruption, but a platform's own upgrade may override it.");
     let sentences: Vec<&str> = cause.as_deref().into_iter().chain([remedy, then]).collect();
     sentences.join(" ")

@@ -320,6 +320,62 @@ fn the_risks_agree_with_the_eviction_api() {
     );
 }
 
+/// No controller runs here, so each budget gets the status that `failSafe` or `updatePdbStatus` of the controller writes.
+#[test]
+fn a_budget_that_counts_no_pod_is_a_risk_while_it_has_one() {
+    let counting = |name: &str, spec: Value, reason: &str, healthy: u8| {
+        let condition = json!({"type": "DisruptionAllowed", "status": "False", "reason": reason, "message": "",
+                               "observedGeneration": 1, "lastTransitionTime": "2026-01-01T00:00:00Z"});
+        budget(name, name, Value::Null, 0)
+            .with("/spec", spec)
+            .with("/spec/selector", of_app(name))
+            .with(
+                "/status",
+                json!({"observedGeneration": 1, "disruptionsAllowed": 0, "currentHealthy": healthy,
+                       "desiredHealthy": 0, "expectedPods": 0, "conditions": [condition]}),
+            )
+    };
+    let rows = [
+        ("train", json!({"maxUnavailable": 1}), "SyncFailed", 0, true),
+        ("share", json!({"minAvailable": "50%"}), "SyncFailed", 0, true),
+        (
+            "ownerless",
+            json!({"maxUnavailable": 1}),
+            "InsufficientPods",
+            1,
+            true,
+        ),
+        ("whole", json!({"minAvailable": 1}), "InsufficientPods", 0, false),
+    ];
+    let objects = rows
+        .iter()
+        .map(|(name, spec, reason, healthy, _)| counting(name, spec.clone(), reason, *healthy));
+    let mut cluster = SINGLE.scenario(nodes().into_iter().chain(objects));
+    let check = |cluster: &Scenario<'_>| {
+        let flags = ["--fail-on=never", "--fail-on-risk"];
+        cluster.skew().args(CHECK).args(flags).report()
+    };
+    assert_eq!(check(&cluster).code, Some(0));
+    for (name, .., is_uncounted) in rows {
+        let pod = [app(name, name, "old-1")];
+        cluster.add(pod.clone());
+        assert!(!is_evicted(&cluster, &pod[0]), "{name}");
+        let report = check(&cluster);
+        assert_eq!(
+            (report.code, budgets(&report)),
+            (Some(2), vec![format!("{name}/{name}").as_str()])
+        );
+        let remedy = report.text("/risks/0/remediation");
+        assert_eq!(remedy.contains("as a whole number"), is_uncounted, "{remedy}");
+
+        let finished = json!({"status": {"phase": "Succeeded"}});
+        cluster
+            .api()
+            .patch(&format!("{}/status", pod[0].path()), &finished);
+        assert_eq!(check(&cluster).code, Some(0), "{name}");
+    }
+}
+
 #[test]
 fn a_budget_is_an_operators_only_if_its_selector_says_so_too() {
     let label = ("cnpg.io/cluster", "orders");

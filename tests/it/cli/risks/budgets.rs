@@ -66,3 +66,21 @@ fn explain_has_the_source_of_each_platform_once() {
         assert_eq!(explained.matches(source).count(), 1, "{source} in {explained}");
     }
 }
+
+#[test]
+fn replicas_are_not_advised_for_a_budget_whose_pods_cannot_be_counted() {
+    let dump = Dump::of("v1.34.2", [node("w-1", "v1.34.2", "", &[])]);
+    for is_uncounted in [true, false] {
+        let budget =
+            json!([{"namespace": "batch", "name": "train", "nodes": ["w-1"], "isUncounted": is_uncounted}]);
+        let dump = with_budgets(&dump, &budget);
+        for dump in [&dump.saved("--redact"), &dump] {
+            let remedy = &texts(&dump.report("-t 1.35 --finish-nodes")["risks"], "remediation")[0];
+            assert_eq!(
+                ["minAvailable as a whole number", "Add replicas"].map(|it| remedy.contains(it)),
+                [is_uncounted, !is_uncounted],
+                "{remedy}"
+            );
+        }
+    }
+}
