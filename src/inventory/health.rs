@@ -151,6 +151,11 @@ impl OperatorState {
             Self::NotUpgradeable => ("Upgradeable", "False"),
         }
     }
+
+    /// Whether its condition shows it with this status. An operator that cannot tell is not available.
+    pub(crate) fn is_shown_by(self, status: &[u8]) -> bool {
+        status == self.condition().1.as_bytes() || self == Self::Unavailable && status == b"Unknown"
+    }
 }
 
 /// What an operator says about such a state.

@@ -9,7 +9,7 @@ pub(super) static CHECK: Check = Check {
     key: "control-plane/operator",
     what: "A ClusterOperator of OpenShift is Degraded, or is not Available and not Progressing either, or is not \
            Upgradeable and the target is another minor version. With --verify, also one that is not Available while it is \
-           Progressing.",
+           Progressing. Available=Unknown counts as not Available.",
     why: "OpenShift refuses an update to the next minor version while an operator reports Upgradeable=False. An update \
           does not finish while an operator is Degraded or not Available.",
     remedy: "Do what the operator's message says.",

@@ -257,9 +257,10 @@ impl<E: Encoded> Members<E> {
         let meta = object.meta(&Wanted::default())?;
         let OperatorStatus { conditions, versions } = object.status()?;
         let trouble = |state: OperatorState| {
-            let (kind, value) = state.condition();
-            let own = conditions.iter().find(|it| it.r#type == kind)?;
-            (own.status == value).then(|| (state, Trouble::new(&lossy(&own.reason), &lossy(&own.message))))
+            let own = conditions.iter().find(|it| it.r#type == state.condition().0)?;
+            state
+                .is_shown_by(&own.status)
+                .then(|| (state, Trouble::new(&lossy(&own.reason), &lossy(&own.message))))
         };
         let progressing = conditions.iter().find(|it| it.r#type == "Progressing");
         Ok(ObservedOperator {

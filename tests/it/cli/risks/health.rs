@@ -167,7 +167,14 @@ fn an_operator_that_stops_the_update_speaks_for_itself() {
         ("Degraded", "True", Some("Degraded"), Some("Degraded")),
         ("Upgradeable", "False", None, Some("not Upgradeable")),
         ("Available", "False", Some("not Available"), Some("not Available")),
+        (
+            "Available",
+            "Unknown",
+            Some("not Available"),
+            Some("not Available"),
+        ),
         ("Available", "True", None, None),
+        ("Degraded", "Unknown", None, None),
         ("Degraded", "False", None, None),
         ("Upgradeable", "Unknown", None, None),
     ] {
@@ -204,6 +211,7 @@ fn save_keeps_states_and_reasons_and_redact_keeps_no_message() {
         (openshift("Upgradeable", "False"), "is not Upgradeable"),
         (openshift("Degraded", "True"), "is Degraded"),
         (openshift("Available", "False"), "is not Available"),
+        (openshift("Available", "Unknown"), "is not Available"),
     ] {
         let risks = |dump: &Dump| dump.risks("--target 1.35");
         assert_eq!(risks(&dump.saved("")), risks(&dump));
@@ -380,6 +388,9 @@ fn an_operator_that_deploys_fails_only_the_last_check() {
         "{}",
         ran.stdout
     );
+    let unknown = openshift_operator("ingress", "Available", "Unknown", true);
+    assert_eq!(unknown.risks("-t 1.35"), [""; 0]);
+    unknown.run("-t 1.34 --verify").ends(2);
     openshift_operator("ingress", "Available", "True", true)
         .run("-t 1.34 --verify")
         .ends(0);
