@@ -7,9 +7,10 @@ use crate::platforms::kops;
 
 pub(super) static CHECK: Check = Check {
     key: "control-plane/etcd-image-volume",
-    what: "On kOps, a step takes the control plane to 1.33 or newer, or to a patch of it, and one of its hosts runs \
+    what: "On kOps, a step takes the control plane to 1.32 or newer, or to a patch of it, and one of its hosts runs \
            Flatcar or Container-Optimized OS with a containerd older than 2.1.",
-    why: "From kOps 1.34 on, etcd is mounted as an image volume, which needs containerd 2.1. kOps goes by \
+    why: "kOps mounts etcd as an image volume, which needs containerd 2.1: from kOps 1.34 on for Kubernetes 1.33 and \
+          newer, and from kOps 1.37 on for 1.32 too. kOps goes by \
           spec.containerd.version, but these systems bring their own containerd, so etcd may not start on a new host. A \
           cluster shows neither that field nor the release of kOps: if you use an older kOps, or up to kOps 1.36 set \
           that field below 2.1, accept the risk with a waiver.",
@@ -18,17 +19,21 @@ pub(super) static CHECK: Check = Check {
     find,
 };
 
-/// The last minor for which kOps 1.34 uses no image volume.
-const LAST: Minor = Minor::new(32);
+/// The last minor for which no kOps uses an image volume.
+const LAST: Minor = Minor::new(31);
 const CONTAINERD: Release = Release::new(2, 1);
 
-const SOURCES: [Source; 2] = [
+const SOURCES: [Source; 3] = [
     Source {
         url: "https://github.com/kubernetes/kops/blob/release-1.34/pkg/apis/kops/cluster.go",
         date: "2027-01-05",
     },
     Source {
         url: "https://github.com/kubernetes/kops/blob/release-1.34/nodeup/pkg/model/containerd.go",
+        date: "2027-01-05",
+    },
+    Source {
+        url: "https://github.com/kubernetes/kops/blob/master/docs/releases/1.37-NOTES.md",
         date: "2027-01-05",
     },
 ];
@@ -41,6 +46,8 @@ fn find(context: &Context<'_>, found: &mut Found) {
     if step.is_none() && context.hops_above(LAST).is_none() {
         return;
     }
+    let highest = context.hops_up().map(|hop| hop.to).chain(context.target).max();
+    let kops = Minor::new(if highest > Some(LAST.next()) { 34 } else { 37 });
     for (node, machine) in context.machines().filter(|(node, _)| node.is_control_plane()) {
         let has_own = machine
             .image
@@ -54,7 +61,12 @@ fn find(context: &Context<'_>, found: &mut Found) {
             .filter(|it| has_own && *it < CONTAINERD)
         {
             for source in SOURCES {
-                found.add(Evidence::EtcdImageVolume { containerd }, source, Some(node), step);
+                found.add(
+                    Evidence::EtcdImageVolume { containerd, kops },
+                    source,
+                    Some(node),
+                    step,
+                );
             }
         }
     }

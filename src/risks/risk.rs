@@ -73,6 +73,8 @@ pub(crate) enum Evidence {
     /// The hosts have the containerd of their image, which has no image volumes.
     EtcdImageVolume {
         containerd: os_image::Release,
+        /// The first kOps that uses one on the way to the target.
+        kops: Minor,
     },
     TalosEnds {
         talos: os_image::Release,

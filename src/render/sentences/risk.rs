@@ -213,9 +213,9 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
         Evidence::OldChains(minor) => {
             format!("A direct update of kube-proxy {minor} to 1.28 or newer can break Services")
         }
-        Evidence::EtcdImageVolume { containerd } => {
+        Evidence::EtcdImageVolume { containerd, kops } => {
             format!(
-                "With kOps 1.34 or newer, etcd may not start on the containerd {containerd} of this image"
+                "With kOps {kops} or newer, etcd may not start on the containerd {containerd} of this image"
             )
         }
         Evidence::K3sFlannel { .. } => {

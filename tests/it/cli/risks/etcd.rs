@@ -24,8 +24,9 @@ fn kops_needs_containerd_2_1_where_the_image_brings_its_own() {
         ("v1.33.5", FLATCAR, "1.7.23", server, "-t 1.34", Some(1)),
         ("v1.33.5", COS, "2.0.6", server, "-t 1.34", Some(1)),
         ("v1.33.5", FLATCAR, "1.7.23", server, "-t 1.33.9", Some(1)),
-        ("v1.31.5", FLATCAR, "1.7.23", server, "-t 1.33", Some(2)),
-        ("v1.31.5", FLATCAR, "1.7.23", server, "-t 1.32", None),
+        ("v1.31.5", FLATCAR, "1.7.23", server, "-t 1.33", Some(1)),
+        ("v1.30.5", FLATCAR, "1.7.23", server, "-t 1.32", Some(2)),
+        ("v1.30.5", FLATCAR, "1.7.23", server, "-t 1.31", None),
         ("v1.33.5", FLATCAR, "2.1.5", server, "-t 1.34", None),
         ("v1.33.5", "Ubuntu 24.04 LTS", "1.7.23", server, "-t 1.34", None),
         ("v1.33.5", FLATCAR, "1.7.23", &[KOPS], "-t 1.34", None),
@@ -47,6 +48,19 @@ fn kops_needs_containerd_2_1_where_the_image_brings_its_own() {
                 "{system} {containerd} {labels:?} {flags}"
             );
         }
+    }
+}
+
+#[test]
+fn only_kops_1_37_is_said_to_use_an_image_volume_for_1_32() {
+    let host = node("a", "v1.31.5", FLATCAR, &[CONTROL_PLANE, KOPS]);
+    let dump = Dump::of(
+        "v1.31.5",
+        [with_info(host, "containerRuntimeVersion", "containerd://1.7.23")],
+    );
+    for (target, start) in [("-t 1.32", "With kOps 1.37 "), ("-t 1.33", "With kOps 1.34 ")] {
+        let titles = dump.risks(target);
+        assert!(titles[0].starts_with(start), "{titles:?}");
     }
 }
 
