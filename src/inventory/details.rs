@@ -48,6 +48,7 @@ pub(crate) struct NodeDetails {
     /// The taints that keep pods away.
     pub(crate) repelling: Box<[Taint]>,
     pub(crate) is_being_removed: bool,
+    pub(super) has_deletion_time: bool,
     /// The taint stays until the node is Ready again, so it counts only while the kubelet reports nothing.
     pub(super) is_shut_down: bool,
 }
@@ -127,6 +128,7 @@ impl NodeDetails {
                 .cloned()
                 .collect(),
             is_being_removed: node.meta.deleting || node.taints.iter().any(|it| it.key == SCALE_DOWN_TAINT),
+            has_deletion_time: node.meta.deleting,
             is_shut_down: node.taints.iter().any(|it| it.key == SHUTDOWN_TAINT)
                 && node.ready.as_deref() == Some("Unknown"),
             kubelet: kubelet.as_ref().map(Version::minor),

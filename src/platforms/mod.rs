@@ -44,7 +44,7 @@ pub(crate) use carried::Carried;
 pub(crate) use find::Product;
 pub(crate) use find::{chooser_of, chosen_manager, habits, joins_only_if_level, picks_image};
 pub(crate) use find::{supports_downgrade, way_back};
-pub(crate) use hazards::{EmbeddedEtcd, Image, ImageEnd, Source};
+pub(crate) use hazards::{EmbeddedEtcd, EtcdUpgrade, Hint, Image, ImageEnd, Source};
 pub(crate) use kept::{is_kept_value, is_kept_workload, kept_name_prefix, kept_owner_kind};
 pub(crate) use manager::{Back, Follows, Keeps, Manager, Owner};
 pub use row::Tested;

@@ -257,6 +257,7 @@ fn not_running(it: &Match, down: &Down) -> String {
         Down::Node(node) => format!("{} is on {node}, which is NotReady", it.name),
         Down::Container(container) => format!("{} {}", container.pod, unwell(container)),
         Down::Controller(name) => format!("controller {name} does not run"),
+        Down::Missing(node, own) if *node == it.name => format!("{} on {node}", missing(own)),
         Down::Missing(node, _) => format!("{} is missing on {node}", it.name),
     }
 }
