@@ -6,7 +6,6 @@ use super::draft::Draft;
 use super::script::Script;
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
-use crate::inventory::static_pods::Missing;
 use crate::platforms::general;
 
 /// Hosts get their blocks in this order.
@@ -22,13 +21,6 @@ pub(super) enum State {
     MayServe,
 }
 
-impl State {
-    /// Whether its block needs nothing of the other hosts.
-    const fn is_down(self) -> bool {
-        matches!(self, Self::WithoutEtcd | Self::NotReady)
-    }
-}
-
 /// The hosts at the beginning of a step.
 pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<Host> {
     let is_set_aside = |node| {
@@ -42,11 +34,11 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<Host> {
         .filter(|&node| cluster.is_control_plane(node) && !is_set_aside(node));
     let hosts = nodes.map(|node| {
         let minors = instances(cluster, node).map(|it| it.version.as_ref().and(it.effective()));
+        // Once its member is back, no control plane would match on a server with only etcd.
         let of_missing = || {
-            cluster
-                .node(node)
-                .kubelet_minor()
-                .filter(|_| missing(cluster, node).is_some())
+            let own = cluster.node(node);
+            own.kubelet_minor()
+                .filter(|_| own.is_control_plane() && cluster.health.missing_on(own).is_some())
         };
         Host {
             node,
@@ -67,9 +59,19 @@ pub(super) fn protect(
     host: usize,
     of_step: &[usize],
 ) {
-    let is_repair = state(cluster, host).is_down();
+    let before = state(cluster, host);
     cluster.restarted.insert(host);
-    for other in cluster.hosts.iter().filter(|it| it.node != host && !is_repair) {
+    let is_needed = |other: usize| match before {
+        State::WithoutEtcd => false,
+        // Its own member may still run, and then be needed for the quorum while another is away.
+        State::NotReady => state(cluster, other) == State::WithoutEtcd && !of_step.contains(&other),
+        _ => true,
+    };
+    for other in cluster
+        .hosts
+        .iter()
+        .filter(|it| it.node != host && is_needed(it.node))
+    {
         let own = cluster.node(other.node);
         let name = script.name(&own.name);
         // Two unwell hosts would otherwise wait for each other.
@@ -90,7 +92,7 @@ pub(super) fn protect(
     draft
         .notes
         .extend((!draft.others_run.is_empty()).then_some(general::OTHERS_RUN));
-    // The block of a host that is down has no check, but is the first that can fail.
+    // The block of a host that is down may have no check, but is the first that can fail.
     draft
         .notes
         .extend((cluster.hosts.len() > 1).then_some(general::GONE_FOR_GOOD));
@@ -111,11 +113,11 @@ pub(super) fn state(cluster: &Cluster<'_>, node: usize) -> State {
         } else {
             State::MayServe
         }
-    } else if health.etcd_on(own).is_some() || missing(cluster, node).is_some_and(|it| it.etcd) {
+    } else if health.etcd_on(own).is_some() {
         State::WithoutEtcd
     } else if lacks_apiserver(cluster, node) {
         State::WithoutApiserver
-    } else if missing(cluster, node).is_some()
+    } else if health.missing_on(own).is_some()
         || instances(cluster, node).any(|it| health.instance(it).is_some())
     {
         State::Unwell
@@ -126,13 +128,9 @@ pub(super) fn state(cluster: &Cluster<'_>, node: usize) -> State {
 
 fn lacks_apiserver(cluster: &Cluster<'_>, node: usize) -> bool {
     let mut own = instances(cluster, node).filter(|it| it.component == Component::KubeApiserver);
+    let missing = cluster.health.missing_on(cluster.node(node));
     own.any(|it| cluster.health.instance(it).is_some())
-        || missing(cluster, node).is_some_and(|it| it.components.contains(&Component::KubeApiserver))
-}
-
-fn missing(cluster: &Cluster<'_>, node: usize) -> Option<Missing> {
-    let mut missing = cluster.health.missing().into_iter();
-    missing.find_map(|(host, own)| (host.name == cluster.node(node).name).then_some(own))
+        || missing.is_some_and(|it| it.components.contains(&Component::KubeApiserver))
 }
 
 fn instances<'a>(cluster: &Cluster<'a>, node: usize) -> impl Iterator<Item = &'a Instance> + use<'a> {

@@ -22,7 +22,7 @@ pub(crate) enum Down {
     Container(Unwell),
     /// The Lease of this k0s controller is released or stale.
     Controller(String),
-    /// This control-plane node has no pod of these components.
+    /// This server has no pod of these components, or of etcd.
     Missing(String, Missing),
 }
 
@@ -34,6 +34,7 @@ pub(crate) struct Runs<'a> {
     pending: HashMap<(Component, &'a str), Unwell>,
     /// The ended kube-proxy of each node that has no other.
     ended: HashMap<&'a str, Unwell>,
+    missing: Vec<(&'a Node, Missing)>,
 }
 
 impl<'a> Runs<'a> {
@@ -52,6 +53,7 @@ impl<'a> Runs<'a> {
             inventory,
             leaving: leaving.map(|node| node.name.as_str()).collect(),
             servers,
+            missing: inventory.details.static_pods.missing(inventory),
             pending: unread(WhyUnread::NeverRan)
                 .map(|pod| ((pod.component, pod.pod.as_str()), Unwell::of_unread(pod)))
                 .collect(),
@@ -128,14 +130,23 @@ impl<'a> Runs<'a> {
         members.filter_map(|it| Some((it, self.on(it.node.as_deref(), it.unwell.as_ref())?)))
     }
 
+    /// For a host whose member of etcd does not run, or is missing.
     pub(crate) fn etcd_on(&self, node: &Node) -> Option<Down> {
         let own = self.etcd().find(|(it, _)| it.node.as_ref() == Some(&node.name));
-        own.map(|(_, down)| down)
+        own.map(|(_, down)| down).or_else(|| {
+            let missing = self.missing_on(node).filter(|it| it.etcd)?;
+            Some(Down::Missing(node.name.clone(), missing.clone()))
+        })
     }
 
     /// The hosts that lack a static pod.
-    pub(crate) fn missing(&self) -> Vec<(&'a Node, Missing)> {
-        self.inventory.details.static_pods.missing(self.inventory)
+    pub(crate) fn missing(&self) -> impl Iterator<Item = (&'a Node, &Missing)> {
+        self.missing.iter().map(|(host, own)| (*host, own))
+    }
+
+    pub(crate) fn missing_on(&self, node: &Node) -> Option<&Missing> {
+        self.missing()
+            .find_map(|(host, own)| (host.name == node.name).then_some(own))
     }
 
     /// Whether the Lease of a k0s controller is released or stale, and no selector sets it aside.

@@ -11,7 +11,8 @@ use super::image::Reference;
 use super::observed::{ObservedPod, non_empty};
 use super::platform::Platform;
 use super::read_gap::Resource;
-use super::{Inventory, Node};
+use super::{BindingKind, Inventory, Node};
+use crate::platforms::{Hint, Source, kubeadm, rke2};
 
 /// What every control-plane host runs.
 const ON_EVERY_HOST: [Component; 3] = [
@@ -39,7 +40,7 @@ pub(crate) struct EtcdMember {
     version: Option<semver::Version>,
 }
 
-/// The components that a control-plane host has no pod of.
+/// What a host of the control plane or of etcd has no pod of.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Missing {
     pub(crate) components: Vec<Component>,
@@ -47,6 +48,7 @@ pub(crate) struct Missing {
     pub(crate) etcd: bool,
     /// What shows the cause on that host.
     pub(crate) look_at: &'static str,
+    pub(crate) source: Source,
 }
 
 impl StaticPods {
@@ -87,47 +89,101 @@ impl StaticPods {
             && self.etcd.iter().all(|it| it.version.is_some())
     }
 
-    /// The Ready control-plane hosts that lack a component, although another host has it or they have the other two,
-    /// or that lack the member of etcd which another has.
+    /// The Ready hosts that lack a component, or their member of etcd.
     pub(super) fn missing<'a>(&self, inventory: &'a Inventory) -> Vec<(&'a Node, Missing)> {
-        let platform = inventory.platform.as_ref().map(|it| it.platform.spec());
-        let look_at = match platform.and_then(|spec| spec.static_pods) {
-            Some(hint) if !inventory.leaves_out(Resource::Pods) => hint.text,
-            _ => return Vec::new(),
+        let Some(layout) = Layout::of(inventory).filter(|_| !inventory.leaves_out(Resource::Pods)) else {
+            return Vec::new();
         };
-        let has = |component, node: &Node| self.present.contains(&(component, Some(node.name.clone())));
         let hosts = inventory.nodes.iter();
         let hosts: Vec<&Node> = hosts
-            .filter(|node| node.is_control_plane() && node.virtual_node.is_none())
+            .filter(|node| (layout.is_host)(node) && node.virtual_node.is_none())
             .collect();
-        let [apiserver, manager, scheduler] =
-            ON_EVERY_HOST.map(|it| (it, hosts.iter().any(|host| has(it, host))));
         let has_member = |host: &Node| self.etcd.iter().any(|it| it.node.as_ref() == Some(&host.name));
-        // With stacked etcd, kubeadm puts a member on every control-plane host.
-        let is_stacked = inventory
-            .platform
-            .as_ref()
-            .is_some_and(|it| it.platform == Platform::Kubeadm)
+        let is_stacked = layout.may_stack_etcd
             && hosts.iter().any(|host| has_member(host))
             && self.etcd.iter().all(|it| it.node.is_some());
+        let comes_or_goes = |host: &Node| {
+            inventory
+                .details
+                .node(&host.name)
+                .is_some_and(|it| it.has_deletion_time)
+                || host.is_control_plane() && !ON_EVERY_HOST.iter().any(|it| self.has(*it, host))
+        };
         let of_host = |&host: &&'a Node| {
-            let mut lacking = vec![apiserver, manager, scheduler];
-            lacking.retain(|(it, _)| !has(*it, host) && !self.present.contains(&(*it, None)));
-            let has_two = ON_EVERY_HOST.iter().filter(|it| has(**it, host)).count() == 2;
-            lacking.retain(|(_, is_on_another)| has_two || *is_on_another);
-            let components: Vec<Component> = lacking.into_iter().map(|(it, _)| it).collect();
-            let etcd = is_stacked && !has_member(host);
+            let (components, is_settled) = if layout.is_only_etcd {
+                (Vec::new(), !comes_or_goes(host))
+            } else {
+                (self.lacking(host, &hosts), true)
+            };
+            let etcd = is_stacked && is_settled && !has_member(host);
             (etcd || !components.is_empty()).then_some((
                 host,
                 Missing {
                     components,
                     etcd,
-                    look_at,
+                    look_at: layout.hint.text,
+                    source: layout.hint.source,
                 },
             ))
         };
         let ready = hosts.iter().filter(|host| !host.is_not_ready());
         ready.filter_map(of_host).collect()
+    }
+
+    /// The components that a host lacks, although another of the `hosts` has them or it has the other two.
+    fn lacking(&self, host: &Node, hosts: &[&Node]) -> Vec<Component> {
+        let has_two = ON_EVERY_HOST.iter().filter(|it| self.has(**it, host)).count() == 2;
+        let is_lacking = |&it: &Component| {
+            !self.has(it, host)
+                && !self.present.contains(&(it, None))
+                && (has_two || hosts.iter().any(|other| self.has(it, other)))
+        };
+        ON_EVERY_HOST.into_iter().filter(is_lacking).collect()
+    }
+
+    fn has(&self, component: Component, host: &Node) -> bool {
+        self.present.contains(&(component, Some(host.name.clone())))
+    }
+}
+
+/// The hosts of a platform that run the same static pods.
+struct Layout {
+    is_host: fn(&Node) -> bool,
+    /// Whether all of them have a member of etcd if one has.
+    may_stack_etcd: bool,
+    /// Whether nothing else can be missing, because the platform replaces its hosts, or lets each disable components.
+    is_only_etcd: bool,
+    hint: Hint,
+}
+
+impl Layout {
+    fn of(inventory: &Inventory) -> Option<Self> {
+        let platform = inventory.platform.as_ref()?.platform;
+        if let Some(hint) = platform.spec().static_pods {
+            return Some(Self {
+                is_host: Node::is_control_plane,
+                may_stack_etcd: platform == Platform::Kubeadm,
+                is_only_etcd: false,
+                hint,
+            });
+        }
+        let mut detected = inventory.distribution.iter().chain(&inventory.platform);
+        let (is_host, hint): (fn(&Node) -> bool, _) = if detected.any(|it| it.platform == Platform::Rke2) {
+            (Node::has_etcd_role, rke2::LOGS)
+        } else {
+            // The machines of a KubeadmControlPlane.
+            let is_machine = |node: &Node| {
+                node.binding
+                    .is_some_and(|it| it.kind == BindingKind::ClusterApiMachine)
+            };
+            (is_machine, kubeadm::SPEC.static_pods?)
+        };
+        Some(Self {
+            is_host,
+            may_stack_etcd: true,
+            is_only_etcd: true,
+            hint,
+        })
     }
 }
 

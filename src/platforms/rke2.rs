@@ -1,6 +1,6 @@
 //! RKE2, whose servers run the control plane and a kubelet from one release.
 
-use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source};
+use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Hint, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Rehearsal;
@@ -66,6 +66,15 @@ const PLAIN: Spec = Spec {
         date: "2026-12-01",
     }),
     ..SELF_MANAGED
+};
+
+/// What to look at on a server that lacks a static pod.
+pub(crate) const LOGS: Hint = Hint {
+    text: "'journalctl -u rke2-server' and /var/lib/rancher/rke2/agent/logs/kubelet.log",
+    source: Source {
+        url: "https://docs.rke2.io/reference/logging",
+        date: "2027-01-05",
+    },
 };
 
 /// The pages of the manual move when their minor gets old.

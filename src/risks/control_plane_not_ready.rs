@@ -8,8 +8,9 @@ pub(super) static CHECK: Check = Check {
     key: "control-plane/not-ready",
     what: "A control-plane or etcd node is NotReady, or the container of a control-plane component or of etcd is not \
            running and ready. On kubeadm and Talos also: a control-plane node has no pod of a component, although another \
-           one has, or it has the other two; on kubeadm that includes etcd. An incomplete list of pods is not used for \
-           that. Of etcd, only its static pods count here, and not its version or its quorum. On k0s also: the Lease of a controller \
+           one has, or it has the other two. On kubeadm, also under Cluster API, and on RKE2: a host that should have a \
+           member of etcd has none, although another one has. An incomplete list of pods is not used for \
+           either. Of etcd, only its static pods count here, and not its version or its quorum. On k0s also: the Lease of a controller \
            is released or stale.",
     why: "An upgrade restarts the control plane host by host, and needs the other hosts to serve meanwhile. kubeadm \
           refuses to start while a control-plane node is NotReady. A static pod with a broken manifest does not fail: it \
@@ -50,8 +51,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         add(Evidence::ControlPlaneNodeNotReady, SOURCE, Some(node));
     }
     for (node, missing) in runs.missing() {
-        let source = context.upgrader.static_pods.map_or(SOURCE, |it| it.source);
-        add(Evidence::Missing(missing), source, Some(node));
+        add(Evidence::Missing(missing.clone()), missing.source, Some(node));
     }
     let components = inventory.instances.iter();
     let components = components.filter_map(|it| Some((it.component.name(), &it.node, runs.instance(it)?)));

@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::health::VERSION;
 use super::{Dump, texts};
-use crate::support::objects::{Object, control_plane_node, node, pod};
+use crate::support::objects::{Object, control_plane, control_plane_node, node, pod};
 
 fn etcd(node: &str) -> Object {
     pod(
@@ -255,4 +255,145 @@ fn unwell_hosts_go_in_the_order_that_keeps_a_quorum_and_a_kube_apiserver() {
         blocks[..2].iter().all(|(_, others)| !others.contains(&"cp-1")),
         "{blocks:?}"
     );
+}
+
+#[test]
+fn a_not_ready_host_waits_for_a_member_that_no_block_of_the_step_brings_back() {
+    let with = |member: fn(Object) -> Option<Object>, version: &str| {
+        let upgraded = control_plane("cp-1", version);
+        let dump = kubeadm(&THREE, |it| match it.name() {
+            "cp-2" => Some(not_ready(it)),
+            "etcd-cp-1" => member(it),
+            name => Some(
+                upgraded
+                    .iter()
+                    .find(|own| own.name() == name)
+                    .cloned()
+                    .unwrap_or(it),
+            ),
+        });
+        let blocks = blocks(&dump);
+        blocks.into_iter().find(|(host, _)| host == "cp-2").unwrap().1
+    };
+    assert_eq!(with(|_| None, "v1.35.1"), ["cp-1"]);
+    assert_eq!(with(|it| Some(it.crash_looping()), "v1.35.1"), ["cp-1"]);
+    assert_eq!(with(Some, "v1.35.1"), [""; 0]);
+    // The block of cp-1 comes first, and waits for its own member.
+    assert_eq!(with(|_| None, VERSION), [""; 0]);
+}
+
+fn deleted(node: Object) -> Object {
+    node.with("/metadata/deletionTimestamp", "2026-01-01T00:00:00Z".into())
+}
+
+/// Three machines of Cluster API without the pods that are `gone`. `change` gets the Node cp-2.
+fn cluster_api(gone: fn(&str) -> bool, change: fn(Object) -> Object) -> Dump {
+    kubeadm(&THREE, |it| {
+        if it.kind() != "Node" {
+            return (!gone(it.name())).then_some(it);
+        }
+        let owner = if it.name() == "w-1" {
+            "MachineSet"
+        } else {
+            "KubeadmControlPlane"
+        };
+        let it = it
+            .annotation("cluster.x-k8s.io/cluster-name", "acme")
+            .annotation("cluster.x-k8s.io/owner-kind", owner)
+            .annotation("cluster.x-k8s.io/owner-name", "acme");
+        Some(if it.name() == "cp-2" { change(it) } else { it })
+    })
+}
+
+#[test]
+fn under_cluster_api_only_the_member_of_a_settled_host_is_missing() {
+    let member: fn(&str) -> bool = |name| name == "etcd-cp-2";
+    for dump in [
+        cluster_api(member, |it| it),
+        cluster_api(member, |it| it.tainted("ToBeDeletedByClusterAutoscaler")),
+        cluster_api(
+            |name| ["etcd-cp-2", "kube-scheduler-cp-2"].contains(&name),
+            |it| it,
+        ),
+    ] {
+        assert_eq!(dump.risks("-t 1.35"), ["etcd is missing on cp-2"]);
+        assert_eq!(dump.saved("--redact").risks("").len(), 1);
+        dump.run("wait control-plane=1.34").ends(2);
+    }
+    for (dump, why) in [
+        (cluster_api(member, deleted), "it leaves"),
+        (cluster_api(|name| name.ends_with("-cp-2"), |it| it), "it joins"),
+        (
+            cluster_api(|name| name.starts_with("etcd-"), |it| it),
+            "etcd is external",
+        ),
+        (
+            cluster_api(|name| name == "kube-scheduler-cp-2", |it| it),
+            "it is no member",
+        ),
+    ] {
+        assert_eq!(dump.risks("-t 1.35"), [""; 0], "{why}");
+        assert_eq!(dump.saved("").risks(""), [""; 0], "{why}");
+    }
+}
+
+/// Servers of RKE2, each with whether it has the role control-plane, the role etcd, and a member.
+fn rke2(servers: [(bool, bool, bool); 3]) -> Dump {
+    const RELEASE: &str = "v1.34.2+rke2r1";
+    let mut objects = vec![node("w-1", RELEASE)];
+    for (name, (is_control_plane, has_role, has_member)) in THREE.into_iter().zip(servers) {
+        let mut host = node(name, RELEASE);
+        if is_control_plane {
+            host = host.control_plane();
+            objects.extend(control_plane(name, VERSION));
+        }
+        if has_role {
+            host = host.label("node-role.kubernetes.io/etcd", "true");
+        }
+        objects.push(host);
+        objects.extend(has_member.then(|| etcd(name)));
+    }
+    Dump::of(RELEASE, objects.into_iter().map(|it| it.json))
+}
+
+#[test]
+fn a_server_of_rke2_that_lacks_its_member_goes_first() {
+    let whole = (true, true, true);
+    let dump = rke2([whole, (true, true, false), whole]);
+    let risks = &dump.report("-t 1.35")["risks"];
+    assert_eq!(texts(risks, "title"), ["etcd is missing on cp-2"]);
+    assert!(texts(risks, "remediation")[0].contains("journalctl -u rke2-server"));
+    assert_eq!(order(&dump), ["cp-2", "cp-1", "cp-3"]);
+    for quiet in [
+        [whole; 3],
+        [whole, (true, false, false), whole],
+        [(true, true, false); 3],
+    ] {
+        assert_eq!(rke2(quiet).risks("-t 1.35"), [""; 0], "{quiet:?}");
+        assert_eq!(order(&rke2(quiet)), THREE);
+    }
+}
+
+#[test]
+fn the_wait_for_a_server_with_only_etcd_is_for_its_node_and_needs_its_member() {
+    for has_member in [false, true] {
+        let dump = rke2([
+            (true, false, false),
+            (false, true, has_member),
+            (false, true, true),
+        ]);
+        let runbook = dump.run("-t 1.35 -o runbook").stdout;
+        assert!(
+            runbook.contains(" node/cp-2=1.34") && !runbook.contains("control-plane,node/cp-2"),
+            "{runbook}"
+        );
+        let ran = dump.run("wait node/cp-2=1.34");
+        ran.ends(if has_member { 0 } else { 2 });
+        assert_eq!(
+            ran.stderr.contains("is not reached: etcd is missing on cp-2"),
+            !has_member,
+            "{}",
+            ran.stderr
+        );
+    }
 }
