@@ -3,12 +3,19 @@
 
 use super::cluster::Cluster;
 use super::draft::Draft;
-use super::model::{Subject, Task};
+use super::model::{StepAdvice, Subject, Task};
 use super::script::Script;
 use crate::inventory::version::Minor;
 use crate::platforms::kubeadm_etcd::{MEMBERS, PATCH_BY_TAG, PATCH_FIRST, REMOVE_TAG, STEPS, Step};
 use crate::platforms::{Row, kubeadm};
 use crate::policy::apiservers::Apiservers;
+
+impl StepAdvice {
+    /// Whether its `kubeadm upgrade` is the first to bring this minor of etcd, while a member may lack the patch.
+    pub(crate) fn needs_etcd_patch(&self, step: &Step) -> bool {
+        self.tasks.iter().any(|task| task.source == step.preview.source)
+    }
+}
 
 /// The tasks of the `hosts` that run `kubeadm upgrade` to `to`, between those for etcd.
 pub(super) fn around(
@@ -24,7 +31,7 @@ pub(super) fn around(
         .iter()
         .filter(|it| it.comes_with(Some(to)) && !it.comes_with(earlier))
     {
-        let takes_tag = to.number() <= step.last_with_tag;
+        let takes_tag = step.takes_tag(to);
         let may_have_tag = if may_lack_patch(cluster, step) {
             let mut preview = draft(step.preview, step, to);
             preview

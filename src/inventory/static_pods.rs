@@ -37,7 +37,7 @@ pub(crate) struct EtcdMember {
     /// Its container, if that does not run.
     pub(super) unwell: Option<Unwell>,
     /// The numbers in the tag of its image.
-    version: Option<semver::Version>,
+    pub(crate) version: Option<semver::Version>,
 }
 
 /// What a host of the control plane or of etcd has no pod of.

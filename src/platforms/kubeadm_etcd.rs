@@ -13,7 +13,7 @@ use crate::inventory::version::Minor;
 pub(crate) struct Step {
     pub(crate) upgrade: &'static EtcdUpgrade,
     /// The last minor of kubeadm that is known to start the older etcd.
-    pub(crate) last_with_tag: u16,
+    last_with_tag: u16,
     pub(crate) preview: &'static Row,
 }
 
@@ -21,6 +21,11 @@ impl Step {
     /// Whether this kubeadm installs the newer etcd, or a later one.
     pub(crate) fn comes_with(&self, kubeadm: Option<Minor>) -> bool {
         kubeadm >= Some(Minor::new(self.upgrade.from))
+    }
+
+    /// Whether this kubeadm can start the older etcd.
+    pub(crate) fn takes_tag(&self, kubeadm: Minor) -> bool {
+        kubeadm.number() <= self.last_with_tag
     }
 }
 

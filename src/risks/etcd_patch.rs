@@ -1,13 +1,14 @@
-//! `control-plane/etcd-patch`: a step takes the etcd of RKE2, k3s or k0s to its next minor before it has run the patch that
-//! must come first.
+//! `control-plane/etcd-patch`: a step takes the etcd of RKE2, k3s, k0s or kubeadm to its next minor before it has run the
+//! patch that must come first.
 
 use std::collections::BTreeSet;
 
-use super::risk::{Check, Context, Evidence, Found};
+use super::risk::{Check, Context, EtcdPatchBy, Evidence, Found};
+use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{InstanceSource, Node};
-use crate::platforms::{self, EmbeddedEtcd};
+use crate::inventory::{Instance, InstanceSource, Node};
+use crate::platforms::{self, EmbeddedEtcd, kubeadm_etcd};
 use crate::policy::goal::Running;
 
 pub(super) static CHECK: Check = Check {
@@ -15,21 +16,74 @@ pub(super) static CHECK: Check = Check {
     what: "A step of RKE2 or k3s brings the next minor version of etcd, and a server with the role etcd does not run the \
            release that must come first. etcd 3.6 comes with 1.34 and with late patches of 1.33 (reported from \
            1.33.11), and needs v1.33.7+rke2r3 or v1.33.7+k3s3, or the same builds of v1.32.11. etcd 3.7 comes with 1.37, \
-           and needs v1.36.2. On k0s with several controllers, 1.34 needs v1.33.8+k0s.1 or v1.32.12+k0s.1.",
+           and needs v1.36.2. On k0s with several controllers, 1.34 needs v1.33.8+k0s.1 or v1.32.12+k0s.1. On kubeadm \
+           with several members that show their version, a step runs kubeadm upgrade with 1.34 or newer while one runs a 3.5 \
+           below 3.5.26, or with 1.37 or newer while one runs a 3.6 below 3.6.11.",
     why: "Unless every member has run 3.5.26 before 3.6, members that were removed long ago can come back, and etcd \
           loses its quorum. That happens only where members were ever replaced, which a cluster does not show. Members \
           older than 3.6.11 may not be compatible with a rolling upgrade to 3.7.",
     remedy: "First upgrade the older servers to that release. If any server is already newer, leave it as it is, and \
-             upgrade the older ones by hand, one at a time.",
+             upgrade the older ones by hand, one at a time. On kubeadm, first give every member that patch of etcd; \
+             the report with --details says how.",
     sources: || {
         let embedded = platforms::ALL.iter().flat_map(|spec| spec.embedded_etcd);
         let sources: BTreeSet<_> = embedded.flat_map(|it| [it.upgrade.source, it.source]).collect();
         sources.into_iter().collect()
     },
-    find,
+    find: |context, found| {
+        on_kubeadm(context, found);
+        in_distribution(context, found);
+    },
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn on_kubeadm(context: &Context<'_>, found: &mut Found) {
+    let members = context.inventory.details.static_pods.etcd.iter();
+    let members: Vec<_> = members
+        .filter_map(|it| Some((&it.node, it.version.as_ref()?)))
+        .collect();
+    if members.len() < 2 {
+        return;
+    }
+    for etcd in &kubeadm_etcd::STEPS {
+        let mut steps = context.steps.iter().zip(context.advice.all_steps());
+        let Some((step, _)) = steps.find(|(_, advice)| advice.needs_etcd_patch(etcd)) else {
+            continue;
+        };
+        let patch = match minor_of_all_hosts(context) {
+            Some(today) if etcd.takes_tag(today) => EtcdPatchBy::TagToday(today),
+            _ if etcd.takes_tag(step.to) => EtcdPatchBy::TagInStep,
+            _ => EtcdPatchBy::Hand(step.to),
+        };
+        let (upgrade, needs) = (etcd.upgrade, &etcd.upgrade.needs);
+        let lacks = |it: &semver::Version| (it.major, it.minor) == (needs.major, needs.minor) && it < needs;
+        let lacking: Vec<_> = members.iter().filter(|(_, version)| lacks(version)).collect();
+        for &&(host, version) in &lacking {
+            let evidence = Evidence::KubeadmEtcd {
+                upgrade,
+                version: version.clone(),
+                patch,
+            };
+            let node = host.as_deref().and_then(|name| context.inventory.node(name));
+            found.add(evidence, upgrade.source, node, [step.number]);
+        }
+        // The tag for a later minor of etcd would make these members skip their patch.
+        if !lacking.is_empty() {
+            return;
+        }
+    }
+}
+
+/// The minor of the control plane, if every host shows it and no other. Otherwise an upgrade to it could take one back.
+fn minor_of_all_hosts(context: &Context<'_>) -> Option<Minor> {
+    let instances = context.inventory.instances.iter();
+    let instances = instances.filter(|it| it.component != Component::CloudControllerManager);
+    let is_shown = |host: &Node| instances.clone().any(|it| it.node.as_ref() == Some(&host.name));
+    let mut hosts = context.inventory.nodes.iter().filter(|it| it.is_control_plane());
+    let minors: BTreeSet<_> = instances.clone().map(Instance::binary).collect();
+    (*minors.first()?).filter(|_| minors.len() == 1 && hosts.all(is_shown))
+}
+
+fn in_distribution(context: &Context<'_>, found: &mut Found) {
     let Some(distribution) = context
         .platforms()
         .into_iter()

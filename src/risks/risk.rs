@@ -21,7 +21,7 @@ use crate::inventory::{Inventory, Node};
 use crate::plan::rest::Rest;
 use crate::plan::steps::{Step, StepKind};
 pub(super) use crate::platforms::Source;
-use crate::platforms::{EmbeddedEtcd, Manager, Spec};
+use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, Manager, Spec};
 
 /// One kind of risk, with the texts of `explain`.
 #[derive(Debug)]
@@ -69,6 +69,12 @@ pub(crate) enum Evidence {
         chosen_by: Option<&'static str>,
         /// Whether a server is beyond `needed`, so that this target would take it back.
         has_newer_server: bool,
+    },
+    /// Members on kubeadm run `version`, which is older than the patch that the upgrade needs.
+    KubeadmEtcd {
+        upgrade: &'static EtcdUpgrade,
+        version: semver::Version,
+        patch: EtcdPatchBy,
     },
     /// The hosts have the containerd of their image, which has no image volumes.
     EtcdImageVolume {
@@ -152,6 +158,17 @@ pub(crate) enum Evidence {
         /// Whether one of these nodes is a worker that is too new today.
         has_too_new: bool,
     },
+}
+
+/// How the members of etcd on kubeadm can get a patch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum EtcdPatchBy {
+    /// By the image tag, and an upgrade to this minor, which all hosts run.
+    TagToday(Minor),
+    /// By the image tag, in the step itself.
+    TagInStep,
+    /// As etcd describes it, because this kubeadm may not start the older etcd.
+    Hand(Minor),
 }
 
 /// Why a NotReady worker matters.

@@ -11,7 +11,8 @@ use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
 use crate::platforms::EmbeddedEtcd;
 use crate::risks::{
-    CRI_O_REMEDY, CgroupSign, Check, Evidence, Mismatch, NotReady, OLD_CHAINS_REMEDY, Risk, Unchecked, Why,
+    CRI_O_REMEDY, CgroupSign, Check, EtcdPatchBy, Evidence, Mismatch, NotReady, OLD_CHAINS_REMEDY, Risk,
+    Unchecked, Why,
 };
 use crate::typed_words::shell_word;
 
@@ -106,6 +107,12 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             ..
         } => {
             format!("{} unless {release} goes to {needed} first", etcd.upgrade.harm)
+        }
+        Evidence::KubeadmEtcd { upgrade, version, .. } => {
+            format!(
+                "{} unless etcd {version} goes to {} first",
+                upgrade.harm, upgrade.needs
+            )
         }
         Evidence::TalosEnds {
             talos,
@@ -282,6 +289,7 @@ pub(crate) fn remediation(risk: &Risk) -> String {
         Evidence::EtcdPatch { etcd, needed, chosen_by, has_newer_server, .. } => {
             etcd_remedy(etcd, needed, *chosen_by, *has_newer_server)
         }
+        Evidence::KubeadmEtcd { upgrade, patch, .. } => kubeadm_etcd_remedy(&upgrade.needs, *patch),
         Evidence::TalosEnds { talos, last, .. } => {
             let next = talos.minor.unwrap_or_default().saturating_add(1);
             format!(
@@ -412,6 +420,29 @@ fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>, has_n
         "{upgrade}{} This does not apply to kine or an external etcd.",
         trap.unwrap_or_default()
     )
+}
+
+fn kubeadm_etcd_remedy(needs: &semver::Version, patch: EtcdPatchBy) -> String {
+    let tag = format!(
+        "etcd.local.imageTag in the ConfigMap kubeadm-config to an image of {needs} or a later patch"
+    );
+    let waiver = "If you set the tag only for this step, or pass --etcd-upgrade=false, accept this risk with a waiver.";
+    match patch {
+        EtcdPatchBy::TagToday(minor) => format!(
+            "First set {tag}. Then run 'kubeadm upgrade apply' for the running patch of {minor} on one control-plane \
+             host, and 'kubeadm upgrade node' on the others, one at a time. Then remove the tag. Both commands discard edits by \
+             hand to the manifests, the kubelet's configuration, CoreDNS and kube-proxy, so back up etcd and follow the \
+             runbook's warnings for them. {waiver}"
+        ),
+        EtcdPatchBy::TagInStep => format!(
+            "First set {tag}. This step then installs that; remove the tag after it, as the runbook says. {waiver}"
+        ),
+        EtcdPatchBy::Hand(kubeadm) => format!(
+            "First upgrade these members to {needs} as etcd describes it, because kubeadm {kubeadm} may fail to start that \
+             etcd. Before this step, etcd.local.imageTag in the ConfigMap kubeadm-config must not name that minor version \
+             of etcd either."
+        ),
+    }
 }
 
 fn budget_remedy(is_uncounted: bool, cordoned: &[String], then: Option<&str>) -> String {
