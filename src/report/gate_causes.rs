@@ -80,19 +80,22 @@ impl Judgement {
             .filter(move |gap| of_gaps.fails_on_gap(gap));
         let risks = self.risks.iter().filter(|risk| risk.fails_gate());
         let are_all_leaving = left.is_none() && rest.is_some_and(|rest| rest.is_all_leaving);
-        let drains = self.unchecked.iter().filter(|it| self.is_required(it));
         (left.map(GateCause::Left).into_iter())
             .chain(are_all_leaving.then_some(GateCause::AllLeaving))
             .chain(findings.map(GateCause::Finding))
             .chain(gaps.map(GateCause::Gap))
             .chain(unknown.map(GateCause::UnknownPatch))
             .chain(risks.map(GateCause::Risk))
-            .chain(drains.map(GateCause::Drains))
+            .chain(self.required_unchecked().map(GateCause::Drains))
     }
 
     /// Whether the gate fails because this was not checked.
     pub(crate) fn is_required(&self, unchecked: &Unchecked) -> bool {
         self.requires_drain_check && unchecked.is_about_drains()
+    }
+
+    pub(crate) fn required_unchecked(&self) -> impl Iterator<Item = &Unchecked> {
+        self.unchecked.iter().filter(|it| self.is_required(it))
     }
 
     /// `None` without `--verify`.

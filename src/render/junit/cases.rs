@@ -9,7 +9,7 @@ use crate::render::sentences::{self, Pools};
 use crate::report::{
     CellState, FindingRow, GateCause, InstanceRow, Judgement, NodeRow, PathHop, Report, Verdict,
 };
-use crate::risks::Risk;
+use crate::risks::{Risk, Unchecked};
 
 pub(super) struct Case {
     pub(super) name: String,
@@ -67,7 +67,10 @@ pub(super) fn of<'a>(report: &'a Judgement, class: &'a str) -> Box<dyn Iterator<
             let pools = Pools::new(&report.nodes);
             Box::new(report.path.iter().map(move |hop| hop_case(report, hop, &pools)))
         }
-        GAPS => Box::new(report.not_assessed.iter().map(|gap| gap_case(report, gap))),
+        GAPS => {
+            let gaps = report.not_assessed.iter().map(|gap| gap_case(report, gap));
+            Box::new(gaps.chain(report.required_unchecked().map(|it| unchecked_case(report, it))))
+        }
         RISKS => Box::new(report.risks().iter().map(risk_case)),
         component => {
             let findings: Vec<&FindingRow> =
@@ -288,15 +291,11 @@ fn gap_case(report: &Report, gap: &Gap) -> Case {
     let text = sentences::gap_in(gap, report);
     let more = (text.more_objects > 0).then(|| sentences::more(text.more_objects, "object"));
     let objects = (!text.objects.is_empty()).then(|| text.objects.join(", "));
-    let verify = text.verify.map(|verify| format!("verify: {verify}"));
-    let grant = text
-        .grant
-        .map(|grant| format!("with their own kubeconfig and context for this cluster, an administrator must run this grant: {grant}"));
-    let parts: Vec<String> = [Some(text.reason.clone()), objects, more, verify, grant]
-        .into_iter()
-        .flatten()
-        .collect();
-    let message = parts.join("; ");
+    let message = with_commands(
+        [Some(text.reason.clone()), objects, more],
+        text.verify,
+        text.grant,
+    );
     Case {
         name: format!("{}: {}", text.title, text.reason),
         outcome: if text.required {
@@ -309,6 +308,34 @@ fn gap_case(report: &Report, gap: &Gap) -> Case {
         output: Vec::new(),
         object: None,
     }
+}
+
+/// For drains whose check the gate requires.
+fn unchecked_case(report: &Report, unchecked: &Unchecked) -> Case {
+    let name = sentences::risk::unchecked(unchecked);
+    let verify = sentences::risk::unchecked_verify(unchecked, &report.source.kubectl_flags);
+    let grant = sentences::risk::unchecked_grant(unchecked);
+    Case {
+        outcome: Outcome::NotAssessed {
+            message: with_commands([Some(name.clone())], Some(verify), grant),
+        },
+        name,
+        output: Vec::new(),
+        object: None,
+    }
+}
+
+/// What was not read, with the commands that show it and that grant the rights.
+fn with_commands(
+    said: impl IntoIterator<Item = Option<String>>,
+    verify: Option<String>,
+    grant: Option<String>,
+) -> String {
+    let verify = verify.map(|verify| format!("verify: {verify}"));
+    let grant = grant
+        .map(|grant| format!("with their own kubeconfig and context for this cluster, an administrator must run this grant: {grant}"));
+    let parts: Vec<String> = said.into_iter().chain([verify, grant]).flatten().collect();
+    parts.join("; ")
 }
 
 /// A failure with `--fail-on-risk`, unless it is accepted.

@@ -39,7 +39,9 @@ fn log<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> Log<'a> {
                 id: format!("kubectl-skew/{}/", locator.cluster),
             },
             invocations: [Invocation {
-                execution_successful: !report.not_assessed.iter().any(|gap| gap.required),
+                // After a successful run, code scanning closes the alerts of all that has no result.
+                execution_successful: !report.not_assessed.iter().any(|gap| gap.required)
+                    && report.required_unchecked().next().is_none(),
                 exit_code: report.gate.exit_code,
                 tool_execution_notifications: report
                     .not_assessed
@@ -106,16 +108,23 @@ fn risk_descriptor(check: &Check, report: &Judgement) -> Descriptor {
 fn other_causes(report: &Judgement, locator: &Locator<'_>) -> Vec<Notification> {
     let messages = report.gate_causes().filter_map(|cause| match cause {
         GateCause::Left(_) | GateCause::AllLeaving | GateCause::UnknownPatch(_) => {
-            Some(sentences::whole_headline(report))
+            Some(sentence(&sentences::whole_headline(report)).into_owned())
         }
-        GateCause::Drains(unchecked) => Some(sentences::risk::unchecked(unchecked)),
+        GateCause::Drains(unchecked) => {
+            let verify = sentences::risk::unchecked_verify(unchecked, &report.source.kubectl_flags);
+            let commands = commands(Some(verify), sentences::risk::unchecked_grant(unchecked));
+            Some(format!(
+                "{}{commands}",
+                sentence(&sentences::risk::unchecked(unchecked))
+            ))
+        }
         GateCause::Finding(_) | GateCause::Gap(_) | GateCause::Risk(_) => None,
     });
     let mut messages: Vec<String> = messages.collect();
     messages.dedup();
     let notification = |message: &String| Notification {
         level: "error",
-        message: text(&sentence(message)),
+        message: text(message),
         locations: locator.location("cluster", std::iter::empty::<&String>()),
     };
     messages.iter().map(notification).collect()
@@ -134,10 +143,7 @@ fn notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notificati
         verify,
         grant,
     } = sentences::gap_in(gap, report);
-    let verify = verify.map_or_else(String::new, |verify| format!(" Verify: {verify}"));
-    let grant = grant.map_or_else(String::new, |grant| {
-        format!(" Grant (an administrator must run it, with their own kubeconfig and context for this cluster): {grant}")
-    });
+    let commands = commands(verify, grant);
     let shown = objects
         .iter()
         .take(sentences::named(objects.len() + more_objects, NAMES))
@@ -149,9 +155,18 @@ fn notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notificati
     Notification {
         level: if required { "error" } else { "warning" },
         message: text(&format!(
-            "not assessed ({title}): {}{shown}{verify}{grant}",
+            "not assessed ({title}): {}{shown}{commands}",
             sentence(&reason)
         )),
         locations: locator.location("cluster", objects.iter()),
     }
+}
+
+/// The end of a message about what was not read.
+fn commands(verify: Option<String>, grant: Option<String>) -> String {
+    let verify = verify.map(|verify| format!(" Verify: {verify}"));
+    let grant = grant.map(|grant| {
+        format!(" Grant (an administrator must run it, with their own kubeconfig and context for this cluster): {grant}")
+    });
+    verify.into_iter().chain(grant).collect()
 }

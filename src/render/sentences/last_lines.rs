@@ -46,7 +46,12 @@ pub(crate) fn gate_outcome(report: &Judgement) -> Option<String> {
         .map(|first| {
             format!("Gate fails: a skipped minor version with --fail-on-skip; {first} must come first")
         });
-    let parts: Vec<String> = skip.into_iter().chain(outcome_beside_skip(report)).collect();
+    let drains = (report.required_unchecked().next())
+        .map(|_| "Gate fails: drains not checked, with --check-drains and --fail-on-risk".to_owned());
+    let parts: Vec<String> = [skip, outcome_beside_skip(report), drains]
+        .into_iter()
+        .flatten()
+        .collect();
     (!parts.is_empty()).then(|| parts.join(" · "))
 }
 

@@ -541,7 +541,10 @@ pub(crate) fn unchecked(unchecked: &Unchecked) -> String {
             "too many namespaces have several budgets; {} not searched for a pod with two",
             count(*left, "namespace")
         ),
-        Why::NoBudgets => "disruption budgets are read only from a live cluster".to_owned(),
+        Why::NoBudgets => {
+            "disruption budgets are read only from a live cluster; save --check-drains keeps them in a dump"
+                .to_owned()
+        }
         Why::NoControlNodes => "no ControlNode was found".to_owned(),
         Why::NoControllerLeases => format!("no Lease in {LEASE_NAMESPACE} shows which ControlNodes run"),
         Why::NoControllerVersion(controllers) => {

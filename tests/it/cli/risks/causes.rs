@@ -3,13 +3,14 @@
 
 use proptest::prelude::*;
 use proptest::sample::select;
-use serde_json::Value;
+use serde_json::{Value, json};
 
+use super::health::with_budgets;
 use super::{Dump, node, with_info};
 use crate::cli::command::{Ran, skew};
-use crate::support::random;
+use crate::support::{objects, random};
 
-const ONE: [&str; 12] = [
+pub(super) const ONE: [&str; 12] = [
     "-otable",
     "-owide",
     "-q",
@@ -23,7 +24,7 @@ const ONE: [&str; 12] = [
     "-ohtml",
     "-oname",
 ];
-const MANY: [&str; 9] = [
+pub(super) const MANY: [&str; 9] = [
     "-otable",
     "-owide",
     "-q",
@@ -141,16 +142,20 @@ impl Case {
     }
 }
 
+/// The stream on which this format names the causes, without escapes and line breaks.
+pub(super) fn said(format: &str, ran: &Ran) -> String {
+    let is_promised = matches!(format, "-q" | "-oname" | "-ocsv");
+    let said = if is_promised { &ran.stderr } else { &ran.stdout };
+    said.replace('\\', "")
+        .split_whitespace()
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
 fn check(case: &Case, format: &str, ran: &Ran) {
     let causes = case.causes();
     ran.ends(if causes.is_empty() { 0 } else { 2 });
-    let is_promised = matches!(format, "-q" | "-oname" | "-ocsv");
-    let said = if is_promised { &ran.stderr } else { &ran.stdout };
-    let said = said
-        .replace('\\', "")
-        .split_whitespace()
-        .collect::<Vec<_>>()
-        .join(" ");
+    let said = said(format, ran);
     for words in &causes {
         let is_named = words.iter().any(|word| said.contains(word))
             || words[0] == "not-assessed" && said.contains("NOT ASSESSED");
@@ -207,5 +212,130 @@ fn a_risk_is_a_failed_case_of_junit_and_an_error_of_sarif_only_with_the_flag() {
         );
         let index = usize::try_from(result["ruleIndex"].as_u64().unwrap()).unwrap();
         assert_eq!(run["tool"]["driver"]["rules"][index]["id"], result["ruleId"]);
+    }
+}
+
+const DRAINS: &str = "-t 1.35 --finish-nodes --check-drains --fail-on-risk";
+
+fn one_worker(kubelet: &str) -> Dump {
+    Dump::of("v1.34.2", [node("a", kubelet, "Linux", &[])])
+}
+
+/// A cluster and the flags with which only this variant of `GateCause` fails the gate, its key, and words that name it.
+fn example(variant: &str) -> (Dump, &'static str, &'static str, &'static str) {
+    let sound = objects::node("a", "v1.34.2");
+    let of = |node: objects::Object| Dump::of("v1.34.2", [node.json]);
+    match variant {
+        "Finding" => (
+            one_worker("v1.35.2"),
+            "-t 1.35 --fail-on warning",
+            "version-skew/kubelet-newer-than-apiserver",
+            "newer",
+        ),
+        "Gap" => (
+            Dump::of("v1.34.2", [sound.json, node("b", "unreadable", "Linux", &[])]),
+            "-t 1.35",
+            "not-assessed",
+            "kubelet version",
+        ),
+        "Risk" => (
+            of(sound.with(
+                "/status/nodeInfo/containerRuntimeVersion",
+                "cri-o://1.32.1".into(),
+            )),
+            "-t 1.35 --fail-on-risk",
+            "node-runtime/cri-o-minor",
+            "CRI-O 1.32",
+        ),
+        "Left" => (
+            one_worker("v1.33.2"),
+            "-t 1.34 --finish-nodes --verify",
+            "not-done",
+            "node a runs 1.33",
+        ),
+        "UnknownPatch" => (
+            Dump::of("v1.34", [sound.json]),
+            "-t 1.34.2 --verify",
+            "not-assessed",
+            "the patch of kube-apiserver is unknown",
+        ),
+        "AllLeaving" => (
+            of(sound.tainted("ToBeDeletedByClusterAutoscaler")),
+            "-t 1.34 --finish-nodes --verify",
+            "not-done",
+            "is leaving",
+        ),
+        "Drains" => (of(sound), DRAINS, "not-assessed", "save --check-drains"),
+        _ => panic!("add an example of GateCause::{variant}"),
+    }
+}
+
+#[test]
+fn every_kind_of_cause_is_named_in_every_format() {
+    let source = include_str!("../../../../src/report/gate_causes.rs");
+    let lines = source
+        .lines()
+        .skip_while(|line| !line.contains("enum GateCause"))
+        .skip(1);
+    let lines = lines.take_while(|line| *line != "}").map(str::trim);
+    let variants: Vec<&str> = lines
+        .filter(|line| line.starts_with(char::is_uppercase))
+        .filter_map(|line| line.split(|it: char| !it.is_alphanumeric()).next())
+        .collect();
+    assert!(variants.contains(&"Drains"), "{variants:?}");
+    let mut silent = Vec::new();
+    for variant in variants {
+        let (dump, flags, key, words) = example(variant);
+        assert_eq!(dump.report(flags)["gateCauses"], json!([key]), "{variant}");
+        let one = ONE.map(|format| (format, ""));
+        for (format, each) in one.into_iter().chain(MANY.map(|format| (format, "--each"))) {
+            let ran = dump.run(&format!("{flags} {format} {each}"));
+            ran.ends(2);
+            let text = said(format, &ran);
+            let is_named = match format {
+                "-ojson" | "-oyaml" => text.contains(key),
+                // A list of clusters only counts the gaps of each.
+                _ => {
+                    text.contains(words) || (variant, each) == ("Gap", "--each") && text.contains("1 unknown")
+                }
+            };
+            // A first line that looks like a pass needs a line that says otherwise.
+            let is_for_people = ["-otable", "-owide", "-omarkdown", "-ohtml", "-orunbook"].contains(&format);
+            let looks_fine = is_for_people && text.contains("READY") && !text.contains("Gate fails");
+            if !is_named || looks_fine {
+                silent.push(format!(
+                    "{variant} in {format} {each}:\n{}{}",
+                    ran.stdout, ran.stderr
+                ));
+            }
+        }
+    }
+    assert!(silent.is_empty(), "{}", silent.join("\n"));
+}
+
+#[test]
+fn refused_budgets_come_with_the_grant_and_an_unsuccessful_run_only_where_they_fail_the_gate() {
+    let refused = r#"[["budgets",{"status":{"code":403,"reason":"Forbidden","message":"forbidden"}}]]"#;
+    let dump = with_budgets(&one_worker("v1.34.2"), &json!([]));
+    let failed = format!(r#""budgets":[],"failed":{refused}"#);
+    dump.write("dump.json", &dump.text().replace(r#""budgets":[]"#, &failed));
+    for (flags, fails) in [
+        (DRAINS.to_owned(), true),
+        (format!("{DRAINS} --fail-on never"), true),
+        (format!("{DRAINS} --allow-incomplete"), false),
+        (DRAINS.replace("--check-drains", ""), false),
+        (DRAINS.replace("--finish-nodes", ""), false),
+    ] {
+        let shown = |format: &str| dump.run(&format!("{flags} -o {format}")).stdout;
+        let sarif = shown("sarif");
+        for text in [&sarif, &shown("junit")] {
+            assert_eq!(text.contains("create clusterrole"), fails, "{flags}: {text}");
+        }
+        assert_eq!(shown("table").contains("Gate fails"), fails, "{flags}");
+        let sarif: Value = serde_json::from_str(&sarif).unwrap();
+        assert_eq!(
+            sarif["runs"][0]["invocations"][0]["executionSuccessful"], !fails,
+            "{flags}"
+        );
     }
 }
