@@ -11,6 +11,7 @@ mod rollout;
 mod seen;
 mod snapshot;
 mod stages;
+mod waivers;
 
 pub use error::Error;
 #[cfg(feature = "live")]

@@ -8,7 +8,7 @@ use super::error::Error;
 use super::options::Options;
 use super::seen::Seen;
 use super::snapshot::Snapshot;
-use super::{advice, risks};
+use super::{advice, risks, waivers};
 use crate::inventory::{Inventory, assumption, gaps};
 use crate::plan::rest::Rest;
 use crate::plan::steps::{Planned, Step};
@@ -130,6 +130,7 @@ impl Seen {
             options,
         );
         risks::add(&mut judgement, inventory, options);
+        waivers::add(&mut judgement, inventory, options);
         judgement.settle_gate(&failing_today, options.fail_on_skip);
         Ok(judgement)
     }

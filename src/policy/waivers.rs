@@ -94,12 +94,26 @@ pub struct Accepted {
     pub nodes: Vec<String>,
     /// Nodes that it names without a matching finding, sorted.
     pub without_finding: Vec<String>,
+    /// Whether the check of its key ran in full, so that what matches nothing can be removed.
+    pub(crate) is_checked: bool,
+    /// If it has run out: the nodes that it names or that its pool has, in lower case.
+    pub(crate) former_nodes: BTreeSet<String>,
 }
 
 impl Accepted {
     /// Whether it is valid and matches a finding with this rule and key.
     pub fn is_about(&self, rule: &Rule, key: &str) -> bool {
         self.state == WaiverState::Accepted && is_meant(&self.waiver.key, rule, key)
+    }
+
+    /// Whether it has run out, and was for the findings with this rule and key.
+    pub(crate) fn was_about(&self, rule: &Rule, key: &str) -> bool {
+        self.state == WaiverState::Expired && is_meant(&self.waiver.key, rule, key)
+    }
+
+    /// Whether it covered all nodes or one of these, before it ran out.
+    pub(crate) fn covered_any<'a>(&self, mut nodes: impl Iterator<Item = &'a String>) -> bool {
+        self.is_whole() || nodes.any(|node| self.former_nodes.contains(&node.to_ascii_lowercase()))
     }
 
     /// Whether it covers all nodes.
@@ -156,6 +170,8 @@ impl Acceptance {
             },
             nodes: named.clone(),
             without_finding: Vec::new(),
+            is_checked: false,
+            former_nodes: BTreeSet::new(),
         };
         let WaiverKey::Rule(rule) = key_of(&waiver.key) else {
             return accepted;

@@ -186,8 +186,13 @@ pub fn waivers(style: &Style, out: &mut dyn Write) -> io::Result<()> {
         (
             "limits",
             "What was not assessed, the target and version-skew/no-legal-plan cannot be accepted. A waiver without a \
-             date, after its last day (UTC), of an unknown key or of nothing that is found does not hold: standard \
-             error names its file and line, and what to write.",
+             date, after its last day (UTC) or of an unknown key does not hold: standard error names its file and \
+             line, and what to write. It does the same for one that matches nothing, if the check of its key ran.",
+        ),
+        (
+            "budgets",
+            "A waiver of drain/disruption-budget can list budgets, each as NAMESPACE/NAME or NAMESPACE/*. That risk is \
+             found with --check-drains, and fails the gate with --fail-on-risk.",
         ),
     ] {
         labelled(theme, label, text, out)?;
@@ -201,7 +206,6 @@ pub fn waivers(style: &Style, out: &mut dyn Write) -> io::Result<()> {
     )
 }
 
-/// An example with two waivers.
 const WAIVER_EXAMPLE: &str = "\
 # A YAML list. key, until and reason are what a reader needs; nodes, pool or budgets make it smaller.
 - key: version-skew/kubelet-current
@@ -213,6 +217,10 @@ const WAIVER_EXAMPLE: &str = "\
   pool: gpu
   until: 2099-12-31
   reason: the same
+- key: drain/disruption-budget
+  budgets: [shop/db, batch/*]
+  until: 2099-12-31
+  reason: their owners move these pods before the drain
 ";
 
 /// Writes one rule, with its numbers for a cluster if there is a report.

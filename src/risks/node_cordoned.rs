@@ -2,7 +2,7 @@
 
 use foldhash::HashMap;
 
-use super::risk::{Check, Context, Evidence, Found, Source};
+use super::risk::{Check, Context, Evidence, Found, Needs, Source};
 use crate::inventory::Node;
 use crate::inventory::details::NodeDetails;
 use crate::inventory::taint::Taint;
@@ -11,6 +11,7 @@ use crate::policy::apiservers::Apiservers;
 
 pub(super) static CHECK: Check = Check {
     key: "node/cordoned",
+    needs: Needs::Upgrade,
     what: "Every worker is cordoned, or a step drains a worker by hand while no other worker takes pods and at least one \
            of them is cordoned. A worker takes none if it is NotReady or leaving, or has a NoSchedule or NoExecute taint that the \
            drained one lacks. A server of k3s or RKE2 counts as a worker, unless it has the taint of its role or \

@@ -27,6 +27,7 @@ use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, Manager, Spec};
 #[derive(Debug)]
 pub(crate) struct Check {
     pub(crate) key: &'static str,
+    pub(crate) needs: Needs,
     pub(crate) what: &'static str,
     pub(crate) why: &'static str,
     pub(crate) remedy: &'static str,
@@ -34,10 +35,20 @@ pub(crate) struct Check {
     pub(super) find: fn(&Context<'_>, &mut Found),
 }
 
+/// What a question must include for a check to run in full.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Needs {
+    Nothing,
+    /// A higher minor as the target.
+    Upgrade,
+    /// The disruption budgets, and a step that drains.
+    Drains,
+}
+
 impl Check {
     /// Whether it needs `--check-drains`.
     pub(crate) fn is_about_drains(&self) -> bool {
-        self.key.starts_with("drain/")
+        self.needs == Needs::Drains
     }
 }
 
@@ -266,7 +277,7 @@ impl Risk {
     }
 
     /// Its disruption budgets, each as `NAMESPACE/NAME`.
-    pub(super) fn budgets(&self) -> Vec<String> {
+    pub(crate) fn budgets(&self) -> Vec<String> {
         match &self.evidence {
             Evidence::Budget { namespace, name, .. } => vec![format!("{namespace}/{name}")],
             Evidence::SeveralBudgets { namespace, names } => {

@@ -242,6 +242,8 @@ impl From<&report::Accepted> for AcceptedOut {
             state,
             nodes,
             without_finding: _,
+            is_checked: _,
+            former_nodes: _,
         } = accepted;
         Self {
             key: waiver.key.to_text(),

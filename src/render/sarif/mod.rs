@@ -11,5 +11,6 @@ mod locate;
 mod log;
 mod model;
 mod results;
+mod waivers;
 
 pub(super) use log::write;

@@ -78,7 +78,13 @@ sarif! {
         message: Text,
         locations: [Location; 1],
         partial_fingerprints: Fingerprints,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        suppressions: Option<Vec<Suppression>>,
         properties: serde_json::Value,
+    }
+    struct Suppression {
+        kind: &'static str,
+        justification: String,
     }
     struct Fingerprints {
         primary_location_line_hash: String,

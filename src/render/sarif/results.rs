@@ -8,13 +8,14 @@ use serde_json::json;
 
 use super::locate::Locator;
 use super::model::{Fingerprints, NAMES, SarifResult, level, sentence, text};
+use super::waivers;
 use crate::inventory::component::Component;
 use crate::policy::evidence::{Evidence, Subject};
 use crate::policy::rules;
 use crate::render::escape::visible;
 use crate::render::lazy_list::LazyList;
 use crate::render::sentences;
-use crate::report::{FindingRow, Judgement, NodeRow, Severity};
+use crate::report::{FindingRow, GateCause, Judgement, NodeRow, Severity};
 use crate::risks::{CHECKS, Risk};
 
 /// The subject of a result.
@@ -90,7 +91,7 @@ pub(super) fn all<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> LazyLi
     LazyList::owning(results, move |found| {
         let (place, findings) = match found {
             Found::Findings(place, findings) => (place, findings),
-            Found::Risk(risk) => return risk_result(locator, risk),
+            Found::Risk(risk) => return risk_result(report, locator, risk),
         };
         let parts = findings
             .iter()
@@ -126,6 +127,8 @@ fn result(
     };
     let nodes = of(|finding| &finding.nodes);
     let object = place.object();
+    let failing = findings.iter().copied().filter(|it| it.fails_gate);
+    let run_out = waivers::run_out(report, &failing.map(GateCause::Finding));
     SarifResult {
         rule_id: rule.key(),
         rule_index: rules::ALL
@@ -133,11 +136,12 @@ fn result(
             .position(|listed| *listed == rule)
             .unwrap_or_default(),
         level: level(report.skip_of(first).map_or(severity, |_| Severity::Blocker)),
-        message: text(&format!("{}{}", place.words(), message(findings))),
+        message: text(&format!("{}{}{run_out}", place.words(), message(findings))),
         locations: locator.location(&object, objects(findings, &nodes).iter()),
         partial_fingerprints: Fingerprints {
             primary_location_line_hash: format!("{:016x}:1", fnv1a(&format!("{}\n{object}", rule.key()))),
         },
+        suppressions: waivers::of_findings(report, findings),
         properties: json!({
             "severity": severity.name(),
             "component": rule.component.map(Component::name),
@@ -156,7 +160,7 @@ fn result(
 }
 
 /// An error with `--fail-on-risk`, unless it is accepted.
-fn risk_result(locator: &Locator<'_>, risk: &Risk) -> SarifResult {
+fn risk_result(report: &Judgement, locator: &Locator<'_>, risk: &Risk) -> SarifResult {
     let own = CHECKS.iter().position(|check| check.key == risk.key());
     let severity = if risk.fails_gate() {
         Severity::Blocker
@@ -169,12 +173,16 @@ fn risk_result(locator: &Locator<'_>, risk: &Risk) -> SarifResult {
         .first()
         .map_or_else(|| "cluster".to_owned(), |pool| format!("pool/{pool}"));
     let (line, seen) = (sentences::risk::line(risk), sentences::risk::seen(risk));
+    let run_out = waivers::run_out(
+        report,
+        &risk.fails_gate().then_some(GateCause::Risk(risk)).into_iter(),
+    );
     SarifResult {
         rule_id: risk.key(),
         rule_index: rules::ALL.len() + own.unwrap_or_default(),
         level: level(severity),
         message: text(&format!(
-            "{} {}",
+            "{} {}{run_out}",
             sentence(&line),
             sentences::risk::remediation(risk)
         )),
@@ -182,6 +190,7 @@ fn risk_result(locator: &Locator<'_>, risk: &Risk) -> SarifResult {
         partial_fingerprints: Fingerprints {
             primary_location_line_hash: format!("{:016x}:1", fnv1a(&format!("{}\n{seen}", risk.key()))),
         },
+        suppressions: waivers::of_risk(report, risk),
         properties: json!({
             "accepted": risk.is_accepted(),
             "steps": risk.steps(),

@@ -7,6 +7,7 @@ use super::numbers::more;
 use super::pools::Pools;
 use super::rest::{left, unknown_patch};
 use super::risk;
+use super::waivers::run_out;
 use crate::report::{GateCause, Judgement, Severity, Verdict};
 
 /// The rule on pairs has a finding for each node, so there may be thousands of causes.
@@ -32,17 +33,19 @@ fn gate_cause(cause: GateCause<'_>, report: &Judgement) -> String {
 
 /// A line for each cause; none if the gate passes.
 pub(in crate::render) fn gate_causes(report: &Judgement) -> Vec<String> {
-    lines(report.gate_causes(), |cause| gate_cause(cause, report))
+    lines(report, report.gate_causes(), |cause| gate_cause(cause, report))
 }
 
 /// The same without the causes that the first words of the verdict stand for: BLOCKED, UNKNOWN, OUT OF POLICY or NOT DONE.
 pub(in crate::render) fn gate_causes_beside_verdict(report: &Judgement) -> Vec<String> {
-    lines(causes_beside_verdict(report), |cause| gate_cause(cause, report))
+    lines(report, causes_beside_verdict(report), |cause| {
+        gate_cause(cause, report)
+    })
 }
 
 /// The same below the whole first line of a finished upgrade or of `--verify`. A risk that it names has only its key.
 pub(in crate::render) fn gate_causes_below(report: &Judgement, first_line: &str) -> Vec<String> {
-    lines(causes_beside_verdict(report), |cause| match cause {
+    lines(report, causes_beside_verdict(report), |cause| match cause {
         // The line has the NotReady nodes in its own words.
         GateCause::Risk(own)
             if first_line.contains(&risk::title(own))
@@ -74,12 +77,20 @@ pub(crate) fn verdict_with_causes(report: &Judgement) -> String {
     parts.join(" · ")
 }
 
+/// The lines of these causes, and those of the waivers that have run out.
 fn lines<'a>(
+    report: &Judgement,
     mut causes: impl Iterator<Item = GateCause<'a>>,
     text: impl Fn(GateCause<'a>) -> String,
 ) -> Vec<String> {
     let mut lines: Vec<String> = causes.by_ref().take(LINES).map(text).collect();
     let rest = causes.count();
     lines.extend((rest > 0).then(|| more(rest, "cause")));
-    lines.iter().map(|line| format!("Gate fails: {line}")).collect()
+    let lines = lines.into_iter().map(|line| format!("Gate fails: {line}"));
+    lines.chain(expired_waivers(report)).collect()
+}
+
+/// A line for each waiver whose end fails the gate.
+pub(super) fn expired_waivers(report: &Judgement) -> impl Iterator<Item = String> {
+    run_out(report).map(|line| format!("Gate fails: {line}"))
 }

@@ -2,6 +2,7 @@
 
 use super::finding::title;
 use super::gap::dump_command;
+use super::gate_causes::expired_waivers;
 use super::headline::{is_next_blocked, next_minor};
 use super::numbers::{and, count};
 use super::pools::Pools;
@@ -51,6 +52,7 @@ pub(crate) fn gate_outcome(report: &Judgement) -> Option<String> {
     let parts: Vec<String> = [skip, outcome_beside_skip(report), drains]
         .into_iter()
         .flatten()
+        .chain(expired_waivers(report))
         .collect();
     (!parts.is_empty()).then(|| parts.join(" · "))
 }

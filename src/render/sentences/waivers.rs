@@ -2,7 +2,7 @@
 
 use super::numbers::names;
 use crate::policy::rules;
-use crate::report::{Accepted, Report, WaiverState};
+use crate::report::{Accepted, Judgement, Report, WaiverState};
 use crate::risks::CHECKS;
 use crate::typed_words::nearest;
 
@@ -39,27 +39,52 @@ pub(crate) fn acceptance(accepted: &Accepted) -> String {
     )
 }
 
+/// The waivers that have run out while their findings or risks fail the gate.
+pub(super) fn run_out(report: &Judgement) -> impl Iterator<Item = String> {
+    let expired = report
+        .accepted
+        .iter()
+        .filter(|it| it.state == WaiverState::Expired);
+    expired
+        .filter(|it| report.gate_causes().any(|cause| report.has_run_out_on(it, cause)))
+        .map(ended)
+}
+
+/// "the waiver of version-skew/kubelet-current on gpu-1 ended on 2026-12-31"
+pub(in crate::render) fn ended(accepted: &Accepted) -> String {
+    let waiver = &accepted.waiver;
+    let until = waiver.until.as_deref().unwrap_or_default();
+    format!("the waiver of {}{} ended on {until}", waiver.key, on(accepted))
+}
+
 /// What is wrong with the waivers, with file, line and correction. With several clusters, a waiver that is valid for
-/// one of them is not reported.
+/// one of them is not reported, and removal is advised only if its check ran on all.
 pub fn waiver_notes<'a>(reports: impl IntoIterator<Item = &'a Report>) -> Vec<String> {
-    let mut by_waiver: Vec<&Accepted> = Vec::new();
+    let mut by_waiver: Vec<(&Accepted, bool)> = Vec::new();
     for report in reports {
         for (place, accepted) in report.accepted.iter().enumerate() {
-            match by_waiver.get_mut(place) {
-                None => by_waiver.push(accepted),
-                Some(found) if accepted.state == WaiverState::Accepted => *found = accepted,
-                Some(_) => {}
+            let Some((found, is_checked)) = by_waiver.get_mut(place) else {
+                by_waiver.push((accepted, accepted.is_checked));
+                continue;
+            };
+            *is_checked &= accepted.is_checked;
+            if accepted.state == WaiverState::Accepted {
+                *found = accepted;
             }
         }
     }
-    by_waiver.into_iter().filter_map(note).collect()
+    let notes = by_waiver.into_iter();
+    notes
+        .filter_map(|(accepted, is_checked)| note(accepted, is_checked))
+        .collect()
 }
 
-fn note(accepted: &Accepted) -> Option<String> {
+fn note(accepted: &Accepted, is_checked: bool) -> Option<String> {
     let waiver = &accepted.waiver;
     let key = &waiver.key;
     let until = waiver.until.as_deref().unwrap_or_default();
     let said = match accepted.state {
+        WaiverState::Accepted | WaiverState::Unmatched if !is_checked => return None,
         WaiverState::Accepted if accepted.without_finding.is_empty() => return None,
         WaiverState::Accepted => format!(
             "no finding of {key} names {}; remove from nodes what is fixed or mistyped",
@@ -105,11 +130,12 @@ fn nearest_key(key: &str) -> Option<&'static str> {
     nearest(key, keys()).or_else(|| nearest(&format!("version-skew/{key}"), keys()))
 }
 
-/// The nodes or the pool of a waiver.
+/// The nodes, the pool or the budgets of a waiver.
 fn on(accepted: &Accepted) -> String {
     match (&accepted.waiver.pool, accepted.nodes.as_slice()) {
         (Some(pool), _) => format!(" in pool {pool}"),
-        (None, []) => String::new(),
+        (None, []) if accepted.waiver.budgets.is_empty() => String::new(),
+        (None, []) => format!(" for {}", names(&accepted.waiver.budgets, NAMES)),
         (None, nodes) => format!(" on {}", names(nodes, NAMES)),
     }
 }

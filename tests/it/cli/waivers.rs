@@ -110,7 +110,7 @@ fn the_file_is_explained_by_one_that_is_read() {
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     assert_eq!(
         report["accepted"].as_array().unwrap().len(),
-        2,
+        3,
         "{}",
         explained.stdout
     );

@@ -15,6 +15,7 @@ mod moved;
 mod room;
 mod static_pods;
 mod undrained;
+mod waivers;
 mod workers;
 
 use serde_json::{Value, json};
