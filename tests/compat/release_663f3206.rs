@@ -36,6 +36,7 @@ fn the_exit_codes_and_first_words_of_verify_stay() {
 #[test]
 fn what_is_left_is_a_cause_of_its_own() {
     let now = report(&["-f", KUBEADM, "--target=1.34.3", "--verify"]);
-    assert_eq!(now["gateCauses"], json!(["not-done"]));
+    // Its members of etcd still run 3.5.21, which the patch would take to 3.6.
+    assert_eq!(now["gateCauses"], json!(["control-plane/etcd-patch", "not-done"]));
     assert_eq!(now["progress"]["done"], false);
 }
