@@ -120,7 +120,7 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
     let to = rest.goal.minor();
     let mut wait = Wait::default();
     wait.add("control-plane", cluster.awaited(to));
-    let stays = |&node: &usize| !cluster.health.is_leaving(cluster.node(node));
+    let stays = |&node: &usize| !cluster.node(node).is_leaving();
     let is_awaited =
         |&node: &usize| rest.includes(&cluster.node(node).name) && !cluster.is_short_of(node, to);
     let mut included: Vec<usize> = cluster.judged().filter(is_awaited).collect();

@@ -2,14 +2,12 @@
 //! node is identified by its index in the inventory.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::LazyLock;
 
 use foldhash::{HashMap, HashSet};
 
 use super::hosts::{Hosts, Packages};
 use super::model::Patch;
 use crate::inventory::component::Component;
-use crate::inventory::details::NodeDetails;
 use crate::inventory::release::Release;
 use crate::inventory::runs::Runs;
 use crate::inventory::version::{Minor, Version};
@@ -18,9 +16,6 @@ use crate::plan::steps::{Direction, StepPool};
 use crate::platforms::{self, Keeps, KubeProxy, Manager, Spec, eks};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::goal::{Goal, Running};
-
-/// For a node of an inventory that comes without its objects. It gets more instructions and fewer commands.
-static UNSEEN: LazyLock<NodeDetails> = LazyLock::new(NodeDetails::default);
 
 pub(super) struct Cluster<'a> {
     pub(super) inventory: &'a Inventory,
@@ -57,7 +52,7 @@ pub(super) struct Cluster<'a> {
     counted: HashSet<(usize, Minor)>,
     /// How many other nodes the tasks of this step may replace, because they act on whole pools.
     pub(super) rest_of_pools: usize,
-    members: Vec<Member<'a>>,
+    members: Vec<Member>,
     by_name: HashMap<&'a str, usize>,
     /// The judged nodes of each pool.
     pools: HashMap<Option<&'a str>, Vec<usize>>,
@@ -74,9 +69,7 @@ pub(super) struct Host {
     pub(super) kubelet: Option<Minor>,
 }
 
-struct Member<'a> {
-    machine: &'a NodeDetails,
-    manager: &'static Manager,
+struct Member {
     /// Its kube-proxies with today's minor, each with the index of its workload unless it is a static pod.
     proxies: Vec<(Option<usize>, Minor)>,
     moved: Moved,
@@ -146,14 +139,13 @@ impl<'a> Cluster<'a> {
         cluster.control_plane_lacks_patch = inventory.instances.iter().any(|it| cluster.lacks_patch(it));
         let mut workloads = BTreeMap::new();
         for (index, node) in inventory.nodes.iter().enumerate() {
-            let machine = inventory.details.node(&node.name).unwrap_or(&UNSEEN);
-            let manager = cluster.platform.manager_of(node, machine);
+            let manager = node.managers.advised;
             cluster.by_name.insert(&node.name, index);
             if node.is_judged() {
                 cluster.pools.entry(node.pool.as_deref()).or_default().push(index);
             }
             if let Some(group) = manager
-                .group_name(node, &machine.owner)
+                .group_name(node, &node.machine.owner)
                 .filter(|_| node.virtual_node.is_none())
             {
                 cluster.groups.entry((manager, group)).or_default().push(index);
@@ -169,8 +161,6 @@ impl<'a> Cluster<'a> {
             });
             let proxies = proxies.collect();
             cluster.members.push(Member {
-                machine,
-                manager,
                 proxies,
                 moved: Moved::default(),
                 needs_new_pool: false,
@@ -184,9 +174,7 @@ impl<'a> Cluster<'a> {
     /// Whether a node keeps the platform's command from upgrading all kubelets.
     pub(super) fn has_foreign_node(&self) -> bool {
         self.platform.foreign_nodes.is_some()
-            && self
-                .real()
-                .any(|node| self.platform.is_foreign(self.machine(node)))
+            && self.real().any(|node| self.platform.is_foreign(self.node(node)))
     }
 
     pub(super) fn is_on(&self, platform: &Spec) -> bool {
@@ -213,16 +201,12 @@ impl<'a> Cluster<'a> {
         &self.inventory.nodes[node]
     }
 
-    pub(super) fn machine(&self, node: usize) -> &'a NodeDetails {
-        self.members[node].machine
-    }
-
     pub(super) fn packages(&self, node: usize) -> Option<Packages> {
-        self.machine(node).image.and_then(Packages::of)
+        self.node(node).machine.image.and_then(Packages::of)
     }
 
     pub(super) fn manager(&self, node: usize) -> &'static Manager {
-        self.members[node].manager
+        self.node(node).managers.advised
     }
 
     /// The managers of its nodes, in the order of their first nodes.
@@ -259,7 +243,7 @@ impl<'a> Cluster<'a> {
 
     pub(super) fn group_name(&self, node: usize) -> Option<&'a str> {
         self.manager(node)
-            .group_name(self.node(node), &self.machine(node).owner)
+            .group_name(self.node(node), &self.node(node).machine.owner)
     }
 
     /// The nodes that the manager upgrades together with this one; empty if it upgrades single nodes.
@@ -528,8 +512,7 @@ impl<'a> Cluster<'a> {
     /// Records that no newer image is built for these nodes. A managed pool cannot change its kind of image.
     pub(super) fn end_image(&mut self, names: &[String]) {
         for node in self.find_all(names) {
-            let member = &mut self.members[node];
-            member.needs_new_pool = member.manager.new_pool.is_some();
+            self.members[node].needs_new_pool = self.manager(node).new_pool.is_some();
         }
     }
 

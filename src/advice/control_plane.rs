@@ -279,14 +279,16 @@ fn control_plane_object(cluster: &Cluster<'_>, script: &mut Script) -> String {
     let machines = cluster
         .real()
         .filter(|&node| *cluster.manager(node) == cluster_api::CONTROL_PLANE_MACHINES);
-    let named = machines.map(|node| cluster.machine(node)).find_map(|machine| {
-        let kind = machine.owner.kind.as_deref()?;
-        Some(format!(
-            "`{}/{}`",
-            script.name(kind),
-            script.name(machine.owner.name.as_deref()?)
-        ))
-    });
+    let named = machines
+        .map(|node| &cluster.node(node).machine)
+        .find_map(|machine| {
+            let kind = machine.owner.kind.as_deref()?;
+            Some(format!(
+                "`{}/{}`",
+                script.name(kind),
+                script.name(machine.owner.name.as_deref()?)
+            ))
+        });
     named.unwrap_or_else(|| "the object that the Cluster's `spec.controlPlaneRef` names".to_owned())
 }
 

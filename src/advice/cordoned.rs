@@ -24,7 +24,7 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<usize> {
     let is_such = |&node: &usize| {
         cluster.node(node).cordoned
             && (cluster.manager(node).is_drained_by_hand() || has_stranded)
-            && !cluster.health.is_leaving(cluster.node(node))
+            && !cluster.node(node).is_leaving()
     };
     cluster.judged().filter(is_such).collect()
 }
@@ -39,7 +39,7 @@ pub(super) fn stays(cluster: &Cluster<'_>, node: usize, oldest: Minor) -> bool {
 fn too_new(cluster: &Cluster<'_>, oldest: Minor) -> BTreeSet<usize> {
     let is_such = |&node: &usize| {
         let own = cluster.node(node);
-        cluster.platform.is_too_new(own, oldest) && !cluster.health.is_leaving(own)
+        cluster.platform.is_too_new(own, oldest) && !own.is_leaving()
     };
     cluster.real().filter(is_such).collect()
 }

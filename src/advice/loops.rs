@@ -68,7 +68,7 @@ fn query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<
         let own = cluster.node(node);
         (
             &own.pool,
-            own.cordoned.then(|| cluster.health.is_leaving(own)),
+            own.cordoned.then(|| own.is_leaving()),
             cluster.manager(node),
             cluster.is_control_plane(node),
         )

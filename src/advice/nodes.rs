@@ -38,7 +38,7 @@ pub(super) fn tasks(
     let is_cordoned = |cluster: &Cluster<'_>, node| {
         cluster.node(node).cordoned
             && row_of(cluster, node).reach == Reach::DrainedHosts
-            && !cluster.health.is_leaving(cluster.node(node))
+            && !cluster.node(node).is_leaving()
     };
     let mut parts = split(nodes, |node| {
         let (own, row) = (cluster.node(node), row_of(cluster, node));
@@ -289,7 +289,7 @@ fn on_hosts(
     draft.hosts = Some(hosts);
     draft.packages = cluster.packages(nodes[0]);
     if first.cordoned && draft.row.reach == Reach::DrainedHosts {
-        let (uncordons, note) = if cluster.health.is_leaving(first) {
+        let (uncordons, note) = if first.is_leaving() {
             (Uncordons::Never, general::LEAVES_CORDONED)
         } else if many_are_cordoned {
             // Their checkbox follows the last block, and by then the drains would have cordoned all of them.
@@ -306,7 +306,8 @@ fn on_hosts(
         let mut without_room = nodes.to_vec();
         // Nodes with the same taints are room for each other, so the first stands for all.
         without_room.retain(|&node| {
-            taints.insert(&cluster.machine(node).repelling) && is_only_worker(cluster, node, nodes.len() == 1)
+            taints.insert(&cluster.node(node).machine.repelling)
+                && is_only_worker(cluster, node, nodes.len() == 1)
         });
         if !without_room.is_empty() {
             // A runbook has each caveat once, so the name also keeps that of another node.
@@ -329,16 +330,16 @@ fn is_only_worker(cluster: &Cluster<'_>, drained: usize, is_alone: bool) -> bool
     let is_alike = |&node: &usize| cluster.node(node).is_windows() == cluster.node(drained).is_windows();
     let alike = || cluster.real().filter(is_alike);
     let takes_pods = |&node: &usize| {
-        let (own, machine) = (cluster.node(node), cluster.machine(node));
+        let own = cluster.node(node);
         // The block that has upgraded a node has also waited until it is Ready.
         let is_ready = !own.is_not_ready() || cluster.has_moved(node);
         let is_open = is_ready && !cordoned::stays(cluster, node, cluster.control_plane);
         let counts = if node == drained {
             is_alone || is_open
         } else {
-            is_open && !cluster.health.is_leaving(own) && machine.admits_pods_of(cluster.machine(drained))
+            is_open && !own.is_leaving() && own.machine.admits_pods_of(&cluster.node(drained).machine)
         };
-        counts && cluster.platform.takes_pods(own, machine)
+        counts && cluster.platform.takes_pods(own)
     };
     alike().filter(takes_pods).eq([drained]) || alike().eq([drained])
 }

@@ -6,6 +6,7 @@ use super::draft::Draft;
 use super::script::Script;
 use crate::inventory::Instance;
 use crate::inventory::component::Component;
+use crate::inventory::runs::Down;
 use crate::platforms::general;
 
 /// Hosts get their blocks in this order.
@@ -26,7 +27,7 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<Host> {
     let is_set_aside = |node| {
         cluster.platform.has_control_nodes
             && cluster.node(node).excluded
-            && cluster.health.node(cluster.node(node)).is_some()
+            && Down::of(cluster.node(node)).is_some()
             && !cluster.restarted.contains(&node)
     };
     let nodes = cluster
@@ -103,7 +104,7 @@ pub(super) fn state(cluster: &Cluster<'_>, node: usize) -> State {
     let (own, health) = (cluster.node(node), &cluster.health);
     if !cluster.is_control_plane(node) || cluster.restarted.contains(&node) {
         State::Healthy
-    } else if health.node(own).is_some() {
+    } else if Down::of(own).is_some() {
         let serves = |other: usize| {
             let own = cluster.node(other);
             own.is_control_plane() && !own.is_not_ready() && !lacks_apiserver(cluster, other)

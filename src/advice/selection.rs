@@ -10,6 +10,7 @@ use super::script::Script;
 use super::wait::Wait;
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::release::Release;
+use crate::inventory::runs::Down;
 use crate::inventory::version::Minor;
 use crate::inventory::{Node, Workload};
 use crate::plan::steps::Step;
@@ -42,7 +43,7 @@ impl<'a> Selector<'a> {
             // The next MachineSet has the name of the MachineDeployment and another ending.
             (_, Some(pool))
                 if *manager == cluster_api::MACHINE_DEPLOYMENTS
-                    && cluster.machine(node).owner.name.as_deref() == Some(pool) =>
+                    && cluster.node(node).machine.owner.name.as_deref() == Some(pool) =>
             {
                 let is_labelled = own.labels.iter().any(|(_, value)| value == pool);
                 match pool.rsplit_once('-') {
@@ -281,7 +282,7 @@ impl<'a> Chosen<'_, 'a> {
         let cluster = self.cluster;
         let pools: BTreeSet<_> = moving.iter().map(|&node| &cluster.node(node).pool).collect();
         let mut down = self.nodes.clone();
-        down.retain(|&node| cluster.health.node(cluster.node(node)).is_some() && !moving.contains(&node));
+        down.retain(|&node| Down::of(cluster.node(node)).is_some() && !moving.contains(&node));
         for node in down.into_iter().take(MOST_NAMES) {
             let own = cluster.node(node);
             if cluster.has_lasting_name(node) {

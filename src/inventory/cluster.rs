@@ -3,16 +3,18 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
+use foldhash::HashSet;
+
 use super::component::{Component, Instance};
 use super::details::Details;
 use super::extras::Extras;
 use super::gap::{Gap, UnreadPod};
-use super::node::{KubeProxy, Node};
+use super::node::{KubeProxy, Node, Standing};
 use super::observed::{Connections, Origin};
-use super::platform::Detected;
+use super::platform::{Detected, Platform};
 use super::read_gap::Resource;
 use super::version::{Minor, Version};
-use crate::platforms::Product;
+use crate::platforms::{Managers, Product, Spec};
 
 /// Everything that was read of one cluster.
 #[derive(Clone, Debug, Default)]
@@ -59,6 +61,32 @@ pub struct Inventory {
 }
 
 impl Inventory {
+    /// Gives each node the facts that depend on the whole cluster. Reading ends with this, and no assumption changes them.
+    #[must_use]
+    pub fn settled(mut self) -> Self {
+        let (upgrader, local) = (Spec::of(&self), Spec::local(&self));
+        // AKS keeps the Nodes that it has deallocated. Elsewhere, a machine that is switched off is a fault.
+        let mut detected = self.distribution.iter().chain(&self.platform);
+        let deallocates = detected.any(|it| it.platform == Platform::Aks);
+        let apiservers = (self.instances.iter()).filter(|it| it.component == Component::KubeApiserver);
+        let members = self.details.static_pods.etcd.iter().map(|it| &it.node);
+        let hosts: HashSet<&String> = apiservers.map(|it| &it.node).chain(members).flatten().collect();
+        for node in &mut self.nodes {
+            let is_server = upgrader.has_server_role(node) || hosts.contains(&node.name);
+            node.standing = if is_server && node.virtual_node.is_none() {
+                Standing::Server
+            } else if node.machine.is_being_removed {
+                Standing::Removed
+            } else if deallocates && node.machine.is_shut_down {
+                Standing::Stopped
+            } else {
+                Standing::Worker
+            };
+            node.managers = Managers::of(node, upgrader, local);
+        }
+        self
+    }
+
     /// Whether any component's version was read.
     pub(crate) fn has_any_version(&self) -> bool {
         let proxies = self.nodes.iter().flat_map(|node| &node.proxies);

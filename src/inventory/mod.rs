@@ -18,6 +18,7 @@ pub(crate) mod health;
 pub mod image;
 pub(crate) mod k0s;
 pub mod labels;
+pub(crate) mod machine;
 mod node;
 pub mod observed;
 pub(crate) mod os_image;
@@ -38,7 +39,9 @@ pub mod version;
 
 pub use cluster::{Inventory, SetAside, WhySetAside};
 pub use component::{Instance, InstanceSource};
-pub use node::{Binding, BindingKind, KubeProxy, Kubelet, Node, ProxyUnit, Unread, VirtualNode, Workload};
+pub use node::{
+    Binding, BindingKind, KubeProxy, Kubelet, Node, ProxyUnit, Standing, Unread, VirtualNode, Workload,
+};
 #[cfg(feature = "live")]
 pub(crate) use reading::has_no_pods;
 pub use reading::{ReadOptions, read};

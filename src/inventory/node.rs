@@ -6,9 +6,11 @@ use std::fmt;
 use compact_str::CompactString;
 
 use super::component::{Component, Instance};
+use super::machine::Machine;
 use super::observed::Owner;
 use super::pool::PoolSource;
 use super::version::{Minor, Version};
+use crate::platforms::Managers;
 
 /// A node and its components.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -40,9 +42,39 @@ pub struct Node {
     pub runtime: Option<String>,
     /// Set on a control-plane node whose kubelet is upgraded together with its kube-apiserver.
     pub binding: Option<Binding>,
+    pub machine: Machine,
+    /// Like `managers`, this depends on the whole cluster: see [`Inventory::settled`](super::Inventory::settled).
+    pub standing: Standing,
+    pub managers: Managers,
+}
+
+/// Whether a node must run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Standing {
+    /// A host of the control plane or of etcd. It must run, also if it is excluded or being removed.
+    Server,
+    #[default]
+    Worker,
+    /// A worker that is being removed. Neither it nor its kube-proxy must run.
+    Removed,
+    /// The same for one that was stopped on purpose.
+    Stopped,
 }
 
 impl Node {
+    pub(crate) fn is_server(&self) -> bool {
+        self.standing == Standing::Server
+    }
+
+    pub(crate) const fn is_leaving(&self) -> bool {
+        matches!(self.standing, Standing::Removed | Standing::Stopped)
+    }
+
+    /// Whether it is judged, and not leaving.
+    pub(crate) fn must_run(&self) -> bool {
+        self.is_judged() && !self.is_leaving()
+    }
+
     /// Whether it has a control-plane role.
     pub fn is_control_plane(&self) -> bool {
         let mut roles = self.roles.iter();

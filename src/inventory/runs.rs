@@ -7,12 +7,10 @@ use super::component::Component;
 use super::extras::Controller;
 use super::gap::WhyUnread;
 use super::health::Unwell;
-use super::platform::Platform;
 use super::read_gap::Resource;
 use super::selector::NodeSelector;
 use super::static_pods::{EtcdMember, Missing};
 use super::{Instance, Inventory, KubeProxy, Node, ProxyUnit};
-use crate::platforms::Spec;
 
 /// Why something that must run does not.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -26,10 +24,19 @@ pub(crate) enum Down {
     Missing(String, Missing),
 }
 
+impl Down {
+    pub(crate) fn of(node: &Node) -> Option<Self> {
+        (node.is_not_ready() && !node.is_leaving()).then(|| Self::Node(node.name.clone()))
+    }
+}
+
 pub(crate) struct Runs<'a> {
     inventory: &'a Inventory,
-    servers: HashSet<&'a str>,
+    /// These are for pods, which only name their node.
     leaving: HashSet<&'a str>,
+    not_ready: HashSet<&'a str>,
+    /// The pods of a Node are removed a while after it.
+    gone: HashSet<&'a str>,
     /// The containers that never ran, by component and pod. Their status may not say so yet.
     pending: HashMap<(Component, &'a str), Unwell>,
     /// The ended kube-proxy of each node that has no other.
@@ -39,20 +46,21 @@ pub(crate) struct Runs<'a> {
 
 impl<'a> Runs<'a> {
     pub(crate) fn of(inventory: &'a Inventory) -> Self {
-        let servers = servers(inventory);
-        // AKS keeps the Nodes that it has deallocated. Elsewhere, a machine that is switched off is a fault.
-        let mut detected = inventory.distribution.iter().chain(&inventory.platform);
-        let deallocates = detected.any(|it| it.platform == Platform::Aks);
-        let leaving = inventory.nodes.iter().filter(|node| {
-            let own = inventory.details.node(&node.name);
-            own.is_some_and(|it| it.is_being_removed || deallocates && it.is_shut_down)
-                && !servers.contains(node.name.as_str())
-        });
+        let such = |is: fn(&Node) -> bool| {
+            inventory
+                .nodes
+                .iter()
+                .filter(move |it| is(it))
+                .map(|it| it.name.as_str())
+        };
+        let unlisted = inventory.stray_proxies.iter().filter_map(|it| it.node.as_deref());
+        let has_all_nodes = !inventory.leaves_out(Resource::Nodes);
         let unread = |why| inventory.unread.iter().filter(move |pod| pod.why == why);
         Self {
             inventory,
-            leaving: leaving.map(|node| node.name.as_str()).collect(),
-            servers,
+            leaving: such(Node::is_leaving).collect(),
+            not_ready: such(Node::is_not_ready).collect(),
+            gone: unlisted.filter(|_| has_all_nodes).collect(),
             missing: inventory.details.static_pods.missing(inventory),
             pending: unread(WhyUnread::NeverRan)
                 .map(|pod| ((pod.component, pod.pod.as_str()), Unwell::of_unread(pod)))
@@ -63,46 +71,22 @@ impl<'a> Runs<'a> {
         }
     }
 
-    /// Whether it is a host of the control plane or of etcd. It must run, also if it is excluded or being removed.
-    pub(crate) fn is_server(&self, node: &Node) -> bool {
-        self.servers.contains(node.name.as_str())
-    }
-
-    /// Whether it is a worker that is being removed, or was stopped on purpose. Neither it nor its kube-proxy must run.
-    pub(crate) fn is_leaving(&self, node: &Node) -> bool {
-        self.leaving.contains(node.name.as_str())
-    }
-
-    /// Whether it is judged, and not leaving.
-    pub(crate) fn must_run(&self, node: &Node) -> bool {
-        node.is_judged() && !self.is_leaving(node)
-    }
-
     /// Whether a goal or a wait asks for the version of this kube-proxy. No DaemonSet updates a pod on a leaving node.
     pub(crate) fn awaits(&self, proxy: &KubeProxy) -> bool {
         match proxy.node.as_deref() {
             Some(node) if self.leaving.contains(node) => {
                 proxy.unit == ProxyUnit::Static && proxy.version.is_some()
             }
-            Some(node) if self.has_left(node) => {
+            Some(node) if self.gone.contains(node) => {
                 !self.pending.contains_key(&(Component::KubeProxy, &proxy.pod))
             }
             _ => true,
         }
     }
 
-    /// The pods of a Node are removed a while after it.
-    fn has_left(&self, node: &str) -> bool {
-        self.inventory.node(node).is_none() && !self.inventory.leaves_out(Resource::Nodes)
-    }
-
-    pub(crate) fn node(&self, node: &Node) -> Option<Down> {
-        (node.is_not_ready() && !self.is_leaving(node)).then(|| Down::Node(node.name.clone()))
-    }
-
     pub(crate) fn kube_proxy(&self, proxy: &KubeProxy) -> Option<Down> {
         let node = proxy.node.as_deref();
-        if node.is_some_and(|it| self.leaving.contains(it) || self.has_left(it)) {
+        if node.is_some_and(|it| self.leaving.contains(it) || self.gone.contains(it)) {
             return None;
         }
         self.on(node, self.container(Component::KubeProxy, &proxy.pod))
@@ -113,7 +97,7 @@ impl<'a> Runs<'a> {
         let pod = self
             .ended
             .get(node.name.as_str())
-            .filter(|_| !self.is_leaving(node))?;
+            .filter(|_| !node.is_leaving())?;
         self.on(Some(&node.name), Some(pod))
     }
 
@@ -162,29 +146,9 @@ impl<'a> Runs<'a> {
     }
 
     fn on(&self, node: Option<&str>, container: Option<&Unwell>) -> Option<Down> {
-        match node.and_then(|name| self.inventory.node(name)) {
-            Some(node) if node.is_not_ready() => Some(Down::Node(node.name.clone())),
+        match node {
+            Some(node) if self.not_ready.contains(node) => Some(Down::Node(node.to_owned())),
             _ => container.cloned().map(Down::Container),
         }
     }
-}
-
-/// The nodes with the role of a server, a kube-apiserver or a member of etcd.
-fn servers(inventory: &Inventory) -> HashSet<&str> {
-    let apiservers = inventory
-        .instances
-        .iter()
-        .filter(|it| it.component == Component::KubeApiserver);
-    let hosts =
-        (apiservers.map(|it| &it.node)).chain(inventory.details.static_pods.etcd.iter().map(|it| &it.node));
-    let platform = Spec::of(inventory);
-    let by_role = inventory
-        .nodes
-        .iter()
-        .filter(|node| platform.has_server_role(node));
-    (hosts.flatten().filter_map(|name| inventory.node(name)))
-        .chain(by_role)
-        .filter(|node| node.virtual_node.is_none())
-        .map(|node| node.name.as_str())
-        .collect()
 }

@@ -103,10 +103,7 @@ impl StaticPods {
             && hosts.iter().any(|host| has_member(host))
             && self.etcd.iter().all(|it| it.node.is_some());
         let comes_or_goes = |host: &Node| {
-            inventory
-                .details
-                .node(&host.name)
-                .is_some_and(|it| it.has_deletion_time)
+            host.machine.has_deletion_time
                 || host.is_control_plane() && !ON_EVERY_HOST.iter().any(|it| self.has(*it, host))
         };
         let of_host = |&host: &&'a Node| {

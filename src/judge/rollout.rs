@@ -4,7 +4,6 @@ use super::error::Error;
 use super::options::Options;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::{Inventory, Node};
-use crate::platforms::{Owner, Spec};
 use crate::policy::goal::{Goal, Running};
 use crate::policy::rules::rollout::{is_listed, listed};
 use crate::render::sentences::names;
@@ -37,17 +36,8 @@ pub(super) fn check(
     let meets = |node: &Node| Running::kubelet(node)?.meets(goal.release, false);
     let judged = || inventory.nodes.iter().filter(|node| node.is_judged());
     // The nodes that a provider has replaced are gone, and the same command is typed again afterwards.
-    let (platform, unknown) = (Spec::of(inventory), Owner::default());
-    let replaced = || {
-        judged().filter(|node| {
-            let owner = inventory
-                .details
-                .node(&node.name)
-                .map_or(&unknown, |it| &it.owner);
-            platform.manager(node, owner).replaces_nodes()
-        })
-    };
-    let may_be_replaced = replaced().any(|node| !options.verify || meets(node) == Some(true));
+    let mut replaced = judged().filter(|node| node.managers.own.replaces_nodes());
+    let may_be_replaced = replaced.any(|node| !options.verify || meets(node) == Some(true));
     if may_be_replaced || !judged().any(|node| meets(node) == Some(false)) {
         return Ok(());
     }

@@ -35,7 +35,7 @@ pub fn judge_inventory(
     options: &Options,
     done: &[Step],
 ) -> Result<Judgement, Error> {
-    Seen::without_excluded(inventory, source, options)?.judge(options, done)
+    Seen::without_excluded(inventory.settled(), source, options)?.judge(options, done)
 }
 
 impl Seen {

@@ -7,7 +7,7 @@ use super::steps::{Plan, StepKind};
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Inventory, Node};
 pub(crate) use crate::platforms::Loss;
-use crate::platforms::{Carried, Follows, Keeps, Owner, Spec};
+use crate::platforms::{Carried, Follows, Keeps, Spec};
 
 /// The default is right for a rollback, and where there is no plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -47,9 +47,7 @@ impl Followers {
         nodes.sort_unstable();
         Some(Self {
             platform: platform.known_title(),
-            keeps: followers()
-                .map(|node| platform.manager(node, &Owner::default()).keeps)
-                .max()?,
+            keeps: followers().map(|node| node.managers.by_labels.keeps).max()?,
             nodes,
         })
     }
@@ -70,10 +68,7 @@ impl Outrun {
         let loses = platform.habits.lagging_workers?;
         let allows_lockstep = !flags.keep_rollback && flags.finish_nodes != Some(false);
         // talosctl upgrades all kubelets or none.
-        let stops_talosctl = |node: &Node| {
-            let machine = inventory.details.node(&node.name);
-            node.excluded || machine.is_some_and(|it| platform.is_foreign(it))
-        };
+        let stops_talosctl = |node: &Node| node.excluded || platform.is_foreign(node);
         let is_worth_saying = match loses {
             Loss::InPlaceUpgrade | Loss::Scaling => true,
             Loss::Talosctl => allows_lockstep && !inventory.nodes.iter().any(stops_talosctl),
@@ -85,7 +80,7 @@ impl Outrun {
         let can_lose = |node: &Node| match loses {
             Loss::InPlaceUpgrade | Loss::Scaling => !node.is_control_plane(),
             Loss::SingleMinors if platform.has_server_role(node) => false,
-            Loss::SingleMinors | Loss::Talosctl => platform.follows(node) == Follows::Never,
+            Loss::SingleMinors | Loss::Talosctl => node.managers.by_labels.follows == Follows::Never,
         };
         let concerned = inventory
             .nodes

@@ -53,7 +53,7 @@ pub(crate) fn if_needed(
                 .nodes
                 .iter()
                 .enumerate()
-                .filter(|(_, it)| runs.is_leaving(it))
+                .filter(|(_, it)| it.is_leaving())
             {
                 planned.to_mut().nodes[at].proxies.retain(|it| runs.awaits(it));
             }

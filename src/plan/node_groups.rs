@@ -3,24 +3,21 @@
 
 use foldhash::HashMap;
 
-use crate::inventory::details::Details;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node};
-use crate::platforms::{Owner, Spec};
+use crate::platforms::Owner;
 
 /// The newest kubelet of each such pool. Excluded nodes count, because a provider does not know of `--exclude`.
 pub(super) struct NewestInGroup<'a> {
-    platform: &'static Spec,
-    details: &'a Details,
+    by_owner: bool,
     minors: HashMap<&'a str, Minor>,
 }
 
 impl<'a> NewestInGroup<'a> {
-    pub(super) fn of(inventory: &'a Inventory, details: &'a Details) -> Self {
+    pub(super) fn of(inventory: &'a Inventory, by_owner: bool) -> Self {
         let mut groups = Self {
-            platform: Spec::of(inventory),
-            details,
+            by_owner,
             minors: HashMap::default(),
         };
         for node in inventory.nodes.iter().filter(|node| node.virtual_node.is_none()) {
@@ -43,8 +40,11 @@ impl<'a> NewestInGroup<'a> {
             kind: None,
             name: None,
         };
-        let owner = self.details.node(&node.name).map_or(&UNKNOWN, |it| &it.owner);
-        let manager = self.platform.manager(node, owner);
+        let (manager, owner) = if self.by_owner {
+            (node.managers.own, &node.machine.owner)
+        } else {
+            (node.managers.by_labels, &UNKNOWN)
+        };
         let has_one_version = manager.has_one_image || node.pool_source == Some(PoolSource::NodeGroup);
         (manager.group_name(node, owner)).or(node.pool.as_deref().filter(|_| has_one_version))
     }

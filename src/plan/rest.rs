@@ -10,7 +10,7 @@ use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::runs::Runs;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{Inventory, KubeProxy, Node, ProxyUnit};
+use crate::inventory::{Inventory, KubeProxy, Node, ProxyUnit, Standing};
 use crate::platforms::{self, Carried, Spec};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::goal::{Goal, Running};
@@ -127,26 +127,21 @@ impl Rest {
                 rest.add_workload_pod(proxy, None, &carried);
             }
         }
-        rest.is_all_leaving = rest.finds_all_leaving(inventory, &runs);
+        rest.is_all_leaving = rest.finds_all_leaving(inventory);
         rest
     }
 
     /// A pool that was stopped on purpose will come back, and any worker that stays can show that the goal works.
-    fn finds_all_leaving(&self, inventory: &Inventory, runs: &Runs<'_>) -> bool {
+    fn finds_all_leaving(&self, inventory: &Inventory) -> bool {
         let judged = || inventory.nodes.iter().filter(|node| node.is_judged());
         let included = || judged().filter(|node| self.includes(&node.name));
-        let is_stopped = |node: &Node| {
-            inventory
-                .details
-                .node(&node.name)
-                .is_some_and(|it| !it.is_being_removed)
-        };
+        let is_stopped = |node: &Node| node.standing == Standing::Stopped;
         let shows_goal = |node: &Node| {
             let meets = Running::kubelet(node).and_then(|it| it.meets(self.goal.release, self.is_rollback));
-            meets == Some(true) && runs.must_run(node) && !runs.is_server(node)
+            meets == Some(true) && node.must_run() && !node.is_server()
         };
         included().next().is_some()
-            && included().all(|node| runs.is_leaving(node))
+            && included().all(|node| node.is_leaving())
             && !(included().all(is_stopped) && judged().any(shows_goal))
     }
 

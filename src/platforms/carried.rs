@@ -3,7 +3,7 @@
 use foldhash::HashMap;
 
 use super::find::habits;
-use super::manager::{Follows, Owner};
+use super::manager::Follows;
 use super::spec::{KubeProxy as Update, Spec};
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, KubeProxy, Node};
@@ -24,7 +24,7 @@ impl<'a> Carried<'a> {
         let mut is_level: HashMap<&str, bool> = HashMap::default();
         if platform.managers.iter().any(|it| it.follows == Follows::IfLevel) {
             for node in inventory.nodes.iter().filter(|node| node.virtual_node.is_none()) {
-                if let Some(group) = platform.group(node) {
+                if let Some((_, group)) = node.managers.by_labels.group_label(node) {
                     *is_level.entry(group).or_default() |= node.kubelet_minor() >= oldest;
                 }
             }
@@ -38,12 +38,12 @@ impl<'a> Carried<'a> {
 
     /// Whether the platform certainly takes this node to each new minor.
     pub(crate) fn moves_node(&self, node: &Node) -> bool {
-        match self.platform.follows(node) {
+        let manager = node.managers.by_labels;
+        match manager.follows {
             Follows::Always => true,
-            Follows::IfLevel => self
-                .platform
-                .group(node)
-                .is_some_and(|it| self.is_level.get(it) == Some(&true)),
+            Follows::IfLevel => {
+                (manager.group_label(node)).is_some_and(|(_, it)| self.is_level.get(it) == Some(&true))
+            }
             Follows::Maybe | Follows::Never => false,
         }
     }
@@ -58,10 +58,8 @@ impl<'a> Carried<'a> {
 
     /// Whether the control plane step upgrades this node: by itself, or because the node is one of its servers.
     pub(crate) fn is_part_of_step(&self, node: &Node) -> bool {
-        let is_server = || {
-            (node.is_control_plane() || node.roles.iter().any(|role| role == "etcd"))
-                && self.platform.manager(node, &Owner::default()).server.is_some()
-        };
-        node.binding.is_some() || is_server() || self.moves_node(node)
+        let is_server =
+            (node.is_control_plane() || node.has_etcd_role()) && node.managers.by_labels.server.is_some();
+        node.binding.is_some() || is_server || self.moves_node(node)
     }
 }

@@ -1,10 +1,9 @@
 //! Finds the platform that upgrades a cluster, and the manager of each of its nodes.
 
-use super::manager::{Follows, Manager, Owner};
+use super::manager::{Manager, Owner};
 use super::spec::{ChosenManager, Habits, SELF_MANAGED, Spec, Variant, WayBack};
 use super::{ALL, cluster_api, eks, general, local};
 use crate::inventory::component::Component;
-use crate::inventory::details::NodeDetails;
 use crate::inventory::image::Reference;
 use crate::inventory::labels::CANONICAL_ROLE;
 use crate::inventory::platform::Detected;
@@ -30,10 +29,9 @@ impl Product {
             Variant::OwnApiservers => inventory.hosts_its_apiservers(),
         });
         let variant = variant.map(|&(_, spec)| spec);
-        let machines = nodes.filter_map(|node| Some((node, inventory.details.node(&node.name)?)));
         Self {
             variant,
-            local: local::find(variant.unwrap_or(platform), &machines),
+            local: local::find(variant.unwrap_or(platform), &nodes),
         }
     }
 
@@ -92,25 +90,23 @@ impl Spec {
         first.into_iter().chain(self.managers.iter().copied())
     }
 
-    /// What upgrades this node.
-    pub(crate) fn manager(&self, node: &Node, owner: &Owner) -> &'static Manager {
+    fn first_manager(&self, node: &Node, owner: &Owner) -> &'static Manager {
         let found = self.all_managers().find(|manager| manager.manages(node, owner));
         found.unwrap_or(&general::HOSTS)
     }
 
-    /// The same for a node whose operating system is known too.
-    pub(crate) fn manager_of(&self, node: &Node, machine: &NodeDetails) -> &'static Manager {
-        let spec = if self.is_foreign(machine) {
+    fn manager(&self, node: &Node) -> &'static Manager {
+        let spec = if self.is_foreign(node) {
             &SELF_MANAGED
         } else {
             self
         };
-        spec.manager(node, &machine.owner)
+        spec.first_manager(node, &node.machine.owner)
     }
 
-    /// Whether the platform upgrades only its own operating system, and this machine runs another.
-    pub(crate) fn is_foreign(&self, machine: &NodeDetails) -> bool {
-        self.foreign_nodes.is_some() && machine.has_general_system
+    /// Whether the platform upgrades only its own operating system, and this node runs another.
+    pub(crate) fn is_foreign(&self, node: &Node) -> bool {
+        self.foreign_nodes.is_some() && node.machine.has_general_system
     }
 
     /// Whether a role of the node shows that it runs a part of the control plane.
@@ -130,20 +126,46 @@ impl Spec {
     }
 
     /// Whether the pods of a drained node can go to this one while it is well.
-    pub(crate) fn takes_pods(&self, node: &Node, machine: &NodeDetails) -> bool {
-        let is_open = !self.has_server_role(node) || self.servers_take_pods && !machine.has_server_taint;
+    pub(crate) fn takes_pods(&self, node: &Node) -> bool {
+        let is_open = !self.has_server_role(node) || self.servers_take_pods && !node.machine.has_server_taint;
         is_open && node.virtual_node.is_none() && !node.fargate
     }
+}
 
-    /// The group that the platform sets to one version with this node, whatever `--pool-label` says.
-    pub(crate) fn group<'a>(&self, node: &'a Node) -> Option<&'a str> {
-        let (_, name) = self.manager(node, &Owner::default()).group_label(node)?;
-        Some(name)
+/// What upgrades a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Managers {
+    pub(crate) own: &'static Manager,
+    /// The one whose procedure the operator follows. It differs on a local cluster.
+    pub(crate) advised: &'static Manager,
+    /// As the labels alone show it. The planner asks this for what moves by itself, because it has other rules for the
+    /// machines of Cluster API, and for a rollback, in which owners can regroup nodes.
+    pub(crate) by_labels: &'static Manager,
+}
+
+impl Default for Managers {
+    fn default() -> Self {
+        let (own, advised, by_labels) = (&general::HOSTS, &general::HOSTS, &general::HOSTS);
+        Self {
+            own,
+            advised,
+            by_labels,
+        }
     }
+}
 
-    /// Whether this node goes to the new minor by itself when the control plane is upgraded.
-    pub(crate) fn follows(&self, node: &Node) -> Follows {
-        self.manager(node, &Owner::default()).follows
+impl Managers {
+    pub(crate) fn of(node: &Node, upgrader: &Spec, local: Option<&Spec>) -> Self {
+        let (own, nobody) = (upgrader.manager(node), Owner::default());
+        Self {
+            own,
+            advised: local.map_or(own, |it| it.manager(node)),
+            by_labels: if node.machine.owner == nobody && !upgrader.is_foreign(node) {
+                own
+            } else {
+                upgrader.first_manager(node, &nobody)
+            },
+        }
     }
 }
 

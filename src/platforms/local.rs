@@ -6,7 +6,6 @@ use super::row::{Reach, Row, instruction};
 use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, SELF_MANAGED, Spec, WayBack};
 use super::{general, k3s, kubeadm};
 use crate::inventory::Node;
-use crate::inventory::details::NodeDetails;
 use crate::policy::rollback::offers::Offered;
 
 /// <https://github.com/kubernetes/minikube/blob/master/pkg/minikube/bootstrapper/kubeadm/kubeadm.go>
@@ -33,26 +32,25 @@ pub(crate) fn known_image(text: &str) -> Option<&'static str> {
 /// The product that has made a cluster with these nodes, and with the platform `inside`.
 pub(super) fn find<'a>(
     inside: &Spec,
-    nodes: &(impl Iterator<Item = (&'a Node, &'a NodeDetails)> + Clone),
+    nodes: &(impl Iterator<Item = &'a Node> + Clone),
 ) -> Option<&'static Spec> {
-    let any = |shows: fn(&Node, &NodeDetails) -> bool| nodes.clone().any(|(node, own)| shows(node, own));
+    let any = |shows: fn(&Node) -> bool| nodes.clone().any(shows);
     // A real cluster can have one node with such an image or name, and must not get the advice to delete it.
-    let all = |shows: fn(&Node, &NodeDetails) -> bool| {
-        any(shows) && nodes.clone().all(|(node, own)| shows(node, own))
-    };
+    let all = |shows: fn(&Node) -> bool| any(shows) && nodes.clone().all(shows);
     let is_k3s = *inside == k3s::SPEC;
     let may_be_kubeadm = [&kubeadm::SPEC, &general::UNKNOWN].contains(&inside);
-    if may_be_kubeadm && any(|node, _| MINIKUBE_LABELS.iter().any(|key| node.label(key).is_some())) {
+    if may_be_kubeadm && any(|node| MINIKUBE_LABELS.iter().any(|key| node.label(key).is_some())) {
         Some(&MINIKUBE)
-    } else if may_be_kubeadm && any(|_, own| own.is_of_kind) {
+    } else if may_be_kubeadm && any(|node| node.machine.is_of_kind) {
         Some(&KIND)
-    } else if may_be_kubeadm && all(|_, own| own.laptop_image == Some(DOCKER_IMAGE)) {
+    } else if may_be_kubeadm && all(|node| node.machine.laptop_image == Some(DOCKER_IMAGE)) {
         Some(&DOCKER_DESKTOP)
-    } else if is_k3s && all(|node, own| node.name.starts_with("k3d-") && own.laptop_image == Some(K3S_IMAGE))
+    } else if is_k3s
+        && all(|node| node.name.starts_with("k3d-") && node.machine.laptop_image == Some(K3S_IMAGE))
     {
         Some(&K3D)
     } else if is_k3s
-        && all(|node, own| node.name == "lima-rancher-desktop" || own.laptop_image == Some(RANCHER_IMAGE))
+        && all(|node| node.name == "lima-rancher-desktop" || node.machine.laptop_image == Some(RANCHER_IMAGE))
     {
         Some(&RANCHER_DESKTOP)
     } else {

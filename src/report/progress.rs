@@ -4,10 +4,8 @@ use super::judgement::{Expects, Judgement, Outcome};
 use super::{Evidence, Severity, TargetKind, Verified};
 use crate::inventory::component::Component;
 use crate::inventory::gap::Capability;
-use crate::inventory::runs::Runs;
-use crate::inventory::{Inventory, ProxyUnit};
+use crate::inventory::{Inventory, Node, ProxyUnit};
 use crate::plan::rest::{Lag, Rest};
-use crate::platforms::{Owner, Spec};
 use crate::policy::goal::Running;
 use crate::policy::rules::About;
 
@@ -16,15 +14,16 @@ impl Judgement {
     pub(crate) fn settle_progress(&mut self, mut rest: Option<Rest>, inventory: &Inventory) {
         let mut gaps = self.not_assessed.iter();
         let is_unread = gaps.any(|gap| gap.required && gap.capability() == Capability::Versions);
-        let runs = Runs::of(inventory);
-        let leaving = inventory
-            .nodes
-            .iter()
-            .filter(|node| node.is_judged() && runs.is_leaving(node));
-        self.leaving = leaving.map(|node| node.name.clone()).collect();
-        let servers = inventory.nodes.iter().filter(|node| runs.is_server(node));
-        self.servers = servers.map(|node| node.name.clone()).collect();
-        self.cordoned_hosts = cordoned_hosts(inventory, &runs);
+        let names = |is: fn(&Node) -> bool| {
+            inventory
+                .nodes
+                .iter()
+                .filter(move |it| is(it))
+                .map(|it| it.name.clone())
+        };
+        self.leaving = names(|node| node.is_judged() && node.is_leaving()).collect();
+        self.servers = names(Node::is_server).collect();
+        self.cordoned_hosts = names(is_cordoned_host).collect();
         // Only `--verify` holds a cluster to a target that it has passed.
         self.behind = rest.take_if(|it| it.goal.is_passed && self.expects != Expects::End);
         self.rest = rest.map(|rest| self.with_mended(rest, inventory, is_unread));
@@ -92,19 +91,7 @@ impl Judgement {
     }
 }
 
-/// The judged nodes that are cordoned, and that no provider is about to replace.
-fn cordoned_hosts(inventory: &Inventory, runs: &Runs<'_>) -> Vec<String> {
-    let (platform, unknown) = (Spec::of(inventory), Owner::default());
-    let cordoned = inventory
-        .nodes
-        .iter()
-        .filter(|node| node.cordoned && runs.must_run(node));
-    let hosts = cordoned.filter(|node| {
-        let owner = inventory
-            .details
-            .node(&node.name)
-            .map_or(&unknown, |it| &it.owner);
-        !platform.manager(node, owner).replaces_nodes()
-    });
-    hosts.map(|node| node.name.clone()).collect()
+/// Whether it is cordoned, and no provider is about to replace it.
+fn is_cordoned_host(node: &Node) -> bool {
+    node.cordoned && node.must_run() && !node.managers.own.replaces_nodes()
 }

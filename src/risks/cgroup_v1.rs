@@ -4,7 +4,6 @@
 use super::last_minor;
 use super::risk::{CgroupSign, Check, Context, Evidence, Found, Needs, Source};
 use crate::inventory::Node;
-use crate::inventory::details::NodeDetails;
 use crate::inventory::labels::ACK_CGROUP;
 use crate::inventory::os_image::{Release, System};
 use crate::inventory::version::Minor;
@@ -75,11 +74,11 @@ fn find(context: &Context<'_>, found: &mut Found) {
         return;
     }
     let platforms = context.platforms();
-    for (node, machine) in context.machines() {
+    for node in context.machines() {
         // A node whose image ends is replaced anyway, which the other risk says.
-        if let Some((sign, source)) = sign(node, machine)
+        if let Some((sign, source)) = sign(node)
             && !node.fargate
-            && last_minor::end_of(platforms, node, machine).is_none()
+            && last_minor::end_of(platforms, node).is_none()
             && let Some(steps) = stopped(context, node, sign)
         {
             let refusal = context.upgrader.refuses_cgroup_v1;
@@ -125,17 +124,20 @@ fn refused_hops(context: &Context<'_>, node: &Node) -> Option<Vec<usize>> {
     first.or_else(|| context.hop_to(LAST.next()).filter(|_| today == LAST))
 }
 
-fn sign(node: &Node, machine: &NodeDetails) -> Option<(CgroupSign, Source)> {
+fn sign(node: &Node) -> Option<(CgroupSign, Source)> {
     match node.label(ACK_CGROUP) {
         Some("v1") => return Some((CgroupSign::Label, ACK)),
         Some("v2") => return None,
         _ => {}
     }
-    let by_system = machine.image.and_then(|image| {
+    let by_system = node.machine.image.and_then(|image| {
         let &(_, (major, minor), source) = V2_FROM.iter().find(|(system, ..)| *system == image.system)?;
         (image.release < Release { major, minor }).then_some((CgroupSign::System(image), source))
     });
     let is_linux = node.os.as_deref().is_none_or(|os| os == "linux");
-    let kernel = machine.kernel.filter(|kernel| is_linux && *kernel < V2_KERNEL);
+    let kernel = node
+        .machine
+        .kernel
+        .filter(|kernel| is_linux && *kernel < V2_KERNEL);
     by_system.or(kernel.map(|kernel| (CgroupSign::Kernel(kernel), RUNC)))
 }

@@ -33,7 +33,7 @@ const CONTROLLERS: Source = Source {
 
 fn find(context: &Context<'_>, found: &mut Found) {
     let (inventory, runs) = (context.inventory, &context.runs);
-    let is_dead_server = |node: &Node| runs.is_server(node) && runs.node(node).is_some();
+    let is_dead_server = |node: &Node| node.is_server() && Down::of(node).is_some();
     let controllers = context.inventory.extras.controllers.iter();
     for controller in controllers.filter(|it| runs.is_controller_down(it, context.exclude)) {
         let mut nodes = inventory.nodes.iter();

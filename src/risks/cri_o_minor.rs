@@ -29,12 +29,12 @@ fn find(context: &Context<'_>, found: &mut Found) {
     if platforms::picks_image(context.inventory) {
         return;
     }
-    for (node, machine) in context.machines().filter(|(node, _)| node.is_judged()) {
+    for node in context.machines().filter(|node| node.is_judged()) {
         // The runtime beside an assumed kubelet is unknown.
         if let Some(runtime) = node.cri_o_minor()
             && let Some(kubelet) = node
                 .kubelet_minor()
-                .filter(|minor| Some(*minor) == machine.kubelet)
+                .filter(|minor| Some(*minor) == node.machine.kubelet)
             && runtime != kubelet
         {
             let first = context.moves(node).next().map(|step| step.number);

@@ -61,7 +61,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
     let held = context.upgrader.held_drain.map(|it| it.text);
     // What the platform does holds only where it drains: not for Karpenter's nodes, or the operator's own.
     let is_of_platform = |node: &Node| {
-        let manager = context.manager(node);
+        let manager = node.managers.own;
         context.upgrader.managers.contains(&manager) && *manager != platforms::eks::OWN_NODES
     };
     let mut of_operators: BTreeMap<BudgetOperator, (BTreeSet<String>, Drains<'_>)> = BTreeMap::new();

@@ -49,8 +49,9 @@ fn find(context: &Context<'_>, found: &mut Found) {
     }
     let highest = context.hops_up().map(|hop| hop.to).chain(context.target).max();
     let kops = Minor::new(if highest > Some(LAST.next()) { 34 } else { 37 });
-    for (node, machine) in context.machines().filter(|(node, _)| node.is_control_plane()) {
-        let has_own = machine
+    for node in context.machines().filter(|node| node.is_control_plane()) {
+        let has_own = node
+            .machine
             .image
             .is_some_and(|it| matches!(it.system, System::Flatcar | System::Cos));
         let version = node

@@ -186,10 +186,7 @@ fn steps(context: &Context<'_>, etcd: &EmbeddedEtcd) -> Option<Vec<usize>> {
 }
 
 fn members<'a>(context: &Context<'a>) -> impl Iterator<Item = &'a Node> {
-    context
-        .machines()
-        .map(|(node, _)| node)
-        .filter(|node| node.has_etcd_role())
+    context.machines().filter(|node| node.has_etcd_role())
 }
 
 /// The steps that take a server with only etcd to this minor or beyond. They come after those of the kube-apiservers.

@@ -47,10 +47,10 @@ fn find(context: &Context<'_>, found: &mut Found) {
         // A pasted table has no steps, and a patch leaves those of the agents to the next runbook.
         cure.is_some_and(|cure| beyond.is_none_or(|it| cure.number < it.number))
             || rest.is_some_and(|it| it.goal.minor() == servers && it.includes(&node.name))
-            || hop.is_some() && context.manager(node).follows == Follows::Always
+            || hop.is_some() && node.managers.own.follows == Follows::Always
     };
     for node in &inventory.nodes {
-        if node.is_judged() && lacks_fix(node) && !context.runs.is_server(node) && !is_cured(node) {
+        if node.is_judged() && lacks_fix(node) && !node.is_server() && !is_cured(node) {
             let evidence = Evidence::K3sFlannel { servers };
             found.add(evidence, SOURCE, Some(node), steps.iter().copied());
         }

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 
 use super::risk::{Check, Context, Evidence, Found, Needs};
 use crate::inventory::Node;
-use crate::inventory::details::NodeDetails;
 use crate::inventory::os_image::{Release, System};
 use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
@@ -41,16 +40,15 @@ pub(super) static CHECK: Check = Check {
 
 fn find(context: &Context<'_>, found: &mut Found) {
     // Workers with Talos may have joined a control plane that Talos does not upgrade.
-    let mut control_plane = context.machines().filter(|(node, _)| node.is_control_plane());
-    let talos_upgrades = context.is_on(Platform::Talos) || control_plane.any(|(_, it)| talos(it).is_some());
+    let mut control_plane = context.machines().filter(|node| node.is_control_plane());
+    let talos_upgrades = context.is_on(Platform::Talos) || control_plane.any(|it| talos(it).is_some());
     let platforms = context.platforms();
     // Only the nodes that the plan lists change the command for their pool, and for those that it takes along.
     let listed = LazyCell::new(|| {
         let mut listed = BTreeSet::new();
         for step in context.steps.iter().filter(|step| step.moves_kubelets()) {
             for node in step.nodes.iter().filter_map(|name| context.inventory.node(name)) {
-                let machine = context.inventory.details.node(&node.name);
-                let end = machine.and_then(|it| end_of(platforms, node, it));
+                let end = end_of(platforms, node);
                 listed.extend(end.map(|end| (step.number, node.pool.as_deref(), end.image)));
             }
         }
@@ -61,8 +59,8 @@ fn find(context: &Context<'_>, found: &mut Found) {
             .iter()
             .any(|&step| listed.contains(&(step, node.pool.as_deref(), end.image)))
     };
-    for (node, machine) in context.machines() {
-        let (evidence, source, steps) = if let Some(end) = end_of(platforms, node, machine) {
+    for node in context.machines() {
+        let (evidence, source, steps) = if let Some(end) = end_of(platforms, node) {
             let (image, last) = (end.image, Minor::new(end.last));
             let is_karpenters = karpenter::made(node);
             if let Some(hint) = end.stops_karpenter.filter(|_| is_karpenters)
@@ -94,7 +92,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
                         .is_some_and(|steps| steps.is_empty() || is_listed_in(steps, node, end)),
             };
             (evidence, end.source, [moves, hop])
-        } else if let Some(minor) = talos(machine) {
+        } else if let Some(minor) = talos(node) {
             let last = Minor::new(minor).newer_by(SUPPORT.offset);
             let hops = context.hops_above(last).filter(|_| talos_upgrades);
             let evidence = Evidence::TalosEnds {
@@ -113,9 +111,9 @@ fn find(context: &Context<'_>, found: &mut Found) {
 }
 
 /// The end of the node's image, if one of these platforms stops offering it.
-pub(super) fn end_of(platforms: [&Spec; 2], node: &Node, machine: &NodeDetails) -> Option<&'static ImageEnd> {
+pub(super) fn end_of(platforms: [&Spec; 2], node: &Node) -> Option<&'static ImageEnd> {
     // Fargate reports Amazon Linux 2, and is offered with every minor.
-    let image = machine.image.filter(|_| !node.fargate);
+    let image = node.machine.image.filter(|_| !node.fargate);
     let mut ends = platforms.into_iter().flat_map(|spec| spec.image_ends);
     ends.find(|end| match end.shown_by {
         Image::System(system, major) => {
@@ -126,8 +124,8 @@ pub(super) fn end_of(platforms: [&Spec; 2], node: &Node, machine: &NodeDetails) 
 }
 
 /// The minor of Talos 1.
-fn talos(machine: &NodeDetails) -> Option<u16> {
-    let image = machine.image?;
+fn talos(node: &Node) -> Option<u16> {
+    let image = node.machine.image?;
     image
         .release
         .minor

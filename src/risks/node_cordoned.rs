@@ -4,7 +4,6 @@ use foldhash::HashMap;
 
 use super::risk::{Check, Context, Evidence, Found, Needs, Source};
 use crate::inventory::Node;
-use crate::inventory::details::NodeDetails;
 use crate::inventory::taint::Taint;
 use crate::plan::steps::StepKind;
 use crate::policy::apiservers::Apiservers;
@@ -28,18 +27,18 @@ const SOURCE: Source = Source {
     date: "2026-12-27",
 };
 
-fn find(context: &Context<'_>, found: &mut Found) {
+fn find<'a>(context: &Context<'a>, found: &mut Found) {
     let cordoned = || {
         context
             .workers()
-            .filter(|node| node.cordoned && !context.runs.is_leaving(node))
+            .filter(|node| node.cordoned && !node.is_leaving())
     };
     if cordoned().next().is_none() {
         return;
     }
     let newest = Apiservers::newest_binary(context.inventory);
     let first_drain = |node: &Node| {
-        let manager = context.manager(node);
+        let manager = node.managers.own;
         let by_hand = |to| manager.is_drained_by_hand() || manager.stranded.is_some() && Some(to) < newest;
         let mut drains = context.drains(node);
         let drain = drains.find(|step| by_hand(step.to) && step.kind == StepKind::Kubelets);
@@ -54,21 +53,19 @@ fn find(context: &Context<'_>, found: &mut Found) {
         found.add_all(evidence, SOURCE, cordoned(), step);
         return;
     }
-    let unseen = NodeDetails::default();
-    let machine = |node: &Node| context.inventory.details.node(&node.name).unwrap_or(&unseen);
-    let is_open = |node: &&Node| !node.cordoned && !node.is_not_ready() && !context.runs.is_leaving(node);
+    let is_open = |node: &&Node| !node.cordoned && !node.is_not_ready() && !node.is_leaving();
     // Two nodes stand for all with their taints: if one is drained, the other is room.
     let mut counts: HashMap<&[Taint], usize> = HashMap::default();
-    let is_needed = |node: &&Node| {
+    let is_needed = |node: &&'a Node| {
         *counts
-            .entry(&machine(node).repelling)
+            .entry(&node.machine.repelling)
             .and_modify(|it| *it += 1)
             .or_default()
             < 2
     };
     let open: Vec<&Node> = context.workers().filter(is_open).filter(is_needed).collect();
     let has_room = |drained: &Node| {
-        (open.iter()).any(|it| it.name != drained.name && machine(it).admits_pods_of(machine(drained)))
+        (open.iter()).any(|it| it.name != drained.name && it.machine.admits_pods_of(&drained.machine))
     };
     // The drain of the only cordoned worker has no other cordon to blame.
     let are_several = cordoned().nth(1).is_some();

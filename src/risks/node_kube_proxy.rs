@@ -33,7 +33,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         .iter()
         .filter_map(|name| context.inventory.node(name))
     {
-        if node.ready == Some(true) && runs.must_run(node) && node.label(CILIUM_REPLACES_PROXY).is_none() {
+        if node.ready == Some(true) && node.must_run() && node.label(CILIUM_REPLACES_PROXY).is_none() {
             found.add(Evidence::NoKubeProxy, SOURCE, Some(node), None);
         }
     }

@@ -39,26 +39,27 @@ const DAEMON_SETS: Source = Source {
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let runs = &context.runs;
     let mixed = LazyCell::new(|| with_several_versions(context));
     let left = LazyCell::new(|| with_pods_left(context));
     let is_due = |node: &Node| {
         context.verifies || context.is_done && context.rest.is_some_and(|it| it.includes(&node.name))
     };
-    let machines = || context.machines().map(|(node, _)| node);
-    let is_all = machines().all(Node::is_not_ready);
-    for node in machines().filter(|node| node.is_not_ready() && !runs.is_server(node)) {
+    let is_all = context.machines().all(Node::is_not_ready);
+    for node in context
+        .machines()
+        .filter(|node| node.is_not_ready() && !node.is_server())
+    {
         let mut reasons = Vec::new();
         // After its own step the node is Ready or replaced, or the runbook has stopped.
         let first = context.moves_and_drains(node).next();
         let upgrade = first.map(|(step, _)| step.number);
         let before = |step: &&Step| upgrade.is_none_or(|upgrade| step.number < upgrade);
         let earlier = || context.steps.iter().take_while(before);
-        if !context.manager(node).replaces_nodes() {
+        if !node.managers.own.replaces_nodes() {
             reasons.extend(
                 first.map(|(step, is_drained)| (NotReady::Upgraded { is_drained }, Some(step.number))),
             );
-        } else if runs.must_run(node) {
+        } else if node.must_run() {
             // The wait leaves out a host by its name. A provider's node may have another name on the day of the change.
             let wait = earlier().find(|step| moves_pool_of(step, node));
             reasons.extend(wait.map(|step| (NotReady::HoldsWait, Some(step.number))));
@@ -74,7 +75,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
             let is_own = |workload: &Workload| workload.is_one_of(&[name]);
             let update = earlier().find(|step| step.workloads.iter().any(is_own));
             let is_under_way = || match context.rest {
-                _ if runs.must_run(node) => {
+                _ if node.must_run() => {
                     context.inventory.details.is_terminating(&proxy.pod) || mixed.contains(name)
                 }
                 Some(rest) if rest.has_arrived => left.contains(name),
@@ -89,7 +90,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         }
         if is_all {
             reasons = vec![(NotReady::All, context.first_steps().next())];
-        } else if reasons.is_empty() && runs.must_run(node) && is_due(node) {
+        } else if reasons.is_empty() && node.must_run() && is_due(node) {
             reasons.push((NotReady::AfterUpgrade, None));
         }
         for (reason, step) in reasons {
@@ -122,7 +123,7 @@ fn with_pods_left<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
         .flat_map(|(_, nodes)| nodes);
     let nodes = names
         .filter_map(|name| context.inventory.node(name))
-        .filter(|node| context.runs.must_run(node));
+        .filter(|node| node.must_run());
     nodes
         .flat_map(|node| &node.proxies)
         .filter_map(daemon_set)
@@ -131,11 +132,7 @@ fn with_pods_left<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
 
 /// The DaemonSets that have several versions on the nodes that must run.
 fn with_several_versions<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
-    let nodes = context
-        .inventory
-        .nodes
-        .iter()
-        .filter(|node| context.runs.must_run(node));
+    let nodes = context.inventory.nodes.iter().filter(|node| node.must_run());
     let mut versions: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for proxy in nodes.flat_map(|node| &node.proxies) {
         if let Some(name) = daemon_set(proxy) {

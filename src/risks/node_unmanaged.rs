@@ -26,9 +26,9 @@ fn find(context: &Context<'_>, found: &mut Found) {
     };
     // `--exclude` does not hide a node from the platform.
     let nodes = |is_foreign| {
-        let machines = context.machines();
-        let such = machines.filter(move |(_, machine)| platform.is_foreign(machine) == is_foreign);
-        such.map(|(node, _)| node)
+        context
+            .machines()
+            .filter(move |it| platform.is_foreign(it) == is_foreign)
     };
     if nodes(true).next().is_none() {
         return;

@@ -7,7 +7,6 @@ use foldhash::HashMap;
 
 use crate::advice::Advice;
 use crate::inventory::component::Component;
-use crate::inventory::details::NodeDetails;
 use crate::inventory::extras::BudgetOperator;
 use crate::inventory::health::{Unwell, UnwellOperator};
 use crate::inventory::os_image::{self, OsImage};
@@ -21,7 +20,7 @@ use crate::inventory::{Inventory, Node};
 use crate::plan::rest::Rest;
 use crate::plan::steps::{Step, StepKind};
 pub(super) use crate::platforms::Source;
-use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, Manager, Spec};
+use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, Spec};
 
 /// One kind of risk, with the texts of `explain`.
 #[derive(Debug)]
@@ -342,28 +341,15 @@ pub(crate) enum Unplanned<'a> {
 }
 
 impl<'a> Context<'a> {
-    /// The nodes that are not virtual, each with what it runs on.
-    pub(super) fn machines(&self) -> impl Iterator<Item = (&'a Node, &'a NodeDetails)> {
-        let details = &self.inventory.details;
-        let nodes = self
-            .inventory
-            .nodes
-            .iter()
-            .filter(|node| node.virtual_node.is_none());
-        nodes.filter_map(|node| Some((node, details.node(&node.name)?)))
+    /// The nodes that are not virtual.
+    pub(super) fn machines(&self) -> impl Iterator<Item = &'a Node> + use<'a> {
+        let nodes = self.inventory.nodes.iter();
+        nodes.filter(|node| node.virtual_node.is_none())
     }
 
     /// The nodes that take the pods of a drained node, excluded ones too.
     pub(super) fn workers(&self) -> impl Iterator<Item = &'a Node> {
-        let nodes = self.inventory.nodes.iter();
-        let (spec, details, unseen) = (self.upgrader, &self.inventory.details, NodeDetails::default());
-        nodes.filter(move |node| spec.takes_pods(node, details.node(&node.name).unwrap_or(&unseen)))
-    }
-
-    pub(super) fn manager(&self, node: &Node) -> &'static Manager {
-        let machine = self.inventory.details.node(&node.name);
-        self.upgrader
-            .manager_of(node, machine.unwrap_or(&NodeDetails::default()))
+        self.machines().filter(|node| self.upgrader.takes_pods(node))
     }
 
     /// The steps that upgrade the control plane, to a minor or to a patch.

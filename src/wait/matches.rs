@@ -146,7 +146,7 @@ impl Matcher<'_> {
             name: node.name.clone(),
             node: Some(node.name.clone()),
             state,
-            down: self.runs.node(node),
+            down: Down::of(node),
             is_beyond: false,
         }
     }
@@ -160,7 +160,7 @@ impl Matcher<'_> {
     /// The leaving workers that the condition is about, sorted.
     pub(super) fn leaving(&self) -> impl Iterator<Item = &Node> {
         self.nodes().filter(|node| {
-            self.runs.is_leaving(node)
+            node.is_leaving()
                 && (self.condition.is_about_nodes() || node.proxies.iter().any(|it| self.is_about(it)))
         })
     }
@@ -183,8 +183,7 @@ impl Matcher<'_> {
     fn node_state(&self, node: &Node) -> State {
         let proxies = self.proxies_of(node).map(|proxy| self.proxy_state(proxy));
         let lost = self.has_lost_proxy(node).then_some(State::LacksProxy);
-        let not_ready =
-            (self.runs.node(node).is_some() && !self.was_not_ready(node)).then_some(State::NotReady);
+        let not_ready = (Down::of(node).is_some() && !self.was_not_ready(node)).then_some(State::NotReady);
         let mut states = [self.kubelet_state(node)]
             .into_iter()
             .chain(proxies)
@@ -224,7 +223,7 @@ impl Matcher<'_> {
     /// A rolling update deletes a pod before it creates the next one. A kube-proxy of another workload replaces it too.
     fn has_lost_proxy(&self, node: &Node) -> bool {
         node.proxies.is_empty()
-            && !self.runs.is_leaving(node)
+            && !node.is_leaving()
             && self
                 .start
                 .node(&node.name)

@@ -11,7 +11,6 @@ use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::inventory::runs::Runs;
 use crate::inventory::selector::{NodeSelector, unpooled, whole_name};
 use crate::inventory::{Instance, Inventory, Node, unlisted};
-use crate::platforms::{Owner, Spec};
 use crate::risks::Unchecked;
 
 /// One state of the cluster.
@@ -128,7 +127,7 @@ impl Wait {
             }
         }
         let runs = Runs::of(now);
-        self.follow_nodes(cluster, &runs);
+        self.follow_nodes(cluster);
         let start = self.start.as_ref().unwrap_or(now);
         let unpooled = unpooled(&start.nodes);
         let mut all = Vec::new();
@@ -184,16 +183,14 @@ impl Wait {
     }
 
     /// A replacement may have the name of the old node, so a worker never becomes steady again.
-    fn follow_nodes(&mut self, Cluster { inventory, .. }: Cluster<'_>, runs: &Runs<'_>) {
-        let (platform, unknown) = (Spec::of(inventory), Owner::default());
+    fn follow_nodes(&mut self, Cluster { inventory, .. }: Cluster<'_>) {
         self.steady.retain(|name| {
             let Some(node) = inventory.node(name) else {
                 return inventory.leaves_out(Resource::Nodes);
             };
-            let owner = inventory.details.node(name).map_or(&unknown, |it| &it.owner);
-            !runs.is_leaving(node) && (!node.cordoned || platform.manager(node, owner).is_drained_by_hand())
+            !node.is_leaving() && (!node.cordoned || node.managers.own.is_drained_by_hand())
         });
-        let servers = inventory.nodes.iter().filter(|node| runs.is_server(node));
+        let servers = inventory.nodes.iter().filter(|node| node.is_server());
         self.steady.extend(servers.map(|node| node.name.clone()));
     }
 }

@@ -22,7 +22,6 @@ use super::gap::{Gap, GapReason, UnreadPod};
 use super::labels::{COMPUTE_TYPE, OPENSHIFT};
 use super::node::{self, KubeProxy, Node};
 use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, live_leases, non_empty};
-use super::runs::Runs;
 use super::{gaps, platform};
 use crate::platforms::Product;
 
@@ -120,6 +119,7 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         extras,
     };
     inventory.product = Product::of(&inventory);
+    inventory = inventory.settled();
     forget_needless_starts(&mut inventory);
     gaps::add_derived(&mut inventory);
     inventory
@@ -127,16 +127,12 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
 
 /// No upgrade meets a kube-proxy that starts on a node which is leaving, or is not listed.
 fn forget_needless_starts(inventory: &mut Inventory) {
-    for proxy in &mut inventory.stray_proxies {
+    let leaving = inventory.nodes.iter_mut().filter(|node| node.is_leaving());
+    for proxy in leaving
+        .flat_map(|it| &mut it.proxies)
+        .chain(&mut inventory.stray_proxies)
+    {
         proxy.starting = None;
-    }
-    let runs = std::cell::LazyCell::new(|| Runs::of(inventory));
-    let is_needless =
-        |node: &Node| node.proxies.iter().any(|it| it.starting.is_some()) && runs.is_leaving(node);
-    let needless: Vec<bool> = inventory.nodes.iter().map(is_needless).collect();
-    drop(runs);
-    for (node, _) in inventory.nodes.iter_mut().zip(needless).filter(|it| it.1) {
-        node.proxies.iter_mut().for_each(|proxy| proxy.starting = None);
     }
 }
 

@@ -1,6 +1,7 @@
 //! Turns a Node object into a node of the inventory. Recognises virtual nodes, and control-plane nodes whose kubelet is
 //! upgraded together with the kube-apiserver: both are in one binary, or each upgrade replaces the machine.
 
+use crate::inventory::machine::Machine;
 use crate::inventory::node::{Binding, BindingKind, Kubelet, Node, VirtualNode};
 use crate::inventory::observed::{Meta, ObservedNode, non_empty};
 use crate::inventory::version::Version;
@@ -21,7 +22,9 @@ pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
     aliases.sort();
     aliases.dedup();
     let (pool, pool_source) = pool::pool(meta, pool_label).unzip();
+    let version: Option<Version> = raw.and_then(|raw| raw.parse().ok());
     let mut node = Node {
+        machine: Machine::of(seen, version.as_ref().map(Version::minor)),
         name: meta.name.clone(),
         pool,
         pool_source,
@@ -29,7 +32,6 @@ pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
         ready: non_empty(seen.ready.as_deref()).map(|status| status == "True"),
         cordoned: seen.cordoned,
         virtual_node: virtual_node(seen),
-        excluded: false,
         os: non_empty(seen.os.as_deref())
             .or_else(|| labels::OS.into_iter().find_map(label))
             .map(str::to_owned),
@@ -39,11 +41,10 @@ pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
         labels: sorted_labels(meta),
         kubelet: Kubelet {
             raw: raw.map(str::to_owned),
-            version: raw.and_then(|raw| raw.parse().ok()),
+            version,
         },
-        proxies: Vec::new(),
         runtime: non_empty(seen.runtime_version.as_deref()).map(str::to_owned),
-        binding: None,
+        ..Node::default()
     };
     node.binding = kind(&node, seen).map(|kind| Binding {
         kind,

@@ -132,7 +132,7 @@ impl<'a> Replay<'a> {
     fn settle(&mut self, inventory: &'a Inventory) {
         self.hosts.reserve(inventory.nodes.len());
         let (carried, options) = (Carried::of(inventory), self.options);
-        let newest = NewestInGroup::of(inventory, &inventory.details);
+        let newest = NewestInGroup::of(inventory, true);
         let listed: HashSet<&String> = self.options.rollout.iter().flatten().collect();
         for node in inventory.nodes.iter().filter(|node| node.is_judged()) {
             let host = self.hosts.len();

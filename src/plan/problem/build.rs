@@ -4,7 +4,6 @@ use foldhash::HashMap;
 
 use super::groups::{DaemonSet, Follows, NodeClass, NodeGroup, Profile, Subproblem};
 use crate::inventory::component::Component;
-use crate::inventory::details::Details;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, KubeProxy, Node, ProxyUnit, Unread, Workload};
 use crate::plan::node_groups::NewestInGroup;
@@ -57,13 +56,7 @@ impl Problem {
         let mut classes = NodeClasses::default();
         let mut unplanned = Vec::new();
         let rollout = options.rollout_names();
-        let unknown = Details::default();
-        let owners = if settings.groups_by_owner {
-            &inventory.details
-        } else {
-            &unknown
-        };
-        let newest = NewestInGroup::of(inventory, owners);
+        let newest = NewestInGroup::of(inventory, settings.groups_by_owner);
         for (index, node) in inventory.nodes.iter().enumerate().filter(|(_, n)| n.is_judged()) {
             let mut profile = profile(node, index, &mut daemon_sets, carried.moves_node(node));
             profile.floor = newest

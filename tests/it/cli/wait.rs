@@ -541,8 +541,7 @@ fn upgraded(name: &str, change: fn(Object) -> Object) -> Vec<Object> {
 
 #[test]
 fn a_component_that_does_not_run_has_not_arrived_and_is_named_with_its_command() {
-    let one_down =
-        "control plane: 2 of 3 components run 1.37; 1 not running";
+    let one_down = "control plane: 2 of 3 components run 1.37; 1 not running";
     for (objects, words, line, said) in [
         (
             upgraded("kube-scheduler-cp-1", Object::crash_looping),

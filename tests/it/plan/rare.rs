@@ -21,6 +21,7 @@ pub(crate) fn on(platform: Platform, inventory: Inventory) -> Inventory {
         platform: Some(Detected { platform, mark }),
         ..inventory
     }
+    .settled()
 }
 
 /// A machine of Cluster API with a kube-apiserver at that minor.

@@ -165,6 +165,7 @@ impl Maker<'_> {
             platform,
             ..Inventory::default()
         }
+        .settled()
     }
 
     fn instance(&mut self, component: Component, index: usize, minor: u16) -> Instance {

@@ -232,6 +232,7 @@ impl World {
             }),
             ..Inventory::default()
         }
+        .settled()
     }
 
     /// Whether the plan is the least for this cluster with its first DaemonSet at the minor of the apiservers.

@@ -83,6 +83,7 @@ fn cluster(
         }),
         ..Inventory::default()
     }
+    .settled()
 }
 
 fn platform() -> impl Strategy<Value = Option<Platform>> {

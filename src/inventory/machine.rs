@@ -1,0 +1,66 @@
+//! What a Node shows of the machine that it runs on. Where the input does not show something, nothing is claimed.
+
+use super::labels::{OWNER_KIND, SCALE_DOWN_TAINT, SHUTDOWN_TAINT, is_server_taint};
+use super::observed::ObservedNode;
+use super::os_image::{OsImage, Release};
+use super::taint::Taint;
+use super::version::Minor;
+use crate::platforms::{Owner, cluster_api, oke};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
+pub struct Machine {
+    pub(crate) image: Option<OsImage>,
+    pub(crate) kernel: Option<Release>,
+    pub(crate) laptop_image: Option<&'static str>,
+    pub(crate) is_of_kind: bool,
+    /// Whether it reports an operating system or a kernel, and the system is no platform's own, as Talos is.
+    pub(crate) has_general_system: bool,
+    /// The minor that its kubelet reports, which `--assume` does not change.
+    pub(crate) kubelet: Option<Minor>,
+    pub(crate) owner: Owner,
+    pub(crate) has_server_taint: bool,
+    /// The taints that keep pods away.
+    pub(crate) repelling: Box<[Taint]>,
+    pub(super) is_being_removed: bool,
+    pub(super) has_deletion_time: bool,
+    /// The taint stays until the node is Ready again, so it counts only while the kubelet reports nothing.
+    pub(super) is_shut_down: bool,
+}
+
+impl Machine {
+    /// Whether the pods of `drained` may tolerate all taints of this node.
+    pub(crate) fn admits_pods_of(&self, drained: &Self) -> bool {
+        self.repelling
+            .iter()
+            .all(|taint| drained.repelling.contains(taint))
+    }
+
+    pub(super) fn of(node: &ObservedNode, kubelet: Option<Minor>) -> Self {
+        let annotation = |key| node.meta.annotation(key).map(str::to_owned);
+        Self {
+            owner: Owner {
+                kind: annotation(OWNER_KIND),
+                name: annotation(cluster_api::OWNER_NAME).or_else(|| annotation(oke::POOL_ID)),
+            },
+            image: node.system,
+            kernel: node.kernel,
+            laptop_image: node.laptop_image,
+            is_of_kind: node.is_of_kind,
+            has_general_system: node.os_image.is_none()
+                && (node.system.is_some() || node.laptop_image.is_some() || node.kernel.is_some()),
+            has_server_taint: node.taints.iter().any(|it| is_server_taint(&it.key)),
+            repelling: node
+                .taints
+                .iter()
+                .filter(|it| it.effect.is_some())
+                .cloned()
+                .collect(),
+            is_being_removed: node.meta.deleting || node.taints.iter().any(|it| it.key == SCALE_DOWN_TAINT),
+            has_deletion_time: node.meta.deleting,
+            is_shut_down: node.taints.iter().any(|it| it.key == SHUTDOWN_TAINT)
+                && node.ready.as_deref() == Some("Unknown"),
+            kubelet,
+        }
+    }
+}
