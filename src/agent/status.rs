@@ -183,8 +183,7 @@ fn target_status(judged: &Judged) -> TargetStatus {
 }
 
 pub(super) fn is_reached(target: &str, report: &Report) -> bool {
-    let mut gaps = report.not_assessed.iter();
-    let is_unread = gaps.any(|gap| gap.required && gap.capability() == Capability::Versions);
+    let is_unread = report.not_assessed.iter().any(Gap::hides_versions);
     runs(
         target,
         report.control_plane.oldest,

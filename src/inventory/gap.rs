@@ -185,6 +185,11 @@ impl Gap {
         self.reason.capability()
     }
 
+    /// Whether it is required and leaves versions unread.
+    pub(crate) fn hides_versions(&self) -> bool {
+        self.required && self.capability() == Capability::Versions
+    }
+
     /// The component whose versions are unread, if it is a single one.
     pub fn component(&self) -> Option<Component> {
         self.reason.component()

@@ -97,10 +97,7 @@ pub(super) fn in_policy(findings: &[Finding], gaps: &[Gap]) -> Option<bool> {
     if findings.iter().any(Finding::is_out_of_policy_today) {
         return Some(false);
     }
-    let unread = gaps
-        .iter()
-        .any(|gap| gap.required && gap.capability() == Capability::Versions);
-    (!unread).then_some(true)
+    (!gaps.iter().any(Gap::hides_versions)).then_some(true)
 }
 
 /// `None` for `never`.
@@ -134,11 +131,7 @@ pub(super) fn gate(
 /// Collectors and readers normally add these gaps, with the command that closes them. This one is a safeguard: however
 /// an inventory was made, nothing unread may count as judged.
 pub(super) fn owed(inventory: &Inventory, apiservers: Option<Apiservers>) -> Option<Gap> {
-    let said = inventory
-        .gaps
-        .iter()
-        .any(|gap| gap.required && gap.capability() == Capability::Versions);
-    if said {
+    if inventory.gaps.iter().any(Gap::hides_versions) {
         return None;
     }
     let reason = unsaid(inventory, apiservers)?;

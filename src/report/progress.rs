@@ -3,7 +3,7 @@
 use super::judgement::{Expects, Judgement, Outcome};
 use super::{Evidence, Severity, TargetKind, Verified};
 use crate::inventory::component::Component;
-use crate::inventory::gap::Capability;
+use crate::inventory::gap::Gap;
 use crate::inventory::{Inventory, Node, ProxyUnit};
 use crate::plan::rest::{Lag, Rest};
 use crate::policy::goal::Running;
@@ -12,8 +12,7 @@ use crate::policy::rules::About;
 impl Judgement {
     /// Adds to what is left the nodes that a plan brings back within the policy, and decides the outcome.
     pub(crate) fn settle_progress(&mut self, mut rest: Option<Rest>, inventory: &Inventory) {
-        let mut gaps = self.not_assessed.iter();
-        let is_unread = gaps.any(|gap| gap.required && gap.capability() == Capability::Versions);
+        let is_unread = self.not_assessed.iter().any(Gap::hides_versions);
         let names = |is: fn(&Node) -> bool| {
             inventory
                 .nodes

@@ -11,7 +11,6 @@ use super::pools::{Pools, few};
 use super::rest::{left, nodes_below_goal, outside_goal, range, share, unknown_patch, unseen_build};
 use super::risk;
 use crate::inventory::component::Component;
-use crate::inventory::gap::Capability;
 use crate::plan::rest::Rest;
 use crate::report::{GateCause, Judgement, Outcome, Verdict, Verified};
 use crate::risks::Risk;
@@ -184,11 +183,10 @@ fn unconfirmed(head: &str, report: &Judgement, pools: &Pools<'_>) -> Line {
 /// What keeps the report from knowing what is left.
 fn unread(report: &Judgement) -> Vec<String> {
     let rest = report.rest.as_ref();
-    let mut gaps = report.not_assessed.iter();
     let gap = if report.verdict == Verdict::Unknown && !rest.is_some_and(|rest| rest.has_arrived) {
         Some(unknown(report))
     } else {
-        let gap = gaps.find(|gap| gap.required && gap.capability() == Capability::Versions);
+        let gap = report.not_assessed.iter().find(|gap| gap.hides_versions());
         gap.map(|gap| unknown_because(gap, report))
     };
     gap.into_iter()
