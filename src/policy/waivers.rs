@@ -36,6 +36,16 @@ pub struct Waiver {
 }
 
 impl Waiver {
+    /// The test of whether it covers a node; `is_in_pool` takes the names of a node and of a pool.
+    pub(crate) fn covers_node(&self, is_in_pool: impl Fn(&str, &str) -> bool) -> impl Fn(&str) -> bool {
+        let named: BTreeSet<String> = self.nodes.iter().map(|node| node.to_ascii_lowercase()).collect();
+        move |node| match &self.pool {
+            Some(pool) => is_in_pool(node, pool),
+            None if named.is_empty() => self.budgets.is_empty(),
+            None => named.contains(&node.to_ascii_lowercase()),
+        }
+    }
+
     pub(crate) fn covers_budget(&self, budget: &str) -> bool {
         self.budgets.iter().any(|own| {
             own.strip_suffix('*')
@@ -101,6 +111,15 @@ pub struct Accepted {
 }
 
 impl Accepted {
+    /// Records that it is valid and has matched, on these nodes.
+    pub(crate) fn accept(&mut self, covered: BTreeSet<String>) {
+        self.state = WaiverState::Accepted;
+        self.without_finding = std::mem::take(&mut self.nodes);
+        (self.without_finding)
+            .retain(|it| !covered.contains(it) && !covered.contains(&it.to_ascii_lowercase()));
+        self.nodes = covered.into_iter().collect();
+    }
+
     /// Whether it is valid and matches a finding with this rule and key.
     pub fn is_about(&self, rule: &Rule, key: &str) -> bool {
         self.state == WaiverState::Accepted && is_meant(&self.waiver.key, rule, key)
@@ -168,7 +187,7 @@ impl Acceptance {
                 WaiverKey::NotAcceptable => WaiverState::NotAcceptable,
                 WaiverKey::Rule(_) => waiver.state_without_match(today),
             },
-            nodes: named.clone(),
+            nodes: named,
             without_finding: Vec::new(),
             is_checked: false,
             former_nodes: BTreeSet::new(),
@@ -179,20 +198,13 @@ impl Acceptance {
         if accepted.state != WaiverState::Unmatched {
             return accepted;
         }
-        let lower_case: BTreeSet<String> = named.iter().map(|node| node.to_ascii_lowercase()).collect();
+        let is_covered = waiver.covers_node(is_in_pool);
         let mut covers = BTreeSet::new();
         let is_meant =
             |finding: &&Finding| finding.rule == rule && is_meant(&waiver.key, rule, &finding.key());
         for finding in findings.iter().filter(is_meant) {
-            let found = finding.evidence.nodes();
-            let nodes: Vec<String> = match (&waiver.pool, named.as_slice()) {
-                (None, []) => found,
-                (Some(pool), _) => found.into_iter().filter(|node| is_in_pool(node, pool)).collect(),
-                (None, _) => {
-                    let is_named = |node: &String| lower_case.contains(&node.to_ascii_lowercase());
-                    found.into_iter().filter(is_named).collect()
-                }
-            };
+            let mut nodes = finding.evidence.nodes();
+            nodes.retain(|node| is_covered(node));
             let is_whole = accepted.is_whole();
             if is_whole || !nodes.is_empty() {
                 accepted.state = WaiverState::Accepted;
@@ -203,11 +215,7 @@ impl Acceptance {
             }
         }
         if accepted.state == WaiverState::Accepted {
-            accepted.without_finding = named
-                .into_iter()
-                .filter(|node| !covers.contains(node) && !covers.contains(&node.to_ascii_lowercase()))
-                .collect();
-            accepted.nodes = covers.into_iter().collect();
+            accepted.accept(covers);
         }
         accepted
     }

@@ -64,30 +64,15 @@ pub(crate) fn accept(
     for accepted in &mut waivers {
         let waiver = &accepted.waiver;
         accepted.state = waiver.state_without_match(today);
-        let named: BTreeSet<String> = waiver
-            .nodes
-            .iter()
-            .map(|name| name.to_ascii_lowercase())
-            .collect();
-        let is_covered = |name: &&String| match &waiver.pool {
-            Some(pool) => is_in_pool(name, pool),
-            None if !waiver.budgets.is_empty() => false,
-            None => named.is_empty() || named.contains(&name.to_ascii_lowercase()),
-        };
+        let is_covered = waiver.covers_node(&is_in_pool);
         let own = || risks.iter().filter(|risk| risk.key == waiver.key);
-        let nodes: BTreeSet<&String> = own().flat_map(|risk| &risk.nodes).filter(is_covered).collect();
+        let nodes = own().flat_map(|risk| &risk.nodes);
+        let nodes: BTreeSet<String> = nodes.filter(move |it| is_covered(it)).cloned().collect();
         let is_matched = !nodes.is_empty()
             || own().flat_map(Risk::budgets).any(|it| waiver.covers_budget(&it))
             || accepted.is_whole() && own().next().is_some();
         if accepted.state == WaiverState::Unmatched && is_matched {
-            accepted.state = WaiverState::Accepted;
-            accepted.without_finding = accepted
-                .nodes
-                .iter()
-                .filter(|it| !nodes.contains(it) && !nodes.contains(&it.to_ascii_lowercase()))
-                .cloned()
-                .collect();
-            accepted.nodes = nodes.into_iter().cloned().collect();
+            accepted.accept(nodes);
         }
     }
     for risk in risks {
