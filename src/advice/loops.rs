@@ -33,7 +33,8 @@ fn query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<
         Some(PoolSource::Role) => Some(key) == role.as_ref() || Some(value) == first.pool.as_ref(),
         _ => Some(value) == first.pool.as_ref(),
     });
-    let has = |node: usize, (key, value): &(String, String)| cluster.node(node).label(key) == Some(value);
+    let has = |node: usize, pair: &(String, String)| cluster.node(node).labels.contains(pair);
+    let lacks = |node: usize, key: &String| cluster.node(node).labels.iter().all(|(own, _)| own != key);
     let of_system = first.labels.iter().find(|(key, _)| key == "kubernetes.io/os");
     let wanted = of_pool.into_iter().chain(of_system);
     let wanted: Vec<_> = wanted
@@ -100,10 +101,10 @@ fn query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<
             key.starts_with(ROLE_PREFIX) || Some(value) == other.pool.as_ref()
         };
         let mut labels = other.labels.iter().filter(names_pool);
-        labels.find(|(key, _)| nodes.iter().all(|&node| cluster.node(node).label(key).is_none()))
+        labels.find(|(key, _)| nodes.iter().all(|&node| lacks(node, key)))
     }) {
         requirements.push(format!("!{key}"));
-        others.retain(|&other| cluster.node(other).label(key).is_none());
+        others.retain(|&other| lacks(other, key));
     }
     let is_plain = |text: &String| super::shell::is_plain(&text.replace('=', "-").replace('!', "n"));
     let labels = requirements.join(",");

@@ -25,7 +25,7 @@ enum Selector<'a> {
     Pool(&'a str),
     /// The pools whose names begin with this text and a dash.
     Pools(&'a str),
-    Label(&'a str, &'a str),
+    Label(&'static str, &'a str),
     /// The nodes whose names begin with this text and a dash.
     Names(&'static str),
     Node(&'a str),

@@ -90,7 +90,9 @@ impl Node {
         self.os.as_deref() == Some("windows")
     }
 
-    pub(crate) fn label(&self, key: &str) -> Option<&str> {
+    /// A label that the decoders always keep. For a key from a flag or from another node, search `labels`.
+    pub(crate) fn label(&self, key: &'static str) -> Option<&str> {
+        debug_assert!(super::labels::Wanted::default().label(key), "{key} is not kept");
         let found = self.labels.iter().find(|(own, _)| own == key);
         found.map(|(_, value)| value.as_str())
     }
