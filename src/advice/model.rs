@@ -4,7 +4,6 @@ use super::shell;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Command, Plan, Reason, StepPool};
 use crate::platforms::{Keeps, Purpose, Tested, WayBack};
-use crate::policy::rollback::offers::Offer;
 
 /// How to carry out a plan on one cluster. Without steps it has only the tasks for cordoned hosts and the closing check.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,8 +26,7 @@ pub struct Advice {
     pub(crate) postponed: usize,
     /// Whether a host is cordoned today that the runbook has a checkbox for.
     pub(crate) has_cordoned_host: bool,
-    pub(super) offer: Option<&'static Offer>,
-    pub(super) way_back: Option<WayBack>,
+    pub(super) way_back: Option<&'static WayBack>,
     pub(super) is_refused: bool,
 }
 
@@ -88,13 +86,8 @@ impl Advice {
     }
 
     /// The platform's terms for a rollback.
-    pub fn offer(&self) -> Option<&'static Offer> {
-        self.offer
-    }
-
-    /// The same, also for a platform that has no [`Offer`].
-    pub(crate) fn way_back(&self) -> Option<&WayBack> {
-        self.way_back.as_ref()
+    pub fn offer(&self) -> Option<&'static WayBack> {
+        self.way_back
     }
 
     /// Whether the plan is a rollback that the platform cannot do. No step of it may be carried out.

@@ -15,8 +15,7 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Instance, Inventory, selector, sort_distinct};
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Keeps, Purpose, Reach, Spec, Tested, eks, general};
-use crate::policy::rollback::offers::{Offer, Offered};
+use crate::platforms::{self, Back, Follows, Keeps, Offered, Purpose, Reach, Spec, Tested, eks, general};
 use crate::policy::skew_policy::Policy;
 
 /// The advice for `plan`, which was made for `inventory` under `policy`. Each of `ending_images` has the numbers of steps,
@@ -120,7 +119,6 @@ pub(crate) fn advise(
         postponed: closing::postponed(&cluster, request, plan),
         has_cordoned_host: !cordoned::hosts(&cluster).is_empty(),
         left_behind,
-        offer: Offer::for_cluster(inventory),
         way_back,
         is_refused: refusal.is_some(),
         ..Advice::default()

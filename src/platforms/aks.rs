@@ -5,11 +5,12 @@ use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, BY_HAND, Group, Is, Manager};
 use super::row::Tested::Rehearsal;
 use super::row::{Row, command, instruction};
-use super::spec::{Asked, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack, updates_kube_proxy};
+use super::spec::{
+    Asked, MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack, updates_kube_proxy,
+};
 use super::{general, karpenter};
 use crate::inventory::labels::AKS_OS_SKU;
 use crate::inventory::os_image::System;
-use crate::policy::rollback::offers::Offered;
 
 /// The label of a node pool, and its former name. <https://learn.microsoft.com/azure/aks/use-labels>
 const POOL: [&str; 2] = ["kubernetes.azure.com/agentpool", "agentpool"];

@@ -3,10 +3,9 @@
 use super::manager::{AUTOMATIC, BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{
-    Habits, KubeProxy, Loss, PoolLabel, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
+    Habits, KubeProxy, Loss, Offered, PoolLabel, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
 };
 use super::{general, rancher};
-use crate::policy::rollback::offers::Offered;
 
 /// The annotation with the name of the object that owns a machine.
 pub(crate) const OWNER_NAME: &str = "cluster.x-k8s.io/owner-name";

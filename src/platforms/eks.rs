@@ -7,12 +7,11 @@ use super::manager::{AUTOMATIC, BY_HAND, Back, Group, Is, Keeps, Manager};
 use super::row::Tested::{Rehearsal, Shell};
 use super::row::{NO_PRECAUTIONS, Precautions, Reach, Row, command, instruction};
 use super::spec::{
-    Asked, EVERY_MINOR, KubeProxy, MANAGED, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant,
-    WayBack, undocumented,
+    Asked, EVERY_MINOR, KubeProxy, MANAGED, Offered, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec,
+    Variant, WayBack, undocumented,
 };
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::os_image::System;
-use crate::policy::rollback::offers::Offered;
 
 const NODE_GROUP: &str = "eks.amazonaws.com/nodegroup";
 

@@ -1,7 +1,7 @@
 //! Finds the platform that upgrades a cluster, and the manager of each of its nodes.
 
 use super::manager::{Manager, Owner};
-use super::spec::{ChosenManager, Habits, SELF_MANAGED, Spec, Variant, WayBack};
+use super::spec::{ChosenManager, Habits, Offered, SELF_MANAGED, Spec, Variant, WayBack};
 use super::{ALL, cluster_api, eks, general, local};
 use crate::inventory::component::Component;
 use crate::inventory::image::Reference;
@@ -9,7 +9,6 @@ use crate::inventory::labels::CANONICAL_ROLE;
 use crate::inventory::platform::Detected;
 use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Inventory, Node};
-use crate::policy::rollback::offers::Offered;
 
 /// What a cluster is more exactly than its platform says.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -216,10 +215,10 @@ pub(crate) fn joins_only_if_level(inventory: &Inventory) -> bool {
 }
 
 /// Whether the control plane of this cluster can go back; `None` if its platform is not recognised.
-pub(crate) fn way_back(inventory: &Inventory) -> Option<WayBack> {
-    let of_platform = || inventory.platform.as_ref()?.platform.spec().way_back;
+pub(crate) fn way_back(inventory: &Inventory) -> Option<&'static WayBack> {
+    let of_platform = || inventory.platform.as_ref()?.platform.spec().way_back.as_ref();
     let spec = Spec::advised(inventory);
-    spec.way_back.or_else(of_platform)
+    spec.way_back.as_ref().or_else(of_platform)
 }
 
 /// Whether the platform with this [`WayBack::name`] supports the way back that it has, and does not only accept it.

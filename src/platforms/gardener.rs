@@ -3,8 +3,7 @@
 use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Follows, Group, Is, Manager};
 use super::row::{Row, instruction};
-use super::spec::{KubeProxy, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
-use crate::policy::rollback::offers::Offered;
+use super::spec::{KubeProxy, MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
 
 const POOL: &str = "worker.gardener.cloud/pool";
 

@@ -5,8 +5,7 @@ use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, BY_HAND, Back, Follows, Group, Is, Manager};
 use super::row::Tested::Rehearsal;
 use super::row::{Row, command, instruction};
-use super::spec::{Asked, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
-use crate::policy::rollback::offers::Offered;
+use super::spec::{Asked, MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
 
 /// <https://cloud.google.com/kubernetes-engine/docs/concepts/node-pools>
 const POOL: &str = "cloud.google.com/gke-nodepool";

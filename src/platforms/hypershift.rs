@@ -3,8 +3,7 @@
 use super::limits::Limits;
 use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
-use super::spec::{MANAGED, PoolLabel, Sign, Spec, WayBack};
-use crate::policy::rollback::offers::Offered;
+use super::spec::{MANAGED, Offered, PoolLabel, Sign, Spec, WayBack};
 
 const POOL: &str = "hypershift.openshift.io/nodePool";
 

@@ -3,8 +3,7 @@
 use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Manager};
 use super::row::{Row, instruction};
-use super::spec::{MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
-use crate::policy::rollback::offers::Offered;
+use super::spec::{MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
 
 /// <https://cloud.ibm.com/docs/containers?topic=containers-kubernetes-service-cli>
 const POOL: &str = "ibm-cloud.kubernetes.io/worker-pool-name";

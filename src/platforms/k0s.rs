@@ -6,8 +6,9 @@ use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command, instruction};
-use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, ReleaseNotes, SELF_MANAGED, Sign, Spec, WayBack};
-use crate::policy::rollback::offers::Offered;
+use super::spec::{
+    Asked, Habits, KubeProxy, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Sign, Spec, WayBack,
+};
 
 pub(crate) static SPEC: Spec = Spec {
     name: "k0s",

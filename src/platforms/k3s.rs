@@ -5,9 +5,10 @@ use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Reach, Row, command};
-use super::spec::{Habits, Loss, NO_HABITS, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack};
+use super::spec::{
+    Habits, Loss, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack,
+};
 use super::{general, rancher};
-use crate::policy::rollback::offers::Offered;
 
 pub(crate) const BUILD: &str = "+k3s";
 

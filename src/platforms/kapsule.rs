@@ -3,8 +3,7 @@
 use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::Tested::Shell;
 use super::row::{Row, command, instruction};
-use super::spec::{Asked, MANAGED, PoolLabel, Sign, Spec, WayBack};
-use crate::policy::rollback::offers::Offered;
+use super::spec::{Asked, MANAGED, Offered, PoolLabel, Sign, Spec, WayBack};
 
 const POOL: &str = "k8s.scaleway.com/pool-name";
 

@@ -6,8 +6,7 @@ use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Back, Is, LINUX, Manager};
 use super::row::Tested::{Rehearsal, Shell};
 use super::row::{NO_PRECAUTIONS, Precautions, Reach, Row, command, instruction};
-use super::spec::{Habits, KubeProxy, Loss, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy};
-use crate::policy::rollback::offers::Offered;
+use super::spec::{Habits, KubeProxy, Loss, Offered, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy};
 
 pub(crate) static SPEC: Spec = Spec {
     name: "kubeadm",

@@ -2,8 +2,7 @@
 
 use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
-use super::spec::{MANAGED, PoolLabel, Sign, Spec, WayBack, updates_kube_proxy};
-use crate::policy::rollback::offers::Offered;
+use super::spec::{MANAGED, Offered, PoolLabel, Sign, Spec, WayBack, updates_kube_proxy};
 
 /// <https://github.com/linode/linode-cloud-controller-manager>
 const POOL: &str = "lke.linode.com/pool-id";

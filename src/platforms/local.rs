@@ -3,10 +3,9 @@
 
 use super::manager::{AUTOMATIC, Keeps, Manager};
 use super::row::{Reach, Row, instruction};
-use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, SELF_MANAGED, Spec, WayBack};
+use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, Offered, SELF_MANAGED, Spec, WayBack};
 use super::{general, k3s, kubeadm};
 use crate::inventory::Node;
-use crate::policy::rollback::offers::Offered;
 
 /// <https://github.com/kubernetes/minikube/blob/master/pkg/minikube/bootstrapper/kubeadm/kubeadm.go>
 pub(crate) const MINIKUBE_LABELS: [&str; 2] = ["minikube.k8s.io/name", "minikube.k8s.io/version"];

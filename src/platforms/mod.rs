@@ -50,7 +50,7 @@ pub(crate) use manager::{Back, Follows, Keeps, Manager, Owner};
 pub use row::Tested;
 pub(crate) use row::{Purpose, Reach, Row};
 pub(crate) use spec::{
-    Asked, ChosenManager, Habits, KubeProxy, Loss, PoolLabel, Sign, Spec, Variant, WayBack,
+    Asked, ChosenManager, Habits, KubeProxy, Loss, Offered, PoolLabel, Sign, Spec, Variant, WayBack,
 };
 
 macro_rules! platforms {

@@ -4,8 +4,7 @@ use super::hazards::Source;
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
-use super::spec::{MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
-use crate::policy::rollback::offers::Offered;
+use super::spec::{MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
 
 /// The annotation with the identifier of a node pool, which OKE itself sets.
 pub(crate) const POOL_ID: &str = "oci.oraclecloud.com/node-pool-id";

@@ -3,9 +3,8 @@
 use super::limits::{Limits, kubelet};
 use super::manager::{AUTOMATIC, BY_HAND, Follows, Is, Keeps, LINUX, Manager};
 use super::row::{Reach, Row, instruction};
-use super::spec::{SELF_MANAGED, Sign, Spec, WayBack};
+use super::spec::{Offered, SELF_MANAGED, Sign, Spec, WayBack};
 use crate::inventory::version::Minor;
-use crate::policy::rollback::offers::Offered;
 
 /// The systems that only OpenShift and OKD run. Other clusters use that of Fedora too.
 pub(crate) const IMAGES: [&str; 2] = ["Red Hat Enterprise Linux CoreOS", "CentOS Stream CoreOS"];

@@ -6,7 +6,6 @@ use super::hazards::{EmbeddedEtcd, Hint, ImageEnd, Source};
 use super::manager::Manager;
 use super::row::Row;
 use super::{general, karpenter};
-use crate::policy::rollback::offers::Offered;
 
 /// One platform. A file sets the fields in which it differs from [`MANAGED`] or [`SELF_MANAGED`].
 #[derive(Clone, Copy, Debug)]
@@ -339,15 +338,25 @@ pub(crate) enum KubeProxy {
 
 /// Whether a platform takes its control plane back by one minor. It holds only documented facts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct WayBack {
+pub struct WayBack {
     /// The name of the platform in these sentences.
-    pub(crate) name: &'static str,
-    pub(crate) offered: Offered,
+    pub name: &'static str,
+    pub offered: Offered,
     /// The conditions, in a sentence without a full stop.
-    pub(crate) terms: &'static str,
-    pub(crate) source: &'static str,
+    pub terms: &'static str,
+    pub source: &'static str,
     /// When the source was read or written.
-    pub(crate) date: &'static str,
+    pub date: &'static str,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Offered {
+    Yes,
+    /// Only while the kube-apiservers emulate the older minor.
+    WhileEmulated,
+    No,
+    /// No documentation about it is known.
+    Unknown,
 }
 
 /// For a platform whose page on upgrades, `source`, says nothing of going back.

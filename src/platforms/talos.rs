@@ -5,8 +5,9 @@ use super::hazards::{Hint, Source, SystemSupport};
 use super::manager::{BY_HAND, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command};
-use super::spec::{Asked, Habits, KubeProxy, Loss, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy};
-use crate::policy::rollback::offers::Offered;
+use super::spec::{
+    Asked, Habits, KubeProxy, Loss, Offered, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
+};
 
 pub(crate) static SPEC: Spec = Spec {
     name: "talos",

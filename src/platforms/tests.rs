@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::spec::NO_HABITS;
-use super::{ALL, Manager, POOL_LABELS, PoolLabel, managers};
+use super::{ALL, Manager, Offered, POOL_LABELS, PoolLabel, managers};
 
 #[test]
 fn a_platform_has_its_own_names_a_way_back_and_a_source_for_its_habits() {
@@ -12,7 +12,12 @@ fn a_platform_has_its_own_names_a_way_back_and_a_source_for_its_habits() {
             .iter()
             .filter(|other| other.name == spec.name || other.title == spec.title);
         assert_eq!(alike.count(), 1, "{}", spec.name);
-        assert!(spec.way_back.is_some(), "{}", spec.name);
+        let way = spec.way_back.expect(spec.name);
+        assert!(way.source.starts_with("https://"), "{}", spec.name);
+        let is_day = |text: &str| text.parse::<jiff::civil::Date>().is_ok();
+        let is_month = is_day(&format!("{}-01", way.date));
+        assert!(is_day(way.date) || is_month, "{}", spec.name);
+        assert!(!way.terms.ends_with('.'), "{}", spec.name);
         let is_sourced = spec.habits.source.starts_with("https://");
         assert_eq!(spec.habits != NO_HABITS, is_sourced, "{}", spec.name);
     }
@@ -59,4 +64,17 @@ fn what_each_platform_does_in_the_hop() {
         doing(|upgrade| upgrade.lag_only_under_way),
         ["cluster-api", "ack", "k0s"]
     );
+}
+
+#[test]
+fn who_may_take_a_control_plane_back() {
+    let who = |offered| -> Vec<&str> {
+        let specs = ALL
+            .iter()
+            .filter(|spec| spec.way_back.unwrap().offered == offered);
+        specs.map(|spec| spec.name).collect()
+    };
+    assert_eq!(who(Offered::Yes), ["eks", "kubeadm"]);
+    assert_eq!(who(Offered::WhileEmulated), ["gke"]);
+    assert_eq!(who(Offered::Unknown), ["kops", "doks", "ack"]);
 }

@@ -4,12 +4,12 @@
 //! The file is long because it has one small type for each kind of evidence, and the matches over all of them.
 
 use super::limits::POLICY_URL;
-use super::rollback::offers::Offer;
 use super::runtimes::{self, RuntimeEnd};
 use super::skew_policy::{BindingLimit, Policy, PolicyKind};
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::platforms::ChosenManager;
+use crate::platforms::WayBack;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -45,7 +45,7 @@ pub enum Evidence {
     TooCompatible(TooCompatible),
     TooFarBack(TooFarBack),
     /// Whether the platform offers a rollback.
-    PlatformOffer(&'static Offer),
+    PlatformOffer(&'static WayBack),
 }
 
 /// A running component, by the name that people use.

@@ -145,5 +145,5 @@ pub(crate) fn rollback_cost(step: &Step, advice: &StepAdvice) -> Option<String> 
 pub(crate) fn rollback_terms(advice: &Advice, step: &Step) -> Option<String> {
     let is_possible =
         matches!(step.going_back?, GoingBack::Possible { .. }) && !advice.step(step.number)?.is_final();
-    advice.way_back().filter(|_| is_possible).map(ToString::to_string)
+    advice.offer().filter(|_| is_possible).map(ToString::to_string)
 }

@@ -1,7 +1,5 @@
 //! A rollback of the control plane by one minor: finds the kube-apiservers that do not report how far they can go back.
-//! [`offers`] is the table of what each platform offers. The rules are in `rules::rollback`.
-
-pub(crate) mod offers;
+//! The rules are in `rules::rollback`.
 
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason};

@@ -4,9 +4,9 @@
 use super::distance;
 use super::rule::{About, Allows, Context, Rule, found};
 use crate::inventory::component::Component;
+use crate::platforms::{self, Platform, WayBack};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::evidence::{Evidence, TooCompatible, TooFarBack};
-use crate::policy::rollback::offers::Offer;
 use crate::policy::verdict::Severity;
 
 pub static KUBELET: Rule = Rule {
@@ -155,7 +155,8 @@ pub(crate) static PLATFORM: Rule = Rule {
     },
 };
 
-fn platform_offer(context: &Context<'_>) -> Option<&'static Offer> {
+fn platform_offer(context: &Context<'_>) -> Option<&'static WayBack> {
     context.rollback?;
-    Offer::for_cluster(context.inventory)
+    let detected = context.inventory.platform.as_ref()?;
+    platforms::way_back(context.inventory).filter(|_| detected.platform != Platform::Kapsule)
 }

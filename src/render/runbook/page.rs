@@ -16,7 +16,7 @@ use crate::report::{Evidence, Judgement, Outcome, TargetKind};
 pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
     let advice = judgement.advice();
     writeln!(out, "# {}", text(&title(judgement)))?;
-    let refusal = advice.way_back().filter(|_| advice.is_refused_rollback());
+    let refusal = advice.offer().filter(|_| advice.is_refused_rollback());
     let head = match refusal {
         Some(offer) => format!(
             "**This control plane cannot be rolled back, so there are no steps.** Leave the nodes as they are. {} \
@@ -51,7 +51,7 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
     }
     let plan = plan.filter(|plan| !plan.steps.is_empty());
     let offer = advice
-        .way_back()
+        .offer()
         .filter(|_| plan.is_some() && judgement.plan.as_ref().is_some_and(|plan| plan.hops > 0));
     // The terms are the first thing to check for a rollback, and an appendix of an upgrade.
     let goes_back = plan.is_some_and(|plan| plan.direction == Direction::Down);

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::{Context, Depth, Fact, Item, Mark, Note, Section};
 use crate::inventory::gap::Gap;
-use crate::policy::rollback::offers::Offered;
+use crate::platforms::Offered;
 use crate::render::sentences::{self, Blockers};
 use crate::render::terminal_style::Paint;
 use crate::report::{Evidence, FindingRow, Mode};
@@ -89,7 +89,7 @@ impl<'a> Context<'a, '_> {
         let facts = match first.evidence {
             _ if !self.depth.is_brief() => self.finding_facts(run, nodes),
             // An offer without its terms would promise too much.
-            Evidence::PlatformOffer(offer) if offer.control_plane != Offered::No => {
+            Evidence::PlatformOffer(offer) if offer.offered != Offered::No => {
                 vec![Fact::Text("", sentences::detail(&first.evidence))]
             }
             _ => Vec::new(),

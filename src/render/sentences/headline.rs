@@ -16,7 +16,7 @@ use crate::inventory::component::Component;
 use crate::inventory::gap::{Capability, Gap, GapReason, WhyUnread};
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Reason, Step, StepKind};
-use crate::policy::rollback::offers::Offered;
+use crate::platforms::Offered;
 use crate::policy::rules::About;
 use crate::report::{
     AsRead, Assumed, Evidence, FindingRow, Judgement, Mode, Report, Severity, TargetAsked, TargetKind,
@@ -479,7 +479,7 @@ pub(super) fn are(nodes: usize) -> String {
 /// That the platform has no rollback, although the skew policy would allow one.
 fn not_offered(report: &Report) -> Option<String> {
     report.findings.iter().find_map(|finding| match finding.evidence {
-        Evidence::PlatformOffer(offer) if offer.control_plane == Offered::No => Some(offer_title(offer)),
+        Evidence::PlatformOffer(offer) if offer.offered == Offered::No => Some(offer_title(offer)),
         _ => None,
     })
 }

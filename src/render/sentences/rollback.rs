@@ -6,9 +6,8 @@ use super::numbers::{count, names};
 use super::subjects::{NAMES, joined, subjects, who};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
-use crate::platforms::WayBack;
+use crate::platforms::{Offered, WayBack};
 use crate::policy::evidence::{MustGoFirst, TooCompatible, TooFarBack};
-use crate::policy::rollback::offers::{Offer, Offered};
 use crate::report::{Report, TargetKind};
 
 /// The target for the verdict and the heading of a page: `1.36`, or `a rollback to 1.36`.
@@ -98,12 +97,9 @@ pub(super) fn too_far_remedy(found: &TooFarBack) -> String {
     )
 }
 
-pub(super) fn offer_title(offer: &Offer) -> String {
-    whether(offer.name, offer.control_plane)
-}
-
-fn whether(name: &str, offered: Offered) -> String {
-    match offered {
+pub(super) fn offer_title(offer: &WayBack) -> String {
+    let name = offer.name;
+    match offer.offered {
         Offered::Yes if !crate::platforms::supports_downgrade(name) => {
             format!("{name} may accept a rollback of the control plane")
         }
@@ -118,20 +114,14 @@ fn whether(name: &str, offered: Offered) -> String {
     }
 }
 
-pub(super) fn offer_detail(offer: &Offer) -> String {
+pub(super) fn offer_detail(offer: &WayBack) -> String {
     format!("{} ({})", offer.terms, offer.date)
 }
 
 /// Whether the platform offers a rollback, in one line.
 impl fmt::Display for WayBack {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "{}: {} ({})",
-            whether(self.name, self.offered),
-            self.terms,
-            self.date
-        )
+        write!(f, "{}: {}", offer_title(self), offer_detail(self))
     }
 }
 
