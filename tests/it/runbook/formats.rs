@@ -7,7 +7,8 @@ use scraper::{Html, Selector};
 use serde_json::{Value, json};
 
 use super::clusters::{
-    Cluster, EKS, KARPENTER, MANAGED, NODE_GROUP, Page, SELF_MANAGED, all_runbooks, node, of, pool, run,
+    Cluster, EKS, KARPENTER, MANAGED, NODE_GROUP, Page, SELF_MANAGED, all_runbooks, cluster, node, of, pool,
+    run,
 };
 use crate::cli::command::skew;
 
@@ -261,4 +262,47 @@ fn a_passed_verify_keeps_the_clean_up_and_the_variables_that_it_uses() {
             assert_eq!(page.0.contains("the kubeconfig context of"), has_variable);
         }
     }
+}
+
+#[test]
+fn what_no_step_can_mend_is_named_after_the_plan() {
+    // The node group goes up as a whole, and one of its nodes is too new for that.
+    let group = [("a-1", "v1.31.1-eks-113cf36"), ("a-2", "v1.35.1-eks-113cf36")];
+    let nodes = group.map(|(name, version)| node(name, version).label(NODE_GROUP, "a"));
+    let eks = cluster(EKS, nodes).proxied("registry.k8s.io/kube-proxy:v1.32.1");
+    let words = "-t 1.35 --lockstep";
+    let what =
+        "kubelet newer than the oldest kube-apiserver (version-skew/kubelet-newer-than-apiserver): a-2";
+    for view in views(&eks, words) {
+        view.has(&format!("Still out of policy afterwards: {what}"));
+    }
+    eks.runbook(words)
+        .has_in_order(&["## Afterwards", &format!("Still out of policy: {what}.")]);
+    of("eks").runbook(words).lacks("Still out of policy");
+}
+
+#[test]
+fn a_step_names_the_nodes_whose_runtime_it_outgrows() {
+    let nodes = [("old", "containerd://1.5.9"), ("new", "containerd://1.6.20")].map(|(name, runtime)| {
+        let mut node = node(name, "v1.25.9");
+        node.json["status"]["nodeInfo"]["containerRuntimeVersion"] = runtime.into();
+        node
+    });
+    let details = cluster("v1.25.9", nodes).printed("-t 1.26 --finish-nodes --details", "table");
+    Page(details)
+        .has("note containerd, from kubelet 1.26 on CRI v1 is needed, which containerd has from 1.6: old");
+}
+
+#[test]
+fn ready_names_the_step_that_keeps_a_kubelet_near_its_kube_proxy() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let policy = "name: a\nlimits: [{component: kube-proxy, reference: kubelet, older: 1}]\n";
+    std::fs::write(&file, policy).unwrap();
+    // LKE updates kube-proxy with the control plane.
+    let lke = cluster("v1.34.3", pool("lke.linode.com/pool-id", "a", 2, "v1.33.4"))
+        .proxied("registry.k8s.io/kube-proxy:v1.34.3");
+    let ran = lke.run(["-t", "1.35", "--policy-file", file.path().to_str().unwrap()]);
+    Page(String::from_utf8(ran.stdout).unwrap())
+        .has("READY for 1.35: follow the plan, which upgrades pool a (2 nodes) in step 1");
+    Page(lke.first_line("-t 1.35")).has("READY for 1.35: no node needs an upgrade first");
 }
