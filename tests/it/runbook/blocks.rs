@@ -2,11 +2,7 @@
 
 use std::process::Command;
 
-use super::clusters::{NODE_GROUP, Node, all_runbooks, cluster, node, of, pool};
-
-const PROGRAMS: [&str; 10] = [
-    "kubectl", "ssh", "aws", "gcloud", "az", "kops", "talosctl", "k0sctl", "scw", "sed",
-];
+use super::clusters::{NODE_GROUP, Node, PROGRAMS, all_runbooks, cluster, node, of, pool};
 
 /// The calls of a block, each with its arguments in brackets, and whether it succeeded. The call with the number
 /// `failing`, from 1, fails.
@@ -16,7 +12,10 @@ fn run(block: &str, variables: &[(String, String)], failing: usize) -> (Vec<Stri
         "call() {{ printf '[%s]' \"$@\" >>calls; echo >>calls; n=0; while read -r _; do n=$((n + 1)); done <calls; [ $n != {failing} ]; }}\n"
     );
     let programs = PROGRAMS
+        .iter()
+        .chain(&["ssh"])
         .map(|name| format!("{name}() {{ call {name} \"$@\"; }}\n"))
+        .collect::<Vec<_>>()
         .concat();
     let mut shell = Command::new("/bin/sh");
     shell

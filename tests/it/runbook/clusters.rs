@@ -415,6 +415,11 @@ pub(crate) const SELF_MANAGED: [&str; 12] = [
     "unknown",
 ];
 
+/// The programs that their blocks call, besides `ssh`. Tests that run a block put a function in place of each.
+pub(crate) const PROGRAMS: &[&str] = &[
+    "kubectl", "aws", "gcloud", "az", "kops", "talosctl", "k0sctl", "scw", "sed",
+];
+
 /// The runbooks of every platform for one minor, for three, for a patch of either kind, and for a rollback, each with a name.
 pub(super) fn all_runbooks() -> &'static [(String, Page)] {
     static ALL: std::sync::LazyLock<Vec<(String, Page)>> = std::sync::LazyLock::new(|| {

@@ -8,7 +8,7 @@ use kubectl_skew::inventory::Inventory;
 use kubectl_skew::triage::{App, Ask, Effect, Host as _, Start};
 
 use super::turns::{OLD, kubeadm, of_platform};
-use crate::runbook::clusters::{MANAGED, SELF_MANAGED};
+use crate::runbook::clusters::{MANAGED, PROGRAMS, SELF_MANAGED};
 use crate::support::objects::node;
 use crate::support::random::stride;
 use crate::support::view::{Engine, demo, mixed, press, seen};
@@ -18,14 +18,14 @@ const STAND_INS: &str = r#"
 PATH=/nonexistent
 exec 3>&1 >/dev/null
 words() { printf '[%s]' "$@" >&3; echo node-1 node-2; }
-for name in kubectl aws gcloud az kops talosctl k0sctl scw sed sudo; do eval "$name() { words $name \"\$@\"; }"; done
+for name in PROGRAMS sudo; do eval "$name() { words $name \"\$@\"; }"; done
 kubeadm() { words kubeadm "$@" >/dev/null; echo v1.34.3; }
 ssh() { words ssh "$1"; shift; eval "$*"; }
 "#;
 
 /// The calls that bash makes for each text, and its exit code.
 fn calls<'a>(block: &str, texts: impl Iterator<Item = &'a str>) -> Vec<String> {
-    let mut script = STAND_INS.to_owned();
+    let mut script = STAND_INS.replace("PROGRAMS", &PROGRAMS.join(" "));
     for (name, _) in block.split("${").filter_map(|rest| rest.split_once(":?}")) {
         writeln!(script, "{name}=of-{name}").unwrap();
     }
