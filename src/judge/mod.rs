@@ -7,7 +7,6 @@ mod error;
 mod live;
 mod options;
 mod risks;
-mod rollout;
 mod seen;
 mod snapshot;
 mod stages;

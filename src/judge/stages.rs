@@ -73,7 +73,7 @@ impl Seen {
         let rest = Goal::of(&options.question, inventory, reached.is_some())
             .map(|goal| Rest::of(goal, options.question.rollback, (inventory, &policy), &plan_flags));
         if let Some((names, rest)) = question.rollout.as_ref().zip(rest.as_ref()) {
-            super::rollout::check(names, &rest.goal, inventory, options)?;
+            check_rollout(names, &rest.goal, inventory, options)?;
         }
         let started = if question.rollback {
             Cow::Borrowed(inventory)
@@ -134,6 +134,24 @@ impl Seen {
         judgement.settle_gate(&failing_today, options.fail_on_skip);
         Ok(judgement)
     }
+}
+
+fn check_rollout(
+    rollout: &[String],
+    goal: &Goal,
+    inventory: &Inventory,
+    options: &Options,
+) -> Result<(), Error> {
+    let unchecked = crate::risks::unchecked(inventory, false);
+    let is_excused = options.is_one_of_many
+        || options.question.rollback
+        || unchecked.iter().any(|it| !it.is_about_drains());
+    if is_excused || !policy::rollout_list::is_mistaken(rollout, goal, inventory, options.verify) {
+        return Ok(());
+    }
+    let names = crate::render::sentences::names(rollout, 5);
+    Err(Error::new(format!("the rollout list matches no node: {names}"))
+        .hint("give the names that kubectl get nodes prints, or pool/NAME; for a node that was replaced, give the new name"))
 }
 
 /// The findings without the assumptions, so that a what-if can show its difference.

@@ -21,6 +21,7 @@ pub mod policy_file;
 pub mod question;
 pub mod rollback;
 pub(crate) mod rollout_file;
+pub(crate) mod rollout_list;
 pub mod rules;
 pub(crate) mod runtimes;
 pub mod skew_policy;
