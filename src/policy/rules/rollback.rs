@@ -4,7 +4,7 @@
 use super::distance;
 use super::rule::{About, Allows, Context, Rule, found};
 use crate::inventory::component::Component;
-use crate::platforms::{self, Platform, WayBack};
+use crate::platforms::{self, WayBack};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::evidence::{Evidence, TooCompatible, TooFarBack};
 use crate::policy::verdict::Severity;
@@ -157,6 +157,6 @@ pub(crate) static PLATFORM: Rule = Rule {
 
 fn platform_offer(context: &Context<'_>) -> Option<&'static WayBack> {
     context.rollback?;
-    let detected = context.inventory.platform.as_ref()?;
-    platforms::way_back(context.inventory).filter(|_| detected.platform != Platform::Kapsule)
+    context.inventory.platform.as_ref()?;
+    platforms::way_back(context.inventory)
 }

@@ -1,6 +1,8 @@
 //! Where a vendor's usual command has a catch, the runbook avoids it or says so.
 
-use super::clusters::{Cluster, EKS, KARPENTER, NODE_GROUP, all_runbooks, cluster, node, of, pool};
+use super::clusters::{
+    Cluster, EKS, KARPENTER, MANAGED, NODE_GROUP, Page, SELF_MANAGED, all_runbooks, cluster, node, of, pool,
+};
 
 const FINISH: &str = "--target 1.35 --finish-nodes";
 const INSTANCE_GROUP: &str = "kops.k8s.io/instancegroup";
@@ -429,4 +431,19 @@ fn one_release_of_ack_is_two_minors_before_1_31() {
         let report = super::clusters::cluster(&version(server), nodes).report(&format!("--target {target}"));
         assert_eq!(report["verdict"], verdict, "{server} {kubelet} {target}");
     }
+}
+
+#[test]
+fn a_rollback_has_the_finding_of_its_platform_if_that_is_known() {
+    for platform in MANAGED.into_iter().chain(SELF_MANAGED) {
+        let report = of(platform).report("--rollback");
+        let mut findings = report["findings"].as_array().unwrap().iter();
+        let has_it = findings.any(|it| it["key"] == "rollback/platform");
+        assert_eq!(has_it, platform != "unknown", "{platform}");
+    }
+    Page(of("kapsule").printed("--rollback --details", "table")).has_in_order(&[
+        "FINDINGS",
+        "Scaleway Kapsule does not offer a rollback of the control plane",
+        "a cluster cannot be downgraded",
+    ]);
 }
