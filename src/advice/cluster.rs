@@ -1,6 +1,7 @@
 //! A cluster as the advice sees it: each node with its manager, and the versions while the steps are carried out. A
 //! node is identified by its index in the inventory.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use foldhash::{HashMap, HashSet};
@@ -13,7 +14,7 @@ use crate::inventory::runs::Runs;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, Node, ProxyUnit, Workload};
 use crate::plan::steps::{Direction, StepPool};
-use crate::platforms::{self, Keeps, KubeProxy, Manager, Spec, eks};
+use crate::platforms::{self, Keeps, KubeProxy, Manager, Room, Spec, Takers, eks};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::goal::{Goal, Running};
 
@@ -23,6 +24,8 @@ pub(super) struct Cluster<'a> {
     pub(super) health: Runs<'a>,
     /// What upgrades the control plane.
     pub(super) platform: &'static Spec,
+    pub(super) takers: Takers,
+    room: OnceCell<Room<'a>>,
     pub(super) direction: Direction,
     /// The oldest kube-apiserver at this point.
     pub(super) control_plane: Minor,
@@ -115,6 +118,8 @@ impl<'a> Cluster<'a> {
             inventory,
             health: Runs::of(inventory),
             platform: Spec::advised(inventory),
+            takers: Takers::of(inventory, Spec::advised(inventory)),
+            room: OnceCell::new(),
             direction,
             control_plane: oldest.unwrap_or(Minor::new(0)),
             patched,
@@ -175,6 +180,11 @@ impl<'a> Cluster<'a> {
     pub(super) fn has_foreign_node(&self) -> bool {
         self.platform.foreign_nodes.is_some()
             && self.real().any(|node| self.platform.is_foreign(self.node(node)))
+    }
+
+    /// The nodes that are room while they are Ready and not cordoned.
+    pub(super) fn room(&self) -> &Room<'a> {
+        (self.room).get_or_init(|| Room::of(self.inventory, |it| self.takers.takes_pods(it)))
     }
 
     pub(super) fn is_on(&self, platform: &Spec) -> bool {

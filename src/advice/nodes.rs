@@ -2,8 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use foldhash::HashSet;
-
 use super::cluster::{Cluster, split};
 use super::deadline::Deadlines;
 use super::draft::{Draft, Uncordons};
@@ -302,13 +300,8 @@ fn on_hosts(
     }
     if draft.row.reach == Reach::DrainedHosts {
         draft.note(general::DRAIN_MAY_HANG, []);
-        let mut taints = HashSet::default();
         let mut without_room = nodes.to_vec();
-        // Nodes with the same taints are room for each other, so the first stands for all.
-        without_room.retain(|&node| {
-            taints.insert(&cluster.node(node).machine.repelling)
-                && is_only_worker(cluster, node, nodes.len() == 1)
-        });
+        without_room.retain(|&node| is_only_worker(cluster, node, nodes.len() == 1));
         if !without_room.is_empty() {
             // A runbook has each caveat once, so the name also keeps that of another node.
             let this = if nodes.len() == 1 { "this one, " } else { "" };
@@ -327,21 +320,17 @@ fn on_hosts(
 
 /// Whether no other node takes the pods of this one. `is_alone` if its task drains no other.
 fn is_only_worker(cluster: &Cluster<'_>, drained: usize, is_alone: bool) -> bool {
-    let is_alike = |&node: &usize| cluster.node(node).is_windows() == cluster.node(drained).is_windows();
-    let alike = || cluster.real().filter(is_alike);
-    let takes_pods = |&node: &usize| {
-        let own = cluster.node(node);
-        // The block that has upgraded a node has also waited until it is Ready.
-        let is_ready = !own.is_not_ready() || cluster.has_moved(node);
-        let is_open = is_ready && !cordoned::stays(cluster, node, cluster.control_plane);
-        let counts = if node == drained {
-            is_alone || is_open
-        } else {
-            is_open && !own.is_leaving() && own.machine.admits_pods_of(&cluster.node(drained).machine)
-        };
-        counts && cluster.platform.takes_pods(own)
+    // The block that has upgraded a node has also waited until it is Ready.
+    let is_open = |node: usize| {
+        (!cluster.node(node).is_not_ready() || cluster.has_moved(node))
+            && !cordoned::stays(cluster, node, cluster.control_plane)
     };
-    alike().filter(takes_pods).eq([drained]) || alike().eq([drained])
+    let own = cluster.node(drained);
+    if cluster.takers.takes_pods(own) && (is_alone || is_open(drained)) {
+        return !cluster.room().for_pods_of(own).any(is_open);
+    }
+    let is_alike = |&node: &usize| cluster.node(node).is_windows() == own.is_windows();
+    is_alone && cluster.real().filter(is_alike).eq([drained])
 }
 
 /// The notes for nodes that their manager upgrades.

@@ -29,13 +29,6 @@ pub struct Machine {
 }
 
 impl Machine {
-    /// Whether the pods of `drained` may tolerate all taints of this node.
-    pub(crate) fn admits_pods_of(&self, drained: &Self) -> bool {
-        self.repelling
-            .iter()
-            .all(|taint| drained.repelling.contains(taint))
-    }
-
     pub(super) fn of(node: &ObservedNode, kubelet: Option<Minor>) -> Self {
         let annotation = |key| node.meta.annotation(key).map(str::to_owned);
         Self {

@@ -6,7 +6,7 @@ use super::options::Options;
 use crate::inventory::Inventory;
 use crate::inventory::runs::Runs;
 use crate::plan::steps::Step;
-use crate::platforms::Spec;
+use crate::platforms::{Spec, Takers};
 use crate::policy::target::{TargetAsked, TargetKind};
 use crate::policy::waivers::Accepted;
 use crate::report::{Evidence, Expects, Judgement};
@@ -101,6 +101,7 @@ fn find(
             .filter(|it| it.has_patch()),
         unplanned,
         upgrader: Spec::of(inventory),
+        takers: Takers::of(inventory, Spec::of(inventory)),
         runs: Runs::of(inventory),
         rest,
         is_done: judgement.outcome.has_nothing_left(),

@@ -123,12 +123,6 @@ impl Spec {
     pub(crate) fn is_too_new(&self, node: &Node, oldest: Minor) -> bool {
         node.kubelet_minor() > Some(oldest) && !self.is_control_plane(node)
     }
-
-    /// Whether the pods of a drained node can go to this one while it is well.
-    pub(crate) fn takes_pods(&self, node: &Node) -> bool {
-        let is_open = !self.has_server_role(node) || self.servers_take_pods && !node.machine.has_server_taint;
-        is_open && node.virtual_node.is_none() && !node.fargate
-    }
 }
 
 /// What upgrades a node.

@@ -10,6 +10,7 @@ mod hazards;
 mod kept;
 mod limits;
 mod manager;
+mod room;
 mod row;
 mod spec;
 
@@ -47,6 +48,7 @@ pub(crate) use find::{supports_downgrade, way_back};
 pub(crate) use hazards::{EmbeddedEtcd, EtcdUpgrade, Hint, Image, ImageEnd, Source};
 pub(crate) use kept::{is_kept_value, is_kept_workload, kept_name_prefix, kept_owner_kind};
 pub(crate) use manager::{Back, Follows, Keeps, Manager, Owner};
+pub(crate) use room::{Room, Takers};
 pub use row::Tested;
 pub(crate) use row::{Purpose, Reach, Row};
 pub(crate) use spec::{

@@ -64,6 +64,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         let manager = node.managers.own;
         context.upgrader.managers.contains(&manager) && *manager != platforms::eks::OWN_NODES
     };
+    let cordoned: Vec<&Node> = context.cordoned_workers().collect();
     let mut of_operators: BTreeMap<BudgetOperator, (BTreeSet<String>, Drains<'_>)> = BTreeMap::new();
     for budget in context.inventory.extras.budgets.iter().flatten() {
         let drains = drains(context, budget);
@@ -76,9 +77,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
                 all.extend(drains);
             }
             None if budget.overlaps.is_empty() => {
-                let cordoned = context
-                    .workers()
-                    .filter(|it| it.cordoned && !budget.nodes.contains(&it.name));
+                let cordoned = cordoned.iter().filter(|it| !budget.nodes.contains(&it.name));
                 let evidence = Evidence::Budget {
                     namespace,
                     name,

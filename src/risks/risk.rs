@@ -20,7 +20,7 @@ use crate::inventory::{Inventory, Node};
 use crate::plan::rest::Rest;
 use crate::plan::steps::{Step, StepKind};
 pub(super) use crate::platforms::Source;
-use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, Spec};
+use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, Spec, Takers};
 
 /// One kind of risk, with the texts of `explain`.
 #[derive(Debug)]
@@ -163,11 +163,21 @@ pub(crate) enum Evidence {
         instead: &'static str,
     },
     Cordoned {
-        /// Whether every worker is cordoned. Otherwise a step drains the last other one.
-        are_all: bool,
+        lack: NoRoom,
         /// Whether one of these nodes is a worker that is too new today.
         has_too_new: bool,
     },
+}
+
+/// Which pods the cordons leave without room.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum NoRoom {
+    /// Every worker is cordoned.
+    ForAny,
+    /// Those that need Linux and tolerate no taint.
+    ForOrdinary,
+    /// Those of a node that a step drains.
+    ForDrained,
 }
 
 /// How the members of etcd on kubeadm can get a patch.
@@ -318,6 +328,7 @@ pub(crate) struct Context<'a> {
     pub(crate) unplanned: Option<Unplanned<'a>>,
     /// What upgrades the control plane.
     pub(crate) upgrader: &'static Spec,
+    pub(crate) takers: Takers,
     /// The goal, and what is left of it.
     pub(crate) rest: Option<&'a Rest>,
     /// Whether nothing is left, so that the nodes of the goal must be Ready by now.
@@ -347,9 +358,10 @@ impl<'a> Context<'a> {
         nodes.filter(|node| node.virtual_node.is_none())
     }
 
-    /// The nodes that take the pods of a drained node, excluded ones too.
-    pub(super) fn workers(&self) -> impl Iterator<Item = &'a Node> {
-        self.machines().filter(|node| self.upgrader.takes_pods(node))
+    /// The workers that are cordoned, excluded ones too.
+    pub(super) fn cordoned_workers(&self) -> impl Iterator<Item = &'a Node> {
+        self.machines()
+            .filter(|node| node.cordoned && self.takers.is_worker(node))
     }
 
     /// The steps that upgrade the control plane, to a minor or to a patch.

@@ -11,8 +11,8 @@ use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
 use crate::platforms::EmbeddedEtcd;
 use crate::risks::{
-    CRI_O_REMEDY, CgroupSign, Check, EtcdPatchBy, Evidence, Mismatch, NotReady, OLD_CHAINS_REMEDY, Risk,
-    Unchecked, Why,
+    CRI_O_REMEDY, CgroupSign, Check, EtcdPatchBy, Evidence, Mismatch, NoRoom, NotReady, OLD_CHAINS_REMEDY,
+    Risk, Unchecked, Why,
 };
 use crate::typed_words::shell_word;
 
@@ -84,7 +84,13 @@ fn workers(risk: &Risk) -> Option<String> {
         Evidence::Unmanaged { platform, .. } => are(&format!(
             "not {platform}, so the command for all nodes would fail"
         )),
-        Evidence::Cordoned { are_all: true, .. } => format!("every worker is cordoned: {named}"),
+        Evidence::Cordoned {
+            lack: NoRoom::ForAny, ..
+        } => format!("every worker is cordoned: {named}"),
+        Evidence::Cordoned {
+            lack: NoRoom::ForOrdinary,
+            ..
+        } => are("cordoned, and no open node takes Linux pods without tolerations"),
         Evidence::Cordoned { .. } => are("cordoned, so a drain leaves no worker for the pods"),
         _ => return None,
     })
@@ -229,7 +235,13 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             "With k3s's Flannel, these agents start no pods after a reboot".to_owned()
         }
         Evidence::Unmanaged { platform, .. } => format!("A node is not {platform}"),
-        Evidence::Cordoned { are_all: true, .. } => "Every worker is cordoned".to_owned(),
+        Evidence::Cordoned {
+            lack: NoRoom::ForAny, ..
+        } => "Every worker is cordoned".to_owned(),
+        Evidence::Cordoned {
+            lack: NoRoom::ForOrdinary,
+            ..
+        } => "Only cordoned workers have room for Linux pods without tolerations".to_owned(),
         Evidence::Cordoned { .. } => "A drain leaves only cordoned workers".to_owned(),
     }
 }

@@ -1,0 +1,120 @@
+//! Whether a node is room for the pods of another. The runbook, `node/cordoned` and so `--verify` all ask here. They differ
+//! only in the moment, so each says for itself which nodes are Ready and not cordoned.
+
+use foldhash::HashMap;
+
+use super::spec::Spec;
+use crate::inventory::taint::Taint;
+use crate::inventory::{Inventory, Node};
+
+/// Which nodes run the pods of users, whatever their state is.
+#[derive(Clone, Copy)]
+pub(crate) struct Takers {
+    platform: &'static Spec,
+    /// Whether a node that shows no taint has none. A table shows none, and neither does a trimmed dump.
+    sees_taints: bool,
+}
+
+impl Takers {
+    pub(crate) fn of(inventory: &Inventory, platform: &'static Spec) -> Self {
+        let has_taint = |node: &Node| !node.machine.repelling.is_empty();
+        Self {
+            platform,
+            sees_taints: !inventory.extras.has_table_rows && inventory.nodes.iter().any(has_taint),
+        }
+    }
+
+    /// A server of k3s or RKE2 is one too, unless it has the taint of a server.
+    pub(crate) fn is_worker(self, node: &Node) -> bool {
+        let is_open = self.platform.servers_take_pods && !node.machine.has_server_taint;
+        (is_open || !self.platform.has_server_role(node)) && has_machine(node)
+    }
+
+    /// A worker, or a control-plane host from which neither its taint nor a cordon in its place keeps the pods.
+    pub(crate) fn takes_pods(self, node: &Node) -> bool {
+        let is_open = self.sees_taints && !node.machine.has_server_taint && !node.cordoned;
+        self.is_worker(node) || is_open && has_machine(node)
+    }
+}
+
+fn has_machine(node: &Node) -> bool {
+    node.virtual_node.is_none() && !node.fargate
+}
+
+/// Whether it is Windows, and its taints.
+type Kind<'a> = (bool, &'a [Taint]);
+
+fn kind(node: &Node) -> Kind<'_> {
+    (node.is_windows(), &node.machine.repelling)
+}
+
+/// Some nodes of a cluster, by the pods that they admit: those of a node with the same system and all of their taints.
+pub(crate) struct Room<'a> {
+    nodes: &'a [Node],
+    /// The places of the nodes of each kind.
+    kinds: HashMap<Kind<'a>, Vec<usize>>,
+    /// Each kind is filed under its rarest taint, so that a node is compared with few of them.
+    by_taint: HashMap<Option<&'a Taint>, Vec<Kind<'a>>>,
+}
+
+impl<'a> Room<'a> {
+    /// A node that is leaving is no room at any moment.
+    pub(crate) fn of(inventory: &'a Inventory, is_such: impl Fn(&Node) -> bool) -> Self {
+        let mut kinds: HashMap<_, Vec<_>> = HashMap::default();
+        for (place, node) in inventory.nodes.iter().enumerate() {
+            if !node.is_leaving() && is_such(node) {
+                kinds.entry(kind(node)).or_default().push(place);
+            }
+        }
+        let mut counts: HashMap<&Taint, usize> = HashMap::default();
+        for taint in kinds.keys().flat_map(|it| it.1) {
+            *counts.entry(taint).or_default() += 1;
+        }
+        let mut by_taint: HashMap<_, Vec<_>> = HashMap::default();
+        for &kind in kinds.keys() {
+            let rarest = kind.1.iter().min_by_key(|it| counts[it]);
+            by_taint.entry(rarest).or_default().push(kind);
+        }
+        let nodes = &inventory.nodes;
+        Self {
+            nodes,
+            kinds,
+            by_taint,
+        }
+    }
+
+    fn kinds_for(&self, drained: &'a Node) -> impl Iterator<Item = Kind<'a>> {
+        let (is_windows, tolerated) = kind(drained);
+        let filed = std::iter::once(None).chain(tolerated.iter().map(Some));
+        let kinds = filed.filter_map(|it| self.by_taint.get(&it)).flatten().copied();
+        kinds.filter(move |it| it.0 == is_windows && it.1.iter().all(|taint| tolerated.contains(taint)))
+    }
+
+    /// The places of those that admit the pods of another node.
+    pub(crate) fn for_pods_of(&self, drained: &'a Node) -> impl Iterator<Item = usize> {
+        let admitting = self.kinds_for(drained).flat_map(|it| &self.kinds[&it]).copied();
+        admitting.filter(|&it| self.nodes[it].name != drained.name)
+    }
+
+    pub(crate) fn admits(&self, drained: &'a Node) -> bool {
+        self.for_pods_of(drained).next().is_some()
+    }
+
+    /// Those that admit the pods of any other of these nodes, in no order.
+    pub(crate) fn for_any(&self, drained: impl Iterator<Item = &'a Node>) -> impl Iterator<Item = &'a Node> {
+        // The only node that needs each kind; `None` if several do.
+        let mut needed: HashMap<Kind<'a>, Option<&str>> = HashMap::default();
+        for node in drained {
+            for kind in self.kinds_for(node) {
+                needed
+                    .entry(kind)
+                    .and_modify(|it| *it = None)
+                    .or_insert(Some(&node.name));
+            }
+        }
+        needed.into_iter().flat_map(|(kind, only)| {
+            let nodes = self.kinds[&kind].iter().map(|&it| &self.nodes[it]);
+            nodes.filter(move |it| only != Some(&it.name))
+        })
+    }
+}
