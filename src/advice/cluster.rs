@@ -9,6 +9,7 @@ use foldhash::{HashMap, HashSet};
 use super::hosts::{Hosts, Packages};
 use super::model::Patch;
 use crate::inventory::component::Component;
+use crate::inventory::read_gap::Resource;
 use crate::inventory::release::Release;
 use crate::inventory::runs::Runs;
 use crate::inventory::version::{Minor, Version};
@@ -191,10 +192,13 @@ impl<'a> Cluster<'a> {
         self.platform == platform
     }
 
-    /// The machine config daemon skips the drain on a single host:
-    /// <https://github.com/openshift/machine-config-operator/blob/main/pkg/daemon/drain.go>
+    /// Whether it is OpenShift with one control-plane host. The machine config daemon then drains no node:
+    /// <https://github.com/openshift/machine-config-operator/blob/main/docs/SingleNodeOpenShift.md>
     pub(super) fn is_single_openshift(&self) -> bool {
-        self.is_on(&platforms::openshift::SPEC) && self.inventory.nodes.len() == 1
+        let hosts = self.real().filter(|&node| self.is_control_plane(node));
+        self.is_on(&platforms::openshift::SPEC)
+            && hosts.count() == 1
+            && !self.inventory.leaves_out(Resource::Nodes)
     }
 
     /// The platform whose releases the cluster runs, which an installer such as Cluster API is not.

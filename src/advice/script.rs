@@ -13,7 +13,7 @@ use super::wait::Wait;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
-use crate::platforms::{Asked, Purpose, Spec, general};
+use crate::platforms::{Asked, Purpose, Spec, general, openshift};
 use crate::policy::goal::Goal;
 
 /// The most names in an instruction.
@@ -59,7 +59,7 @@ impl Script {
             shown: access.names(inventory),
             releases: Releases::new(inventory, goal),
             is_rollback,
-            is_single_host: cluster.is_single_openshift(),
+            is_single_host: cluster.is_on(&openshift::SPEC) && inventory.nodes.len() == 1,
             is_patching: false,
             variables: BTreeMap::new(),
             unsafe_names: BTreeMap::new(),

@@ -229,9 +229,14 @@ fn step_advice(
     advice.by_platform = cluster.count_once(&replaced, step.to);
     moved.extend(&replaced);
     sort_distinct(&mut moved);
+    let is_single_openshift = cluster.is_single_openshift();
+    let is_spared = |node| {
+        is_all_of_talos && talos::manages(cluster, node)
+            || is_single_openshift && !cluster.node(node).is_windows()
+    };
     let moved = moved.into_iter().map(|node| MovedNode {
         node,
-        is_drained: is_drained(cluster, step, node, is_all_of_talos),
+        is_drained: is_drained(cluster, step, node) && !is_spared(node),
     });
     advice.moved = moved.collect();
     let keeps = replaced.iter().map(|&node| {
@@ -260,7 +265,7 @@ fn step_advice(
 }
 
 /// Whether a node that this step moves is drained for that.
-fn is_drained(cluster: &Cluster<'_>, step: &Step, node: usize, is_all_of_talos: bool) -> bool {
+fn is_drained(cluster: &Cluster<'_>, step: &Step, node: usize) -> bool {
     let (own, is_server) = (cluster.node(node), cluster.is_control_plane(node));
     // A node that moves with the control plane is replaced, unless only its binary is restarted.
     let is_restarted = step.kind == StepKind::Hop
@@ -274,9 +279,7 @@ fn is_drained(cluster: &Cluster<'_>, step: &Step, node: usize, is_all_of_talos: 
     !(own.fargate
         || is_restarted
         || Spec::local(cluster.inventory).is_some()
-        || is_all_of_talos && talos::manages(cluster, node)
-        || cluster.is_patched_in_place(node, step.to)
-        || is_server && cluster.is_single_openshift())
+        || cluster.is_patched_in_place(node, step.to))
 }
 
 /// Whether the step installs a release of the cluster. An add-on has patches of its own, and an emulation has none.

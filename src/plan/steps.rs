@@ -148,7 +148,7 @@ pub struct Step {
     /// The kube-proxy workloads that are updated: one in a kube-proxy step, those of the platform in a step of the
     /// control plane.
     pub workloads: Vec<Workload>,
-    /// Whether the nodes are drained first.
+    /// Whether it drains a node, or the platform may do so. It comes from the advice, like the commands.
     pub drain: bool,
     /// Why the step is needed at this point.
     pub reason: Reason,

@@ -399,7 +399,7 @@ impl<'a> Context<'a> {
     }
 
     /// The steps that move the kubelet of a node, in their order, and whether each drains it. Until there is advice,
-    /// only the plan's own nodes are known.
+    /// only the plan's own nodes are known, and no drain.
     pub(super) fn moves_and_drains(&self, node: &Node) -> impl Iterator<Item = (&'a Step, bool)> {
         let moves = self.moves.get_or_init(|| {
             let mut moves: HashMap<&str, Vec<_>> = HashMap::default();
@@ -411,7 +411,7 @@ impl<'a> Context<'a> {
                         add(&self.inventory.nodes[it.node].name, it.is_drained);
                     }
                 } else if step.moves_kubelets() {
-                    step.nodes.iter().for_each(|name| add(name, step.drain));
+                    step.nodes.iter().for_each(|name| add(name, false));
                 }
             }
             moves

@@ -56,7 +56,6 @@ impl<'a> StepWriter<'a> {
     pub(crate) fn roll(&self, roll: &Roll, to: Minor, reason: Reason) -> Step {
         let from = roll.kubelet.or(roll.kube_proxy).unwrap_or(to);
         Step {
-            drain: roll.nodes.iter().any(|&node| !self.get(node).fargate),
             notes: self.notes_on_roll(roll, to),
             ..self.moving(&roll.nodes, Step::new(StepKind::Kubelets, from, to, reason))
         }

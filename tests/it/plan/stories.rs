@@ -93,7 +93,6 @@ fn a_kubelet_one_older_is_rolled_once_before_the_last_hop() {
         ]
     );
     let roll = &made.steps[2];
-    assert!(roll.drain);
     assert_eq!(
         roll.reason,
         Reason::BeforeHop {
@@ -162,7 +161,6 @@ fn each_kube_proxy_workload_is_a_step_of_its_own() {
     );
     let update = &made.steps[0];
     assert_eq!(update.kube_proxy_of, ["m-1", "m-2"]);
-    assert!(!update.drain);
     assert_eq!(update.workloads[0].to_string(), "DaemonSet kube-proxy");
     assert_eq!(
         update.reason,
@@ -424,7 +422,6 @@ fn notes_say_what_the_nodes_of_a_step_are() {
         ..node("fargate-a", 31)
     };
     let only = upstream(&cluster(34, vec![fargate.clone()]), 35);
-    assert!(!only.steps[0].drain);
     let note = StepNote::Fargate(vec!["fargate-a".to_owned()]);
     assert_eq!(only.steps[0].notes, std::slice::from_ref(&note));
     let cordoned = Node {
@@ -433,7 +430,6 @@ fn notes_say_what_the_nodes_of_a_step_are() {
         ..node("gpu-7", 31)
     };
     let mixed = upstream(&cluster(34, vec![fargate, cordoned]), 35);
-    assert!(mixed.steps[0].drain);
     assert_eq!(
         mixed.steps[0].notes,
         [

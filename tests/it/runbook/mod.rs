@@ -13,6 +13,7 @@ mod cri_o;
 mod dangers;
 mod deadlines;
 mod distributions;
+mod drained;
 mod ends;
 mod etcd;
 mod even_minors;

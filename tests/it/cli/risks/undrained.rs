@@ -64,7 +64,7 @@ fn one_call_of_talosctl_for_all_kubelets_drains_nothing() {
     }
     assert_eq!(
         dump.report("-t 1.35 --finish-nodes")["plan"]["steps"][1]["drain"],
-        true
+        false
     );
 }
 
@@ -140,14 +140,18 @@ fn a_patch_on_gardener_drains_if_it_also_replaces_a_node_of_an_older_minor() {
 }
 
 #[test]
-fn openshift_drains_unless_its_only_node_is_a_control_plane_host() {
-    let all = hosts(RHCOS, "v1.34.4", 0);
+fn openshift_drains_unless_it_has_a_single_control_plane_host() {
+    let single = hosts(RHCOS, "v1.34.4", 0);
+    let more = ["cp-2", "cp-3"].map(|name| node(name, "v1.34.4", RHCOS, &[SERVER]));
+    let three = [&single[..], &more].concat();
     for flags in ["-t 1.35", "-t 1.34.9"] {
-        assert_eq!(risks(&cluster(&all[..1], &["cp-1"]), flags), json!([]));
+        for (nodes, held) in [(&single[..1], "cp-1"), (&single, "cp-1"), (&single, "w-1")] {
+            assert_eq!(risks(&cluster(nodes, &[held]), flags), json!([]));
+        }
         for (nodes, held, more) in [
-            (&all[..], "cp-1", ""),
-            (&all[..2], "cp-1", "--exclude node/w-1"),
-            (&all[1..2], "w-1", "--finish-nodes"),
+            (&three[..], "w-1", ""),
+            (&three[..], "cp-1", "--exclude node/cp-2 --exclude node/cp-3"),
+            (&single[1..2], "w-1", "--finish-nodes"),
         ] {
             let found = risks(&cluster(nodes, &[held]), &format!("{flags} {more}"));
             assert_eq!(found[0][0], BUDGET, "{flags} {more}");

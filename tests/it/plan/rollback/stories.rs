@@ -72,7 +72,6 @@ fn what_is_newer_goes_first_and_a_daemon_set_goes_whole() {
         (2, 1, 1)
     );
     assert_eq!(made.steps[1].kube_proxy_of, ["static"]);
-    assert!(made.steps[1].drain);
     assert_eq!(made.steps[0].window, Some(1));
 }
 
