@@ -149,7 +149,7 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
             .filter(stays)
             .flat_map(|node| &cluster.node(node).proxies);
         let mut own = proxies.filter(|proxy| is_such(proxy)).peekable();
-        own.peek().is_some() && own.all(|proxy| proxy.version.is_some())
+        own.peek().is_some() && own.all(|proxy| proxy.coming().is_some())
     };
     let has_arrived = |node| {
         cluster

@@ -97,10 +97,10 @@ struct Moved {
 /// meets the goal already.
 fn installed(goal: &Goal, inventory: &Inventory) -> Release {
     let (typed, released) = (goal.release, goal.release.released());
-    let instances = inventory.instances.iter().map(|it| &it.version);
+    let instances = inventory.instances.iter().map(|it| it.version.as_ref());
     let proxies = inventory.nodes.iter().flat_map(|it| &it.proxies);
-    let kubelets = inventory.nodes.iter().map(|it| &it.kubelet.version);
-    let versions = instances.chain(kubelets).chain(proxies.map(|it| &it.version));
+    let kubelets = inventory.nodes.iter().map(|it| it.kubelet.version.as_ref());
+    let versions = instances.chain(kubelets).chain(proxies.map(|it| it.coming()));
     let stays = |it: Release| !it.is_below(typed) && it.is_below(released);
     if Spec::advised(inventory).takes_suffix || versions.flatten().map(Release::of).any(stays) {
         typed
@@ -163,7 +163,7 @@ impl<'a> Cluster<'a> {
                         cluster.workloads.len() - 1
                     })
                 });
-                Some((workload, proxy.version.as_ref()?.minor()))
+                Some((workload, proxy.coming()?.minor()))
             });
             let proxies = proxies.collect();
             cluster.members.push(Member {
@@ -439,7 +439,7 @@ impl<'a> Cluster<'a> {
         Running::kubelet(own)
             .into_iter()
             .map(|it| it.release)
-            .chain(statics.filter_map(|proxy| proxy.version.as_ref().map(Release::of_image)))
+            .chain(statics.filter_map(|proxy| proxy.coming().map(Release::of_image)))
     }
 
     /// Today's versions of all that a command for the control plane sets, apart from nodes.
@@ -451,7 +451,7 @@ impl<'a> Cluster<'a> {
         let proxies = self.inventory.nodes.iter().flat_map(|node| &node.proxies);
         let proxies = proxies.filter(move |proxy| proxy.workload().is_some_and(|it| it.is_one_of(carried)));
         let own = own.filter_map(|it| Some(Running::instance(it, inventory)?.release));
-        own.chain(proxies.filter_map(|it| it.version.as_ref().map(Release::of_image)))
+        own.chain(proxies.filter_map(|it| it.coming().map(Release::of_image)))
     }
 
     /// In a step that changes only the patch: the range of those of these releases that lack it.

@@ -83,7 +83,7 @@ fn row(cluster: &Cluster<'_>, step: &Step, nodes: &[usize]) -> &'static Row {
             .node(node)
             .proxies
             .iter()
-            .all(|proxy| proxy.version.is_some())
+            .all(|proxy| proxy.coming().is_some())
     };
     if is_up && is_listed && nodes.iter().all(|node| is_done(node) && is_read(node)) {
         return &general::ONLY_WAIT;

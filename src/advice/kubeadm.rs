@@ -195,7 +195,7 @@ pub(super) fn maybe_unfinished(cluster: &Cluster<'_>) -> Option<Minor> {
     let today = minors.first().copied().filter(|_| minors.len() == 1)?;
     let proxies = cluster.judged().flat_map(|node| &cluster.node(node).proxies);
     let mut own = proxies.filter(|proxy| proxy.workload().is_some_and(|it| it.is_one_of(&["kube-proxy"])));
-    let lags = own.any(|proxy| proxy.version.as_ref().is_some_and(|it| it.minor() < today));
+    let lags = own.any(|proxy| proxy.coming().is_some_and(|it| it.minor() < today));
     (lags && cluster.is_on(&kubeadm::SPEC) && cluster.repaired.is_none()).then_some(today)
 }
 

@@ -1,6 +1,5 @@
 //! Everything that was read of one cluster.
 
-use std::borrow::Cow;
 use std::sync::Arc;
 
 use foldhash::HashSet;
@@ -97,18 +96,14 @@ impl Inventory {
                 .any(|proxy| proxy.version.is_some())
     }
 
-    /// The cluster once the kube-proxies that are starting run. The plan is made for that.
-    pub(crate) fn started(&self) -> Cow<'_, Self> {
-        let mut started = Cow::Borrowed(self);
-        for (at, node) in self.nodes.iter().enumerate() {
-            for (place, proxy) in node.proxies.iter().enumerate() {
-                if proxy.version.is_none() && proxy.starting.is_some() {
-                    let own = &mut started.to_mut().nodes[at].proxies[place];
-                    (own.version, own.unread) = (own.starting.take(), None);
-                }
+    /// Makes the kube-proxies that are starting count for nothing, by whether their node is leaving and their minor.
+    pub(crate) fn forget_starts(&mut self, is_such: impl Fn(bool, Minor) -> bool) {
+        for node in &mut self.nodes {
+            let is_leaving = node.is_leaving();
+            for proxy in &mut node.proxies {
+                proxy.starting.take_if(|it| is_such(is_leaving, it.minor()));
             }
         }
-        started
     }
 
     pub(crate) fn node(&self, name: &str) -> Option<&Node> {

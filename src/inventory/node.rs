@@ -213,7 +213,7 @@ impl Workload {
 }
 
 impl KubeProxy {
-    /// The version that an upgrade will meet.
+    /// The version that an upgrade will meet. All that looks ahead reads this: rules, cells, plan and advice.
     pub(crate) fn coming(&self) -> Option<&Version> {
         self.version.as_ref().or(self.starting.as_ref())
     }

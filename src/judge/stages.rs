@@ -2,8 +2,6 @@
 //! together, and the advice for the steps and their risks are added. The stages meet only here. The first ones
 //! return values, and the last ones add to the [`Judgement`].
 
-use std::borrow::Cow;
-
 use super::error::Error;
 use super::options::Options;
 use super::seen::Seen;
@@ -60,7 +58,11 @@ impl Seen {
         let (inventory, mut assumed) = assumption::assume(self.inventory, &options.assume)
             .map_err(|error| Error::unmatched("--assume", &error))?;
         assumed.extend(walk::assumed(done));
-        let inventory = &walk::after(inventory, done);
+        let mut inventory = walk::after(inventory, done);
+        if options.question.rollback {
+            inventory.forget_starts(|_, _| true);
+        }
+        let inventory = &inventory;
 
         let policy = platforms::choose(&options.policy, inventory);
         let (question, reached) = options.question_for(inventory)?;
@@ -75,13 +77,8 @@ impl Seen {
         if let Some((names, rest)) = question.rollout.as_ref().zip(rest.as_ref()) {
             check_rollout(names, &rest.goal, inventory, options)?;
         }
-        let started = if question.rollback {
-            Cow::Borrowed(inventory)
-        } else {
-            inventory.started()
-        };
         let planned = (rest.as_ref())
-            .and_then(|rest| plan::if_needed(rest, &started, &policy, &assessment, plan_flags));
+            .and_then(|rest| plan::if_needed(rest, inventory, &policy, &assessment, plan_flags));
         let (plan, plan_facts) = planned.unzip();
         let obstacle = plan.as_ref().and_then(Planned::obstacle);
         let path = plan::path::path(inventory, &policy, &question, &assessment, obstacle);
@@ -123,7 +120,7 @@ impl Seen {
         };
         advice::add(
             &mut judgement,
-            &started,
+            inventory,
             foreseen,
             self.cluster_entry,
             &policy,

@@ -149,7 +149,7 @@ fn control_plane(
         .enumerate()
         .filter(|(_, it)| it.is_judged())
     {
-        for proxy in node.proxies.iter().filter(|proxy| proxy.version.is_some()) {
+        for proxy in node.proxies.iter().filter(|proxy| proxy.coming().is_some()) {
             daemon_sets.meet(proxy, index);
         }
     }

@@ -1,5 +1,5 @@
 //! The matrix: a row for each node, with a cell for today and one for each later minor. A cell compares the node's
-//! current kubelet and kube-proxies with the apiservers of its column.
+//! current kubelet and kube-proxies with the apiservers of its column. A kube-proxy that is starting counts only ahead.
 
 use super::apiservers::Apiservers;
 use super::assessment::{AssessedNode, Cell, CellState, Half};
@@ -7,7 +7,7 @@ use super::rules;
 use super::skew_policy::Policy;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{Node, ProxyUnit, Unread};
+use crate::inventory::{KubeProxy, Node, ProxyUnit, Unread};
 use crate::platforms::Spec;
 
 /// The number of minors that are shown without a target.
@@ -48,8 +48,8 @@ enum ProxyMinor {
 }
 
 impl NodeMinors {
-    fn of(node: &Node) -> Self {
-        let proxies = node.proxies.iter().map(|proxy| match &proxy.version {
+    fn of(node: &Node, version: fn(&KubeProxy) -> Option<&Version>) -> Self {
+        let proxies = node.proxies.iter().map(|proxy| match version(proxy) {
             Some(version) => ProxyMinor::Minor {
                 own: version.minor(),
                 is_bound: node.is_bound() && proxy.unit == ProxyUnit::Static,
@@ -125,7 +125,8 @@ impl<'a> Matrix<'a> {
         if !node.is_judged() {
             return self.not_judged(node);
         }
-        let minors = NodeMinors::of(node);
+        let minors = NodeMinors::of(node, |it| it.version.as_ref());
+        let coming = NodeMinors::of(node, KubeProxy::coming);
         let lagging = match (minors.kubelet, target) {
             (Some(kubelet), Some(target)) => kubelet < target && !minors.is_bound,
             _ => false,
@@ -133,26 +134,26 @@ impl<'a> Matrix<'a> {
         let kubelet = minors.kubelet;
         let pair_distance =
             kubelet.and_then(|kubelet| minors.of_proxies().map(|minor| minor.distance(kubelet)).max());
-        let good_until = kubelet.map(|kubelet| {
-            let own = self.policy.good_until(Component::Kubelet, kubelet);
-            minors
+        let good_until = |minors: &NodeMinors| {
+            let own = self.policy.good_until(Component::Kubelet, kubelet?);
+            let proxies = minors
                 .of_proxies()
-                .map(|minor| self.policy.good_until(Component::KubeProxy, minor))
-                .fold(own, Minor::min)
-        });
+                .map(|it| self.policy.good_until(Component::KubeProxy, it));
+            Some(proxies.fold(own, Minor::min))
+        };
         let hops = self.columns.iter().map(|&column| {
             if self.goes_back {
                 self.back(&minors, column)
             } else {
-                self.hop(&minors, column)
+                self.hop(&coming, column)
             }
         });
         AssessedNode {
             pair_distance,
-            good_until,
+            good_until: good_until(&coming),
             lagging,
             left_behind: false,
-            is_out_today: matches!((good_until, self.apiservers), (Some(until), Some(at)) if until < at.hi),
+            is_out_today: matches!((good_until(&minors), self.apiservers), (Some(until), Some(at)) if until < at.hi),
             now: self.now(&minors),
             hops: hops.collect(),
         }

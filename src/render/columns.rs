@@ -201,11 +201,11 @@ fn versions<V: ToString + Copy>(by_minor: &BTreeMap<Option<V>, usize>) -> Value<
 
 /// The newest control-plane minor that all nodes of the pool support.
 fn good_until(report: &Judgement, pool: &PoolRow) -> String {
-    match (pool.good_until, report.control_plane.newest) {
+    match pool.good_until {
         _ if pool.judged == 0 => node_rows::meaning(CellState::NotJudged).to_owned(),
-        (None, _) => "?".to_owned(),
-        (Some(minor), Some(newest)) if minor < newest => "out today".to_owned(),
-        (Some(minor), _) if pool.half_unread => format!("≤{minor}"),
-        (Some(minor), _) => report.good_until.of_pool(pool, minor).to_string(),
+        None => "?".to_owned(),
+        Some(_) if pool.is_out_today => "out today".to_owned(),
+        Some(minor) if pool.half_unread => format!("≤{minor}"),
+        Some(minor) => report.good_until.of_pool(pool, minor).to_string(),
     }
 }

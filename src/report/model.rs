@@ -275,7 +275,7 @@ pub struct NodeRow {
     pub pair_distance: Option<u16>,
     /// The newest control-plane minor that it supports.
     pub good_until: Option<Minor>,
-    /// Whether `good_until` is below today's newest apiserver.
+    /// Whether something that runs on it is too old for today's newest apiserver.
     pub is_out_today: bool,
     /// Whether a blocker, a warning or a gap names it, or one of its cells is out of policy or unread.
     pub is_problem: bool,
@@ -377,6 +377,7 @@ pub struct PoolRow {
     pub hops: Vec<CellState>,
     /// The newest control-plane minor that all of its nodes support; `None` if one is unknown.
     pub good_until: Option<Minor>,
+    pub(crate) is_out_today: bool,
     /// Whether a version is unread, so that `good_until` is only an upper limit.
     pub half_unread: bool,
     /// The numbers of the plan steps that move its nodes.
@@ -445,6 +446,7 @@ impl Report {
                 .map(|row| row.good_until)
                 .collect::<Option<Vec<_>>>()
                 .and_then(|minors| minors.into_iter().min()),
+            is_out_today: judged.iter().any(|row| row.is_out_today),
             half_unread: judged.iter().any(|row| row.half_unread),
             steps,
         }

@@ -24,6 +24,7 @@ use super::node::{self, KubeProxy, Node};
 use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, live_leases, non_empty};
 use super::{gaps, platform};
 use crate::platforms::Product;
+use crate::policy::apiservers::Apiservers;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReadOptions {
@@ -125,13 +126,12 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     inventory
 }
 
-/// No upgrade meets a kube-proxy that starts on a node which is leaving, or is not listed.
+/// No upgrade meets a kube-proxy that starts on a node which is leaving, or is not listed. A tag that is newer than every
+/// kube-apiserver is most likely mistyped, and will never be pulled.
 fn forget_needless_starts(inventory: &mut Inventory) {
-    let leaving = inventory.nodes.iter_mut().filter(|node| node.is_leaving());
-    for proxy in leaving
-        .flat_map(|it| &mut it.proxies)
-        .chain(&mut inventory.stray_proxies)
-    {
+    let newest = Apiservers::of(inventory).map(|it| it.hi);
+    inventory.forget_starts(|is_leaving, own| is_leaving || newest.is_some_and(|it| own > it));
+    for proxy in &mut inventory.stray_proxies {
         proxy.starting = None;
     }
 }

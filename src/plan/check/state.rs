@@ -147,7 +147,7 @@ impl<'a> Replay<'a> {
             let pods: Vec<Pod> = pods.collect();
             let kubelet = node.kubelet.version.as_ref().map(Version::minor);
             let is_unread =
-                |proxy: &KubeProxy| proxy.version.is_none() && proxy.unread == Some(Unread::Required);
+                |proxy: &KubeProxy| proxy.coming().is_none() && proxy.unread == Some(Unread::Required);
             let is_planned = kubelet.is_some() && !node.proxies.iter().any(is_unread);
             if let Some(pool) = self.whole_pool(node).filter(|_| is_planned) {
                 self.whole_pools.entry(pool).or_default().push(host);
@@ -227,7 +227,7 @@ impl<'a> Replay<'a> {
             of.nodes.extend(node.map(String::as_str));
         }
         Pod {
-            minor: proxy.version.as_ref().map(Version::minor),
+            minor: proxy.coming().map(Version::minor),
             workload,
             bits: 0,
             distance: 0,

@@ -278,7 +278,7 @@ fn profile(node: &Node, index: usize, daemon_sets: &mut DaemonSets, is_replaced:
 }
 
 fn read(proxy: &KubeProxy) -> Option<Minor> {
-    proxy.version.as_ref().map(Version::minor)
+    proxy.coming().map(Version::minor)
 }
 
 /// The workloads, sorted by name.

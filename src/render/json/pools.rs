@@ -109,6 +109,7 @@ impl Pool {
             now,
             hops,
             good_until,
+            is_out_today: _,
             half_unread: _,
             steps,
         } = pool;

@@ -194,22 +194,16 @@ fn of_pool(view: &View<'_>, pool: &Pool, shown: usize, column: Column, width: us
             .hops
             .get(place)
             .map_or_else(Default::default, |hop| state(view, *hop)),
-        Column::GoodUntil => {
-            let is_out = pool
-                .nodes
-                .iter()
-                .any(|index| view.tables.report.nodes[*index].is_out_today);
-            match row.good_until {
-                _ if row.judged == 0 => ("-".to_owned(), Some(Paint::Faint)),
-                _ if is_out => ("out today".to_owned(), Some(Paint::Bad)),
-                Some(minor) if row.half_unread => (view.theme.plain(&format!("≤{minor}")), None),
-                Some(minor) => (
-                    view.tables.report.good_until.of_pool(row, minor).to_string(),
-                    None,
-                ),
-                None => ("?".to_owned(), Some(Paint::Newer)),
-            }
-        }
+        Column::GoodUntil => match row.good_until {
+            _ if row.judged == 0 => ("-".to_owned(), Some(Paint::Faint)),
+            _ if row.is_out_today => ("out today".to_owned(), Some(Paint::Bad)),
+            Some(minor) if row.half_unread => (view.theme.plain(&format!("≤{minor}")), None),
+            Some(minor) => (
+                view.tables.report.good_until.of_pool(row, minor).to_string(),
+                None,
+            ),
+            None => ("?".to_owned(), Some(Paint::Newer)),
+        },
         Column::ToUpgrade => number(view, pool.to_upgrade),
         Column::Cordoned => number(view, row.cordoned),
         Column::NotReady => number(view, pool.not_ready),

@@ -97,6 +97,32 @@ fn the_tag_of_a_starting_kube_proxy_counts_only_for_what_is_ahead() {
         (&json!("DaemonSet old-proxy"), &json!("1.31"))
     );
     on_dump(&starting, "-t 1.35 --assume kube-proxy=1.34").ends(0);
+    let row = |objects: &[Object], words| {
+        let rows = report(objects, words)["nodes"].as_array().unwrap().clone();
+        let own = rows.into_iter().find(|it| it["name"] == "w-1").unwrap();
+        json!([
+            own["now"]["state"],
+            own["hops"][0]["state"],
+            own["goodUntil"],
+            own["isOutToday"]
+        ])
+    };
+    let [ancient, mistyped] = ["v1.29.4", "v1.43.4"].map(|tag| with(tag, Object::starting, |it| it));
+    for words in ["-t 1.35", "--details"] {
+        assert_eq!(row(&starting, words), json!(["ok", "behind", "1.34", false]));
+        assert_eq!(row(&ancient, words), json!(["ok", "behind", "1.32", false]));
+        assert_eq!(row(&mistyped, words), json!(["ok", "ok", "1.37", false]));
+    }
+    assert_eq!(row(&ancient, "--rollback"), row(&mistyped, "--rollback"));
+    for (objects, words) in [(&ancient, "--view pools"), (&ancient, "--details"), (&mistyped, "-t 1.35")] {
+        let ran = on_dump(objects, words);
+        ran.ends(0);
+        assert!(
+            !ran.stdout.contains("out today") && !ran.stdout.contains("out of policy"),
+            "{}",
+            ran.stdout
+        );
+    }
     assert_eq!(
         report(&with("v1.29.4", Object::starting, |it| it), "-t 1.34.9")["inPolicy"],
         true
