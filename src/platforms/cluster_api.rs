@@ -62,7 +62,7 @@ pub(crate) static CONTROL_PLANE_MACHINES: Manager = Manager {
 
 static MACHINE_POOLS: Manager = Manager {
     name: "MachinePool",
-    nodes: &[Is::OwnedBy(&["MachinePool"])],
+    nodes: &[Is::OwnedBy(&["MachinePool"]), Is::Grouped],
     group: Group::Owner,
     upgrade: &UPGRADE_POOL,
     ..BY_HAND
@@ -70,7 +70,7 @@ static MACHINE_POOLS: Manager = Manager {
 
 pub(crate) static MACHINE_DEPLOYMENTS: Manager = Manager {
     name: "MachineDeployment",
-    nodes: &[Is::OwnedBy(&["MachineSet", "MachineDeployment"])],
+    nodes: &[Is::OwnedBy(&["MachineSet", "MachineDeployment"]), Is::Grouped],
     group: Group::Owner,
     // A MachineSet with kubeadm bootstrap creates no machine of another minor.
     takes_latest: true,

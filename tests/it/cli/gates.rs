@@ -330,3 +330,18 @@ fn on_gardener_a_kube_proxy_that_goes_with_its_node_has_no_step() {
     assert_eq!(kinds(NOW), ["kubelets"]);
     assert_eq!(kinds("v1.35.4"), ["kubeProxy"]);
 }
+
+#[test]
+fn a_machine_whose_owner_has_no_name_is_upgraded_like_any_host() {
+    for kind in ["MachineSet", "MachinePool"] {
+        let machine = node("a", NOW)
+            .annotation("cluster.x-k8s.io/cluster-name", "prod")
+            .annotation("cluster.x-k8s.io/owner-kind", kind);
+        let words = format!("--server-version {NOW} -t 1.35 --finish-nodes -o runbook");
+        says(
+            &on_dump(&[machine, kube_proxy("a", NOW)], &words),
+            0,
+            "kubectl drain a ",
+        );
+    }
+}
