@@ -75,7 +75,7 @@ impl Step<'_> {
             let mut pools = also
                 .split("pool ")
                 .skip(1)
-                .flat_map(|it| it.split([' ', '.']).next());
+                .filter_map(|it| it.split([' ', '.']).next());
             // Nodes without a pool are only counted. Those with Windows have a step of their own.
             let is_counted = !also.is_empty() && !also.contains(':');
             let is_linux = unit.json["status"]["nodeInfo"]["operatingSystem"] != "windows";
