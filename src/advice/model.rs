@@ -95,7 +95,7 @@ impl Advice {
         self.is_refused
     }
 
-    /// Writes the commands and the drains into the steps of the plan that this advice is for, and corrects its list of older nodes.
+    /// Writes the commands and drains into the steps of the plan that it is for, and corrects its list of older nodes.
     pub(crate) fn apply_to(&self, plan: &mut Plan) {
         for (step, advice) in plan.steps.iter_mut().zip(&self.steps) {
             step.commands = advice.commands();

@@ -13,7 +13,7 @@ use super::wait::Wait;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
-use crate::platforms::{Asked, Purpose, Spec, general, openshift};
+use crate::platforms::{Asked, Purpose, Spec, general};
 use crate::policy::goal::Goal;
 
 /// The most names in an instruction.
@@ -35,7 +35,7 @@ pub(super) struct Script {
     shown: BTreeMap<&'static str, String>,
     releases: Releases,
     is_rollback: bool,
-    /// Whether the only host is restarted without a drain.
+    /// Whether the platform restarts the nodes without a drain, because the control plane has one host.
     is_single_host: bool,
     /// Whether the tasks at this point change only the patch.
     pub(super) is_patching: bool,
@@ -59,7 +59,7 @@ impl Script {
             shown: access.names(inventory),
             releases: Releases::new(inventory, goal),
             is_rollback,
-            is_single_host: cluster.is_on(&openshift::SPEC) && inventory.nodes.len() == 1,
+            is_single_host: cluster.is_single_openshift(),
             is_patching: false,
             variables: BTreeMap::new(),
             unsafe_names: BTreeMap::new(),

@@ -114,7 +114,11 @@ fn the_tag_of_a_starting_kube_proxy_counts_only_for_what_is_ahead() {
         assert_eq!(row(&mistyped, words), json!(["ok", "ok", "1.37", false]));
     }
     assert_eq!(row(&ancient, "--rollback"), row(&mistyped, "--rollback"));
-    for (objects, words) in [(&ancient, "--view pools"), (&ancient, "--details"), (&mistyped, "-t 1.35")] {
+    for (objects, words) in [
+        (&ancient, "--view pools"),
+        (&ancient, "--details"),
+        (&mistyped, "-t 1.35"),
+    ] {
         let ran = on_dump(objects, words);
         ran.ends(0);
         assert!(
