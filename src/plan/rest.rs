@@ -141,7 +141,7 @@ impl Rest {
             meets == Some(true) && node.must_run() && !node.is_server()
         };
         included().next().is_some()
-            && included().all(|node| node.is_leaving())
+            && included().all(Node::is_leaving)
             && !(included().all(is_stopped) && judged().any(shows_goal))
     }
 

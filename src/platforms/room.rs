@@ -71,6 +71,10 @@ impl<'a> Room<'a> {
             *counts.entry(taint).or_default() += 1;
         }
         let mut by_taint: HashMap<_, Vec<_>> = HashMap::default();
+        #[expect(
+            clippy::iter_over_hash_type,
+            reason = "no answer depends on the order of the kinds"
+        )]
         for &kind in kinds.keys() {
             let rarest = kind.1.iter().min_by_key(|it| counts[it]);
             by_taint.entry(rarest).or_default().push(kind);

@@ -57,7 +57,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
     let workers = || context.machines().filter(|node| takers.is_worker(node));
     if workers().all(|node| node.cordoned) {
         return add(
-            NoRoom::ForAny,
+            NoRoom::AtAll,
             cordoned().collect(),
             workers().filter_map(first_drain).min(),
         );
@@ -69,7 +69,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
     // The step that moves a worker ends its cordon, or replaces it.
     let stays = |node: &Node| context.verifies || context.moves(node).next().is_none();
     let unserved = cordoned().filter(|it| is_ordinary(it) && !it.excluded && !open.admits(it) && stays(it));
-    add(NoRoom::ForOrdinary, unserved.collect(), None);
+    add(NoRoom::Ordinary, unserved.collect(), None);
 
     let closed = Room::of(inventory, |it| takers.is_worker(it) && it.cordoned);
     let stranded = context
@@ -77,7 +77,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         .filter(|it| takers.takes_pods(it) && !open.admits(it) && closed.admits(it));
     let (stranded, steps): (Vec<_>, Vec<_>) = stranded.filter_map(|it| Some((it, first_drain(it)?))).unzip();
     add(
-        NoRoom::ForDrained,
+        NoRoom::Drained,
         closed.for_any(stranded.into_iter()).collect(),
         steps.into_iter().min(),
     );

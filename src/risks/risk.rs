@@ -173,11 +173,11 @@ pub(crate) enum Evidence {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum NoRoom {
     /// Every worker is cordoned.
-    ForAny,
+    AtAll,
     /// Those that need Linux and tolerate no taint.
-    ForOrdinary,
+    Ordinary,
     /// Those of a node that a step drains.
-    ForDrained,
+    Drained,
 }
 
 /// How the members of etcd on kubeadm can get a patch.

@@ -122,7 +122,7 @@ impl Matcher<'_> {
     }
 
     fn of_node(&self, node: &Node) -> Match {
-        let mut own = self.on_node(node, self.node_state(node));
+        let mut own = Self::on_node(node, self.node_state(node));
         let proxies = self
             .proxies_of(node)
             .map(|it| it.version.as_ref().map(Running::image));
@@ -141,7 +141,7 @@ impl Matcher<'_> {
         own
     }
 
-    fn on_node(&self, node: &Node, state: State) -> Match {
+    fn on_node(node: &Node, state: State) -> Match {
         Match {
             name: node.name.clone(),
             node: Some(node.name.clone()),
@@ -242,11 +242,11 @@ impl Matcher<'_> {
         for node in self.nodes() {
             matches.extend(self.proxies_of(node).map(of_proxy));
             if self.has_lost_proxy(node) {
-                matches.push(self.on_node(node, State::LacksProxy));
+                matches.push(Self::on_node(node, State::LacksProxy));
             } else if let down @ Some(_) = self.runs.ended_kube_proxy(node) {
                 matches.push(Match {
                     down,
-                    ..self.on_node(node, State::Unread(Component::KubeProxy))
+                    ..Self::on_node(node, State::Unread(Component::KubeProxy))
                 });
             }
         }
@@ -276,7 +276,7 @@ impl Matcher<'_> {
         if self.condition.covers(Component::KubeApiserver) {
             let servers = self.now.nodes.iter();
             let servers = servers.filter(|node| self.is_selected(node) && self.hides_apiserver(node));
-            matches.extend(servers.map(|node| self.on_node(node, State::Unread(Component::KubeApiserver))));
+            matches.extend(servers.map(|node| Self::on_node(node, State::Unread(Component::KubeApiserver))));
             let down = self
                 .controllers
                 .iter()

@@ -85,10 +85,10 @@ fn workers(risk: &Risk) -> Option<String> {
             "not {platform}, so the command for all nodes would fail"
         )),
         Evidence::Cordoned {
-            lack: NoRoom::ForAny, ..
+            lack: NoRoom::AtAll, ..
         } => format!("every worker is cordoned: {named}"),
         Evidence::Cordoned {
-            lack: NoRoom::ForOrdinary,
+            lack: NoRoom::Ordinary,
             ..
         } => are("cordoned, and no open node takes Linux pods without tolerations"),
         Evidence::Cordoned { .. } => are("cordoned, so a drain leaves no worker for the pods"),
@@ -236,10 +236,10 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
         }
         Evidence::Unmanaged { platform, .. } => format!("A node is not {platform}"),
         Evidence::Cordoned {
-            lack: NoRoom::ForAny, ..
+            lack: NoRoom::AtAll, ..
         } => "Every worker is cordoned".to_owned(),
         Evidence::Cordoned {
-            lack: NoRoom::ForOrdinary,
+            lack: NoRoom::Ordinary,
             ..
         } => "Only cordoned workers have room for Linux pods without tolerations".to_owned(),
         Evidence::Cordoned { .. } => "A drain leaves only cordoned workers".to_owned(),

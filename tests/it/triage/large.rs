@@ -1,6 +1,6 @@
 //! The view tells the truth about pools whose nodes run several versions.
 
-use kubectl_skew::inventory::{Inventory, Node};
+use kubectl_skew::inventory::Inventory;
 use kubectl_skew::triage::Effect;
 
 use super::keys::line;
@@ -35,10 +35,10 @@ fn the_first_screen_names_the_straggler_and_has_its_command_before_the_notes() {
 
 #[test]
 fn a_small_screen_has_every_blocking_pool_and_the_command_in_place_of_its_guard() {
-    // Without the machines there is no risk, which would take a line of this screen.
+    // With every node Ready there is no risk, which would take a line of this screen.
     let mut cluster = eks();
     for node in &mut cluster.nodes {
-        node.machine = Node::default().machine;
+        node.ready = Some(true);
     }
     let mut app = open(cluster, Some("1.37"), SMALL);
     let (small, large) = (seen(&mut app, SMALL), seen(&mut app, (120, 40)));
