@@ -358,7 +358,7 @@ fn a_pool_is_replaced_without_a_warning_and_verified_while_one_more_node_is_dele
         cluster.add([not_ready(gpu(&new, "v1.37.0")), kube_proxy(&new, "v1.37.0")]);
         shows(
             &mut running,
-            &format!("pool gpu: {number} of 3 nodes run 1.37; 1 not Ready; waiting for {during}"),
+            &format!("pool gpu: {number} of 3 nodes run 1.37; 1 not Ready; waiting for {new}, {during}"),
         );
         set_ready(&new, "True");
         cluster.api().delete(&[gpu(&old, "")]);
