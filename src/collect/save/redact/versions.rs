@@ -192,7 +192,8 @@ mod tests {
     fn a_version_keeps_its_numbers_and_what_shows_a_platform() {
         for (raw, kept) in [
             ("v1.36.2", "v1.36.2"),
-            ("1.20.0-beta.2", "1.20.0-build"),
+            ("1.20.0-beta.2", "1.20.0-beta.2"),
+            ("v1.38.0-rc.1-acme", "v1.38.0-rc.1-build"),
             ("v1.33.1-eks-acme415", "v1.33.1-eks-"),
             ("v1.27.3-gke.1700.acme", "v1.27.3-gke.1700."),
             ("v1.30.0+k0s.0", "v1.30.0+k0s.0"),
