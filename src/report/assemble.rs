@@ -351,5 +351,6 @@ fn proxy(proxy: &KubeProxy) -> ProxyRow {
         minor: proxy.version.as_ref().map(Version::minor),
         image: proxy.image.clone(),
         workload: proxy.workload(),
+        starting: proxy.starting.clone().filter(|_| proxy.version.is_none()),
     }
 }

@@ -12,7 +12,7 @@ use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::inventory::gap::Gap;
 use crate::inventory::platform::{Detected, Mark};
-use crate::inventory::version::Minor;
+use crate::inventory::version::{Minor, Version};
 use crate::plan::steps::{NoPlan, Plan};
 use crate::platforms::{Product, Spec};
 use crate::policy::rules::{Rule, post_upgrade, rollback};
@@ -295,6 +295,16 @@ pub struct ProxyRow {
     pub image: Option<String>,
     /// `None` for a static pod.
     pub workload: Option<Workload>,
+    /// Its tag, while it is only starting.
+    pub(crate) starting: Option<Version>,
+}
+
+impl ProxyRow {
+    /// The minor and the version by which a finding judges it. One about a later minor `is_ahead`.
+    pub(crate) fn judged(&self, is_ahead: bool) -> Option<(Minor, &str)> {
+        let starting = self.starting.as_ref().filter(|_| is_ahead);
+        (self.minor.zip(self.version.as_deref())).or(starting.map(|it| (it.minor(), it.raw())))
+    }
 }
 
 /// A kube-proxy without a listed node.

@@ -30,6 +30,7 @@ impl FindingRow {
         let part = NodeSubset {
             named: &named,
             all: rows,
+            is_ahead: matches!(&self.evidence, Evidence::Behind(it) if it.is_ahead),
         };
         let mut nodes: Vec<String> = named.iter().map(|row| row.name.clone()).collect();
         nodes.sort_unstable();
@@ -148,6 +149,7 @@ fn some<T>(list: Vec<T>) -> Option<Vec<T>> {
 struct NodeSubset<'a> {
     named: &'a [&'a NodeRow],
     all: &'a [&'a NodeRow],
+    is_ahead: bool,
 }
 
 impl NodeSubset<'_> {
@@ -219,7 +221,10 @@ impl NodeSubset<'_> {
         }
         let mut by_minor: BTreeMap<_, Vec<&NodeRow>> = BTreeMap::new();
         for row in self.named {
-            let proxies = row.kube_proxy.iter().filter_map(|proxy| proxy.minor);
+            let proxies = row
+                .kube_proxy
+                .iter()
+                .filter_map(|proxy| Some(proxy.judged(self.is_ahead)?.0));
             for minor in proxies.chain(row.kubelet.minor).collect::<BTreeSet<_>>() {
                 by_minor.entry(minor).or_default().push(row);
             }
@@ -228,6 +233,7 @@ impl NodeSubset<'_> {
             let group = &groups[groups.binary_search_by_key(&minor, |group| group.minor).ok()?];
             members.retain(|row| holds(group, row));
             let proxies = members.iter().flat_map(|row| &row.kube_proxy);
+            let proxies = proxies.filter_map(|proxy| proxy.judged(self.is_ahead));
             let mut subjects: Vec<Subject> = members
                 .iter()
                 .map(|row| Subject::Node(row.name.clone()))
@@ -235,7 +241,7 @@ impl NodeSubset<'_> {
             subjects.sort_unstable();
             (!members.is_empty()).then(|| Group {
                 count: match component {
-                    Component::KubeProxy => proxies.filter(|proxy| proxy.minor == Some(group.minor)).count(),
+                    Component::KubeProxy => proxies.filter(|it| it.0 == group.minor).count(),
                     _ => subjects.len(),
                 },
                 subjects,
@@ -254,7 +260,7 @@ impl NodeSubset<'_> {
             _ if component.is_manager() => whole,
             Component::KubeProxy => {
                 let proxies = judged.flat_map(|row| &row.kube_proxy);
-                proxies.filter(|proxy| proxy.minor.is_some()).count()
+                proxies.filter_map(|proxy| proxy.judged(self.is_ahead)).count()
             }
             _ => judged.filter(|row| row.kubelet.minor.is_some()).count(),
         }
@@ -283,20 +289,20 @@ impl NodeSubset<'_> {
 
 /// Those of the sorted `versions` that these nodes report for the component.
 fn versions(component: Component, members: &[&NodeRow], versions: &[String]) -> Vec<String> {
-    let reported: BTreeSet<&String> = match component {
+    let reported: BTreeSet<&str> = match component {
         Component::KubeProxy => {
             let proxies = members.iter().flat_map(|row| &row.kube_proxy);
-            proxies.filter_map(|proxy| proxy.version.as_ref()).collect()
+            proxies.filter_map(|proxy| Some(proxy.judged(true)?.1)).collect()
         }
         _ => members
             .iter()
-            .filter_map(|row| row.kubelet.version.as_ref())
+            .filter_map(|row| row.kubelet.version.as_deref())
             .collect(),
     };
     let own = reported
         .into_iter()
-        .filter(|version| versions.binary_search(version).is_ok());
-    own.cloned().collect()
+        .filter(|version| versions.binary_search_by(|it| it.as_str().cmp(version)).is_ok());
+    own.map(str::to_owned).collect()
 }
 
 /// Whether a group, whose subjects are sorted, contains the node.

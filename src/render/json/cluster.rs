@@ -287,6 +287,7 @@ impl From<&report::StrayProxy> for StrayKubeProxy {
 impl From<&report::ProxyRow> for KubeProxy {
     fn from(row: &report::ProxyRow) -> Self {
         let report::ProxyRow {
+            starting: _,
             pod,
             version,
             minor,

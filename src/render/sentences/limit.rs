@@ -37,10 +37,11 @@ pub(in crate::render) fn stricter_limit(report: &Report) -> Option<String> {
     // A preview has no findings. Where a node runs one minor, the last control plane that fits gives its limit.
     let policy = Policy::upstream();
     let previewed = report.nodes.iter().filter_map(|row| {
+        let is_starting = row.kube_proxy.iter().any(|it| it.starting.is_some());
         let own = row
             .kubelet
             .minor
-            .filter(|_| row.pair_distance.unwrap_or(0) == 0)?;
+            .filter(|_| row.pair_distance.unwrap_or(0) == 0 && !is_starting)?;
         let upstream = policy.good_until(Component::Kubelet, own);
         Some((own.distance(row.good_until?), own.distance(upstream)))
     });

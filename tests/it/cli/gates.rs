@@ -113,6 +113,17 @@ fn the_tag_of_a_starting_kube_proxy_counts_only_for_what_is_ahead() {
         assert_eq!(row(&ancient, words), json!(["ok", "behind", "1.32", false]));
         assert_eq!(row(&mistyped, words), json!(["ok", "ok", "1.37", false]));
     }
+    says(
+        &on_dump(&starting, "-t 1.35 -o junit"),
+        2,
+        "post-upgrade: 1 kube-proxy would be too old",
+    );
+    // The legend would take the short life of this node for a limit of the policy.
+    let legend = on_dump(&starting, "--color always").stdout;
+    assert!(
+        legend.contains("≤1.34") && !legend.contains("(upstream 3)"),
+        "{legend}"
+    );
     assert_eq!(row(&ancient, "--rollback"), row(&mistyped, "--rollback"));
     for (objects, words) in [
         (&ancient, "--view pools"),
