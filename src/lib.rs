@@ -54,6 +54,7 @@ pub mod collect;
 #[doc(hidden)]
 pub mod inventory;
 mod judge;
+mod lists;
 #[doc(hidden)]
 pub mod plan;
 mod platforms;

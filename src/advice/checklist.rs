@@ -152,7 +152,7 @@ fn of_this_cluster(
 
 /// What the platform and the managers of its nodes ask for.
 fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor>) -> Vec<Task> {
-    let managers = cluster.managers().into_iter();
+    let managers = cluster.managers.iter();
     let mut texts: Vec<&'static str> = Vec::new();
     if cluster.direction == Direction::Up {
         texts.extend(cluster.platform.before);
@@ -207,7 +207,7 @@ fn of_versions(
     if is_minor {
         let mut add_ons = check(cluster);
         add_ons.note(ADD_ONS, []);
-        let managers = cluster.managers().into_iter().filter(|_| is_up);
+        let managers = cluster.managers.iter().filter(|_| is_up);
         add_ons
             .notes
             .extend(managers.filter_map(|manager| manager.as_add_on));
@@ -307,7 +307,7 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
     // Karpenter's item for a new minor points to the budgets, also if no step moves a node.
     let may_raise_pin = cluster.direction == Direction::Up
         && !script.is_patching
-        && cluster.managers().contains(&&platforms::karpenter::NODES);
+        && cluster.managers.contains(&&platforms::karpenter::NODES);
     let texts = [
         (uses_ssh, SSH),
         (meets_cgroups, CGROUPS),
@@ -341,7 +341,7 @@ fn leaves_cri_o(cluster: &Cluster<'_>) -> bool {
 
 pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {
     let to = cluster.control_plane;
-    let managers = cluster.managers().into_iter();
+    let managers = cluster.managers.iter();
     if cluster.direction == Direction::Down {
         let texts = managers
             .flat_map(|manager| manager.afterwards_back)

@@ -3,6 +3,7 @@
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::hash::Hash;
 
 use foldhash::{HashMap, HashSet};
 
@@ -14,6 +15,7 @@ use crate::inventory::release::Release;
 use crate::inventory::runs::Runs;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, Node, ProxyUnit, Workload};
+use crate::lists::grouped;
 use crate::plan::steps::{Direction, StepPool};
 use crate::platforms::{self, Keeps, KubeProxy, Manager, Room, Spec, Takers, eks};
 use crate::policy::apiservers::Apiservers;
@@ -56,6 +58,8 @@ pub(super) struct Cluster<'a> {
     counted: HashSet<(usize, Minor)>,
     /// How many other nodes the tasks of this step may replace, because they act on whole pools.
     pub(super) rest_of_pools: usize,
+    /// The managers of its nodes, in the order of their first nodes.
+    pub(super) managers: Vec<&'static Manager>,
     members: Vec<Member>,
     by_name: HashMap<&'a str, usize>,
     /// The judged nodes of each pool.
@@ -136,8 +140,9 @@ impl<'a> Cluster<'a> {
             keeps_etcd_tag: false,
             counted: HashSet::default(),
             rest_of_pools: 0,
+            managers: Vec::new(),
             members: Vec::with_capacity(inventory.nodes.len()),
-            by_name: HashMap::default(),
+            by_name: inventory.nodes.iter().map(|it| &*it.name).zip(0..).collect(),
             pools: HashMap::default(),
             groups: HashMap::default(),
             workloads: Vec::new(),
@@ -146,7 +151,9 @@ impl<'a> Cluster<'a> {
         let mut workloads = BTreeMap::new();
         for (index, node) in inventory.nodes.iter().enumerate() {
             let manager = node.managers.advised;
-            cluster.by_name.insert(&node.name, index);
+            if node.virtual_node.is_none() && !cluster.managers.contains(&manager) {
+                cluster.managers.push(manager);
+            }
             if node.is_judged() {
                 cluster.pools.entry(node.pool.as_deref()).or_default().push(index);
             }
@@ -221,17 +228,6 @@ impl<'a> Cluster<'a> {
 
     pub(super) fn manager(&self, node: usize) -> &'static Manager {
         self.node(node).managers.advised
-    }
-
-    /// The managers of its nodes, in the order of their first nodes.
-    pub(super) fn managers(&self) -> Vec<&'static Manager> {
-        let mut managers = Vec::new();
-        for manager in self.real().map(|node| self.manager(node)) {
-            if !managers.contains(&manager) {
-                managers.push(manager);
-            }
-        }
-        managers
     }
 
     pub(super) fn find(&self, name: &str) -> Option<usize> {
@@ -448,7 +444,8 @@ impl<'a> Cluster<'a> {
         let instances = inventory.instances.iter();
         let own = instances.filter(|it| it.component != Component::CloudControllerManager);
         let carried = platforms::habits(self.inventory).kube_proxies;
-        let proxies = self.inventory.nodes.iter().flat_map(|node| &node.proxies);
+        let nodes = self.inventory.nodes.iter().take_while(|_| !carried.is_empty());
+        let proxies = nodes.flat_map(|node| &node.proxies);
         let proxies = proxies.filter(move |proxy| proxy.workload().is_some_and(|it| it.is_one_of(carried)));
         let own = own.filter_map(|it| Some(Running::instance(it, inventory)?.release));
         own.chain(proxies.filter_map(|it| it.coming().map(Release::of_image)))
@@ -626,15 +623,7 @@ impl<'a> Cluster<'a> {
 }
 
 /// The nodes by their key, in the order of the first node with each key.
-pub(super) fn split<K: Eq + std::hash::Hash>(nodes: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize>> {
-    let mut places = HashMap::default();
-    let mut parts: Vec<Vec<usize>> = Vec::new();
-    for &node in nodes {
-        let place = *places.entry(key(node)).or_insert_with(|| {
-            parts.push(Vec::new());
-            parts.len() - 1
-        });
-        parts[place].push(node);
-    }
-    parts
+pub(super) fn split<K: Eq + Hash + Clone>(nodes: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize>> {
+    let parts = grouped(nodes.iter().map(|&node| (key(node), node)));
+    parts.into_iter().map(|(_, part)| part).collect()
 }

@@ -230,7 +230,7 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &S
         let object = control_plane_object(cluster, script);
         draft.words.push(("control-plane-object", object));
     }
-    for manager in cluster.managers() {
+    for manager in &cluster.managers {
         manager_note(draft, cluster, script, manager, moved);
     }
 }
@@ -246,7 +246,7 @@ fn manager_note(
     let Some(note) = manager.with_control_plane else {
         return;
     };
-    let nodes: Vec<usize> = match manager.follows {
+    let mut nodes: Vec<usize> = match manager.follows {
         Follows::Always | Follows::IfLevel => moved.to_vec(),
         Follows::Never if cluster.is_patching => return,
         Follows::Maybe | Follows::Never => cluster
@@ -254,10 +254,10 @@ fn manager_note(
             .filter(|&node| cluster.is_short_of(node, draft.to))
             .collect(),
     };
-    let own = nodes.into_iter().filter(|&node| cluster.manager(node) == manager);
+    nodes.retain(|&node| cluster.manager(node) == manager);
     let unpooled = selector::unpooled(&cluster.inventory.nodes);
-    let pools: BTreeSet<&str> = own
-        .map(|node| cluster.node(node).pool.as_deref().unwrap_or(unpooled))
+    let pools: BTreeSet<&str> = (cluster.by_pool(&nodes).iter())
+        .map(|own| cluster.node(own[0]).pool.as_deref().unwrap_or(unpooled))
         .collect();
     if pools.is_empty() {
         return;

@@ -101,8 +101,8 @@ impl Advice {
             step.commands = advice.commands();
             step.drain = advice.moved.iter().any(|it| it.is_drained);
         }
-        plan.optional
-            .retain(|node| self.left_behind.binary_search(node).is_ok());
+        let older: foldhash::HashSet<&String> = self.left_behind.iter().collect();
+        plan.optional.retain(|node| older.contains(node));
     }
 }
 

@@ -12,8 +12,8 @@ use super::{
     checklist, closing, cloud_manager, control_plane, cordoned, fargate, kube_proxy, nodes, quorum, talos,
 };
 use crate::inventory::component::Component;
-use crate::inventory::version::Minor;
-use crate::inventory::{BindingKind, Instance, Inventory, selector, sort_distinct};
+use crate::inventory::{BindingKind, Instance, Inventory, selector};
+use crate::lists::sort_distinct;
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
 use crate::platforms::{self, Back, Follows, Keeps, Offered, Purpose, Reach, Spec, Tested, eks, general};
 use crate::policy::skew_policy::Policy;
@@ -103,22 +103,26 @@ pub(crate) fn advise(
             .extend(cordoned::after_step(&cluster, &mut script, step));
     }
     cloud_manager::add_tasks((inventory, policy), &mut script, plan, &mut steps);
-    let left_behind = left_behind(&cluster, plan);
-    let mut older = left_behind.iter().filter_map(|name| cluster.find(name));
+    let older = left_behind(&cluster, plan);
     let takes_pool =
         |(step, own): (&Step, &StepAdvice)| step.to == cluster.control_plane && own.rest_of_pools > 0;
     let end = cluster.control_plane;
-    let has_older_kubelet = |&node: &usize| {
+    let has_older_kubelet = |&&node: &&usize| {
         cluster.kubelet(node).is_some_and(|own| own < end) && !cluster.is_carried_to(node, end)
     };
     let mut advice = Advice {
-        older_kubelets: older.clone().filter(has_older_kubelet).count(),
-        older_may_move: older.any(|node| cluster.manager(node).follows == Follows::Maybe)
+        older_kubelets: older.iter().filter(has_older_kubelet).count(),
+        older_may_move: older
+            .iter()
+            .any(|&node| cluster.manager(node).follows == Follows::Maybe)
             || plan.steps.iter().zip(&steps).any(takes_pool),
         platform: cluster.platform.known_title(),
         postponed: closing::postponed(&cluster, request, plan),
         has_cordoned_host: !cordoned::hosts(&cluster).is_empty(),
-        left_behind,
+        left_behind: older
+            .iter()
+            .map(|&node| cluster.node(node).name.clone())
+            .collect(),
         way_back,
         is_refused: refusal.is_some(),
         ..Advice::default()
@@ -306,20 +310,15 @@ fn remark(text: String, source: &'static str) -> Task {
 }
 
 /// Those of the plan's older nodes that no command has taken to the target. `cluster` shows the end of the plan.
-fn left_behind(cluster: &Cluster<'_>, plan: &Plan) -> Vec<String> {
-    let target: Option<Minor> = plan.steps.iter().map(|step| step.to).max();
-    let is_taken = |name: &String| {
-        let (Some(node), Some(target), Direction::Up) = (cluster.find(name), target, plan.direction) else {
-            return false;
-        };
+fn left_behind(cluster: &Cluster<'_>, plan: &Plan) -> Vec<usize> {
+    let mut nodes = cluster.find_all(&plan.optional);
+    if let (Some(target), Direction::Up) = (plan.steps.iter().map(|step| step.to).max(), plan.direction) {
         let target = target.max(cluster.control_plane);
-        cluster.runs(node) >= Some(target)
-            && !cluster.is_below_patch(node, target)
-            && cluster.proxies_run(node).is_none_or(|minor| minor >= target)
-    };
-    plan.optional
-        .iter()
-        .filter(|name| !is_taken(name))
-        .cloned()
-        .collect()
+        nodes.retain(|&node| {
+            cluster.runs(node) < Some(target)
+                || cluster.is_below_patch(node, target)
+                || cluster.proxies_run(node).is_some_and(|minor| minor < target)
+        });
+    }
+    nodes
 }

@@ -85,6 +85,15 @@ pub(crate) fn claims<'a>(pod: &'a ObservedPod, hosted: Option<&str>) -> Vec<Clai
     }
 }
 
+/// Each component that one of these pods runs, with that pod.
+pub(super) fn claims_of<'a>(
+    pods: &'a [ObservedPod],
+    hosted: Option<&str>,
+) -> Vec<(&'a ObservedPod, Claim<'a>)> {
+    let own = |pod| claims(pod, hosted).into_iter().map(move |claim| (pod, claim));
+    pods.iter().flat_map(own).collect()
+}
+
 fn system_claims(pod: &ObservedPod) -> Vec<Claim<'_>> {
     let meta = &pod.meta;
     let labelled = labelled(|key| meta.label(key));

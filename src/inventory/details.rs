@@ -5,7 +5,7 @@ use compact_str::CompactString;
 use foldhash::{HashMap, HashSet};
 
 use super::component::Component;
-use super::component_pod::{Claim, claims};
+use super::component_pod::Claim;
 use super::health::{OperatorState, Unwell, UnwellOperator};
 use super::image;
 use super::observed::{Observed, ObservedOperator, ObservedPod, non_empty};
@@ -28,7 +28,7 @@ pub struct Details {
 }
 
 impl Details {
-    pub(crate) fn of(observed: &Observed) -> Self {
+    pub(super) fn of(observed: &Observed, claimed: &[(&ObservedPod, Claim<'_>)]) -> Self {
         let hosted = non_empty(observed.hosted.as_deref());
         let pods = observed.pods.items();
         // With a hosted control plane, the operators are those of the hosting cluster.
@@ -37,10 +37,10 @@ impl Details {
         operators.sort();
         let terminating = pods.iter().filter(|pod| pod.meta.deleting);
         Self {
-            unwell: pods.iter().flat_map(|pod| unwell(pod, hosted)).collect(),
+            unwell: claimed.iter().filter_map(unwell).collect(),
             terminating: terminating.map(|pod| pod.meta.name.as_str().into()).collect(),
             proxy_containers: proxy_containers(pods),
-            static_pods: StaticPods::of(pods, hosted),
+            static_pods: StaticPods::of(pods, claimed, hosted),
             operators,
             autoscalers: pods.iter().filter_map(autoscaler).collect(),
         }
@@ -85,15 +85,9 @@ fn proxy_containers(pods: &[ObservedPod]) -> HashMap<String, String> {
 }
 
 /// Only the container of the component counts, and no sidecar.
-fn unwell(pod: &ObservedPod, hosted: Option<&str>) -> Vec<((Component, CompactString), Unwell)> {
-    if pod.statuses.iter().flatten().all(|it| it.not_running.is_none()) {
-        return Vec::new();
-    }
-    let of_claim = |claim: Claim<'_>| {
-        let unwell = Unwell::of(pod, claim.container?)?;
-        Some(((claim.component, pod.meta.name.as_str().into()), unwell))
-    };
-    claims(pod, hosted).into_iter().filter_map(of_claim).collect()
+fn unwell((pod, claim): &(&ObservedPod, Claim<'_>)) -> Option<((Component, CompactString), Unwell)> {
+    let unwell = Unwell::of(pod, claim.container?)?;
+    Some(((claim.component, pod.meta.name.as_str().into()), unwell))
 }
 
 fn unwell_operator(operator: &ObservedOperator) -> impl Iterator<Item = UnwellOperator> {

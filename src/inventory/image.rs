@@ -98,15 +98,14 @@ pub struct Reference<'a> {
 impl<'a> Reference<'a> {
     /// Splits a reference. Every text is valid; missing parts are `None`.
     pub fn parse(text: &'a str) -> Self {
-        let (name, digest) = match text.split_once('@') {
-            Some((name, digest)) => (name, Some(digest)),
+        let (name, digest) = match memchr::memchr(b'@', text.as_bytes()) {
+            Some(at) => (&text[..at], Some(&text[at + 1..])),
             None => (text, None),
         };
         // A registry may have a port, so only a colon after the last slash starts a tag.
-        let base = name.rfind('/').map_or(0, |slash| slash + 1);
-        let (path, tag) = match name[base..].rfind(':') {
-            Some(colon) => (&name[..base + colon], Some(&name[base + colon + 1..])),
-            None => (name, None),
+        let (path, tag) = match memchr::memrchr2(b'/', b':', name.as_bytes()) {
+            Some(at) if name[at..].starts_with(':') => (&name[..at], Some(&name[at + 1..])),
+            _ => (name, None),
         };
         Self {
             path,
@@ -116,7 +115,7 @@ impl<'a> Reference<'a> {
     }
 
     pub fn name(&self) -> &'a str {
-        self.path.rsplit('/').next().unwrap_or(self.path)
+        &self.path[memchr::memrchr(b'/', self.path.as_bytes()).map_or(0, |slash| slash + 1)..]
     }
 
     /// What the image runs, if its name shows that.

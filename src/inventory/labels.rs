@@ -1,8 +1,10 @@
 //! The labels, annotations and taints that decoders keep; all others are skipped. The tables of [`pool`] and
 //! [`platform`] and this file list every key that the inventory reads.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
+
+use foldhash::HashSet;
 
 use super::{platform, pool};
 pub(crate) use pool::{ROLE_PREFIX, ROLE_VALUE};

@@ -45,11 +45,3 @@ pub use node::{
 #[cfg(feature = "live")]
 pub(crate) use reading::has_no_pods;
 pub use reading::{ReadOptions, read};
-
-/// Sorts and removes duplicates. Names from an inventory are in order already, which one look at each shows.
-pub(crate) fn sort_distinct<T: Ord>(items: &mut Vec<T>) {
-    if !items.is_sorted_by(|one, next| one < next) {
-        items.sort();
-        items.dedup();
-    }
-}

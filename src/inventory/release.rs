@@ -37,14 +37,15 @@ enum Stage {
 impl Stage {
     /// The stage, and the rest of the suffix.
     fn of(version: &Version) -> (Self, &str) {
+        let suffix = version.suffix();
         let pre = PRE_RELEASES.into_iter().enumerate().find_map(|(place, form)| {
-            let (number, rest) = leading_number(version.suffix().strip_prefix(form)?)?;
+            let (number, rest) = leading_number(suffix.strip_prefix(form)?)?;
             let (rank, number) = (place.min(2), number.parse().ok()?);
             Some((Self::Pre { rank, number, form }, rest))
         });
         // OpenShift has shipped such suffixes for good.
         pre.filter(|_| version.patch().is_some() && !has_commit_hash(version.raw()))
-            .unwrap_or((Self::Released, version.suffix()))
+            .unwrap_or((Self::Released, suffix))
     }
 
     const fn order(self) -> (usize, u64) {
@@ -72,17 +73,21 @@ pub(crate) enum Order {
 impl Release {
     /// For a target, `/version` or a `ControlNode`.
     pub(crate) fn of(version: &Version) -> Self {
-        let name = vendors_suffix(version)
-            .get(1..)
-            .filter(|_| version.patch().is_some());
-        let mut forms = platforms::ALL.iter().filter_map(|spec| spec.build);
-        let build = forms.find_map(|form| {
-            let (number, _) = leading_number(name?.strip_prefix(&form[1..])?)?;
-            Some((form, number.parse().ok()?))
-        });
+        let (stage, suffix) = Stage::of(version);
+        let build = |name: &str| {
+            platforms::ALL
+                .iter()
+                .filter_map(|spec| spec.build)
+                .find_map(|form| {
+                    let (number, _) = leading_number(name.strip_prefix(&form[1..])?)?;
+                    Some((form, number.parse().ok()?))
+                })
+        };
         Self {
-            build,
-            ..Self::of_image(version)
+            minor: version.minor(),
+            patch: version.patch(),
+            build: version.patch().and(suffix.get(1..)).and_then(build),
+            stage,
         }
     }
 

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use super::component::Component;
-use super::component_pod::{claims, is_etcd};
+use super::component_pod::{Claim, is_etcd};
 use super::health::Unwell;
 use super::image::Reference;
 use super::observed::{ObservedPod, non_empty};
@@ -52,26 +52,28 @@ pub(crate) struct Missing {
 }
 
 impl StaticPods {
-    pub(super) fn of(pods: &[ObservedPod], hosted: Option<&str>) -> Self {
-        let mut found = Self::default();
-        for pod in pods {
-            let node = || non_empty(pod.node.as_deref()).map(str::to_owned);
-            if is_etcd(&pod.meta, hosted) {
-                let own = pod.containers.iter().min_by_key(|it| it.name != "etcd");
-                found.etcd.push(EtcdMember {
-                    pod: pod.meta.name.clone(),
-                    node: node(),
-                    version: own.and_then(|it| etcd_version(it.image.as_deref()?)),
-                    unwell: own.and_then(|container| Unwell::of(pod, container)),
-                });
-            } else if !pod.has_ended() {
-                let components = claims(pod, hosted).into_iter().map(|claim| claim.component);
-                let components = components.filter(|it| ON_EVERY_HOST.contains(it));
-                found.present.extend(components.map(|it| (it, node())));
+    pub(super) fn of(
+        pods: &[ObservedPod],
+        claimed: &[(&ObservedPod, Claim<'_>)],
+        hosted: Option<&str>,
+    ) -> Self {
+        let node = |pod: &ObservedPod| non_empty(pod.node.as_deref()).map(str::to_owned);
+        let members = pods.iter().filter(|pod| is_etcd(&pod.meta, hosted)).map(|pod| {
+            let own = pod.containers.iter().min_by_key(|it| it.name != "etcd");
+            EtcdMember {
+                pod: pod.meta.name.clone(),
+                node: node(pod),
+                version: own.and_then(|it| etcd_version(it.image.as_deref()?)),
+                unwell: own.and_then(|container| Unwell::of(pod, container)),
             }
-        }
-        found.etcd.sort();
-        found
+        });
+        let mut etcd: Vec<EtcdMember> = members.collect();
+        etcd.sort();
+        let present = claimed.iter().filter(|(pod, claim)| {
+            ON_EVERY_HOST.contains(&claim.component) && !pod.has_ended() && !is_etcd(&pod.meta, hosted)
+        });
+        let present = present.map(|(pod, claim)| (claim.component, node(pod))).collect();
+        Self { present, etcd }
     }
 
     /// Of the members that show their version.

@@ -11,6 +11,7 @@ use crate::inventory::release::Release;
 use crate::inventory::runs::Runs;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Inventory, KubeProxy, Node, ProxyUnit, Standing};
+use crate::lists::sort_distinct;
 use crate::platforms::{self, Carried, Spec};
 use crate::policy::apiservers::Apiservers;
 use crate::policy::goal::{Goal, Running};
@@ -41,8 +42,8 @@ pub(crate) struct Rest {
     pub(crate) older_cloud_manager: Option<Minor>,
     /// The names of the nodes, if their version is known, by what they have left.
     pub(crate) left: BTreeMap<Lag, BTreeSet<String>>,
-    /// The judged nodes whose kubelet or static kube-proxy has not met the goal, whether it includes them or not.
-    pub(crate) short: BTreeSet<String>,
+    /// The judged nodes whose kubelet or static kube-proxy has not met the goal, whether it includes them or not; sorted.
+    pub(crate) short: Vec<String>,
     /// The nodes that have only their static kube-proxy left, because their kubelet is of a newer minor than the goal of
     /// an upgrade. They get no step, which would take that kubelet back.
     pub(crate) ahead: BTreeSet<String>,
@@ -100,7 +101,7 @@ impl Rest {
             has_older_add_on: false,
             older_cloud_manager: None,
             left: BTreeMap::new(),
-            short: BTreeSet::new(),
+            short: Vec::new(),
             ahead: BTreeSet::new(),
             nodes: (!includes_all).then(BTreeSet::new),
             unfinished: Unfinished::default(),
@@ -127,6 +128,7 @@ impl Rest {
                 rest.add_workload_pod(proxy, None, &carried);
             }
         }
+        sort_distinct(&mut rest.short);
         rest.is_all_leaving = rest.finds_all_leaving(inventory);
         rest
     }
@@ -270,7 +272,7 @@ impl Rest {
             if !self.is_short(component, running, is_included) {
                 continue;
             }
-            self.short.insert(node.name.clone());
+            self.short.push(node.name.clone());
             if is_included {
                 self.add(Lag::of(component, running, true), Some(&node.name));
                 if !self.is_rollback && node.kubelet_minor() > Some(self.goal.minor()) {

@@ -66,7 +66,7 @@ pub(crate) struct Manager {
 
 impl PartialEq for Manager {
     fn eq(&self, other: &Self) -> bool {
-        self.name == other.name
+        std::ptr::eq(self, other) || self.name == other.name
     }
 }
 

@@ -32,16 +32,17 @@ pub(crate) struct Running<'a> {
 impl<'a> Running<'a> {
     pub(crate) fn kubelet(node: &'a Node) -> Option<Self> {
         let binary = node.kubelet.version.as_ref()?;
-        Some(Self {
-            release: Release::of_kubelet(binary, &node.labels),
-            ..Self::of(binary)
-        })
+        Some(Self::new(binary, Release::of_kubelet(binary, &node.labels)))
     }
 
     pub(crate) fn of(binary: &'a Version) -> Self {
+        Self::new(binary, Release::of(binary))
+    }
+
+    const fn new(binary: &'a Version, release: Release) -> Self {
         Self {
             binary,
-            release: Release::of(binary),
+            release,
             emulated: None,
             has_own_patches: false,
         }
@@ -85,10 +86,7 @@ impl<'a> Running<'a> {
     }
 
     pub(crate) fn image(binary: &'a Version) -> Self {
-        Self {
-            release: Release::of_image(binary),
-            ..Self::of(binary)
-        }
+        Self::new(binary, Release::of_image(binary))
     }
 
     /// A newer version meets the goal of an upgrade, and an older one that of a rollback. An upgrade is done when the

@@ -2,6 +2,7 @@
 //! path check only the first node of each.
 
 use foldhash::HashMap;
+use smallvec::SmallVec;
 
 use super::rules::rollout;
 use crate::inventory::version::Version;
@@ -24,7 +25,7 @@ pub(crate) struct NodeClasses<'a> {
 #[derive(PartialEq, Eq, Hash)]
 struct ClassKey<'a> {
     kubelet: Option<&'a str>,
-    proxies: Vec<(Option<&'a str>, Option<Unread>, bool)>,
+    proxies: SmallVec<[(Option<&'a str>, Option<Unread>, bool); 1]>,
     runtime: Option<&'a str>,
     os: Option<&'a str>,
     pool: Option<&'a str>,

@@ -3,13 +3,14 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
+use std::fmt::Display;
 
 use super::{GroupBy, SortBy, Style, sentences};
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::selector::{Member, unpooled_name};
 use crate::inventory::version::{Minor, Version};
 use crate::report::good_until::GoodUntil;
-use crate::report::{Cell, CellState, Half, Judgement, NodeRow, ProxyRow, Report};
+use crate::report::{Cell, CellState, Half, Judgement, NodeRow, Report};
 
 pub(crate) struct Shown<'a> {
     /// Several groups with headings if grouping was requested, else a single one.
@@ -206,18 +207,11 @@ pub(crate) fn kubelet(row: &NodeRow) -> &str {
 
 /// The versions of the kube-proxies: `-` for none, `?` if unread.
 pub(crate) fn kube_proxy(row: &NodeRow) -> Cow<'_, str> {
-    let version = |proxy: &'_ ProxyRow| {
-        proxy
-            .version
-            .clone()
-            .map_or_else(|| "?".to_owned(), |raw| sentences::version(&raw).to_owned())
-    };
-    match row.kube_proxy.as_slice() {
-        [] => Cow::Borrowed("-"),
-        proxies => {
-            let versions: BTreeSet<String> = proxies.iter().map(version).collect();
-            Cow::Owned(versions.into_iter().collect::<Vec<_>>().join(","))
-        }
+    let mut versions =
+        (row.kube_proxy.iter()).map(|it| it.version.as_deref().map_or("?", sentences::version));
+    match row.kube_proxy.len() {
+        0 | 1 => versions.next().unwrap_or("-").into(),
+        _ => Vec::from_iter(BTreeSet::from_iter(versions)).join(",").into(),
     }
 }
 
@@ -255,13 +249,11 @@ pub(crate) fn distances(cell: &Cell) -> Option<String> {
     if cell.state == CellState::NotJudged {
         return None;
     }
-    let kubelet = cell
-        .kubelet
-        .map_or_else(|| "?".to_owned(), |minors| minors.to_string());
-    let kube_proxy = match cell.kube_proxy {
-        Half::Absent => "-".to_owned(),
-        Half::Unread => "?".to_owned(),
-        Half::Behind(minors) => minors.to_string(),
+    let kubelet: &dyn Display = cell.kubelet.as_ref().map_or(&"?", |minors| minors);
+    let kube_proxy: &dyn Display = match &cell.kube_proxy {
+        Half::Absent => &"-",
+        Half::Unread => &"?",
+        Half::Behind(minors) => minors,
     };
     Some(format!("{kubelet}/{kube_proxy}"))
 }

@@ -26,7 +26,7 @@ impl<'a> Patch<'a> {
 
     /// Whether its kubelet is below the patch, or a component on it that must get the patch.
     pub(crate) fn is_below(self, node: &NodeRow) -> bool {
-        node.is_judged() && (self.0.short.contains(&node.name) || self.0.is_left(&node.name))
+        node.is_judged() && (self.0.short.binary_search(&node.name).is_ok() || self.0.is_left(&node.name))
     }
 
     pub(crate) fn has_build(self) -> bool {

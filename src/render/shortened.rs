@@ -3,9 +3,11 @@
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 /// `text`, with its middle left out if it is too wide.
-pub(crate) fn shortened(text: &str, width: usize, dots: &str) -> String {
-    if text.width() <= width {
-        return text.to_owned();
+pub(crate) fn shortened(text: impl Into<String>, width: usize, dots: &str) -> String {
+    let text = text.into();
+    // No character has more columns than bytes.
+    if text.len() <= width || text.width() <= width {
+        return text;
     }
     let room = width.saturating_sub(dots.width());
     let head = taken(text.chars(), room.div_ceil(2));

@@ -1,9 +1,10 @@
 //! Puts a report together from the inventory and its judgement, in the order in which everything is shown. It judges
 //! nothing; if the plan stops before the target, the judgement is updated first.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use foldhash::{HashMap, HashSet};
+use smallvec::SmallVec;
 
 use super::mending::Mending;
 use super::{
@@ -15,6 +16,7 @@ use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Version;
 use crate::inventory::{Instance, InstanceSource, Inventory, KubeProxy, Node};
+use crate::lists::grouped;
 use crate::plan::path::PathHop;
 use crate::plan::steps::{Obstacle, Planned, Step};
 use crate::policy::assessment::{AssessedNode, Assessment, CellState};
@@ -204,17 +206,7 @@ fn read(version: &Version) -> ReadVersion {
 
 fn control_plane(inventory: &Inventory, assessment: &Assessment) -> ControlPlane {
     let mut instances: Vec<InstanceRow> = inventory.instances.iter().map(instance).collect();
-    instances.sort_by(|a, b| {
-        let order = |row: &InstanceRow| {
-            (
-                row.component,
-                row.name.clone(),
-                row.node.clone(),
-                row.version.clone(),
-            )
-        };
-        order(a).cmp(&order(b))
-    });
+    instances.sort_by_cached_key(|it| (it.component, it.name.clone(), it.node.clone(), it.version.clone()));
     ControlPlane {
         oldest: assessment.apiservers.map(|apiservers| apiservers.lo),
         newest: assessment.apiservers.map(|apiservers| apiservers.hi),
@@ -275,16 +267,16 @@ fn rows(inventory: &Inventory, assessment: &Assessment) -> Vec<NodeRow> {
     let by_gaps = by_gaps.map(str::to_owned);
     let named: HashSet<String> = by_findings.chain(by_gaps).collect();
     // Nodes are many and kinds of rows are few, so names are compared only within a kind.
-    let mut kinds: BTreeMap<_, Vec<(&Node, &AssessedNode)>> = BTreeMap::new();
-    for (node, row) in inventory.nodes.iter().zip(&assessment.rows) {
-        let states: Vec<CellState> = states(row).collect();
+    let judged = inventory.nodes.iter().zip(&assessment.rows);
+    let mut kinds = grouped(judged.map(|(node, row)| {
+        let states: SmallVec<[CellState; 8]> = states(row).collect();
         let worst = states.iter().min().copied();
-        let kind = (worst, states, node.pool.is_none(), node.pool.as_deref());
-        kinds.entry(kind).or_default().push((node, row));
-    }
+        ((worst, states, node.pool.is_none(), &node.pool), (node, row))
+    }));
+    kinds.sort_by(|(one, _), (other, _)| one.cmp(other));
     let lacks_pods = inventory.leaves_out(Resource::Pods);
     let mut rows = Vec::with_capacity(inventory.nodes.len());
-    for mut judged in kinds.into_values() {
+    for (_, mut judged) in kinds {
         judged.sort_by_key(|(node, _)| &node.name);
         let judged = judged.into_iter();
         rows.extend(

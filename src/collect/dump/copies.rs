@@ -2,8 +2,9 @@
 //! one that would not be kept. If the versions cannot be compared and the copies differ, it is an error.
 
 use std::cmp::Ordering;
-use std::collections::HashMap;
 use std::hash::{BuildHasher, RandomState};
+
+use foldhash::HashMap;
 
 use super::error::{At, DumpError, Escaped};
 use super::uids::{Contradictions, full_name};
@@ -67,7 +68,7 @@ impl<T: Named> Copies<T> {
         Self {
             kind,
             hashes: RandomState::new(),
-            known: HashMap::new(),
+            known: HashMap::default(),
             objects: Vec::new(),
             contradictions: Contradictions::default(),
             repeated: None,
@@ -246,13 +247,9 @@ impl<T: Named> Copies<T> {
     }
 
     pub(super) fn into_objects(self) -> Vec<T> {
-        let mut objects: Vec<T> = self
-            .objects
-            .into_iter()
-            .flatten()
-            .map(|(object, _)| object)
-            .collect();
-        objects.sort_by(|a, b| {
+        // Unlike `flatten`, this reuses the memory of the list.
+        let mut objects: Vec<T> = self.objects.into_iter().filter_map(|it| Some(it?.0)).collect();
+        objects.sort_unstable_by(|a, b| {
             let (a, b) = (a.meta(), b.meta());
             (&a.namespace, &a.name).cmp(&(&b.namespace, &b.name))
         });

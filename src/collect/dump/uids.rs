@@ -66,7 +66,7 @@ pub(super) fn is_uid(text: &str) -> bool {
 /// `KIND/NAMESPACE/NAME`, or `KIND/NAME` without a namespace.
 pub(super) fn full_name(kind: &str, namespace: Option<&str>, name: &str) -> String {
     match namespace {
-        Some(namespace) => format!("{kind}/{namespace}/{name}"),
-        None => format!("{kind}/{name}"),
+        Some(namespace) => [kind, "/", namespace, "/", name].concat(),
+        None => [kind, "/", name].concat(),
     }
 }

@@ -2,6 +2,7 @@
 
 use super::names::has_commit_hash;
 use crate::inventory::observed::{ObservedNode, ObservedPod};
+use crate::lists::grouped;
 use crate::platforms::{Platform, Sign, Spec};
 
 /// A platform with its evidence.
@@ -39,11 +40,11 @@ pub enum Mark {
 
 /// The parts of a cluster that are searched for evidence.
 pub(in crate::inventory) struct Seen<'a> {
-    pub(in crate::inventory) server: Option<&'a str>,
-    /// The cluster's own nodes, sorted by name. Virtual nodes may belong to another platform.
-    pub(in crate::inventory) nodes: Vec<&'a ObservedNode>,
-    /// The kube-apiserver pods that count, sorted by name.
-    pub(in crate::inventory) apiservers: Vec<&'a ObservedPod>,
+    server: Option<&'a str>,
+    /// Of the nodes that have the same signs, the first by name and their number.
+    nodes: Vec<(&'a ObservedNode, usize)>,
+    /// Sorted by name.
+    apiservers: Vec<&'a ObservedPod>,
 }
 
 /// The platform whose skew limits apply, if it has its own.
@@ -65,7 +66,28 @@ fn first(seen: &Seen<'_>, may_be: impl Fn(&Spec) -> bool) -> Option<Detected> {
         })
 }
 
-impl Seen<'_> {
+impl<'a> Seen<'a> {
+    /// `nodes` are the cluster's own: virtual ones may belong to another platform. `apiservers` are the pods that count.
+    pub(in crate::inventory) fn new(
+        server: Option<&'a str>,
+        mut nodes: Vec<&'a ObservedNode>,
+        mut apiservers: Vec<&'a ObservedPod>,
+    ) -> Self {
+        nodes.sort_by_key(|node| &node.meta.name);
+        apiservers.sort_by_key(|pod| &pod.meta.name);
+        let keys = |entries: &'a [(String, String)]| Vec::from_iter(entries.iter().map(|(key, _)| key));
+        let alike = grouped(nodes.into_iter().map(|node| {
+            let keys = (keys(&node.meta.labels), keys(&node.meta.annotations));
+            ((&node.kubelet_version, &node.os_image, keys), node)
+        }));
+        let nodes = alike.iter().map(|(_, nodes)| (nodes[0], nodes.len()));
+        Self {
+            server,
+            nodes: nodes.collect(),
+            apiservers,
+        }
+    }
+
     fn mark_of(&self, spec: &Spec) -> Option<Mark> {
         let shows = |version: &str| {
             spec.signs.iter().any(|sign| match sign {
@@ -126,13 +148,8 @@ impl Seen<'_> {
     /// The first matching node, if at least half of all nodes match. A single node from elsewhere does not decide for
     /// all.
     fn first_of_most(&self, shows: impl Fn(&ObservedNode) -> bool) -> Option<&ObservedNode> {
-        let mut showing = self.nodes.iter().filter(|node| shows(node));
-        let is_most = self
-            .nodes
-            .iter()
-            .filter(|node| !shows(node))
-            .nth(self.nodes.len() / 2)
-            .is_none();
-        is_most.then(|| showing.next().copied())?
+        let (showing, others): (Vec<_>, Vec<_>) = self.nodes.iter().partition(|(node, _)| shows(node));
+        let count = |nodes: &[(&ObservedNode, usize)]| nodes.iter().map(|(_, count)| count).sum::<usize>();
+        (count(&showing) >= count(&others)).then_some(showing.first()?.0)
     }
 }

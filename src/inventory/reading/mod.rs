@@ -17,6 +17,7 @@ use pods::{Counting, Digests, Pods};
 
 use super::cluster::Inventory;
 use super::component::{COMPONENT_NAMESPACE, Component, is_evidence_of_reading, is_openshift_control_plane};
+use super::component_pod::claims_of;
 use super::details::Details;
 use super::gap::{Gap, GapReason, UnreadPod};
 use super::labels::{COMPUTE_TYPE, OPENSHIFT};
@@ -34,9 +35,10 @@ pub struct ReadOptions {
 
 /// Makes an inventory. There is one for every input, and it does not depend on the order of the objects.
 pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
-    let details = Arc::new(Details::of(&observed));
     let extras = Arc::new(std::mem::take(&mut observed.extras));
     let hosted = non_empty(observed.hosted.as_deref());
+    let claimed = claims_of(observed.pods.items(), hosted);
+    let details = Arc::new(Details::of(&observed, &claimed));
     // With a hosted control plane, the listed nodes belong to the hosting cluster.
     let listed = observed.nodes.items().iter().filter(|_| hosted.is_none());
     let (own, virtual_nodes): (Vec<_>, Vec<_>) = listed.partition(|node| nodes::virtual_node(node).is_none());
@@ -45,13 +47,12 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         None => control_plane::operator_versions(observed.operators.items()),
     };
     let digests = Digests::of(observed.nodes.items());
-    let pods = pods_of(
-        observed.pods.items(),
-        hosted,
-        &digests,
-        &virtual_nodes,
-        &operators,
-    );
+    let virtual_nodes = virtual_nodes.iter().map(|node| node.meta.name.as_str()).collect();
+    let reported = operators
+        .iter()
+        .filter(|(_, operator)| operator.version.is_some());
+    let reported = reported.map(|(component, _)| *component).collect();
+    let pods = pods::pods(claimed, &digests, &virtual_nodes, &reported);
     let given = non_empty(observed.told_version.as_deref());
     // With a hosted control plane, `/version` is that of the hosting cluster.
     let versions = match (hosted, given) {
@@ -69,7 +70,9 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         .map(str::to_owned)
         .or_else(|| answers.first().map(|answer| answer.version.raw().to_owned()))
         .or_else(|| versions.iter().map(|answer| answer.git_version.clone()).min());
-    let seen = seen_platforms(own, &pods, server_version.as_deref());
+    let apiservers = (pods.counting.iter()).filter(|it| it.claim.component == Component::KubeApiserver);
+    let apiservers = apiservers.map(|it| it.pod).collect();
+    let seen = platform::Seen::new(server_version.as_deref(), own, apiservers);
     let (distribution, platform) = (platform::distribution(&seen), platform::platform(&seen));
     let has_component_pod = !pods.counting.is_empty() || !pods.set_aside.is_empty();
     let gaps = gaps_of_reading(&observed, has_component_pod, &operators);
@@ -141,7 +144,7 @@ fn sorted_nodes(seen: Vec<ObservedNode>, options: &ReadOptions) -> Vec<Node> {
     // The objects are consumed one by one, so that their memory is reused for the nodes.
     let seen = seen.into_iter();
     let mut nodes: Vec<Node> = seen
-        .map(|seen| nodes::node(&seen, options.pool_label.as_deref()))
+        .map(|seen| nodes::node(seen, options.pool_label.as_deref()))
         .collect();
     nodes.sort_unstable_by(|a, b| {
         a.name
@@ -149,26 +152,6 @@ fn sorted_nodes(seen: Vec<ObservedNode>, options: &ReadOptions) -> Vec<Node> {
             .then_with(|| format!("{a:?}").cmp(&format!("{b:?}")))
     });
     nodes
-}
-
-/// The evidence for platforms. For a hosted control plane, only its own pods are used.
-fn seen_platforms<'a>(
-    mut nodes: Vec<&'a ObservedNode>,
-    pods: &Pods<'a>,
-    server: Option<&'a str>,
-) -> platform::Seen<'a> {
-    nodes.sort_by(|a, b| a.meta.name.cmp(&b.meta.name));
-    let counting = pods.counting.iter();
-    let mut apiservers: Vec<_> = counting
-        .filter(|pod| pod.claim.component == Component::KubeApiserver)
-        .map(|pod| pod.pod)
-        .collect();
-    apiservers.sort_by(|a, b| a.meta.name.cmp(&b.meta.name));
-    platform::Seen {
-        server,
-        nodes,
-        apiservers,
-    }
 }
 
 /// The component pods with an unknown version or emulation.
@@ -195,22 +178,6 @@ fn has_openshift_control_plane(observed: &Observed, hosted: Option<&str>) -> boo
     let is_control_plane =
         |pod: &ObservedPod| is_openshift_control_plane(pod.meta.namespace.as_deref(), hosted);
     observed.origin == Origin::Files && observed.pods.items().iter().any(is_control_plane)
-}
-
-fn pods_of<'a>(
-    seen: &'a [ObservedPod],
-    hosted: Option<&str>,
-    digests: &Digests<'_>,
-    virtual_nodes: &[&ObservedNode],
-    operators: &BTreeMap<Component, OperatorVersion>,
-) -> Pods<'a> {
-    let virtual_nodes = virtual_nodes.iter().map(|node| node.meta.name.as_str()).collect();
-    let reported = operators
-        .iter()
-        .filter(|(_, operator)| operator.version.is_some())
-        .map(|(component, _)| *component)
-        .collect();
-    pods::pods(seen, hosted, digests, &virtual_nodes, &reported)
 }
 
 /// Adds each kube-proxy to its node; returns those whose node is not listed.

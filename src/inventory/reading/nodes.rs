@@ -3,13 +3,13 @@
 
 use crate::inventory::machine::Machine;
 use crate::inventory::node::{Binding, BindingKind, Kubelet, Node, VirtualNode};
-use crate::inventory::observed::{Meta, ObservedNode, non_empty};
+use crate::inventory::observed::{ObservedNode, non_empty};
 use crate::inventory::version::Version;
 use crate::inventory::{labels, platform, pool};
 use crate::platforms::{eks, kops, openshift};
 
 /// The node, without its kube-proxies.
-pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
+pub(super) fn node(seen: ObservedNode, pool_label: Option<&str>) -> Node {
     let meta = &seen.meta;
     let label = |key: &str| non_empty(meta.label(key));
     let raw = non_empty(seen.kubelet_version.as_deref());
@@ -24,21 +24,20 @@ pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
     let (pool, pool_source) = pool::pool(meta, pool_label).unzip();
     let version: Option<Version> = raw.and_then(|raw| raw.parse().ok());
     let mut node = Node {
-        machine: Machine::of(seen, version.as_ref().map(Version::minor)),
+        machine: Machine::of(&seen, version.as_ref().map(Version::minor)),
         name: meta.name.clone(),
         pool,
         pool_source,
         roles: pool::roles(meta),
         ready: non_empty(seen.ready.as_deref()).map(|status| status == "True"),
         cordoned: seen.cordoned,
-        virtual_node: virtual_node(seen),
+        virtual_node: virtual_node(&seen),
         os: non_empty(seen.os.as_deref())
             .or_else(|| labels::OS.into_iter().find_map(label))
             .map(str::to_owned),
         zone: labels::ZONES.into_iter().find_map(label).map(str::to_owned),
         fargate: label(labels::COMPUTE_TYPE) == Some("fargate") || meta.name.starts_with(eks::FARGATE_NAME),
         aliases,
-        labels: sorted_labels(meta),
         kubelet: Kubelet {
             raw: raw.map(str::to_owned),
             version,
@@ -46,17 +45,13 @@ pub(super) fn node(seen: &ObservedNode, pool_label: Option<&str>) -> Node {
         runtime: non_empty(seen.runtime_version.as_deref()).map(str::to_owned),
         ..Node::default()
     };
-    node.binding = kind(&node, seen).map(|kind| Binding {
+    node.binding = kind(&node, &seen).map(|kind| Binding {
         kind,
         apiserver: None,
     });
+    node.labels = seen.meta.labels;
+    node.labels.sort();
     node
-}
-
-fn sorted_labels(meta: &Meta) -> Vec<(String, String)> {
-    let mut labels = meta.labels.clone();
-    labels.sort();
-    labels
 }
 
 /// Why a node is virtual, if it has any of the signs.

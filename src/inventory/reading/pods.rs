@@ -9,7 +9,7 @@ use foldhash::HashSet;
 use super::emulation::{self, EmulationFlag};
 use crate::inventory::cluster::{SetAside, WhySetAside};
 use crate::inventory::component::Component;
-use crate::inventory::component_pod::{Claim, claims};
+use crate::inventory::component_pod::Claim;
 use crate::inventory::gap::{UnreadPod, WhyUnread};
 use crate::inventory::health::Unwell;
 use crate::inventory::image::{Reference, Runs};
@@ -105,18 +105,14 @@ pub(super) struct Pods<'a> {
 
 /// Decides for every component pod whether it counts.
 pub(super) fn pods<'a>(
-    seen: &'a [ObservedPod],
-    hosted: Option<&str>,
+    claimed: Vec<(&'a ObservedPod, Claim<'a>)>,
     digests: &Digests<'_>,
     virtual_nodes: &BTreeSet<&str>,
     operators: &BTreeSet<Component>,
 ) -> Pods<'a> {
     let mut pods = Pods::default();
-    let mut alive = Vec::new();
-    for (pod, claim) in seen
-        .iter()
-        .flat_map(|pod| claims(pod, hosted).into_iter().map(move |claim| (pod, claim)))
-    {
+    let mut alive = Vec::with_capacity(claimed.len());
+    for (pod, claim) in claimed {
         let state = RunState::of(pod, claim.container);
         let is_virtual = non_empty(pod.node.as_deref()).is_some_and(|node| virtual_nodes.contains(node));
         let why = if is_virtual {
@@ -150,9 +146,8 @@ pub(super) fn pods<'a>(
             .collect();
     pods.counting.reserve_exact(alive.len());
     for (pod, claim, state) in alive {
-        let is_replaced =
-            non_empty(pod.node.as_deref()).is_some_and(|node| replaced.contains(&(claim.component, node)));
-        if pod.meta.deleting && is_replaced {
+        let is_replaced = |node| replaced.contains(&(claim.component, node));
+        if pod.meta.deleting && non_empty(pod.node.as_deref()).is_some_and(is_replaced) {
             pods.set_aside.push(set_aside(pod, &claim, WhySetAside::Replaced));
         } else {
             pods.counting.push(counting(pod, claim, state, digests));

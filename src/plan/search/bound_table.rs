@@ -4,8 +4,8 @@
 use super::bound::Bound;
 use super::budget::Work;
 use super::model::{Cost, Model};
-use crate::inventory::sort_distinct;
 use crate::inventory::version::Minor;
+use crate::lists::sort_distinct;
 use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{DaemonSet, Follows, NodeClass, NodeGroup, PlannedVersion};
 use crate::plan::problem::hops::Hop;

@@ -6,7 +6,8 @@ use foldhash::HashMap;
 use crate::inventory::component::Component;
 use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
-use crate::inventory::{BindingKind, Inventory, Node, ProxyUnit, sort_distinct};
+use crate::inventory::{BindingKind, Inventory, Node, ProxyUnit};
+use crate::lists::{grouped, sort_distinct};
 use crate::plan::options::{PlanOptions, RolloutNames};
 use crate::plan::problem::groups::{DaemonSet, NodeClass};
 use crate::plan::problem::hops::behind_today;
@@ -175,21 +176,13 @@ impl<'a> StepWriter<'a> {
 
     /// Their pools, in the order of the first node of each.
     fn pools(&self, nodes: &[usize]) -> Vec<StepPool> {
-        let mut pools: Vec<StepPool> = Vec::new();
-        let mut known = HashMap::default();
-        for &node in nodes {
-            let name = self.get(node).pool.as_deref();
-            let index = *known.entry(name).or_insert_with(|| {
-                pools.push(StepPool {
-                    name: name.map(str::to_owned),
-                    nodes: 0,
-                    of: self.pool_sizes[&name],
-                });
-                pools.len() - 1
-            });
-            pools[index].nodes += 1;
-        }
-        pools
+        let pools = grouped(nodes.iter().map(|&node| (self.get(node).pool.as_deref(), ())));
+        let pool = |(name, nodes): (Option<&str>, Vec<()>)| StepPool {
+            name: name.map(str::to_owned),
+            nodes: nodes.len(),
+            of: self.pool_sizes[&name],
+        };
+        pools.into_iter().map(pool).collect()
     }
 
     fn is_on(&self, platform: Platform) -> bool {

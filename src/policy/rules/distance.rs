@@ -4,9 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::rule::{Context, Rule};
+use crate::inventory::ProxyUnit;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{ProxyUnit, sort_distinct};
+use crate::lists::sort_distinct;
 use crate::policy::apiservers::Apiservers;
 use crate::policy::evidence::{Behind, Evidence, Group, Limit, MustGoFirst, Newer, SetBy, Subject};
 use crate::policy::limits::{self, UPSTREAM};

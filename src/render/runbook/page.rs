@@ -43,10 +43,8 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
             out,
         )?;
     }
-    if let Some(outrun) = sentences::outrun(
-        judgement.plan_facts.outrun.as_ref(),
-        &Pools::new(&judgement.nodes),
-    ) {
+    if let Some(outrun) = &judgement.plan_facts.outrun {
+        let outrun = sentences::outrun(outrun, &Pools::new(&judgement.nodes));
         paragraph(&format!("**{}**", text(&outrun)), out)?;
     }
     let plan = plan.filter(|plan| !plan.steps.is_empty());
@@ -85,11 +83,8 @@ fn standing(judgement: &Judgement) -> Vec<String> {
     // The verdict line counts the nodes that must go first, and does not say how far an upgrade is.
     let is_begun = judgement.rest.is_some() && judgement.path.is_empty() || judgement.verified().is_some();
     let mut lines = if is_begun {
-        [
-            vec![sentences::headline(judgement)],
-            sentences::below_headline(judgement),
-        ]
-        .concat()
+        let (headline, below) = sentences::first_lines(judgement);
+        [vec![headline], below].concat()
     } else {
         vec![sentences::verdict(judgement)]
     };

@@ -187,7 +187,7 @@ pub(crate) fn sign(report: &Judgement) -> &'static str {
 
 /// What a document says below its first line: that the cluster is not the real one, and what decided the gate.
 pub(super) fn notices(report: &Judgement) -> Vec<String> {
-    let mut notices = sentences::below_headline(report);
+    let mut notices = sentences::first_lines(report).1;
     notices.extend(sentences::impossible_assumptions(report));
     notices.extend(report.assumed.iter().map(sentences::assumed));
     notices.extend(report.excluded.iter().map(sentences::excluded));

@@ -296,7 +296,8 @@ impl<'a> Context<'a, '_> {
         let mut notes: Vec<Note> = plan.obstacle.iter().map(sentences::obstacle).map(bad).collect();
         let remaining = sentences::remaining(&plan.remaining, NAMES).into_iter();
         notes.extend(remaining.map(|text| bad(format!("Still out of policy afterwards: {text}"))));
-        notes.extend(sentences::outrun(self.report.plan_facts.costly_outrun(), &self.pools).map(Note::from));
+        let outrun = self.report.plan_facts.costly_outrun();
+        notes.extend(outrun.map(|it| Note::from(sentences::outrun(it, &self.pools))));
         notes.extend(sentences::postponed(self.report).map(Note::from));
         let unplanned = self.shown.covered(&plan.unplanned);
         if !unplanned.is_empty() {

@@ -1,11 +1,12 @@
 //! Writes the texts of a finding from its evidence: the title, the numbers with the broken limit, and the remedy.
 
 use super::cluster::span;
-use super::numbers::{and, count, grouped, names, of, thousands};
+use super::numbers::{and, count, names, of, thousands};
 use super::rollback;
 use super::subjects::{NAMES, joined, subjects, who};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
+use crate::lists::grouped;
 use crate::policy::evidence::{
     Behind, Client, Evidence, Group, LeftBehind, Limit, Newer, NoLegalPlan, Nodes, Pair, Runtime, SetBy,
     Spread,

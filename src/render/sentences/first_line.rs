@@ -14,9 +14,9 @@ pub fn headline(report: &Judgement) -> String {
     line(report).fitted().0
 }
 
-/// What the first line only counts.
-pub(crate) fn below_headline(report: &Judgement) -> Vec<String> {
-    line(report).fitted().1
+/// The headline, and the lines that name what it only counts.
+pub(crate) fn first_lines(report: &Judgement) -> (String, Vec<String>) {
+    line(report).fitted()
 }
 
 /// The first line with all names, for a place that has nothing below it.

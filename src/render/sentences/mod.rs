@@ -55,7 +55,7 @@ pub(super) use blockers::Blockers;
 pub(crate) use cluster::cluster_parts;
 pub(super) use cluster::{dump_time, read_time, undated_parts};
 pub(super) use first_line::whole_headline;
-pub(crate) use first_line::{below_headline, summary_lines, verdict_line};
+pub(crate) use first_line::{first_lines, summary_lines, verdict_line};
 pub(crate) use gap::{WHO_GRANTS, gap_in};
 pub(super) use gap::{asking_for_json, command_for_dump, gap_on, is_said_elsewhere};
 #[cfg(feature = "server")]
@@ -67,7 +67,6 @@ pub(super) use headline::{headline_gap, is_in_headline};
 pub(crate) use last_lines::repair_flags;
 pub(super) use last_lines::{dump_advice, is_always_shown, next, not_checked, scope, table_warning};
 pub(super) use limit::stricter_limit;
-pub(super) use numbers::grouped;
 pub(crate) use numbers::named;
 pub(super) use plan::{afterwards, followers, other_plans, why_no_plan};
 pub(crate) use plan::{outrun, plan_heading, possible_moves};

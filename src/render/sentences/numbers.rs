@@ -1,9 +1,5 @@
 //! Texts for numbers and lists: counts with a noun, thousands with separators, and shortened lists of names.
 
-use std::hash::Hash;
-
-use foldhash::HashMap;
-
 /// `1 node`, `5,000 nodes`, `2 kube-proxies`.
 pub(crate) fn count(number: usize, noun: &str) -> String {
     format!("{} {}", thousands(number), plural(number, noun))
@@ -78,22 +74,6 @@ pub(super) fn and(parts: &[impl AsRef<str>]) -> String {
         }
         _ => names(parts, 1),
     }
-}
-
-/// The values with equal keys together, in the order in which the keys first occur.
-pub(in crate::render) fn grouped<K: Hash + Eq + Clone, V>(
-    items: impl Iterator<Item = (K, V)>,
-) -> Vec<(K, Vec<V>)> {
-    let mut places = HashMap::default();
-    let mut groups: Vec<(K, Vec<V>)> = Vec::new();
-    for (key, value) in items {
-        let place = *places.entry(key.clone()).or_insert(groups.len());
-        match groups.get_mut(place) {
-            Some((_, values)) => values.push(value),
-            None => groups.push((key, vec![value])),
-        }
-    }
-    groups
 }
 
 /// Ascending numbers, with ranges: `2`, `2, 4`, `2–4`.

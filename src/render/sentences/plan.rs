@@ -194,10 +194,9 @@ pub(super) fn platform_moves(followers: &Followers) -> String {
 }
 
 /// The nodes that the plan leaves further behind than their platform can handle, and the flag that does not.
-pub(crate) fn outrun(outrun: Option<&Outrun>, pools: &Pools<'_>) -> Option<String> {
-    let outrun = outrun?;
+pub(crate) fn outrun(outrun: &Outrun, pools: &Pools<'_>) -> String {
     let who = pools.phrase(&outrun.nodes);
-    Some(match outrun.loses {
+    match outrun.loses {
         Loss::InPlaceUpgrade => format!(
             "This plan leaves {who} two or more minor versions behind, where a worker must be replaced to be \
              upgraded. To upgrade in place: --lockstep"
@@ -214,7 +213,7 @@ pub(crate) fn outrun(outrun: Option<&Outrun>, pools: &Pools<'_>) -> Option<Strin
             "This plan leaves {who} two or more minor versions behind, where an agent's upgrade would skip a minor \
              version, against the vendor's advice. To avoid that: --lockstep"
         ),
-    })
+    }
 }
 
 fn in_windows(work: String, windows: usize) -> String {

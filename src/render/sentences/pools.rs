@@ -1,20 +1,19 @@
 //! Describes a set of nodes by their pools, with the number of nodes in each. In a sentence the nodes without a pool are
 //! one more pool; in the lists that programs get, they are listed by name.
 
-use std::collections::BTreeMap;
-
+use foldhash::{HashMap, HashMapExt as _, HashSet};
 use unicode_width::UnicodeWidthStr;
 
-use super::numbers::{and, count, grouped, named, names, of};
+use super::numbers::{and, count, named, names, of};
+use crate::lists::grouped;
 use crate::render::node_rows::unpooled;
 use crate::report::NodeRow;
 
 /// The pools of the judged nodes, and the number of nodes in each.
 pub struct Pools<'a> {
-    of: foldhash::HashMap<&'a str, &'a str>,
-    sizes: BTreeMap<&'a str, usize>,
-    /// The judged nodes without a pool, and their common name.
-    loose: foldhash::HashSet<&'a str>,
+    of: HashMap<&'a str, Option<&'a str>>,
+    sizes: HashMap<Option<&'a str>, usize>,
+    /// The common name of the nodes without a pool.
     loose_name: &'static str,
 }
 
@@ -47,7 +46,7 @@ pub(super) fn few(all: &[impl AsRef<str>]) -> String {
 
 impl<'a> Pools<'a> {
     pub fn count(&self) -> usize {
-        self.sizes.len()
+        self.sizes.keys().flatten().count()
     }
 
     /// These pools by name, within a number of columns; `all 12 pools` if there are no others.
@@ -59,37 +58,32 @@ impl<'a> Pools<'a> {
     }
 
     pub fn new(rows: &'a [NodeRow]) -> Self {
-        let mut pools = Self {
-            of: foldhash::HashMap::default(),
-            sizes: BTreeMap::new(),
-            loose: foldhash::HashSet::default(),
-            loose_name: unpooled(rows),
-        };
+        let (mut of, mut sizes) = (HashMap::with_capacity(rows.len()), HashMap::new());
         for row in rows.iter().filter(|row| row.is_judged()) {
-            if let Some(pool) = &row.pool {
-                pools.of.insert(&row.name, pool);
-                *pools.sizes.entry(pool).or_default() += 1;
-            } else {
-                pools.loose.insert(&row.name);
-            }
+            let size = sizes.entry(row.pool.as_deref());
+            of.insert(row.name.as_str(), *size.key());
+            *size.or_default() += 1;
         }
-        pools
+        let loose_name = unpooled(rows);
+        Self {
+            of,
+            sizes,
+            loose_name,
+        }
     }
 
     /// These nodes: whole pools by name and size, other nodes by name, at most `at_most` of each.
     pub(crate) fn describe(&self, nodes: &[String], at_most: usize) -> String {
-        let by_pool = self.by_pool(nodes);
-        let is_whole = |pool: &str, moved: usize| moved > 1 && self.sizes.get(pool) == Some(&moved);
-        let whole: Vec<String> = by_pool
-            .iter()
-            .filter(|(pool, moved)| is_whole(pool, moved.len()))
-            .map(|(pool, moved)| format!("pool {pool} ({})", count(moved.len(), "node")))
+        let (mut pools, others) = self.by_group(nodes);
+        pools.sort_unstable_by_key(|(pool, _)| *pool);
+        let whole: Vec<String> = pools
+            .extract_if(.., |(pool, own)| {
+                own.len() > 1 && self.sizes.get(&Some(*pool)) == Some(&own.len())
+            })
+            .map(|(pool, own)| format!("pool {pool} ({})", count(own.len(), "node")))
             .collect();
-        let in_whole = |node: &&String| {
-            let pool = self.of.get(node.as_str());
-            pool.is_some_and(|pool| is_whole(pool, by_pool.get(pool).map_or(0, Vec::len)))
-        };
-        let parts: Vec<&String> = nodes.iter().filter(|node| !in_whole(node)).collect();
+        let rest: HashSet<&str> = pools.into_iter().flat_map(|(_, own)| own).chain(others).collect();
+        let parts: Vec<&String> = nodes.iter().filter(|node| rest.contains(node.as_str())).collect();
         let lists = [names(&whole, at_most), names(&parts, at_most)];
         let lists: Vec<String> = lists.into_iter().filter(|list| !list.is_empty()).collect();
         lists.join("; ")
@@ -160,10 +154,10 @@ impl<'a> Pools<'a> {
     }
 
     fn sizes_of(&self, pools: &[(&str, Vec<&str>)]) -> String {
-        let size = |pool| self.sizes.get(pool).copied().unwrap_or(self.loose.len());
+        let size = |pool| *(self.sizes.get(&Some(pool)).or(self.sizes.get(&None))).unwrap_or(&0);
         let sized = pools
             .iter()
-            .map(|(pool, nodes)| share(pool, nodes.len(), size(pool)));
+            .map(|(pool, nodes)| share(pool, nodes.len(), size(*pool)));
         and(&sized.collect::<Vec<_>>())
     }
 
@@ -171,7 +165,7 @@ impl<'a> Pools<'a> {
     fn split<'n>(&self, nodes: &'n [impl AsRef<str>]) -> Split<'a, 'n> {
         match nodes {
             // The name of a Fargate node is long, and says nothing.
-            [one] if !self.of.contains_key(one.as_ref()) && self.loose_name != "fargate" => {
+            [one] if !matches!(self.of.get(one.as_ref()), Some(Some(_))) && self.loose_name != "fargate" => {
                 (Vec::new(), vec![one.as_ref()])
             }
             _ => self.by_group(nodes),
@@ -180,20 +174,13 @@ impl<'a> Pools<'a> {
 
     /// These nodes by pool, in the order of their first nodes, and those that are not listed or not judged.
     fn by_group<'n>(&self, nodes: &'n [impl AsRef<str>]) -> Split<'a, 'n> {
-        let nodes = || nodes.iter().map(AsRef::as_ref);
-        let group = |node: &str| {
-            let pool = self.of.get(node).copied();
-            pool.or_else(|| self.loose.contains(node).then_some(self.loose_name))
-        };
-        (
-            grouped(nodes().filter_map(|node| Some((group(node)?, node)))),
-            nodes().filter(|node| group(node).is_none()).collect(),
-        )
-    }
-
-    fn by_pool<'n>(&self, nodes: &'n [String]) -> BTreeMap<&'a str, Vec<&'n str>> {
-        let groups = self.by_group(nodes).0.into_iter();
-        groups.filter(|(pool, _)| self.sizes.contains_key(pool)).collect()
+        let mut others = Vec::new();
+        let known = nodes.iter().map(AsRef::as_ref).filter_map(|node| {
+            let pool = self.of.get(node);
+            others.extend(pool.is_none().then_some(node));
+            Some((pool?.unwrap_or(self.loose_name), node))
+        });
+        (grouped(known), others)
     }
 }
 

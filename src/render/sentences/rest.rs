@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::line::Clause;
-use super::numbers::{and, count, grouped, of};
+use super::numbers::{and, count, of};
 use super::pools::Pools;
 use super::under_way::UnderWay;
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
+use crate::lists::grouped;
 use crate::plan::rest::{Lag, Rest};
 use crate::report::Judgement;
 

@@ -1,11 +1,12 @@
 //! The lines of a plan step. Each pool has its own, with its own version and deadline.
 
-use super::numbers::{and, count, grouped, names};
+use super::numbers::{and, count, names};
 use super::plan::{reason, reason_brief};
 use super::pools::share;
 use crate::advice::{PoolMove, StepAdvice};
 use crate::inventory::Workload;
 use crate::inventory::component::Component;
+use crate::lists::grouped;
 use crate::plan::steps::{Reason, Step, StepKind};
 use crate::render::advice::{pool_need, pool_versions, replaced, step_versions};
 use crate::render::node_rows::unpooled;

@@ -1,9 +1,10 @@
 //! An upgrade of several control-plane hosts that is half done. It is progress, although the new host is out of policy
 //! until the others have followed.
 
-use super::numbers::{and, count, grouped};
+use super::numbers::{and, count};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
+use crate::lists::grouped;
 use crate::plan::rest::Rest;
 use crate::policy::rules::About;
 use crate::report::{Evidence, FindingRow, InstanceRow, Judgement, Report, Severity, Verdict};

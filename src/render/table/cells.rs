@@ -127,7 +127,7 @@ impl<'a> Cells<'a> {
     }
 
     fn cut(&self, text: &str, width: usize) -> String {
-        shortened(&self.theme.plain(text), width, self.theme.dots())
+        shortened(self.theme.plain(text), width, self.theme.dots())
     }
 
     /// The minor or the release.
@@ -149,7 +149,7 @@ impl<'a> Cells<'a> {
 
     fn state(&self, column: Column, state: CellState, distances: Option<String>) -> Cell {
         let mark = self.mark(state);
-        let text = distances.map_or_else(|| mark.to_owned(), |distances| format!("{mark} {distances}"));
+        let text = distances.map_or_else(|| mark.to_owned(), |distances| [mark, " ", &distances].concat());
         // Every node reaches its limit some day. Beyond the next minor of a preview, that is no cause for a warning.
         let is_far = self.report.target.is_none() && matches!(column, Column::Minor(1..));
         let paint = match state {

@@ -1,10 +1,13 @@
 //! Aligns columns by the display width of their characters.
 
-use tabled::grid::CompactGrid;
-use tabled::grid::colors::NoColors;
+use std::borrow::Cow;
+
 use tabled::grid::config::{CompactConfig, Indent, Sides};
 use tabled::grid::dimension::{CompactGridDimension, Dimension as _, Estimate as _};
 use tabled::grid::records::IterRecords;
+use unicode_width::UnicodeWidthStr as _;
+
+use crate::render::terminal_style::{Paint, TerminalStyle};
 
 /// The widths of the columns of a table. Its rows are written one by one, so that it is never in memory as a whole.
 pub(super) struct Layout {
@@ -37,10 +40,18 @@ impl Layout {
         self.start(self.columns) - self.config.get_padding().right.size
     }
 
-    /// A row whose cells may be coloured.
-    pub(super) fn line(&self, row: Vec<String>) -> String {
-        let records = IterRecords::new([row], self.columns, None);
-        let mut line = CompactGrid::new(records, self.config, &self.widths, NoColors).to_string();
+    /// A row of plain texts, each with its colour.
+    pub(super) fn line(
+        &self,
+        theme: TerminalStyle,
+        row: impl Iterator<Item = (String, Option<Paint>)>,
+    ) -> String {
+        let mut line = String::with_capacity(self.width());
+        for (column, (text, paint)) in row.enumerate() {
+            let blanks = self.widths.get_width(column).saturating_sub(text.width());
+            line += &paint.map_or(Cow::Borrowed(&*text), |paint| theme.paint(&text, paint).into());
+            line.extend(std::iter::repeat_n(' ', blanks));
+        }
         line.truncate(line.trim_end().len());
         line
     }
@@ -56,8 +67,9 @@ mod tests {
             [["節点", "1"], ["e\u{301}a", "2"], ["🚀", "3"]].map(|row| row.map(str::to_owned).to_vec());
         let layout = Layout::of(rows.iter().cloned(), 2, 3);
         assert_eq!(layout.width(), 8);
+        let theme = TerminalStyle::new(&crate::Style::default());
         assert_eq!(
-            rows.map(|row| layout.line(row)),
+            rows.map(|row| layout.line(theme, row.into_iter().map(|text| (text, None)))),
             ["節点   1", "e\u{301}a     2", "🚀     3"]
         );
     }

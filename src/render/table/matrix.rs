@@ -11,6 +11,7 @@ use super::cells::{Cells, LONGEST, Row, is_plainly_ready, share_a_vendor};
 use super::layout::Layout;
 use super::overview;
 use super::page::{HEIGHT, Page};
+use crate::lists::grouped;
 use crate::render::columns::Column;
 use crate::render::node_rows::{self, Shown};
 use crate::render::terminal_style::Paint;
@@ -144,7 +145,7 @@ impl<'a> Matrix<'a> {
             columns.extend([Column::Roles, Column::Os, Column::Zone]);
         }
         let mut pool_sizes = HashMap::new();
-        for row in &report.nodes {
+        for row in report.nodes.iter().take_while(|_| view == View::Pools) {
             *pool_sizes.entry(row.pool.as_deref()).or_default() += 1;
         }
         let groups = shown.groups.iter();
@@ -355,18 +356,12 @@ impl<'a> Matrix<'a> {
             _ => true,
         };
         for (_, rows) in &mut self.groups {
-            let mut places: HashMap<(Option<&str>, Vec<String>), usize> = HashMap::new();
-            for row in std::mem::take(rows) {
+            let alike = grouped(std::mem::take(rows).into_iter().map(|row| {
                 let columns = self.columns.iter().filter(is_compared);
-                let texts = columns.map(|column| self.cells.cell(*column, &row).0).collect();
-                let place = *places
-                    .entry((row[0].pool.as_deref(), texts))
-                    .or_insert(rows.len());
-                match rows.get_mut(place) {
-                    Some(first) => first.extend(row),
-                    None => rows.push(row),
-                }
-            }
+                let texts: Vec<String> = columns.map(|column| self.cells.cell(*column, &row).0).collect();
+                ((&row[0].pool, texts), row)
+            }));
+            rows.extend(alike.into_iter().map(|(_, rows)| rows.concat()));
         }
     }
 
@@ -388,19 +383,15 @@ impl<'a> Matrix<'a> {
         let theme = page.theme;
         let columns = || self.columns.iter().copied();
         if !page.style.no_headers && self.rows().next().is_some() {
-            let headings = columns().map(|column| theme.paint(&self.cells.heading(column), Paint::Strong));
-            page.put(&layout.line(headings.collect()))?;
+            let headings = columns().map(|column| (self.cells.heading(column), Some(Paint::Strong)));
+            page.put(&layout.line(theme, headings))?;
         }
         for (heading, rows) in &self.groups {
             if let Some(heading) = heading.filter(|_| !rows.is_empty()) {
                 page.painted(0, heading, Paint::Strong)?;
             }
             for row in rows {
-                let cells = columns().map(|column| match self.cells.cell(column, row) {
-                    (text, Some(paint)) => theme.paint(&text, paint),
-                    (text, None) => text,
-                });
-                page.put(&layout.line(cells.collect()))?;
+                page.put(&layout.line(theme, columns().map(|column| self.cells.cell(column, row))))?;
             }
         }
         Ok(())

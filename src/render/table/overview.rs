@@ -3,6 +3,7 @@
 use foldhash::HashSet;
 
 use super::cells::Row;
+use crate::lists::grouped;
 use crate::render::patch::Patch;
 use crate::render::sentences::{self, count, thousands};
 use crate::report::{CellState, Judgement, NodeRow, Severity};
@@ -48,10 +49,7 @@ pub(super) fn cut<'a>(rows: &mut Vec<Row<'a>>, at_most: usize) -> Vec<&'a NodeRo
 /// Moves the rows of each pool to its first one.
 pub(super) fn by_pool(rows: &mut Vec<Row<'_>>) {
     let keyed = rows.drain(..).map(|row| (row[0].pool.as_deref(), row));
-    *rows = sentences::grouped(keyed)
-        .into_iter()
-        .flat_map(|(_, rows)| rows)
-        .collect();
+    *rows = grouped(keyed).into_iter().flat_map(|(_, rows)| rows).collect();
 }
 
 /// "3,000 more nodes with a problem (2 NotReady): --only problems"

@@ -227,7 +227,7 @@ impl<'a> Page<'a> {
                     String::new()
                 };
                 let text = if is_aligned(&line) {
-                    layout.line(cells(line))
+                    layout.line(theme, cells(line).into_iter().map(|text| (text, None)))
                 } else {
                     cells(line).join("  ")
                 };

@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use super::matrix::{self, Breadth};
 use super::page::Page;
+use crate::lists::grouped;
 use crate::render::node_rows::Shown;
 use crate::render::sections::{self, Depth};
 use crate::render::terminal_style::Paint;
@@ -37,9 +38,9 @@ pub(in crate::render) fn write(
     } else {
         Shown::new(report, style)
     };
-    let headline = sentences::headline(report);
+    let (headline, below) = sentences::first_lines(report);
     page.painted(0, &headline, paint)?;
-    for line in sentences::below_headline(report) {
+    for line in below {
         page.line(2, 2, &line)?;
     }
     for warning in sentences::impossible_assumptions(report) {
@@ -128,7 +129,7 @@ fn control_plane(page: &mut Page<'_>, report: &Report) -> io::Result<()> {
         }
         return Ok(());
     }
-    let by_version = sentences::grouped(
+    let by_version = grouped(
         instances
             .iter()
             .map(|row| (sentences::instance_version(row), row)),
@@ -153,7 +154,7 @@ fn host(row: &InstanceRow) -> Option<&str> {
 /// `kube-apiserver ×2, kube-scheduler on cp-1, cp-2`.
 fn components(rows: &[&InstanceRow]) -> String {
     const NODES: usize = 5;
-    let by_component = sentences::grouped(rows.iter().map(|row| (row.component, ())));
+    let by_component = grouped(rows.iter().map(|row| (row.component, ())));
     let said = by_component
         .into_iter()
         .map(|(component, rows)| match rows.len() {

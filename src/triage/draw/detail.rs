@@ -152,7 +152,7 @@ fn step(view: &View<'_>, plan: &Plan, row: usize, page: &mut Writer) {
         page.heading("The plan");
         page.text(&sentences::plan_heading(plan, &report.plan_facts), None);
         let pools = sentences::Pools::new(&report.nodes);
-        let outrun = sentences::outrun(report.plan_facts.costly_outrun(), &pools);
+        let outrun = (report.plan_facts.costly_outrun()).map(|it| sentences::outrun(it, &pools));
         for line in sentences::possible_moves(report, plan)
             .chain(outrun)
             .chain(sentences::plan_rest(plan, &pools, NAMES))

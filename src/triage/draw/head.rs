@@ -27,18 +27,18 @@ pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
 /// The answer, wrapped. It is cut only where it would take more than a fifth of the screen.
 pub(super) fn verdict(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
     let (theme, report) = (&view.theme, &view.tables.report);
+    let (headline, below) = sentences::first_lines(report);
     let (text, paint) = if view.state.is_imagined() {
         // Neither the sign nor the colour of a real verdict.
         (imagined(view), Paint::Newer)
     } else if theme.is_utf8() {
-        let text = format!("{} {}", sign_of_headline(report), sentences::headline(report));
+        let text = format!("{} {headline}", sign_of_headline(report));
         (text, Paint::of_headline(report))
     } else {
-        (sentences::headline(report), Paint::of_headline(report))
+        (headline, Paint::of_headline(report))
     };
     let (width, most) = (usize::from(area.width), usize::from(area.height / 5).max(1));
     let mut wrapped = theme.wrapped(&text, width);
-    let below = sentences::below_headline(report);
     if !below.is_empty() && !view.state.is_imagined() {
         wrapped = format!(
             "{wrapped}\n  {}",
@@ -55,9 +55,8 @@ pub(super) fn verdict(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
 
 /// The answer and the cluster, for the terminal that the view leaves.
 pub(in crate::triage) fn last_words(report: &Judgement, state: &State, theme: &Theme) -> String {
-    let lines = [sentences::headline(report)]
-        .into_iter()
-        .chain(sentences::below_headline(report));
+    let (headline, below) = sentences::first_lines(report);
+    let lines = [headline].into_iter().chain(below);
     let lines = lines
         .chain([sentences::cluster_parts(report).join(" · ")])
         .chain(stale(state));

@@ -1,0 +1,27 @@
+//! Orders and groups lists.
+
+use std::hash::Hash;
+
+use foldhash::HashMap;
+
+/// Sorts and removes duplicates. Names from an inventory are in order already, which one look at each shows.
+pub(crate) fn sort_distinct<T: Ord>(items: &mut Vec<T>) {
+    if !items.is_sorted_by(|one, next| one < next) {
+        items.sort();
+        items.dedup();
+    }
+}
+
+/// The values with equal keys together, in the order in which the keys first occur.
+pub(crate) fn grouped<K: Hash + Eq + Clone, V>(items: impl Iterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
+    let mut places = HashMap::default();
+    let mut groups: Vec<(K, Vec<V>)> = Vec::new();
+    for (key, value) in items {
+        let place = *places.entry(key).or_insert_with_key(|key| {
+            groups.push((key.clone(), Vec::new()));
+            groups.len() - 1
+        });
+        groups[place].1.push(value);
+    }
+    groups
+}
