@@ -14,7 +14,6 @@ use crate::plan::{self, PlanOptions, walk};
 use crate::policy::goal::Goal;
 use crate::policy::rules::rollout;
 use crate::policy::{self, platforms};
-use crate::report::good_until::GoodUntil;
 use crate::report::{self, AsRead, Judgement, ReportParts, Source};
 
 /// Checks a cluster against the version skew policy, and plans the way to the target.
@@ -58,11 +57,11 @@ impl Seen {
         let (inventory, mut assumed) = assumption::assume(self.inventory, &options.assume)
             .map_err(|error| Error::unmatched("--assume", &error))?;
         assumed.extend(walk::assumed(done));
-        let mut inventory = walk::after(inventory, done);
+        let mut own = walk::after(inventory, done);
         if options.question.rollback {
-            inventory.forget_starts(|_, _| true);
+            own.forget_starts(|_, _| true);
         }
-        let inventory = &inventory;
+        let inventory = &own;
 
         let policy = platforms::choose(&options.policy, inventory);
         let (question, reached) = options.question_for(inventory)?;
@@ -84,7 +83,7 @@ impl Seen {
         let path = plan::path::path(inventory, &policy, &question, &assessment, obstacle);
         let failing_today = assessment.failing_today(options.question.fail_on);
 
-        let report = report::assemble(ReportParts {
+        let (report, assessed) = report::assemble(ReportParts {
             inventory,
             question: &question,
             assessment,
@@ -100,7 +99,6 @@ impl Seen {
             .and_then(|rest| plan::patch::with_patch(report.plan.as_ref(), rest, inventory));
         let mut judgement = Judgement {
             patched,
-            good_until: GoodUntil::of(&report.nodes, &policy),
             masker: self.masker,
             read_at: self.read_at,
             plan_facts: plan_facts.unwrap_or_default(),
@@ -128,6 +126,7 @@ impl Seen {
         );
         risks::add(&mut judgement, inventory, options);
         waivers::add(&mut judgement, inventory, options);
+        judgement.add_rows(own, &assessed, &policy);
         judgement.settle_gate(&failing_today, options.fail_on_skip);
         Ok(judgement)
     }

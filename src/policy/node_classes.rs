@@ -25,7 +25,7 @@ pub(crate) struct NodeClasses<'a> {
 #[derive(PartialEq, Eq, Hash)]
 struct ClassKey<'a> {
     kubelet: Option<&'a str>,
-    proxies: SmallVec<[(Option<&'a str>, Option<Unread>, bool); 1]>,
+    proxies: SmallVec<[ProxyKey<'a>; 1]>,
     runtime: Option<&'a str>,
     os: Option<&'a str>,
     pool: Option<&'a str>,
@@ -33,6 +33,9 @@ struct ClassKey<'a> {
     fargate: bool,
     is_listed: bool,
 }
+
+/// The version of a kube-proxy, and whether it is unread and static.
+type ProxyKey<'a> = (Option<&'a str>, Option<Unread>, bool);
 
 impl<'a> NodeClasses<'a> {
     /// The classes of `inventory`; `rollout` is the list of the rollout.

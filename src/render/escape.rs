@@ -57,6 +57,12 @@ struct Escaping<'a>(&'a mut dyn Write, fn(&str) -> Cow<'_, str>);
 
 impl Write for Escaping<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        // Nearly all of a report is printable ASCII. Without an early end, this looks at many bytes at once.
+        if (bytes.iter()).fold(true, |is_plain, byte| {
+            is_plain & matches!(byte, b' '..=b'~' | b'\n')
+        }) {
+            return self.0.write_all(bytes).map(|()| bytes.len());
+        }
         let text = std::str::from_utf8(bytes).map_err(io::Error::other)?;
         self.0.write_all(self.1(text).as_bytes())?;
         Ok(bytes.len())

@@ -211,7 +211,7 @@ pub(crate) fn kube_proxy(row: &NodeRow) -> Cow<'_, str> {
         (row.kube_proxy.iter()).map(|it| it.version.as_deref().map_or("?", sentences::version));
     match row.kube_proxy.len() {
         0 | 1 => versions.next().unwrap_or("-").into(),
-        _ => Vec::from_iter(BTreeSet::from_iter(versions)).join(",").into(),
+        _ => Vec::from_iter(versions.collect::<BTreeSet<_>>()).join(",").into(),
     }
 }
 

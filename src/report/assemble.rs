@@ -3,30 +3,24 @@
 
 use std::collections::BTreeSet;
 
-use foldhash::{HashMap, HashSet};
-use smallvec::SmallVec;
+use foldhash::HashMap;
 
 use super::mending::Mending;
-use super::{
-    ControlPlane, FindingRow, InstanceRow, NodeRow, OutToday, PolicyInForce, ProxyRow, ReadVersion, Report,
-    Source, StrayProxy,
-};
+use super::rows::stray;
+use super::{ControlPlane, FindingRow, InstanceRow, OutToday, PolicyInForce, ReadVersion, Report, Source};
 use crate::inventory::assumption::{Assumed, Excluded};
 use crate::inventory::component::Component;
-use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Version;
-use crate::inventory::{Instance, InstanceSource, Inventory, KubeProxy, Node};
-use crate::lists::grouped;
+use crate::inventory::{Instance, InstanceSource, Inventory};
 use crate::plan::path::PathHop;
 use crate::plan::steps::{Obstacle, Planned, Step};
-use crate::policy::assessment::{AssessedNode, Assessment, CellState};
+use crate::policy::assessment::{AssessedNode, Assessment};
 use crate::policy::evidence::{Evidence, Limit, NoLegalPlan};
 use crate::policy::finding::Finding;
 use crate::policy::gate::Gate;
 use crate::policy::question::Question;
 use crate::policy::rules::Rule;
 use crate::policy::skew_policy::Policy;
-use crate::policy::verdict::Severity;
 use crate::policy::waivers::Acceptance;
 
 /// The parts of a report.
@@ -43,8 +37,9 @@ pub struct ReportParts<'a> {
     pub excluded: Vec<Excluded>,
 }
 
-/// Puts the report together. The result does not depend on the order of the input.
-pub fn assemble(parts: ReportParts<'_>) -> Report {
+/// Puts the report together, whatever the order of the input. Its [`rows`](super::rows()) are still missing, and the
+/// second result is for them.
+pub fn assemble(parts: ReportParts<'_>) -> (Report, Vec<AssessedNode>) {
     let ReportParts {
         inventory,
         question,
@@ -67,7 +62,6 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
     };
     let control_plane = control_plane(inventory, &assessment);
     let out_today = out_today(&assessment.findings);
-    let rows = rows(inventory, &assessment);
     let strays = inventory.stray_proxies.iter().map(stray).collect();
     let Assessment {
         target,
@@ -80,11 +74,12 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         accepted,
         lagging_kubelets,
         lagging_managers,
+        rows,
         ..
     } = assessment;
     let steps = plan.as_ref().map_or(&[][..], |plan| plan.steps.as_slice());
     let findings = findings_of(inventory, policy, gate, &accepted, steps, findings);
-    Report {
+    let report = Report {
         source,
         policy: PolicyInForce {
             name: policy.name.clone(),
@@ -102,7 +97,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         control_plane,
         kubectl: inventory.kubectl.as_ref().map(read),
         columns,
-        nodes: rows,
+        nodes: Vec::new(),
         stray_kube_proxies: strays,
         path,
         plan,
@@ -114,7 +109,8 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         assumed,
         excluded,
         accepted: accepted.waivers,
-    }
+    };
+    (report, rows)
 }
 
 /// The obstacle of a plan, as evidence.
@@ -134,18 +130,11 @@ fn findings_of(
     steps: &[Step],
     findings: Vec<Finding>,
 ) -> Vec<FindingRow> {
-    let pools: HashMap<&str, &str> = inventory
-        .nodes
-        .iter()
-        .filter_map(|node| Some((node.name.as_str(), node.pool.as_deref()?)))
-        .collect();
+    let pools: HashMap<_, _> = inventory.nodes.iter().map(|it| (&it.name, &it.pool)).collect();
     let mending = Mending::new(steps, inventory, policy);
     let row = |finding: Finding| {
         let nodes = finding.evidence.nodes();
-        let of_nodes: BTreeSet<&str> = nodes
-            .iter()
-            .filter_map(|node| pools.get(node.as_str()).copied())
-            .collect();
+        let of_nodes: BTreeSet<&str> = nodes.iter().filter_map(|it| pools.get(it)?.as_deref()).collect();
         let (limit, upstream_limit) = limits(&finding.evidence);
         FindingRow {
             rule: finding.rule,
@@ -256,93 +245,4 @@ fn answers(inventory: &Inventory) -> Option<String> {
         [one] => format!("{running} live, {answered} {noun}, all {one}"),
         many => format!("{running} live, {answered} {noun}: {}", many.join(", ")),
     })
-}
-
-/// The rows of the matrix: worst first, then by pool (those without one last), then by name.
-fn rows(inventory: &Inventory, assessment: &Assessment) -> Vec<NodeRow> {
-    let findings = assessment.findings.iter();
-    let weighing = findings.filter(|finding| finding.severity > Severity::Info);
-    let by_findings = weighing.flat_map(|finding| finding.evidence.nodes());
-    let by_gaps = assessment.gaps.iter().flat_map(|gap| gap.reason.nodes());
-    let by_gaps = by_gaps.map(str::to_owned);
-    let named: HashSet<String> = by_findings.chain(by_gaps).collect();
-    // Nodes are many and kinds of rows are few, so names are compared only within a kind.
-    let judged = inventory.nodes.iter().zip(&assessment.rows);
-    let mut kinds = grouped(judged.map(|(node, row)| {
-        let states: SmallVec<[CellState; 8]> = states(row).collect();
-        let worst = states.iter().min().copied();
-        ((worst, states, node.pool.is_none(), &node.pool), (node, row))
-    }));
-    kinds.sort_by(|(one, _), (other, _)| one.cmp(other));
-    let lacks_pods = inventory.leaves_out(Resource::Pods);
-    let mut rows = Vec::with_capacity(inventory.nodes.len());
-    for (_, mut judged) in kinds {
-        judged.sort_by_key(|(node, _)| &node.name);
-        let judged = judged.into_iter();
-        rows.extend(
-            judged.map(|(node, judgement)| {
-                row(node, judgement, named.contains(node.name.as_str()), lacks_pods)
-            }),
-        );
-    }
-    rows
-}
-
-fn states(row: &AssessedNode) -> impl Iterator<Item = CellState> {
-    std::iter::once(row.now.state).chain(row.hops.iter().map(|cell| cell.state))
-}
-
-fn row(node: &Node, judgement: &AssessedNode, is_named: bool, lacks_pods: bool) -> NodeRow {
-    let mut kube_proxy: Vec<ProxyRow> = node.proxies.iter().map(proxy).collect();
-    kube_proxy.sort_by(|a, b| a.pod.cmp(&b.pod).then_with(|| a.version.cmp(&b.version)));
-    let half_unread = node.kubelet.version.is_none()
-        || node.proxies.iter().any(|proxy| proxy.version.is_none())
-        || lacks_pods && node.proxies.is_empty() && !node.fargate;
-    let is_bad =
-        |state: CellState| matches!(state, CellState::Behind | CellState::Newer | CellState::Unknown);
-    NodeRow {
-        name: node.name.clone(),
-        pool: node.pool.clone(),
-        zone: node.zone.clone(),
-        roles: node.roles.clone(),
-        ready: node.ready,
-        cordoned: node.cordoned,
-        is_virtual: node.virtual_node.is_some(),
-        excluded: node.excluded,
-        bound: node.is_bound(),
-        os: node.os.clone(),
-        lagging: judgement.lagging,
-        left_behind: judgement.left_behind,
-        labels: node.labels.clone(),
-        kubelet: ReadVersion {
-            version: node.kubelet.raw.clone(),
-            minor: node.kubelet.version.as_ref().map(Version::minor),
-        },
-        kube_proxy,
-        pair_distance: judgement.pair_distance,
-        good_until: judgement.good_until,
-        is_out_today: judgement.is_out_today,
-        is_problem: is_named || states(judgement).any(is_bad),
-        half_unread: node.is_judged() && half_unread,
-        now: judgement.now.clone(),
-        hops: judgement.hops.clone(),
-    }
-}
-
-fn stray(stray: &KubeProxy) -> StrayProxy {
-    StrayProxy {
-        proxy: proxy(stray),
-        node: stray.node.clone(),
-    }
-}
-
-fn proxy(proxy: &KubeProxy) -> ProxyRow {
-    ProxyRow {
-        pod: proxy.pod.clone(),
-        version: proxy.version.as_ref().map(|version| version.raw().to_owned()),
-        minor: proxy.version.as_ref().map(Version::minor),
-        image: proxy.image.clone(),
-        workload: proxy.workload(),
-        starting: proxy.starting.clone().filter(|_| proxy.version.is_none()),
-    }
 }

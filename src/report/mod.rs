@@ -13,6 +13,7 @@ mod mending;
 mod model;
 mod narrow;
 mod progress;
+mod rows;
 
 pub use crate::collect::location::Location;
 pub use crate::inventory::assumption::{Assumed, Excluded};
@@ -34,3 +35,5 @@ pub use model::{
     ControlPlane, FindingRow, InstanceRow, Mode, NodeRow, OutToday, PolicyInForce, PoolRow, ProxyRow,
     ReadVersion, Report, Source, StrayProxy, Summary,
 };
+#[doc(hidden)]
+pub use rows::rows;

@@ -1,7 +1,7 @@
 //! Where an upgrade stands. It is settled here, once, and the renderers only word it.
 
 use super::judgement::{Expects, Judgement, Outcome};
-use super::{Evidence, Severity, TargetKind, Verified};
+use super::{Evidence, Severity, Verified};
 use crate::inventory::component::Component;
 use crate::inventory::gap::Gap;
 use crate::inventory::{Inventory, Node, ProxyUnit};
@@ -33,19 +33,11 @@ impl Judgement {
             Some(rest) if is_unread || !rest.has_arrived || !rest.unknown.is_empty() => Outcome::Unconfirmed,
             Some(_) => Outcome::Done,
         };
-        let report = &mut self.report;
+        let report = &self.report;
         if let Some(patched) = self.patched.as_mut().filter(|_| report.plan.is_none()) {
             patched
                 .optional
                 .retain(|node| report.out_today.nodes.binary_search(node).is_err());
-        }
-        // Before a move between minors the problems are what blocks it. After that, and for a patch, they are what is left.
-        let kind = report.target.as_ref().map(|it| it.kind);
-        let is_ahead = matches!(kind, Some(TargetKind::Hop(_) | TargetKind::Rollback(_)));
-        if let Some(rest) = self.rest.as_ref().filter(|_| !is_ahead) {
-            for row in &mut report.nodes {
-                row.is_problem |= rest.is_left(&row.name);
-            }
         }
     }
 

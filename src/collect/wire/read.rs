@@ -1,6 +1,8 @@
 //! Turns objects in either encoding into [`observed`](crate::inventory::observed) values. A member is decoded only when
 //! it is needed, and objects that are not needed are not decoded further.
 
+use std::borrow::Cow;
+
 use bytes::Bytes;
 use jiff::Timestamp;
 use prost::Message;
@@ -119,7 +121,7 @@ impl<E: Encoded> Members<E> {
             node_info: info,
             images,
         } = object.status()?;
-        let os_image = String::from_utf8_lossy(&info.os_image);
+        let os_image = borrowed(&info.os_image);
         let mut node = ObservedNode {
             meta,
             cordoned: unschedulable,
@@ -141,7 +143,7 @@ impl<E: Encoded> Members<E> {
             os_image: shows_platform(&os_image).map(str::to_owned),
             system: OsImage::parse(&os_image),
             laptop_image: known_image(&os_image),
-            kernel: Release::parse(&String::from_utf8_lossy(&info.kernel_version)),
+            kernel: Release::parse(&borrowed(&info.kernel_version)),
             is_of_kind: provider_id.starts_with(KIND_PROVIDER.as_bytes()),
             hostname: addresses
                 .iter()
@@ -160,7 +162,7 @@ impl<E: Encoded> Members<E> {
     /// Reads a Pod, if it may belong to a component; `hosted` is the namespace of `-n`.
     pub(crate) fn pod(self, wanted: &Wanted, hosted: Option<&str>) -> Result<SeenPod, Box<UnreadableObject>> {
         let mut object = self.begin()?;
-        if !is_component_namespace(text(&object.metadata.namespace).as_deref(), hosted) {
+        if !is_component_namespace(Some(&borrowed(&object.metadata.namespace)), hosted) {
             return Ok(SeenPod::Elsewhere);
         }
         let meta = object.meta(wanted)?;
@@ -358,7 +360,7 @@ impl<E: Encoded> NamedObject<E> {
             labels: entries(&metadata.labels, |key| wanted.label(key)),
             annotations: entries(&metadata.annotations, |key| wanted.annotation(key)),
             deleting: metadata.deletion_timestamp.is_some(),
-            owner: owner.map(|owner| Owner::new(lossy(&owner.kind), lossy(&owner.name))),
+            owner: owner.map(|owner| Owner::new(borrowed(&owner.kind), borrowed(&owner.name))),
         })
     }
 }
@@ -369,8 +371,12 @@ pub(super) fn text(bytes: &Bytes) -> Option<String> {
 }
 
 pub(super) fn lossy(bytes: &Bytes) -> String {
+    borrowed(bytes).into_owned()
+}
+
+fn borrowed(bytes: &Bytes) -> Cow<'_, str> {
     // The strict check is several times faster.
-    std::str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes).into_owned(), str::to_owned)
+    std::str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed)
 }
 
 fn condition<'a>(conditions: &'a [Condition], wanted: &str) -> Option<&'a Condition> {
@@ -379,13 +385,11 @@ fn condition<'a>(conditions: &'a [Condition], wanted: &str) -> Option<&'a Condit
 
 /// The wanted entries, sorted. If a key appears twice, the last value counts, as in all JSON.
 fn entries(entries: &[Entry], wanted: impl Fn(&str) -> bool) -> Vec<(String, String)> {
-    let is_wanted = |entry: &&Entry| std::str::from_utf8(&entry.key).is_ok_and(&wanted);
-    let mut kept: Vec<_> = entries
-        .iter()
-        .rev()
-        .filter(is_wanted)
-        .map(|entry| (lossy(&entry.key), lossy(&entry.value)))
-        .collect();
+    let entry = |entry: &Entry| {
+        let key = std::str::from_utf8(&entry.key).ok().filter(|key| wanted(key))?;
+        Some((key.to_owned(), lossy(&entry.value)))
+    };
+    let mut kept: Vec<_> = entries.iter().rev().filter_map(entry).collect();
     kept.sort_by(|(one, _), (other, _)| one.cmp(other));
     kept.dedup_by(|(one, _), (other, _)| one == other);
     kept

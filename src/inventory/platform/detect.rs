@@ -75,7 +75,7 @@ impl<'a> Seen<'a> {
     ) -> Self {
         nodes.sort_by_key(|node| &node.meta.name);
         apiservers.sort_by_key(|pod| &pod.meta.name);
-        let keys = |entries: &'a [(String, String)]| Vec::from_iter(entries.iter().map(|(key, _)| key));
+        let keys = |entries: &'a [(String, String)]| entries.iter().map(|(key, _)| key).collect::<Vec<_>>();
         let alike = grouped(nodes.into_iter().map(|node| {
             let keys = (keys(&node.meta.labels), keys(&node.meta.annotations));
             ((&node.kubelet_version, &node.os_image, keys), node)

@@ -8,11 +8,11 @@ mod emulation;
 mod nodes;
 mod pods;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use control_plane::{DistinctAnswer, OperatorVersion, Sources};
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use pods::{Counting, Digests, Pods};
 
 use super::cluster::Inventory;
@@ -218,14 +218,9 @@ fn pair(nodes: &mut [Node], pods: &Pods<'_>) -> Vec<KubeProxy> {
 
 /// The ended kube-proxies of nodes that have no other.
 fn only_ended(nodes: &[Node], ended: Vec<UnreadPod>) -> impl Iterator<Item = UnreadPod> {
-    let bare: BTreeSet<String> = nodes
-        .iter()
-        .filter(|node| node.proxies.is_empty())
-        .map(|node| node.name.clone())
-        .collect();
-    ended
-        .into_iter()
-        .filter(move |pod| pod.node.as_ref().is_some_and(|node| bare.contains(node)))
+    let bare = nodes.iter().filter(|node| node.proxies.is_empty());
+    let bare: HashSet<&String> = bare.map(|node| &node.name).collect();
+    (ended.into_iter()).filter(move |pod| pod.node.as_ref().is_some_and(|node| bare.contains(node)))
 }
 
 /// The gaps of reads that were refused, cut, broken or empty.

@@ -143,6 +143,7 @@ pub(super) fn is_openshift(seen: &ObservedNode) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::inventory::observed::Meta;
 
     fn seen(name: &str, version: &str) -> ObservedNode {
         ObservedNode {
@@ -211,14 +212,14 @@ mod tests {
     fn a_node_is_known_by_its_other_names_too() {
         let mut seen = labelled(seen("node-1", "v1.30.0"), "kubernetes.io/hostname", "web-1");
         seen.hostname = Some("web-1.example".to_owned());
-        assert_eq!(node(&seen, None).aliases, ["web-1", "web-1.example"]);
+        assert_eq!(node(seen.clone(), None).aliases, ["web-1", "web-1.example"]);
         seen.hostname = Some("node-1".to_owned());
-        assert_eq!(node(&seen, None).aliases, ["web-1"]);
+        assert_eq!(node(seen, None).aliases, ["web-1"]);
     }
 
     #[test]
     fn an_empty_kubelet_version_is_none() {
-        let node = node(&seen("a", ""), None);
+        let node = node(seen("a", ""), None);
         assert_eq!(node.kubelet, Kubelet::default());
     }
 }

@@ -153,12 +153,13 @@ impl<'a> Replay<'a> {
             if let Some(pool) = self.whole_pool(node).filter(|_| is_planned) {
                 self.whole_pools.entry(pool).or_default().push(host);
             }
+            let floor = newest.beside(node);
             self.hosts.push(Host {
                 name: &node.name,
                 own_apiserver: node.binding.and_then(|binding| binding.apiserver),
                 is_replaced_by_platform: carried.moves_node(node),
-                floor: newest.beside(node),
-                shared_floor: newest.beside(node),
+                floor,
+                shared_floor: floor,
                 kubelet,
                 bits: 0,
                 is_unsure: pods

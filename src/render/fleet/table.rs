@@ -94,7 +94,7 @@ fn line(
     text: impl Fn(Column) -> String,
 ) -> String {
     let cell = |&(column, width): &(Column, usize)| {
-        let text = shortened(&text(column), width, theme.dots());
+        let text = shortened(text(column), width, theme.dots());
         let blanks = " ".repeat(width - text.width());
         match verdict {
             Some(paint) if column == Column::Verdict => theme.paint(&text, paint) + &blanks,

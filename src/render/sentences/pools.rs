@@ -212,17 +212,16 @@ mod tests {
     use super::*;
 
     fn pools(rows: &[(&'static str, &'static str)]) -> Pools<'static> {
-        let mut pools = Pools {
-            of: foldhash::HashMap::default(),
-            sizes: BTreeMap::new(),
-            loose: ["w1", "w2", "w3"].into_iter().collect(),
+        let pooled = rows.iter().map(|&(name, pool)| (name, Some(pool)));
+        let of: HashMap<_, _> = pooled
+            .chain(["w1", "w2", "w3"].map(|name| (name, None)))
+            .collect();
+        let pools = grouped(of.values().map(|pool| (*pool, ()))).into_iter();
+        Pools {
+            sizes: pools.map(|(pool, nodes)| (pool, nodes.len())).collect(),
+            of,
             loose_name: "workers",
-        };
-        for (name, pool) in rows {
-            pools.of.insert(name, pool);
-            *pools.sizes.entry(pool).or_default() += 1;
         }
-        pools
     }
 
     fn texts(words: &[&str]) -> Vec<String> {

@@ -108,7 +108,7 @@ fn table(view: &ClustersView<'_>, theme: &Theme, area: Rect, buffer: &mut Buffer
         let cells = columns().map(|(column, width)| {
             let cell = match column {
                 Column::Cluster => layout.names[index].clone(),
-                _ => shortened(&cell(index, column), width, dots),
+                _ => shortened(cell(index, column), width, dots),
             };
             ((cell, (column == Column::Verdict).then_some(paint)), width)
         });

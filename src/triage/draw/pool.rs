@@ -169,7 +169,11 @@ fn preview(
         let reasons = row.hops.first().map_or(&[][..], |cell| &cell.reasons);
         let breaks = |rule: &Rule| reasons.iter().any(|key| key == rule.name);
         let kubelet = row.kubelet.minor.filter(|_| breaks(&post_upgrade::KUBELET));
-        let proxy = row.kube_proxy.iter().filter_map(|proxy| proxy.minor).min();
+        let proxy = row
+            .kube_proxy
+            .iter()
+            .filter_map(|it| Some(it.judged(true)?.0))
+            .min();
         let proxy = proxy.filter(|_| breaks(&post_upgrade::KUBE_PROXY));
         for (name, minor) in [("kubelet", kubelet), ("kube-proxy", proxy)] {
             if let Some(minor) = minor {

@@ -3,12 +3,13 @@
 //!
 //! ```text
 //! tests/control-plane/build --optimised
-//! cargo bench --bench live -- [--nodes 1000] [--pods 8000] [--runs 9] [--more] [--hold]
+//! cargo bench --bench live -- [--nodes 1000] [--pods 8000] [--runs 9] [--beside OTHER] [--more] [--hold]
 //! ```
 //!
 //! Starts a real kube-apiserver, fills it, and runs the programs in turn, so that what slows one slows the others.
 //! First on three nodes, then on many, then over slow lines, then without the server's cache.
-//! 5,000 nodes and 40,000 pods take four minutes to make.
+//! 5,000 nodes and 40,000 pods take ten minutes to make.
+//! `--beside` compares the time after the server's last answer with that of another build.
 //! `--more` also measures fleets, watches and, with the feature `server`, the gate and the agent. `--hold` keeps the
 //! cluster running with its cache, for a profiler.
 
@@ -30,9 +31,10 @@ mod watch;
 
 use std::env;
 use std::fs;
+use std::io::{BufRead as _, BufReader};
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use line::{Line, Speed};
 use measure::{Sample, bytes_in_mib, contest, plugin, ratio, run};
@@ -79,6 +81,9 @@ fn main() {
     }
     let _full = plane.scenario(cluster::objects(&plane, nodes, pods));
     compare(&format!("{nodes} nodes and {pods} pods"), &plane.admin(), runs);
+    if let Some(at) = position("--beside") {
+        compare_ends(Path::new(&words[at + 1]), &plane.admin(), runs);
+    }
     for (millis, megabits) in [(100, 100), (20, 10)] {
         let speed = Speed {
             round_trip: Duration::from_millis(millis),
@@ -134,6 +139,30 @@ fn compare(title: &str, admin: &Kubeconfig, runs: usize) {
     }
 }
 
+/// The plugin beside another build, from the server's last answer to the end of the run.
+fn compare_ends(other: &Path, admin: &Kubeconfig, runs: usize) {
+    let end = |program: &Path| {
+        let mut command = skew_of(program, admin);
+        let command = command.arg("-v=6").stdout(Stdio::null()).stderr(Stdio::piped());
+        let mut child = command.spawn().unwrap();
+        let lines = BufReader::new(child.stderr.take().unwrap()).lines();
+        let answers = lines.filter(|line| line.as_ref().unwrap().contains("\"Response\""));
+        let last = answers.fold(None, |_, _| Some(Instant::now())).unwrap();
+        assert!(
+            matches!(child.wait().unwrap().code(), Some(0 | 2)),
+            "{command:?} failed"
+        );
+        let wall = last.elapsed();
+        Sample { wall, peak: 0 }
+    };
+    let [own, other] = contest(3 * runs, [&mut || end(&plugin()), &mut || end(other)]);
+    let (medians, ratio) = ([&own, &other].map(|it| it.walls()[1]), ratio(&own, &other));
+    println!(
+        "after the last answer        {:.1?}, beside {:.1?}  ratio {ratio:.2}",
+        medians[0], medians[1]
+    );
+}
+
 /// What a script for skew would ask: the nodes, and then the node and the image of each kube-proxy.
 fn script(admin: &Kubeconfig) -> Sample {
     const PODS: &str = "get pods -n kube-system -l k8s-app=kube-proxy \
@@ -146,7 +175,11 @@ fn script(admin: &Kubeconfig) -> Sample {
 }
 
 fn skew(kubeconfig: &Kubeconfig) -> Command {
-    let mut command = Command::new(plugin());
+    skew_of(&plugin(), kubeconfig)
+}
+
+fn skew_of(program: &Path, kubeconfig: &Kubeconfig) -> Command {
+    let mut command = Command::new(program);
     command
         .args(["--target", "next", "-o", "json", "--request-timeout", "10m"])
         .env("KUBECONFIG", &kubeconfig.path);

@@ -10,7 +10,7 @@ use kubectl_skew::policy::platforms::{self, PolicyChoice};
 use kubectl_skew::policy::question::{Question, Target};
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::verdict::Verdict;
-use kubectl_skew::report::{Report, ReportParts, assemble};
+use kubectl_skew::report::{Report, ReportParts, assemble, rows};
 use proptest::prelude::*;
 
 use crate::support::fixtures::{
@@ -157,7 +157,7 @@ pub(crate) fn a_policy() -> impl Strategy<Value = Policy> {
 
 fn report(inventory: &Inventory, policy: &Policy, question: &Question) -> Report {
     let assessment = evaluate(inventory, policy, question);
-    assemble(ReportParts {
+    let (mut report, assessed) = assemble(ReportParts {
         inventory,
         question,
         policy,
@@ -167,7 +167,9 @@ fn report(inventory: &Inventory, policy: &Policy, question: &Question) -> Report
         source: source(),
         assumed: Vec::new(),
         excluded: Vec::new(),
-    })
+    });
+    report.nodes = rows(&report, inventory.clone(), &assessed);
+    report
 }
 
 /// A failed read, and what is missing because of it.

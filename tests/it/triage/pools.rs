@@ -1,7 +1,7 @@
 //! The first screen answers without a key: which pool, why, and what to type.
 
 use crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
-use kubectl_skew::inventory::Inventory;
+use kubectl_skew::inventory::{Inventory, Unread};
 use kubectl_skew::triage::{Effect, FullScreen as _};
 
 use super::keys::line;
@@ -149,6 +149,18 @@ fn without_a_target_the_reason_is_about_the_next_minor() {
         "kubelet 1.32 on ip-10-41-180-211, ip-10-41-180-212 would be 4 behind",
     );
     line(&screen, "Right chooses a target");
+}
+
+#[test]
+fn without_a_target_a_starting_kube_proxy_is_a_reason_too() {
+    for (tag, is_named) in [("1.32", true), ("1.35", false)] {
+        let mut inventory = eks(&[("gpu", "1.35")], tag);
+        for proxy in inventory.nodes.iter_mut().flat_map(|node| &mut node.proxies) {
+            (proxy.starting, proxy.unread) = (proxy.version.take(), Some(Unread::Optional));
+        }
+        let screen = seen(&mut open(inventory, None, SMALL), SMALL);
+        assert_eq!(screen.contains("would be 4 behind"), is_named, "{screen}");
+    }
 }
 
 #[test]

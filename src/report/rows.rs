@@ -1,0 +1,116 @@
+//! The rows of the matrix. They are made last, so that they can take the inventory's text without a copy.
+
+use foldhash::HashSet;
+use smallvec::SmallVec;
+
+use super::good_until::GoodUntil;
+use super::{Judgement, NodeRow, ProxyRow, ReadVersion, Report, Severity, StrayProxy, TargetKind};
+use crate::inventory::read_gap::Resource;
+use crate::inventory::version::Version;
+use crate::inventory::{Inventory, KubeProxy, Node};
+use crate::lists::grouped;
+use crate::policy::assessment::{AssessedNode, CellState};
+use crate::policy::skew_policy::Policy;
+
+impl Judgement {
+    pub(crate) fn add_rows(&mut self, inventory: Inventory, assessed: &[AssessedNode], policy: &Policy) {
+        let report = &mut self.report;
+        report.nodes = rows(report, inventory, assessed);
+        // Before a move between minors the problems are what blocks it. After that, and for a patch, they are what is left.
+        let kind = report.target.as_ref().map(|it| it.kind);
+        let is_ahead = matches!(kind, Some(TargetKind::Hop(_) | TargetKind::Rollback(_)));
+        if let Some(rest) = self.rest.as_ref().filter(|_| !is_ahead) {
+            for row in &mut report.nodes {
+                row.is_problem |= rest.is_left(&row.name);
+            }
+        }
+        self.good_until = GoodUntil::of(&report.nodes, policy);
+    }
+}
+
+/// The rows for a report: worst first, then by pool (those without one last), then by name.
+pub fn rows(report: &Report, mut inventory: Inventory, assessed: &[AssessedNode]) -> Vec<NodeRow> {
+    let weighing = report.findings.iter().filter(|it| it.severity > Severity::Info);
+    let by_findings = weighing.flat_map(|it| &it.nodes).map(String::as_str);
+    let by_gaps = report.not_assessed.iter().flat_map(|gap| gap.reason.nodes());
+    let named: HashSet<&str> = by_findings.chain(by_gaps).collect();
+    // Nodes are many and kinds of rows are few, and the inventory has the nodes by name.
+    let mut kinds = grouped(inventory.nodes.iter().enumerate().map(|(at, node)| {
+        let states: SmallVec<[CellState; 8]> = states(&assessed[at]).collect();
+        let kind = (
+            states.iter().min().copied(),
+            states,
+            node.pool.is_none(),
+            &node.pool,
+        );
+        (kind, (at, named.contains(node.name.as_str())))
+    }));
+    kinds.sort_by(|(one, _), (other, _)| one.cmp(other));
+    let order: Vec<(usize, bool)> = kinds.into_iter().flat_map(|(_, nodes)| nodes).collect();
+    let lacks_pods = inventory.leaves_out(Resource::Pods);
+    let rows = order.into_iter().map(|(at, is_named)| {
+        let node = std::mem::take(&mut inventory.nodes[at]);
+        row(node, &assessed[at], is_named, lacks_pods)
+    });
+    rows.collect()
+}
+
+fn states(row: &AssessedNode) -> impl Iterator<Item = CellState> {
+    std::iter::once(row.now.state).chain(row.hops.iter().map(|cell| cell.state))
+}
+
+fn row(node: Node, judgement: &AssessedNode, is_named: bool, lacks_pods: bool) -> NodeRow {
+    let half_unread = node.kubelet.version.is_none()
+        || node.proxies.iter().any(|proxy| proxy.version.is_none())
+        || lacks_pods && node.proxies.is_empty() && !node.fargate;
+    let (half_unread, bound) = (node.is_judged() && half_unread, node.is_bound());
+    let mut kube_proxy: Vec<ProxyRow> = node.proxies.into_iter().map(proxy).collect();
+    kube_proxy.sort_by(|a, b| a.pod.cmp(&b.pod).then_with(|| a.version.cmp(&b.version)));
+    let is_bad =
+        |state: CellState| matches!(state, CellState::Behind | CellState::Newer | CellState::Unknown);
+    NodeRow {
+        name: node.name,
+        pool: node.pool,
+        zone: node.zone,
+        roles: node.roles,
+        ready: node.ready,
+        cordoned: node.cordoned,
+        is_virtual: node.virtual_node.is_some(),
+        excluded: node.excluded,
+        bound,
+        os: node.os,
+        lagging: judgement.lagging,
+        left_behind: judgement.left_behind,
+        labels: node.labels,
+        kubelet: ReadVersion {
+            version: node.kubelet.raw,
+            minor: node.kubelet.version.as_ref().map(Version::minor),
+        },
+        kube_proxy,
+        pair_distance: judgement.pair_distance,
+        good_until: judgement.good_until,
+        is_out_today: judgement.is_out_today,
+        is_problem: is_named || states(judgement).any(is_bad),
+        half_unread,
+        now: judgement.now.clone(),
+        hops: judgement.hops.clone(),
+    }
+}
+
+pub(super) fn stray(stray: &KubeProxy) -> StrayProxy {
+    StrayProxy {
+        proxy: proxy(stray.clone()),
+        node: stray.node.clone(),
+    }
+}
+
+fn proxy(proxy: KubeProxy) -> ProxyRow {
+    ProxyRow {
+        workload: proxy.workload(),
+        pod: proxy.pod,
+        version: proxy.version.as_ref().map(|version| version.raw().to_owned()),
+        minor: proxy.version.as_ref().map(Version::minor),
+        image: proxy.image,
+        starting: proxy.starting.filter(|_| proxy.version.is_none()),
+    }
+}
