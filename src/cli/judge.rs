@@ -68,7 +68,8 @@ pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -
     show::prepare(&report, &showing)?;
     // If the reader closed the pipe, the exit code is still that of the gate.
     output::stream(&show::content(&report, showing.format, &showing.style))?;
-    Ok(report.gate.exit_code)
+    // The process ends here, which frees the rows much sooner than one by one.
+    Ok(std::mem::ManuallyDrop::new(report).gate.exit_code)
 }
 
 fn warn_of_assumed_patch(matches: &ArgMatches) {

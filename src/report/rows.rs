@@ -34,7 +34,7 @@ pub fn rows(report: &Report, mut inventory: Inventory, assessed: &[AssessedNode]
     let by_findings = weighing.flat_map(|it| &it.nodes).map(String::as_str);
     let by_gaps = report.not_assessed.iter().flat_map(|gap| gap.reason.nodes());
     let named: HashSet<&str> = by_findings.chain(by_gaps).collect();
-    // Nodes are many and kinds of rows are few, and the inventory has the nodes by name.
+    // Nodes are many and kinds of rows are few, so names are compared only within a kind.
     let mut kinds = grouped(inventory.nodes.iter().enumerate().map(|(at, node)| {
         let states: SmallVec<[CellState; 8]> = states(&assessed[at]).collect();
         let kind = (
@@ -46,6 +46,9 @@ pub fn rows(report: &Report, mut inventory: Inventory, assessed: &[AssessedNode]
         (kind, (at, named.contains(node.name.as_str())))
     }));
     kinds.sort_by(|(one, _), (other, _)| one.cmp(other));
+    for (_, nodes) in &mut kinds {
+        nodes.sort_by_key(|&(at, _)| &inventory.nodes[at].name);
+    }
     let order: Vec<(usize, bool)> = kinds.into_iter().flat_map(|(_, nodes)| nodes).collect();
     let lacks_pods = inventory.leaves_out(Resource::Pods);
     let rows = order.into_iter().map(|(at, is_named)| {

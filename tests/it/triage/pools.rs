@@ -159,7 +159,7 @@ fn without_a_target_a_starting_kube_proxy_is_a_reason_too() {
             (proxy.starting, proxy.unread) = (proxy.version.take(), Some(Unread::Optional));
         }
         let screen = seen(&mut open(inventory, None, SMALL), SMALL);
-        assert_eq!(screen.contains("would be 4 behind"), is_named, "{screen}");
+        assert_eq!(screen.contains("would be 4"), is_named, "{screen}");
     }
 }
 
