@@ -68,7 +68,7 @@ pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -
     show::prepare(&report, &showing)?;
     // If the reader closed the pipe, the exit code is still that of the gate.
     output::stream(&show::content(&report, showing.format, &showing.style))?;
-    // The process ends here, which frees the rows much sooner than one by one.
+    // The process is about to end, which frees all rows at once.
     Ok(std::mem::ManuallyDrop::new(report).gate.exit_code)
 }
 

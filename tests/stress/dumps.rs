@@ -369,7 +369,7 @@ fn every_format_is_written_while_it_is_made() {
         let run = run(&format!("-o{format}"));
         assert_eq!(run.exit, Some(2), "{format}: {run:?}");
         // The page streams its nodes, but holds a row and the commands of each of these 10,000 pools.
-        let mebibytes = if format == "html" { 64 } else { 16 };
+        let mebibytes = if format == "html" { 48 } else { 16 };
         assert!(
             run.peak < report + (mebibytes << 10),
             "{format}: {run:?} after {report}"

@@ -41,7 +41,7 @@ pub enum Mark {
 /// The parts of a cluster that are searched for evidence.
 pub(in crate::inventory) struct Seen<'a> {
     server: Option<&'a str>,
-    /// Of the nodes that have the same signs, the first by name and their number.
+    /// Of the nodes with the same kubelet, image and keys, which is all that a [`Sign`] reads: the first, and their number.
     nodes: Vec<(&'a ObservedNode, usize)>,
     /// Sorted by name.
     apiservers: Vec<&'a ObservedPod>,
