@@ -9,7 +9,7 @@
 //! Starts a real kube-apiserver, fills it, and runs the programs in turn, so that what slows one slows the others.
 //! First on three nodes, then on many, then over slow lines, then without the server's cache.
 //! 5,000 nodes and 40,000 pods take ten minutes to make.
-//! `--beside` compares the time after the server's last answer with that of another build.
+//! `--beside` names another build, whose time after the server's last answer is measured too.
 //! `--more` also measures fleets, watches and, with the feature `server`, the gate and the agent. `--hold` keeps the
 //! cluster running with its cache, for a profiler.
 
@@ -81,9 +81,8 @@ fn main() {
     }
     let _full = plane.scenario(cluster::objects(&plane, nodes, pods));
     compare(&format!("{nodes} nodes and {pods} pods"), &plane.admin(), runs);
-    if let Some(at) = position("--beside") {
-        compare_ends(Path::new(&words[at + 1]), &plane.admin(), runs);
-    }
+    let other = position("--beside").map(|at| Path::new(&words[at + 1]));
+    measure_end(other, &plane.admin(), runs);
     for (millis, megabits) in [(100, 100), (20, 10)] {
         let speed = Speed {
             round_trip: Duration::from_millis(millis),
@@ -139,8 +138,8 @@ fn compare(title: &str, admin: &Kubeconfig, runs: usize) {
     }
 }
 
-/// The plugin beside another build, from the server's last answer to the end of the run.
-fn compare_ends(other: &Path, admin: &Kubeconfig, runs: usize) {
+/// The time from the server's last answer to the end of the run, perhaps beside that of another build.
+fn measure_end(other: Option<&Path>, admin: &Kubeconfig, runs: usize) {
     let end = |program: &Path| {
         let mut command = skew_of(program, admin);
         let command = command.arg("-v=6").stdout(Stdio::null()).stderr(Stdio::piped());
@@ -155,12 +154,14 @@ fn compare_ends(other: &Path, admin: &Kubeconfig, runs: usize) {
         let wall = last.elapsed();
         Sample { wall, peak: 0 }
     };
-    let [own, other] = contest(3 * runs, [&mut || end(&plugin()), &mut || end(other)]);
-    let (medians, ratio) = ([&own, &other].map(|it| it.walls()[1]), ratio(&own, &other));
-    println!(
-        "after the last answer        {:.1?}, beside {:.1?}  ratio {ratio:.2}",
-        medians[0], medians[1]
-    );
+    let mut own = || end(&plugin());
+    let Some(other) = other else {
+        let [own] = contest(3 * runs, [&mut own]);
+        return println!("after the last answer        {:.1?}", own.walls()[1]);
+    };
+    let [own, other] = contest(3 * runs, [&mut own, &mut || end(other)]);
+    let (ratio, [own, other]) = (ratio(&own, &other), [own, other].map(|it| it.walls()[1]));
+    println!("after the last answer        {own:.1?}, beside {other:.1?}  ratio {ratio:.2}");
 }
 
 /// What a script for skew would ask: the nodes, and then the node and the image of each kube-proxy.
