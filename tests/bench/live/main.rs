@@ -8,7 +8,7 @@
 //!
 //! Starts a real kube-apiserver, fills it, and runs the programs in turn, so that what slows one slows the others.
 //! First on three nodes, then on many, then over slow lines, then without the server's cache.
-//! 5,000 nodes and 40,000 pods take ten minutes to make.
+//! 5,000 nodes and 40,000 pods take many minutes to make, and 14 GiB of memory.
 //! `--beside` names another build, whose time after the server's last answer is measured too.
 //! `--more` also measures fleets, watches and, with the feature `server`, the gate and the agent. `--hold` keeps the
 //! cluster running with its cache, for a profiler.
