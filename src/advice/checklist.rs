@@ -368,7 +368,7 @@ fn try_back(cluster: &Cluster<'_>, script: &mut Script) -> Task {
     let mut draft = Draft::new(&platforms::kubeadm::TRY_BACK, Subject::Cluster, to);
     let (minor, note) = platforms::kubeadm::CRI_SOCKET;
     draft.notes.extend((to.number() == minor).then_some(note));
-    let is_host = |&node: &usize| cluster.node(node).is_control_plane() && kubeadm::manages(cluster, node);
+    let is_host = |&node: &usize| cluster.node(node).has_apiserver && kubeadm::manages(cluster, node);
     if let Some(node) = cluster.judged().find(is_host) {
         draft.words.push(("host", script.name(&cluster.node(node).name)));
         draft.ending = platforms::kubeadm::TRY_BACK_ON_HOST;

@@ -156,7 +156,7 @@ fn server_row(cluster: &Cluster<'_>) -> Option<&'static platforms::Row> {
 
 /// Those of the `moved` nodes that are upgraded by [`server_row`], in order; empty if one command does it all.
 fn servers(cluster: &Cluster<'_>, moved: &[usize]) -> Vec<usize> {
-    let has_apiserver = moved.iter().any(|&node| cluster.node(node).is_control_plane());
+    let has_apiserver = moved.iter().any(|&node| cluster.node(node).has_apiserver);
     if server_row(cluster).is_none() || !has_apiserver {
         return Vec::new();
     }
@@ -164,7 +164,7 @@ fn servers(cluster: &Cluster<'_>, moved: &[usize]) -> Vec<usize> {
     let mut servers = moved.to_vec();
     servers.sort_by_key(|&node| {
         (
-            !cluster.node(node).is_control_plane(),
+            !cluster.node(node).has_apiserver,
             quorum::state(cluster, node),
             node,
         )
@@ -191,7 +191,7 @@ fn on_servers(
         wait.names_excluded_host = own.excluded;
         match whole.take_if(|_| place + 1 == servers.len()) {
             Some(whole) => wait.join(whole),
-            None if own.is_control_plane() => {
+            None if own.has_apiserver => {
                 wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to));
             }
             None => {}

@@ -56,7 +56,7 @@ pub(super) fn servers(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
         .filter_map(|it| cluster.find(it.node.as_deref()?))
         .collect();
     // A control-plane node whose pods were not seen has a control plane too.
-    let unseen = |node: usize| cluster.node(node).is_control_plane() && !apiservers.contains_key(&node);
+    let unseen = |node: usize| cluster.node(node).has_apiserver && !apiservers.contains_key(&node);
     let is_server = |node: &usize| apiservers.contains_key(node) && behind.contains(node) || unseen(*node);
     let mut servers: Vec<usize> = cluster.real().filter(is_server).collect();
     // If only kube-proxy is left, `apply` on any host updates it.
@@ -125,11 +125,10 @@ pub(super) fn on_servers(
         let mut wait = Wait::default();
         match whole.take_if(|_| place + 1 == servers.len()) {
             Some(whole) => wait.join(whole),
-            None if own.is_control_plane() => {
+            None => {
                 wait.names_excluded_host = own.excluded;
                 wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to));
             }
-            None => {}
         }
         wait.settle();
         draft.wait_for(wait);

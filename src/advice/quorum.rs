@@ -39,7 +39,7 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<Host> {
         let of_missing = || {
             let own = cluster.node(node);
             own.kubelet_minor()
-                .filter(|_| own.is_control_plane() && cluster.health.missing_on(own).is_some())
+                .filter(|_| own.has_apiserver && cluster.health.missing_on(own).is_some())
         };
         Host {
             node,
@@ -107,9 +107,9 @@ pub(super) fn state(cluster: &Cluster<'_>, node: usize) -> State {
     } else if Down::of(own).is_some() {
         let serves = |other: usize| {
             let own = cluster.node(other);
-            own.is_control_plane() && !own.is_not_ready() && !lacks_apiserver(cluster, other)
+            own.has_apiserver && !own.is_not_ready() && !lacks_apiserver(cluster, other)
         };
-        if !own.is_control_plane() || cluster.real().any(serves) {
+        if !own.has_apiserver || cluster.real().any(serves) {
             State::NotReady
         } else {
             State::MayServe

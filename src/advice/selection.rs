@@ -106,8 +106,8 @@ impl Wait {
     pub(super) fn add_host(&mut self, cluster: &Cluster<'_>, (node, name): (usize, &str), to: Minor) {
         self.add(&format!("node/{name}"), cluster.awaited_on(node, to));
         if cluster.is_control_plane(node) {
-            let has_role = cluster.node(node).is_control_plane();
-            if let Some(minor) = cluster.control_plane_on(node).filter(|_| has_role) {
+            let has_apiserver = cluster.node(node).has_apiserver;
+            if let Some(minor) = cluster.control_plane_on(node).filter(|_| has_apiserver) {
                 self.add(&format!("control-plane,node/{name}"), cluster.awaited(minor));
             }
             self.settle();

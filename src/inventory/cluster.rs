@@ -68,11 +68,19 @@ impl Inventory {
         let mut detected = self.distribution.iter().chain(&self.platform);
         let deallocates = detected.any(|it| it.platform == Platform::Aks);
         let apiservers = (self.instances.iter()).filter(|it| it.component == Component::KubeApiserver);
+        let with_pod = apiservers.clone().filter(|it| it.is_pod());
+        let with_pod: HashSet<&String> = with_pod.flat_map(|it| &it.node).collect();
         let members = self.details.static_pods.etcd.iter().map(|it| &it.node);
         let hosts: HashSet<&String> = apiservers.map(|it| &it.node).chain(members).flatten().collect();
         for node in &mut self.nodes {
-            let is_server = upgrader.has_server_role(node) || hosts.contains(&node.name);
-            node.standing = if is_server && node.virtual_node.is_none() {
+            let is_real = node.virtual_node.is_none();
+            let roles_count = is_real && !upgrader.workers_have_master_role;
+            node.has_apiserver =
+                roles_count && node.is_control_plane() || is_real && with_pod.contains(&node.name);
+            let is_server = node.has_apiserver
+                || roles_count && (node.has_etcd_role() || node.binding.is_some())
+                || is_real && hosts.contains(&node.name);
+            node.standing = if is_server {
                 Standing::Server
             } else if node.machine.is_being_removed {
                 Standing::Removed

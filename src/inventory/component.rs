@@ -93,6 +93,11 @@ pub struct Instance {
 }
 
 impl Instance {
+    /// Whether it was seen as a pod, whichever source gave its version.
+    pub(crate) fn is_pod(&self) -> bool {
+        self.from == InstanceSource::Pod || self.image.is_some()
+    }
+
     /// The minor that the policy judges: the emulated one, else that of the binary.
     pub fn effective(&self) -> Option<Minor> {
         self.emulated

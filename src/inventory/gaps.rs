@@ -112,10 +112,6 @@ fn no_server_version(inventory: &Inventory) -> Option<GapReason> {
     })
 }
 
-fn is_pod(instance: &Instance) -> bool {
-    instance.from == InstanceSource::Pod || instance.image.is_some()
-}
-
 /// Reports fewer apiservers than have a live Lease.
 fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
     let live = inventory.running.filter(|live| *live > 1)?;
@@ -141,7 +137,7 @@ fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
         .filter(|pod| pod.component == Component::KubeApiserver && pod.why == WhyUnread::NeverRan)
         .count();
     let pods = apiservers(inventory)
-        .filter(|instance| is_pod(instance))
+        .filter(|instance| instance.is_pod())
         .count()
         .saturating_sub(never_ran);
     let seen = if pods > 0 {
@@ -192,10 +188,7 @@ fn mixed_hosts(
     if is_assumed || inventory.hosts_its_apiservers() || inventory.leaves_out(Resource::Pods) {
         return None;
     }
-    let hosts = inventory
-        .nodes
-        .iter()
-        .filter(|it| it.is_control_plane() && it.virtual_node.is_none());
+    let hosts = inventory.nodes.iter().filter(|it| it.has_apiserver);
     // An assumed version has no patch.
     let mut hosts = hosts.filter_map(|node| {
         let version = node.kubelet.version.as_ref()?;
@@ -212,7 +205,7 @@ fn mixed_hosts(
 /// Where kube-apiservers are found, a controller-manager and a scheduler must be running too.
 fn absent_managers(inventory: &Inventory) -> Vec<GapReason> {
     let is_seen = apiservers(inventory)
-        .any(|instance| is_pod(instance) || instance.from == InstanceSource::ClusterOperator);
+        .any(|instance| instance.is_pod() || instance.from == InstanceSource::ClusterOperator);
     if !is_seen && !inventory.lacks_operators {
         return Vec::new();
     }

@@ -43,8 +43,10 @@ pub struct Node {
     /// Set on a control-plane node whose kubelet is upgraded together with its kube-apiserver.
     pub binding: Option<Binding>,
     pub machine: Machine,
-    /// Like `managers`, this depends on the whole cluster: see [`Inventory::settled`](super::Inventory::settled).
+    /// This and the fields below depend on the whole cluster: see [`Inventory::settled`](super::Inventory::settled).
     pub standing: Standing,
+    /// Whether it is a server that must run a kube-apiserver: it has the role for that, or such a pod.
+    pub has_apiserver: bool,
     pub managers: Managers,
 }
 
@@ -75,7 +77,7 @@ impl Node {
         self.is_judged() && !self.is_leaving()
     }
 
-    /// Whether it has a control-plane role.
+    /// Whether it has a control-plane role. A label can be lost, so the stages after reading ask `has_apiserver`.
     pub fn is_control_plane(&self) -> bool {
         let mut roles = self.roles.iter();
         roles.any(|role| matches!(role.as_str(), "control-plane" | "master" | "controlplane"))

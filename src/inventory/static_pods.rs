@@ -106,7 +106,7 @@ impl StaticPods {
             && self.etcd.iter().all(|it| it.node.is_some());
         let comes_or_goes = |host: &Node| {
             host.machine.has_deletion_time
-                || host.is_control_plane() && !ON_EVERY_HOST.iter().any(|it| self.has(*it, host))
+                || host.has_apiserver && !ON_EVERY_HOST.iter().any(|it| self.has(*it, host))
         };
         let of_host = |&host: &&'a Node| {
             let (components, is_settled) = if layout.is_only_etcd {
@@ -160,7 +160,7 @@ impl Layout {
         let platform = inventory.platform.as_ref()?.platform;
         if let Some(hint) = platform.spec().static_pods {
             return Some(Self {
-                is_host: Node::is_control_plane,
+                is_host: |node| node.has_apiserver,
                 may_stack_etcd: platform == Platform::Kubeadm,
                 is_only_etcd: false,
                 hint,

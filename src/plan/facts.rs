@@ -78,8 +78,8 @@ impl Outrun {
             return None;
         }
         let can_lose = |node: &Node| match loses {
-            Loss::InPlaceUpgrade | Loss::Scaling => !node.is_control_plane(),
-            Loss::SingleMinors if platform.has_server_role(node) => false,
+            Loss::InPlaceUpgrade | Loss::Scaling => !node.has_apiserver,
+            Loss::SingleMinors if node.is_server() => false,
             Loss::SingleMinors | Loss::Talosctl => node.managers.by_labels.follows == Follows::Never,
         };
         let concerned = inventory

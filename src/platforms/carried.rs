@@ -58,8 +58,7 @@ impl<'a> Carried<'a> {
 
     /// Whether the control plane step upgrades this node: by itself, or because the node is one of its servers.
     pub(crate) fn is_part_of_step(&self, node: &Node) -> bool {
-        let is_server =
-            (node.is_control_plane() || node.has_etcd_role()) && node.managers.by_labels.server.is_some();
+        let is_server = node.is_server() && node.managers.by_labels.server.is_some();
         node.binding.is_some() || is_server || self.moves_node(node)
     }
 }

@@ -108,14 +108,10 @@ impl Spec {
         self.foreign_nodes.is_some() && node.machine.has_general_system
     }
 
-    /// Whether a role of the node shows that it runs a part of the control plane.
-    pub(crate) fn has_server_role(&self, node: &Node) -> bool {
-        (node.is_control_plane() || node.has_etcd_role()) && !self.workers_have_master_role
-    }
-
-    /// Whether the node runs a part of the control plane, also if it has no such role.
+    /// Whether the node runs a part of the control plane.
+    #[expect(clippy::unused_self, reason = "its callers ask the platform")]
     pub(crate) fn is_control_plane(&self, node: &Node) -> bool {
-        self.has_server_role(node) || node.binding.is_some() && !self.workers_have_master_role
+        node.is_server()
     }
 
     /// Whether this is a worker whose kubelet is newer than the `oldest` kube-apiserver, so that pods may not start there.

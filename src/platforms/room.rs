@@ -4,6 +4,7 @@
 use foldhash::HashMap;
 
 use super::spec::Spec;
+use crate::inventory::labels::MICROK8S_CONTROL_PLANE;
 use crate::inventory::taint::Taint;
 use crate::inventory::{Inventory, Node};
 
@@ -24,10 +25,10 @@ impl Takers {
         }
     }
 
-    /// A server of k3s or RKE2 is one too, unless it has the taint of a server.
+    /// A server of k3s, RKE2 or `MicroK8s` is one too, unless it has the taint of a server.
     pub(crate) fn is_worker(self, node: &Node) -> bool {
-        let is_open = self.platform.servers_take_pods && !node.machine.has_server_taint;
-        (is_open || !self.platform.has_server_role(node)) && has_machine(node)
+        let takes_pods = || self.platform.servers_take_pods || node.label(MICROK8S_CONTROL_PLANE).is_some();
+        (!node.is_server() || takes_pods() && !node.machine.has_server_taint) && has_machine(node)
     }
 
     /// A worker, or a control-plane host from which neither its taint nor a cordon in its place keeps the pods.

@@ -310,9 +310,7 @@ pub(crate) fn stuck(progress: &Progress, wait: &Wait, inventory: &Inventory, fla
 /// The object and the line of an [`Alarm`].
 fn warning(down: &Down, progress: &Progress, inventory: &Inventory, flags: &str) -> (String, String) {
     let way_out = |node: &str| {
-        let is_worker = inventory
-            .node(node)
-            .is_some_and(|it| !it.is_control_plane() && !it.has_etcd_role());
+        let is_worker = inventory.node(node).is_some_and(|it| !it.is_server());
         if progress.condition.is_about_nodes() && is_worker && progress.matches.len() > 1 {
             format!(
                 " (to go on without it: --exclude {})",

@@ -108,7 +108,7 @@ fn refused_hops(context: &Context<'_>, node: &Node) -> Option<Vec<usize>> {
     context.upgrader.refuses_cgroup_v1?;
     let today = node
         .kubelet_minor()
-        .filter(|own| *own <= LAST && node.is_control_plane())?;
+        .filter(|own| *own <= LAST && node.has_apiserver)?;
     let mut moves = context.moves(node);
     let from = if today == LAST {
         0

@@ -49,7 +49,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
     }
     let highest = context.hops_up().map(|hop| hop.to).chain(context.target).max();
     let kops = Minor::new(if highest > Some(LAST.next()) { 34 } else { 37 });
-    for node in context.machines().filter(|node| node.is_control_plane()) {
+    for node in context.machines().filter(|node| node.has_apiserver) {
         let has_own = node
             .machine
             .image

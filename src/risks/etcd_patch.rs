@@ -79,7 +79,7 @@ fn minor_of_all_hosts(context: &Context<'_>) -> Option<Minor> {
     let instances = context.inventory.instances.iter();
     let instances = instances.filter(|it| it.component != Component::CloudControllerManager);
     let is_shown = |host: &Node| instances.clone().any(|it| it.node.as_ref() == Some(&host.name));
-    let mut hosts = context.inventory.nodes.iter().filter(|it| it.is_control_plane());
+    let mut hosts = context.inventory.nodes.iter().filter(|it| it.has_apiserver);
     let minors: BTreeSet<_> = instances.clone().map(Instance::binary).collect();
     (*minors.first()?).filter(|_| minors.len() == 1 && hosts.all(is_shown))
 }
@@ -129,7 +129,7 @@ fn in_distribution(context: &Context<'_>, found: &mut Found) {
 /// The releases of all servers, also of those that are stopped or have only etcd.
 fn servers(context: &Context<'_>) -> impl Iterator<Item = Release> {
     let nodes = context.inventory.nodes.iter();
-    let hosts = nodes.filter(|node| node.has_etcd_role() || node.is_control_plane());
+    let hosts = nodes.filter(|node| node.is_server());
     let running = Running::apiservers(context.inventory).chain(hosts.filter_map(Running::kubelet));
     let controllers = context.inventory.extras.controllers.iter();
     let controllers = controllers.filter_map(|it| Some(Release::of(&it.parsed_version()?)));
@@ -191,7 +191,7 @@ fn members<'a>(context: &Context<'a>) -> impl Iterator<Item = &'a Node> {
 
 /// The steps that take a server with only etcd to this minor or beyond. They come after those of the kube-apiservers.
 fn members_to(context: &Context<'_>, minor: Minor) -> Option<Vec<usize>> {
-    let apart = members(context).filter(|node| !node.is_control_plane());
+    let apart = members(context).filter(|node| !node.has_apiserver);
     let steps = apart.filter_map(|node| context.moves_above(node, minor.older_by(1)));
     steps.reduce(|one, other| [one, other].concat())
 }

@@ -40,7 +40,7 @@ pub(super) static CHECK: Check = Check {
 
 fn find(context: &Context<'_>, found: &mut Found) {
     // Workers with Talos may have joined a control plane that Talos does not upgrade.
-    let mut control_plane = context.machines().filter(|node| node.is_control_plane());
+    let mut control_plane = context.machines().filter(|node| node.has_apiserver);
     let talos_upgrades = context.is_on(Platform::Talos) || control_plane.any(|it| talos(it).is_some());
     let platforms = context.platforms();
     // Only the nodes that the plan lists change the command for their pool, and for those that it takes along.

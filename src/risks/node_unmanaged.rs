@@ -35,7 +35,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
     }
     let kubelets = nodes(false).filter_map(|node| context.moves(node).find(|step| step.to >= step.from));
     let hop = context.hops_up().next();
-    let hop = hop.filter(|_| nodes(true).any(Node::is_control_plane));
+    let hop = hop.filter(|_| nodes(true).any(|node| node.has_apiserver));
     if let Some(step) = kubelets.chain(hop).map(|step| step.number).min() {
         let evidence = Evidence::Unmanaged {
             platform: platform.title,

@@ -153,7 +153,7 @@ impl Matcher<'_> {
 
     /// A host with only etcd has no control plane to wait for, so the wait for its node needs the member.
     fn dedicated_etcd(&self, node: &Node) -> Option<Down> {
-        let is_awaited = self.condition.subject == Subject::Nodes && !node.is_control_plane();
+        let is_awaited = self.condition.subject == Subject::Nodes && !node.has_apiserver;
         self.runs.etcd_on(node).filter(|_| is_awaited)
     }
 

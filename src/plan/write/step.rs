@@ -149,7 +149,7 @@ impl<'a> StepWriter<'a> {
         nodes.sort_by_cached_key(|&index| {
             let node = self.get(index);
             (
-                !node.is_control_plane(),
+                !node.has_apiserver,
                 node.pool.is_none(),
                 &node.pool,
                 &node.name,
@@ -206,7 +206,7 @@ impl<'a> StepWriter<'a> {
             // kubeadm has run on a control-plane node in every hop.
             (
                 StepNote::Rejoin,
-                self.sorted(&roll.skipping, |node| must_rejoin && !node.is_control_plane()),
+                self.sorted(&roll.skipping, |node| must_rejoin && !node.has_apiserver),
             ),
             (
                 StepNote::KubeProxyOnly,
