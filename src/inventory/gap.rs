@@ -71,8 +71,7 @@ pub enum GapReason {
     FewerApiservers {
         live: usize,
         seen: usize,
-        /// Whether `seen` counts answers of `/version` instead of pods.
-        by_answers: bool,
+        counted: Counted,
     },
     /// kube-apiserver pods were found, but none of this component.
     ManagerNotSeen {
@@ -222,6 +221,16 @@ impl Gap {
             _ => None,
         }
     }
+}
+
+/// What shows the kube-apiservers that were found.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Counted {
+    Pods,
+    /// The answers of `/version`.
+    Answers,
+    /// The server versions in a dump. Nobody asked each kube-apiserver.
+    Input,
 }
 
 impl GapReason {

@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::cluster::Inventory;
 use super::component::{COMPONENT_NAMESPACE, Component, Instance, InstanceSource};
-use super::gap::{Gap, GapReason, UnreadKind, UnreadPod, WhyUnread};
+use super::gap::{Counted, Gap, GapReason, UnreadKind, UnreadPod, WhyUnread};
 use super::node::Node;
+use super::observed::Origin;
 use super::read_gap::Resource;
 use super::release::Release;
 use crate::platforms::Spec;
@@ -151,11 +152,15 @@ fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
         };
         answered.max(server_nodes)
     };
-    (seen < live).then_some(GapReason::FewerApiservers {
-        live,
-        seen,
-        by_answers: pods == 0,
-    })
+    let was_asked = inventory.origin == Origin::Live || inventory.connections.is_some();
+    let counted = if pods > 0 {
+        Counted::Pods
+    } else if was_asked || server_nodes > 0 {
+        Counted::Answers
+    } else {
+        Counted::Input
+    };
+    (seen < live).then_some(GapReason::FewerApiservers { live, seen, counted })
 }
 
 /// If no kubelet of the control plane has the minor that was answered, they are upgraded apart from it, and show nothing.

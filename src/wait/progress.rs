@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::condition::{Condition, Subject};
 use super::matches::{Match, Matcher, State, runs_apiserver};
 use crate::inventory::component::Component;
-use crate::inventory::gap::{Gap, GapReason};
+use crate::inventory::gap::{Counted, Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::inventory::runs::Runs;
 use crate::inventory::selector::{NodeSelector, unpooled, whole_name};
@@ -218,6 +218,11 @@ fn could_hide_instance(reason: &GapReason, condition: &Condition, now: &Inventor
         GapReason::PodsUnread { .. } | GapReason::KubeletsUnread { .. } => false,
         GapReason::Read(ReadGap::SeveralServerVersions { .. }) => condition.covers(Component::KubeApiserver),
         GapReason::Read(_) if reason.leaves_out(Resource::ClusterOperators) => true,
+        // A provider's kube-apiservers are never in a dump, so no later dump could end the wait.
+        GapReason::FewerApiservers {
+            counted: Counted::Input,
+            ..
+        } if !now.leaves_out(Resource::Nodes) && !now.nodes.iter().any(Node::is_server) => false,
         // Without pods, only the Leases and the server nodes of k3s show that there are more kube-apiservers.
         GapReason::Read(_) if reason.leaves_out(Resource::Nodes) || reason.leaves_out(Resource::Leases) => {
             let is_pod = |it: &Instance| it.component == Component::KubeApiserver && it.image.is_some();

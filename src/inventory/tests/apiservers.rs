@@ -2,7 +2,7 @@
 
 use super::build::*;
 use crate::inventory::component::Component;
-use crate::inventory::gap::{Gap, GapReason};
+use crate::inventory::gap::{Counted, Gap, GapReason};
 use crate::inventory::observed::{Connections, Listing, Observed, Origin};
 use crate::inventory::read_gap::{Resource, Sample};
 
@@ -24,15 +24,8 @@ fn kubeadm(tags: &[&str]) -> Observed {
 }
 
 /// The gap for fewer kube-apiservers than have a live Lease.
-fn fewer(live: usize, seen: usize, by_answers: bool) -> Gap {
-    Gap::new(
-        false,
-        GapReason::FewerApiservers {
-            live,
-            seen,
-            by_answers,
-        },
-    )
+fn fewer(live: usize, seen: usize, counted: Counted) -> Gap {
+    Gap::new(false, GapReason::FewerApiservers { live, seen, counted })
 }
 
 #[test]
@@ -86,7 +79,7 @@ fn fewer_answers_or_pods_than_live_leases_is_an_optional_gap() {
         answered: 2,
     });
     let answers = inventory(observed.clone());
-    assert_eq!(answers.gaps, [fewer(3, 2, true)]);
+    assert_eq!(answers.gaps, [fewer(3, 2, Counted::Answers)]);
 
     observed.connections = None;
     observed.origin = Origin::Files;
@@ -98,13 +91,13 @@ fn fewer_answers_or_pods_than_live_leases_is_an_optional_gap() {
     };
     assert_eq!(
         inventory(observed).gaps,
-        [fewer(3, 1, true)],
+        [fewer(3, 1, Counted::Answers)],
         "a dump holds one answer"
     );
 
     let mut pods = kubeadm(&["v1.36.2"]);
     pods.leases = leases(2);
-    assert_eq!(inventory(pods).gaps, [fewer(2, 1, false)]);
+    assert_eq!(inventory(pods).gaps, [fewer(2, 1, Counted::Pods)]);
 
     let mut joined = kubeadm(&["v1.36.2"]);
     if let Listing::Read { items, .. } = &mut joined.nodes {

@@ -274,7 +274,7 @@ fn findings_stand_heaviest_first_and_gaps_required_first() {
         let reason = GapReason::FewerApiservers {
             live,
             seen: 1,
-            by_answers: false,
+            counted: kubectl_skew::inventory::gap::Counted::Pods,
         };
         Gap::new(required, reason)
     };

@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use super::commands::{component_namespaces, grant_on, verify};
 use super::read::{NAMED, of_resource, read_gap};
 use crate::inventory::component::Component;
-use crate::inventory::gap::{Capability, Gap, GapReason, TargetRefusal, UnreadKind, UnreadPod, WhyUnread};
+use crate::inventory::gap::{
+    Capability, Counted, Gap, GapReason, TargetRefusal, UnreadKind, UnreadPod, WhyUnread,
+};
 use crate::inventory::read_gap::{ReadFault, ReadGap, Resource};
 use crate::inventory::version::Version;
 use crate::render::sentences::{count, names};
@@ -142,17 +144,15 @@ pub fn gap_reason(reason: &GapReason) -> String {
             format!("namespace {namespace} has no pod of a control-plane component: leave -n out, unless you mean a hosted control plane")
         }
         GapReason::NoServerVersion { reported, namespace } => no_server_version(reported.as_deref(), namespace.as_deref()),
-        GapReason::FewerApiservers {
-            live,
-            seen,
-            by_answers,
-        } => {
-            let how = match (by_answers, seen) {
-                (true, _) => "answered when asked for its version",
-                (false, 1) => "was seen",
-                (false, _) => "were seen",
+        GapReason::FewerApiservers { live, seen, counted } => {
+            let but = match (counted, seen) {
+                (Counted::Input, 0) => "the input has no server version".to_owned(),
+                (Counted::Input, _) => format!("the input has only {}", count(*seen, "server version")),
+                (Counted::Answers, _) => format!("only {seen} answered when asked for its version"),
+                (Counted::Pods, 1) => "only 1 was seen".to_owned(),
+                (Counted::Pods, _) => format!("only {seen} were seen"),
             };
-            format!("{live} kube-apiservers hold a live Lease, but only {seen} {how}")
+            format!("{live} kube-apiservers hold a live Lease, but {but}")
         }
         GapReason::ManagerNotSeen { component, .. } => {
             format!("kube-apiserver runs, but no running {component} was seen, so its version was not assessed")
