@@ -159,7 +159,7 @@ impl<'a> Cluster<'a> {
             }
             if let Some(group) = manager
                 .group_name(node, &node.machine.owner)
-                .filter(|_| node.virtual_node.is_none())
+                .filter(|_| node.virtual_node.is_none() && manager.roles().is_empty())
             {
                 cluster.groups.entry((manager, group)).or_default().push(index);
             }
@@ -180,6 +180,14 @@ impl<'a> Cluster<'a> {
                 is_replaced: false,
                 drained_in: None,
             });
+        }
+        for manager in cluster.managers.clone() {
+            if let roles @ [name, ..] = manager.roles() {
+                let has_role =
+                    |&node: &usize| roles.iter().any(|key| inventory.nodes[node].label(key).is_some());
+                let group = cluster.real().filter(has_role).collect();
+                cluster.groups.insert((manager, name), group);
+            }
         }
         cluster
     }

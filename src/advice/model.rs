@@ -322,9 +322,18 @@ impl Task {
         self.moves.as_ref()
     }
 
-    /// The pool of its nodes.
+    /// The pool of its nodes, if they are of one.
     pub fn pool(&self) -> Option<&str> {
-        self.moves.as_ref()?.name()
+        let is_of_one = !matches!(self.subject, Subject::Pools(_));
+        self.moves.as_ref().filter(|_| is_of_one)?.name()
+    }
+
+    /// Whether it moves nodes of this pool; `None` if it moves no nodes.
+    pub(crate) fn is_for(&self, pool: Option<&str>) -> Option<bool> {
+        match &self.subject {
+            Subject::Pools(pools) => Some(pools.iter().any(|it| it.as_deref() == pool)),
+            _ => self.moves.as_ref().map(|moves| moves.name() == pool),
+        }
     }
 
     pub fn parts(&self) -> &[Part] {
@@ -384,6 +393,8 @@ pub enum Subject {
     Node(String),
     /// Nodes of the pool that [`Task::moves`] names.
     Pool,
+    /// Nodes of these pools, which are upgraded as one. `None` stands for the nodes outside of pools.
+    Pools(Vec<Option<String>>),
     /// A kube-proxy workload.
     Workload(String),
     /// A control-plane component.

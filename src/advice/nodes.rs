@@ -38,7 +38,9 @@ pub(super) fn tasks(
             && row_of(cluster, node).reach == Reach::DrainedHosts
             && !cluster.node(node).is_leaving()
     };
+    let leaders = leaders(cluster, nodes, to);
     let mut parts = split(nodes, |node| {
+        let node = leaders.get(&node).copied().unwrap_or(node);
         let (own, row) = (cluster.node(node), row_of(cluster, node));
         let is_by_host = row.is_by_host();
         let is_back = cluster.direction == Direction::Down;
@@ -53,8 +55,12 @@ pub(super) fn tasks(
             .raw
             .as_ref()
             .filter(|_| is_by_host && cluster.is_patching);
-        (&own.pool, row, manager, alone, host, packages, patch)
+        let pool = (!manager.0.makes_pools).then_some(&own.pool);
+        (pool, row, manager, alone, host, packages, patch)
     });
+    for part in &mut parts {
+        part.sort_by_key(|node| leaders.get(node) != Some(node));
+    }
     // Servers that are not well go first, and cordoned hosts, so that they can take the pods of the others. Pools have the
     // order of the plan, and the lowest patch of each goes first, so that its wait can tell it from the others.
     let pools = cluster.by_pool(nodes).into_iter().enumerate();
@@ -99,6 +105,18 @@ pub(super) fn tasks(
         others.retain(|node| !own.contains(node));
     }
     (tasks, others)
+}
+
+/// For each node that a command for a whole role replaces in this step: the node whose command that is.
+fn leaders(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> BTreeMap<usize, usize> {
+    let mut leaders = BTreeMap::new();
+    for &node in nodes {
+        let is_by_role = !cluster.manager(node).roles().is_empty() && cluster.direction == Direction::Up;
+        if is_by_role && !cluster.is_carried_to(node, to) && !leaders.contains_key(&node) {
+            leaders.extend(cluster.group(node).iter().map(|&other| (other, node)));
+        }
+    }
+    leaders
 }
 
 /// The row that upgrades a node.
@@ -179,8 +197,11 @@ fn task(
     let is_single =
         cluster.is_control_plane(first) || (own.pool.is_none() || own.cordoned) && row.is_by_host();
     let is_alone = nodes.len() == 1 && is_single && (row.is_by_host() || !is_up);
+    let pools = cluster.by_pool(nodes);
     let subject = if is_alone {
         Subject::Node(own.name.clone())
+    } else if manager.makes_pools || pools.len() > 1 {
+        Subject::Pools(pools.iter().map(|it| cluster.node(it[0]).pool.clone()).collect())
     } else {
         Subject::Pool
     };
@@ -232,7 +253,7 @@ fn task(
     } else {
         carry_along(&mut draft, cluster, script, nodes)
     };
-    if draft.subject == Subject::Pool {
+    if !is_alone {
         rest_of_pool(&mut draft, cluster, &[nodes, &others].concat());
     }
     let mut wait = Wait::default();
@@ -242,7 +263,11 @@ fn task(
         wait.add_host(cluster, (first, &name), to);
         draft.hosts = Some(Hosts::One(name));
     } else {
-        wait.add_nodes((cluster, script), nodes, (before, to));
+        // The wait for a role selects the nodes of its other managers too.
+        let (awaited, led): (Vec<usize>, Vec<usize>) =
+            nodes.iter().partition(|&&node| cluster.manager(node) == manager);
+        wait.nodes += led.len();
+        wait.add_nodes((cluster, script), &awaited, (before, to));
     }
     draft.wait_for(wait);
     draft.moves = Some(moves);
@@ -408,7 +433,7 @@ fn carry_along(
         .into_iter()
         .filter(|&node| cluster.is_short_of(node, to))
         .collect();
-    if !others.is_empty() && cluster.group_name(nodes[0]).is_some() {
+    if !others.is_empty() && cluster.group_name(nodes[0]).is_some() && manager.roles().is_empty() {
         let noun = if others.len() == 1 { "node" } else { "nodes" };
         draft.note(
             general::WHOLE_GROUP,

@@ -36,6 +36,13 @@ impl<'a> Selector<'a> {
     fn of(cluster: &Cluster<'a>, node: usize) -> Self {
         let (own, manager) = (cluster.node(node), cluster.manager(node));
         let pool = own.pool.as_deref();
+        if let Some((key, value)) = manager
+            .roles()
+            .iter()
+            .find_map(|key| Some((key, own.label(key)?)))
+        {
+            return Self::Label(key, value);
+        }
         match (manager.group_label(own), pool) {
             _ if cluster.may_be_in_new_pool(node) => Self::All,
             (Some((key, name)), _) if Some(name) != pool => Self::Label(key, name),
@@ -93,6 +100,7 @@ impl<'a> Selector<'a> {
         match *self {
             Self::Pool(pool) => format!("pool/{}", script.name(pool)),
             Self::Pools(start) => format!("pool/{}-*", script.name(start)),
+            Self::Label(key, "") => format!("{key}="),
             Self::Label(key, value) => format!("{key}={}", script.name(value)),
             Self::Names(start) => format!("node/{start}-*"),
             Self::Node(name) => format!("node/{}", script.name(name)),

@@ -54,5 +54,6 @@ pub(crate) static UPGRADE: Row = instruction(
 pub(crate) static UPGRADE_POOL: Row = instruction(
     UPGRADES,
     "# In the management cluster, set `spec.release.image` of NodePool `{group}` to an OpenShift release with Kubernetes {to}, not newer than the HostedCluster's.
+# On ROSA or ARO, use the provider's upgrade of that pool.
 {wait}",
 );

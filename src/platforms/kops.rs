@@ -12,6 +12,17 @@ use super::{general, karpenter};
 /// The label of an instance group, the control plane's included. <https://kops.sigs.k8s.io/labels/>
 pub(crate) const GROUP: &str = "kops.k8s.io/instancegroup";
 
+/// The label of every control plane node. From kOps 1.25 to 1.35, the groups of `kops create cluster` lack [`GROUP`]:
+/// <https://github.com/kubernetes/kops/issues/16378>
+pub(crate) const CONTROLLER: &str = "kops.k8s.io/kops-controller-pki";
+
+/// <https://github.com/kubernetes/kops/blob/master/pkg/nodelabels/builder.go>
+const SERVER_ROLES: &[&str] = &[
+    "node-role.kubernetes.io/control-plane",
+    "node-role.kubernetes.io/api-server",
+];
+const WORKER_ROLE: &[&str] = &["node-role.kubernetes.io/node"];
+
 /// From kOps 1.31 on, the control plane is updated before the other instance groups, and old revisions are pruned last.
 const STAGED_FROM: u16 = 31;
 
@@ -29,7 +40,7 @@ static WITH_KARPENTER: Spec = Spec {
 const PLAIN: Spec = Spec {
     name: "kops",
     title: "kOps",
-    signs: &[Sign::Labels(&[GROUP])],
+    signs: &[Sign::Labels(&[GROUP]), Sign::ServerLabel(&[CONTROLLER])],
     pools: &[PoolLabel::Pool(GROUP)],
     control_plane: &UPGRADE,
     control_plane_below: Some((STAGED_FROM, &UPGRADE_BEFORE_1_31)),
@@ -41,7 +52,7 @@ const PLAIN: Spec = Spec {
         meaning: "the name of the kOps cluster",
     }],
     chosen_manager: Some(&CLOUD_MANAGER),
-    managers: &[&INSTANCE_GROUPS],
+    managers: &[&INSTANCE_GROUPS, &SERVERS_BY_ROLE, &WORKERS_BY_ROLE],
     karpenter: &KARPENTER_GROUPS,
     before: &[
         "# Check that `KOPS_STATE_STORE` names the state store of this cluster. For each step, get a kOps of that minor version or a little newer: each release drops old ones (1.36 takes 1.31 and later).
@@ -84,6 +95,25 @@ static INSTANCE_GROUPS: Manager = Manager {
     takes_latest: true,
     upgrade: &ROLL_GROUP,
     server: Some(&ROLL_GROUP),
+    ..BY_HAND
+};
+
+static SERVERS_BY_ROLE: Manager = Manager {
+    name: "kOps role control-plane",
+    nodes: &[Is::Labelled(SERVER_ROLES)],
+    group: Group::Role(SERVER_ROLES),
+    takes_latest: true,
+    upgrade: &ROLL_SERVERS,
+    server: Some(&ROLL_SERVERS),
+    ..BY_HAND
+};
+
+static WORKERS_BY_ROLE: Manager = Manager {
+    name: "kOps role node",
+    nodes: &[Is::Labelled(WORKER_ROLE)],
+    group: Group::Role(WORKER_ROLE),
+    takes_latest: true,
+    upgrade: &ROLL_WORKERS,
     ..BY_HAND
 };
 
@@ -134,6 +164,24 @@ pub(crate) static ROLL_GROUP: Row = command(
     UPGRADES,
     "kops update cluster {cluster} --yes
 kops rolling-update cluster {cluster} --instance-group {group} --yes
+{wait}",
+);
+
+static ROLL_SERVERS: Row = command(
+    Shell,
+    UPGRADES,
+    "# This drains and replaces every outdated control plane node, in any instance group, and excluded ones too. To roll single groups with `--instance-group`, find them with `kops get instances`.
+kops update cluster {cluster} --yes
+kops rolling-update cluster {cluster} --instance-group-roles=control-plane,apiserver --yes
+{wait}",
+);
+
+static ROLL_WORKERS: Row = command(
+    Shell,
+    UPGRADES,
+    "# This drains and replaces every outdated node with the role `node`, in any instance group, and excluded ones too. To roll single groups with `--instance-group`, find them with `kops get instances`.
+kops update cluster {cluster} --yes
+kops rolling-update cluster {cluster} --instance-group-roles=node --yes
 {wait}",
 );
 

@@ -149,6 +149,9 @@ pub(crate) enum Group {
     Label(&'static [&'static str]),
     /// The group is the node's [`Owner`], or else its pool.
     Owner,
+    /// The group is every node with one of these role labels, whoever else manages it. A new node keeps its role, and may
+    /// get another pool.
+    Role(&'static [&'static str]),
 }
 
 /// Whether nodes go to the new minor by themselves, in or after each upgrade of the control plane.
@@ -233,6 +236,14 @@ impl Manager {
         !self.upgrade.is_by_host() && !matches!(self.keeps, Keeps::Node | Keeps::Name)
     }
 
+    /// The labels of its [`Group::Role`]; empty for another kind of group.
+    pub(crate) const fn roles(&self) -> &'static [&'static str] {
+        match self.group {
+            Group::Role(keys) => keys,
+            _ => &[],
+        }
+    }
+
     /// The key and the value of the label that names the node's group.
     pub(crate) fn group_label<'a>(&self, node: &'a Node) -> Option<(&'static str, &'a str)> {
         let Group::Label(keys) = self.group else {
@@ -245,6 +256,7 @@ impl Manager {
     pub(crate) fn group_name<'a>(&self, node: &'a Node, owner: &'a Owner) -> Option<&'a str> {
         match self.group {
             Group::Owner => owner.name.as_deref().or(node.pool.as_deref()),
+            Group::Role(keys) => keys.first().copied(),
             Group::None | Group::Label(_) => self.group_label(node).map(|(_, name)| name),
         }
     }

@@ -188,6 +188,8 @@ pub(crate) enum Sign {
     CommitHash,
     /// A node has all of these labels.
     Labels(&'static [&'static str]),
+    /// Any one node has this label, which the platform gives only to its control plane.
+    ServerLabel(&'static [&'static str; 1]),
     /// A node has this annotation and not the label `unless`.
     Annotation {
         key: &'static str,

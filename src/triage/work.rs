@@ -35,7 +35,7 @@ impl<'a> Work<'a> {
         let mut work = Self::whole(report, step);
         // A DaemonSet or a control plane is upgraded for all pools at once, and a task without nodes is for all of them.
         if step.kind == StepKind::Kubelets {
-            let is_own = |task: &Task| task.moves().map(|moves| moves.name() == pool);
+            let is_own = |task: &Task| task.is_for(pool);
             let earlier = work
                 .tasks
                 .iter()

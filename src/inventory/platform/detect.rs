@@ -122,6 +122,14 @@ impl<'a> Seen<'a> {
                 let node = node.meta.name.clone();
                 Some(Mark::Labels { keys, node })
             }
+            Sign::ServerLabel(keys @ [key]) => {
+                let (node, _) = self
+                    .nodes
+                    .iter()
+                    .find(|(node, _)| node.meta.label(key).is_some())?;
+                let node = node.meta.name.clone();
+                Some(Mark::Labels { keys, node })
+            }
             Sign::Annotation { key, unless } => {
                 let node = self.first_of_most(|node| {
                     node.meta.has_annotation(key) && unless.is_none_or(|key| node.meta.label(key).is_none())

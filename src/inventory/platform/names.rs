@@ -9,6 +9,7 @@ fn signs() -> impl Iterator<Item = Sign> {
 pub(crate) fn node_label_keys() -> impl Iterator<Item = &'static str> {
     let of_signs = signs().flat_map(|sign| match sign {
         Sign::Labels(keys) => keys.to_vec(),
+        Sign::ServerLabel(key) => key.to_vec(),
         Sign::Annotation { unless, .. } => Vec::from_iter(unless),
         Sign::Version(_) | Sign::CommitHash | Sign::ApiserverAnnotation(_) | Sign::OsImage(_) => Vec::new(),
     });

@@ -117,7 +117,9 @@ pub(super) fn kind(node: &Node, seen: &ObservedNode) -> Option<BindingKind> {
         Some(BindingKind::OneBinary)
     } else if seen.meta.annotation(labels::OWNER_KIND) == Some("KubeadmControlPlane") {
         Some(BindingKind::ClusterApiMachine)
-    } else if (label(kops::GROUP).is_some() || is_openshift(seen)) && node.is_control_plane() {
+    } else if (label(kops::GROUP).or(label(kops::CONTROLLER)).is_some() || is_openshift(seen))
+        && node.is_control_plane()
+    {
         Some(BindingKind::KopsMachine)
     } else {
         None

@@ -137,6 +137,7 @@ fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> S
         (Subject::Cluster | Subject::ControlPlane, _) => "Control plane".to_owned(),
         (Subject::Node(name), _) => format!("Node {name}"),
         (Subject::Pool, name) => format!("Pool {}", name.unwrap_or(unpooled)),
+        (Subject::Pools(_), _) => "Nodes".to_owned(),
         (Subject::Workload(name), _) => capitalized(name),
         (Subject::Component(name), _) => (*name).to_owned(),
         (Subject::Fargate, _) => "Workloads on Fargate".to_owned(),
@@ -147,7 +148,7 @@ fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> S
             Subject::Pool if moves.nodes() < moves.of() => {
                 facts.push(of(moves.nodes(), moves.of(), "node"));
             }
-            Subject::Pool => facts.push(count(moves.nodes(), "node")),
+            Subject::Pool | Subject::Pools(_) => facts.push(count(moves.nodes(), "node")),
             _ => {}
         }
         facts.extend([pool_versions(moves), pool_need(moves)]);

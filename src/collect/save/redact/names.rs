@@ -27,6 +27,7 @@ const WORDS: &[&str] = &[
     "worker",
     "control-plane",
     "controlplane",
+    "api-server",
     "etcd",
     "infra",
     "linux",
