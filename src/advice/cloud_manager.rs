@@ -42,6 +42,7 @@ pub(super) fn add_tasks(
         };
         let mut draft = Draft::new(row, Subject::Component(MANAGER.name()), step.to);
         draft.is_by_minor = true;
+        draft.notes.extend(inventory.cloud_manager.if_pinned());
         draft.words.push(("awaited", awaited.to_string()));
         draft.wait.add(MANAGER.name(), awaited);
         advice.tasks.push(script.task(draft));

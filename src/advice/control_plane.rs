@@ -322,6 +322,9 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
         step.to,
     );
     draft.is_by_minor = !is_own;
+    if step.component == Some(Component::CloudControllerManager) {
+        draft.notes.extend(cluster.inventory.cloud_manager.if_pinned());
+    }
     draft.is_vendors_choice = cluster.is_vendors_choice(None);
     let component = name.unwrap_or("kube-controller-manager and kube-scheduler");
     draft.words.push(("component", component.to_owned()));

@@ -13,7 +13,7 @@ use super::observed::{Connections, Origin};
 use super::platform::{Detected, Platform};
 use super::read_gap::Resource;
 use super::version::{Minor, Version};
-use crate::platforms::{Managers, Product, Spec};
+use crate::platforms::{CloudManager, Managers, Product, Spec};
 
 /// Everything that was read of one cluster.
 #[derive(Clone, Debug, Default)]
@@ -55,14 +55,16 @@ pub struct Inventory {
     /// The platform that upgrades the control plane.
     pub platform: Option<Detected>,
     pub product: Product,
+    pub cloud_manager: CloudManager,
     pub details: Arc<Details>,
     pub extras: Arc<Extras>,
 }
 
 impl Inventory {
-    /// Gives each node the facts that depend on the whole cluster. Reading ends with this, and no assumption changes them.
+    /// Settles the facts that depend on the whole cluster. Reading ends with this, and no assumption changes them.
     #[must_use]
     pub fn settled(mut self) -> Self {
+        self.cloud_manager = CloudManager::of(&self);
         let (upgrader, local) = (Spec::of(&self), Spec::local(&self));
         // AKS keeps the Nodes that it has deallocated. Elsewhere, a machine that is switched off is a fault.
         let mut detected = self.distribution.iter().chain(&self.platform);

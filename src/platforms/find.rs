@@ -8,7 +8,8 @@ use crate::inventory::image::Reference;
 use crate::inventory::labels::CANONICAL_ROLE;
 use crate::inventory::platform::Detected;
 use crate::inventory::version::Minor;
-use crate::inventory::{BindingKind, Inventory, Node};
+use crate::inventory::{BindingKind, Instance, Inventory, Node};
+use crate::policy::apiservers::Apiservers;
 
 /// What a cluster is more exactly than its platform says.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -173,14 +174,47 @@ pub(crate) fn habits(inventory: &Inventory) -> Habits {
     habits
 }
 
+/// Who chooses the version of a cluster's cloud-controller-manager.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct CloudManager {
+    /// The platform's terms, if the image is one that it would choose.
+    terms: Option<&'static ChosenManager>,
+    is_pinned: bool,
+}
+
+impl CloudManager {
+    /// For the cluster as it was read. Later in a plan, an image that the platform chose is just as far behind.
+    pub(crate) fn of(inventory: &Inventory) -> Self {
+        let Some(terms) = Spec::of(inventory).chosen_manager else {
+            return Self::default();
+        };
+        let is_own = |it: &&Instance| {
+            let path = it
+                .image
+                .as_deref()
+                .and_then(|image| Reference::parse(image).known_path());
+            path.is_some_and(|path| terms.images.contains(&path.as_str()))
+        };
+        let mut own = inventory.instances.iter().filter(is_own);
+        let oldest = own.clone().filter_map(Instance::effective).min();
+        let minors = oldest.zip(Apiservers::of(inventory));
+        Self {
+            terms: own.next().map(|_| terms),
+            is_pinned: minors
+                .is_some_and(|(own, servers)| own.behind(servers.lo) >= terms.pinned_from.into()),
+        }
+    }
+
+    /// The instruction for its steps, if its owner has overridden the platform's choice.
+    pub(crate) fn if_pinned(self) -> Option<&'static str> {
+        self.terms.filter(|_| self.is_pinned).map(|it| it.if_pinned)
+    }
+}
+
 /// The terms on which the platform chooses the version of this cluster's cloud-controller-manager, if it does.
 pub(crate) fn chosen_manager(inventory: &Inventory) -> Option<&'static ChosenManager> {
-    let chosen = Spec::of(inventory).chosen_manager?;
-    let mut paths =
-        (inventory.instances.iter()).filter_map(|it| Reference::parse(it.image.as_deref()?).known_path());
-    paths
-        .any(|path| chosen.images.contains(&path.as_str()))
-        .then_some(chosen)
+    let CloudManager { terms, is_pinned } = inventory.cloud_manager;
+    terms.filter(|_| !is_pinned)
 }
 
 /// The same for any component. No step of an upgrade moves one that the platform chooses.

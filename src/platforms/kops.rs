@@ -86,6 +86,8 @@ static CLOUD_MANAGER: ChosenManager = ChosenManager {
              version, set that field to the image for the minor version of the control plane. kOps then no longer \
              changes it, so raise or remove the field at each upgrade.",
     before: "# If `spec.cloudControllerManager.image` is set, kOps does not change that image. Remove the field, so that kOps chooses the image by its own release, or raise it after each step of the control plane, up to {new-minor}.",
+    pinned_from: 3,
+    if_pinned: "# The image is pinned, so kOps does not change it. Raise `spec.cloudControllerManager.image` with `kops edit cluster`, and apply that with `kops update cluster --yes`.",
 };
 
 static INSTANCE_GROUPS: Manager = Manager {

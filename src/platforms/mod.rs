@@ -42,7 +42,7 @@ pub(crate) mod rke2;
 pub(crate) mod talos;
 
 pub(crate) use carried::Carried;
-pub(crate) use find::{Managers, Product};
+pub(crate) use find::{CloudManager, Managers, Product};
 pub(crate) use find::{chooser_of, chosen_manager, habits, joins_only_if_level, picks_image};
 pub(crate) use find::{supports_downgrade, way_back};
 pub(crate) use hazards::{EmbeddedEtcd, EtcdUpgrade, Hint, Image, ImageEnd, Source};

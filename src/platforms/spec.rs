@@ -201,7 +201,7 @@ pub(crate) enum Sign {
     OsImage(&'static str),
 }
 
-/// A cloud-controller-manager whose version the platform chooses by its own release, whatever Kubernetes runs.
+/// A cloud-controller-manager whose version the platform chooses, unless its owner has pinned one.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct ChosenManager {
     /// The known paths of its images.
@@ -210,6 +210,10 @@ pub(crate) struct ChosenManager {
     pub(crate) remedy: &'static str,
     /// What the operator makes sure of before an upgrade.
     pub(crate) before: &'static str,
+    /// How many minors behind the control plane no choice of the platform is. Such an image was pinned by its owner.
+    pub(crate) pinned_from: u16,
+    /// An instruction for the steps of a pinned one.
+    pub(crate) if_pinned: &'static str,
 }
 
 /// A value that the operator gives.

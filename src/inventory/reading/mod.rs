@@ -24,7 +24,7 @@ use super::labels::{COMPUTE_TYPE, OPENSHIFT};
 use super::node::{self, KubeProxy, Node};
 use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, live_leases, non_empty};
 use super::{gaps, platform};
-use crate::platforms::Product;
+use crate::platforms::{CloudManager, Product};
 use crate::policy::apiservers::Apiservers;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -119,6 +119,7 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         distribution,
         platform,
         product: Product::default(),
+        cloud_manager: CloudManager::default(),
         details,
         extras,
     };
