@@ -5,6 +5,7 @@ use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
+use crate::inventory::Node;
 
 /// The annotation with the identifier of a node pool, which OKE itself sets.
 pub(crate) const POOL_ID: &str = "oci.oraclecloud.com/node-pool-id";
@@ -69,6 +70,12 @@ static NODE_POOLS: Manager = Manager {
     upgrade: &UPGRADE_POOL,
     ..BY_HAND
 };
+
+/// Whether the node has the CRI-O of Oracle's image, which its user cannot choose. A role alone shows no node pool.
+pub(crate) fn is_in_node_pool(node: &Node) -> bool {
+    let shows_pool = || node.machine.owner.name.is_some() || POOL.iter().any(|key| node.label(key).is_some());
+    *node.managers.own == NODE_POOLS && shows_pool()
+}
 
 pub(crate) static UPGRADE: Row = instruction(
     "https://docs.oracle.com/en-us/iaas/Content/ContEng/Tasks/contengupgradingk8smasternode.htm",

@@ -7,7 +7,7 @@ pub(super) static CHECK: Check = Check {
     key: "node-runtime/cri-o-minor",
     needs: Needs::Nothing,
     what: "CRI-O runs another minor version than the kubelet of its node. Not reported where the platform chooses the \
-           node's image, as OpenShift and OKD do: CRI-O is then a part of that image.",
+           node's image, as OpenShift and OKD do, or in a node pool of OKE: CRI-O is then a part of that image.",
     why: "CRI-O 1.N is made for Kubernetes 1.N. Nothing enforces that, and upgrading a kubelet does not upgrade CRI-O, \
           so the difference grows with each node upgrade.",
     remedy: REMEDY,
@@ -29,7 +29,10 @@ fn find(context: &Context<'_>, found: &mut Found) {
     if platforms::picks_image(context.inventory) {
         return;
     }
-    for node in context.machines().filter(|node| node.is_judged()) {
+    for node in context
+        .machines()
+        .filter(|node| node.is_judged() && !platforms::oke::is_in_node_pool(node))
+    {
         // The runtime beside an assumed kubelet is unknown.
         if let Some(runtime) = node.cri_o_minor()
             && let Some(kubelet) = node
