@@ -20,6 +20,8 @@ pub struct Machine {
     pub(crate) kubelet: Option<Minor>,
     pub(crate) owner: Owner,
     pub(crate) has_server_taint: bool,
+    /// Whether it is known to have no other taints.
+    pub(crate) shows_taints: bool,
     /// The taints that keep pods away.
     pub(crate) repelling: Box<[Taint]>,
     pub(super) is_being_removed: bool,
@@ -42,6 +44,7 @@ impl Machine {
             is_of_kind: node.is_of_kind,
             has_general_system: node.os_image.is_none()
                 && (node.system.is_some() || node.laptop_image.is_some() || node.kernel.is_some()),
+            shows_taints: node.shows_taints,
             has_server_taint: node.taints.iter().any(|it| is_server_taint(&it.key)),
             repelling: node
                 .taints

@@ -228,8 +228,10 @@ impl Owner {
 pub struct ObservedNode {
     pub meta: Meta,
     pub cordoned: bool,
-    /// Those of `spec.taints` that [matter](Taint::is_kept).
+    /// Those of `spec.taints` that [matter](Taint::kept).
     pub taints: Vec<Taint>,
+    /// Whether it has no other taint, because the object is whole: it has a `uid` and a `spec`.
+    pub shows_taints: bool,
     /// The status of the Ready condition: `True`, `False`, `Unknown`; `None` where there is no such condition.
     pub ready: Option<String>,
     pub kubelet_version: Option<String>,

@@ -1,6 +1,6 @@
 //! The taints of a Node that matter: those with a known meaning, and those that keep the pods of other nodes away.
 
-use super::labels::is_known_taint;
+use super::labels::{is_known_taint, is_server_taint};
 
 /// The effects with which a node takes only the pods that tolerate the taint.
 const REPELLING: [&str; 2] = ["NoSchedule", "NoExecute"];
@@ -17,16 +17,11 @@ pub struct Taint {
 }
 
 impl Taint {
-    pub(crate) fn new(key: String, value: String, effect: &[u8]) -> Self {
+    /// `None` unless it matters. A server's taint that is only a preference keeps no pod away.
+    pub(crate) fn kept(key: String, value: String, effect: &[u8]) -> Option<Self> {
+        let is_known = is_known_taint(&key) && !(effect == b"PreferNoSchedule" && is_server_taint(&key));
         let effect = REPELLING.into_iter().find(|known| known.as_bytes() == effect);
-        Self {
-            effect: effect.filter(|_| !key.starts_with(OF_CONDITIONS)),
-            key,
-            value,
-        }
-    }
-
-    pub(crate) fn is_kept(&self) -> bool {
-        self.effect.is_some() || is_known_taint(&self.key)
+        let effect = effect.filter(|_| !key.starts_with(OF_CONDITIONS));
+        (is_known || effect.is_some()).then_some(Self { key, value, effect })
     }
 }

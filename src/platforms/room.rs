@@ -12,7 +12,7 @@ use crate::inventory::{Inventory, Node};
 #[derive(Clone, Copy)]
 pub(crate) struct Takers {
     platform: &'static Spec,
-    /// Whether a node that shows no taint has none. A table shows none, and neither does a trimmed dump.
+    /// Whether even a trimmed node that shows no taint has none, because others of the same input show theirs.
     sees_taints: bool,
 }
 
@@ -33,7 +33,8 @@ impl Takers {
 
     /// A worker, or a control-plane host from which neither its taint nor a cordon in its place keeps the pods.
     pub(crate) fn takes_pods(self, node: &Node) -> bool {
-        let is_open = self.sees_taints && !node.machine.has_server_taint && !node.cordoned;
+        let shows_taints = self.sees_taints || node.machine.shows_taints;
+        let is_open = shows_taints && !node.machine.has_server_taint && !node.cordoned;
         self.is_worker(node) || is_open && has_machine(node)
     }
 }

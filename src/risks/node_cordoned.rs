@@ -14,7 +14,7 @@ pub(super) static CHECK: Check = Check {
            has no room if it is NotReady or leaving, differs in being Windows, or has a NoSchedule or NoExecute taint that \
            the other lacks. A server of k3s or RKE2 counts as a worker, unless it has the taint of its role or \
            CriticalAddonsOnly. Another control-plane host has room if it has neither that taint nor a cordon, and the \
-           input shows taints.",
+           input shows its taints. A PreferNoSchedule taint does not count.",
     why: "A cordoned node takes no new pods. Evicted pods then stay pending, and a drain that a disruption budget holds \
           does not finish. An interrupted drain leaves such a cordon behind.",
     remedy: "Uncordon these nodes, unless they were cordoned for another reason; in that case add a worker.",

@@ -119,10 +119,16 @@ pub(super) fn node(node: &ObservedNode) -> Item {
             .collect(),
         provider_id: bytes(if node.is_of_kind { KIND_PROVIDER } else { "" }),
     };
+    // Every saved Node has a spec, so only its uid says whether it was whole. A redacted one has lost its own.
+    let uid = node.meta.uid.as_ref().unwrap_or(&node.meta.name);
+    let metadata = ObjectMeta {
+        uid: filled(node.shows_taints.then_some(uid)),
+        ..meta(&node.meta)
+    };
     Item {
         api_version: "v1",
         kind: "Node",
-        metadata: meta(&node.meta),
+        metadata,
         body: Body::Node { spec, status },
     }
 }

@@ -29,6 +29,9 @@ pub(crate) struct Saved<Read = SavedRead, Gap = SavedGap> {
     form: String,
     #[serde(default)]
     from_files: bool,
+    /// Whether only those Nodes have a uid that show their taints. In a file without this, a trimmed Node has one too.
+    #[serde(default)]
+    shows_taints: bool,
     /// When the dump was taken that this file was saved from.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) captured_at: Option<Timestamp>,
@@ -86,6 +89,7 @@ impl Saved {
         Self {
             captured_at,
             form: FORM.to_owned(),
+            shows_taints: true,
             from_files: observed.origin == Origin::Files,
             server_versions: observed.versions.iter().map(SavedVersion::of).collect(),
             told_version: observed.told_version.clone(),
@@ -120,6 +124,7 @@ impl Saved {
         Some(Self {
             form: worded.form,
             captured_at: None,
+            shows_taints: false,
             from_files: worded.from_files,
             server_versions: worded.server_versions,
             told_version: worded.told_version,
@@ -161,6 +166,11 @@ impl Saved {
             answered: connections.answered,
         });
         self.nodes.restore(&mut observed.nodes);
+        if let (false, Listing::Read { items, .. }) = (self.shows_taints, &mut observed.nodes) {
+            for node in items {
+                node.shows_taints = false;
+            }
+        }
         self.pods.restore(&mut observed.pods);
         // Before v5, a live cluster without pods counted as one whose pods are no components.
         if let Listing::Read {

@@ -110,6 +110,7 @@ impl<E: Encoded> Members<E> {
     pub(crate) fn node(self, wanted: &Wanted) -> Result<SeenNode, Box<UnreadableObject>> {
         let mut object = self.begin()?;
         let meta = object.meta(wanted)?;
+        let shows_taints = meta.uid.is_some() && object.spec.is_some();
         let NodeSpec {
             unschedulable,
             taints,
@@ -125,16 +126,10 @@ impl<E: Encoded> Members<E> {
         let mut node = ObservedNode {
             meta,
             cordoned: unschedulable,
+            shows_taints,
             taints: taints
                 .iter()
-                .filter_map(|it| {
-                    Some(Taint::new(
-                        text(&it.key)?,
-                        text(&it.value).unwrap_or_default(),
-                        &it.effect,
-                    ))
-                })
-                .filter(Taint::is_kept)
+                .filter_map(|it| Taint::kept(text(&it.key)?, text(&it.value).unwrap_or_default(), &it.effect))
                 .collect(),
             ready: condition(&conditions, "Ready").and_then(|ready| text(&ready.status)),
             kubelet_version: text(&info.kubelet_version),

@@ -167,7 +167,7 @@ mod tests {
     #[test]
     fn each_mark_tells_a_virtual_node() {
         let mut tainted = seen("a", "v1.30.0");
-        tainted.taints.push(crate::inventory::taint::Taint::new(
+        tainted.taints.extend(crate::inventory::taint::Taint::kept(
             "virtual-kubelet.io/provider".to_owned(),
             String::new(),
             b"",

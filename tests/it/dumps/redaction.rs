@@ -138,6 +138,7 @@ fn marked() -> Observed {
             MARK,
         ),
         cordoned: true,
+        shows_taints: true,
         taints: vec![Taint {
             key: mark(),
             value: mark(),

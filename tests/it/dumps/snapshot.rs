@@ -40,6 +40,7 @@ fn cluster() -> Observed {
             ],
         ),
         cordoned: name.ends_with('1'),
+        shows_taints: true,
         taints: vec![
             Taint {
                 key: "virtual-kubelet.io/provider".to_owned(),

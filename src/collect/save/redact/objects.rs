@@ -140,6 +140,7 @@ impl RedactedNames {
             meta,
             cordoned,
             taints,
+            shows_taints,
             ready,
             kubelet_version,
             runtime_version,
@@ -159,6 +160,7 @@ impl RedactedNames {
             kernel: *kernel,
             is_of_kind: *is_of_kind,
             cordoned: *cordoned,
+            shows_taints: *shows_taints,
             taints: taints.iter().map(|it| self.taint(it)).collect(),
             ready: ready
                 .as_deref()
