@@ -31,7 +31,7 @@ fn line(report: &Judgement) -> Line {
         None => for_today(report, &pools),
     });
     let risks = report.risks();
-    if risks.iter().all(|it| line.has(&risk::title(it))) {
+    if risks.iter().all(|it| line.has(&risk::mention(it))) {
         line
     } else {
         line.ending(&format!(" · {}", count(risks.len(), "risk")))

@@ -48,7 +48,7 @@ pub(in crate::render) fn gate_causes_below(report: &Judgement, first_line: &str)
     lines(report, causes_beside_verdict(report), |cause| match cause {
         // The line has the NotReady nodes in its own words.
         GateCause::Risk(own)
-            if first_line.contains(&risk::title(own))
+            if first_line.contains(&risk::mention(own))
                 || own.key() == "node/not-ready" && first_line.contains("NotReady") =>
         {
             own.key().to_owned()

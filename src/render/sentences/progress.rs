@@ -157,9 +157,7 @@ fn not_done(report: &Judgement, pools: &Pools<'_>) -> Line {
         .find_map(|cause| match cause {
             GateCause::Finding(finding) => Some(title(&finding.evidence).into()),
             GateCause::AllLeaving => Some(super::gate_causes::ALL_LEAVING.to_owned().into()),
-            GateCause::Risk(own) => {
-                Some(Clause::or_counted(risk::title(own), risk::seen(own)).naming(risk::nodes(own)))
-            }
+            GateCause::Risk(own) => Some(risk::clause(own)),
             _ => None,
         });
     let head = head("NOT DONE", report) + ": ";

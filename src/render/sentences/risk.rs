@@ -2,6 +2,7 @@
 
 use super::gap::grant_on;
 use super::health::{START_CONTROLLER, log_command, missing, node_command, unwell};
+use super::line::Clause;
 use super::numbers::{count, names, numbers, of};
 use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::extras::{BudgetOperator, ExtraList};
@@ -244,6 +245,35 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
         } => "Only cordoned workers have room for Linux pods without tolerations".to_owned(),
         Evidence::Cordoned { .. } => "A drain leaves only cordoned workers".to_owned(),
     }
+}
+
+/// The [`title`], and its short form without the nodes, to follow a colon. Only a name keeps its capital there.
+pub(super) fn clause(risk: &Risk) -> Clause {
+    let begins_with_name = match &risk.evidence {
+        Evidence::CgroupV1 { sign, .. } => *sign != CgroupSign::Label,
+        Evidence::OperatorBudgets { operator, .. } => *operator != BudgetOperator::CloudNativePg,
+        Evidence::NotReady(why) => matches!(why, NotReady::RefusedBy(_)),
+        Evidence::ControlPlaneNodeNotReady
+        | Evidence::ControllerDown
+        | Evidence::OldChains(_)
+        | Evidence::EtcdImageVolume { .. }
+        | Evidence::K3sFlannel { .. }
+        | Evidence::Unmanaged { .. }
+        | Evidence::Cordoned { .. } => false,
+        _ => true,
+    };
+    let [title, seen] = [title(risk), seen(risk)].map(|mut text| {
+        if let Some(first) = text.get_mut(..1).filter(|_| !begins_with_name) {
+            first.make_ascii_lowercase();
+        }
+        text
+    });
+    Clause::or_counted(title, seen).naming(nodes(risk))
+}
+
+/// What a line has if it names this risk: the [`title`] without its first letter, which may have either case.
+pub(super) fn mention(risk: &Risk) -> String {
+    title(risk).chars().skip(1).collect()
 }
 
 /// For a report without remedies: that the risk may be gone in a moment.

@@ -130,7 +130,7 @@ fn the_upgrade_is_not_done_until_the_agents_follow_or_a_waiver_accepts_them() {
     ran.ends(2);
     assert_eq!(
         ran.stdout.lines().next().unwrap(),
-        "NOT DONE for 1.32: With k3s's Flannel, these agents start no pods after a reboot: node a"
+        "NOT DONE for 1.32: with k3s's Flannel, these agents start no pods after a reboot: node a"
     );
     dump.run(&format!("{verify} --finish-nodes")).ends(2);
     k3s(NEW, NEW).run(verify).ends(0);
