@@ -7,6 +7,7 @@ use std::hash::Hash;
 
 use foldhash::{HashMap, HashSet};
 
+use super::etcd::EtcdPatches;
 use super::hosts::{Hosts, Packages};
 use super::model::Patch;
 use crate::inventory::component::Component;
@@ -54,6 +55,8 @@ pub(super) struct Cluster<'a> {
     pub(super) last_kubeadm: Option<Minor>,
     /// Whether the image tag that an earlier upgrade gave etcd stays until the end of the first such step.
     pub(super) keeps_etcd_tag: bool,
+    /// What the step at this point needs of etcd.
+    pub(super) etcd_patches: EtcdPatches,
     /// The upgrades of nodes that the head of the runbook counts so far, each with its minor.
     counted: HashSet<(usize, Minor)>,
     /// How many other nodes the tasks of this step may replace, because they act on whole pools.
@@ -138,6 +141,7 @@ impl<'a> Cluster<'a> {
             hosts: Vec::new(),
             last_kubeadm: None,
             keeps_etcd_tag: false,
+            etcd_patches: Vec::new(),
             counted: HashSet::default(),
             rest_of_pools: 0,
             managers: Vec::new(),

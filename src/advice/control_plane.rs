@@ -98,7 +98,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
                 kubeadm::skips_a_host(cluster, &servers),
                 cluster,
                 script,
-                step.to,
+                (step.from, step.to),
             )
         } else {
             drafts.into_iter().map(|draft| script.task(draft)).collect()
@@ -374,7 +374,7 @@ fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option
             kubeadm::skips_a_host(cluster, &servers),
             cluster,
             script,
-            step.to,
+            (step.from, step.to),
         )
     } else if cluster.platform.habits.sets_one_version && !cluster.would_go_back(step.to) {
         let row = cluster.platform.control_plane;

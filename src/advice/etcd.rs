@@ -1,29 +1,42 @@
 //! etcd on kubeadm: the patch that must come before its next minor, and the checkbox that takes the image tag back. The
 //! tag itself is not read, so a member below kubeadm's own minor of etcd is taken as its sign.
 
+use std::collections::BTreeSet;
+
 use super::cluster::Cluster;
 use super::draft::Draft;
-use super::model::{StepAdvice, Subject, Task};
+use super::model::{Subject, Task};
 use super::script::Script;
+use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
-use crate::platforms::kubeadm_etcd::{MEMBERS, PATCH_BY_TAG, PATCH_FIRST, REMOVE_TAG, STEPS, Step};
-use crate::platforms::{Row, kubeadm};
+use crate::inventory::{Instance, Node};
+use crate::platforms::kubeadm_etcd::{
+    MEMBERS, PATCH_BEFORE, PATCH_BY_TAG, PATCH_FIRST, REMOVE_TAG, STEPS, Step,
+};
+use crate::platforms::{EtcdUpgrade, Row, kubeadm};
 use crate::policy::apiservers::Apiservers;
 
-impl StepAdvice {
-    /// Whether its `kubeadm upgrade` is the first to bring this minor of etcd, while a member may lack the patch.
-    pub(crate) fn needs_etcd_patch(&self, step: &Step) -> bool {
-        self.tasks.iter().any(|task| task.source == step.preview.source)
-    }
+/// How the members of etcd can get the patch that a step needs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum EtcdPatchBy {
+    /// By the image tag, and an upgrade to this minor, which all hosts run just before the step.
+    TagBefore(Minor),
+    /// By the image tag, in the step itself.
+    TagInStep,
+    /// As etcd describes it, because this kubeadm may not start the older etcd.
+    Hand(Minor),
 }
 
-/// The tasks of the `hosts` that run `kubeadm upgrade` to `to`, between those for etcd.
+/// The [`EtcdPatchBy`] of each minor of etcd that a step is the first to bring, while a member may lack the patch.
+pub(crate) type EtcdPatches = Vec<(&'static EtcdUpgrade, EtcdPatchBy)>;
+
+/// The tasks of the `hosts` that run `kubeadm upgrade` from one minor to another, between those for etcd.
 pub(super) fn around(
     hosts: Vec<Draft>,
     skips_a_host: bool,
     cluster: &mut Cluster<'_>,
     script: &mut Script,
-    to: Minor,
+    (from, to): (Minor, Minor),
 ) -> Vec<Task> {
     let earlier = cluster.last_kubeadm.replace(to);
     let (mut before, mut after) = (Vec::new(), None);
@@ -34,9 +47,20 @@ pub(super) fn around(
         let takes_tag = step.takes_tag(to);
         let may_have_tag = if may_lack_patch(cluster, step) {
             let mut preview = draft(step.preview, step, to);
+            let by = match minor_of_all_hosts(cluster).map(|today| today.max(from)) {
+                Some(before) if step.takes_tag(before) => EtcdPatchBy::TagBefore(before),
+                _ if takes_tag => EtcdPatchBy::TagInStep,
+                _ => EtcdPatchBy::Hand(to),
+            };
+            if let EtcdPatchBy::TagBefore(minor) = by
+                && is_seen_to_lack_patch(cluster, step)
+            {
+                preview.note(PATCH_BEFORE, [("before", minor.to_string())]);
+            }
             preview
                 .notes
                 .push(if takes_tag { PATCH_BY_TAG } else { PATCH_FIRST });
+            cluster.etcd_patches.push((step.upgrade, by));
             before.push(preview);
             takes_tag
         } else if step.comes_with(running(cluster)) {
@@ -64,6 +88,25 @@ pub(super) fn left_over(cluster: &Cluster<'_>, script: &mut Script) -> Option<Ta
 /// The minor of kubeadm that has run on every host.
 fn running(cluster: &Cluster<'_>) -> Option<Minor> {
     Apiservers::of(cluster.inventory).map(|it| it.lo)
+}
+
+/// The minor of the control plane today, if every host shows it and no other. Otherwise an upgrade to it could take one back.
+fn minor_of_all_hosts(cluster: &Cluster<'_>) -> Option<Minor> {
+    let instances = cluster.inventory.instances.iter();
+    let instances = instances.filter(|it| it.component != Component::CloudControllerManager);
+    let is_shown = |host: &Node| instances.clone().any(|it| it.node.as_ref() == Some(&host.name));
+    let mut hosts = cluster.inventory.nodes.iter().filter(|it| it.has_apiserver);
+    let minors: BTreeSet<_> = instances.clone().map(Instance::binary).collect();
+    (*minors.first()?).filter(|_| minors.len() == 1 && hosts.all(is_shown))
+}
+
+fn is_seen_to_lack_patch(cluster: &Cluster<'_>, step: &Step) -> bool {
+    let mut members = cluster.inventory.details.static_pods.etcd.iter();
+    members.any(|it| {
+        it.version
+            .as_ref()
+            .is_some_and(|own| step.upgrade.is_lacked_by(own))
+    })
 }
 
 fn may_lack_patch(cluster: &Cluster<'_>, step: &Step) -> bool {

@@ -41,6 +41,7 @@ mod wait;
 pub use crate::platforms::Tested;
 pub(crate) use access::Access;
 pub(crate) use closing::Request;
+pub(crate) use etcd::EtcdPatchBy;
 pub(crate) use model::Patch;
 pub use model::{Advice, Part, PoolMove, Replaced, StepAdvice, Subject, Task, Variable};
 pub(crate) use stage::advise;

@@ -1,5 +1,6 @@
 //! The types of the advice.
 
+use super::etcd::EtcdPatches;
 use super::shell;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Command, Plan, Reason, StepPool};
@@ -125,6 +126,7 @@ pub struct StepAdvice {
     pub(crate) by_platform: usize,
     /// The same for those that its commands may replace, because they act on whole pools.
     pub(crate) rest_of_pools: usize,
+    pub(crate) etcd_patches: EtcdPatches,
     pub(super) part_of: Option<usize>,
     /// The typed version, if the step goes to its minor and can ask for its patch.
     pub(super) release: Option<String>,

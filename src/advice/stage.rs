@@ -230,6 +230,7 @@ fn step_advice(
     }
     advice.tasks = advice.tasks.into_iter().flat_map(Task::after_previews).collect();
     advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
+    advice.etcd_patches = std::mem::take(&mut cluster.etcd_patches);
     advice.by_platform = cluster.count_once(&replaced, step.to);
     moved.extend(&replaced);
     sort_distinct(&mut moved);

@@ -65,6 +65,13 @@ pub(crate) struct EtcdUpgrade {
     pub(crate) source: Source,
 }
 
+impl EtcdUpgrade {
+    /// Whether a member of this version runs the previous minor, and not yet the patch.
+    pub(crate) fn is_lacked_by(&self, own: &semver::Version) -> bool {
+        (own.major, own.minor) == (self.needs.major, self.needs.minor) && *own < self.needs
+    }
+}
+
 /// How the releases of a distribution that contains etcd go through such an upgrade.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct EmbeddedEtcd {

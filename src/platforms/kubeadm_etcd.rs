@@ -46,23 +46,26 @@ pub(crate) static STEPS: [Step; 2] = [
 static BEFORE_ETCD_3_6: Row = command(
     Rehearsal,
     ETCD_3_6.source.url,
-    "# From 1.34 on, every `kubeadm upgrade` takes its etcd to 3.6 or newer. Members that were once removed can then come back and cost the quorum, unless every member has run 3.5.26 or newer before.",
+    "# From 1.34 on, every `kubeadm upgrade` takes its etcd to 3.6 or newer. Members that were once removed can then come back and cost the quorum, unless every member has run 3.5.26 or newer before.
+# If one below is older:",
 )
 .preview();
 
 static BEFORE_ETCD_3_7: Row = command(
     Rehearsal,
     ETCD_3_7.source.url,
-    "# From 1.37 on, every `kubeadm upgrade` takes its etcd to 3.7, which needs 3.6.11 or newer on every member first. A patch of Kubernetes 1.36 may not bring that.",
+    "# From 1.37 on, every `kubeadm upgrade` takes its etcd to 3.7, which needs 3.6.11 or newer on every member first. A patch of Kubernetes 1.36 may not bring that.
+# If one below is older:",
 )
 .preview();
 
-pub(crate) const PATCH_BY_TAG: &str = "# If one below is older, first set `etcd.local.imageTag` in the ConfigMap `kubeadm-config` to an image of {etcd} or a later patch. This step then installs that, and its last checkbox removes the tag.
-# To leave etcd as it is instead, add `--etcd-upgrade=false` to every `kubeadm upgrade` below: it holds for one call only.
-# etcd's certificates are then not renewed until an upgrade without that flag, and the API stops when they expire: see `kubeadm certs check-expiration`.";
+/// The alternatives for a member that lacks the patch. Only this one ends the risk before the step.
+pub(crate) const PATCH_BEFORE: &str = "# - Patch etcd before this step: set `etcd.local.imageTag` in the ConfigMap `kubeadm-config` to an image of {etcd} or a later patch. Run `kubeadm upgrade apply` for the running patch of {before} on one control plane node, and `kubeadm upgrade node` on the others, one at a time. Then remove the tag. Both commands discard manual edits, so first do the checkbox below that saves them.";
 
-pub(crate) const PATCH_FIRST: &str = "# If one below is older, stop here: it must get {etcd} before this step, because kubeadm {minor} may fail to start that etcd. Upgrade the members as etcd describes it, and print the runbook again.
-# Before this step, `etcd.local.imageTag` in the ConfigMap `kubeadm-config` must not name that minor version of etcd either.";
+pub(crate) const PATCH_BY_TAG: &str = "# - Patch etcd in this step: first set `etcd.local.imageTag` in the ConfigMap `kubeadm-config` to an image of {etcd} or a later patch. A later checkbox removes the tag.
+# - Leave etcd as it is: add `--etcd-upgrade=false` to every `kubeadm upgrade` below. Its certificates are then not renewed until an upgrade without that flag, and the API stops when they expire: see `kubeadm certs check-expiration`.";
+
+pub(crate) const PATCH_FIRST: &str = "# - Upgrade the members to {etcd} as etcd describes it, and print the runbook again. Until then stop here: kubeadm {minor} may fail to start that etcd, so `etcd.local.imageTag` in the ConfigMap `kubeadm-config` must not name that minor version in this step either.";
 
 pub(crate) static REMOVE_TAG: Row = command(
     Rehearsal,

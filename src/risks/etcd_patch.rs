@@ -3,12 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use super::risk::{Check, Context, EtcdPatchBy, Evidence, Found, Needs};
-use crate::inventory::component::Component;
+use super::risk::{Check, Context, Evidence, Found, Needs};
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
-use crate::inventory::{Instance, InstanceSource, Node};
-use crate::platforms::{self, EmbeddedEtcd, kubeadm_etcd};
+use crate::inventory::{InstanceSource, Node};
+use crate::platforms::{self, EmbeddedEtcd};
 use crate::policy::goal::Running;
 
 pub(super) static CHECK: Check = Check {
@@ -45,19 +44,13 @@ fn on_kubeadm(context: &Context<'_>, found: &mut Found) {
     if members.len() < 2 {
         return;
     }
-    for etcd in &kubeadm_etcd::STEPS {
-        let mut steps = context.steps.iter().zip(context.advice.all_steps());
-        let Some((step, _)) = steps.find(|(_, advice)| advice.needs_etcd_patch(etcd)) else {
-            continue;
-        };
-        let patch = match minor_of_all_hosts(context) {
-            Some(today) if etcd.takes_tag(today) => EtcdPatchBy::TagToday(today),
-            _ if etcd.takes_tag(step.to) => EtcdPatchBy::TagInStep,
-            _ => EtcdPatchBy::Hand(step.to),
-        };
-        let (upgrade, needs) = (etcd.upgrade, &etcd.upgrade.needs);
-        let lacks = |it: &semver::Version| (it.major, it.minor) == (needs.major, needs.minor) && it < needs;
-        let lacking: Vec<_> = members.iter().filter(|(_, version)| lacks(version)).collect();
+    let steps = context.steps.iter().zip(context.advice.all_steps());
+    let needed = steps.flat_map(|(step, advice)| advice.etcd_patches.iter().map(move |it| (step, *it)));
+    for (step, (upgrade, patch)) in needed {
+        let lacking: Vec<_> = members
+            .iter()
+            .filter(|(_, own)| upgrade.is_lacked_by(own))
+            .collect();
         for &&(host, version) in &lacking {
             let evidence = Evidence::KubeadmEtcd {
                 upgrade,
@@ -72,16 +65,6 @@ fn on_kubeadm(context: &Context<'_>, found: &mut Found) {
             return;
         }
     }
-}
-
-/// The minor of the control plane, if every host shows it and no other. Otherwise an upgrade to it could take one back.
-fn minor_of_all_hosts(context: &Context<'_>) -> Option<Minor> {
-    let instances = context.inventory.instances.iter();
-    let instances = instances.filter(|it| it.component != Component::CloudControllerManager);
-    let is_shown = |host: &Node| instances.clone().any(|it| it.node.as_ref() == Some(&host.name));
-    let mut hosts = context.inventory.nodes.iter().filter(|it| it.has_apiserver);
-    let minors: BTreeSet<_> = instances.clone().map(Instance::binary).collect();
-    (*minors.first()?).filter(|_| minors.len() == 1 && hosts.all(is_shown))
 }
 
 fn in_distribution(context: &Context<'_>, found: &mut Found) {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use foldhash::HashMap;
 
-use crate::advice::Advice;
+use crate::advice::{Advice, EtcdPatchBy};
 use crate::inventory::component::Component;
 use crate::inventory::extras::BudgetOperator;
 use crate::inventory::health::{Unwell, UnwellOperator};
@@ -178,17 +178,6 @@ pub(crate) enum NoRoom {
     Ordinary,
     /// Those of a node that a step drains.
     Drained,
-}
-
-/// How the members of etcd on kubeadm can get a patch.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum EtcdPatchBy {
-    /// By the image tag, and an upgrade to this minor, which all hosts run.
-    TagToday(Minor),
-    /// By the image tag, in the step itself.
-    TagInStep,
-    /// As etcd describes it, because this kubeadm may not start the older etcd.
-    Hand(Minor),
 }
 
 /// Why a NotReady worker matters.

@@ -96,10 +96,24 @@ pub(super) fn parts(parts: &[Part], out: &mut dyn Write) -> io::Result<()> {
         match part {
             Part::Instruction(lines) => {
                 writeln!(out)?;
-                lines.iter().try_for_each(|line| wrapped("  ", "  ", line, out))?;
+                instruction(lines, out)?;
             }
             Part::Block(commands) => block(commands, out)?,
         }
+    }
+    Ok(())
+}
+
+/// The lines of an instruction below a checkbox. One that begins with a dash is an item of a list.
+fn instruction(lines: &[String], out: &mut dyn Write) -> io::Result<()> {
+    let mut is_in_list = false;
+    for line in lines {
+        let is_item = line.starts_with("- ");
+        if is_in_list && !is_item {
+            writeln!(out)?;
+        }
+        is_in_list = is_item;
+        wrapped("  ", if is_item { "    " } else { "  " }, line, out)?;
     }
     Ok(())
 }

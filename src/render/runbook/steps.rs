@@ -11,7 +11,7 @@ use crate::render::advice::{pool_need, pool_versions, replaced, rollback_cost, s
 use crate::render::node_rows;
 use crate::render::sentences::{self, count, of};
 use crate::report::Judgement;
-use crate::risks::Risk;
+use crate::risks::{Evidence, Risk};
 
 pub(super) fn write(judgement: &Judgement, plan: &Plan, flags: &str, out: &mut dyn Write) -> io::Result<()> {
     let (all, unpooled) = (judgement.advice(), node_rows::unpooled(&judgement.nodes));
@@ -33,36 +33,43 @@ pub(super) fn write(judgement: &Judgement, plan: &Plan, flags: &str, out: &mut d
             )?;
         }
         effects(step, advice, out)?;
-        judgement
-            .risks_at(step.number)
-            .try_for_each(|own| risk(own, flags, out))?;
+        let risks = || judgement.risks_at(step.number);
+        let mut apart = risks().filter(|own| !advice.tasks().iter().any(|task| is_remedy(task, own)));
+        apart.try_for_each(|own| risk(own, flags, out))?;
         for task in advice.tasks() {
-            checkbox(
-                &format!(
-                    "{} ({})",
-                    title((step, advice), task, unpooled),
-                    linked("procedure", task.source())
-                ),
-                out,
-            )?;
+            let remedied: Vec<String> = risks()
+                .filter(|own| is_remedy(task, own))
+                .map(risk_title)
+                .collect();
+            let title = if remedied.is_empty() {
+                title((step, advice), task, unpooled)
+            } else {
+                remedied.join(". ")
+            };
+            checkbox(&format!("{title} ({})", linked("procedure", task.source())), out)?;
             lines::parts(task.parts(), out)?;
         }
     }
     Ok(())
 }
 
+/// Whether the task has all the ways out of this risk, so that one checkbox serves both.
+fn is_remedy(task: &Task, risk: &Risk) -> bool {
+    matches!(risk.evidence, Evidence::KubeadmEtcd { upgrade, .. } if task.source() == upgrade.source.url)
+}
+
+fn risk_title(risk: &Risk) -> String {
+    let accepted = if risk.is_accepted() { " (accepted)" } else { "" };
+    format!("**Risk{accepted}**: {}", text(&sentences::risk::title(risk)))
+}
+
 /// A checkbox for a risk. `flags` are those of `kubectl`.
 pub(super) fn risk(risk: &Risk, flags: &str, out: &mut dyn Write) -> io::Result<()> {
-    let accepted = if risk.is_accepted() { " (accepted)" } else { "" };
     let source = risk
         .citations()
         .first()
         .map(|source| format!(" ({})", linked("source", source)));
-    let title = text(&sentences::risk::title(risk));
-    checkbox(
-        &format!("**Risk{accepted}**: {title}{}", source.unwrap_or_default()),
-        out,
-    )?;
+    checkbox(&(risk_title(risk) + &source.unwrap_or_default()), out)?;
     lines::wrapped("\n  ", "  ", &text(&sentences::risk::remediation(risk)), out)?;
     let verify = sentences::risk::verify(risk, flags);
     verify

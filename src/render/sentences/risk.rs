@@ -4,6 +4,7 @@ use super::gap::grant_on;
 use super::health::{START_CONTROLLER, log_command, missing, node_command, unwell};
 use super::line::Clause;
 use super::numbers::{count, names, numbers, of};
+use crate::advice::EtcdPatchBy;
 use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::extras::{BudgetOperator, ExtraList};
 use crate::inventory::gap::Grant;
@@ -12,8 +13,8 @@ use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
 use crate::platforms::EmbeddedEtcd;
 use crate::risks::{
-    CRI_O_REMEDY, CgroupSign, Check, EtcdPatchBy, Evidence, Mismatch, NoRoom, NotReady, OLD_CHAINS_REMEDY,
-    Risk, Unchecked, Why,
+    CRI_O_REMEDY, CgroupSign, Check, Evidence, Mismatch, NoRoom, NotReady, OLD_CHAINS_REMEDY, Risk,
+    Unchecked, Why,
 };
 use crate::typed_words::shell_word;
 
@@ -470,8 +471,8 @@ fn kubeadm_etcd_remedy(needs: &semver::Version, patch: EtcdPatchBy) -> String {
     );
     let waiver = "If you set the tag only for this step, or pass --etcd-upgrade=false, accept this risk with a waiver.";
     match patch {
-        EtcdPatchBy::TagToday(minor) => format!(
-            "First set {tag}. Then run 'kubeadm upgrade apply' for the running patch of {minor} on one control-plane \
+        EtcdPatchBy::TagBefore(minor) => format!(
+            "Just before this step, set {tag}. Then run 'kubeadm upgrade apply' for the running patch of {minor} on one control-plane \
              host, and 'kubeadm upgrade node' on the others, one at a time. Then remove the tag. Both commands discard edits by \
              hand to the manifests, the kubelet's configuration, CoreDNS and kube-proxy, so back up etcd and follow the \
              runbook's warnings for them. {waiver}"
