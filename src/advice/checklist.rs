@@ -336,7 +336,10 @@ fn leaves_cri_o(cluster: &Cluster<'_>) -> bool {
             && !cluster.is_replaced(node)
             && !cluster.manager(node).replaces_nodes()
     };
-    cluster.judged().any(is_left) && !platforms::picks_image(cluster.inventory)
+    // The play of Kubespray installs the CRI-O for its version.
+    cluster.judged().any(is_left)
+        && !platforms::picks_image(cluster.inventory)
+        && !cluster.is_on(&platforms::kubespray::SPEC)
 }
 
 pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {

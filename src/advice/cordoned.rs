@@ -22,8 +22,9 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<usize> {
     let is_stranded = |node| cluster.manager(node).stranded.is_some() && cluster.is_drained_first(node);
     let has_stranded = cluster.judged().any(is_stranded);
     let is_such = |&node: &usize| {
+        let manager = cluster.manager(node);
         cluster.node(node).cordoned
-            && (cluster.manager(node).is_drained_by_hand() || has_stranded)
+            && (manager.is_drained_by_hand() || manager.leaves_cordons || has_stranded)
             && !cluster.node(node).is_leaving()
     };
     cluster.judged().filter(is_such).collect()

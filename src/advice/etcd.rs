@@ -25,6 +25,8 @@ pub(crate) enum EtcdPatchBy {
     TagInStep,
     /// As etcd describes it, because this kubeadm may not start the older etcd.
     Hand(Minor),
+    /// By the play of Kubespray for this minor, which runs just before the step.
+    Kubespray(Minor),
 }
 
 /// The [`EtcdPatchBy`] of each minor of etcd that a step is the first to bring, while a member may lack the patch.

@@ -3,7 +3,7 @@
 //! values, and the program never runs a command that it writes.
 //!
 //! `cluster` follows the versions through the steps. `control_plane`, `nodes` and `kube_proxy` choose among the rows of
-//! `platforms` for a step; `kubeadm`, `etcd`, `k0s`, `talos` and `fargate` have the procedures that need more than a row.
+//! `platforms` for a step; `kubeadm`, `kubespray`, `etcd`, `k0s`, `talos` and `fargate` have the procedures that need more than a row.
 //! `deadline` gives each pool its own deadline, `selection` names the nodes for a `wait`, and `loops` the `hosts` of a
 //! loop. The result is a `draft`, whose text `access`, `script` and `shell` write.
 //!
@@ -26,6 +26,7 @@ mod hosts;
 mod k0s;
 mod kube_proxy;
 mod kubeadm;
+mod kubespray;
 mod loops;
 mod model;
 mod nodes;

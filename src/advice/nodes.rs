@@ -10,7 +10,7 @@ use super::model::{Subject, Task};
 use super::script::Script;
 use super::selection;
 use super::wait::Wait;
-use super::{cordoned, k0s, kubeadm, loops, quorum, release, talos};
+use super::{cordoned, k0s, kubeadm, kubespray, loops, quorum, release, talos};
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
@@ -374,6 +374,9 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &
     draft
         .notes
         .extend(manager.if_patch.filter(|_| cluster.has_typed_patch(draft.to)));
+    if *manager == platforms::kubespray::WORKERS && cluster.direction == Direction::Up {
+        return kubespray::limit(draft, cluster, script, nodes);
+    }
     let is_whole = first.pool.is_some() && cluster.pool(first.pool.as_deref()).len() == nodes.len();
     let is_named = draft.subject != Subject::Pool || cluster.group_name(nodes[0]).is_some();
     let is_chosen = !manager.is_automatic() && draft.row.reach != Reach::AllNodes;

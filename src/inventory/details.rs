@@ -11,6 +11,7 @@ use super::image;
 use super::observed::{Observed, ObservedOperator, ObservedPod, non_empty};
 use super::static_pods::StaticPods;
 use super::version::Minor;
+use crate::platforms::kept_argument;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Details {
@@ -20,6 +21,8 @@ pub struct Details {
     terminating: HashSet<CompactString>,
     /// The name of the kube-proxy container, by the name of its DaemonSet.
     proxy_containers: HashMap<String, String>,
+    /// Those arguments of the kube-apiserver pods that show a variant of a platform.
+    pub(crate) apiserver_arguments: HashSet<&'static str>,
     pub(crate) static_pods: StaticPods,
     /// Sorted.
     pub(crate) operators: Vec<UnwellOperator>,
@@ -36,7 +39,14 @@ impl Details {
         let mut operators: Vec<_> = operators.flat_map(unwell_operator).collect();
         operators.sort();
         let terminating = pods.iter().filter(|pod| pod.meta.deleting);
+        let apiservers = claimed
+            .iter()
+            .filter(|(_, claim)| claim.component == Component::KubeApiserver);
+        let arguments = apiservers
+            .flat_map(|(_, claim)| claim.container)
+            .flat_map(|it| &it.arguments);
         Self {
+            apiserver_arguments: arguments.filter_map(|it| kept_argument(it)).collect(),
             unwell: claimed.iter().filter_map(unwell).collect(),
             terminating: terminating.map(|pod| pod.meta.name.as_str().into()).collect(),
             proxy_containers: proxy_containers(pods),

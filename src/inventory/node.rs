@@ -254,6 +254,8 @@ pub enum BindingKind {
     KopsMachine,
     /// Cluster API replaces the machine. Below 1.33 its new kubelet may meet an older kube-apiserver.
     ClusterApiMachine,
+    /// Kubespray drains the node, and upgrades both in place.
+    KubesprayPlay,
 }
 
 /// Finds the minor of each such node's own kube-apiserver; `answered` are the minors of `/version`.

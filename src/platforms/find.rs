@@ -27,6 +27,7 @@ impl Product {
         let variant = platform.variants.iter().find(|(variant, _)| match *variant {
             Variant::Label(key) => nodes.clone().any(|node| node.label(key).is_some()),
             Variant::OwnApiservers => inventory.hosts_its_apiservers(),
+            Variant::ApiserverArgument(it) => inventory.details.apiserver_arguments.contains(it),
         });
         let variant = variant.map(|&(_, spec)| spec);
         Self {

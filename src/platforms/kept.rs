@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 use super::eks::FARGATE_NAME;
 use super::hazards::Image;
 use super::manager::Is;
+use super::spec::Variant;
 use super::{ALL, managers};
 
 fn conditions() -> impl Iterator<Item = Is> {
@@ -56,4 +57,13 @@ pub(crate) fn is_kept_value(value: &str) -> bool {
 /// Whether a platform updates a DaemonSet of this name by itself.
 pub(crate) fn is_kept_workload(name: &str) -> bool {
     ALL.iter().any(|spec| spec.habits.kube_proxies.contains(&name))
+}
+
+/// An argument of kube-apiserver, if it shows a variant of a platform.
+pub(crate) fn kept_argument(argument: &str) -> Option<&'static str> {
+    let mut variants = ALL.iter().flat_map(|spec| spec.variants);
+    variants.find_map(|(variant, _)| match *variant {
+        Variant::ApiserverArgument(own) if own == argument => Some(own),
+        _ => None,
+    })
 }

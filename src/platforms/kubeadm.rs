@@ -1,14 +1,21 @@
 //! Clusters that kubeadm installed. `advice::kubeadm` orders the hosts and chooses between these rows.
 
-use super::general;
 use super::hazards::{Hint, Source};
 use super::limits::{Limits, kubelet};
 use super::manager::{BY_HAND, Back, Is, LINUX, Manager};
 use super::row::Tested::{Rehearsal, Shell};
 use super::row::{NO_PRECAUTIONS, Precautions, Reach, Row, command, instruction};
-use super::spec::{Habits, KubeProxy, Loss, Offered, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy};
+use super::spec::{
+    Habits, KubeProxy, Loss, Offered, SELF_MANAGED, Sign, Spec, Variant, WayBack, updates_kube_proxy,
+};
+use super::{general, kubespray};
 
 pub(crate) static SPEC: Spec = Spec {
+    variants: &[(Variant::ApiserverArgument(kubespray::ARGUMENT), &kubespray::SPEC)],
+    ..PLAIN
+};
+
+pub(super) const PLAIN: Spec = Spec {
     name: "kubeadm",
     title: "kubeadm",
     takes_suffix: false,

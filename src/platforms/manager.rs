@@ -32,6 +32,8 @@ pub(crate) struct Manager {
     pub(crate) patches_in_place: bool,
     /// Whether the manager makes and removes pools by itself, so that no wait may name one.
     pub(crate) makes_pools: bool,
+    /// Whether it neither drains nor uncordons a node that is cordoned already, as after an interruption.
+    pub(crate) leaves_cordons: bool,
     pub(crate) upgrade: &'static Row,
     /// Another row for a step to the control plane's minor.
     pub(crate) to_control_plane: Option<&'static Row>,
@@ -90,6 +92,7 @@ pub(super) const BY_HAND: Manager = Manager {
     keeps: Keeps::Pool,
     patches_in_place: false,
     makes_pools: false,
+    leaves_cordons: false,
     upgrade: &general::HOST,
     to_control_plane: None,
     stranded: None,
@@ -122,6 +125,8 @@ pub(crate) enum Is {
     Not(&'static Is),
     Windows,
     Fargate,
+    /// It runs a part of the control plane.
+    Server,
     /// It is in a [`Group`] of this manager.
     Grouped,
     /// It has one of these labels.
@@ -207,6 +212,7 @@ impl Manager {
             Is::Not(is) => !self.holds(*is, node, owner),
             Is::Windows => node.is_windows(),
             Is::Fargate => node.fargate,
+            Is::Server => node.is_server(),
             Is::Grouped => self.group_name(node, owner).is_some(),
             Is::Labelled(keys) => keys.iter().any(|key| node.label(key).is_some()),
             Is::LabelledAs(key, value) => node.label(key) == Some(value),

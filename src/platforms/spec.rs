@@ -253,6 +253,8 @@ pub(crate) enum Variant {
     Label(&'static str),
     /// A kube-apiserver runs as a pod of the cluster.
     OwnApiservers,
+    /// A kube-apiserver pod has this argument.
+    ApiserverArgument(&'static str),
 }
 
 /// A label whose value is the name of a node's pool.

@@ -18,7 +18,7 @@ pub(super) static CHECK: Check = Check {
            1.33.11), and needs v1.33.7+rke2r3 or v1.33.7+k3s3, or the same builds of v1.32.11. etcd 3.7 comes with 1.37, \
            and needs v1.36.2. On k0s with several controllers, 1.34 needs v1.33.8+k0s.1 or v1.32.12+k0s.1. On kubeadm \
            with several members that show their version, a step runs kubeadm upgrade with 1.34 or newer while one runs a 3.5 \
-           below 3.5.26, or with 1.37 or newer while one runs a 3.6 below 3.6.11.",
+           below 3.5.26, or with 1.37 or newer while one runs a 3.6 below 3.6.11. Kubespray brings etcd 3.6 with 1.35.",
     why: "Unless every member has run 3.5.26 before 3.6, members that were removed long ago can come back, and etcd \
           loses its quorum. That happens only where members were ever replaced, which a cluster does not show. Members \
           older than 3.6.11 may not be compatible with a rolling upgrade to 3.7.",

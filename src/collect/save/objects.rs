@@ -14,6 +14,7 @@ use crate::collect::wire::values::Entry;
 use crate::inventory::observed::{
     self, Meta, ObservedContainer, ObservedLease, ObservedNode, ObservedOperator, ObservedPod,
 };
+use crate::platforms::kept_argument;
 use crate::platforms::local::KIND_PROVIDER;
 
 /// An object of a List.
@@ -172,7 +173,7 @@ pub(super) fn arguments(all: &[String]) -> Vec<String> {
         kept.push("component".to_owned());
     }
     while let Some(word) = words.next() {
-        if word.starts_with(FLAG) {
+        if word.starts_with(FLAG) || kept_argument(word).is_some() {
             kept.push(word.to_owned());
             if word == FLAG {
                 kept.extend(words.next().map(str::to_owned));

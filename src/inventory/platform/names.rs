@@ -16,7 +16,7 @@ pub(crate) fn node_label_keys() -> impl Iterator<Item = &'static str> {
     let variants = platforms::ALL.iter().flat_map(|spec| spec.variants);
     let of_variants = variants.filter_map(|(variant, _)| match *variant {
         Variant::Label(key) => Some(key),
-        Variant::OwnApiservers => None,
+        Variant::OwnApiservers | Variant::ApiserverArgument(_) => None,
     });
     let of_notes = platforms::managers().filter_map(|manager| Some(manager.if_labelled?.0));
     of_signs.chain(of_variants).chain(of_notes)

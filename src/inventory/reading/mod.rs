@@ -24,7 +24,7 @@ use super::labels::{COMPUTE_TYPE, OPENSHIFT};
 use super::node::{self, KubeProxy, Node};
 use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, live_leases, non_empty};
 use super::{gaps, platform};
-use crate::platforms::{CloudManager, Product};
+use crate::platforms::{CloudManager, Product, Spec, kubespray};
 use crate::policy::apiservers::Apiservers;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -94,7 +94,6 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     });
     let stray_proxies = pair(&mut nodes, &pods);
     let answered = answers.iter().map(DistinctAnswer::effective).collect();
-    node::settle(&mut nodes, &instances, answered);
     unread.extend(only_ended(&nodes, pods.ended_proxies));
     unread.sort();
 
@@ -125,6 +124,10 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     };
     inventory.product = Product::of(&inventory);
     inventory = inventory.settled();
+    if *Spec::of(&inventory) == kubespray::SPEC {
+        nodes::bind_to_play(&mut inventory.nodes);
+    }
+    node::settle(&mut inventory.nodes, &inventory.instances, answered);
     forget_needless_starts(&mut inventory);
     gaps::add_derived(&mut inventory);
     inventory

@@ -126,6 +126,16 @@ pub(super) fn kind(node: &Node, seen: &ObservedNode) -> Option<BindingKind> {
     }
 }
 
+/// The play with which Kubespray upgrades a kube-apiserver also upgrades the kubelet beside it.
+pub(super) fn bind_to_play(nodes: &mut [Node]) {
+    for node in nodes.iter_mut().filter(|node| node.has_apiserver) {
+        node.binding = Some(Binding {
+            kind: BindingKind::KubesprayPlay,
+            apiserver: None,
+        });
+    }
+}
+
 /// Whether OpenShift's operators update the node. On ROKS and with HyperShift the control plane runs elsewhere, and a
 /// role `master` means nothing.
 pub(super) fn is_openshift(seen: &ObservedNode) -> bool {

@@ -480,6 +480,10 @@ fn kubeadm_etcd_remedy(needs: &semver::Version, patch: EtcdPatchBy) -> String {
         EtcdPatchBy::TagInStep => format!(
             "First set {tag}. This step then installs that; remove the tag after it, as the runbook says. {waiver}"
         ),
+        EtcdPatchBy::Kubespray(minor) => format!(
+            "Just before this step, use a Kubespray release that has etcd {needs} or a later patch. Leave kube_version at the \
+             running patch of {minor}, and run the play for kube_control_plane:etcd as in this step, with its warnings."
+        ),
         EtcdPatchBy::Hand(kubeadm) => format!(
             "First upgrade these members to {needs} as etcd describes it, because kubeadm {kubeadm} may fail to start that \
              etcd. Before this step, etcd.local.imageTag in the ConfigMap kubeadm-config must not name that minor version \

@@ -14,6 +14,7 @@ use crate::inventory::observed::{
 };
 use crate::inventory::read_gap::{Malformed, ReadFault, ReadGap, UnreadableObject};
 use crate::inventory::taint::Taint;
+use crate::platforms::kept_argument;
 
 /// The redacted copy of everything that was read.
 pub(in crate::collect::save) fn redact(observed: &Observed) -> Observed {
@@ -306,7 +307,7 @@ fn flag(argument: &str) -> String {
         Some("") => FLAG.to_owned(),
         Some(value) if value.starts_with('=') => format!("{FLAG}={}", emulated(&value[1..])),
         Some(_) => "other".to_owned(),
-        None if argument == "component" => argument.to_owned(),
+        None if argument == "component" || kept_argument(argument).is_some() => argument.to_owned(),
         None => emulated(argument),
     }
 }
