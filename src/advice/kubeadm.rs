@@ -123,12 +123,11 @@ pub(super) fn on_servers(
             note_refusal(&mut draft, cluster, script, step);
         }
         let mut wait = Wait::default();
-        match whole.take_if(|_| place + 1 == servers.len()) {
-            Some(whole) => wait.join(whole),
-            None => {
-                wait.names_excluded_host = own.excluded;
-                wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to));
-            }
+        if let Some(whole) = whole.take_if(|_| place + 1 == servers.len()) {
+            wait.join(whole);
+        } else {
+            wait.names_excluded_host = own.excluded;
+            wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to));
         }
         wait.settle();
         draft.wait_for(wait);

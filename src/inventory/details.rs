@@ -43,7 +43,7 @@ impl Details {
             .iter()
             .filter(|(_, claim)| claim.component == Component::KubeApiserver);
         let arguments = apiservers
-            .flat_map(|(_, claim)| claim.container)
+            .filter_map(|(_, claim)| claim.container)
             .flat_map(|it| &it.arguments);
         Self {
             apiserver_arguments: arguments.filter_map(|it| kept_argument(it)).collect(),

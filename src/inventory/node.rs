@@ -14,6 +14,7 @@ use crate::platforms::Managers;
 
 /// A node and its components.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub struct Node {
     pub name: String,
     pub pool: Option<String>,

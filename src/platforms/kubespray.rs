@@ -30,7 +30,7 @@ pub(crate) static SPEC: Spec = Spec {
     },
     managers: &[&SERVERS, &WORKERS, &general::WINDOWS_HOSTS],
     before: &[
-        "# For each step, use a Kubespray release that supports its version, and skip no minor release of Kubespray. Run each playbook with your inventory and `-b`.",
+        "# Check that you have a Kubespray release for the version of each step, and skip no minor release of Kubespray. Run each playbook with your inventory and `-b`.",
     ],
     release_notes: Some(ReleaseNotes {
         of: "Kubespray",
@@ -61,7 +61,7 @@ pub(crate) static SPEC: Spec = Spec {
 /// <https://github.com/kubernetes-sigs/kubespray/blob/master/roles/kubespray_defaults/vars/main/main.yml>
 pub(crate) static ETCD: (u16, &EtcdUpgrade) = (35, &ETCD_3_6);
 
-/// For an etcd that runs as a service. Its role refuses the upgrade: roles/etcd/tasks/clean_v2_store.yml.
+/// For an etcd that runs as a service. Its role refuses the upgrade: `roles/etcd/tasks/clean_v2_store.yml`.
 pub(crate) const UNSEEN_ETCD: &str = "# With 1.35, Kubespray takes etcd from 3.5 to 3.6. First check that every member runs 3.5.26 or newer. Otherwise the play may stop, or etcd may lose its quorum.";
 
 /// A play with a lower version would take the control plane on them back.

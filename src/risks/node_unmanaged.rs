@@ -1,7 +1,6 @@
 //! `node/unmanaged`: the platform's command fails with a node that runs another operating system.
 
 use super::risk::{Check, Context, Evidence, Found, Needs};
-use crate::inventory::Node;
 use crate::platforms;
 
 pub(super) static CHECK: Check = Check {

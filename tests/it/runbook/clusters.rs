@@ -15,6 +15,7 @@ pub(crate) struct Cluster {
     /// Whether the control-plane nodes have the static pods of kubeadm.
     is_kubeadm: bool,
     has_static_pods: bool,
+    apiserver_argument: Option<&'static str>,
     /// Those of these pods that run another version than the server: component, node and version.
     pub(super) differing: Vec<[&'static str; 3]>,
 }
@@ -98,6 +99,7 @@ pub(super) fn cluster(server: &str, nodes: impl IntoIterator<Item = Node>) -> Cl
         is_kubeadm: false,
         has_static_pods: false,
         differing: Vec::new(),
+        apiserver_argument: None,
     }
 }
 
@@ -147,6 +149,10 @@ impl Cluster {
                     objects::control_plane_pod(component, name, own.map_or(&self.server, |it| it[2]))
                 });
                 let marked = |pod: Object| {
+                    let pod = match self.apiserver_argument {
+                        Some(it) => pod.with("/spec/containers/0/args", [it].as_slice().into()),
+                        None => pod,
+                    };
                     if self.is_kubeadm {
                         pod.annotation(endpoint, "192.0.2.1:6443")
                     } else {
@@ -351,6 +357,13 @@ pub(crate) fn of(platform: &str) -> Cluster {
             };
             node.label("kops.k8s.io/instancegroup", group)
         }),
+        "kops-by-role" => each(hosts(plain), &|node| {
+            if is_server(&node) {
+                node.label("kops.k8s.io/kops-controller-pki", "")
+            } else {
+                node.label("node-role.kubernetes.io/node", "")
+            }
+        }),
         "cluster-api" => each(hosts(plain).kubeadm(), &|node| {
             if is_server(&node) {
                 node.owned("KubeadmControlPlane", "prod-cp")
@@ -372,6 +385,10 @@ pub(crate) fn of(platform: &str) -> Cluster {
             node.system("Talos (v1.14.0)")
         }),
         "kubeadm" => hosts(plain).kubeadm(),
+        "kubespray" => Cluster {
+            apiserver_argument: Some("--client-ca-file=/etc/kubernetes/ssl/ca.crt"),
+            ..of("kubeadm")
+        },
         "minikube" => each(of("kubeadm"), &|node| node.label("minikube.k8s.io/name", "demo")),
         "kind" => each(of("kubeadm"), &|node| node.provider("kind://docker/demo/node")),
         "unknown" => hosts(plain).proxied(kube_proxy),
@@ -400,10 +417,11 @@ pub(crate) const MANAGED: [&str; 18] = [
     "hypershift",
 ];
 
-pub(crate) const SELF_MANAGED: [&str; 12] = [
+pub(crate) const SELF_MANAGED: [&str; 14] = [
     "eks-anywhere",
     "openshift",
     "kops",
+    "kops-by-role",
     "cluster-api",
     "k0s",
     "k3s",
@@ -412,6 +430,7 @@ pub(crate) const SELF_MANAGED: [&str; 12] = [
     "harvester",
     "talos",
     "kubeadm",
+    "kubespray",
     "unknown",
 ];
 

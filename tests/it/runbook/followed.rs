@@ -1,7 +1,8 @@
 //! On every platform, the runbook of a random cluster is followed to its end, checkbox by checkbox.
 //!
 //! The reader is lazy: they move only what a checkbox or the platform's step says, and no further than it demands.
-//! They run each wait, but never read one to learn what to move.
+//! A control plane node moves only by its own checkbox, or by one for the whole control plane. Nothing may ask for a
+//! version below the one that runs by then. They run each wait, but never read one to learn what to move.
 
 use std::cell::Cell;
 
@@ -60,42 +61,66 @@ impl Step<'_> {
         own == pool || own.is_null() && rows.iter().all(|it| it["pool"] != pool)
     }
 
+    /// Whether the step says that it also moves the node of this unit.
+    fn also_moves(&self, unit: &Unit) -> bool {
+        let also = found(r"\*\*This step also (.+?)\*\*", &self.text).unwrap_or_default();
+        let mut pools = also
+            .split("pool ")
+            .skip(1)
+            .filter_map(|it| it.split([' ', '.']).next());
+        // Nodes without a pool are only counted. Those with Windows have a step of their own.
+        let is_counted = !also.is_empty() && !also.contains(':');
+        let is_linux = unit.json["status"]["nodeInfo"]["operatingSystem"] != "windows";
+        unit.is_of_node() && (is_counted && is_linux || pools.any(|pool| self.is_in(&unit.node, pool)))
+    }
+
+    /// Whether the step says, above its checkboxes, that it moves this pod of a DaemonSet.
+    fn names_daemon_set(&self, unit: &Unit) -> bool {
+        let head = self.text.split("- [ ] ").next().unwrap();
+        unit.component == "kube-proxy" && !unit.is_of_node() && head.contains("kube-proxy")
+    }
+
     /// Does what a checkbox says. With the last one for the control plane, the platform does the rest of its step.
-    fn tick(&self, world: &mut World, checkbox: &str, is_last_host: bool) {
-        let title = found(r"^- \[ \] \*\*(.+?)\*\*", checkbox).unwrap();
+    fn tick(&self, world: &mut World, checkbox: &Page, is_last_host: bool) {
+        let text = prose(checkbox);
+        let title = found(r"^- \[ \] \*\*(.+?)\*\*", &text).unwrap();
         let (kind, name) = title.split_once(' ').unwrap_or((&title, ""));
         let planned = world.moves(self.json, self.report);
         let other = found(
             r"(?:always goes to the version of the control plane,|may stay at|none yet, bring it to) (1\.\d+)",
-            checkbox,
+            &text,
         );
         let minor = release(other.as_deref().or(self.json["to"].as_str()).unwrap()).0;
-        let also = found(r"\*\*This step also (.+?)\*\*", &self.text).unwrap_or_default();
-        let is_also_replaced = |unit: &Unit| {
-            let mut pools = also
-                .split("pool ")
-                .skip(1)
-                .filter_map(|it| it.split([' ', '.']).next());
-            // Nodes without a pool are only counted. Those with Windows have a step of their own.
-            let is_counted = !also.is_empty() && !also.contains(':');
-            let is_linux = unit.json["status"]["nodeInfo"]["operatingSystem"] != "windows";
-            unit.component == "kubelet"
-                && (is_counted && is_linux || pools.any(|pool| self.is_in(&unit.node, pool)))
-        };
+        let asked = lowest_asked(checkbox);
         for (at, unit) in world.0.iter_mut().enumerate() {
             let is_planned = planned.contains(&at);
-            let moves = match kind {
+            let is_on_host = unit.node == name && (unit.component != "kube-proxy" || unit.is_of_node());
+            let is_own = match kind {
                 CLOUD => unit.component == CLOUD,
-                _ if is_last_host => is_planned || is_also_replaced(unit),
-                "Node" => is_planned && unit.node == name && unit.component != "kube-proxy",
+                "Control" => is_planned && !unit.is_of_node() && unit.component != "kube-proxy",
+                "Node" => is_planned && is_on_host,
+                "Nodes" => is_planned,
                 "Pool" => {
-                    let is_whole = checkbox.contains("This upgrades all of") && unit.component == "kubelet";
-                    (is_planned || is_whole) && self.is_in(&unit.node, name) || is_also_replaced(unit)
+                    let is_whole = text.contains("This upgrades all of") && unit.is_of_node();
+                    (is_planned || is_whole) && self.is_in(&unit.node, name)
                 }
-                "DaemonSet" => unit.owner() == Some(name) || is_also_replaced(unit),
+                "DaemonSet" => unit.owner() == Some(name),
                 "Check" | "Risk" | "Clean" | "Uncordon" => false,
                 _ => panic!("the reader does not know {title}"),
             };
+            let is_preparing = matches!(kind, "Check" | "Risk") && unit.component == "kube-apiserver";
+            assert!(
+                !(is_own || is_preparing) || asked.is_none_or(|asked| asked >= unit.release.0),
+                "{} on {} runs 1.{}:\n{}",
+                unit.component,
+                unit.node,
+                unit.release.0,
+                checkbox.0
+            );
+            let is_rest_of_step = is_planned && (unit.node.is_empty() || self.names_daemon_set(unit));
+            let moves = is_own
+                || is_last_host && is_rest_of_step
+                || (is_last_host || matches!(kind, "Pool" | "Nodes" | "DaemonSet")) && self.also_moves(unit);
             // An add-on has patches of its own.
             let is_add_on = matches!(kind, CLOUD | "DaemonSet") && unit.component != "kubelet";
             let to = if is_add_on && !self.text.contains("completes an upgrade") {
@@ -107,11 +132,43 @@ impl Step<'_> {
                 unit.set(to);
             }
         }
+        if self.report["platform"]["name"] == "kops" {
+            self.run_kops(world, minor, is_last_host);
+        }
+    }
+
+    /// kOps moves the image that it chose, and from 1.36 on gives each new node the label of its group.
+    fn run_kops(&self, world: &mut World, minor: u64, is_control_plane: bool) {
+        let chooses = is_control_plane && !self.text.contains(CLOUD);
+        for unit in &mut world.0 {
+            let is_chosen = unit.component == CLOUD && !unit.json.to_string().contains("openstack");
+            if chooses && is_chosen && unit.release.0 + 1 < minor {
+                unit.set((minor - 1, 0, 0));
+            }
+            if unit.component == "kubelet" && unit.release.0 >= 36 {
+                let group = if unit.is_server() {
+                    "control-plane-a"
+                } else {
+                    "nodes-a"
+                };
+                let labels = unit.json["metadata"]["labels"].as_object_mut().unwrap();
+                labels.entry("kops.k8s.io/instancegroup").or_insert(group.into());
+            }
+        }
     }
 }
 
+/// The lowest minor that a command or a sentence of the checkbox asks to install.
+fn lowest_asked(checkbox: &Page) -> Option<u64> {
+    let asks = Regex::new(
+        r#"(?:upgrade apply|kube(?:adm|let)[=-]|running patch of|a (?:release|version) of|-version|--to|kubernetesVersion|kube_version(?:` to)?)[ ="'`v]*1\.(\d+)"#,
+    );
+    let (asks, text) = (asks.unwrap(), checkbox.joined());
+    asks.captures_iter(&text).map(|it| it[1].parse().unwrap()).min()
+}
+
 /// Follows a runbook, and prints it again after the checkbox `stop`. Returns how many waits were for the manager.
-fn follow(mut world: World, words: &str, stop: Option<Index>) -> usize {
+pub(super) fn follow(mut world: World, words: &str, stop: Option<Index>) -> usize {
     let (report, page) = (
         world.report(words),
         Page(world.ask(&format!("{words} -o runbook"))),
@@ -142,7 +199,7 @@ fn follow(mut world: World, words: &str, stop: Option<Index>) -> usize {
         for (place, checkbox) in boxes.iter().enumerate() {
             let [checks, own] = waits(checkbox);
             run(&world, &checks, &page);
-            step.tick(&mut world, &prose(checkbox), last_host == Some(place));
+            step.tick(&mut world, checkbox, last_host == Some(place));
             run(&world, &own, &page);
             for_manager += own.iter().filter(|it| it[1].starts_with(CLOUD)).count();
             if left == Some(0) {

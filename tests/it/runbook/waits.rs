@@ -158,6 +158,7 @@ fn a_wait_that_can_hold_before_its_step_says_so() {
 fn no_wait_asks_for_a_patch_of_kube_proxy_that_no_step_installs() {
     let image = |release: &str| format!("registry.k8s.io/kube-proxy:v{release}");
     let carriers = [
+        "kubespray",
         "kubeadm",
         "cluster-api",
         "eks-anywhere",

@@ -20,7 +20,7 @@ fn the_procedure_of_kubeadm_is_only_for_kubeadm_and_unknown_platforms() {
         let page = with_windows(platform).runbook("-t 1.35 --finish-nodes");
         let text = page.joined();
         for sign in ["kubelet.exe", "upgrading-windows-nodes", "StartKubelet.ps1"] {
-            let may_be_kubeadm = ["kubeadm", "unknown"].contains(&platform);
+            let may_be_kubeadm = ["kubeadm", "kubespray", "unknown"].contains(&platform);
             assert_eq!(text.contains(sign), may_be_kubeadm, "{platform}: {text}");
         }
         assert_eq!(text.contains(OPERATOR), platform == "openshift", "{platform}");

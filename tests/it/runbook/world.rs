@@ -19,6 +19,19 @@ const LATEST: u64 = 4;
 
 pub(super) const CLOUD: &str = "cloud-controller-manager";
 pub(super) const WINDOWS_PROXY: &str = "kube-proxy-windows";
+/// An object that no step changes.
+const OTHER: &str = "other";
+const COMPONENTS: [&str; 5] = [
+    "kube-apiserver",
+    "kube-controller-manager",
+    "kube-scheduler",
+    "kube-proxy",
+    CLOUD,
+];
+
+pub(super) fn stock_file(name: &str) -> String {
+    format!("{}/tests/stock/{name}.json", env!("CARGO_MANIFEST_DIR"))
+}
 
 /// Something with a version: a kubelet, a pod, or the answer of `/version`.
 #[derive(Clone, Debug, PartialEq)]
@@ -63,10 +76,26 @@ pub(super) fn names(list: &Value) -> Vec<&str> {
 }
 
 impl Unit {
+    fn of((component, node, json): (&str, &str, Value)) -> Self {
+        let mut unit = Self {
+            component: component.to_owned(),
+            node: node.to_owned(),
+            release: (0, 0, 0),
+            json,
+        };
+        if component != OTHER {
+            let text = unit.text().as_str().unwrap().split('@').next().unwrap();
+            unit.release = release(text.rsplit(':').next().unwrap());
+        }
+        unit
+    }
+
     pub(super) fn text(&mut self) -> &mut Value {
         let path = match self.component.as_str() {
             "kubelet" => "/status/nodeInfo/kubeletVersion",
             "server" => "",
+            _ if self.json["kind"] == "ControlNode" => "/status/k0sVersion",
+            _ if self.json["kind"] == "ClusterOperator" => "/status/versions/1/version",
             _ => "/spec/containers/0/image",
         };
         self.json.pointer_mut(path).unwrap()
@@ -74,7 +103,8 @@ impl Unit {
 
     pub(super) fn set(&mut self, to: Release) {
         let like = self.text().to_string();
-        let spelt = |release| spelt(release, &like);
+        // An operator of OpenShift writes no `v`.
+        let spelt = |release| spelt(release, &like)[1..].to_owned();
         self.json =
             serde_json::from_str(&self.json.to_string().replace(&spelt(self.release), &spelt(to))).unwrap();
         self.release = to;
@@ -89,6 +119,12 @@ impl Unit {
     /// The name of the DaemonSet of a pod.
     pub(super) fn owner(&self) -> Option<&str> {
         self.json["metadata"]["ownerReferences"][0]["name"].as_str()
+    }
+
+    /// Whether it is a kubelet, or a static kube-proxy.
+    pub(super) fn is_of_node(&self) -> bool {
+        let is_static = self.json["metadata"]["ownerReferences"][0]["kind"] == "Node";
+        self.component == "kubelet" || self.component == "kube-proxy" && is_static
     }
 
     pub(super) fn is_server(&self) -> bool {
@@ -121,15 +157,8 @@ impl World {
         let mut lags = lags.iter();
         let units = objects
             .chain([("server", "", json!(cluster.server))])
-            .map(|(component, node, json)| {
-                let (component, node) = (component.to_owned(), node.to_owned());
-                let mut unit = Unit {
-                    component,
-                    node,
-                    release: (0, 0, 0),
-                    json,
-                };
-                unit.release = release(unit.text().as_str().unwrap().rsplit(':').next().unwrap());
+            .map(Unit::of)
+            .map(|mut unit| {
                 if unit.component == "kubelet" && !unit.is_server() {
                     let ((minor, patch, build), lag) = (unit.release, lags.next().unwrap());
                     unit.set((minor - lag.0, patch - lag.1, build));
@@ -137,6 +166,31 @@ impl World {
                 unit
             });
         Self(units.collect())
+    }
+
+    /// A healthy cluster as its installer builds it, from `tests/stock`.
+    pub(super) fn stock(name: &str) -> Self {
+        let text = std::fs::read_to_string(stock_file(name)).unwrap();
+        let mut documents = serde_json::Deserializer::from_str(&text).into_iter::<Value>();
+        let [list, version] = [(); 2].map(|()| documents.next().unwrap().unwrap());
+        let objects = list["items"].as_array().unwrap().iter().map(|json| {
+            let name = json["metadata"]["name"].as_str().unwrap();
+            let container = &json["spec"]["containers"][0];
+            let has_tag = container["image"].as_str().is_some_and(|it| it.contains(":v1."));
+            let (component, node) = match (json["kind"].as_str().unwrap(), container["name"].as_str()) {
+                ("Node", _) => ("kubelet", name),
+                ("ControlNode", _) => ("kube-apiserver", name),
+                ("ClusterOperator", _) => (name, ""),
+                ("Pod", Some(own)) if has_tag => {
+                    let known = COMPONENTS.into_iter().find(|it| own.ends_with(it));
+                    (known.unwrap_or(OTHER), json["spec"]["nodeName"].as_str().unwrap())
+                }
+                _ => (OTHER, ""),
+            };
+            (component, node, json.clone())
+        });
+        let server = ("server", "", version["serverVersion"]["gitVersion"].clone());
+        Self(objects.chain([server]).map(Unit::of).collect())
     }
 
     fn with_pod(mut self, pod: objects::Object, release: Release) -> Self {
@@ -221,10 +275,10 @@ impl World {
         let is_hop = kind == "hop" || is_patch && kind == "controlPlane";
         let platform = report["platform"]["name"].as_str().unwrap_or_default();
         let carries_kube_proxy =
-            ["kubeadm", "talos", "aks", "doks", "lke", "cluster-api"].contains(&platform);
+            ["kubeadm", "talos", "aks", "doks", "lke", "cluster-api", "k0s"].contains(&platform);
         let order = |unit: &Unit| match unit.component.as_str() {
-            "kubelet" if kind == "kubeProxy" || !nodes.contains(&unit.node.as_str()) => None,
-            "kubelet" => Some(if unit.is_server() { 0 } else { 3 }),
+            _ if unit.is_of_node() && (kind == "kubeProxy" || !nodes.contains(&unit.node.as_str())) => None,
+            _ if unit.is_of_node() => Some(if unit.is_server() { 0 } else { 3 }),
             "kube-proxy" if is_patch && unit.owner() == Some(WINDOWS_PROXY) => {
                 (kind != "kubelets" && platform == "k0s").then_some(2)
             }
@@ -233,7 +287,7 @@ impl World {
                 .contains(&unit.node.as_str())
                 .then_some(2),
             "server" => is_hop.then_some(1),
-            "coredns" => None,
+            "coredns" | OTHER => None,
             CLOUD => (step["component"] == CLOUD).then_some(0),
             component => (is_hop || step["component"] == component).then_some(0),
         };

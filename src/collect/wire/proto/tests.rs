@@ -96,6 +96,7 @@ fn a_node_keeps_what_is_read_of_it() {
                 ..Meta::default()
             },
             cordoned: true,
+            shows_taints: true,
             taints: vec![Taint {
                 key: "virtual-kubelet.io/provider".to_owned(),
                 value: "x".to_owned(),

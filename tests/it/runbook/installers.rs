@@ -1,0 +1,320 @@
+//! Stock clusters with one thing changed, and what is special about their installers.
+
+use serde_json::{Value, json};
+
+use super::clusters::{Page, of, run_text};
+use super::followed::follow;
+use super::world::{CLOUD, Unit, World};
+
+const GROUP: &str = "kops.k8s.io/instancegroup";
+
+impl World {
+    fn page(&self, words: &str) -> Page {
+        Page(self.ask(&format!("{words} -o runbook")))
+    }
+
+    fn changed(mut self, is_such: impl Fn(&Unit) -> bool, change: impl Fn(&mut Unit)) -> Self {
+        self.0.iter_mut().filter(|it| is_such(it)).for_each(change);
+        self
+    }
+
+    fn without_label(self, node: &str, key: &str) -> Self {
+        self.changed(kubelet(node), |it| {
+            it.json["metadata"]["labels"]
+                .as_object_mut()
+                .unwrap()
+                .remove(key)
+                .unwrap();
+        })
+    }
+
+    /// Its runbook, and those of the two files that `save` writes.
+    fn pages_when_saved(&self, words: &str) -> [Page; 3] {
+        let server = self.0.last().unwrap().json.as_str().unwrap();
+        let words = format!("{words} -o runbook");
+        let of_file = |save| {
+            let ran = run_text(&self.ask(save), server, words.split(' '));
+            Page(String::from_utf8(ran.stdout).unwrap())
+        };
+        [
+            Page(self.ask(&words)),
+            of_file("save -"),
+            of_file("save - --redact"),
+        ]
+    }
+
+    fn passes(&self, words: &str) -> bool {
+        self.run(words.split(' ')).status.success()
+    }
+}
+
+fn kubelet(node: &str) -> impl Fn(&Unit) -> bool {
+    move |it| it.component == "kubelet" && it.node == node
+}
+
+#[test]
+fn kops_rolls_nodes_without_a_group_by_their_role_and_waits_for_that_role() {
+    for page in World::stock("kops-135-aws").pages_when_saved("-t 1.36 --finish-nodes") {
+        page.has_in_order(&[
+            "node-role.kubernetes.io/control-plane==1.36",
+            "kops get instances",
+            "--instance-group-roles=node --yes",
+            "wait node-role.kubernetes.io/node==1.36",
+        ])
+        .lacks("kubectl drain")
+        .lacks("pool/");
+    }
+    World::stock("kops-136-aws")
+        .page("-t 1.36 --finish-nodes")
+        .has("--instance-group nodes-eu-west-1a")
+        .lacks("--instance-group-roles=node");
+}
+
+#[test]
+fn the_roll_of_a_role_takes_labelled_and_excluded_nodes_along() {
+    let world = World::stock("kops-136-aws").without_label("i-0ac0aac6bfb92e0d8", GROUP);
+    let words = "-t 1.36 --finish-nodes";
+    let step = world.page(words).step(2);
+    step.has("**Nodes**: 2 nodes")
+        .lacks("--instance-group n")
+        .lacks("pool/");
+    assert_eq!(step.blocks().len(), 1);
+    follow(world.clone(), words, None);
+    world
+        .page(&format!("{words} --exclude pool/nodes-eu-west-1b"))
+        .step(2)
+        .has("This step also replaces 1 node: pool nodes-eu-west-1b");
+}
+
+#[test]
+fn a_manager_that_no_kops_would_choose_is_pinned_and_gets_its_steps() {
+    let at =
+        |minor| World::stock("kops-135-aws").changed(|it| it.component == CLOUD, |it| it.set((minor, 0, 0)));
+    let pinned = at(32);
+    assert!(!pinned.passes("-t 1.36") && !pinned.passes("-t 1.35 --verify"));
+    for step in pinned.page("-t 1.37").steps() {
+        step.has("Raise `spec.cloudControllerManager.image`");
+    }
+    follow(pinned, "-t 1.37", None);
+    // It is four behind the target, but only two behind today.
+    assert!(at(33).passes("-t 1.37"));
+    at(33).page("-t 1.37").lacks("wait cloud-controller-manager");
+}
+
+#[test]
+fn kubespray_gets_its_plays_and_nothing_of_kubeadm_by_hand() {
+    for page in World::stock("kubespray").pages_when_saved("-t 1.35 --finish-nodes") {
+        page.has_in_order(&[
+            "skip no minor release",
+            "## Step 1",
+            "--encryption-provider-config",
+            "--force --delete-emptydir-data",
+            "playbooks/facts.yml",
+            "kube_control_plane:etcd",
+            "## Step 2",
+            "serial",
+            "--limit 'kube_node:!kube_control_plane:!etcd'",
+        ])
+        .lacks("apt-get")
+        .lacks("kubeadm")
+        .lacks("imageTag")
+        .step(2)
+        .has("2 nodes");
+    }
+    let plan = &World::stock("kubespray").report("-t 1.35")["plan"];
+    assert_eq!(plan["steps"][0]["drain"], true);
+    let without_kubeadm = World::stock("kubespray").changed(
+        |it| it.component == "kube-apiserver",
+        |it| it.json["metadata"]["annotations"] = json!({}),
+    );
+    without_kubeadm.page("-t 1.35").lacks("kube_version");
+}
+
+#[test]
+fn a_version_below_the_control_planes_never_reaches_its_nodes_on_kubespray() {
+    let old = |node| World::stock("kubespray").changed(kubelet(node), |it| it.set((31, 1, 0)));
+    let words = "-t 1.35 --node-step one";
+    old("node4").page(words).step(1).has_in_order(&[
+        "-e kube_version=1.32",
+        "NAMES:!kube_control_plane:!etcd",
+        "Keep this version out of the inventory",
+        "`node4`",
+    ]);
+    old("node1")
+        .page(words)
+        .step(1)
+        .has("`kube_version` to `1.34.3`")
+        .lacks("-e kube_version");
+}
+
+#[test]
+fn a_node_that_an_interrupted_play_left_cordoned_gets_a_checkbox() {
+    let cordon = |it: &mut Unit| it.json["spec"]["unschedulable"] = true.into();
+    let world = World::stock("kubespray").changed(kubelet("node4"), cordon);
+    world
+        .page("-t 1.35 --finish-nodes")
+        .has_in_order(&["kubectl uncordon node4", "## Step 1"]);
+}
+
+#[test]
+fn kubespray_needs_the_patch_of_etcd_one_minor_later() {
+    let world = World::stock("kubeadm-3-hosts-132").changed(
+        |it| it.component == "kube-apiserver",
+        |it| {
+            it.json["spec"]["containers"][0]["args"] = json!(["--client-ca-file=/etc/kubernetes/ssl/ca.crt"])
+        },
+    );
+    assert_eq!(world.report("-t 1.34")["risks"], json!([]));
+    let page = world.page("-t 1.35");
+    page.lacks("imageTag")
+        .step(3)
+        .has("3.5.26")
+        .has("running patch of 1.34");
+}
+
+#[test]
+fn the_patch_of_etcd_has_one_checkbox_with_the_minor_that_runs_by_then() {
+    let world = World::stock("kubeadm-3-hosts-132");
+    let remedy = world.report("-t 1.35")["risks"][0]["remediation"].to_string();
+    assert!(remedy.contains("running patch of 1.33"), "{remedy}");
+    let step = world.page("-t 1.35").step(2);
+    let advising: Vec<&str> = step
+        .0
+        .split("\n- [ ] ")
+        .filter(|it| it.contains("an image of 3.5.26"))
+        .collect();
+    assert_eq!(advising.len(), 1, "{}", step.0);
+    Page(advising[0].to_owned()).has_in_order(&[
+        "**Risk**",
+        "running patch of 1.33",
+        "in this step",
+        "--etcd-upgrade=false",
+    ]);
+}
+
+#[test]
+fn a_node_with_the_label_or_a_kube_apiserver_pod_is_of_the_control_plane() {
+    let stock = World::stock("kubeadm-3-hosts-135");
+    let unlabelled = stock
+        .clone()
+        .without_label("cp-2", "node-role.kubernetes.io/control-plane");
+    let mut podless = stock;
+    podless
+        .0
+        .retain(|it| it.component != "kube-apiserver" || it.node != "cp-2");
+    for world in [&unlabelled, &podless] {
+        let page = world.page("-t 1.36 --finish-nodes");
+        page.step(1)
+            .has("control-plane,node/cp-2=1.35")
+            .has("control-plane,node/cp-2=1.36");
+        page.step(2).has("**Node cp-2**");
+    }
+    follow(unlabelled, "-t 1.36 --finish-nodes", None);
+}
+
+#[test]
+fn leases_hold_a_wait_on_a_dump_only_if_nodes_could_show_more() {
+    let eks = World::stock("eks");
+    assert!(eks.passes("wait control-plane=1.34") && !eks.passes("wait control-plane=1.35"));
+    Page(eks.ask("-t 1.35"))
+        .has("the input has only 1 server version")
+        .lacks("answered");
+    let mut hidden = World::stock("kubeadm-3-hosts-135");
+    hidden
+        .0
+        .retain(|it| !it.component.starts_with("kube-") || it.component == "kube-proxy");
+    assert!(!hidden.passes("wait control-plane=1.35"));
+}
+
+#[test]
+fn autopilot_has_one_checkbox_for_all_pools_and_rosa_names_its_provider() {
+    let step = World::stock("gke-autopilot")
+        .page("-t 1.36 --finish-nodes")
+        .step(2);
+    step.has("**Nodes**: 2 nodes")
+        .has("wait nodes=1.36")
+        .lacks("nap-");
+    assert_eq!(step.blocks().len(), 1);
+    World::stock("rosa-hcp")
+        .page("-t 1.34 --finish-nodes")
+        .step(2)
+        .has("On ROSA or ARO");
+}
+
+#[test]
+fn only_a_node_that_joined_oke_by_hand_has_the_risk_of_its_cri_o() {
+    let mut oke = of("oke");
+    let mut own = oke.nodes[0].clone().label("node-role.kubernetes.io/node", "");
+    (own.name, own.json["metadata"]["annotations"]) = ("own".to_owned(), json!({}));
+    oke.nodes.push(own);
+    for node in &mut oke.nodes {
+        node.json["status"]["nodeInfo"]["containerRuntimeVersion"] = "cri-o://1.33.1".into();
+    }
+    let risks = &oke.report("-t 1.34 --verify")["risks"];
+    assert_eq!((&risks[0]["nodes"], &risks[1]), (&json!(["own"]), &Value::Null));
+}
+
+/// One control plane node with these taints, and one worker.
+fn small(has_uid: bool, spec: Value) -> World {
+    let mut world = World::stock("kubeadm-1-host");
+    let second = world
+        .0
+        .iter()
+        .rfind(|it| it.component == "kubelet")
+        .unwrap()
+        .node
+        .clone();
+    world.0.retain(|it| it.node != second);
+    world
+        .changed(kubelet("cp-1"), |it| it.json["spec"] = spec.clone())
+        .changed(
+            |it| has_uid && it.component == "kubelet",
+            |it| it.json["metadata"]["uid"] = it.node.clone().into(),
+        )
+}
+
+#[test]
+fn a_whole_control_plane_node_takes_pods_unless_a_taint_keeps_them_away() {
+    let taint =
+        |effect| json!({"taints": [{"key": "node-role.kubernetes.io/control-plane", "effect": effect}]});
+    for (has_uid, spec, takes_pods) in [
+        (true, json!({}), true),
+        (true, taint("PreferNoSchedule"), true),
+        (true, taint("NoSchedule"), false),
+        (true, taint(""), false),
+        (true, Value::Null, false),
+        (false, json!({}), false),
+    ] {
+        for page in small(has_uid, spec.clone()).pages_when_saved("-t 1.35 --finish-nodes") {
+            assert_eq!(page.0.contains("No other node"), !takes_pods, "{has_uid} {spec}");
+        }
+    }
+}
+
+#[test]
+fn a_file_that_was_saved_earlier_does_not_show_taints() {
+    let saved = small(true, json!({})).ask("save -");
+    let earlier = saved.replace(r#""showsTaints":true,"#, "");
+    assert_ne!(saved, earlier);
+    let ran = run_text(
+        &earlier,
+        "v1.34.3",
+        "-t 1.35 --finish-nodes -o runbook".split(' '),
+    );
+    Page(String::from_utf8(ran.stdout).unwrap()).has("No other node");
+}
+
+#[test]
+fn a_risk_goes_on_in_lower_case_after_not_done() {
+    let cordon = |it: &mut Unit| it.json["spec"]["unschedulable"] = true.into();
+    let world =
+        World::stock("kubeadm-1-host").changed(|it| it.component == "kubelet" && !it.is_server(), cordon);
+    let world = world.changed(
+        |it| it.node.starts_with("worker"),
+        |it| {
+            it.json =
+                serde_json::from_str(&it.json.to_string().replace("worker-", &"worker-".repeat(12))).unwrap()
+        },
+    );
+    Page(world.ask("-t 1.34 --finish-nodes --verify")).has("NOT DONE for 1.34: every worker is cordoned");
+}
