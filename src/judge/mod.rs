@@ -5,7 +5,10 @@ mod advice;
 mod error;
 #[cfg(feature = "live")]
 mod live;
+mod mending;
 mod options;
+mod plans;
+mod progress;
 mod risks;
 mod seen;
 mod snapshot;

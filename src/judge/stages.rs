@@ -1,20 +1,23 @@
-//! The program in short: the objects are read into an inventory and judged, path and plan are made, the report is put
-//! together, and the advice for the steps and their risks are added. The stages meet only here. The first ones
-//! return values, and the last ones add to the [`Judgement`].
+//! The program in short. Each stage takes what it reads and returns its value, and they meet only here: the inventory,
+//! its assessment, the plans, the progress, the advice, the risks, and from all of them the [`Judgement`].
 
 use super::error::Error;
 use super::options::Options;
+use super::plans::Plans;
+use super::progress::Progress;
+use super::risks::Known;
 use super::seen::Seen;
 use super::snapshot::Snapshot;
-use super::{advice, risks, waivers};
 use crate::inventory::{Inventory, assumption, gaps};
 use crate::plan::rest::Rest;
-use crate::plan::steps::{Planned, Step};
-use crate::plan::{self, PlanOptions, walk};
+use crate::plan::steps::Step;
+use crate::plan::walk;
 use crate::policy::goal::Goal;
 use crate::policy::rules::rollout;
 use crate::policy::{self, platforms};
-use crate::report::{self, AsRead, Judgement, ReportParts, Source};
+use crate::report::good_until::GoodUntil;
+use crate::report::{self, AsRead, Expects, Judgement, ReportParts, Source};
+use crate::risks;
 
 /// Checks a cluster against the version skew policy, and plans the way to the target.
 ///
@@ -57,78 +60,87 @@ impl Seen {
         let (inventory, mut assumed) = assumption::assume(self.inventory, &options.assume)
             .map_err(|error| Error::unmatched("--assume", &error))?;
         assumed.extend(walk::assumed(done));
-        let mut own = walk::after(inventory, done);
+        let mut inventory = walk::after(inventory, done);
         if options.question.rollback {
-            own.forget_starts(|_, _| true);
+            inventory.forget_starts(|_, _| true);
         }
-        let inventory = &own;
 
-        let policy = platforms::choose(&options.policy, inventory);
-        let (question, reached) = options.question_for(inventory)?;
-        let staged = rollout::reached(&options.question, inventory);
-        let assessment = policy::evaluate_by(policy::rules::ALL, inventory, &policy, &question, staged);
-        let plan_flags = PlanOptions {
-            rollout: question.rollout.clone(),
-            ..options.plan.clone()
-        };
-        let rest = Goal::of(&options.question, inventory, reached.is_some())
-            .map(|goal| Rest::of(goal, options.question.rollback, (inventory, &policy), &plan_flags));
+        let policy = platforms::choose(&options.policy, &inventory);
+        let (question, reached) = options.question_for(&inventory)?;
+        let staged = rollout::reached(&options.question, &inventory);
+        let assessment = policy::evaluate_by(policy::rules::ALL, &inventory, &policy, &question, staged);
+        let mut flags = options.plan.clone();
+        flags.rollout.clone_from(&question.rollout);
+        let rest = Goal::of(&options.question, &inventory, reached.is_some())
+            .map(|goal| Rest::of(goal, options.question.rollback, (&inventory, &policy), &flags));
         if let Some((names, rest)) = question.rollout.as_ref().zip(rest.as_ref()) {
-            check_rollout(names, &rest.goal, inventory, options)?;
+            check_rollout(names, &rest.goal, &inventory, options)?;
         }
-        let planned = (rest.as_ref())
-            .and_then(|rest| plan::if_needed(rest, inventory, &policy, &assessment, plan_flags));
-        let (plan, plan_facts) = planned.unzip();
-        let obstacle = plan.as_ref().and_then(Planned::obstacle);
-        let path = plan::path::path(inventory, &policy, &question, &assessment, obstacle);
-        let failing_today = assessment.failing_today(options.question.fail_on);
+        let (plans, assessment) = Plans::of(rest.as_ref(), &inventory, &policy, &question, assessment, flags);
+        let expects = options.expects();
+        let progress = Progress::of(rest, &inventory, &assessment, &plans, expects, reached.is_some());
 
-        let (report, assessed) = report::assemble(ReportParts {
+        let known = Known {
+            inventory: &inventory,
+            options,
+            assessment: &assessment,
+            progress: &progress,
+        };
+        let advice = known.advice(&plans, &policy, &self.source, self.cluster_entry);
+        let plans = plans.advised(&advice);
+        let (risks, waivers) = known.risks(&plans, &advice);
+        let drains = advice.drains();
+        let mut unchecked = risks::unchecked(&inventory, options.check_drains);
+        unchecked.retain(|it| options.check_drains || drains || !it.is_about_drains());
+        let is_strict = options.fail_on_risk && !options.question.allow_incomplete;
+        let lacks_drain_check = drains && risks::unchecked_drains(&inventory.extras).next().is_some();
+        let accepted = known.waivers(waivers, drains && !lacks_drain_check);
+
+        let (has_table_rows, lacks_operators) = (inventory.extras.has_table_rows, inventory.lacks_operators);
+        let failing_today =
+            (expects == Expects::End).then(|| assessment.failing_today(options.question.fail_on));
+        let report = report::assemble(ReportParts {
             inventory,
-            question: &question,
             assessment,
             policy: &policy,
-            path,
-            plan,
+            path: plans.path,
+            plan: plans.plan,
+            no_plan: plans.no_plan,
+            mending: plans.mending,
+            is_left: &|node| progress.rest.as_ref().is_some_and(|rest| rest.is_left(node)),
+            failing_today: failing_today.unwrap_or_default(),
+            fail_on_skip: options.fail_on_skip,
+            accepted,
             source: self.source,
             assumed,
             excluded: self.excluded,
         });
-        let patched = rest
-            .as_ref()
-            .and_then(|rest| plan::patch::with_patch(report.plan.as_ref(), rest, inventory));
-        let mut judgement = Judgement {
-            patched,
+        let judgement = Judgement {
+            good_until: GoodUntil::of(&report.nodes, &policy),
+            report,
+            plan_facts: plans.facts,
+            patched: plans.patched,
+            advice,
             masker: self.masker,
-            read_at: self.read_at,
-            plan_facts: plan_facts.unwrap_or_default(),
-            has_table_rows: inventory.extras.has_table_rows,
-            lacks_operators: inventory.lacks_operators,
+            risks,
+            unchecked,
+            lacks_drain_check,
+            requires_drain_check: drains && options.check_drains && is_strict,
+            has_table_rows,
+            lacks_operators,
             reached,
-            expects: options.expects(),
+            rest: progress.rest,
+            behind: progress.behind,
+            outcome: progress.outcome,
+            expects,
             unmatched_excludes: self.unmatched_excludes,
+            cordoned_hosts: progress.cordoned_hosts,
+            leaving: progress.leaving,
+            servers: progress.servers,
             as_read: as_read.flatten(),
-            ..Judgement::new(report)
+            read_at: self.read_at,
         };
-        judgement.show_controllers(inventory);
-        judgement.settle_progress(rest, inventory);
-        let foreseen = advice::Foreseen {
-            stopping: risks::replacing_commands(&judgement, inventory, options),
-            without_kube_proxy: risks::without_kube_proxy(&judgement, inventory, options),
-        };
-        advice::add(
-            &mut judgement,
-            inventory,
-            foreseen,
-            self.cluster_entry,
-            &policy,
-            options,
-        );
-        risks::add(&mut judgement, inventory, options);
-        waivers::add(&mut judgement, inventory, options);
-        judgement.add_rows(own, &assessed, &policy);
-        judgement.settle_gate(&failing_today, options.fail_on_skip);
-        Ok(judgement)
+        Ok(judgement.gated())
     }
 }
 
@@ -138,7 +150,7 @@ fn check_rollout(
     inventory: &Inventory,
     options: &Options,
 ) -> Result<(), Error> {
-    let unchecked = crate::risks::unchecked(inventory, false);
+    let unchecked = risks::unchecked(inventory, false);
     let is_excused = options.is_one_of_many
         || options.question.rollback
         || unchecked.iter().any(|it| !it.is_about_drains());

@@ -2,34 +2,36 @@
 
 use std::collections::BTreeSet;
 
-use super::options::Options;
+use super::risks::Known;
 use crate::inventory::{Inventory, selector};
 use crate::policy::rules::{self, About};
 use crate::policy::target::TargetAsked;
-use crate::policy::waivers::{Waiver, WaiverState};
-use crate::report::{Expects, Judgement};
+use crate::policy::waivers::{Accepted, Waiver, WaiverState};
+use crate::report::Expects;
 use crate::risks::{self, Needs};
 
-pub(super) fn add(judgement: &mut Judgement, inventory: &Inventory, options: &Options) {
-    let mut waivers = std::mem::take(&mut judgement.report.accepted);
-    for accepted in &mut waivers {
-        accepted.is_checked = is_checked(&accepted.waiver.key, judgement, options);
-        if accepted.state == WaiverState::Expired {
-            accepted.former_nodes = nodes(&accepted.waiver, inventory);
+impl Known<'_> {
+    pub(super) fn waivers(&self, mut waivers: Vec<Accepted>, has_checked_drains: bool) -> Vec<Accepted> {
+        for accepted in &mut waivers {
+            accepted.is_checked = is_checked(&accepted.waiver.key, self, has_checked_drains);
+            if accepted.state == WaiverState::Expired {
+                accepted.former_nodes = nodes(&accepted.waiver, self.inventory);
+            }
         }
+        waivers
     }
-    judgement.report.accepted = waivers;
 }
 
 /// One file serves all gates of a pipeline, so a waiver that this question has no use for may be needed by the next.
-fn is_checked(key: &str, judgement: &Judgement, options: &Options) -> bool {
-    let target = judgement.target.as_ref();
-    let upgrades = target.and_then(TargetAsked::hop) > judgement.control_plane.newest;
+fn is_checked(key: &str, known: &Known<'_>, has_checked_drains: bool) -> bool {
+    let (assessment, options) = (known.assessment, known.options);
+    let target = assessment.target.as_ref();
+    let upgrades = target.and_then(TargetAsked::hop) > assessment.apiservers.map(|it| it.hi);
     let has_run = match (risks::check_named(key), rules::named(key)) {
         (Some(check), _) => match check.needs {
             Needs::Nothing => true,
             Needs::Upgrade => upgrades,
-            Needs::Drains => judgement.advice.drains() && !judgement.lacks_drain_check,
+            Needs::Drains => has_checked_drains,
         },
         (None, Some(rule)) => match rule.about {
             About::Today => true,
@@ -41,7 +43,7 @@ fn is_checked(key: &str, judgement: &Judgement, options: &Options) -> bool {
         },
         (None, None) => false,
     };
-    has_run && judgement.expects != Expects::End && !judgement.not_assessed.iter().any(|gap| gap.required)
+    has_run && options.expects() != Expects::End && !assessment.gaps.iter().any(|gap| gap.required)
 }
 
 /// The nodes that it names, or those of its pool, in lower case.

@@ -1,138 +1,105 @@
-//! Puts a report together from the inventory and its judgement, in the order in which everything is shown. It judges
-//! nothing; if the plan stops before the target, the judgement is updated first.
+//! Puts a report together from the values of the stages, in the order in which everything is shown.
 
 use std::collections::BTreeSet;
 
 use foldhash::HashMap;
 
-use super::mending::Mending;
-use super::rows::stray;
-use super::{ControlPlane, FindingRow, InstanceRow, OutToday, PolicyInForce, ReadVersion, Report, Source};
+use super::controllers::with_controllers;
+use super::rows::{rows, stray};
+use super::{
+    ControlPlane, FindingRow, InstanceRow, OutToday, PolicyInForce, ReadVersion, Report, Severity, Source,
+};
 use crate::inventory::assumption::{Assumed, Excluded};
 use crate::inventory::component::Component;
 use crate::inventory::version::Version;
 use crate::inventory::{Instance, InstanceSource, Inventory};
 use crate::plan::path::PathHop;
-use crate::plan::steps::{Obstacle, Planned, Step};
-use crate::policy::assessment::{AssessedNode, Assessment};
-use crate::policy::evidence::{Evidence, Limit, NoLegalPlan};
+use crate::plan::steps::{NoPlan, Plan};
+use crate::policy::assessment::Assessment;
+use crate::policy::evidence::{Evidence, Limit};
 use crate::policy::finding::Finding;
-use crate::policy::gate::Gate;
-use crate::policy::question::Question;
-use crate::policy::rules::Rule;
 use crate::policy::skew_policy::Policy;
-use crate::policy::waivers::Acceptance;
+use crate::policy::target::TargetKind;
+use crate::policy::waivers::Accepted;
 
 /// The parts of a report.
-#[derive(Debug)]
 pub struct ReportParts<'a> {
-    pub inventory: &'a Inventory,
-    pub question: &'a Question,
+    /// The rows take its text without a copy.
+    pub inventory: Inventory,
     pub assessment: Assessment,
     pub policy: &'a Policy,
     pub path: Vec<PathHop>,
-    pub plan: Option<Planned>,
+    pub plan: Option<Plan>,
+    pub no_plan: Option<NoPlan>,
+    /// For each finding of the assessment, the numbers of the steps that resolve it.
+    pub mending: Vec<Vec<usize>>,
+    /// Whether something on the node with this name has not reached the goal.
+    pub is_left: &'a dyn Fn(&str) -> bool,
+    /// With `--verify`: the keys of the findings that would fail the gate without a target. They fail this one too.
+    pub failing_today: BTreeSet<String>,
+    /// Whether a path over several minors fails the gate.
+    pub fail_on_skip: bool,
+    pub accepted: Vec<Accepted>,
     pub source: Source,
     pub assumed: Vec<Assumed>,
     pub excluded: Vec<Excluded>,
 }
 
-/// Puts the report together, whatever the order of the input. Its [`rows`](super::rows()) are still missing, and the
-/// second result is for them.
-pub fn assemble(parts: ReportParts<'_>) -> (Report, Vec<AssessedNode>) {
-    let ReportParts {
-        inventory,
-        question,
-        assessment,
-        policy,
-        path,
-        plan,
-        source,
-        assumed,
-        excluded,
-    } = parts;
-    let (plan, no_plan) = match plan {
-        Some(Planned::Plan(plan)) => (Some(*plan), None),
-        Some(Planned::None(why)) => (None, Some(why)),
-        None => (None, None),
-    };
-    let assessment = match plan.as_ref().and_then(|plan| plan.obstacle.as_ref()) {
-        Some(obstacle) => assessment.without_a_plan(stop(obstacle), question),
-        None => assessment,
-    };
-    let control_plane = control_plane(inventory, &assessment);
-    let out_today = out_today(&assessment.findings);
-    let strays = inventory.stray_proxies.iter().map(stray).collect();
-    let Assessment {
-        target,
-        columns,
-        findings,
-        gaps,
-        verdict,
-        in_policy,
-        gate,
-        accepted,
-        lagging_kubelets,
-        lagging_managers,
-        rows,
-        ..
-    } = assessment;
-    let steps = plan.as_ref().map_or(&[][..], |plan| plan.steps.as_slice());
-    let findings = findings_of(inventory, policy, gate, &accepted, steps, findings);
-    let report = Report {
-        source,
+/// Puts the report together, whatever the order of the input.
+pub fn assemble(parts: ReportParts<'_>) -> Report {
+    let (inventory, assessment) = (parts.inventory, parts.assessment);
+    let control_plane = control_plane(&inventory, &assessment);
+    let out_today = OutToday::of(&assessment.findings);
+    let findings = finding_rows(&inventory, assessment.findings, parts.mending, |it| {
+        let is_skip = parts.fail_on_skip && matches!(it.evidence, Evidence::Path(_));
+        (is_skip || assessment.gate.fails_on(it.severity)) && !assessment.accepted.covers(it)
+            || it.severity > Severity::Info && parts.failing_today.contains(&*it.key())
+    });
+    // Before a move between minors the problems are what blocks it. After that, and for a patch, they are what is left.
+    let kind = assessment.target.as_ref().map(|it| it.kind);
+    let is_ahead = matches!(kind, Some(TargetKind::Hop(_) | TargetKind::Rollback(_)));
+    let is_left = |node: &str| !is_ahead && (parts.is_left)(node);
+    Report {
+        source: parts.source,
         policy: PolicyInForce {
-            name: policy.name.clone(),
-            source: policy.source.clone(),
-            detected_from: policy.detected_from.clone(),
+            name: parts.policy.name.clone(),
+            source: parts.policy.source.clone(),
+            detected_from: parts.policy.detected_from.clone(),
         },
         platform: inventory.platform.clone(),
         product: inventory.product,
         server_version: inventory.server_version.clone(),
-        target,
-        verdict,
-        in_policy,
+        target: assessment.target,
+        verdict: assessment.verdict,
+        in_policy: assessment.in_policy,
         out_today,
-        gate,
+        gate: assessment.gate,
         control_plane,
         kubectl: inventory.kubectl.as_ref().map(read),
-        columns,
-        nodes: Vec::new(),
-        stray_kube_proxies: strays,
-        path,
-        plan,
-        no_plan,
+        columns: assessment.columns,
+        stray_kube_proxies: inventory.stray_proxies.iter().map(stray).collect(),
+        nodes: rows(inventory, &assessment.rows, &findings, &assessment.gaps, is_left),
+        path: parts.path,
+        plan: parts.plan,
+        no_plan: parts.no_plan,
         findings,
-        not_assessed: gaps,
-        lagging_kubelets,
-        lagging_managers,
-        assumed,
-        excluded,
-        accepted: accepted.waivers,
-    };
-    (report, rows)
-}
-
-/// The obstacle of a plan, as evidence.
-fn stop(obstacle: &Obstacle) -> NoLegalPlan {
-    NoLegalPlan {
-        before: obstacle.hop,
-        object: obstacle.object.clone(),
-        rule: obstacle.rule.map(Rule::key),
+        not_assessed: assessment.gaps,
+        lagging_kubelets: assessment.lagging_kubelets,
+        lagging_managers: assessment.lagging_managers,
+        assumed: parts.assumed,
+        excluded: parts.excluded,
+        accepted: parts.accepted,
     }
 }
 
-fn findings_of(
+fn finding_rows(
     inventory: &Inventory,
-    policy: &Policy,
-    gate: Gate,
-    accepted: &Acceptance,
-    steps: &[Step],
     findings: Vec<Finding>,
+    mending: Vec<Vec<usize>>,
+    fails_gate: impl Fn(&Finding) -> bool,
 ) -> Vec<FindingRow> {
     let pools: HashMap<_, _> = inventory.nodes.iter().map(|it| (&it.name, &it.pool)).collect();
-    let mending = Mending::new(steps, inventory, policy);
-    let row = |finding: Finding| {
+    let row = |(finding, steps): (Finding, Vec<usize>)| {
         let nodes = finding.evidence.nodes();
         let of_nodes: BTreeSet<&str> = nodes.iter().filter_map(|it| pools.get(it)?.as_deref()).collect();
         let (limit, upstream_limit) = limits(&finding.evidence);
@@ -145,13 +112,13 @@ fn findings_of(
             versions: finding.evidence.versions(),
             limit,
             upstream_limit,
-            steps: mending.steps(&finding.evidence),
+            steps,
             citations: finding.citations(),
-            fails_gate: gate.fails_on(finding.severity) && !accepted.covers(&finding),
+            fails_gate: fails_gate(&finding),
             evidence: finding.evidence,
         }
     };
-    findings.into_iter().map(row).collect()
+    findings.into_iter().zip(mending).map(row).collect()
 }
 
 /// The number of minors that the broken limit allows, and the number that upstream allows.
@@ -164,25 +131,26 @@ pub(super) fn limits(evidence: &Evidence) -> (Option<u16>, Option<u16>) {
     }
 }
 
-/// What is out of policy today: nodes, and control-plane components.
-fn out_today(findings: &[Finding]) -> OutToday {
-    let mut nodes = BTreeSet::new();
-    let mut components = BTreeSet::new();
-    for finding in findings.iter().filter(|finding| finding.is_out_of_policy_today()) {
-        let named = finding.evidence.nodes();
-        match finding.rule.component {
-            Some(component @ (Component::Kubelet | Component::KubeProxy)) if named.is_empty() => {
-                components.insert(component);
-            }
-            None | Some(Component::Kubelet | Component::KubeProxy) => nodes.extend(named),
-            Some(component) => {
-                components.insert(component);
+impl OutToday {
+    pub(crate) fn of(findings: &[Finding]) -> Self {
+        let mut nodes = BTreeSet::new();
+        let mut components = BTreeSet::new();
+        for finding in findings.iter().filter(|finding| finding.is_out_of_policy_today()) {
+            let named = finding.evidence.nodes();
+            match finding.rule.component {
+                Some(component @ (Component::Kubelet | Component::KubeProxy)) if named.is_empty() => {
+                    components.insert(component);
+                }
+                None | Some(Component::Kubelet | Component::KubeProxy) => nodes.extend(named),
+                Some(component) => {
+                    components.insert(component);
+                }
             }
         }
-    }
-    OutToday {
-        nodes: nodes.into_iter().collect(),
-        components: components.into_iter().collect(),
+        Self {
+            nodes: nodes.into_iter().collect(),
+            components: components.into_iter().collect(),
+        }
     }
 }
 
@@ -202,7 +170,7 @@ fn control_plane(inventory: &Inventory, assessment: &Assessment) -> ControlPlane
         running: inventory.running,
         min_compatibility: inventory.min_compatibility,
         answers: answers(inventory),
-        instances,
+        instances: with_controllers(instances, inventory),
     }
 }
 

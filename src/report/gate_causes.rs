@@ -1,7 +1,5 @@
 //! Why the gate fails. The gate of a judgement is settled here, from these causes alone, and every format names them.
 
-use std::collections::BTreeSet;
-
 use super::judgement::{Expects, Judgement, Outcome};
 use super::model::{FindingRow, Report};
 use crate::inventory::gap::Gap;
@@ -138,25 +136,25 @@ impl Judgement {
         })
     }
 
+    /// Whether the answer is DONE.
+    pub(crate) fn is_done(&self) -> bool {
+        let is_expected = self.expects != Expects::Move || self.reached.is_some();
+        match self.verified() {
+            Some(verified) => verified == Verified::Done,
+            None => is_expected && self.outcome.has_nothing_left() && self.in_policy == Some(true),
+        }
+    }
+
     /// Whether `--fail-on-risk` is among the reasons.
     pub(crate) fn fails_on_risk(&self) -> bool {
         self.gate_causes()
             .any(|it| matches!(it, GateCause::Risk(_) | GateCause::Drains(_)))
     }
 
-    /// The last stage: the gate passes exactly if there is no cause. With `--verify`, the findings that fail without a
-    /// target are causes too, and with `--fail-on-skip` a path over several minors.
-    pub(crate) fn settle_gate(&mut self, failing_today: &BTreeSet<String>, fail_on_skip: bool) {
-        for finding in &mut self.report.findings {
-            if fail_on_skip && matches!(finding.evidence, Evidence::Path(_)) {
-                let mut waivers = self.report.accepted.iter();
-                finding.fails_gate = !waivers.any(|it| it.is_about(finding.rule, &finding.key));
-            } else if self.expects == Expects::End {
-                finding.fails_gate |=
-                    finding.severity > Severity::Info && failing_today.contains(&finding.key);
-            }
-        }
+    /// The last stage: the gate passes exactly if there is no cause.
+    pub(crate) fn gated(mut self) -> Self {
         let passed = self.gate_causes().next().is_none();
-        self.report.gate = self.report.gate.with_result(passed);
+        self.report.gate = self.gate.with_result(passed);
+        self
     }
 }

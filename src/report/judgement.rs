@@ -1,4 +1,4 @@
-//! The result of the entry point: the [`Report`], and what the later stages add to it.
+//! The result of the entry point: the [`Report`], and the values of the other stages.
 
 use std::ops::Deref;
 
@@ -95,35 +95,6 @@ pub struct Judgement {
 }
 
 impl Judgement {
-    /// The report before the later stages have added anything.
-    pub(crate) fn new(report: Report) -> Self {
-        Self {
-            report,
-            good_until: GoodUntil::default(),
-            plan_facts: PlanFacts::default(),
-            patched: None,
-            advice: Advice::default(),
-            masker: Masker::default(),
-            risks: Vec::new(),
-            unchecked: Vec::new(),
-            lacks_drain_check: false,
-            requires_drain_check: false,
-            has_table_rows: false,
-            lacks_operators: false,
-            reached: None,
-            rest: None,
-            behind: None,
-            outcome: Outcome::NoGoal,
-            expects: Expects::Move,
-            unmatched_excludes: Vec::new(),
-            cordoned_hosts: Vec::new(),
-            leaving: Vec::new(),
-            servers: Vec::new(),
-            as_read: None,
-            read_at: ReadAt::default(),
-        }
-    }
-
     /// Replaces `next` or `+N` by what it means now, so that a target does not move with the cluster.
     #[cfg_attr(
         not(any(feature = "live", feature = "tui")),

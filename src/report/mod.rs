@@ -9,10 +9,8 @@ pub mod fleet;
 mod gate_causes;
 pub(crate) mod good_until;
 mod judgement;
-mod mending;
 mod model;
 mod narrow;
-mod progress;
 mod rows;
 
 pub use crate::collect::location::Location;
@@ -35,5 +33,3 @@ pub use model::{
     ControlPlane, FindingRow, InstanceRow, Mode, NodeRow, OutToday, PolicyInForce, PoolRow, ProxyRow,
     ReadVersion, Report, Source, StrayProxy, Summary,
 };
-#[doc(hidden)]
-pub use rows::rows;

@@ -3,36 +3,25 @@
 use foldhash::HashSet;
 use smallvec::SmallVec;
 
-use super::good_until::GoodUntil;
-use super::{Judgement, NodeRow, ProxyRow, ReadVersion, Report, Severity, StrayProxy, TargetKind};
+use super::{FindingRow, NodeRow, ProxyRow, ReadVersion, Severity, StrayProxy};
+use crate::inventory::gap::Gap;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Version;
 use crate::inventory::{Inventory, KubeProxy, Node};
 use crate::lists::grouped;
 use crate::policy::assessment::{AssessedNode, CellState};
-use crate::policy::skew_policy::Policy;
-
-impl Judgement {
-    pub(crate) fn add_rows(&mut self, inventory: Inventory, assessed: &[AssessedNode], policy: &Policy) {
-        let report = &mut self.report;
-        report.nodes = rows(report, inventory, assessed);
-        // Before a move between minors the problems are what blocks it. After that, and for a patch, they are what is left.
-        let kind = report.target.as_ref().map(|it| it.kind);
-        let is_ahead = matches!(kind, Some(TargetKind::Hop(_) | TargetKind::Rollback(_)));
-        if let Some(rest) = self.rest.as_ref().filter(|_| !is_ahead) {
-            for row in &mut report.nodes {
-                row.is_problem |= rest.is_left(&row.name);
-            }
-        }
-        self.good_until = GoodUntil::of(&report.nodes, policy);
-    }
-}
 
 /// The rows for a report: worst first, then by pool (those without one last), then by name.
-pub fn rows(report: &Report, mut inventory: Inventory, assessed: &[AssessedNode]) -> Vec<NodeRow> {
-    let weighing = report.findings.iter().filter(|it| it.severity > Severity::Info);
+pub(super) fn rows(
+    mut inventory: Inventory,
+    assessed: &[AssessedNode],
+    findings: &[FindingRow],
+    gaps: &[Gap],
+    is_left: impl Fn(&str) -> bool,
+) -> Vec<NodeRow> {
+    let weighing = findings.iter().filter(|it| it.severity > Severity::Info);
     let by_findings = weighing.flat_map(|it| &it.nodes).map(String::as_str);
-    let by_gaps = report.not_assessed.iter().flat_map(|gap| gap.reason.nodes());
+    let by_gaps = gaps.iter().flat_map(|gap| gap.reason.nodes());
     let named: HashSet<&str> = by_findings.chain(by_gaps).collect();
     // Nodes are many and kinds of rows are few, so names are compared only within a kind.
     let mut kinds = grouped(inventory.nodes.iter().enumerate().map(|(at, node)| {
@@ -43,7 +32,10 @@ pub fn rows(report: &Report, mut inventory: Inventory, assessed: &[AssessedNode]
             node.pool.is_none(),
             &node.pool,
         );
-        (kind, (at, named.contains(node.name.as_str())))
+        (
+            kind,
+            (at, named.contains(node.name.as_str()) || is_left(&node.name)),
+        )
     }));
     kinds.sort_by(|(one, _), (other, _)| one.cmp(other));
     for (_, nodes) in &mut kinds {

@@ -1,6 +1,8 @@
 //! Properties that must be true for every inventory: removing something never makes it ready, its order has no effect,
 //! and the engine never panics.
 
+use std::collections::BTreeSet;
+
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::read_gap::Resource;
 use kubectl_skew::inventory::{Inventory, Node, Unread, VirtualNode};
@@ -10,7 +12,7 @@ use kubectl_skew::policy::platforms::{self, PolicyChoice};
 use kubectl_skew::policy::question::{Question, Target};
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::verdict::Verdict;
-use kubectl_skew::report::{Report, ReportParts, assemble, rows};
+use kubectl_skew::report::{Report, ReportParts, assemble};
 use proptest::prelude::*;
 
 use crate::support::fixtures::{
@@ -157,19 +159,22 @@ pub(crate) fn a_policy() -> impl Strategy<Value = Policy> {
 
 fn report(inventory: &Inventory, policy: &Policy, question: &Question) -> Report {
     let assessment = evaluate(inventory, policy, question);
-    let (mut report, assessed) = assemble(ReportParts {
-        inventory,
-        question,
+    assemble(ReportParts {
+        inventory: inventory.clone(),
         policy,
         path: path(inventory, policy, question, &assessment, None),
-        assessment,
         plan: None,
+        no_plan: None,
+        mending: vec![Vec::new(); assessment.findings.len()],
+        assessment,
+        is_left: &|_| false,
+        failing_today: BTreeSet::new(),
+        fail_on_skip: false,
+        accepted: Vec::new(),
         source: source(),
         assumed: Vec::new(),
         excluded: Vec::new(),
-    });
-    report.nodes = rows(&report, inventory.clone(), &assessed);
-    report
+    })
 }
 
 /// A failed read, and what is missing because of it.

@@ -142,9 +142,7 @@ impl<'a> Mending<'a> {
     }
 
     fn pair(&self, apart: &Pair) -> Vec<usize> {
-        let nodes = &self.inventory.nodes;
-        let found = nodes.binary_search_by(|node| node.name.cmp(&apart.node));
-        let Some(node) = found.ok().and_then(|index| nodes.get(index)) else {
+        let Some(node) = self.inventory.node(&apart.node) else {
             return Vec::new();
         };
         let mut kubelet = apart.kubelet;
