@@ -9,6 +9,7 @@ use super::{GroupBy, SortBy, Style, sentences};
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::selector::{Member, unpooled_name};
 use crate::inventory::version::{Minor, Version};
+use crate::lists::grouped;
 use crate::report::good_until::GoodUntil;
 use crate::report::{Cell, CellState, Half, Judgement, NodeRow, Report};
 
@@ -76,7 +77,7 @@ impl<'a> Shown<'a> {
             total: report.nodes.len(),
             scope: (rows.len() < report.nodes.len()).then(|| scope(report, &rows)),
             // In a pipe, programs may read the headings.
-            groups: grouped(rows, style.group_by, style.width.map_or("no pool", |_| unpooled)),
+            groups: with_headings(rows, style.group_by, style.width.map_or("no pool", |_| unpooled)),
             unpooled,
         }
     }
@@ -128,7 +129,7 @@ fn scope<'a>(report: &'a Report, rows: &[&'a NodeRow]) -> Scope<'a> {
     Scope { pools, nodes }
 }
 
-fn grouped<'a>(rows: Vec<&'a NodeRow>, by: Option<GroupBy>, unpooled: &str) -> Vec<Group<'a>> {
+fn with_headings<'a>(rows: Vec<&'a NodeRow>, by: Option<GroupBy>, unpooled: &str) -> Vec<Group<'a>> {
     let Some(by) = by else {
         return vec![Group { heading: None, rows }];
     };
@@ -144,11 +145,11 @@ fn grouped<'a>(rows: Vec<&'a NodeRow>, by: Option<GroupBy>, unpooled: &str) -> V
         };
         (text.is_none(), minor, text)
     };
-    let keys: BTreeSet<_> = rows.iter().map(|row| key(row)).collect();
-    keys.into_iter()
-        .map(|wanted| {
-            let members: Vec<&NodeRow> = rows.iter().copied().filter(|row| key(row) == wanted).collect();
-            let name = match (by, wanted.2) {
+    let mut groups = grouped(rows.into_iter().map(|row| (key(row), row)));
+    groups.sort_by(|(one, _), (other, _)| one.cmp(other));
+    (groups.into_iter())
+        .map(|((.., name), members)| {
+            let name = match (by, name) {
                 (GroupBy::Pool, Some(pool)) => format!("pool {pool}"),
                 (GroupBy::Zone, Some(zone)) => format!("zone {zone}"),
                 (GroupBy::Version, Some(minor)) => format!("kubelet {minor}"),

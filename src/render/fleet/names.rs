@@ -1,9 +1,8 @@
 //! Shortens the names of clusters, so that no two look alike.
 
-use std::collections::BTreeMap;
-
 use unicode_width::UnicodeWidthStr as _;
 
+use crate::lists::grouped;
 use crate::render::shortened::shortened;
 
 /// What divides the parts of a context's name or a path, and the words of those parts.
@@ -34,7 +33,7 @@ pub(crate) fn within(names: &[String], width: usize, dots: &str) -> Vec<String> 
 pub(super) fn without_shared_parts(names: &[String], width: usize, dots: &str) -> Vec<String> {
     let mut brief = names.to_vec();
     let form = |name: &String| (eks(name).is_some(), name.matches(PARTS).collect::<String>());
-    for rows in grouped(names.iter().map(form)) {
+    for (_, rows) in grouped(names.iter().map(form).zip(0..)) {
         if rows.iter().all(|row| names[*row].width() <= width) {
             continue;
         }
@@ -45,8 +44,9 @@ pub(super) fn without_shared_parts(names: &[String], width: usize, dots: &str) -
             }
         }
         // The number of further contexts may follow a name.
-        for same in grouped(arns.iter().map(|[.., cluster]| cluster.split(' ').next())) {
-            let regions = grouped(same.iter().map(|at| arns[*at][0])).count();
+        let clusters = arns.iter().map(|[.., cluster]| cluster.split(' ').next());
+        for (_, same) in grouped(clusters.zip(0..)) {
+            let regions = grouped(same.iter().map(|at: &usize| (arns[*at][0], ()))).len();
             for at in &same {
                 let [region, account, cluster] = arns[*at];
                 let parts = [
@@ -104,13 +104,6 @@ fn differing(names: &[String], rows: &[usize], ends: &[char], dots: &str) -> Vec
 
 /// The groups of rows that show the same text.
 fn alike(shown: &[String]) -> Vec<Vec<usize>> {
-    grouped(shown.iter()).filter(|rows| rows.len() > 1).collect()
-}
-
-fn grouped<K: Ord>(keys: impl Iterator<Item = K>) -> impl Iterator<Item = Vec<usize>> {
-    let mut groups: BTreeMap<K, Vec<usize>> = BTreeMap::new();
-    for (row, key) in keys.enumerate() {
-        groups.entry(key).or_default().push(row);
-    }
-    groups.into_values()
+    let groups = grouped(shown.iter().zip(0..)).into_iter().map(|(_, rows)| rows);
+    groups.filter(|rows| rows.len() > 1).collect()
 }
