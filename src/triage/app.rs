@@ -256,30 +256,28 @@ impl<H: Host> App<H> {
             }
             Update::Polling(why) => {
                 self.state.is_polled = true;
-                self.notify(
-                    format!("polling instead of watching: {why}"),
-                    true,
-                    Instant::now(),
-                );
+                self.notify(format!("polling instead of watching: {why}"), true, self.updated);
             }
             Update::Stale(why) => {
                 self.state.message = None;
                 self.state.freshness = Freshness::Stale { seconds: 0, why };
-                self.tick();
+                self.age(self.updated);
             }
         }
     }
 
-    /// Updates what depends on the clock: whether and how long a cluster is stale, and a message whose time is over.
-    pub(super) fn tick(&mut self) {
-        let is_over = |message: &mut Message| message.until.is_some_and(|until| until <= Instant::now());
+    /// Updates what depends on the time: whether and how long a cluster is stale, and a message whose time is over.
+    pub(super) fn age(&mut self, now: Instant) {
+        let is_over = |message: &mut Message| message.until.is_some_and(|until| until <= now);
         self.state.message.take_if(is_over);
-        if is_overdue(&self.state, self.updated.elapsed()) {
+        // A watch sends an update every ten seconds, and polling pauses for at most a minute.
+        let patience = Duration::from_secs(if self.state.is_polled { 90 } else { 30 });
+        if self.state.freshness == Freshness::Followed && now - self.updated >= patience {
             let why = SILENT.to_owned();
             self.state.freshness = Freshness::Stale { seconds: 0, why };
         }
         if let Freshness::Stale { seconds, .. } = &mut self.state.freshness {
-            *seconds = self.as_of.elapsed().as_secs();
+            *seconds = (now - self.as_of).as_secs();
         }
     }
 
@@ -326,7 +324,7 @@ impl<H: Host> App<H> {
     /// The answer about the real cluster, escaped, which stays on the terminal after the view.
     pub(crate) fn last_words(&mut self, theme: &Theme) -> Option<String> {
         let today = self.exported(false).ok()?;
-        self.tick();
+        self.age(Instant::now());
         Some(draw::last_words(&today.report, &self.state, theme))
     }
 
@@ -347,11 +345,6 @@ impl<H: Host> App<H> {
     }
 }
 
-/// A watch sends an update every ten seconds, and polling pauses for at most a minute.
-fn is_overdue(state: &State, silence: Duration) -> bool {
-    state.freshness == Freshness::Followed && silence.as_secs() >= if state.is_polled { 90 } else { 30 }
-}
-
 fn wanted(state: &State, steps: usize) -> Wanted {
     Wanted {
         target: state.target.clone(),
@@ -365,22 +358,5 @@ fn unimagined(state: &State) -> Wanted {
     Wanted {
         target: state.target.clone(),
         ..Wanted::default()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_a_live_cluster_is_overdue_and_a_polled_one_later() {
-        let first = |freshness, is_polled| {
-            let mut state = State::new(Start::default());
-            (state.freshness, state.is_polled) = (freshness, is_polled);
-            (0..1_000).find(|&seconds| is_overdue(&state, Duration::from_secs(seconds)))
-        };
-        assert_eq!(first(Freshness::Followed, false), Some(30));
-        assert_eq!(first(Freshness::Followed, true), Some(90));
-        assert_eq!(first(Freshness::Once, false), None);
     }
 }

@@ -5,7 +5,7 @@ use std::io;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::sync::{Arc, Weak};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use crossterm::event::{KeyEvent, KeyEventKind};
 use ratatui::buffer::Buffer;
@@ -23,6 +23,9 @@ pub trait FullScreen<F> {
     fn press(&mut self, key: KeyEvent) -> Effect;
     fn receive(&mut self, update: Update<F>);
     fn show(&mut self, theme: &Theme, buffer: &mut Buffer);
+
+    /// Gives it the time, before it is shown.
+    fn tick(&mut self, _now: Instant) {}
 
     /// Follows an [`Effect::Copy`] if a clipboard program has taken the text.
     fn confirm_copy(&mut self) {}
@@ -122,6 +125,7 @@ impl<F: Send + 'static> Session<F> {
     pub fn show(&mut self, view: &mut dyn FullScreen<F>) -> io::Result<End> {
         let _open = std::mem::take(&mut self.view);
         loop {
+            view.tick(Instant::now());
             self.screen.terminal.draw(|frame| {
                 if !frame.area().is_empty() {
                     view.show(&self.theme, frame.buffer_mut());

@@ -31,8 +31,11 @@ impl<H: Host> FullScreen<H::Fresh> for App<H> {
 
     fn show(&mut self, theme: &Theme, buffer: &mut Buffer) {
         self.resize(buffer.area.width, buffer.area.height);
-        self.tick();
         self.draw(theme, buffer);
+    }
+
+    fn tick(&mut self, now: std::time::Instant) {
+        self.age(now);
     }
 
     fn confirm_copy(&mut self) {

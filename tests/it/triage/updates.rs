@@ -4,9 +4,9 @@ use std::time::{Duration, Instant};
 
 use kubectl_skew::collect::update::Update;
 use kubectl_skew::inventory::{Kubelet, Node};
+use kubectl_skew::triage::FullScreen as _;
 
 use crate::support::view::{changed, mixed, open, press, seen};
-use crate::support::waiting::wait_until;
 
 const SIZE: (u16, u16) = (220, 40);
 
@@ -57,11 +57,7 @@ fn only_a_new_state_ends_a_stale_time() {
     app.update(Update::Unchanged(Instant::now()));
     let screen = seen(&mut app, SIZE);
     assert!(screen.contains("STALE") && !screen.contains("  live"), "{screen}");
-    // A time ahead keeps the message, however slow the machine is.
-    app.update(Update::Changed(
-        mixed(),
-        Instant::now() + Duration::from_secs(3_600),
-    ));
+    changed(&mut app, mixed());
     let screen = seen(&mut app, SIZE);
     assert!(
         !screen.contains("STALE") && screen.contains("up to date again after: connection refused"),
@@ -75,6 +71,8 @@ fn the_key_hints_return_some_time_after_a_stale_time_without_a_key() {
     app.update(Update::Stale("a read is forbidden".to_owned()));
     let earlier = Instant::now().checked_sub(Duration::from_secs(31)).unwrap();
     app.update(Update::Changed(mixed(), earlier));
+    assert!(seen(&mut app, SIZE).contains("forbidden"));
+    app.tick(earlier + Duration::from_secs(30));
     let screen = seen(&mut app, SIZE);
     assert!(
         screen.ends_with("? help  q quit") && !screen.contains("forbidden"),
@@ -98,10 +96,7 @@ fn next_keeps_its_meaning_when_the_control_plane_moves() {
 fn the_first_connection_is_no_outage() {
     let mut app = open(mixed(), Some("1.37"), SIZE);
     app.update(Update::Stale("connecting".to_owned()));
-    app.update(Update::Changed(
-        mixed(),
-        Instant::now() + Duration::from_secs(3_600),
-    ));
+    changed(&mut app, mixed());
     let screen = seen(&mut app, SIZE);
     assert!(
         screen.contains("  live") && !screen.contains("connecting"),
@@ -114,10 +109,9 @@ fn a_cluster_without_updates_is_stale_until_the_next_one() {
     let size = (80, 24);
     let [mut dump, mut live] = [(); 2].map(|()| open(mixed(), Some("1.37"), size));
     live.update(Update::Unchanged(Instant::now()));
-    wait_until("STALE", || {
-        std::thread::sleep(Duration::from_secs(1));
-        seen(&mut live, size).contains("STALE")
-    });
+    let later = Instant::now() + Duration::from_secs(30);
+    live.tick(later);
+    dump.tick(later + Duration::from_secs(3_600));
     let screen = seen(&mut live, size);
     assert!(
         screen.contains("a login may be waiting") && !screen.contains("  live"),
@@ -127,4 +121,20 @@ fn a_cluster_without_updates_is_stale_until_the_next_one() {
     live.update(Update::Unchanged(Instant::now()));
     let screen = seen(&mut live, size);
     assert!(screen.contains("  live") && !screen.contains("STALE"), "{screen}");
+}
+
+#[test]
+fn a_polled_cluster_may_be_silent_for_longer() {
+    for (is_polled, seconds) in [(false, 30), (true, 90)] {
+        let mut app = open(mixed(), Some("1.37"), SIZE);
+        let before = Instant::now();
+        app.update(Update::Unchanged(before));
+        if is_polled {
+            app.update(Update::Polling("the watch is forbidden".to_owned()));
+        }
+        app.tick(before + Duration::from_secs(seconds - 1));
+        assert!(!seen(&mut app, SIZE).contains("STALE"));
+        app.tick(Instant::now() + Duration::from_secs(seconds));
+        assert!(seen(&mut app, SIZE).contains("STALE"));
+    }
 }
