@@ -201,7 +201,7 @@ fn of_versions(
     is_minor: bool,
 ) -> Vec<Task> {
     let (is_up, has_hop) = (cluster.direction == Direction::Up, !hops.is_empty());
-    let has_servers = cluster.real().any(|node| cluster.is_control_plane(node));
+    let has_servers = cluster.real().any(|node| cluster.is_server(node));
     let is_managed = cluster.platform.is_managed || cluster.platform.may_be_managed && !has_servers;
     let mut tasks = Vec::new();
     if is_minor {
@@ -297,7 +297,7 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
     let is_refused = |node: usize| {
         let today = cluster.node(node).kubelet_minor();
         let is_judged_newer = cluster.runs(node).is_some_and(|own| own.next() >= NO_CGROUP_V1);
-        cluster.is_control_plane(node) && today < Some(NO_CGROUP_V1) && is_judged_newer
+        cluster.is_server(node) && today < Some(NO_CGROUP_V1) && is_judged_newer
     };
     let meets_cgroups = meets_cgroups
         || cluster.platform.refuses_cgroup_v1.is_some()

@@ -214,7 +214,7 @@ impl<'a> Cluster<'a> {
     /// Whether it is OpenShift with one control-plane host. The machine config daemon then drains no node:
     /// <https://github.com/openshift/machine-config-operator/blob/main/docs/SingleNodeOpenShift.md>
     pub(super) fn is_single_openshift(&self) -> bool {
-        let hosts = self.real().filter(|&node| self.is_control_plane(node));
+        let hosts = self.real().filter(|&node| self.is_server(node));
         self.is_on(&platforms::openshift::SPEC)
             && hosts.count() == 1
             && !self.inventory.leaves_out(Resource::Nodes)
@@ -291,8 +291,8 @@ impl<'a> Cluster<'a> {
     }
 
     /// Whether the node runs a part of the control plane.
-    pub(super) fn is_control_plane(&self, node: usize) -> bool {
-        self.platform.is_control_plane(self.node(node))
+    pub(super) fn is_server(&self, node: usize) -> bool {
+        self.node(node).is_server()
     }
 
     /// The kubelet, as far as the plan has moved it.
@@ -519,7 +519,7 @@ impl<'a> Cluster<'a> {
 
     /// Whether a command can count on the node's name. A provider may replace any of its nodes before the day of the change.
     pub(super) fn has_lasting_name(&self, node: usize) -> bool {
-        !self.manager(node).replaces_nodes() && (!self.may_be_renamed(node) || self.is_control_plane(node))
+        !self.manager(node).replaces_nodes() && (!self.may_be_renamed(node) || self.is_server(node))
     }
 
     pub(super) fn has_moved(&self, node: usize) -> bool {

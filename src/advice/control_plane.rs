@@ -135,9 +135,7 @@ fn moved_nodes(cluster: &Cluster<'_>, step: &Step, planned: &[usize]) -> Vec<usi
             }
             (Follows::Always, _) => true,
             (Follows::IfLevel, _) => carried.moves_node(cluster.node(node)),
-            (Follows::Maybe | Follows::Never, _) => {
-                manager.server.is_some() && cluster.is_control_plane(node)
-            }
+            (Follows::Maybe | Follows::Never, _) => manager.server.is_some() && cluster.is_server(node),
         }
     };
     let own: BTreeSet<usize> = planned.iter().copied().collect();

@@ -33,14 +33,14 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<usize> {
 /// Whether this is a cordoned worker that is too new for the `oldest` kube-apiserver, so that no checkbox uncordons it.
 pub(super) fn stays(cluster: &Cluster<'_>, node: usize, oldest: Minor) -> bool {
     let own = cluster.node(node);
-    own.cordoned && cluster.platform.is_too_new(own, oldest)
+    own.cordoned && own.is_too_new(oldest)
 }
 
 /// The workers that are too new for the `oldest` kube-apiserver and not leaving. The scheduler does not know of `--exclude`.
 fn too_new(cluster: &Cluster<'_>, oldest: Minor) -> BTreeSet<usize> {
     let is_such = |&node: &usize| {
         let own = cluster.node(node);
-        cluster.platform.is_too_new(own, oldest) && !own.is_leaving()
+        own.is_too_new(oldest) && !own.is_leaving()
     };
     cluster.real().filter(is_such).collect()
 }

@@ -63,7 +63,7 @@ impl Deadlines<'_> {
             to: step.to,
             reason,
             needed_before,
-            has_servers: nodes.iter().any(|&node| cluster.is_control_plane(node)),
+            has_servers: nodes.iter().any(|&node| cluster.is_server(node)),
             patch: cluster.patch(nodes.iter().flat_map(|&node| cluster.releases(node))),
         }
     }

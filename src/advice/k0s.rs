@@ -70,7 +70,7 @@ pub(super) fn name_too_new(
         return;
     }
     let too_new = cordoned::too_new_until(cluster, step);
-    let is_other_worker = |node: &usize| !cluster.is_control_plane(*node) && !too_new.contains(node);
+    let is_other_worker = |node: &usize| !cluster.is_server(*node) && !too_new.contains(node);
     if !too_new.is_empty() && moved.iter().any(is_other_worker) {
         draft.note(
             k0s::DRAINS_AT_ONCE,

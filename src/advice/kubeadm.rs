@@ -154,7 +154,7 @@ fn note_refusal(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, s
     // The checks before the steps name the excluded nodes that are too old by the policy, but not by the strict limit.
     let is_unnamed = |&node: &usize| is_strict || !cluster.node(node).excluded;
     let old = cluster.real().filter(is_unnamed).filter(is_old);
-    let (servers, workers): (Vec<usize>, _) = old.partition(|&node| cluster.is_control_plane(node));
+    let (servers, workers): (Vec<usize>, _) = old.partition(|&node| cluster.is_server(node));
     for (note, word, nodes) in [
         (kubeadm::REFUSES_WORKERS, "workers", workers),
         (kubeadm::REFUSES_SERVERS, "servers", servers),
@@ -205,7 +205,7 @@ pub(super) fn kubelet_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'st
     }
     let has_packages = cluster.packages(node).is_some();
     let is_in_place = to == cluster.control_plane && cluster.is_one_step_from(node, to);
-    match (cluster.is_control_plane(node), is_in_place, has_packages) {
+    match (cluster.is_server(node), is_in_place, has_packages) {
         (true, _, true) => &kubeadm::KUBELET,
         (true, _, false) => &general::HOST,
         (false, true, _) if cluster.is_replaced(node) => &kubeadm::JOINED,

@@ -71,7 +71,7 @@ fn query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<
             &own.pool,
             own.cordoned.then(|| own.is_leaving()),
             cluster.manager(node),
-            cluster.is_control_plane(node),
+            cluster.is_server(node),
         )
     };
     let may_be_old = |node: usize| {

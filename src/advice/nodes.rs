@@ -44,7 +44,7 @@ pub(super) fn tasks(
         let (own, row) = (cluster.node(node), row_of(cluster, node));
         let is_by_host = row.is_by_host();
         let is_back = cluster.direction == Direction::Down;
-        let is_server = (is_by_host || is_back) && cluster.is_control_plane(node);
+        let is_server = (is_by_host || is_back) && cluster.is_server(node);
         let alone = (is_server || is_cordoned(cluster, node) && !are_many).then_some(node);
         let host = is_by_host.then(|| (own.cordoned, is_cordoned(cluster, node), own.ready == Some(false)));
         let packages = (is_by_host && kubeadm::manages(cluster, node)).then(|| cluster.packages(node));
@@ -73,7 +73,7 @@ pub(super) fn tasks(
     let pools: BTreeMap<_, _> = pools.collect();
     parts.sort_by_cached_key(|part| {
         let node = part[0];
-        let worker = (!cluster.is_control_plane(node)).then(|| {
+        let worker = (!cluster.is_server(node)).then(|| {
             (
                 pools[&cluster.node(node).pool],
                 cluster.release(node).filter(|_| cluster.is_patching),
@@ -131,7 +131,7 @@ fn row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
     } else if kubeadm::manages(cluster, node) {
         kubeadm::kubelet_row(cluster, node, to)
     } else {
-        let server = manager.server.filter(|_| cluster.is_control_plane(node));
+        let server = manager.server.filter(|_| cluster.is_server(node));
         // The vendor completes a version with its highest patch or build, which may be above the control plane's.
         let is_open = cluster.typed(to).is_none_or(|goal| {
             !goal.release.has_build()
@@ -166,7 +166,7 @@ fn unless_above_control_plane(
 /// The row that takes a node back.
 fn row_back(cluster: &Cluster<'_>, node: usize) -> &'static Row {
     match cluster.manager(node).back {
-        _ if cluster.is_control_plane(node) => &general::CONTROL_PLANE_NODE_BACK,
+        _ if cluster.is_server(node) => &general::CONTROL_PLANE_NODE_BACK,
         Back::By(row) => row,
         Back::WithControlPlane => &general::NODES_BACK,
     }
@@ -194,8 +194,7 @@ fn task(
     let moves = deadlines.of(cluster, nodes);
     let before = if is_up { moves.highest } else { moves.lowest };
     let skips_minors = is_up && moves.lowest.next() < to;
-    let is_single =
-        cluster.is_control_plane(first) || (own.pool.is_none() || own.cordoned) && row.is_by_host();
+    let is_single = cluster.is_server(first) || (own.pool.is_none() || own.cordoned) && row.is_by_host();
     let is_alone = nodes.len() == 1 && is_single && (row.is_by_host() || !is_up);
     let pools = cluster.by_pool(nodes);
     let subject = if is_alone {
@@ -213,7 +212,7 @@ fn task(
         .push(("control-plane", cluster.control_plane.to_string()));
     let group = cluster.group_name(first).or(own.pool.as_deref());
     draft.words.extend(group.map(|name| ("group", script.name(name))));
-    if is_up && cluster.is_control_plane(first) {
+    if is_up && cluster.is_server(first) {
         draft.warning = cluster.distribution().server_warning;
     } else if is_up && row.is_by_host() && cluster.is_on(&platforms::k0s::SPEC) && cluster.would_go_back(to) {
         draft.warning = platforms::k0s::WORKER_CONFIG;
@@ -228,7 +227,7 @@ fn task(
     }
     if row.is_by_host() {
         on_hosts(&mut draft, cluster, script, nodes, many_are_cordoned);
-        if cluster.is_control_plane(first) {
+        if cluster.is_server(first) {
             let of_step = cluster.find_all(&deadlines.step.nodes);
             quorum::protect(&mut draft, (cluster, script), first, &of_step);
         }
@@ -338,7 +337,7 @@ fn on_hosts(
     if first.ready == Some(false) {
         draft.note(general::NOT_READY, []);
     }
-    if *cluster.manager(nodes[0]) == general::HOSTS && !cluster.is_control_plane(nodes[0]) {
+    if *cluster.manager(nodes[0]) == general::HOSTS && !cluster.is_server(nodes[0]) {
         draft.ending = general::OR_REPLACED;
     }
 }

@@ -32,7 +32,7 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<Host> {
     };
     let nodes = cluster
         .real()
-        .filter(|&node| cluster.is_control_plane(node) && !is_set_aside(node));
+        .filter(|&node| cluster.is_server(node) && !is_set_aside(node));
     let hosts = nodes.map(|node| {
         let minors = instances(cluster, node).map(|it| it.version.as_ref().and(it.effective()));
         // Once its member is back, no control plane would match on a server with only etcd.
@@ -102,7 +102,7 @@ pub(super) fn protect(
 /// As it is today, unless a block has brought it back. A worker counts as healthy.
 pub(super) fn state(cluster: &Cluster<'_>, node: usize) -> State {
     let (own, health) = (cluster.node(node), &cluster.health);
-    if !cluster.is_control_plane(node) || cluster.restarted.contains(&node) {
+    if !cluster.is_server(node) || cluster.restarted.contains(&node) {
         State::Healthy
     } else if Down::of(own).is_some() {
         let serves = |other: usize| {

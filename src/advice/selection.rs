@@ -113,7 +113,7 @@ impl Wait {
     /// Waits for one host by its `name`, and for the control plane on it, which a new kubelet restarts.
     pub(super) fn add_host(&mut self, cluster: &Cluster<'_>, (node, name): (usize, &str), to: Minor) {
         self.add(&format!("node/{name}"), cluster.awaited_on(node, to));
-        if cluster.is_control_plane(node) {
+        if cluster.is_server(node) {
             let has_apiserver = cluster.node(node).has_apiserver;
             if let Some(minor) = cluster.control_plane_on(node).filter(|_| has_apiserver) {
                 self.add(&format!("control-plane,node/{name}"), cluster.awaited(minor));

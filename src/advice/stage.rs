@@ -271,7 +271,7 @@ fn step_advice(
 
 /// Whether a node that this step moves is drained for that.
 fn is_drained(cluster: &Cluster<'_>, step: &Step, node: usize) -> bool {
-    let (own, is_server) = (cluster.node(node), cluster.is_control_plane(node));
+    let (own, is_server) = (cluster.node(node), cluster.is_server(node));
     // A node that moves with the control plane is replaced, unless only its binary is restarted.
     let is_restarted = step.kind == StepKind::Hop
         && own.binding.is_some_and(|it| it.kind == BindingKind::OneBinary)

@@ -78,6 +78,12 @@ impl Node {
         self.is_judged() && !self.is_leaving()
     }
 
+    /// Whether this is a worker whose kubelet is newer than the `oldest` kube-apiserver, so that pods may not start there.
+    /// A server never is: it is ahead in each ordinary upgrade, and kubeadm's test pod may need it.
+    pub(crate) fn is_too_new(&self, oldest: Minor) -> bool {
+        self.kubelet_minor() > Some(oldest) && !self.is_server()
+    }
+
     /// Whether it has a control-plane role. A label can be lost, so the stages after reading ask `has_apiserver`.
     pub fn is_control_plane(&self) -> bool {
         let mut roles = self.roles.iter();

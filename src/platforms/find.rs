@@ -109,18 +109,6 @@ impl Spec {
     pub(crate) fn is_foreign(&self, node: &Node) -> bool {
         self.foreign_nodes.is_some() && node.machine.has_general_system
     }
-
-    /// Whether the node runs a part of the control plane.
-    #[expect(clippy::unused_self, reason = "its callers ask the platform")]
-    pub(crate) fn is_control_plane(&self, node: &Node) -> bool {
-        node.is_server()
-    }
-
-    /// Whether this is a worker whose kubelet is newer than the `oldest` kube-apiserver, so that pods may not start there.
-    /// A control-plane host never is: it is ahead in each ordinary upgrade, and kubeadm's test pod may need it.
-    pub(crate) fn is_too_new(&self, node: &Node, oldest: Minor) -> bool {
-        node.kubelet_minor() > Some(oldest) && !self.is_control_plane(node)
-    }
 }
 
 /// What upgrades a node.

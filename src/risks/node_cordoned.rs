@@ -43,7 +43,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
     };
     let oldest = Apiservers::of(inventory).map(|it| it.lo);
     let mut add = |lack, nodes: Vec<&Node>, step: Option<usize>| {
-        let is_too_new = |node: &&Node| oldest.is_some_and(|it| context.upgrader.is_too_new(node, it));
+        let is_too_new = |node: &&Node| oldest.is_some_and(|it| node.is_too_new(it));
         let has_too_new = nodes.iter().any(is_too_new);
         if !nodes.is_empty() {
             found.add_all(

@@ -90,12 +90,12 @@ pub(super) fn embedded_apiservers(nodes: &[Node]) -> impl Iterator<Item = (&Node
     let are_several = nodes.iter().filter(is_one_binary).count() > 1;
     let embedding = nodes.iter().filter(is_one_binary);
     embedding
-        .filter(move |node| node.ready != Some(false) && (are_several || is_server(node)))
+        .filter(move |node| node.ready != Some(false) && (are_several || embeds_apiserver(node)))
         .filter_map(|node| Some((node, node.kubelet.version.as_ref()?)))
 }
 
 /// Whether it is a server of k3s or RKE2 with a kube-apiserver; a dedicated etcd server has none.
-fn is_server(node: &Node) -> bool {
+fn embeds_apiserver(node: &Node) -> bool {
     node.is_control_plane() && EMBEDDING.into_iter().any(|suffix| has_suffix(node, suffix))
 }
 
@@ -109,7 +109,7 @@ pub(super) fn kind(node: &Node, seen: &ObservedNode) -> Option<BindingKind> {
     let label = |key: &str| seen.meta.label(key);
     if node.virtual_node.is_some() {
         None
-    } else if is_server(node)
+    } else if embeds_apiserver(node)
         || label(labels::MICROK8S_CONTROL_PLANE).is_some()
         || label(labels::CANONICAL_ROLE) == Some("control-plane")
         || label(labels::K0S_ROLE) == Some("control-plane") && has_suffix(node, "+k0s")
