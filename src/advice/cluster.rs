@@ -10,6 +10,7 @@ use foldhash::{HashMap, HashSet};
 use super::etcd::EtcdPatches;
 use super::hosts::{Hosts, Packages};
 use super::model::Patch;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::release::Release;
@@ -19,7 +20,6 @@ use crate::inventory::{Instance, Inventory, Node, ProxyUnit, Workload};
 use crate::lists::grouped;
 use crate::plan::steps::{Direction, StepPool};
 use crate::platforms::{self, Keeps, KubeProxy, Manager, Room, Spec, Takers, eks};
-use crate::policy::apiservers::Apiservers;
 use crate::policy::goal::{Goal, Running};
 
 pub(super) struct Cluster<'a> {

@@ -11,10 +11,10 @@ use super::model::{Subject, Task};
 use super::script::Script;
 use super::selection::MOST_NAMES;
 use super::wait::Wait;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Step, StepKind};
 use crate::platforms::general;
-use crate::policy::apiservers::Apiservers;
 
 /// The cordoned hosts. A provider also cordons nodes, and then removes or uncordons them by itself.
 pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<usize> {

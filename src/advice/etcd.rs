@@ -7,6 +7,7 @@ use super::cluster::Cluster;
 use super::draft::Draft;
 use super::model::{Subject, Task};
 use super::script::Script;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Node};
@@ -14,7 +15,6 @@ use crate::platforms::kubeadm_etcd::{
     MEMBERS, PATCH_BEFORE, PATCH_BY_TAG, PATCH_FIRST, REMOVE_TAG, STEPS, Step,
 };
 use crate::platforms::{EtcdUpgrade, Row, kubeadm};
-use crate::policy::apiservers::Apiservers;
 
 /// How the members of etcd can get the patch that a step needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

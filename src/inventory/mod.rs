@@ -6,6 +6,7 @@
 //! instance or one gap, or is in [`Inventory::set_aside`] with the reason. This module neither judges nor reads files
 //! or servers.
 
+pub(crate) mod apiservers;
 pub mod assumption;
 mod cluster;
 pub mod component;

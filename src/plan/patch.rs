@@ -13,9 +13,9 @@ use super::steps::{Plan, Reason, Step, StepKind};
 use super::upgrade::unread;
 use super::write::step::{Roll, StepWriter};
 use crate::inventory::Inventory;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::platforms::{Carried, Spec};
-use crate::policy::apiservers::Apiservers;
 
 /// `plan` with the patch steps after its own; `None` if there are none.
 pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory) -> Option<Plan> {

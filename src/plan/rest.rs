@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::options::{PlanOptions, Unfinished};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::runs::Runs;
@@ -13,7 +14,6 @@ use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Inventory, KubeProxy, Node, ProxyUnit, Standing};
 use crate::lists::sort_distinct;
 use crate::platforms::{self, Carried, Spec};
-use crate::policy::apiservers::Apiservers;
 use crate::policy::goal::{Goal, Running};
 use crate::policy::skew_policy::Policy;
 

@@ -5,9 +5,9 @@ use foldhash::HashMap;
 use super::find::habits;
 use super::manager::Follows;
 use super::spec::{KubeProxy as Update, Spec};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, KubeProxy, Node};
-use crate::policy::apiservers::Apiservers;
 
 pub(crate) struct Carried<'a> {
     platform: &'static Spec,

@@ -3,13 +3,13 @@
 use super::manager::{Manager, Owner};
 use super::spec::{ChosenManager, Habits, Offered, SELF_MANAGED, Spec, Variant, WayBack};
 use super::{ALL, cluster_api, eks, general, local};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::image::Reference;
 use crate::inventory::labels::CANONICAL_ROLE;
 use crate::inventory::platform::Detected;
 use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Instance, Inventory, Node};
-use crate::policy::apiservers::Apiservers;
 
 /// What a cluster is more exactly than its platform says.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,12 +1,68 @@
-//! Short forms for the skew limits of a platform. Limits are in minors.
+//! The form of a platform's policy: one row for each limit, in minors, with its source.
 
 use std::ops::RangeInclusive;
 
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
-pub(super) use crate::policy::platforms::table::Platform as Limits;
-use crate::policy::platforms::table::Row;
-use crate::policy::skew_policy::ServerMinors;
+
+/// The policy of a platform, which `--policy` accepts.
+#[derive(Debug)]
+pub struct Limits {
+    pub name: &'static str,
+    /// Its name in sentences.
+    pub title: &'static str,
+    pub source: &'static str,
+    pub date: &'static str,
+    /// A summary, if the policy is no stricter than upstream's or does not fit into rows.
+    pub note: &'static str,
+    /// The limits that are stricter than upstream's.
+    pub rows: &'static [Row],
+}
+
+#[derive(Debug)]
+pub struct Row {
+    pub component: Component,
+    pub reference: Component,
+    pub older: u16,
+    /// The server minors that it applies to.
+    pub server: ServerMinors,
+    /// Whether its source is confirmed.
+    pub confirmed: bool,
+    pub source: &'static str,
+    pub date: &'static str,
+}
+
+/// The server minors that a limit applies to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ServerMinors {
+    All,
+    /// All minors from the first to the last, both included, for which `minor % modulus == remainder`.
+    Every {
+        from: Minor,
+        /// The last one; `None` if there is no end.
+        to: Option<Minor>,
+        modulus: u16,
+        remainder: u16,
+    },
+}
+
+impl ServerMinors {
+    pub(crate) fn contain(self, server: Minor) -> bool {
+        match self {
+            Self::All => true,
+            Self::Every {
+                from,
+                to,
+                modulus,
+                remainder,
+            } => {
+                from <= server
+                    && to.is_none_or(|to| server <= to)
+                    && server.number().checked_rem(modulus) == Some(remainder)
+            }
+        }
+    }
+}
 
 pub(super) const UPSTREAM_ALIKE: &str = "no stricter than upstream";
 

@@ -48,6 +48,8 @@ pub(crate) use find::{chooser_of, chosen_manager, habits, joins_only_if_level, p
 pub(crate) use find::{supports_downgrade, way_back};
 pub(crate) use hazards::{EmbeddedEtcd, EtcdUpgrade, Hint, Image, ImageEnd, Source};
 pub(crate) use kept::{is_kept_value, is_kept_workload, kept_argument, kept_name_prefix, kept_owner_kind};
+pub(crate) use limits::Row as LimitRow;
+pub use limits::{Limits, ServerMinors};
 pub(crate) use manager::{Back, Follows, Keeps, Manager, Owner};
 pub(crate) use room::{Room, Takers};
 pub use row::Tested;
@@ -136,7 +138,7 @@ pub(crate) static POOL_LABELS: &[&[PoolLabel]] = &[
 ];
 
 /// The policies that `--policy` accepts.
-pub(crate) const LIMITS: &[limits::Limits] = &[
+pub const LIMITS: &[Limits] = &[
     k0s::LIMITS,
     k3s::LIMITS,
     rke2::LIMITS,

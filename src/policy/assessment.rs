@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::apiservers::Apiservers;
 use super::evidence::{Evidence, NoLegalPlan};
 use super::finding::Finding;
 use super::gate::{self, Gate};
@@ -12,6 +11,7 @@ use super::rules::{self, Rules};
 use super::target::TargetAsked;
 use super::verdict::{Severity, Verdict};
 use super::waivers::Acceptance;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::gap::Gap;
 use crate::inventory::version::Minor;

@@ -1,7 +1,6 @@
 //! Judges an inventory: the range of the apiservers, the target, the rules, the matrix and the gate, in that order.
 //! Pure and total. `rules` has the rules, `matrix` the cells.
 
-use super::apiservers::Apiservers;
 use super::assessment::{AssessedNode, Assessment, LaggingKubelet};
 use super::finding::Finding;
 use super::node_classes::NodeClasses;
@@ -11,6 +10,7 @@ use super::skew_policy::Policy;
 use super::target::{self, TargetAsked};
 use super::waivers::Acceptance;
 use super::{gate, matrix, rollback};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::gap::Gap;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node, selector};

@@ -3,11 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::apiservers::Apiservers;
 use super::finding::Finding;
 use super::question::{FailOn, Question};
 use super::verdict::{Severity, Verdict};
 use super::waivers::Acceptance;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Capability, Gap, GapReason};
 use crate::inventory::{Inventory, Unread};

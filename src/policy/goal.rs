@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use super::apiservers::Apiservers;
 use super::question::{Question, Target};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::release::{Order, Release};
 use crate::inventory::version::{Minor, Version};

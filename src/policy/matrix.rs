@@ -1,10 +1,10 @@
 //! The matrix: a row for each node, with a cell for today and one for each later minor. A cell compares the node's
 //! current kubelet and kube-proxies with the apiservers of its column. A kube-proxy that is starting counts only ahead.
 
-use super::apiservers::Apiservers;
 use super::assessment::{AssessedNode, Cell, CellState, Half};
 use super::rules;
 use super::skew_policy::Policy;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{KubeProxy, Node, ProxyUnit, Unread};

@@ -5,7 +5,6 @@
 //! returns [`evidence`], not sentences. `gate` decides the verdict and the gate, and [`waivers`] finds the accepted
 //! findings, which the gate ignores.
 
-pub(crate) mod apiservers;
 pub mod assessment;
 mod evaluate;
 pub mod evidence;

@@ -11,10 +11,11 @@ use serde::Deserialize;
 use super::file_error::{FileError, InputFile};
 use super::limits::{POLICY_URL, SkewLimit};
 use super::question::with_lost_zero;
-use super::skew_policy::{Policy, PolicyKind, ServerMinors, StricterLimit};
+use super::skew_policy::{Policy, PolicyKind, StricterLimit};
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason};
 use crate::inventory::version::{Minor, Version};
+use crate::platforms::ServerMinors;
 
 /// A policy file.
 #[derive(Debug, Deserialize, JsonSchema)]

@@ -3,10 +3,10 @@
 
 use std::str::FromStr;
 
-use super::apiservers::Apiservers;
 use super::verdict::Severity;
 use super::waivers::Waivers;
 use crate::inventory::Inventory;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::{Minor, Version};
 use crate::platforms::Spec;
 

@@ -7,6 +7,7 @@ use super::limits::{self, SkewLimit, UPSTREAM};
 use crate::inventory::component::Component;
 use crate::inventory::platform::Mark;
 use crate::inventory::version::Minor;
+use crate::platforms::ServerMinors;
 
 /// A limit that is stricter than upstream's. It may apply only to some minors of the server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,38 +17,6 @@ pub struct StricterLimit {
     pub server: ServerMinors,
     /// When its source was read or changed, `YYYY-MM-DD`; optional in a policy file.
     pub date: Cow<'static, str>,
-}
-
-/// The server minors that a limit applies to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ServerMinors {
-    All,
-    /// All minors from the first to the last, both included, for which `minor % modulus == remainder`.
-    Every {
-        from: Minor,
-        /// The last one; `None` if there is no end.
-        to: Option<Minor>,
-        modulus: u16,
-        remainder: u16,
-    },
-}
-
-impl ServerMinors {
-    fn contain(self, server: Minor) -> bool {
-        match self {
-            Self::All => true,
-            Self::Every {
-                from,
-                to,
-                modulus,
-                remainder,
-            } => {
-                from <= server
-                    && to.is_none_or(|to| server <= to)
-                    && server.number().checked_rem(modulus) == Some(remainder)
-            }
-        }
-    }
 }
 
 /// Whose limits are in force beside upstream's.

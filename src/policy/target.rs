@@ -1,10 +1,10 @@
 //! What a target means for this cluster: a hop, a patch, or something that cannot be judged and becomes a gap.
 //! `question` parses targets.
 
-use super::apiservers::Apiservers;
 use super::goal::{Goal, Running};
 use super::question::{FURTHEST_TARGET, Question, Target};
 use crate::inventory::Inventory;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
 use crate::inventory::release::{Order, Release};
 use crate::inventory::version::{Minor, Version};

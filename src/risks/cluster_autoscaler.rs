@@ -1,7 +1,7 @@
 //! `add-on/cluster-autoscaler`: its minor is too far from that of the control plane.
 
 use super::risk::{Check, Context, Evidence, Found, Mismatch, Needs, Source};
-use crate::policy::apiservers::Apiservers;
+use crate::inventory::apiservers::Apiservers;
 
 pub(super) static CHECK: Check = Check {
     key: "add-on/cluster-autoscaler",

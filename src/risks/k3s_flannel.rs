@@ -2,9 +2,9 @@
 
 use super::risk::{Check, Context, Evidence, Found, Needs, Source};
 use crate::inventory::Node;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
 use crate::platforms::{Follows, Spec, k3s};
-use crate::policy::apiservers::Apiservers;
 
 pub(super) static CHECK: Check = Check {
     key: "node/k3s-flannel",

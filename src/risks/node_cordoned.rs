@@ -2,9 +2,9 @@
 
 use super::risk::{Check, Context, Evidence, Found, Needs, NoRoom, Source};
 use crate::inventory::Node;
+use crate::inventory::apiservers::Apiservers;
 use crate::plan::steps::StepKind;
 use crate::platforms::Room;
-use crate::policy::apiservers::Apiservers;
 
 pub(super) static CHECK: Check = Check {
     key: "node/cordoned",

@@ -1,9 +1,9 @@
 //! `node/old-iptables-chains`: a kube-proxy is so old that its update would skip the versions that remove its chains.
 
 use super::risk::{Check, Context, Evidence, Found, Needs, Source};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{KubeProxy, Node, ProxyUnit};
-use crate::policy::apiservers::Apiservers;
 
 pub(super) static CHECK: Check = Check {
     key: "node/old-iptables-chains",

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use kubectl_skew::cli::flag_tables;
-use kubectl_skew::policy::platforms::table::{PLATFORMS, Platform};
+use kubectl_skew::policy::platforms::{LIMITS, Limits};
 use kubectl_skew::render::explain::{platform_limit, rule_table};
 
 use crate::cli::command::skew;
@@ -115,7 +115,7 @@ fn platform_table() -> String {
     let mut table = String::from(
         "| Platform | `--policy` | Stricter than upstream | Source |\n| --- | --- | --- | --- |\n",
     );
-    for platform in PLATFORMS {
+    for platform in LIMITS {
         let limits = match platform.rows {
             [] => "nothing".to_owned(),
             [row] => platform_limit(row),
@@ -135,7 +135,7 @@ fn platform_table() -> String {
     table
 }
 
-fn sources(platform: &Platform) -> String {
+fn sources(platform: &Limits) -> String {
     let mut sources = vec![(platform.source, platform.date)];
     for row in platform.rows {
         if !sources.iter().any(|(source, _)| *source == row.source) {

@@ -24,8 +24,8 @@ use super::labels::{COMPUTE_TYPE, OPENSHIFT};
 use super::node::{self, KubeProxy, Node};
 use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, live_leases, non_empty};
 use super::{gaps, platform};
+use crate::inventory::apiservers::Apiservers;
 use crate::platforms::{CloudManager, Product, Spec, kubespray};
-use crate::policy::apiservers::Apiservers;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReadOptions {

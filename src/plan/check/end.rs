@@ -6,10 +6,10 @@ use super::Broken;
 use super::flags;
 use super::host::Host;
 use super::state::Replay;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Plan;
-use crate::policy::apiservers::Apiservers;
 use crate::policy::rules::{self, Rule};
 
 impl Replay<'_> {

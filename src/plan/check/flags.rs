@@ -1,8 +1,8 @@
 //! The broken rules in one state of the replay, as bits that can be compared with the previous state.
 
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
-use crate::policy::apiservers::Apiservers;
 use crate::policy::rules::{self, Rule};
 use crate::policy::skew_policy::Policy;
 

@@ -7,9 +7,9 @@ use super::Broken;
 use super::flags::{self, Skew};
 use super::host::Host;
 use super::state::Replay;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Plan, Step, StepKind};
-use crate::policy::apiservers::Apiservers;
 use crate::policy::rules::{self, Rule};
 
 /// The phases of a rollback. No step may belong to an earlier phase than the one before it.

@@ -6,6 +6,7 @@ use foldhash::{HashMap, HashSet};
 
 use super::flags::Skew;
 use super::host::{Host, Pod};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::{Minor, Version};
@@ -14,7 +15,6 @@ use crate::lists::sort_distinct;
 use crate::plan::node_groups::NewestInGroup;
 use crate::plan::options::PlanOptions;
 use crate::platforms::{self, Carried, Habits, Spec};
-use crate::policy::apiservers::Apiservers;
 use crate::policy::skew_policy::Policy;
 
 /// A manager in the replay.

@@ -6,9 +6,9 @@ use super::Broken;
 use super::flags::{self, Skew};
 use super::host::Host;
 use super::state::{Manager, Replay};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Step, StepKind};
-use crate::policy::apiservers::Apiservers;
 use crate::policy::rules::{self, Rule};
 
 /// A state in a hop. If the hop raises the newest apiserver, nothing may be too far behind it.

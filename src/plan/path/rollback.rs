@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::hop::PathHop;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, Node};
-use crate::policy::apiservers::Apiservers;
 use crate::policy::assessment::Assessment;
 use crate::policy::finding::Finding;
 use crate::policy::rules::{self, About, Context};

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::hop::PathHop;
 use super::rollback::rollback_hop;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory};
@@ -11,7 +12,6 @@ use crate::lists::sort_distinct;
 use crate::plan::names::Names;
 use crate::plan::steps::Obstacle;
 use crate::platforms;
-use crate::policy::apiservers::Apiservers;
 use crate::policy::assessment::Assessment;
 use crate::policy::evidence::{Behind, Evidence, Newer, Subject};
 use crate::policy::finding::Finding;

@@ -3,13 +3,13 @@
 use foldhash::HashMap;
 
 use super::groups::{DaemonSet, Follows, NodeClass, NodeGroup, Profile, Subproblem};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, KubeProxy, Node, ProxyUnit, Unread, Workload};
 use crate::plan::node_groups::NewestInGroup;
 use crate::plan::options::{PlanOptions, Settings};
 use crate::platforms::{self, Carried, Spec};
-use crate::policy::apiservers::Apiservers;
 
 pub(crate) struct Problem {
     pub(crate) platform: &'static Spec,

@@ -2,6 +2,7 @@
 
 use super::order::{Deadlock, Rollback};
 use crate::inventory::Inventory;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
 use crate::plan::check;
 use crate::plan::options::{PlanOptions, Settings, WholePools};
@@ -10,7 +11,6 @@ use crate::plan::problem::hops::behind_today;
 use crate::plan::steps::{Cause, Direction, Held, NoPlan, Obstacle, Plan, Planned};
 use crate::plan::upgrade::unread;
 use crate::plan::write::rollback::RollbackWriter;
-use crate::policy::apiservers::Apiservers;
 use crate::policy::rules;
 use crate::policy::skew_policy::Policy;
 

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 
 use super::distance::{self, RunningComponent};
 use super::rule::{About, Allows, Context, Rule, Side, found};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Node, ProxyUnit};
-use crate::policy::apiservers::Apiservers;
 use crate::policy::evidence::{Client, Evidence, Limit, Pair, Spread, Subject};
 use crate::policy::limits::{self, UPSTREAM};
 use crate::policy::verdict::Severity;

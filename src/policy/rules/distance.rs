@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::rule::{Context, Rule};
 use crate::inventory::ProxyUnit;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
 use crate::lists::sort_distinct;
-use crate::policy::apiservers::Apiservers;
 use crate::policy::evidence::{Behind, Evidence, Group, Limit, MustGoFirst, Newer, SetBy, Subject};
 use crate::policy::limits::{self, UPSTREAM};
 use crate::policy::verdict::Severity;

@@ -3,9 +3,9 @@
 
 use super::distance;
 use super::rule::{About, Allows, Context, Rule, found};
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::platforms::{self, WayBack};
-use crate::policy::apiservers::Apiservers;
 use crate::policy::evidence::{Evidence, TooCompatible, TooFarBack};
 use crate::policy::verdict::Severity;
 

@@ -3,11 +3,11 @@
 use std::cmp::Ordering;
 use std::fmt;
 
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory, Node};
 use crate::platforms::{self, ChosenManager};
-use crate::policy::apiservers::Apiservers;
 use crate::policy::evidence::Evidence;
 use crate::policy::skew_policy::Policy;
 use crate::policy::verdict::Severity;

@@ -4,7 +4,7 @@
 use kubectl_skew::inventory::Inventory;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
 use kubectl_skew::policy::evaluate;
-use kubectl_skew::policy::platforms::table::PLATFORMS;
+use kubectl_skew::policy::platforms::LIMITS;
 use kubectl_skew::policy::platforms::{self, PolicyChoice};
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::verdict::{Severity, Verdict};
@@ -204,7 +204,7 @@ fn fires(policy: &Policy, server: u16, kubelet: u16) -> bool {
 
 #[test]
 fn every_platform_against_its_table() {
-    for platform in PLATFORMS {
+    for platform in LIMITS {
         let policy = named(platform.name);
         assert_eq!(policy.name, platform.name);
         for &(server, oldest) in table(platform.name) {
@@ -222,7 +222,7 @@ fn every_platform_against_its_table() {
 
 #[test]
 fn every_row_has_its_source_and_its_date() {
-    for platform in PLATFORMS {
+    for platform in LIMITS {
         let dated = |date: &str| date.starts_with("202") && date.len() >= 7;
         assert!(
             platform.source.starts_with("https://") && dated(platform.date),

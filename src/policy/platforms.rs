@@ -1,8 +1,6 @@
-//! Platform policies: the limits of the platform that a cluster runs on. [`table`] has the rows, and [`choose`] selects
+//! Platform policies: the limits of the platform that a cluster runs on. [`LIMITS`] has the rows, and [`choose`] selects
 //! the policy that `--policy` names or that of the detected platform. `policy_file` reads custom policies, and
 //! [`super::skew_policy`] decides which limit applies.
-
-pub mod table;
 
 use std::borrow::Cow;
 
@@ -10,7 +8,8 @@ use super::limits::SkewLimit;
 use super::skew_policy::{Policy, PolicyKind, StricterLimit};
 use crate::inventory::Inventory;
 use crate::inventory::version::Minor;
-use table::{PLATFORMS, Platform, Row};
+use crate::platforms::LimitRow;
+pub use crate::platforms::{LIMITS, Limits};
 
 /// `--policy`, or the policy of a `--policy-file`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -38,7 +37,7 @@ impl PolicyChoice {
 pub fn names() -> impl Iterator<Item = &'static str> {
     ["auto", "upstream"]
         .into_iter()
-        .chain(PLATFORMS.iter().map(|platform| platform.name))
+        .chain(LIMITS.iter().map(|platform| platform.name))
 }
 
 /// The policy for this cluster.
@@ -53,12 +52,12 @@ pub fn choose(choice: &PolicyChoice, inventory: &Inventory) -> Policy {
     }
 }
 
-fn platform(name: &str) -> Option<&'static Platform> {
-    PLATFORMS.iter().find(|platform| platform.name == name)
+fn platform(name: &str) -> Option<&'static Limits> {
+    LIMITS.iter().find(|platform| platform.name == name)
 }
 
 /// The policy of a platform, with the selected rows.
-fn policy(platform: &Platform, rows: impl Fn(&Row) -> bool) -> Policy {
+fn policy(platform: &Limits, rows: impl Fn(&LimitRow) -> bool) -> Policy {
     let stricter = platform
         .rows
         .iter()
