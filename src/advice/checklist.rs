@@ -150,9 +150,9 @@ fn of_this_cluster(
     tasks
 }
 
-/// What the platform and the managers of its nodes ask for.
+/// What the platform and the upgraders of its nodes ask for.
 fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor>) -> Vec<Task> {
-    let managers = cluster.managers.iter();
+    let upgraders = cluster.upgraders.iter();
     let mut texts: Vec<&'static str> = Vec::new();
     if cluster.direction == Direction::Up {
         texts.extend(cluster.platform.before);
@@ -183,10 +183,10 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
         let of_servers = own.before_minor.iter().filter(|(minor, _)| is_hop(*minor));
         let of_hosts = own.before_any_host.iter().filter(|(minor, _)| is_new(*minor));
         texts.extend(of_servers.chain(of_hosts).map(|(_, text)| text));
-        texts.extend(managers.flat_map(|manager| manager.before));
+        texts.extend(upgraders.flat_map(|upgrader| upgrader.before));
     } else {
         texts.extend(cluster.platform.before_back);
-        texts.extend(managers.flat_map(|manager| manager.before_back));
+        texts.extend(upgraders.flat_map(|upgrader| upgrader.before_back));
         texts.push(PAUSE_CREATORS);
     }
     let to = cluster.control_plane;
@@ -207,10 +207,10 @@ fn of_versions(
     if is_minor {
         let mut add_ons = check(cluster);
         add_ons.note(ADD_ONS, []);
-        let managers = cluster.managers.iter().filter(|_| is_up);
+        let upgraders = cluster.upgraders.iter().filter(|_| is_up);
         add_ons
             .notes
-            .extend(managers.filter_map(|manager| manager.as_add_on));
+            .extend(upgraders.filter_map(|upgrader| upgrader.as_add_on));
         tasks.push(script.task(add_ons));
     }
     if is_up && let Some(links) = release_notes(cluster, hops, script.is_patching) {
@@ -290,7 +290,7 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
     let moved: Vec<usize> = cluster.real().filter(|&node| cluster.has_moved(node)).collect();
     let meets_cgroups = moved.iter().any(|&node| {
         let own = cluster.node(node);
-        let chooses_system = !cluster.manager(node).is_automatic() || !cluster.platform.is_managed;
+        let chooses_system = !cluster.upgrader(node).is_automatic() || !cluster.platform.is_managed;
         let is_linux = !own.is_windows() && !own.fargate;
         chooses_system && is_linux && cluster.has_crossed(node, NO_CGROUP_V1)
     });
@@ -307,7 +307,7 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
     // Karpenter's item for a new minor points to the budgets, also if no step moves a node.
     let may_raise_pin = cluster.direction == Direction::Up
         && !script.is_patching
-        && cluster.managers.contains(&&platforms::karpenter::NODES);
+        && cluster.upgraders.contains(&&platforms::karpenter::NODES);
     let texts = [
         (uses_ssh, SSH),
         (meets_cgroups, CGROUPS),
@@ -334,7 +334,7 @@ fn leaves_cri_o(cluster: &Cluster<'_>) -> bool {
         let minors = own.kubelet_minor().zip(cluster.runs(node)).zip(own.cri_o_minor());
         minors.is_some_and(|((from, to), cri_o)| !cluster.has_reached(from, to) && cri_o != to)
             && !cluster.is_replaced(node)
-            && !cluster.manager(node).replaces_nodes()
+            && !cluster.upgrader(node).replaces_nodes()
     };
     // The play of Kubespray installs the CRI-O for its version.
     cluster.judged().any(is_left)
@@ -344,14 +344,15 @@ fn leaves_cri_o(cluster: &Cluster<'_>) -> bool {
 
 pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {
     let to = cluster.control_plane;
-    let managers = cluster.managers.iter();
+    let upgraders = cluster.upgraders.iter();
     if cluster.direction == Direction::Down {
-        let texts = managers
-            .flat_map(|manager| manager.afterwards_back)
+        let texts = upgraders
+            .flat_map(|upgrader| upgrader.afterwards_back)
             .chain([&RESUME_CREATORS]);
         return texts.map(|text| item(script, text, to)).collect();
     }
-    let texts = (cluster.platform.afterwards.iter()).chain(managers.flat_map(|manager| manager.afterwards));
+    let texts =
+        (cluster.platform.afterwards.iter()).chain(upgraders.flat_map(|upgrader| upgrader.afterwards));
     let mut tasks: Vec<Task> = texts.map(|text| item(script, text, to)).collect();
     let has_hop = plan.steps.iter().any(|step| step.kind == StepKind::Hop);
     if let Some(ending) = cluster.platform.ending.filter(|_| has_hop) {
@@ -385,7 +386,7 @@ fn excluded(cluster: &Cluster<'_>, script: &mut Script, policy: &Policy) -> Vec<
     let is_old =
         |node: usize| (cluster.runs(node)).is_some_and(|own| policy.is_behind(Component::Kubelet, own, to));
     let is_dead =
-        |node: usize| cluster.node(node).ready == Some(false) && !cluster.manager(node).replaces_nodes();
+        |node: usize| cluster.node(node).ready == Some(false) && !cluster.upgrader(node).replaces_nodes();
     let kinds: [(_, &dyn Fn(usize) -> bool); 2] = [(EXCLUDED_OLD, &is_old), (EXCLUDED_DEAD, &is_dead)];
     let tasks = kinds.into_iter().filter_map(|(text, is_such)| {
         let nodes: Vec<usize> = (cluster.real())

@@ -1,4 +1,4 @@
-//! A cluster as the advice sees it: each node with its manager, and the versions while the steps are carried out. A
+//! A cluster as the advice sees it: each node with its upgrader, and the versions while the steps are carried out. A
 //! node is identified by its index in the inventory.
 
 use std::cell::OnceCell;
@@ -19,7 +19,7 @@ use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, Node, ProxyUnit, Workload};
 use crate::lists::grouped;
 use crate::plan::steps::{Direction, StepPool};
-use crate::platforms::{self, Keeps, KubeProxy, Manager, Room, Spec, Takers, eks};
+use crate::platforms::{self, Keeps, KubeProxy, Room, Spec, Takers, Upgrader, eks};
 use crate::policy::goal::{Goal, Running};
 
 pub(super) struct Cluster<'a> {
@@ -61,14 +61,14 @@ pub(super) struct Cluster<'a> {
     counted: HashSet<(usize, Minor)>,
     /// How many other nodes the tasks of this step may replace, because they act on whole pools.
     pub(super) rest_of_pools: usize,
-    /// The managers of its nodes, in the order of their first nodes.
-    pub(super) managers: Vec<&'static Manager>,
+    /// The upgraders of its nodes, in the order of their first nodes.
+    pub(super) upgraders: Vec<&'static Upgrader>,
     members: Vec<Member>,
     by_name: HashMap<&'a str, usize>,
     /// The judged nodes of each pool.
     pools: HashMap<Option<&'a str>, Vec<usize>>,
-    /// All nodes of each of the managers' groups, excluded ones too.
-    groups: HashMap<(&'static Manager, &'a str), Vec<usize>>,
+    /// All nodes of each of the upgraders' groups, excluded ones too.
+    groups: HashMap<(&'static Upgrader, &'a str), Vec<usize>>,
     workloads: Vec<(Workload, Moved)>,
 }
 
@@ -144,7 +144,7 @@ impl<'a> Cluster<'a> {
             etcd_patches: Vec::new(),
             counted: HashSet::default(),
             rest_of_pools: 0,
-            managers: Vec::new(),
+            upgraders: Vec::new(),
             members: Vec::with_capacity(inventory.nodes.len()),
             by_name: inventory.nodes.iter().map(|it| &*it.name).zip(0..).collect(),
             pools: HashMap::default(),
@@ -154,18 +154,18 @@ impl<'a> Cluster<'a> {
         cluster.control_plane_lacks_patch = inventory.instances.iter().any(|it| cluster.lacks_patch(it));
         let mut workloads = BTreeMap::new();
         for (index, node) in inventory.nodes.iter().enumerate() {
-            let manager = node.managers.advised;
-            if node.virtual_node.is_none() && !cluster.managers.contains(&manager) {
-                cluster.managers.push(manager);
+            let upgrader = node.upgraders.advised;
+            if node.virtual_node.is_none() && !cluster.upgraders.contains(&upgrader) {
+                cluster.upgraders.push(upgrader);
             }
             if node.is_judged() {
                 cluster.pools.entry(node.pool.as_deref()).or_default().push(index);
             }
-            if let Some(group) = manager
+            if let Some(group) = upgrader
                 .group_name(node, &node.machine.owner)
-                .filter(|_| node.virtual_node.is_none() && manager.roles().is_empty())
+                .filter(|_| node.virtual_node.is_none() && upgrader.roles().is_empty())
             {
-                cluster.groups.entry((manager, group)).or_default().push(index);
+                cluster.groups.entry((upgrader, group)).or_default().push(index);
             }
             let proxies = node.proxies.iter().filter_map(|proxy| {
                 let workload = proxy.workload().map(|workload| {
@@ -185,12 +185,12 @@ impl<'a> Cluster<'a> {
                 drained_in: None,
             });
         }
-        for manager in cluster.managers.clone() {
-            if let roles @ [name, ..] = manager.roles() {
+        for upgrader in cluster.upgraders.clone() {
+            if let roles @ [name, ..] = upgrader.roles() {
                 let has_role =
                     |&node: &usize| roles.iter().any(|key| inventory.nodes[node].label(key).is_some());
                 let group = cluster.real().filter(has_role).collect();
-                cluster.groups.insert((manager, name), group);
+                cluster.groups.insert((upgrader, name), group);
             }
         }
         cluster
@@ -238,8 +238,8 @@ impl<'a> Cluster<'a> {
         self.node(node).machine.image.and_then(Packages::of)
     }
 
-    pub(super) fn manager(&self, node: usize) -> &'static Manager {
-        self.node(node).managers.advised
+    pub(super) fn upgrader(&self, node: usize) -> &'static Upgrader {
+        self.node(node).upgraders.advised
     }
 
     pub(super) fn find(&self, name: &str) -> Option<usize> {
@@ -264,14 +264,14 @@ impl<'a> Cluster<'a> {
     }
 
     pub(super) fn group_name(&self, node: usize) -> Option<&'a str> {
-        self.manager(node)
+        self.upgrader(node)
             .group_name(self.node(node), &self.node(node).machine.owner)
     }
 
-    /// The nodes that the manager upgrades together with this one; empty if it upgrades single nodes.
+    /// The nodes that the upgrader upgrades together with this one; empty if it upgrades single nodes.
     pub(super) fn group(&self, node: usize) -> &[usize] {
         let name = self.group_name(node);
-        let group = name.and_then(|name| self.groups.get(&(self.manager(node), name)));
+        let group = name.and_then(|name| self.groups.get(&(self.upgrader(node), name)));
         group.map_or(&[], Vec::as_slice)
     }
 
@@ -376,8 +376,8 @@ impl<'a> Cluster<'a> {
         let has_patch =
             |goal: &Goal| Running::apiservers(self.inventory).all(|it| !it.release.is_below(goal.release));
         self.platform.patches_itself.is_some()
-            && node.map(|node| self.manager(node)).is_none_or(|manager| {
-                manager.has_own_patches || manager.takes_latest && !self.patched.is_some_and(has_patch)
+            && node.map(|node| self.upgrader(node)).is_none_or(|upgrader| {
+                upgrader.has_own_patches || upgrader.takes_latest && !self.patched.is_some_and(has_patch)
             })
     }
 
@@ -429,9 +429,9 @@ impl<'a> Cluster<'a> {
         self.kubelet(node).map(Minor::next) == Some(to) || self.is_below_patch(node, to)
     }
 
-    /// Whether a step to `to` changes only the node's patch, for which its manager only restarts the kubelet.
+    /// Whether a step to `to` changes only the node's patch, for which its upgrader only restarts the kubelet.
     pub(super) fn is_patched_in_place(&self, node: usize, to: Minor) -> bool {
-        self.manager(node).patches_in_place && self.node(node).kubelet_minor() == Some(to)
+        self.upgrader(node).patches_in_place && self.node(node).kubelet_minor() == Some(to)
     }
 
     /// Whether this instance runs the minor of the goal with a lower patch today.
@@ -514,12 +514,12 @@ impl<'a> Cluster<'a> {
 
     /// Whether the node may have been replaced by one of another name.
     pub(super) fn may_be_renamed(&self, node: usize) -> bool {
-        self.has_moved(node) && !matches!(self.manager(node).keeps, Keeps::Node | Keeps::Name)
+        self.has_moved(node) && !matches!(self.upgrader(node).keeps, Keeps::Node | Keeps::Name)
     }
 
     /// Whether a command can count on the node's name. A provider may replace any of its nodes before the day of the change.
     pub(super) fn has_lasting_name(&self, node: usize) -> bool {
-        !self.manager(node).replaces_nodes() && (!self.may_be_renamed(node) || self.is_server(node))
+        !self.upgrader(node).replaces_nodes() && (!self.may_be_renamed(node) || self.is_server(node))
     }
 
     pub(super) fn has_moved(&self, node: usize) -> bool {
@@ -535,7 +535,7 @@ impl<'a> Cluster<'a> {
     /// Records that no newer image is built for these nodes. A managed pool cannot change its kind of image.
     pub(super) fn end_image(&mut self, names: &[String]) {
         for node in self.find_all(names) {
-            self.members[node].needs_new_pool = self.manager(node).new_pool.is_some();
+            self.members[node].needs_new_pool = self.upgrader(node).new_pool.is_some();
         }
     }
 
@@ -545,7 +545,7 @@ impl<'a> Cluster<'a> {
 
     /// Whether the node may have been replaced by one in a pool of another name.
     pub(super) fn may_be_in_new_pool(&self, node: usize) -> bool {
-        self.has_moved(node) && (self.needs_new_pool(node) || self.manager(node).keeps == Keeps::Nothing)
+        self.has_moved(node) && (self.needs_new_pool(node) || self.upgrader(node).keeps == Keeps::Nothing)
     }
 
     pub(super) fn is_replaced(&self, node: usize) -> bool {

@@ -14,7 +14,7 @@ use crate::inventory::release::Release;
 use crate::inventory::selector;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
-use crate::platforms::{self, Back, Carried, Follows, Manager, Reach, Row, Spec, ack, cluster_api, general};
+use crate::platforms::{self, Back, Carried, Follows, Reach, Row, Spec, Upgrader, ack, cluster_api, general};
 
 /// The most pools that a note names.
 const POOLS: usize = 5;
@@ -116,7 +116,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
 /// The highest version of `to` among all that the row for the control plane sets.
 fn newest(cluster: &Cluster<'_>, row: &Row, to: Minor) -> Option<Release> {
     let follows =
-        |&node: &usize| row.reach == Reach::AllNodes || cluster.manager(node).follows == Follows::Always;
+        |&node: &usize| row.reach == Reach::AllNodes || cluster.upgrader(node).follows == Follows::Always;
     let nodes = cluster
         .real()
         .filter(follows)
@@ -128,14 +128,14 @@ fn newest(cluster: &Cluster<'_>, row: &Row, to: Minor) -> Option<Release> {
 fn moved_nodes(cluster: &Cluster<'_>, step: &Step, planned: &[usize]) -> Vec<usize> {
     let carried = Carried::of(cluster.inventory);
     let follows = |node: usize| {
-        let manager = cluster.manager(node);
-        match (manager.follows, cluster.direction) {
+        let upgrader = cluster.upgrader(node);
+        match (upgrader.follows, cluster.direction) {
             (follows, Direction::Down) => {
-                follows == Follows::Always && manager.back == Back::WithControlPlane
+                follows == Follows::Always && upgrader.back == Back::WithControlPlane
             }
             (Follows::Always, _) => true,
             (Follows::IfLevel, _) => carried.moves_node(cluster.node(node)),
-            (Follows::Maybe | Follows::Never, _) => manager.server.is_some() && cluster.is_server(node),
+            (Follows::Maybe | Follows::Never, _) => upgrader.server.is_some() && cluster.is_server(node),
         }
     };
     let own: BTreeSet<usize> = planned.iter().copied().collect();
@@ -149,9 +149,9 @@ fn moved_nodes(cluster: &Cluster<'_>, step: &Step, planned: &[usize]) -> Vec<usi
 fn server_row(cluster: &Cluster<'_>) -> Option<&'static platforms::Row> {
     let mut rows = cluster
         .platform
-        .managers
+        .upgraders
         .iter()
-        .filter_map(|manager| manager.server);
+        .filter_map(|upgrader| upgrader.server);
     rows.find(|row| row.is_by_host())
 }
 
@@ -221,7 +221,7 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: &[usize]
     wait
 }
 
-/// Adds what the platform and the managers say of this upgrade. `cluster` already shows its result.
+/// Adds what the platform and the upgraders say of this upgrade. `cluster` already shows its result.
 fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &Step, moved: &[usize]) {
     draft.warning = cluster.distribution().server_warning;
     let own = cluster.platform.notes.iter();
@@ -231,23 +231,23 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &S
         let object = control_plane_object(cluster, script);
         draft.words.push(("control-plane-object", object));
     }
-    for manager in &cluster.managers {
-        manager_note(draft, cluster, script, manager, moved);
+    for upgrader in &cluster.upgraders {
+        upgrader_note(draft, cluster, script, upgrader, moved);
     }
 }
 
-/// Adds the manager's note if the step has moved its nodes, or has left them behind.
-fn manager_note(
+/// Adds the upgrader's note if the step has moved its nodes, or has left them behind.
+fn upgrader_note(
     draft: &mut Draft,
     cluster: &Cluster<'_>,
     script: &mut Script,
-    manager: &Manager,
+    upgrader: &Upgrader,
     moved: &[usize],
 ) {
-    let Some(note) = manager.with_control_plane else {
+    let Some(note) = upgrader.with_control_plane else {
         return;
     };
-    let mut nodes: Vec<usize> = match manager.follows {
+    let mut nodes: Vec<usize> = match upgrader.follows {
         Follows::Always | Follows::IfLevel => moved.to_vec(),
         Follows::Never if cluster.is_patching => return,
         Follows::Maybe | Follows::Never => cluster
@@ -255,7 +255,7 @@ fn manager_note(
             .filter(|&node| cluster.is_short_of(node, draft.to))
             .collect(),
     };
-    nodes.retain(|&node| cluster.manager(node) == manager);
+    nodes.retain(|&node| cluster.upgrader(node) == upgrader);
     let unpooled = selector::unpooled(&cluster.inventory.nodes);
     let pools: BTreeSet<&str> = (cluster.by_pool(&nodes).iter())
         .map(|own| cluster.node(own[0]).pool.as_deref().unwrap_or(unpooled))
@@ -271,15 +271,15 @@ fn manager_note(
         ""
     };
     draft.notes.push(note);
-    // Each manager has its own word, because a step may have the notes of several.
-    draft.words.push((manager.name, names.join(", ") + more));
+    // Each upgrader has its own word, because a step may have the notes of several.
+    draft.words.push((upgrader.name, names.join(", ") + more));
 }
 
 /// The object of Cluster API with the version of the control plane.
 fn control_plane_object(cluster: &Cluster<'_>, script: &mut Script) -> String {
     let machines = cluster
         .real()
-        .filter(|&node| *cluster.manager(node) == cluster_api::CONTROL_PLANE_MACHINES);
+        .filter(|&node| *cluster.upgrader(node) == cluster_api::CONTROL_PLANE_MACHINES);
     let named = machines
         .map(|node| &cluster.node(node).machine)
         .find_map(|machine| {

@@ -18,13 +18,13 @@ use crate::platforms::general;
 
 /// The cordoned hosts. A provider also cordons nodes, and then removes or uncordons them by itself.
 pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<usize> {
-    // The pods of a stranded worker may need a host that its manager would uncordon only in a later step.
-    let is_stranded = |node| cluster.manager(node).stranded.is_some() && cluster.is_drained_first(node);
+    // The pods of a stranded worker may need a host that its upgrader would uncordon only in a later step.
+    let is_stranded = |node| cluster.upgrader(node).stranded.is_some() && cluster.is_drained_first(node);
     let has_stranded = cluster.judged().any(is_stranded);
     let is_such = |&node: &usize| {
-        let manager = cluster.manager(node);
+        let upgrader = cluster.upgrader(node);
         cluster.node(node).cordoned
-            && (manager.is_drained_by_hand() || manager.leaves_cordons || has_stranded)
+            && (upgrader.is_drained_by_hand() || upgrader.leaves_cordons || has_stranded)
             && !cluster.node(node).is_leaving()
     };
     cluster.judged().filter(is_such).collect()

@@ -93,7 +93,7 @@ pub(super) fn config_map(minor: Minor) -> String {
 fn skipping(cluster: &Cluster<'_>, to: Minor) -> impl Iterator<Item = usize> {
     let own = cluster
         .real()
-        .filter(|&node| cluster.manager(node).stranded.is_some());
+        .filter(|&node| cluster.upgrader(node).stranded.is_some());
     own.filter(move |&node| cluster.is_short_of(node, to.older_by(1)))
 }
 

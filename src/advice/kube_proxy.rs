@@ -93,7 +93,7 @@ fn row(cluster: &Cluster<'_>, step: &Step, nodes: &[usize]) -> &'static Row {
         KubeProxy::AddOn(row) if is_standard => row,
         _ if !is_up => &general::KUBE_PROXY_IMAGE,
         KubeProxy::All(row) => row,
-        KubeProxy::WithPool if is_of_pool(cluster, nodes) => cluster.manager(nodes[0]).upgrade,
+        KubeProxy::WithPool if is_of_pool(cluster, nodes) => cluster.upgrader(nodes[0]).upgrade,
         KubeProxy::ToControlPlane(row)
             if is_standard && step.to == cluster.control_plane && !cluster.would_go_back(step.to) =>
         {

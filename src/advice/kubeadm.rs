@@ -20,7 +20,7 @@ use crate::platforms::{Row, general, kubeadm};
 const STRICT: Minor = Minor::new(28);
 
 pub(super) fn manages(cluster: &Cluster<'_>, node: usize) -> bool {
-    *cluster.manager(node) == kubeadm::HOSTS
+    *cluster.upgrader(node) == kubeadm::HOSTS
 }
 
 /// The pods that kubeadm writes the manifests of.

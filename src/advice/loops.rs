@@ -70,7 +70,7 @@ fn query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<
         (
             &own.pool,
             own.cordoned.then(|| own.is_leaving()),
-            cluster.manager(node),
+            cluster.upgrader(node),
             cluster.is_server(node),
         )
     };

@@ -48,15 +48,15 @@ pub(super) fn tasks(
         let alone = (is_server || is_cordoned(cluster, node) && !are_many).then_some(node);
         let host = is_by_host.then(|| (own.cordoned, is_cordoned(cluster, node), own.ready == Some(false)));
         let packages = (is_by_host && kubeadm::manages(cluster, node)).then(|| cluster.packages(node));
-        let manager = (cluster.manager(node), cluster.group_name(node));
+        let upgrader = (cluster.upgrader(node), cluster.group_name(node));
         // A query finds the hosts of a patch by the version that they run.
         let patch = own
             .kubelet
             .raw
             .as_ref()
             .filter(|_| is_by_host && cluster.is_patching);
-        let pool = (!manager.0.makes_pools).then_some(&own.pool);
-        (pool, row, manager, alone, host, packages, patch)
+        let pool = (!upgrader.0.makes_pools).then_some(&own.pool);
+        (pool, row, upgrader, alone, host, packages, patch)
     });
     for part in &mut parts {
         part.sort_by_key(|node| leaders.get(node) != Some(node));
@@ -111,7 +111,7 @@ pub(super) fn tasks(
 fn leaders(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> BTreeMap<usize, usize> {
     let mut leaders = BTreeMap::new();
     for &node in nodes {
-        let is_by_role = !cluster.manager(node).roles().is_empty() && cluster.direction == Direction::Up;
+        let is_by_role = !cluster.upgrader(node).roles().is_empty() && cluster.direction == Direction::Up;
         if is_by_role && !cluster.is_carried_to(node, to) && !leaders.contains_key(&node) {
             leaders.extend(cluster.group(node).iter().map(|&other| (other, node)));
         }
@@ -121,17 +121,17 @@ fn leaders(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> BTreeMap<usize,
 
 /// The row that upgrades a node.
 fn row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
-    let manager = cluster.manager(node);
-    if let Some(row) = manager.new_pool.filter(|_| cluster.needs_new_pool(node)) {
+    let upgrader = cluster.upgrader(node);
+    if let Some(row) = upgrader.new_pool.filter(|_| cluster.needs_new_pool(node)) {
         row
-    } else if let Some(row) = manager.stranded.filter(|_| cluster.would_go_back(to)) {
+    } else if let Some(row) = upgrader.stranded.filter(|_| cluster.would_go_back(to)) {
         row
-    } else if manager.upgrade.reach == Reach::AllNodes && cluster.would_go_back(cluster.control_plane) {
+    } else if upgrader.upgrade.reach == Reach::AllNodes && cluster.would_go_back(cluster.control_plane) {
         &general::HOST
     } else if kubeadm::manages(cluster, node) {
         kubeadm::kubelet_row(cluster, node, to)
     } else {
-        let server = manager.server.filter(|_| cluster.is_server(node));
+        let server = upgrader.server.filter(|_| cluster.is_server(node));
         // The vendor completes a version with its highest patch or build, which may be above the control plane's.
         let is_open = cluster.typed(to).is_none_or(|goal| {
             !goal.release.has_build()
@@ -142,10 +142,10 @@ fn row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
         // Without a version, the vendor may take that of the binary, which no node may run during an emulation.
         let mut instances = cluster.inventory.instances.iter();
         let emulates = instances.any(|it| it.emulated.is_some() && it.binary() > Some(to));
-        let level = manager
+        let level = upgrader
             .to_control_plane
             .filter(|_| to == cluster.control_plane && is_open && !emulates);
-        server.or(level).unwrap_or(manager.upgrade)
+        server.or(level).unwrap_or(upgrader.upgrade)
     }
 }
 
@@ -165,7 +165,7 @@ fn unless_above_control_plane(
 
 /// The row that takes a node back.
 fn row_back(cluster: &Cluster<'_>, node: usize) -> &'static Row {
-    match cluster.manager(node).back {
+    match cluster.upgrader(node).back {
         _ if cluster.is_server(node) => &general::CONTROL_PLANE_NODE_BACK,
         Back::By(row) => row,
         Back::WithControlPlane => &general::NODES_BACK,
@@ -182,10 +182,10 @@ fn task(
     many_are_cordoned: bool,
 ) -> (Task, Vec<usize>) {
     let (first, planned) = (nodes[0], deadlines.step.to);
-    let (own, manager) = (cluster.node(first), cluster.manager(first));
+    let (own, upgrader) = (cluster.node(first), cluster.upgrader(first));
     let is_up = cluster.direction == Direction::Up;
     let is_only_wait = row.reach == Reach::Nothing;
-    let takes_latest = is_up && !is_only_wait && manager.takes_latest && manager.stranded != Some(row);
+    let takes_latest = is_up && !is_only_wait && upgrader.takes_latest && upgrader.stranded != Some(row);
     let to = if takes_latest {
         cluster.control_plane.max(planned)
     } else {
@@ -199,7 +199,7 @@ fn task(
     let pools = cluster.by_pool(nodes);
     let subject = if is_alone {
         Subject::Node(own.name.clone())
-    } else if manager.makes_pools || pools.len() > 1 {
+    } else if upgrader.makes_pools || pools.len() > 1 {
         Subject::Pools(pools.iter().map(|it| cluster.node(it[0]).pool.clone()).collect())
     } else {
         Subject::Pool
@@ -262,9 +262,10 @@ fn task(
         wait.add_host(cluster, (first, &name), to);
         draft.hosts = Some(Hosts::One(name));
     } else {
-        // The wait for a role selects the nodes of its other managers too.
-        let (awaited, led): (Vec<usize>, Vec<usize>) =
-            nodes.iter().partition(|&&node| cluster.manager(node) == manager);
+        // The wait for a role selects the nodes of its other upgraders too.
+        let (awaited, led): (Vec<usize>, Vec<usize>) = nodes
+            .iter()
+            .partition(|&&node| cluster.upgrader(node) == upgrader);
         wait.nodes += led.len();
         wait.add_nodes((cluster, script), &awaited, (before, to));
     }
@@ -281,7 +282,7 @@ fn newest(cluster: &Cluster<'_>, row: &Row, node: usize, to: Minor) -> Option<Re
             of(cluster.real().collect()).chain(cluster.control_plane_releases()),
             to,
         ),
-        Reach::Subject if cluster.manager(node).has_one_image => {
+        Reach::Subject if cluster.upgrader(node).has_one_image => {
             release::newest(of(cluster.pool(cluster.node(node).pool.as_deref()).to_vec()), to)
         }
         Reach::Subject => release::newest(of(cluster.group(node).to_vec()), to),
@@ -337,7 +338,7 @@ fn on_hosts(
     if first.ready == Some(false) {
         draft.note(general::NOT_READY, []);
     }
-    if *cluster.manager(nodes[0]) == general::HOSTS && !cluster.is_server(nodes[0]) {
+    if *cluster.upgrader(nodes[0]) == general::HOSTS && !cluster.is_server(nodes[0]) {
         draft.ending = general::OR_REPLACED;
     }
 }
@@ -357,28 +358,28 @@ fn is_only_worker(cluster: &Cluster<'_>, drained: usize, is_alone: bool) -> bool
     is_alone && cluster.real().filter(is_alike).eq([drained])
 }
 
-/// The notes for nodes that their manager upgrades.
+/// The notes for nodes that their upgrader upgrades.
 fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize], skips_minors: bool) {
-    let (first, manager) = (cluster.node(nodes[0]), cluster.manager(nodes[0]));
-    if let Some((key, note)) = manager.if_labelled
+    let (first, upgrader) = (cluster.node(nodes[0]), cluster.upgrader(nodes[0]));
+    if let Some((key, note)) = upgrader.if_labelled
         && let Some(value) = nodes.iter().find_map(|&node| cluster.node(node).label(key))
     {
         draft.note(note, [("label", script.name(value))]);
     }
-    if let Some(note) = manager.if_skipping.filter(|_| skips_minors) {
+    if let Some(note) = upgrader.if_skipping.filter(|_| skips_minors) {
         draft.note(note, []);
     }
     let is_below = cluster.direction == Direction::Up && draft.to < cluster.control_plane;
-    draft.notes.extend(manager.if_below.filter(|_| is_below));
+    draft.notes.extend(upgrader.if_below.filter(|_| is_below));
     draft
         .notes
-        .extend(manager.if_patch.filter(|_| cluster.has_typed_patch(draft.to)));
-    if *manager == platforms::kubespray::WORKERS && cluster.direction == Direction::Up {
+        .extend(upgrader.if_patch.filter(|_| cluster.has_typed_patch(draft.to)));
+    if *upgrader == platforms::kubespray::WORKERS && cluster.direction == Direction::Up {
         return kubespray::limit(draft, cluster, script, nodes);
     }
     let is_whole = first.pool.is_some() && cluster.pool(first.pool.as_deref()).len() == nodes.len();
     let is_named = draft.subject != Subject::Pool || cluster.group_name(nodes[0]).is_some();
-    let is_chosen = !manager.is_automatic() && draft.row.reach != Reach::AllNodes;
+    let is_chosen = !upgrader.is_automatic() && draft.row.reach != Reach::AllNodes;
     if !is_whole && !is_named && is_chosen && !nodes.iter().any(|&node| cluster.may_be_renamed(node)) {
         draft.note(general::THESE_NODES, [("nodes", script.names(cluster, nodes))]);
     }
@@ -387,13 +388,13 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &
 /// Says what the task does to the other nodes of the pool, if it names only some.
 fn rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
     let (own, group) = (cluster.node(nodes[0]), cluster.group(nodes[0]));
-    let manager = cluster.manager(nodes[0]);
+    let upgrader = cluster.upgrader(nodes[0]);
     let is_left_to_platform =
-        manager.is_automatic() || matches!(draft.row.reach, Reach::Nothing | Reach::AllNodes);
+        upgrader.is_automatic() || matches!(draft.row.reach, Reach::Nothing | Reach::AllNodes);
     if is_left_to_platform || group.is_empty() && own.pool.is_none() {
         return;
     }
-    let (all, note) = match (group, manager.follows) {
+    let (all, note) = match (group, upgrader.follows) {
         ([], Follows::Never) => (cluster.pool(own.pool.as_deref()), general::REST_STAYS),
         ([], _) => (cluster.pool(own.pool.as_deref()), general::REST_MAY_MOVE),
         _ => (group, general::REST_MAY_MOVE),
@@ -418,15 +419,15 @@ fn carry_along(
     script: &mut Script,
     nodes: &[usize],
 ) -> Vec<usize> {
-    let (manager, to) = (cluster.manager(nodes[0]), draft.to);
+    let (upgrader, to) = (cluster.upgrader(nodes[0]), draft.to);
     let moves_all = draft.row.reach == Reach::AllNodes;
-    if manager.takes_latest {
+    if upgrader.takes_latest {
         cluster.carry(nodes, to);
     }
     let together: Vec<usize> = if moves_all {
         cluster
             .real()
-            .filter(|&node| cluster.manager(node) == manager)
+            .filter(|&node| cluster.upgrader(node) == upgrader)
             .collect()
     } else {
         cluster.group(nodes[0]).to_vec()
@@ -435,7 +436,7 @@ fn carry_along(
         .into_iter()
         .filter(|&node| cluster.is_short_of(node, to))
         .collect();
-    if !others.is_empty() && cluster.group_name(nodes[0]).is_some() && manager.roles().is_empty() {
+    if !others.is_empty() && cluster.group_name(nodes[0]).is_some() && upgrader.roles().is_empty() {
         let noun = if others.len() == 1 { "node" } else { "nodes" };
         draft.note(
             general::WHOLE_GROUP,

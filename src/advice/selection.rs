@@ -34,22 +34,22 @@ enum Selector<'a> {
 
 impl<'a> Selector<'a> {
     fn of(cluster: &Cluster<'a>, node: usize) -> Self {
-        let (own, manager) = (cluster.node(node), cluster.manager(node));
+        let (own, upgrader) = (cluster.node(node), cluster.upgrader(node));
         let pool = own.pool.as_deref();
-        if let Some((key, value)) = manager
+        if let Some((key, value)) = upgrader
             .roles()
             .iter()
             .find_map(|key| Some((key, own.label(key)?)))
         {
             return Self::Label(key, value);
         }
-        match (manager.group_label(own), pool) {
+        match (upgrader.group_label(own), pool) {
             _ if cluster.may_be_in_new_pool(node) => Self::All,
             (Some((key, name)), _) if Some(name) != pool => Self::Label(key, name),
             (_, None) if own.fargate => Self::of_compute_type(own),
             // The next MachineSet has the name of the MachineDeployment and another ending.
             (_, Some(pool))
-                if *manager == cluster_api::MACHINE_DEPLOYMENTS
+                if *upgrader == cluster_api::MACHINE_DEPLOYMENTS
                     && cluster.node(node).machine.owner.name.as_deref() == Some(pool) =>
             {
                 let is_labelled = own.labels.iter().any(|(_, value)| value == pool);
@@ -59,7 +59,7 @@ impl<'a> Selector<'a> {
                     None => Self::All,
                 }
             }
-            _ if manager.makes_pools => Self::All,
+            _ if upgrader.makes_pools => Self::All,
             (_, None) => Self::All,
             (_, Some(pool)) => Self::Pool(pool),
         }
@@ -192,7 +192,7 @@ impl Wait {
         (before, to): (Minor, Minor),
     ) {
         let (selector, release) = (Selector::of(cluster, nodes[0]), cluster.awaited_on(nodes[0], to));
-        self.hours = self.hours.max(cluster.manager(nodes[0]).hours);
+        self.hours = self.hours.max(cluster.upgrader(nodes[0]).hours);
         let mut chosen = Chosen {
             cluster,
             to,
@@ -278,7 +278,7 @@ impl<'a> Chosen<'_, 'a> {
     fn exclude_own_patches(&mut self) {
         let cluster = self.cluster;
         let mut nodes = self.nodes.clone();
-        nodes.retain(|&node| cluster.manager(node).has_own_patches && cluster.is_vendors_choice(Some(node)));
+        nodes.retain(|&node| cluster.upgrader(node).has_own_patches && cluster.is_vendors_choice(Some(node)));
         let selector = |node| Selector::of_compute_type(cluster.node(node));
         for alike in split(&nodes, selector) {
             self.exclude(selector(alike[0]));

@@ -76,7 +76,7 @@ pub(crate) fn advise(
             let unsupported = way_back.filter(|way| !platforms::supports_downgrade(way.name));
             advice.without_downgrade = unsupported.map(|way| way.name);
             let may_follow = |&node: &usize| {
-                cluster.manager(node).follows == Follows::Maybe && cluster.is_short_of(node, step.to)
+                cluster.upgrader(node).follows == Follows::Maybe && cluster.is_short_of(node, step.to)
             };
             let following: Vec<usize> = cluster.real().filter(may_follow).collect();
             advice.may_be_followed = !following.is_empty();
@@ -114,7 +114,7 @@ pub(crate) fn advise(
         older_kubelets: older.iter().filter(has_older_kubelet).count(),
         older_may_move: older
             .iter()
-            .any(|&node| cluster.manager(node).follows == Follows::Maybe)
+            .any(|&node| cluster.upgrader(node).follows == Follows::Maybe)
             || plan.steps.iter().zip(&steps).any(takes_pool),
         platform: cluster.platform.known_title(),
         postponed: closing::postponed(&cluster, request, plan),
@@ -198,7 +198,7 @@ fn step_advice(
         StepKind::Kubelets => {
             let with_hop = hop.filter(|_| cluster.direction == Direction::Down);
             let is_later =
-                |node: usize| with_hop.is_some() && cluster.manager(node).back == Back::WithControlPlane;
+                |node: usize| with_hop.is_some() && cluster.upgrader(node).back == Back::WithControlPlane;
             let now: Vec<usize> = own.iter().copied().filter(|&node| !is_later(node)).collect();
             moved.retain(|&node| !is_later(node));
             (advice.tasks, replaced) = nodes::tasks(cluster, script, deadlines, &now);
@@ -254,7 +254,7 @@ fn step_advice(
         if cluster.is_patched_in_place(node, step.to) || is_snap {
             Keeps::Node
         } else {
-            cluster.manager(node).keeps
+            cluster.upgrader(node).keeps
         }
     });
     advice.replaced = keeps.max().map(|keeps| Replaced {
@@ -277,7 +277,7 @@ fn is_drained(cluster: &Cluster<'_>, step: &Step, node: usize) -> bool {
         && own.binding.is_some_and(|it| it.kind == BindingKind::OneBinary)
         || is_server
             && cluster
-                .manager(node)
+                .upgrader(node)
                 .server
                 .is_some_and(|row| row.reach == Reach::Hosts)
             && cluster.direction == Direction::Up;

@@ -8,7 +8,7 @@ use crate::plan::steps::Direction;
 use crate::platforms::talos;
 
 pub(super) fn manages(cluster: &Cluster<'_>, node: usize) -> bool {
-    *cluster.manager(node) == talos::NODES
+    *cluster.upgrader(node) == talos::NODES
 }
 
 /// Whether the command, which takes every kubelet to the control plane's version, does just the step of these nodes.

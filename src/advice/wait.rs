@@ -16,7 +16,7 @@ pub(super) struct Wait {
     pub(super) names_excluded_host: bool,
     /// How many nodes move meanwhile.
     pub(super) nodes: usize,
-    /// The longest time that a manager of these nodes may take.
+    /// The longest time that an upgrader of these nodes may take.
     pub(super) hours: usize,
     settles: bool,
     /// Whether the conditions can hold before the task is done: no selector separates its nodes from those that stay.

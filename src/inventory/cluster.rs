@@ -13,7 +13,7 @@ use super::observed::{Connections, Origin};
 use super::platform::{Detected, Platform};
 use super::read_gap::Resource;
 use super::version::{Minor, Version};
-use crate::platforms::{CloudManager, Managers, Product, Spec};
+use crate::platforms::{CloudManager, Product, Spec, Upgraders};
 
 /// Everything that was read of one cluster.
 #[derive(Clone, Debug, Default)]
@@ -91,7 +91,7 @@ impl Inventory {
             } else {
                 Standing::Worker
             };
-            node.managers = Managers::of(node, upgrader, local);
+            node.upgraders = Upgraders::of(node, upgrader, local);
         }
         self
     }

@@ -10,7 +10,7 @@ use super::machine::Machine;
 use super::observed::Owner;
 use super::pool::PoolSource;
 use super::version::{Minor, Version};
-use crate::platforms::Managers;
+use crate::platforms::Upgraders;
 
 /// A node and its components.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -48,7 +48,7 @@ pub struct Node {
     pub standing: Standing,
     /// Whether it is a server that must run a kube-apiserver: it has the role for that, or such a pod.
     pub has_apiserver: bool,
-    pub managers: Managers,
+    pub upgraders: Upgraders,
 }
 
 /// Whether a node must run.

@@ -99,5 +99,5 @@ fn with_nodes_of(finding: &Finding, mut rest: Rest, inventory: &Inventory) -> Re
 
 /// Whether it is cordoned, and no provider is about to replace it.
 fn is_cordoned_host(node: &Node) -> bool {
-    node.cordoned && node.must_run() && !node.managers.own.replaces_nodes()
+    node.cordoned && node.must_run() && !node.upgraders.own.replaces_nodes()
 }

@@ -40,12 +40,12 @@ impl<'a> NewestInGroup<'a> {
             kind: None,
             name: None,
         };
-        let (manager, owner) = if self.by_owner {
-            (node.managers.own, &node.machine.owner)
+        let (upgrader, owner) = if self.by_owner {
+            (node.upgraders.own, &node.machine.owner)
         } else {
-            (node.managers.by_labels, &UNKNOWN)
+            (node.upgraders.by_labels, &UNKNOWN)
         };
-        let has_one_version = manager.has_one_image || node.pool_source == Some(PoolSource::NodeGroup);
-        (manager.group_name(node, owner)).or(node.pool.as_deref().filter(|_| has_one_version))
+        let has_one_version = upgrader.has_one_image || node.pool_source == Some(PoolSource::NodeGroup);
+        (upgrader.group_name(node, owner)).or(node.pool.as_deref().filter(|_| has_one_version))
     }
 }

@@ -1,9 +1,9 @@
 //! Alibaba Cloud Container Service for Kubernetes.
 
 use super::limits::{Limits, kubelet};
-use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{Habits, KubeProxy, MANAGED, NO_HABITS, PoolLabel, Sign, Spec, undocumented};
+use super::upgrader::{BY_HAND, Group, Is, Upgrader};
 
 /// The two labels of a node pool. <https://www.alibabacloud.com/help/en/ack/>
 const POOL: [&str; 2] = [
@@ -27,7 +27,7 @@ pub(crate) static SPEC: Spec = Spec {
         ..NO_HABITS
     },
     kube_proxy: KubeProxy::All(&UPGRADE_ADD_ON),
-    managers: &[&NODE_POOLS],
+    upgraders: &[&NODE_POOLS],
     way_back: Some(undocumented("ACK", UPGRADES)),
     ..MANAGED
 };
@@ -45,7 +45,7 @@ pub(super) const LIMITS: Limits = Limits {
     ],
 };
 
-static NODE_POOLS: Manager = Manager {
+static NODE_POOLS: Upgrader = Upgrader {
     name: "ACK node pool",
     nodes: &[Is::Grouped],
     group: Group::Label(&POOL),

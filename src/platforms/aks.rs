@@ -2,12 +2,12 @@
 
 use super::hazards::{Hint, Image, ImageEnd, Source};
 use super::limits::{Limits, kubelet};
-use super::manager::{AUTOMATIC, BY_HAND, Group, Is, Manager};
 use super::row::Tested::Rehearsal;
 use super::row::{Row, command, instruction};
 use super::spec::{
     Asked, MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack, updates_kube_proxy,
 };
+use super::upgrader::{AUTOMATIC, BY_HAND, Group, Is, Upgrader};
 use super::{general, karpenter};
 use crate::inventory::labels::AKS_OS_SKU;
 use crate::inventory::os_image::System;
@@ -39,7 +39,7 @@ pub(crate) static SPEC: Spec = Spec {
             meaning: "the resource group of the cluster",
         },
     ],
-    managers: &[&NODE_POOLS],
+    upgraders: &[&NODE_POOLS],
     karpenter: &AUTO_PROVISIONING,
     before: &[
         "# Check that `az` uses the subscription of this cluster, and that `az aks get-upgrades` offers the next version of the control plane, if a step upgrades it.",
@@ -166,7 +166,7 @@ const fn ubuntu(image: &'static str, sku: &'static str, last: u16) -> ImageEnd {
     }
 }
 
-static NODE_POOLS: Manager = Manager {
+static NODE_POOLS: Upgrader = Upgrader {
     name: "AKS node pool",
     nodes: &[Is::Grouped],
     group: Group::Label(&POOL),
@@ -176,7 +176,7 @@ static NODE_POOLS: Manager = Manager {
     ..BY_HAND
 };
 
-static AUTO_PROVISIONING: Manager = Manager {
+static AUTO_PROVISIONING: Upgrader = Upgrader {
     name: "AKS node auto-provisioning",
     nodes: karpenter::MADE_BY_KARPENTER,
     upgrade: &AWAIT_AUTO_PROVISIONING,

@@ -3,8 +3,8 @@
 use foldhash::HashMap;
 
 use super::find::habits;
-use super::manager::Follows;
 use super::spec::{KubeProxy as Update, Spec};
+use super::upgrader::Follows;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, KubeProxy, Node};
@@ -22,9 +22,9 @@ impl<'a> Carried<'a> {
         let platform = Spec::of(inventory);
         let oldest: Option<Minor> = Apiservers::of(inventory).map(|it| it.lo);
         let mut is_level: HashMap<&str, bool> = HashMap::default();
-        if platform.managers.iter().any(|it| it.follows == Follows::IfLevel) {
+        if platform.upgraders.iter().any(|it| it.follows == Follows::IfLevel) {
             for node in inventory.nodes.iter().filter(|node| node.virtual_node.is_none()) {
-                if let Some((_, group)) = node.managers.by_labels.group_label(node) {
+                if let Some((_, group)) = node.upgraders.by_labels.group_label(node) {
                     *is_level.entry(group).or_default() |= node.kubelet_minor() >= oldest;
                 }
             }
@@ -38,11 +38,11 @@ impl<'a> Carried<'a> {
 
     /// Whether the platform certainly takes this node to each new minor.
     pub(crate) fn moves_node(&self, node: &Node) -> bool {
-        let manager = node.managers.by_labels;
-        match manager.follows {
+        let upgrader = node.upgraders.by_labels;
+        match upgrader.follows {
             Follows::Always => true,
             Follows::IfLevel => {
-                (manager.group_label(node)).is_some_and(|(_, it)| self.is_level.get(it) == Some(&true))
+                (upgrader.group_label(node)).is_some_and(|(_, it)| self.is_level.get(it) == Some(&true))
             }
             Follows::Maybe | Follows::Never => false,
         }
@@ -58,7 +58,7 @@ impl<'a> Carried<'a> {
 
     /// Whether the control plane step upgrades this node: by itself, or because the node is one of its servers.
     pub(crate) fn is_part_of_step(&self, node: &Node) -> bool {
-        let is_server = node.is_server() && node.managers.by_labels.server.is_some();
+        let is_server = node.is_server() && node.upgraders.by_labels.server.is_some();
         node.binding.is_some() || is_server || self.moves_node(node)
     }
 }

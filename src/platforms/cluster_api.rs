@@ -1,10 +1,10 @@
 //! Cluster API, which upgrades clusters of other distributions from a management cluster.
 
-use super::manager::{AUTOMATIC, BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{
     Habits, KubeProxy, Loss, Offered, PoolLabel, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
 };
+use super::upgrader::{AUTOMATIC, BY_HAND, Group, Is, Upgrader};
 use super::{general, rancher};
 
 /// The annotation with the name of the object that owns a machine.
@@ -42,7 +42,7 @@ pub(crate) static SPEC: Spec = Spec {
         ..updates_kube_proxy("https://cluster-api.sigs.k8s.io/user/guide/configuration/control-plane/kubeadm-control-plane/")
     },
     kube_proxy: KubeProxy::Image,
-    managers: &[&CONTROL_PLANE_MACHINES, &MACHINE_POOLS, &MACHINE_DEPLOYMENTS],
+    upgraders: &[&CONTROL_PLANE_MACHINES, &MACHINE_POOLS, &MACHINE_DEPLOYMENTS],
     way_back: Some(WayBack {
         name: "Cluster API",
         offered: Offered::No,
@@ -53,14 +53,14 @@ pub(crate) static SPEC: Spec = Spec {
     ..SELF_MANAGED
 };
 
-pub(crate) static CONTROL_PLANE_MACHINES: Manager = Manager {
+pub(crate) static CONTROL_PLANE_MACHINES: Upgrader = Upgrader {
     name: "control-plane machine",
     nodes: &[Is::OwnedBy(&["ControlPlane"])],
     upgrade: &general::UNFINISHED,
     ..AUTOMATIC
 };
 
-static MACHINE_POOLS: Manager = Manager {
+static MACHINE_POOLS: Upgrader = Upgrader {
     name: "MachinePool",
     nodes: &[Is::OwnedBy(&["MachinePool"]), Is::Grouped],
     group: Group::Owner,
@@ -68,7 +68,7 @@ static MACHINE_POOLS: Manager = Manager {
     ..BY_HAND
 };
 
-pub(crate) static MACHINE_DEPLOYMENTS: Manager = Manager {
+pub(crate) static MACHINE_DEPLOYMENTS: Upgrader = Upgrader {
     name: "MachineDeployment",
     nodes: &[Is::OwnedBy(&["MachineSet", "MachineDeployment"]), Is::Grouped],
     group: Group::Owner,

@@ -1,9 +1,9 @@
 //! DigitalOcean Kubernetes.
 
 use super::hazards::{Hint, Source};
-use super::manager::{AUTOMATIC, Manager};
 use super::row::{Row, instruction};
 use super::spec::{Habits, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, undocumented, updates_kube_proxy};
+use super::upgrader::{AUTOMATIC, Upgrader};
 
 /// <https://docs.digitalocean.com/products/kubernetes/details/managed/>
 const POOL: &str = "doks.digitalocean.com/node-pool";
@@ -19,7 +19,7 @@ pub(crate) static SPEC: Spec = Spec {
         moves_nodes: true,
         ..updates_kube_proxy(UPGRADE.source)
     },
-    managers: &[&NODES],
+    upgraders: &[&NODES],
     picks_image: true,
     held_drain: Some(Hint {
         text: "DOKS waits for 15 minutes, and then deletes the pods.",
@@ -36,7 +36,7 @@ pub(crate) static SPEC: Spec = Spec {
     ..MANAGED
 };
 
-static NODES: Manager = Manager {
+static NODES: Upgrader = Upgrader {
     name: "DOKS",
     upgrade: &FINISH,
     ..AUTOMATIC

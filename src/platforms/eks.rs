@@ -3,13 +3,13 @@
 use super::general;
 use super::hazards::{Hint, Image, ImageEnd, Source};
 use super::limits::Limits;
-use super::manager::{AUTOMATIC, BY_HAND, Back, Group, Is, Keeps, Manager};
 use super::row::Tested::{Rehearsal, Shell};
 use super::row::{NO_PRECAUTIONS, Precautions, Reach, Row, command, instruction};
 use super::spec::{
     Asked, EVERY_MINOR, KubeProxy, MANAGED, Offered, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec,
     Variant, WayBack, undocumented,
 };
+use super::upgrader::{AUTOMATIC, BY_HAND, Back, Group, Is, Keeps, Upgrader};
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::os_image::System;
 
@@ -64,7 +64,7 @@ const PLAIN: Spec = Spec {
     )],
     kube_proxy: KubeProxy::AddOn(&UPDATE_ADD_ON),
     asks: &[Asked { word: "cluster", variable: "CLUSTER", meaning: "the name of the EKS cluster" }],
-    managers: &[&NODE_GROUPS, &OWN_NODES],
+    upgraders: &[&NODE_GROUPS, &OWN_NODES],
     before: &[
         SAME_CLUSTER,
         "# Check that the cluster's upgrade insights show no error on the way to {new-minor}, except for the skew of kubelets and kube-proxy, which the steps fix.",
@@ -153,7 +153,7 @@ const AMAZON_LINUX_2: ImageEnd = ImageEnd {
 /// Hybrid nodes are the operator's own hosts.
 const IN_THE_CLOUD: Is = Is::Not(&Is::LabelledAs(COMPUTE_TYPE, "hybrid"));
 
-pub(crate) static NODE_GROUPS: Manager = Manager {
+pub(crate) static NODE_GROUPS: Upgrader = Upgrader {
     name: "EKS node group",
     nodes: &[IN_THE_CLOUD, Is::Grouped],
     group: Group::Label(&[NODE_GROUP]),
@@ -176,7 +176,7 @@ pub(crate) static NODE_GROUPS: Manager = Manager {
     ..BY_HAND
 };
 
-pub(crate) static OWN_NODES: Manager = Manager {
+pub(crate) static OWN_NODES: Upgrader = Upgrader {
     name: "self-managed EKS nodes",
     nodes: &[IN_THE_CLOUD],
     keeps: Keeps::Nothing,
@@ -185,7 +185,7 @@ pub(crate) static OWN_NODES: Manager = Manager {
     ..BY_HAND
 };
 
-pub(super) static AUTO_MODE: Manager = Manager {
+pub(super) static AUTO_MODE: Upgrader = Upgrader {
     name: "EKS Auto Mode",
     nodes: &[Is::LabelledAs(COMPUTE_TYPE, "auto")],
     has_own_patches: true,
@@ -194,7 +194,7 @@ pub(super) static AUTO_MODE: Manager = Manager {
     ..AUTOMATIC
 };
 
-pub(crate) static FARGATE: Manager = Manager {
+pub(crate) static FARGATE: Upgrader = Upgrader {
     name: "Fargate",
     nodes: &[Is::Fargate],
     takes_latest: true,

@@ -1,7 +1,7 @@
-//! Finds the platform that upgrades a cluster, and the manager of each of its nodes.
+//! Finds the platform that upgrades a cluster, and the upgrader of each of its nodes.
 
-use super::manager::{Manager, Owner};
 use super::spec::{ChosenManager, Habits, Offered, SELF_MANAGED, Spec, Variant, WayBack};
+use super::upgrader::{Owner, Upgrader};
 use super::{ALL, cluster_api, eks, general, local};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
@@ -84,25 +84,27 @@ impl Spec {
         (*self != general::UNKNOWN).then_some(self.title)
     }
 
-    /// The managers that its nodes may have, in the order in which they are tried. Fargate, Auto Mode and Karpenter are
+    /// The upgraders that its nodes may have, in the order in which they are tried. Fargate, Auto Mode and Karpenter are
     /// recognised under any platform, such as Cluster API.
-    pub(super) fn all_managers(&self) -> impl Iterator<Item = &'static Manager> + use<> {
+    pub(super) fn all_upgraders(&self) -> impl Iterator<Item = &'static Upgrader> + use<> {
         let first = [&eks::FARGATE, &eks::AUTO_MODE, self.karpenter];
-        first.into_iter().chain(self.managers.iter().copied())
+        first.into_iter().chain(self.upgraders.iter().copied())
     }
 
-    fn first_manager(&self, node: &Node, owner: &Owner) -> &'static Manager {
-        let found = self.all_managers().find(|manager| manager.manages(node, owner));
+    fn first_upgrader(&self, node: &Node, owner: &Owner) -> &'static Upgrader {
+        let found = self
+            .all_upgraders()
+            .find(|upgrader| upgrader.manages(node, owner));
         found.unwrap_or(&general::HOSTS)
     }
 
-    fn manager(&self, node: &Node) -> &'static Manager {
+    fn upgrader(&self, node: &Node) -> &'static Upgrader {
         let spec = if self.is_foreign(node) {
             &SELF_MANAGED
         } else {
             self
         };
-        spec.first_manager(node, &node.machine.owner)
+        spec.first_upgrader(node, &node.machine.owner)
     }
 
     /// Whether the platform upgrades only its own operating system, and this node runs another.
@@ -113,16 +115,16 @@ impl Spec {
 
 /// What upgrades a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Managers {
-    pub(crate) own: &'static Manager,
+pub struct Upgraders {
+    pub(crate) own: &'static Upgrader,
     /// The one whose procedure the operator follows. It differs on a local cluster.
-    pub(crate) advised: &'static Manager,
+    pub(crate) advised: &'static Upgrader,
     /// As the labels alone show it. The planner asks this for what moves by itself, because it has other rules for the
     /// machines of Cluster API, and for a rollback, in which owners can regroup nodes.
-    pub(crate) by_labels: &'static Manager,
+    pub(crate) by_labels: &'static Upgrader,
 }
 
-impl Default for Managers {
+impl Default for Upgraders {
     fn default() -> Self {
         let (own, advised, by_labels) = (&general::HOSTS, &general::HOSTS, &general::HOSTS);
         Self {
@@ -133,16 +135,16 @@ impl Default for Managers {
     }
 }
 
-impl Managers {
-    pub(crate) fn of(node: &Node, upgrader: &Spec, local: Option<&Spec>) -> Self {
-        let (own, nobody) = (upgrader.manager(node), Owner::default());
+impl Upgraders {
+    pub(crate) fn of(node: &Node, platform: &Spec, local: Option<&Spec>) -> Self {
+        let (own, nobody) = (platform.upgrader(node), Owner::default());
         Self {
             own,
-            advised: local.map_or(own, |it| it.manager(node)),
-            by_labels: if node.machine.owner == nobody && !upgrader.is_foreign(node) {
+            advised: local.map_or(own, |it| it.upgrader(node)),
+            by_labels: if node.machine.owner == nobody && !platform.is_foreign(node) {
                 own
             } else {
-                upgrader.first_manager(node, &nobody)
+                platform.first_upgrader(node, &nobody)
             },
         }
     }

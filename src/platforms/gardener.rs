@@ -1,9 +1,9 @@
 //! The shoot clusters of Gardener.
 
 use super::limits::{Limits, kubelet};
-use super::manager::{BY_HAND, Follows, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{KubeProxy, MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
+use super::upgrader::{BY_HAND, Follows, Group, Is, Upgrader};
 
 const POOL: &str = "worker.gardener.cloud/pool";
 
@@ -17,7 +17,7 @@ pub(crate) static SPEC: Spec = Spec {
     ],
     control_plane: &UPGRADE,
     kube_proxy: KubeProxy::WithPool,
-    managers: &[&WORKER_POOLS],
+    upgraders: &[&WORKER_POOLS],
     release_notes: Some(ReleaseNotes {
         of: "Gardener",
         url: "https://gardener.cloud/docs/gardener/shoot/shoot_kubernetes_versions/",
@@ -41,7 +41,7 @@ pub(super) const LIMITS: Limits = Limits {
     rows: &[kubelet(2, "https://github.com/gardener/gardener/blob/master/docs/usage/shoot-operations/worker_pool_k8s_versions.md", "2026-08-21").unconfirmed()],
 };
 
-static WORKER_POOLS: Manager = Manager {
+static WORKER_POOLS: Upgrader = Upgrader {
     name: "Gardener worker pool",
     nodes: &[Is::Grouped],
     group: Group::Label(&[POOL]),

@@ -1,11 +1,11 @@
-//! What holds on every platform, and for platforms and managers that are not recognised.
+//! What holds on every platform, and for platforms and upgraders that are not recognised.
 
 use std::ops::RangeInclusive;
 
-use super::manager::{BY_HAND, Is, Manager};
 use super::row::Tested::Shell;
 use super::row::{Purpose, Reach, Row, command, instruction};
 use super::spec::{EVERY_MINOR, KubeProxy, SELF_MANAGED, Spec};
+use super::upgrader::{BY_HAND, Is, Upgrader};
 
 pub(crate) static UNKNOWN: Spec = Spec {
     notes: &[
@@ -17,14 +17,14 @@ pub(crate) static UNKNOWN: Spec = Spec {
         ETCD_3_7,
     ],
     kube_proxy: KubeProxy::Image,
-    managers: &[&WINDOWS_HOSTS],
+    upgraders: &[&WINDOWS_HOSTS],
     ..SELF_MANAGED
 };
 
-pub(crate) static HOSTS: Manager = BY_HAND;
+pub(crate) static HOSTS: Upgrader = BY_HAND;
 
 /// Its row is kubeadm's, so it is only for a cluster that may be of kubeadm.
-pub(super) static WINDOWS_HOSTS: Manager = Manager {
+pub(super) static WINDOWS_HOSTS: Upgrader = Upgrader {
     name: "Windows host",
     nodes: &[Is::Windows],
     upgrade: &WINDOWS,
@@ -102,7 +102,7 @@ kubectl uncordon {node}",
 )
 .on(Reach::DrainedHosts);
 
-/// Follows [`HOST`] for workers, whose unknown manager may replace them.
+/// Follows [`HOST`] for workers, whose unknown upgrader may replace them.
 pub(crate) const OR_REPLACED: &str = "# If your tool or provider replaces nodes, use it in place of the block above, and then run only this one.
 {wait}";
 

@@ -2,10 +2,10 @@
 
 use super::hazards::{Hint, Source};
 use super::limits::{Limits, kubelet};
-use super::manager::{AUTOMATIC, BY_HAND, Back, Follows, Group, Is, Manager};
 use super::row::Tested::Rehearsal;
 use super::row::{Row, command, instruction};
 use super::spec::{Asked, MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
+use super::upgrader::{AUTOMATIC, BY_HAND, Back, Follows, Group, Is, Upgrader};
 
 /// <https://cloud.google.com/kubernetes-engine/docs/concepts/node-pools>
 const POOL: &str = "cloud.google.com/gke-nodepool";
@@ -36,7 +36,7 @@ pub(crate) static SPEC: Spec = Spec {
             meaning: "the Google Cloud project of the cluster",
         },
     ],
-    managers: &[&AUTOPILOT, &NODE_POOLS],
+    upgraders: &[&AUTOPILOT, &NODE_POOLS],
     before: &[
         "# Check that the cluster's release channel offers the version of each step: see its `validVersions` below.
 # Otherwise GKE refuses a step on the way to {new-minor}, and the earlier ones are final.
@@ -79,7 +79,7 @@ pub(super) const LIMITS: Limits = Limits {
     )],
 };
 
-static NODE_POOLS: Manager = Manager {
+static NODE_POOLS: Upgrader = Upgrader {
     name: "GKE node pool",
     nodes: &[Is::Grouped],
     group: Group::Label(&[POOL]),
@@ -96,7 +96,7 @@ static NODE_POOLS: Manager = Manager {
     ..BY_HAND
 };
 
-pub(crate) static AUTOPILOT: Manager = Manager {
+pub(crate) static AUTOPILOT: Upgrader = Upgrader {
     name: "GKE Autopilot",
     // Only the name of a node shows Autopilot.
     nodes: &[Is::Named("gk3-")],

@@ -1,9 +1,9 @@
 //! OpenShift with hosted control planes, which includes ROSA and ARO of that kind.
 
 use super::limits::Limits;
-use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{MANAGED, Offered, PoolLabel, Sign, Spec, WayBack};
+use super::upgrader::{BY_HAND, Group, Is, Upgrader};
 
 const POOL: &str = "hypershift.openshift.io/nodePool";
 
@@ -13,7 +13,7 @@ pub(crate) static SPEC: Spec = Spec {
     signs: &[Sign::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &UPGRADE,
-    managers: &[&NODE_POOLS],
+    upgraders: &[&NODE_POOLS],
     picks_image: true,
     way_back: Some(WayBack {
         name: "OpenShift with hosted control planes",
@@ -34,7 +34,7 @@ pub(super) const LIMITS: Limits = Limits {
     rows: &[],
 };
 
-static NODE_POOLS: Manager = Manager {
+static NODE_POOLS: Upgrader = Upgrader {
     name: "HyperShift node pool",
     nodes: &[Is::Grouped],
     group: Group::Label(&[POOL]),

@@ -1,9 +1,9 @@
 //! IBM Cloud Kubernetes Service (IKS), and Red Hat OpenShift on IBM Cloud (ROKS).
 
 use super::limits::{Limits, kubelet};
-use super::manager::{BY_HAND, Manager};
 use super::row::{Row, instruction};
 use super::spec::{MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
+use super::upgrader::{BY_HAND, Upgrader};
 
 /// <https://cloud.ibm.com/docs/containers?topic=containers-kubernetes-service-cli>
 const POOL: &str = "ibm-cloud.kubernetes.io/worker-pool-name";
@@ -14,7 +14,7 @@ pub(crate) static IKS: Spec = Spec {
     signs: &[Sign::Version("+IKS"), Sign::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &IKS_MASTER,
-    managers: &[&IKS_WORKERS],
+    upgraders: &[&IKS_WORKERS],
     release_notes: Some(ReleaseNotes {
         of: "IKS",
         url: "https://cloud.ibm.com/docs/containers?topic=containers-cs_versions",
@@ -36,7 +36,7 @@ pub(crate) static ROKS: Spec = Spec {
     pools: &[PoolLabel::Pool(POOL)],
     workers_have_master_role: true,
     control_plane: &ROKS_MASTER,
-    managers: &[&ROKS_WORKERS],
+    upgraders: &[&ROKS_WORKERS],
     release_notes: Some(ReleaseNotes {
         of: "ROKS",
         url: "https://cloud.ibm.com/docs/openshift?topic=openshift-openshift_versions",
@@ -77,14 +77,14 @@ pub(super) const ROKS_LIMITS: Limits = Limits {
     )],
 };
 
-static IKS_WORKERS: Manager = Manager {
+static IKS_WORKERS: Upgrader = Upgrader {
     name: "IKS worker",
     takes_latest: true,
     upgrade: &IKS_POOL,
     ..BY_HAND
 };
 
-static ROKS_WORKERS: Manager = Manager {
+static ROKS_WORKERS: Upgrader = Upgrader {
     name: "ROKS worker",
     takes_latest: true,
     upgrade: &ROKS_POOL,

@@ -3,12 +3,12 @@
 use super::general;
 use super::hazards::{ETCD_3_6, EmbeddedEtcd, Hint, Source};
 use super::limits::{Limits, kubelet};
-use super::manager::{AUTOMATIC, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command, instruction};
 use super::spec::{
     Asked, Habits, KubeProxy, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Sign, Spec, WayBack,
 };
+use super::upgrader::{AUTOMATIC, Is, Keeps, LINUX, Upgrader};
 
 pub(crate) static SPEC: Spec = Spec {
     name: "k0s",
@@ -31,7 +31,7 @@ pub(crate) static SPEC: Spec = Spec {
         meaning: "the path of this cluster's `k0sctl.yaml`",
     }],
     kube_proxy: KubeProxy::All(&UNPIN),
-    managers: &[&NODES],
+    upgraders: &[&NODES],
     before_any_host: &[general::RESTARTS_CONTAINERS, (36, CONTAINERD_2), (36, DUAL_STACK)],
     has_control_nodes: true,
     embedded_etcd: &ETCD,
@@ -87,7 +87,7 @@ pub(super) const LIMITS: Limits = Limits {
     )],
 };
 
-static NODES: Manager = Manager {
+static NODES: Upgrader = Upgrader {
     name: "k0sctl",
     nodes: &[LINUX, Is::Built("k0s")],
     keeps: Keeps::Node,

@@ -2,12 +2,12 @@
 
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
-use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Reach, Row, command};
 use super::spec::{
     Habits, Loss, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack,
 };
+use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
 use super::{general, rancher};
 
 pub(crate) const BUILD: &str = "+k3s";
@@ -45,7 +45,7 @@ pub(super) const PLAIN: Spec = Spec {
         source: UPGRADES,
         ..NO_HABITS
     },
-    managers: &[&NODES],
+    upgraders: &[&NODES],
     before_minor: &[TRAEFIK, FLANNEL],
     before_any_host: &[general::RESTARTS_CONTAINERS],
     release_notes: Some(ReleaseNotes {
@@ -110,7 +110,7 @@ pub(super) const LIMITS: Limits = Limits {
     rows: &[],
 };
 
-static NODES: Manager = Manager {
+static NODES: Upgrader = Upgrader {
     name: "k3s host",
     nodes: &[LINUX, Is::Built(BUILD)],
     keeps: Keeps::Node,

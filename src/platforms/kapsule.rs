@@ -1,9 +1,9 @@
 //! Scaleway Kubernetes Kapsule.
 
-use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::Tested::Shell;
 use super::row::{Row, command, instruction};
 use super::spec::{Asked, MANAGED, Offered, PoolLabel, Sign, Spec, WayBack};
+use super::upgrader::{BY_HAND, Group, Is, Upgrader};
 
 const POOL: &str = "k8s.scaleway.com/pool-name";
 
@@ -26,7 +26,7 @@ pub(super) static SPEC: Spec = Spec {
             meaning: "the region of the cluster, such as `fr-par`",
         },
     ],
-    managers: &[&NODE_POOLS],
+    upgraders: &[&NODE_POOLS],
     picks_image: true,
     way_back: Some(WayBack {
         name: "Scaleway Kapsule",
@@ -38,7 +38,7 @@ pub(super) static SPEC: Spec = Spec {
     ..MANAGED
 };
 
-static NODE_POOLS: Manager = Manager {
+static NODE_POOLS: Upgrader = Upgrader {
     name: "Kapsule pool",
     nodes: &[Is::Grouped],
     group: Group::Label(&[POOL]),

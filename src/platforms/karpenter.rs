@@ -1,8 +1,8 @@
 //! Karpenter, which makes nodes on several platforms.
 
-use super::manager::{BY_HAND, Back, Follows, Is, Manager, Owner};
 use super::row::{Row, instruction};
 use super::spec::PoolLabel;
+use super::upgrader::{BY_HAND, Back, Follows, Is, Owner, Upgrader};
 use crate::inventory::Node;
 
 /// <https://karpenter.sh/docs/concepts/nodepools/>
@@ -18,7 +18,7 @@ pub(crate) fn made(node: &Node) -> bool {
     NODES.manages(node, &Owner::default())
 }
 
-pub(crate) static NODES: Manager = Manager {
+pub(crate) static NODES: Upgrader = Upgrader {
     name: "Karpenter",
     nodes: MADE_BY_KARPENTER,
     has_one_image: true,

@@ -5,18 +5,20 @@ use std::sync::LazyLock;
 
 use super::eks::FARGATE_NAME;
 use super::hazards::Image;
-use super::manager::Is;
 use super::spec::Variant;
-use super::{ALL, managers};
+use super::upgrader::Is;
+use super::{ALL, upgraders};
 
 fn conditions() -> impl Iterator<Item = Is> {
-    managers().flat_map(|manager| manager.nodes).map(|is| match is {
-        Is::Not(is) => **is,
-        is => *is,
-    })
+    upgraders()
+        .flat_map(|upgrader| upgrader.nodes)
+        .map(|is| match is {
+            Is::Not(is) => **is,
+            is => *is,
+        })
 }
 
-/// The beginning of a node's name, if that shows its manager.
+/// The beginning of a node's name, if that shows its upgrader.
 pub(crate) fn kept_name_prefix(name: &str) -> Option<&'static str> {
     static PREFIXES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
         let prefixes = conditions().filter_map(|is| match is {
@@ -29,7 +31,7 @@ pub(crate) fn kept_name_prefix(name: &str) -> Option<&'static str> {
     PREFIXES.iter().copied().find(|prefix| name.starts_with(prefix))
 }
 
-/// The ending of the kind of a machine's owner, if that shows its manager.
+/// The ending of the kind of a machine's owner, if that shows its upgrader.
 pub(crate) fn kept_owner_kind(kind: &str) -> Option<&'static str> {
     conditions().find_map(|is| match is {
         Is::OwnedBy(endings) => endings.iter().copied().find(|ending| kind.ends_with(ending)),
@@ -37,10 +39,10 @@ pub(crate) fn kept_owner_kind(kind: &str) -> Option<&'static str> {
     })
 }
 
-/// Whether this value of a label shows a manager or an image.
+/// Whether this value of a label shows an upgrader or an image.
 pub(crate) fn is_kept_value(value: &str) -> bool {
     static VALUES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
-        let of_managers = conditions().filter_map(|is| match is {
+        let of_upgraders = conditions().filter_map(|is| match is {
             Is::LabelledAs(_, value) => Some(value),
             _ => None,
         });
@@ -49,7 +51,7 @@ pub(crate) fn is_kept_value(value: &str) -> bool {
             Image::Pinned(_, value) => Some(value),
             Image::System(..) => None,
         });
-        of_managers.chain(of_images).collect()
+        of_upgraders.chain(of_images).collect()
     });
     VALUES.contains(value)
 }

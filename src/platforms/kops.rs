@@ -1,12 +1,12 @@
 //! kOps.
 
-use super::manager::{BY_HAND, Follows, Group, Is, Manager};
 use super::row::Tested::Shell;
 use super::row::{Row, command, instruction};
 use super::spec::{
     Asked, ChosenManager, Ending, KubeProxy, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant,
     undocumented,
 };
+use super::upgrader::{BY_HAND, Follows, Group, Is, Upgrader};
 use super::{general, karpenter};
 
 /// The label of an instance group, the control plane's included. <https://kops.sigs.k8s.io/labels/>
@@ -52,7 +52,7 @@ const PLAIN: Spec = Spec {
         meaning: "the name of the kOps cluster",
     }],
     chosen_manager: Some(&CLOUD_MANAGER),
-    managers: &[&INSTANCE_GROUPS, &SERVERS_BY_ROLE, &WORKERS_BY_ROLE],
+    upgraders: &[&INSTANCE_GROUPS, &SERVERS_BY_ROLE, &WORKERS_BY_ROLE],
     karpenter: &KARPENTER_GROUPS,
     before: &[
         "# Check that `KOPS_STATE_STORE` names the state store of this cluster. For each step, get a kOps of that minor version or a little newer: each release drops old ones (1.36 takes 1.31 and later).
@@ -90,7 +90,7 @@ static CLOUD_MANAGER: ChosenManager = ChosenManager {
     if_pinned: "# The image is pinned, so kOps does not change it. Raise `spec.cloudControllerManager.image` with `kops edit cluster`, and apply that with `kops update cluster --yes`.",
 };
 
-static INSTANCE_GROUPS: Manager = Manager {
+static INSTANCE_GROUPS: Upgrader = Upgrader {
     name: "kOps instance group",
     nodes: &[Is::Grouped],
     group: Group::Label(&[GROUP]),
@@ -100,7 +100,7 @@ static INSTANCE_GROUPS: Manager = Manager {
     ..BY_HAND
 };
 
-static SERVERS_BY_ROLE: Manager = Manager {
+static SERVERS_BY_ROLE: Upgrader = Upgrader {
     name: "kOps role control-plane",
     nodes: &[Is::Labelled(SERVER_ROLES)],
     group: Group::Role(SERVER_ROLES),
@@ -110,7 +110,7 @@ static SERVERS_BY_ROLE: Manager = Manager {
     ..BY_HAND
 };
 
-static WORKERS_BY_ROLE: Manager = Manager {
+static WORKERS_BY_ROLE: Upgrader = Upgrader {
     name: "kOps role node",
     nodes: &[Is::Labelled(WORKER_ROLE)],
     group: Group::Role(WORKER_ROLE),
@@ -119,7 +119,7 @@ static WORKERS_BY_ROLE: Manager = Manager {
     ..BY_HAND
 };
 
-static KARPENTER_GROUPS: Manager = Manager {
+static KARPENTER_GROUPS: Upgrader = Upgrader {
     name: "Karpenter on kOps",
     nodes: karpenter::MADE_BY_KARPENTER,
     follows: Follows::Maybe,

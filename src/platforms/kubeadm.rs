@@ -2,12 +2,12 @@
 
 use super::hazards::{Hint, Source};
 use super::limits::{Limits, kubelet};
-use super::manager::{BY_HAND, Back, Is, LINUX, Manager};
 use super::row::Tested::{Rehearsal, Shell};
 use super::row::{NO_PRECAUTIONS, Precautions, Reach, Row, command, instruction};
 use super::spec::{
     Habits, KubeProxy, Loss, Offered, SELF_MANAGED, Sign, Spec, Variant, WayBack, updates_kube_proxy,
 };
+use super::upgrader::{BY_HAND, Back, Is, LINUX, Upgrader};
 use super::{general, kubespray};
 
 pub(crate) static SPEC: Spec = Spec {
@@ -32,7 +32,7 @@ pub(super) const PLAIN: Spec = Spec {
         ..updates_kube_proxy(UPGRADES)
     },
     kube_proxy: KubeProxy::Image,
-    managers: &[&HOSTS, &general::WINDOWS_HOSTS],
+    upgraders: &[&HOSTS, &general::WINDOWS_HOSTS],
     static_pods: Some(Hint {
         text: "the manifests in /etc/kubernetes/manifests and 'journalctl -xeu kubelet'",
         source: Source {
@@ -75,7 +75,7 @@ pub(super) const LIMITS: Limits = Limits {
     .on_servers(0..=28)],
 };
 
-pub(crate) static HOSTS: Manager = Manager {
+pub(crate) static HOSTS: Upgrader = Upgrader {
     name: "kubeadm host",
     // A vendor's build of the kubelet does not come from the packages of Kubernetes.
     nodes: &[LINUX, Is::Upstream],

@@ -4,9 +4,9 @@
 use super::general;
 use super::hazards::{ETCD_3_6, EtcdUpgrade, Hint, Source};
 use super::kubeadm;
-use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
 use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Reach, Row, instruction};
 use super::spec::{Habits, ReleaseNotes, Spec, undocumented};
+use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
 
 /// On a kube-apiserver of kubeadm. Clusters that were built without kubeadm use that folder too.
 pub(super) const ARGUMENT: &str = "--client-ca-file=/etc/kubernetes/ssl/ca.crt";
@@ -28,7 +28,7 @@ pub(crate) static SPEC: Spec = Spec {
         source: UPGRADES,
         ..kubeadm::PLAIN.habits
     },
-    managers: &[&SERVERS, &WORKERS, &general::WINDOWS_HOSTS],
+    upgraders: &[&SERVERS, &WORKERS, &general::WINDOWS_HOSTS],
     before: &[
         "# Check that you have a Kubespray release for the version of each step, and skip no minor release of Kubespray. Run each playbook with your inventory and `-b`.",
     ],
@@ -65,7 +65,7 @@ pub(crate) static ETCD: (u16, &EtcdUpgrade) = (35, &ETCD_3_6);
 pub(crate) const UNSEEN_ETCD: &str = "# With 1.35, Kubespray takes etcd from 3.5 to 3.6. First check that every member runs 3.5.26 or newer. Otherwise the play may stop, or etcd may lose its quorum.";
 
 /// A play with a lower version would take the control plane on them back.
-static SERVERS: Manager = Manager {
+static SERVERS: Upgrader = Upgrader {
     name: "Kubespray control plane node",
     nodes: &[Is::Server],
     takes_latest: true,
@@ -74,7 +74,7 @@ static SERVERS: Manager = Manager {
     ..IN_PLACE
 };
 
-pub(crate) static WORKERS: Manager = Manager {
+pub(crate) static WORKERS: Upgrader = Upgrader {
     name: "Kubespray worker",
     nodes: &[LINUX],
     upgrade: &LIMITED,
@@ -82,7 +82,7 @@ pub(crate) static WORKERS: Manager = Manager {
     ..IN_PLACE
 };
 
-const IN_PLACE: Manager = Manager {
+const IN_PLACE: Upgrader = Upgrader {
     keeps: Keeps::Node,
     leaves_cordons: true,
     ..BY_HAND

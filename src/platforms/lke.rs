@@ -1,8 +1,8 @@
 //! Linode Kubernetes Engine.
 
-use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{MANAGED, Offered, PoolLabel, Sign, Spec, WayBack, updates_kube_proxy};
+use super::upgrader::{BY_HAND, Group, Is, Upgrader};
 
 /// <https://github.com/linode/linode-cloud-controller-manager>
 const POOL: &str = "lke.linode.com/pool-id";
@@ -15,7 +15,7 @@ pub(crate) static SPEC: Spec = Spec {
     control_plane: &UPGRADE,
     patches_itself: Some(&PATCH),
     habits: updates_kube_proxy(VERSIONS),
-    managers: &[&NODE_POOLS],
+    upgraders: &[&NODE_POOLS],
     picks_image: true,
     way_back: Some(WayBack {
         name: "LKE",
@@ -27,7 +27,7 @@ pub(crate) static SPEC: Spec = Spec {
     ..MANAGED
 };
 
-static NODE_POOLS: Manager = Manager {
+static NODE_POOLS: Upgrader = Upgrader {
     name: "LKE node pool",
     nodes: &[Is::Grouped],
     group: Group::Label(&[POOL]),

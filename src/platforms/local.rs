@@ -1,9 +1,9 @@
 //! Clusters on a laptop. They run kubeadm or k3s inside, and have its verdict, plan and risks. Only the advice and the way
 //! back are their own, which is why they are not in [`ALL`](super::ALL).
 
-use super::manager::{AUTOMATIC, Keeps, Manager};
 use super::row::{Reach, Row, instruction};
 use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, Offered, SELF_MANAGED, Spec, WayBack};
+use super::upgrader::{AUTOMATIC, Keeps, Upgrader};
 use super::{general, k3s, kubeadm};
 use crate::inventory::Node;
 
@@ -70,7 +70,7 @@ pub(crate) static MINIKUBE: Spec = Spec {
     title: "minikube",
     control_plane: &START,
     kube_proxy: KubeProxy::ToControlPlane(&START),
-    managers: &[&Manager {
+    upgraders: &[&Upgrader {
         name: "minikube",
         keeps: Keeps::Node,
         upgrade: &START,
@@ -103,7 +103,7 @@ pub(crate) static KIND: Spec = Spec {
     title: "kind",
     control_plane: &CREATE,
     kube_proxy: KubeProxy::ToControlPlane(&CREATE),
-    managers: &[&Manager {
+    upgraders: &[&Upgrader {
         name: "kind",
         upgrade: &CREATE,
         ..AUTOMATIC
@@ -132,7 +132,7 @@ pub(crate) static DOCKER_DESKTOP: Spec = Spec {
     title: "Docker Desktop",
     control_plane: &RESET,
     kube_proxy: KubeProxy::ToControlPlane(&RESET),
-    managers: &[&Manager {
+    upgraders: &[&Upgrader {
         name: "Docker Desktop",
         upgrade: &RESET,
         ..AUTOMATIC
@@ -168,7 +168,7 @@ pub(crate) static K3D: Spec = Spec {
     title: "k3d",
     control_plane: &RECREATE,
     kube_proxy: KubeProxy::ToControlPlane(&RECREATE),
-    managers: &[&Manager {
+    upgraders: &[&Upgrader {
         name: "k3d",
         upgrade: &RECREATE,
         ..AUTOMATIC
@@ -195,7 +195,7 @@ pub(crate) static RANCHER_DESKTOP: Spec = Spec {
     title: "Rancher Desktop",
     control_plane: &CHOOSE,
     kube_proxy: KubeProxy::ToControlPlane(&CHOOSE),
-    managers: &[&Manager {
+    upgraders: &[&Upgrader {
         name: "Rancher Desktop",
         keeps: Keeps::Node,
         upgrade: &CHOOSE,

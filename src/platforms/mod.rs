@@ -1,7 +1,7 @@
 //! What is known of each platform, in one file for each: how it is recognised, its pool labels and skew limits, who
 //! manages its nodes, what its control plane step moves by itself, its commands with their sources, and its way back.
 //!
-//! The files hold only constants, in the forms of `spec`, `manager`, `row`, `limits` and `hazards`; `general` has what holds on any
+//! The files hold only constants, in the forms of `spec`, `upgrader`, `row`, `limits` and `hazards`; `general` has what holds on any
 //! platform. Every stage reads from here. Procedures that need code, such as kubeadm's order of hosts, are in `advice`.
 
 mod carried;
@@ -9,10 +9,10 @@ mod find;
 mod hazards;
 mod kept;
 mod limits;
-mod manager;
 mod room;
 mod row;
 mod spec;
+mod upgrader;
 
 pub(crate) mod general;
 
@@ -43,20 +43,20 @@ pub(crate) mod rke2;
 pub(crate) mod talos;
 
 pub(crate) use carried::Carried;
-pub(crate) use find::{CloudManager, Managers, Product};
+pub(crate) use find::{CloudManager, Product, Upgraders};
 pub(crate) use find::{chooser_of, chosen_manager, habits, joins_only_if_level, picks_image};
 pub(crate) use find::{supports_downgrade, way_back};
 pub(crate) use hazards::{EmbeddedEtcd, EtcdUpgrade, Hint, Image, ImageEnd, Source};
 pub(crate) use kept::{is_kept_value, is_kept_workload, kept_argument, kept_name_prefix, kept_owner_kind};
 pub(crate) use limits::Row as LimitRow;
 pub use limits::{Limits, ServerMinors};
-pub(crate) use manager::{Back, Follows, Keeps, Manager, Owner};
 pub(crate) use room::{Room, Takers};
 pub use row::Tested;
 pub(crate) use row::{Purpose, Reach, Row};
 pub(crate) use spec::{
     Asked, ChosenManager, Habits, KubeProxy, Loss, Offered, PoolLabel, Sign, Spec, Variant, WayBack,
 };
+pub(crate) use upgrader::{Back, Follows, Keeps, Owner, Upgrader};
 
 macro_rules! platforms {
     ($($(#[$doc:meta])* $variant:ident: $spec:path,)+) => {
@@ -156,10 +156,10 @@ pub const LIMITS: &[Limits] = &[
     kubeadm::LIMITS,
 ];
 
-/// The managers of all platforms.
-pub(crate) fn managers() -> impl Iterator<Item = &'static Manager> {
+/// The upgraders of all platforms.
+pub(crate) fn upgraders() -> impl Iterator<Item = &'static Upgrader> {
     let variants = ALL.iter().flat_map(|spec| spec.variants).map(|(_, spec)| spec);
-    ALL.iter().chain(variants).flat_map(|spec| spec.all_managers())
+    ALL.iter().chain(variants).flat_map(|spec| spec.all_upgraders())
 }
 
 #[cfg(test)]

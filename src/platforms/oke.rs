@@ -2,9 +2,9 @@
 
 use super::hazards::Source;
 use super::limits::{Limits, UPSTREAM_ALIKE};
-use super::manager::{BY_HAND, Group, Is, Manager};
 use super::row::{Row, instruction};
 use super::spec::{MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
+use super::upgrader::{BY_HAND, Group, Is, Upgrader};
 use crate::inventory::Node;
 
 /// The annotation with the identifier of a node pool, which OKE itself sets.
@@ -35,7 +35,7 @@ pub(crate) static SPEC: Spec = Spec {
         PoolLabel::Pool(POOL[2]),
     ],
     control_plane: &UPGRADE,
-    managers: &[&NODE_POOLS],
+    upgraders: &[&NODE_POOLS],
     needs_ready_nodes: Some(Source {
         url: UPGRADE.source,
         date: "2026-12-27",
@@ -63,7 +63,7 @@ pub(super) const LIMITS: Limits = Limits {
     rows: &[],
 };
 
-static NODE_POOLS: Manager = Manager {
+static NODE_POOLS: Upgrader = Upgrader {
     name: "OKE node pool",
     nodes: &[Is::Grouped],
     group: Group::Owner,
@@ -74,7 +74,7 @@ static NODE_POOLS: Manager = Manager {
 /// Whether the node has the CRI-O of Oracle's image, which its user cannot choose. A role alone shows no node pool.
 pub(crate) fn is_in_node_pool(node: &Node) -> bool {
     let shows_pool = || node.machine.owner.name.is_some() || POOL.iter().any(|key| node.label(key).is_some());
-    *node.managers.own == NODE_POOLS && shows_pool()
+    *node.upgraders.own == NODE_POOLS && shows_pool()
 }
 
 pub(crate) static UPGRADE: Row = instruction(

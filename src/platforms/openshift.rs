@@ -1,9 +1,9 @@
 //! OpenShift and OKD, whose operators upgrade the control plane and the nodes.
 
 use super::limits::{Limits, kubelet};
-use super::manager::{AUTOMATIC, BY_HAND, Follows, Is, Keeps, LINUX, Manager};
 use super::row::{Reach, Row, instruction};
 use super::spec::{Offered, SELF_MANAGED, Sign, Spec, WayBack};
+use super::upgrader::{AUTOMATIC, BY_HAND, Follows, Is, Keeps, LINUX, Upgrader};
 use crate::inventory::version::Minor;
 
 /// The systems that only OpenShift and OKD run. Other clusters use that of Fedora too.
@@ -19,7 +19,7 @@ pub(crate) static SPEC: Spec = Spec {
         Sign::OsImage(IMAGES[1]),
     ],
     control_plane: &UPGRADE,
-    managers: &[&MACHINE_CONFIG_POOLS, &WINDOWS_OPERATOR],
+    upgraders: &[&MACHINE_CONFIG_POOLS, &WINDOWS_OPERATOR],
     before: &[
         "# Check that `oc adm upgrade` shows no `Upgradeable=False` on the way to {new-minor}, except for old kubelets, which the steps fix. If it does, do what its message says: a missing acknowledgement by an administrator also blocks a minor update.",
         "# Check that no machine config pool is paused, except for one that a step below resumes. Resuming a pool applies its pending changes at once, which {restarts} its nodes. The steps below pause none, so each one restarts all nodes.
@@ -79,7 +79,7 @@ pub(crate) fn kubernetes_of(release: &str) -> Option<Minor> {
     Some(Minor::new(first).newer_by(minor.into()))
 }
 
-static MACHINE_CONFIG_POOLS: Manager = Manager {
+static MACHINE_CONFIG_POOLS: Upgrader = Upgrader {
     name: "machine config pool",
     nodes: &[LINUX],
     keeps: Keeps::Name,
@@ -87,7 +87,7 @@ static MACHINE_CONFIG_POOLS: Manager = Manager {
     ..AUTOMATIC
 };
 
-static WINDOWS_OPERATOR: Manager = Manager {
+static WINDOWS_OPERATOR: Upgrader = Upgrader {
     name: "Windows Machine Config Operator",
     nodes: &[Is::Windows],
     // Its subscription can be manual.

@@ -1,9 +1,9 @@
 //! Clusters of k3s or RKE2 that Rancher has provisioned, and Harvester, which is built on it.
 
 use super::general;
-use super::manager::{AUTOMATIC, Keeps, Manager};
 use super::row::{Row, instruction};
 use super::spec::{PoolLabel, ReleaseNotes, SELF_MANAGED, Spec};
+use super::upgrader::{AUTOMATIC, Keeps, Upgrader};
 
 /// The label of the machines that Rancher has provisioned.
 pub(super) const MACHINE: &str = "rke.cattle.io/machine";
@@ -16,7 +16,7 @@ pub(super) static SPEC: Spec = Spec {
     pools: &[PoolLabel::Pool("rke.cattle.io/rke-machine-pool-name")],
     control_plane: &UPGRADE,
     notes: &[general::ETCD_3_6],
-    managers: &[&MACHINES],
+    upgraders: &[&MACHINES],
     ..SELF_MANAGED
 };
 
@@ -24,7 +24,7 @@ pub(super) static HARVESTER: Spec = Spec {
     title: "Harvester",
     control_plane: &UPGRADE_HARVESTER,
     picks_release: true,
-    managers: &[&MACHINES],
+    upgraders: &[&MACHINES],
     release_notes: Some(ReleaseNotes {
         of: "Harvester",
         url: "https://github.com/harvester/harvester/releases",
@@ -32,7 +32,7 @@ pub(super) static HARVESTER: Spec = Spec {
     ..SELF_MANAGED
 };
 
-static MACHINES: Manager = Manager {
+static MACHINES: Upgrader = Upgrader {
     name: "Rancher",
     keeps: Keeps::Node,
     upgrade: &general::UNFINISHED,

@@ -2,12 +2,12 @@
 
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Hint, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
-use super::manager::{BY_HAND, Is, Keeps, LINUX, Manager};
 use super::row::Tested::Rehearsal;
 use super::row::{AFTER_BACKUP, Reach, Row, command};
 use super::spec::{
     Habits, Loss, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack,
 };
+use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
 use super::{general, rancher};
 
 pub(crate) static SPEC: Spec = Spec {
@@ -45,7 +45,7 @@ const PLAIN: Spec = Spec {
         source: UPGRADES,
         ..NO_HABITS
     },
-    managers: &[&NODES],
+    upgraders: &[&NODES],
     server_warning: "#! An upgraded RKE2 server also upgrades the packaged charts. If that fails for a chart, RKE2 may uninstall it, even the CNI: that depends on the chart's [`failurePolicy`](https://docs.rke2.io/add-ons/helm).",
     before_minor: &[(
         37,
@@ -111,7 +111,7 @@ pub(super) const LIMITS: Limits = Limits {
     rows: &[],
 };
 
-static NODES: Manager = Manager {
+static NODES: Upgrader = Upgrader {
     name: "RKE2 host",
     nodes: &[LINUX, Is::Built("+rke2")],
     keeps: Keeps::Node,

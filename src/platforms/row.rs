@@ -13,7 +13,7 @@
 //! | `{new-minor}` | `{minor}`; a line with it is left out where only the patch changes |
 //! | `{new-patch}` | `{version}`; a line with it is printed only there |
 //! | `{node}` | a host; a block with this word is repeated for each |
-//! | `{group}` | the name that the manager has for the pool |
+//! | `{group}` | the name that the upgrader has for the pool |
 //! | `{others-run}` | the check of the other control-plane hosts, with which every block for one of several begins anyway |
 //! | `{wait}` | `kubectl skew wait` for the node, or else for all that the row moves |
 //!
@@ -80,7 +80,7 @@ pub(crate) enum Reach {
     Hosts,
     /// The same, and each host is drained and then uncordoned.
     DrainedHosts,
-    /// Every node of its manager, whichever of them the step names.
+    /// Every node of its upgrader, whichever of them the step names.
     AllNodes,
     /// None: something else moves them, and the task waits for that.
     Nothing,

@@ -3,8 +3,8 @@
 use std::ops::RangeInclusive;
 
 use super::hazards::{EmbeddedEtcd, Hint, ImageEnd, Source};
-use super::manager::Manager;
 use super::row::Row;
+use super::upgrader::Upgrader;
 use super::{general, karpenter};
 
 /// One platform. A file sets the fields in which it differs from [`MANAGED`] or [`SELF_MANAGED`].
@@ -58,7 +58,7 @@ pub(crate) struct Spec {
     pub(crate) server_warning: &'static str,
     /// The words of its rows whose value the operator gives, unless the cluster shows it.
     pub(crate) asks: &'static [Asked],
-    /// What that step moves by itself. Each [`Manager`] says whether its nodes follow.
+    /// What that step moves by itself. Each [`Upgrader`] says whether its nodes follow.
     pub(crate) habits: Habits,
     /// How the emulated version is raised.
     pub(crate) emulation: &'static Row,
@@ -66,9 +66,9 @@ pub(crate) struct Spec {
     pub(crate) kube_proxy: KubeProxy,
     pub(crate) chosen_manager: Option<&'static ChosenManager>,
     /// Who upgrades its nodes. The first that matches a node counts; other nodes are plain hosts.
-    pub(crate) managers: &'static [&'static Manager],
+    pub(crate) upgraders: &'static [&'static Upgrader],
     /// Who upgrades the nodes that Karpenter made.
-    pub(crate) karpenter: &'static Manager,
+    pub(crate) karpenter: &'static Upgrader,
     /// What the operator makes sure of before an upgrade.
     pub(crate) before: &'static [&'static str],
     /// The same, if the control plane goes to this minor. It is only for what stops a step or does harm.
@@ -146,7 +146,7 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     emulation: &general::EMULATION,
     kube_proxy: KubeProxy::OfPlatform,
     chosen_manager: None,
-    managers: &[],
+    upgraders: &[],
     karpenter: &karpenter::NODES,
     before: &[],
     before_minor: &[],

@@ -2,12 +2,12 @@
 
 use super::general;
 use super::hazards::{Hint, Source, SystemSupport};
-use super::manager::{BY_HAND, Keeps, LINUX, Manager};
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command};
 use super::spec::{
     Asked, Habits, KubeProxy, Loss, Offered, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
 };
+use super::upgrader::{BY_HAND, Keeps, LINUX, Upgrader};
 
 pub(crate) static SPEC: Spec = Spec {
     name: "talos",
@@ -28,7 +28,7 @@ pub(crate) static SPEC: Spec = Spec {
         variable: "CONTROL_PLANE_ADDRESS",
         meaning: "the IP address of one control-plane node",
     }],
-    managers: &[&NODES],
+    upgraders: &[&NODES],
     before: &[
         "# Check that the Talos release of every node supports Kubernetes {to}, and that `talosctl` has that release too: an older one can refuse the step.
 # Check that `talosctl` uses this cluster's configuration.",
@@ -73,7 +73,7 @@ pub(crate) static SUPPORT: SystemSupport = SystemSupport {
     },
 };
 
-pub(crate) static NODES: Manager = Manager {
+pub(crate) static NODES: Upgrader = Upgrader {
     name: "Talos node",
     nodes: &[LINUX],
     keeps: Keeps::Node,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::spec::NO_HABITS;
-use super::{ALL, Manager, Offered, POOL_LABELS, PoolLabel, managers};
+use super::{ALL, Offered, POOL_LABELS, PoolLabel, Upgrader, upgraders};
 
 #[test]
 fn a_platform_has_its_own_names_a_way_back_and_a_source_for_its_habits() {
@@ -37,10 +37,10 @@ fn the_pool_labels_of_every_platform_are_in_the_list() {
 
 #[test]
 fn no_two_managers_share_a_name() {
-    let mut named: BTreeMap<&str, &Manager> = BTreeMap::new();
-    for manager in managers() {
-        let first = named.entry(manager.name).or_insert(manager);
-        assert!(std::ptr::eq(*first, manager), "{}", manager.name);
+    let mut named: BTreeMap<&str, &Upgrader> = BTreeMap::new();
+    for upgrader in upgraders() {
+        let first = named.entry(upgrader.name).or_insert(upgrader);
+        assert!(std::ptr::eq(*first, upgrader), "{}", upgrader.name);
     }
 }
 

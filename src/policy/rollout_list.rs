@@ -16,7 +16,7 @@ pub(crate) fn is_mistaken(rollout: &[String], goal: &Goal, inventory: &Inventory
     let meets = |node: &Node| Running::kubelet(node)?.meets(goal.release, false);
     let judged = || inventory.nodes.iter().filter(|node| node.is_judged());
     // The nodes that a provider has replaced are gone, and the same command is typed again afterwards.
-    let mut replaced = judged().filter(|node| node.managers.own.replaces_nodes());
+    let mut replaced = judged().filter(|node| node.upgraders.own.replaces_nodes());
     let may_be_replaced = replaced.any(|node| !verifies || meets(node) == Some(true));
     !may_be_replaced && judged().any(|node| meets(node) == Some(false))
 }

@@ -61,8 +61,8 @@ fn find(context: &Context<'_>, found: &mut Found) {
     let held = context.upgrader.held_drain.map(|it| it.text);
     // What the platform does holds only where it drains: not for Karpenter's nodes, or the operator's own.
     let is_of_platform = |node: &Node| {
-        let manager = node.managers.own;
-        context.upgrader.managers.contains(&manager) && *manager != platforms::eks::OWN_NODES
+        let upgrader = node.upgraders.own;
+        context.upgrader.upgraders.contains(&upgrader) && *upgrader != platforms::eks::OWN_NODES
     };
     let cordoned: Vec<&Node> = context.cordoned_workers().collect();
     let mut of_operators: BTreeMap<BudgetOperator, (BTreeSet<String>, Drains<'_>)> = BTreeMap::new();

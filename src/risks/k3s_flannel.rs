@@ -47,7 +47,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         // A pasted table has no steps, and a patch leaves those of the agents to the next runbook.
         cure.is_some_and(|cure| beyond.is_none_or(|it| cure.number < it.number))
             || rest.is_some_and(|it| it.goal.minor() == servers && it.includes(&node.name))
-            || hop.is_some() && node.managers.own.follows == Follows::Always
+            || hop.is_some() && node.upgraders.own.follows == Follows::Always
     };
     for node in &inventory.nodes {
         if node.is_judged() && lacks_fix(node) && !node.is_server() && !is_cured(node) {

@@ -35,8 +35,8 @@ fn find(context: &Context<'_>, found: &mut Found) {
     }
     let newest = Apiservers::newest_binary(inventory);
     let first_drain = |node: &Node| {
-        let manager = node.managers.own;
-        let by_hand = |to| manager.is_drained_by_hand() || manager.stranded.is_some() && Some(to) < newest;
+        let upgrader = node.upgraders.own;
+        let by_hand = |to| upgrader.is_drained_by_hand() || upgrader.stranded.is_some() && Some(to) < newest;
         let mut drains = context.drains(node);
         let drain = drains.find(|step| by_hand(step.to) && step.kind == StepKind::Kubelets);
         drain.map(|step| step.number)

@@ -55,7 +55,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         let upgrade = first.map(|(step, _)| step.number);
         let before = |step: &&Step| upgrade.is_none_or(|upgrade| step.number < upgrade);
         let earlier = || context.steps.iter().take_while(before);
-        if !node.managers.own.replaces_nodes() {
+        if !node.upgraders.own.replaces_nodes() {
             reasons.extend(
                 first.map(|(step, is_drained)| (NotReady::Upgraded { is_drained }, Some(step.number))),
             );

@@ -44,7 +44,8 @@ fn find(context: &Context<'_>, found: &mut Found) {
     let listed = listed.flat_map(|node| node.proxies.iter().map(move |proxy| (proxy, Some(node))));
     let strays = inventory.stray_proxies.iter().map(|proxy| (proxy, None));
     for (proxy, node) in listed.chain(strays) {
-        let is_replaced = |node: &Node| proxy.unit == ProxyUnit::Static && node.managers.own.replaces_nodes();
+        let is_replaced =
+            |node: &Node| proxy.unit == ProxyUnit::Static && node.upgraders.own.replaces_nodes();
         if let Some(minor) = proxy.version.as_ref().map(Version::minor)
             && minor <= WRITES
             && !node.is_some_and(is_replaced)

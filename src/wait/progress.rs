@@ -188,7 +188,7 @@ impl Wait {
             let Some(node) = inventory.node(name) else {
                 return inventory.leaves_out(Resource::Nodes);
             };
-            !node.is_leaving() && (!node.cordoned || node.managers.own.is_drained_by_hand())
+            !node.is_leaving() && (!node.cordoned || node.upgraders.own.is_drained_by_hand())
         });
         let servers = inventory.nodes.iter().filter(|node| node.is_server());
         self.steady.extend(servers.map(|node| node.name.clone()));

@@ -18,7 +18,7 @@ pub(crate) fn node_label_keys() -> impl Iterator<Item = &'static str> {
         Variant::Label(key) => Some(key),
         Variant::OwnApiservers | Variant::ApiserverArgument(_) => None,
     });
-    let of_notes = platforms::managers().filter_map(|manager| Some(manager.if_labelled?.0));
+    let of_notes = platforms::upgraders().filter_map(|upgrader| Some(upgrader.if_labelled?.0));
     of_signs.chain(of_variants).chain(of_notes)
 }
 

@@ -113,7 +113,7 @@ impl RedactedNames {
     }
 
     pub(super) fn node_name(&self, name: &str) -> String {
-        // A super node of TKE, and the nodes of some managers, are recognised by the start of their name.
+        // A super node of TKE, and the nodes of some upgraders, are recognised by the start of their name.
         let start = Some("eklet-").filter(|start| name.starts_with(start));
         match start.or_else(|| platforms::kept_name_prefix(name)) {
             Some(start) => self.nodes.of(&format!("{start}node"), name),

@@ -1,4 +1,4 @@
-//! What upgrades a node. One cluster often has several managers, such as node groups beside Karpenter.
+//! What upgrades a node. One cluster often has several upgraders, such as node groups beside Karpenter.
 
 use std::hash::{Hash, Hasher};
 
@@ -11,14 +11,14 @@ use crate::inventory::release::vendors_suffix;
 #[derive(Clone, Copy, Debug)]
 #[expect(
     clippy::struct_excessive_bools,
-    reason = "each is a separate fact about a manager"
+    reason = "each is a separate fact about an upgrader"
 )]
-pub(crate) struct Manager {
+pub(crate) struct Upgrader {
     /// Unique: equality and hashing use only this.
     pub(crate) name: &'static str,
-    /// A node belongs to this manager if all of these conditions hold.
+    /// A node belongs to this upgrader if all of these conditions hold.
     pub(crate) nodes: &'static [Is],
-    /// The nodes that the manager can only upgrade together.
+    /// The nodes that the upgrader can only upgrade together.
     pub(crate) group: Group,
     /// Whether one image is set for a whole pool, although single nodes are replaced.
     pub(crate) has_one_image: bool,
@@ -30,7 +30,7 @@ pub(crate) struct Manager {
     pub(crate) keeps: Keeps,
     /// Whether a patch only restarts the kubelet, although a minor replaces the node.
     pub(crate) patches_in_place: bool,
-    /// Whether the manager makes and removes pools by itself, so that no wait may name one.
+    /// Whether the upgrader makes and removes pools by itself, so that no wait may name one.
     pub(crate) makes_pools: bool,
     /// Whether it neither drains nor uncordons a node that is cordoned already, as after an interruption.
     pub(crate) leaves_cordons: bool,
@@ -54,9 +54,9 @@ pub(crate) struct Manager {
     pub(crate) if_patch: Option<&'static str>,
     /// An instruction for nodes with this label, whose value is `{label}`.
     pub(crate) if_labelled: Option<(&'static str, &'static str)>,
-    /// An instruction for each control plane step that concerns its nodes. `{NAME}`, the manager's name, expands to its pools.
+    /// An instruction for each control plane step that concerns its nodes. `{NAME}`, the upgrader's name, expands to its pools.
     pub(crate) with_control_plane: Option<&'static str>,
-    /// A sentence for the check of the add-ons, if the manager is itself an add-on.
+    /// A sentence for the check of the add-ons, if the upgrader is itself an add-on.
     pub(crate) as_add_on: Option<&'static str>,
     /// What the operator makes sure of before an upgrade, if the cluster has such nodes.
     pub(crate) before: &'static [&'static str],
@@ -66,22 +66,22 @@ pub(crate) struct Manager {
     pub(crate) afterwards_back: &'static [&'static str],
 }
 
-impl PartialEq for Manager {
+impl PartialEq for Upgrader {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other) || self.name == other.name
     }
 }
 
-impl Eq for Manager {}
+impl Eq for Upgrader {}
 
-impl Hash for Manager {
+impl Hash for Upgrader {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.name.hash(state);
     }
 }
 
 /// Single hosts that the operator drains and upgrades.
-pub(super) const BY_HAND: Manager = Manager {
+pub(super) const BY_HAND: Upgrader = Upgrader {
     name: "host",
     nodes: &[],
     group: Group::None,
@@ -113,7 +113,7 @@ pub(super) const BY_HAND: Manager = Manager {
 };
 
 /// Nodes that the platform upgrades by itself. Their row is for those that have stayed behind.
-pub(super) const AUTOMATIC: Manager = Manager {
+pub(super) const AUTOMATIC: Upgrader = Upgrader {
     follows: Follows::Always,
     takes_latest: true,
     ..BY_HAND
@@ -127,7 +127,7 @@ pub(crate) enum Is {
     Fargate,
     /// It runs a part of the control plane.
     Server,
-    /// It is in a [`Group`] of this manager.
+    /// It is in a [`Group`] of this upgrader.
     Grouped,
     /// It has one of these labels.
     Labelled(&'static [&'static str]),
@@ -148,7 +148,7 @@ pub(super) const LINUX: Is = Is::Not(&Is::Windows);
 /// Where the name of a group is found. `--pool-label` does not change it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Group {
-    /// The manager upgrades single nodes.
+    /// The upgrader upgrades single nodes.
     None,
     /// In the first of these labels.
     Label(&'static [&'static str]),
@@ -201,7 +201,7 @@ pub(crate) struct Owner {
     pub(crate) name: Option<String>,
 }
 
-impl Manager {
+impl Upgrader {
     pub(super) fn manages(&self, node: &Node, owner: &Owner) -> bool {
         self.nodes.iter().all(|is| self.holds(*is, node, owner))
     }
