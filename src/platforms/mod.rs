@@ -48,8 +48,8 @@ pub(crate) use find::{chooser_of, chosen_manager, habits, joins_only_if_level, p
 pub(crate) use find::{supports_downgrade, way_back};
 pub(crate) use hazards::{EmbeddedEtcd, EtcdUpgrade, Hint, Image, ImageEnd, Source};
 pub(crate) use kept::{is_kept_value, is_kept_workload, kept_argument, kept_name_prefix, kept_owner_kind};
-pub(crate) use limits::Row as LimitRow;
-pub use limits::{Limits, ServerMinors};
+pub use limits::Limits;
+pub(crate) use limits::{Row as LimitRow, ServerMinors};
 pub(crate) use room::{Room, Takers};
 pub use row::Tested;
 pub(crate) use row::{Purpose, Reach, Row};

@@ -5,10 +5,8 @@ use std::io::{self, Write};
 
 use super::terminal_style::{Paint, TerminalStyle};
 use super::{Style, sentences};
-use crate::platforms;
-use crate::policy::platforms::table::{self, PLATFORMS};
+use crate::platforms::{self, LIMITS, LimitRow, ServerMinors};
 use crate::policy::rules::{self, Rule};
-use crate::policy::skew_policy::ServerMinors;
 use crate::report::{FindingRow, Judgement, Report};
 use crate::risks::{CHECKS, Check};
 
@@ -35,7 +33,7 @@ pub fn list(style: &Style, out: &mut dyn Write) -> io::Result<()> {
 
 /// The platforms that have limits of their own or are detected.
 pub(crate) fn platform_names() -> Vec<&'static str> {
-    let with_limits = PLATFORMS.iter().map(|platform| platform.name);
+    let with_limits = LIMITS.iter().map(|platform| platform.name);
     let mut names: Vec<_> = with_limits
         .chain(platforms::ALL.iter().map(|spec| spec.name))
         .collect();
@@ -55,7 +53,7 @@ pub(crate) fn platform(name: &str, style: &Style, out: &mut dyn Write) -> io::Re
     let theme = TerminalStyle::new(style);
     let name = name.to_ascii_lowercase();
     writeln!(out, "{}\n", theme.paint(&name, Paint::Strong))?;
-    match PLATFORMS.iter().find(|platform| platform.name == name) {
+    match LIMITS.iter().find(|platform| platform.name == name) {
         Some(platform) => {
             labelled(
                 theme,
@@ -99,7 +97,7 @@ const K0S_LISTS: [&str; 2] = [
 ];
 
 /// A limit of a platform in words.
-pub fn platform_limit(row: &table::Row) -> String {
+pub fn platform_limit(row: &LimitRow) -> String {
     let servers = match row.server {
         ServerMinors::All => String::new(),
         ServerMinors::Every {
