@@ -99,7 +99,12 @@ pub enum ReadGap {
         objects: Sample<UnreadableObject>,
     },
     /// Lines in or beside a table of nodes that may stand for nodes which were not read.
-    TableLines { lines: Sample<FilePlace> },
+    TableLines {
+        lines: Sample<FilePlace>,
+        /// Whether they have only bytes that are not UTF-8, such as the ellipsis of Windows-1252.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        not_utf8: bool,
+    },
     /// An error of kubectl or of the API server follows Nodes or Pods.
     ListFailed {
         at: Option<FilePlace>,

@@ -179,6 +179,24 @@ fn a_saved_file_keeps_each_cause_and_a_redacted_one_none_of_its_texts() {
 }
 
 #[test]
+fn an_ellipsis_that_is_not_utf8_names_its_cause_also_in_a_saved_file() {
+    let files = Files::new(&["web-0"]);
+    fs::write(
+        files.0.path().join("table"),
+        [TABLE.as_bytes(), b"\x85\n"].concat(),
+    )
+    .unwrap();
+    let dump = "-f table -f pods.json";
+    files.is_unknown(dump, "1 line (table:3) with only bytes that are not UTF-8");
+    files.run(&format!("save plain.json {dump}")).ends(0);
+    assert_eq!(files.check("-f plain.json").1, files.check(dump).1);
+    files.run(&format!("save shared.json --redact {dump}")).ends(0);
+    files.is_unknown("-f shared.json", "save the file as UTF-8");
+    files.objects("nodes.json", &web(1));
+    files.is_ready(&format!("{dump} -f nodes.json"));
+}
+
+#[test]
 fn a_saved_file_is_compared_with_its_count_of_nodes() {
     let files = Files::new(&["web-0"]);
     files.objects("nodes.json", &web(3));

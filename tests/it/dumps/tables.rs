@@ -1,5 +1,7 @@
 //! Tests of the table that `kubectl get nodes` prints.
 
+use kubectl_skew::inventory::read_gap::ReadGap;
+
 use super::support::*;
 use crate::support::zip::plain_zip;
 
@@ -106,7 +108,7 @@ fn a_byte_that_is_not_utf8_separates_words() {
         format!("{above}{}", last.replace(' ', "\u{a0}")),
         TABLE.replace(' ', "\u{a0}"),
         format!("ana@cp:~$\u{a0}kubectl get nodes\n{TABLE}ana@cp:~$\u{a0}\n"),
-        format!("{TABLE}\u{a0}\n"),
+        format!("…\nSee below.\n\n{TABLE}"),
         format!("{TABLE}Voilà les résultats\n"),
     ] {
         let (observed, _) = read(windows_1252(&text)).unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -124,6 +126,33 @@ fn a_byte_that_is_not_utf8_hides_no_lost_row() {
         let (observed, _) = read(windows_1252(&text)).unwrap();
         assert_eq!(kubelets(&observed), two(), "{text}");
         assert!(is_incomplete(&observed), "{text}");
+    }
+}
+
+#[test]
+fn a_line_of_bytes_that_are_not_utf8_is_a_gap_wherever_an_ellipsis_is() {
+    let rows = TABLE.split_once('\n').unwrap().1;
+    let lost = |bytes: Vec<u8>| {
+        let lines = |gap| match gap {
+            ReadGap::TableLines { lines, not_utf8 } => (lines, not_utf8),
+            other => panic!("{other:?}"),
+        };
+        let (observed, _) = read(bytes).unwrap();
+        observed.unread().into_iter().map(lines).collect::<Vec<_>>()
+    };
+    for mark in ["…", "  …  ", "…  …  …", "| … | … |", "> …", "[…]"] {
+        for text in [
+            TABLE.replace("\na ", &format!("\n{mark}\na ")),
+            TABLE.replace("\nb ", &format!("\n{mark}\nb ")),
+            format!("{TABLE}{mark}"),
+            format!("{TABLE}\n{mark}\n"),
+            format!("{mark}\n{rows}"),
+        ] {
+            let [(lines, false)] = &lost(text.clone().into_bytes())[..] else {
+                panic!("{text}")
+            };
+            assert_eq!(lost(windows_1252(&text)), [(lines.clone(), true)], "{text}");
+        }
     }
 }
 

@@ -26,6 +26,8 @@ pub(in crate::collect::dump) enum Unread {
 pub(super) struct Losses {
     /// The lines of tables that may stand for rows which were not read.
     lines: Sample<FilePlace>,
+    /// The same for those that have only bytes that are not UTF-8.
+    undecoded: Sample<FilePlace>,
     /// The signs in what was not read, each with its first place in a file.
     signs: BTreeMap<(Arc<str>, Sign), (At, Unread)>,
     skipped: BTreeMap<Skipped, Sample<String>>,
@@ -60,6 +62,11 @@ impl ObjectCollector<'_> {
     pub(in crate::collect::dump) fn damaged_row(&mut self, at: &At) {
         self.found(Kind::Node);
         self.losses.lines.add(|| at.place());
+    }
+
+    pub(in crate::collect::dump) fn undecoded_row(&mut self, at: &At) {
+        self.found(Kind::Node);
+        self.losses.undecoded.add(|| at.place());
     }
 
     /// Adds a sign in a text that is not read. It is a gap unless its object is read elsewhere.
@@ -121,8 +128,9 @@ impl ObjectCollector<'_> {
     /// any Node depends on one; else the objects say more than a damaged table beside them.
     pub(super) fn add_losses(&mut self, has_rows: bool, has_table: bool) {
         let mut lines = std::mem::take(&mut self.losses.lines);
+        let mut undecoded = std::mem::take(&mut self.losses.undecoded);
         if !has_table {
-            lines = Sample::default();
+            (lines, undecoded) = Default::default();
         }
         let mut missed: Vec<(At, Unread, Sign)> = std::mem::take(&mut self.losses.signs)
             .into_iter()
@@ -146,10 +154,10 @@ impl ObjectCollector<'_> {
         let skipped = skipped
             .into_iter()
             .map(|(why, files)| ReadGap::FilesSkipped { why, files });
-        let causes = (!lines.is_empty())
-            .then_some(ReadGap::TableLines { lines })
-            .into_iter();
-        let causes = causes
+        let causes = [(lines, false), (undecoded, true)]
+            .into_iter()
+            .filter(|(lines, _)| !lines.is_empty())
+            .map(|(lines, not_utf8)| ReadGap::TableLines { lines, not_utf8 })
             .chain(failed)
             .chain(skipped)
             .chain(self.unlisted_nodes(has_table));

@@ -377,8 +377,9 @@ impl RedactedNames {
                 at: None,
                 sign: *sign,
             },
-            ReadGap::TableLines { lines } => ReadGap::TableLines {
+            ReadGap::TableLines { lines, not_utf8 } => ReadGap::TableLines {
                 lines: lines.counted(),
+                not_utf8: *not_utf8,
             },
             ReadGap::ListFailed { at: _, message: _ } => ReadGap::ListFailed {
                 at: None,

@@ -69,7 +69,16 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
                 ),
             }
         }
-        ReadGap::TableLines { lines } => {
+        ReadGap::TableLines {
+            lines,
+            not_utf8: true,
+        } => format!(
+            "the table of kubectl get nodes has {}{} with only bytes that are not UTF-8. They may be an ellipsis, so \
+             nodes may be missing: save the file as UTF-8",
+            count(lines.total(), "line"),
+            in_brackets(lines, line)
+        ),
+        ReadGap::TableLines { lines, .. } => {
             let (these, are) = match lines.total() {
                 1 => ("a line".to_owned(), "is not a whole row"),
                 many => (count(many, "line"), "are not whole rows"),

@@ -80,6 +80,7 @@ impl Stream<'_, '_, '_> {
                 }
                 Part::Wrapped => self.objects.damaged_row(at),
                 Part::Damage(at) => self.objects.damaged_row(&at),
+                Part::NotUtf8(at) => self.objects.undecoded_row(&at),
             }
         }
         Ok(())

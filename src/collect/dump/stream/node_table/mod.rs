@@ -29,8 +29,21 @@ pub(super) enum Part {
     Node(Value),
     /// This line or the one before it may stand for nodes that are not read.
     Damage(At),
+    /// The same for a line that cannot be read in its encoding.
+    NotUtf8(At),
     /// The second line of a header that was wrapped.
     Wrapped,
+}
+
+impl Part {
+    /// A line with these words, which may stand for nodes.
+    fn lost(words: &[&str], at: &At) -> Self {
+        if shape::is_not_utf8(words) {
+            Self::NotUtf8(at.clone())
+        } else {
+            Self::Damage(at.clone())
+        }
+    }
 }
 
 /// The table that the last lines belong to.
@@ -220,19 +233,15 @@ impl Table {
         };
         let open = open.unwrap_or(Open::new(true, at.line, 1, 0));
         self.open = Some(open.with_line(at.line));
-        let lost_above = above.previous.as_ref().filter(|(line, _)| {
+        let lost_above = above.previous.as_ref().and_then(|(line, at)| {
             let line = String::from_utf8_lossy(line);
             let words = shape::words(&line);
-            above.is_interrupted || is_lost_row(&words) || is_bare_name(&words)
+            let is_lost = above.is_interrupted || is_lost_row(&words) || is_bare_name(&words);
+            is_lost.then(|| Part::lost(&words, at))
         });
-        let lost = lost_above.map(|(_, at)| at).into_iter();
-        let lost = lost.chain(is_joined(&row, open).then_some(at));
-        Some(
-            lost.cloned()
-                .map(Part::Damage)
-                .chain([Part::Node(row.node)])
-                .collect(),
-        )
+        let joined = is_joined(&row, open).then(|| Part::Damage(at.clone()));
+        let parts = [lost_above, joined, Some(Part::Node(row.node))];
+        Some(parts.into_iter().flatten().collect())
     }
 
     /// Reads a line that has the word NAME after `margin` others.
@@ -273,7 +282,7 @@ impl Table {
             || is_inside && !is_column && (shape::starts_like_row(own) || shape::is_remark(own));
         if is_damage || is_column {
             self.open = Some(open.with_line(at.line));
-            return Some(is_damage.then(|| Part::Damage(at.clone())).into_iter().collect());
+            return Some(is_damage.then(|| Part::lost(own, at)).into_iter().collect());
         }
         self.is_interrupted = is_inside && !own.last().is_some_and(|word| word.ends_with(':'));
         None

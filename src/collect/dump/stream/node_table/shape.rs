@@ -9,16 +9,22 @@ const NAME: &str = "abcdefghijklmnopqrstuvwxyz0123456789-.";
 /// What a byte becomes that is not UTF-8, such as the no-break space of Windows-1252.
 const INVALID: &str = "\u{fffd}";
 
-/// The words of a line, without the bars, quotes and emphasis of Markdown. An invalid byte separates words. Alone on its
-/// line it is a word, because it may be the ellipsis that stands for rows.
+/// The words of a line, without the bars, quotes and emphasis of Markdown. An invalid byte separates words. On a line
+/// without others it is a word, because it may be the ellipsis that stands for rows, bare or in brackets.
 pub(super) fn words(line: &str) -> Vec<&str> {
-    if line.trim() == INVALID {
-        return vec![INVALID];
-    }
     let words =
         line.split(|c: char| c.is_whitespace() || matches!(c, '|' | '│' | char::REPLACEMENT_CHARACTER));
     let words = words.map(|word| word.trim_matches(['`', '*']));
-    words.filter(|word| !matches!(*word, "" | ">")).collect()
+    let words: Vec<&str> = words.filter(|word| !matches!(*word, "" | ">")).collect();
+    if words.iter().all(|word| is_made_of(word, "[]()")) && line.contains(INVALID) {
+        return vec![INVALID];
+    }
+    words
+}
+
+/// Whether a line has no other word than bytes that are not UTF-8.
+pub(super) fn is_not_utf8(words: &[&str]) -> bool {
+    words == [INVALID]
 }
 
 /// The status of the Ready condition that a word of the column STATUS stands for.
@@ -125,7 +131,7 @@ pub(super) fn is_piece_of_row(words: &[&str]) -> bool {
 
 /// Whether a line says that something was left out, by dots or in words.
 pub(super) fn is_omission(words: &[&str]) -> bool {
-    starts_with_dots(words) || !is_command(words) && says_omission(words)
+    is_not_utf8(words) || starts_with_dots(words) || !is_command(words) && says_omission(words)
 }
 
 pub(super) fn ends_with_dots(words: &[&str]) -> bool {
