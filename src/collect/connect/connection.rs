@@ -16,7 +16,7 @@ use super::credentials::{self, Credentials};
 use super::endpoint::Endpoint;
 use super::error::ConnectError;
 use super::exec::{ClusterInfo, PluginRuns};
-use super::hidden::HiddenCluster;
+use super::hidden::{self, HiddenCluster};
 use super::options::{ConnectOptions, ReadLimits, Shared};
 use super::settings::Settings;
 use super::{in_cluster, proxy, tls};
@@ -88,7 +88,7 @@ impl Connection {
         )?;
         let endpoint = Endpoint {
             address: address.clone(),
-            authority: authority.clone(),
+            authority: authority.as_deref().map(tls::bundle),
         };
         first.get_or_insert_with(|| endpoint.clone()).check(&endpoint)?;
         let runtime = tokio::runtime::Builder::new_current_thread()
@@ -292,7 +292,7 @@ impl Contexts {
         let address = Address::parse(cluster.server.as_deref()?, "the server").ok()?;
         Some((
             address.uri.to_string(),
-            cluster.certificate_authority_data.clone(),
+            hidden::authority(cluster),
             cluster.certificate_authority.clone(),
             cluster.tls_server_name.clone(),
             cluster.proxy_url.clone(),
@@ -308,9 +308,11 @@ impl Contexts {
         context: &str,
         checked: &[&str],
     ) -> Option<HiddenCluster> {
-        HiddenCluster::meant_by(&self.kubeconfig, context, &typed.clone().given())
+        let typed = typed.clone().given();
+        HiddenCluster::meant_by(&self.kubeconfig, context, &typed)
             .or_else(|| HiddenCluster::behind(&self.kubeconfig, context))
             .or_else(|| HiddenCluster::left_out(&self.kubeconfig, context, checked))
+            .or_else(|| HiddenCluster::of_other_login(&self.kubeconfig, context, checked, &typed))
     }
 
     /// The connection flags for that context, with everything that the clusters share.

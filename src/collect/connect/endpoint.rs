@@ -5,12 +5,13 @@ use std::net::IpAddr;
 
 use super::address::Address;
 use super::settings::SettingsError;
+use super::tls::Bundle;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Endpoint {
     pub(super) address: Address,
     /// The certificate authority of the kubeconfig.
-    pub(super) authority: Option<Vec<u8>>,
+    pub(super) authority: Option<Bundle>,
 }
 
 impl Endpoint {
@@ -40,7 +41,7 @@ mod tests {
     fn only_a_tunnel_may_change_its_port() {
         let endpoint = |(server, authority): (&str, Option<&str>)| Endpoint {
             address: Address::parse(&format!("https://{server}"), "").unwrap(),
-            authority: authority.map(Into::into),
+            authority: authority.map(|it| Bundle::from([it.into()])),
         };
         let (one, other) = (Some("one"), Some("other"));
         for (first, later, is_same) in [

@@ -3,9 +3,9 @@
 
 use std::path::{Path, PathBuf};
 
-use super::ConnectOptions;
 use super::address::Address;
-use crate::collect::kubeconfig::{ClusterEntry, ContextEntry, Kubeconfig};
+use super::{ConnectOptions, tls};
+use crate::collect::kubeconfig::{ClusterEntry, ContextEntry, Kubeconfig, UserEntry};
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("cluster \"{}\" of {} is hidden: an earlier file of KUBECONFIG {cause}", .name.escape_debug(), .file.display())]
@@ -27,6 +27,10 @@ enum Cause {
     Context,
     #[error("has the name of its context for another cluster")]
     ContextName,
+    #[error(
+        "has the name of its context with other credentials, which may select another cluster at that server"
+    )]
+    Login,
 }
 
 impl HiddenCluster {
@@ -43,7 +47,6 @@ impl HiddenCluster {
         }
         let entry = merged.contexts.get(context)?;
         let name = entry.cluster.as_ref()?;
-        let has_own_login = typed.user.is_some() || typed.token.is_some();
         // A tool such as kubesess repeats the context in a file of its own, so each file with the context may be its home.
         let (mut others, mut is_repeated) = (Vec::new(), false);
         for (file, own) in &merged.unmerged {
@@ -77,7 +80,7 @@ impl HiddenCluster {
                 {
                     return Some(Self::new(name, file, cause));
                 }
-                if !has_own_login && hides_user(merged, own, entry) && others.iter().any(takes_user) {
+                if !has_own_login(typed) && hides_user(merged, own, entry) && others.iter().any(takes_user) {
                     return Some(Self::new(name, file, Cause::User));
                 }
             }
@@ -120,13 +123,49 @@ impl HiddenCluster {
         })
     }
 
+    /// A later file that has this context at the same server, with credentials that none of the `checked` contexts uses
+    /// there. A proxy may choose the cluster by them.
+    pub(super) fn of_other_login(
+        merged: &Kubeconfig,
+        context: &str,
+        checked: &[&str],
+        typed: &ConnectOptions,
+    ) -> Option<Self> {
+        let (first_cluster, first_user) =
+            entries(merged, merged, context).filter(|_| !has_own_login(typed))?;
+        let files = merged.unmerged.iter();
+        let files: Vec<_> = files
+            .filter(|(_, own)| own.contexts.contains_key(context))
+            .collect();
+        files.iter().enumerate().find_map(|(place, (file, own))| {
+            let entry = &own.contexts[context];
+            let (cluster, user) = entries(merged, own, context)?;
+            // A tool such as kubesess repeats the context without its user.
+            let has_other_user = |(_, earlier): &&(PathBuf, Kubeconfig)| {
+                earlier.contexts[context].user != entry.user || hides_user(earlier, own, entry)
+            };
+            // `kubeadm upgrade` renews the certificate, so an older copy of a file has another one.
+            let is_renewed = [first_user, user]
+                .iter()
+                .all(|it| it.is_some_and(has_certificate));
+            let mut reached = checked.iter().filter_map(|it| entries(merged, merged, it));
+            let is_left_out = user.is_some()
+                && files[..place].iter().any(has_other_user)
+                && difference(first_cluster, cluster).is_none()
+                && !is_renewed
+                && !reached.any(|it| it.1 == user && difference(it.0, cluster).is_none());
+            let name = entry.cluster.as_ref().filter(|_| is_left_out)?;
+            Some(Self::new(name, file, Cause::Login))
+        })
+    }
+
     /// What to rename in its file.
     pub(crate) const fn to_rename(&self) -> &'static str {
         match self.cause {
             Cause::Server | Cause::Authority => "the cluster and its user",
             Cause::User => "the user",
             Cause::Context => "the context, the cluster and its user",
-            Cause::ContextName => "the context and its user",
+            Cause::ContextName | Cause::Login => "the context and its user",
         }
     }
 
@@ -149,15 +188,33 @@ fn server(file: &Kubeconfig, cluster: &str) -> Option<String> {
     address(file.clusters.get(cluster)?)
 }
 
-/// The embedded certificate authority, however its lines are broken.
-fn authority(cluster: &ClusterEntry) -> Option<String> {
-    Some(
-        cluster
-            .certificate_authority_data
-            .as_ref()?
-            .split_whitespace()
-            .collect(),
-    )
+/// The cluster and the user that a context of the file `own` means: its own entries, or else the merged ones.
+fn entries<'a>(
+    merged: &'a Kubeconfig,
+    own: &'a Kubeconfig,
+    context: &str,
+) -> Option<(&'a ClusterEntry, Option<&'a UserEntry>)> {
+    let ContextEntry { cluster, user, .. } = own.contexts.get(context)?;
+    let files = || [own, merged].into_iter();
+    Some((
+        files().find_map(|file| file.clusters.get(cluster.as_ref()?))?,
+        files().find_map(|file| file.users.get(user.as_ref()?)),
+    ))
+}
+
+/// Whether flags replace the credentials of every context.
+const fn has_own_login(typed: &ConnectOptions) -> bool {
+    typed.user.is_some() || typed.token.is_some()
+}
+
+const fn has_certificate(user: &UserEntry) -> bool {
+    user.client_certificate.is_some() || user.client_certificate_data.is_some()
+}
+
+/// The embedded certificate authority. One that cannot be decoded has no certificates.
+pub(super) fn authority(cluster: &ClusterEntry) -> Option<tls::Bundle> {
+    let pem = tls::load("", None, cluster.certificate_authority_data.as_deref());
+    Some(tls::bundle(&pem.transpose()?.unwrap_or_default()))
 }
 
 /// What shows that `later` is another cluster. All files of k3s have the same address.

@@ -2,6 +2,8 @@
 
 use std::sync::atomic::Ordering;
 
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 use super::access_proxy::{AccessProxy, BLOCKED, READY, kubeconfig};
@@ -187,12 +189,7 @@ fn a_second_login_and_a_personal_token_are_quiet() {
     let mut second_login = login("prod", &proxy, READY);
     second_login["contexts"][0]["name"] = "admin".into();
     let personal = json!({"users": second_login["users"]});
-    for earlier in [
-        &login("prod", &proxy, READY),
-        &second_login,
-        &personal,
-        &login("dev", &other, READY),
-    ] {
+    for earlier in [&second_login, &personal, &login("dev", &other, READY)] {
         for words in ["--context prod", "--all-contexts"] {
             let ran = proxy.skew(&[earlier, &prod], &format!("--target 1.35 {words}"));
             assert_eq!(
@@ -202,6 +199,76 @@ fn a_second_login_and_a_personal_token_are_quiet() {
             );
         }
     }
+}
+
+#[test]
+fn many_clusters_are_refused_if_a_context_hides_other_credentials_for_its_server() {
+    let proxy = AccessProxy::start();
+    let file =
+        |context, entries, token| kubeconfig(context, entries, &proxy.cluster, &json!({"token": token}));
+    let dev = file("default", "default", READY);
+    let (same_names, own_names) = (
+        file("default", "default", BLOCKED),
+        file("default", "prod", BLOCKED),
+    );
+    for prod in [&same_names, &own_names] {
+        let refused = proxy.skew(&[&dev, prod], "--all-contexts --target 1.35");
+        refused.fails("has the name of its context with other credentials");
+        refused.fails("rename the context and its user in 2.conf");
+        assert!(!refused.stderr.contains("t0ken"), "{}", refused.stderr);
+    }
+    let copy = file("copy", "copy", BLOCKED);
+    proxy
+        .skew(&[&dev, &same_names, &copy], "--contexts default")
+        .fails("cluster \"default\" of 2.conf is hidden");
+    assert_eq!(proxy.requests.load(Ordering::SeqCst), 0);
+
+    let (session, personal) = (
+        json!({"contexts": dev["contexts"]}),
+        json!({"users": dev["users"]}),
+    );
+    let with_token = format!("--all-contexts --token {READY}");
+    for (files, words, code, answer) in [
+        (&[&dev, &dev][..], "--all-contexts", 0, "1 cluster"),
+        (
+            &[&dev, &file("default", "copy", READY)],
+            "--all-contexts",
+            0,
+            "1 cluster",
+        ),
+        (&[&dev, &same_names, &copy], "--all-contexts", 2, "2 clusters"),
+        (
+            &[&session, &personal, &same_names],
+            "--all-contexts",
+            0,
+            "1 cluster",
+        ),
+        (&[&dev, &same_names], &with_token, 0, "1 cluster"),
+        (&[&dev, &same_names], "", 0, "READY"),
+    ] {
+        let ran = proxy.skew(files, &format!("--target 1.35 {words}"));
+        assert_eq!((ran.code, ran.stderr.as_str()), (Some(code), ""), "{words}");
+        assert!(ran.stdout.starts_with(answer), "{words}: {}", ran.stdout);
+    }
+}
+
+#[test]
+fn a_renewed_client_certificate_is_no_other_cluster() {
+    let proxy = AccessProxy::start();
+    let file = || {
+        let key = rcgen::KeyPair::generate().unwrap();
+        let certificate = rcgen::CertificateParams::default().self_signed(&key).unwrap();
+        let user = json!({
+            "client-certificate-data": STANDARD.encode(certificate.pem()),
+            "client-key-data": STANDARD.encode(key.serialize_pem()),
+        });
+        kubeconfig("admin", "kubernetes", &proxy.cluster, &user)
+    };
+    let ran = proxy.skew(&[&file(), &file()], "--all-contexts");
+    assert_eq!((ran.code, ran.stderr.as_str()), (Some(0), ""));
+    proxy
+        .skew(&[&file(), &admin_conf("admin", &proxy)], "--all-contexts")
+        .fails("with other credentials");
 }
 
 #[test]
@@ -311,6 +378,38 @@ fn another_embedded_authority_is_another_cluster() {
     for same in [json!(format!("{start}\n{rest}")), Value::Null] {
         let ran = first.skew(&[&dev, &prod(&same)], "--context prod");
         assert_eq!((ran.code, ran.stderr.as_str()), (Some(0), ""), "{same}");
+    }
+}
+
+#[test]
+fn a_bundle_is_its_set_of_certificates() {
+    const AUTHORITY: &str = "certificate-authority-data";
+    let proxies = [(); 3].map(|()| AccessProxy::start());
+    let [root, second, third] = proxies.each_ref().map(|it| {
+        let pem = STANDARD.decode(it.cluster[AUTHORITY].as_str().unwrap());
+        String::from_utf8(pem.unwrap()).unwrap()
+    });
+    let run = |later: &str, context: &str| {
+        let files = [("dev", format!("{root}{second}").as_str()), (context, later)].map(|(context, pem)| {
+            let mut file = admin_conf(context, &proxies[0]);
+            file["clusters"][0]["cluster"][AUTHORITY] = STANDARD.encode(pem).into();
+            file
+        });
+        proxies[0].skew(&files.each_ref(), "--all-contexts")
+    };
+    for context in ["dev", "prod"] {
+        for same in [
+            format!("{root}{}", second.trim_end()),
+            format!("{root}{second}").replace('\n', "\r\n"),
+            format!("{second}# root\n{root}{root}"),
+        ] {
+            let ran = run(&same, context);
+            assert_eq!((ran.code, ran.stderr.as_str()), (Some(0), ""), "{same}");
+            assert!(ran.stdout.starts_with("1 cluster"), "{}", ran.stdout);
+        }
+        for other in [&format!("{root}{third}"), &root, "no certificate"] {
+            run(other, context).fails(HIDDEN);
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The TLS configuration: which servers are trusted, and the client's own certificate and key. A kubeconfig gives each
 //! as the path of a file or as its content in base64.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -65,6 +66,14 @@ pub(super) fn certificates(pem: &[u8]) -> Result<Vec<Certificate>, TlsError> {
         Some(error) => Err(TlsError::Certificate(WHAT, error)),
         None => Err(TlsError::NoCertificate(WHAT)),
     }
+}
+
+/// The decoded certificates of a CA bundle, which are the same in any order and with any line breaks.
+pub(crate) type Bundle = BTreeSet<Vec<u8>>;
+
+pub(crate) fn bundle(pem: &[u8]) -> Bundle {
+    let decoded = CertificateDer::pem_slice_iter(pem).flatten();
+    decoded.map(|der| der.to_vec()).collect()
 }
 
 /// The authorities that the system trusts: files, as Go reads them.
