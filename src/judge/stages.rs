@@ -133,6 +133,7 @@ impl Seen {
             behind: progress.behind,
             outcome: progress.outcome,
             expects,
+            asks_for_drains: options.check_drains,
             unmatched_excludes: self.unmatched_excludes,
             cordoned_hosts: progress.cordoned_hosts,
             leaving: progress.leaving,

@@ -72,6 +72,8 @@ pub struct Judgement {
     pub(crate) lacks_drain_check: bool,
     /// Whether the gate fails if so: `--check-drains` was typed beside `--fail-on-risk`.
     pub(crate) requires_drain_check: bool,
+    /// Whether `--check-drains` was typed.
+    pub(crate) asks_for_drains: bool,
     /// Whether a row of a table counts as a node.
     pub(crate) has_table_rows: bool,
     /// Whether a dump has the pods of OpenShift's control plane, and not the ClusterOperators with their versions.

@@ -185,12 +185,14 @@ pub(crate) fn sign(report: &Judgement) -> &'static str {
     }
 }
 
-/// What a document says below its first line: that the cluster is not the real one, and what decided the gate.
+/// What a document says below its first line: that the cluster is not the real one, which drains were not checked,
+/// and what decided the gate.
 pub(super) fn notices(report: &Judgement) -> Vec<String> {
     let mut notices = sentences::first_lines(report).1;
     notices.extend(sentences::impossible_assumptions(report));
     notices.extend(report.assumed.iter().map(sentences::assumed));
     notices.extend(report.excluded.iter().map(sentences::excluded));
+    notices.extend(sentences::drains_outside_plan(report).map(str::to_owned));
     notices.extend(sentences::gate_outcome(report));
     notices
 }

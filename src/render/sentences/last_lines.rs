@@ -39,6 +39,19 @@ pub(in crate::render) fn table_warning(report: &Judgement) -> Option<&'static st
     )
 }
 
+/// With `--check-drains`: why a PodDisruptionBudget that allows nothing may be no risk. Only drains of steps are checked.
+pub(in crate::render) fn drains_outside_plan(report: &Judgement) -> Option<&'static str> {
+    let advice = report.advice();
+    if !report.asks_for_drains || advice.all_steps().is_empty() || advice.is_refused_rollback() {
+        return None;
+    }
+    let may_follow = advice.all_steps().iter().any(|step| step.may_be_followed);
+    if may_follow && (advice.older_may_move || !advice.drains()) {
+        return Some("Some nodes may follow the control plane automatically. Their drains were not checked.");
+    }
+    (!advice.drains()).then_some("No step of this plan drains a node, so no PodDisruptionBudget blocks it.")
+}
+
 /// What decided the gate, if the first line does not show it: a waiver, or a flag that makes it stricter.
 pub(crate) fn gate_outcome(report: &Judgement) -> Option<String> {
     let skip = report

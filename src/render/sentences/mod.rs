@@ -65,7 +65,9 @@ pub(super) use gate_causes::{
 };
 pub(super) use headline::{headline_gap, is_in_headline};
 pub(crate) use last_lines::repair_flags;
-pub(super) use last_lines::{dump_advice, is_always_shown, next, not_checked, scope, table_warning};
+pub(super) use last_lines::{
+    drains_outside_plan, dump_advice, is_always_shown, next, not_checked, scope, table_warning,
+};
 pub(super) use limit::stricter_limit;
 pub(crate) use numbers::named;
 pub(super) use plan::{afterwards, followers, other_plans, why_no_plan};

@@ -76,6 +76,9 @@ pub(in crate::render) fn write(
         // The command is not broken, so that it can be copied.
         page.filled(0, 0, &advice.map(|part| page.theme.plain(&part)), " ")?;
     }
+    if let Some(drains) = sentences::drains_outside_plan(report) {
+        page.line(0, 0, drains)?;
+    }
     if let Some(gate) = sentences::gate_outcome(report) {
         page.painted(
             0,

@@ -177,3 +177,44 @@ fn a_saved_dump_keeps_the_risks_and_a_redacted_one_no_name() {
         json!(["node-1", "node-2"])
     );
 }
+
+#[test]
+fn a_check_of_drains_says_which_drains_it_could_not_meet() {
+    const NONE: &str = "No step of this plan drains a node";
+    const FOLLOWING: &str = "Their drains were not checked";
+    let of = |name, minor, label| node(name, &format!("v{minor}.9-eks-113cf36"), "Bottlerocket", &[label]);
+    let group = |minor| of("a", minor, ("eks.amazonaws.com/nodegroup", "web"));
+    let karpenter = || of("b", "1.32", ("karpenter.sh/nodepool", "spot"));
+    for (nodes, flags, said) in [
+        (vec![group("1.32")], "-t 1.33 --check-drains", Some(NONE)),
+        (
+            vec![group("1.32"), karpenter()],
+            "-t 1.33 --check-drains",
+            Some(FOLLOWING),
+        ),
+        (
+            vec![group("1.29"), karpenter()],
+            "-t 1.33 --check-drains",
+            Some(FOLLOWING),
+        ),
+        (
+            vec![group("1.32"), karpenter()],
+            "-t 1.33 --check-drains --finish-nodes",
+            None,
+        ),
+        (vec![group("1.29")], "-t 1.33 --check-drains", None),
+        (vec![group("1.32")], "--check-drains", None),
+        (vec![group("1.32")], "-t 1.33", None),
+        (vec![group("1.32"), karpenter()], "-t 1.33", None),
+    ] {
+        let dump = Dump::of("v1.32.9-eks-113cf36", nodes);
+        for format in ["table", "markdown", "html"] {
+            let page = dump.run(&format!("{flags} -o {format}")).stdout;
+            let found: Vec<&str> = [NONE, FOLLOWING]
+                .into_iter()
+                .filter(|it| page.contains(it))
+                .collect();
+            assert_eq!(found, said.as_slice(), "{flags}: {page}");
+        }
+    }
+}
