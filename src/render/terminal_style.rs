@@ -75,6 +75,7 @@ impl Paint {
         match (report.verdict, &report.target, report.in_policy) {
             (_, None, Some(false)) => Self::Bad,
             (Verdict::Ready, _, Some(false)) => Self::Limit,
+            (Verdict::Ready, ..) if !report.gate.passed => Self::Limit,
             (verdict, _, _) => Self::of_verdict(verdict),
         }
     }

@@ -218,3 +218,24 @@ fn a_check_of_drains_says_which_drains_it_could_not_meet() {
         }
     }
 }
+
+#[test]
+fn ready_has_no_tick_if_the_gate_fails() {
+    let dump = eks();
+    for (flags, code, sign) in [
+        (PLAN, 0, "✓"),
+        (&format!("{PLAN} --fail-on-risk"), 2, "!"),
+        ("--target 1.34", 0, "✓"),
+        ("--target 1.34 --fail-on-skip", 2, "!"),
+    ] {
+        for format in ["markdown", "html"] {
+            let ran = dump.run(&format!("{flags} -o {format}"));
+            ran.ends(code);
+            assert!(
+                ran.stdout.contains(&format!("{sign} READY for")),
+                "{}",
+                ran.stdout
+            );
+        }
+    }
+}
