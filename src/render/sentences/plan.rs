@@ -233,7 +233,9 @@ pub(in crate::render) fn afterwards(report: &Judgement, plan: &Plan, target: &st
         _ => "stay",
     };
     let them = if left == 1 { "it" } else { "them" };
-    let hint = if plan.direction == Direction::Up && !plan.finish_nodes {
+    // The hint for `--lockstep` is then beside this line, and that flag upgrades them too.
+    let has_other_hint = report.plan_facts.costly_outrun().is_some();
+    let hint = if plan.direction == Direction::Up && !plan.finish_nodes && !has_other_hint {
         format!(" To upgrade {them}: --finish-nodes")
     } else {
         String::new()

@@ -74,6 +74,8 @@ fn move_first(report: &Report) -> Option<String> {
             of(nodes),
             super::more(proxies, "node")
         ),
+        // After a component that must be upgraded first, this would seem to take that back.
+        (0, 0) if !report.blocking_managers().is_empty() => return None,
         (0, 0) => "no node must be upgraded first".to_owned(),
         (nodes, 0) => format!("{} must be upgraded first", of(nodes)),
         (0, proxies) => format!("kube-proxy of {} must be updated first", of(proxies)),

@@ -27,7 +27,7 @@ pub(super) fn write(view: &View<'_>, pool: &Pool, width: usize, page: &mut Write
         };
         page.text(&format!("since the start: {}", roll.text()), Some(paint));
     }
-    if !why(view, &pool.nodes, true, page) {
+    if !why(view, &pool.nodes, true, page) && !why_of_components(report, pool, page) {
         page.field("why", &without_finding(report, pool), None);
     }
     if let Some(moving) = node_rows::moving_legend(pool.nodes.iter().map(|index| &report.nodes[*index])) {
@@ -190,6 +190,24 @@ fn preview(
             "{name} {minor}{on} would be {far} behind {next} (limit {limit})"
         ))
     })
+}
+
+/// What is wrong with the control plane components on the nodes of a pool; returns whether there is something.
+fn why_of_components(report: &Report, pool: &Pool, page: &mut Writer) -> bool {
+    let rows: Vec<&NodeRow> = pool.nodes.iter().map(|index| &report.nodes[*index]).collect();
+    let serious = report
+        .findings
+        .iter()
+        .filter(|it| it.severity > Severity::Info && !it.is_about_nodes());
+    let own: Vec<FindingRow> = serious.filter_map(|finding| finding.of_nodes(&rows)).collect();
+    for (place, finding) in own.iter().enumerate() {
+        let (label, paint) = (
+            if place == 0 { "why" } else { "" },
+            Paint::of_severity(finding.severity),
+        );
+        page.field(label, &sentences::title(&finding.evidence), Some(paint));
+    }
+    !own.is_empty()
 }
 
 fn without_finding(report: &Judgement, pool: &Pool) -> String {

@@ -57,7 +57,7 @@ fn a_scheduler_that_would_be_left_behind_blocks_and_its_host_need_not_move() {
     says(&screen, 2, "BLOCKED for 1.36: upgrade kube-scheduler first\n");
     says(&screen, 2, "blocked by kube-scheduler");
     let line = on_dump(&cluster, "-t 1.35 -q");
-    says(&line, 2, "kube-scheduler must be upgraded first");
+    says(&line, 2, "kube-scheduler must be upgraded first · today");
     assert!(!line.stdout.contains("kube-proxy"), "{}", line.stdout);
     assert_eq!(on_dump(&cluster, "-t 1.35 -o name").stdout, "");
     let json = report(&cluster, "-t 1.35");
@@ -70,7 +70,11 @@ fn a_scheduler_that_would_be_left_behind_blocks_and_its_host_need_not_move() {
     );
     with_waiver(&cluster, "-t 1.35", "key: kube-scheduler-post-upgrade").ends(0);
     on_dump(&cluster, "-t 1.34.9").ends(0);
-    on_dump(&kubeadm(NOW, Some), "-t 1.35").ends(0);
+    says(
+        &on_dump(&kubeadm(NOW, Some), "-t 1.35 -q"),
+        0,
+        "no node must be upgraded first",
+    );
 }
 
 #[test]

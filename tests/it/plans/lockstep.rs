@@ -110,6 +110,17 @@ fn a_plan_that_outruns_workers_of_kubeadm_names_the_flag() {
 }
 
 #[test]
+fn one_plan_has_one_hint() {
+    for (target, hint, other) in [
+        ("1.32", "To upgrade it: --finish-nodes", "--lockstep"),
+        ("1.33", "To upgrade in place: --lockstep", ": --finish-nodes"),
+    ] {
+        let text = kubeadm("1.31").text(&format!("--target {target} --details"));
+        assert!(text.contains(hint) && !text.contains(other), "{text}");
+    }
+}
+
+#[test]
 fn a_plan_that_stops_workers_of_cluster_api_from_scaling_names_the_flag() {
     let cluster = Cluster::new("1.31", &["w-1 1.31 cluster.x-k8s.io/cluster-name=c"]);
     for (flags, is_named) in [

@@ -6,7 +6,7 @@ use kubectl_skew::triage::{Effect, FullScreen as _};
 
 use super::keys::line;
 use super::turns::{OLD, at, kubeadm};
-use crate::support::objects::{kube_proxy_image, list, node};
+use crate::support::objects::{control_plane_pod, kube_proxy_image, list, node};
 use crate::support::view::{demo, mixed, of_dump, open, press, seen, types};
 
 const SMALL: (u16, u16) = (80, 24);
@@ -281,5 +281,22 @@ fn only_a_later_pool_points_to_the_notes_of_its_step() {
             !is_later,
             "{screen}"
         );
+    }
+}
+
+#[test]
+fn the_pool_of_a_scheduler_that_blocks_says_so() {
+    for (scheduler, why) in [("v1.33.4", "kube-scheduler"), ("v1.34.3", "does not block 1.35")] {
+        let items = [
+            node("cp-1", "v1.34.3").control_plane(),
+            control_plane_pod("kube-apiserver", "cp-1", "v1.34.3"),
+            control_plane_pod("kube-controller-manager", "cp-1", "v1.34.3"),
+            control_plane_pod("kube-scheduler", "cp-1", scheduler),
+            node("web-1", "v1.34.3").eks_pool("web"),
+        ];
+        let mut app = open(of_dump(list(&items).to_string()), Some("1.35"), SMALL);
+        let screen = seen(&mut app, SMALL);
+        assert_eq!(cursor(&screen), "control-plane");
+        assert!(line(&screen, "why ").contains(why), "{screen}");
     }
 }
