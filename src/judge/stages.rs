@@ -116,7 +116,7 @@ impl Seen {
             excluded: self.excluded,
         });
         let judgement = Judgement {
-            good_until: GoodUntil::of(&report.nodes, &policy),
+            good_until: GoodUntil::of(&report, &policy),
             report,
             plan_facts: plans.facts,
             patched: plans.patched,

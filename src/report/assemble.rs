@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use foldhash::HashMap;
 
 use super::controllers::with_controllers;
+use super::good_until::rounded_down;
 use super::rows::{rows, stray};
 use super::{
     ControlPlane, FindingRow, InstanceRow, OutToday, PolicyInForce, ReadVersion, Report, Severity, Source,
@@ -59,7 +60,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
     let kind = assessment.target.as_ref().map(|it| it.kind);
     let is_ahead = matches!(kind, Some(TargetKind::Hop(_) | TargetKind::Rollback(_)));
     let is_left = |node: &str| !is_ahead && (parts.is_left)(node);
-    Report {
+    rounded_down(Report {
         source: parts.source,
         policy: PolicyInForce {
             name: parts.policy.name.clone(),
@@ -89,7 +90,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         assumed: parts.assumed,
         excluded: parts.excluded,
         accepted: parts.accepted,
-    }
+    })
 }
 
 fn finding_rows(

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::model::{NodeRow, PoolRow};
+use super::model::{NodeRow, PoolRow, Report};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::policy::skew_policy::Policy;
@@ -24,6 +24,21 @@ impl fmt::Display for Until {
     }
 }
 
+/// The last minor up to a given one that the control plane can run. Before 1.31, ACK has only every second one.
+fn offered(report: &Report) -> impl Fn(Minor) -> Minor + use<> {
+    let (platform, runs) = (report.upgrader(), report.control_plane.newest);
+    move |minor| minor.older_by(u16::from(!platform.has_release(minor) && runs != Some(minor)))
+}
+
+/// Lowers the `good_until` of each row to a minor that the platform has.
+pub(super) fn rounded_down(mut report: Report) -> Report {
+    let offered = offered(&report);
+    for row in &mut report.nodes {
+        row.good_until = row.good_until.map(&offered);
+    }
+    report
+}
+
 /// Such nodes and their pools, by name. One with an unread version, or that is out of policy today, is not here.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct GoodUntil {
@@ -32,7 +47,8 @@ pub(crate) struct GoodUntil {
 }
 
 impl GoodUntil {
-    pub(crate) fn of(rows: &[NodeRow], policy: &Policy) -> Self {
+    pub(crate) fn of(report: &Report, policy: &Policy) -> Self {
+        let (rows, offered) = (&report.nodes, offered(report));
         let until = |row: &NodeRow| {
             let own = row.good_until.filter(|_| !row.half_unread && !row.is_out_today)?;
             if !row.bound {
@@ -40,7 +56,7 @@ impl GoodUntil {
             }
             let staying = row.kube_proxy.iter().filter(|it| it.workload.is_some());
             let limits = staying.filter_map(|it| Some(policy.good_until(Component::KubeProxy, it.minor?)));
-            Some(limits.min().map_or(Until::Any, Until::Minor))
+            Some(limits.min().map(&offered).map_or(Until::Any, Until::Minor))
         };
         let (judged, mut all) = (|| rows.iter().filter(|row| row.is_judged()), Self::default());
         let mut pools = BTreeMap::new();

@@ -43,7 +43,11 @@ pub(in crate::render) fn stricter_limit(report: &Report) -> Option<String> {
             .minor
             .filter(|_| row.pair_distance.unwrap_or(0) == 0 && !is_starting)?;
         let upstream = policy.good_until(Component::Kubelet, own);
-        Some((own.distance(row.good_until?), own.distance(upstream)))
+        // If the platform lacks the next minor, the limit may allow that one too.
+        let until = row
+            .good_until
+            .filter(|it| report.upgrader().has_release(it.next()))?;
+        Some((own.distance(until), own.distance(upstream)))
     });
     let stricter = broken.chain(previewed).filter(|(own, upstream)| own < upstream);
     let (own, upstream): (BTreeSet<u16>, BTreeSet<u16>) = stricter.unzip();

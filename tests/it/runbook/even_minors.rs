@@ -30,6 +30,23 @@ fn next_and_a_skip_count_its_releases() {
 }
 
 #[test]
+fn a_node_is_good_until_one_of_its_releases() {
+    for (cluster, flags, until) in [
+        (ack(28, 28, 26), "-t next", "1.28"),
+        (ack(26, 26, 26), "--policy upstream", "1.28"),
+        (ack(28, 28, 28), "-t next", "1.30"),
+        (ack(28, 28, 28), "--policy upstream", "1.31"),
+    ] {
+        let report = cluster.report(flags);
+        assert_eq!(report["nodes"][0]["goodUntil"], until, "{flags}");
+        assert_eq!(report["pools"][0]["goodUntil"], until, "{flags}");
+        Page(cluster.printed(flags, "table"))
+            .has(&format!("  {until}\n"))
+            .lacks("upstream allows");
+    }
+}
+
+#[test]
 fn no_step_goes_to_an_odd_minor_and_what_a_release_needs_comes_first() {
     for flags in [
         "--finish-nodes",
