@@ -20,8 +20,14 @@ pub(super) fn prepare(judgement: &Judgement, showing: &Showing) -> Result<(), Fa
         .iter()
         .map(|file| file.format)
         .chain([showing.format]);
-    if let Some(warning) = render::ignored_selection(formats, &showing.style) {
+    if let Some(warning) = render::ignored_selection(formats.clone(), &showing.style) {
         message::warn(&warning);
+    }
+    if showing.style.sort_by.is_some() && !formats.clone().any(Format::selects_rows) {
+        let format = showing.format.name();
+        message::warn(&format!(
+            "--sort-by is ignored in the {format} output, which has a fixed order"
+        ));
     }
     if let Some(warning) = swapped_digits(judgement) {
         message::warn(&warning);

@@ -86,6 +86,15 @@ impl GoodUntil {
             .or(row.good_until.map(Until::Minor))
     }
 
+    /// For the whole cluster: its worst node, or today's minor if a component of the control plane blocks the next one.
+    /// `None` if no kubelet version was read.
+    pub(crate) fn of_cluster(&self, report: &Report) -> Option<Until> {
+        let newest = report.control_plane.newest;
+        let held = newest.filter(|it| !report.managers_blocking(it.next()).is_empty());
+        let nodes = report.nodes.iter().filter_map(|row| self.of_node(row));
+        nodes.chain(held.map(Until::Minor)).min()
+    }
+
     /// For any pool, whose row has the minor `own`.
     pub(crate) fn of_pool(&self, pool: &PoolRow, own: Minor) -> Until {
         self.pools.get(&pool.name).copied().unwrap_or(Until::Minor(own))

@@ -9,6 +9,7 @@ use clap::ArgMatches;
 use super::members::{Member, members};
 use crate::cli::flags::CommandLine;
 use crate::cli::message::{self, Failure};
+use crate::cli::request::Showing;
 use crate::cli::{output, request, sources};
 use crate::collect::masking::Masker;
 use crate::inventory::observed::{Listing, Observed};
@@ -28,12 +29,7 @@ pub(in crate::cli) fn judge(flags: &CommandLine, matches: &ArgMatches) -> Result
     for format in std::iter::once(showing.format).chain(showing.files.iter().map(|file| file.format)) {
         fleet::check(format).map_err(|error| crate::cli::usage::usage(error.to_string()))?;
     }
-    if showing.style.selects_rows() && !showing.style.details {
-        let flags = showing.style.row_flags();
-        message::warn(&format!(
-            "{flags} is ignored in the list of clusters; with --details it chooses the rows of each report"
-        ));
-    }
+    warn_of_ignored_flags(&showing);
     let members = members(flags, matches)?;
     let Some(Judged { fleet, masker, .. }) = judge_all(flags, &members, &options)? else {
         return Ok(sources::INTERRUPTED);
@@ -57,6 +53,23 @@ pub(in crate::cli) fn judge(flags: &CommandLine, matches: &ArgMatches) -> Result
     }
     output::stream(&content(showing.format, &showing.style))?;
     Ok(fleet.exit_code)
+}
+
+/// The flags that choose and order nodes have no effect on a list of clusters.
+fn warn_of_ignored_flags(showing: &Showing) {
+    let (style, file_style) = (&showing.style, showing.file_style());
+    let mut files = showing.files.iter();
+    if fleet::shows_nodes(showing.format, style) || files.any(|it| fleet::shows_nodes(it.format, &file_style))
+    {
+        return;
+    }
+    let chosen = style.selects_rows().then(|| (style.row_flags(), "chooses"));
+    let ordered = style.sort_by.map(|_| ("--sort-by".to_owned(), "orders"));
+    for (flags, does) in chosen.into_iter().chain(ordered) {
+        message::warn(&format!(
+            "{flags} is ignored in the list of clusters; with --details it {does} each cluster's nodes in a table or in Markdown"
+        ));
+    }
 }
 
 pub(in crate::cli) struct Judged {

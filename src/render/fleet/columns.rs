@@ -6,7 +6,8 @@ use super::row;
 use crate::render::sentences::Blockers;
 use crate::render::{node_rows, sentences};
 use crate::report::fleet::{Fleet, FleetRow};
-use crate::report::{Report, TargetKind};
+use crate::report::good_until::Until;
+use crate::report::{Judgement, Report, TargetKind};
 
 /// At most so many blocking pools are named in a cell.
 const POOLS: usize = 2;
@@ -23,10 +24,11 @@ pub(crate) enum Column {
     NotAssessed,
     BlockingPools,
     Risks,
+    GoodUntil,
 }
 
 impl Column {
-    pub(crate) const ALL: [Self; 10] = [
+    pub(crate) const ALL: [Self; 11] = [
         Self::Cluster,
         Self::Server,
         Self::Target,
@@ -37,6 +39,7 @@ impl Column {
         Self::NotAssessed,
         Self::BlockingPools,
         Self::Risks,
+        Self::GoodUntil,
     ];
 
     /// The columns that these clusters need: the target only where targets differ, pools and risks only if there are any.
@@ -67,6 +70,7 @@ impl Column {
             Self::NotAssessed => "NOT ASSESSED",
             Self::BlockingPools => "BLOCKING POOLS",
             Self::Risks => "RISKS",
+            Self::GoodUntil => "GOOD UNTIL",
         }
     }
 
@@ -82,6 +86,7 @@ impl Column {
         match self {
             Self::Cluster | Self::Target | Self::Verdict => 100,
             Self::BlockingPools => 90,
+            Self::GoodUntil => 85,
             Self::Risks => 80,
             Self::OutToday => 70,
             Self::NotAssessed => 60,
@@ -121,7 +126,8 @@ impl Column {
             Self::OutToday => counted(report.out_today.nodes.len(), report.in_policy.is_some()),
             Self::NotAssessed => sentences::thousands(report.not_assessed.len()),
             Self::Risks => counted(report.risks().len(), true),
-            Self::BlockingPools if !is_judged => "?".to_owned(),
+            Self::BlockingPools | Self::GoodUntil if !is_judged => "?".to_owned(),
+            Self::GoodUntil => good_until(report),
             Self::BlockingPools => {
                 let (nodes, has_daemon_set) = Blockers::first(report);
                 let pools = pools(report, &nodes, Some(node_rows::unpooled(&report.nodes)));
@@ -148,6 +154,17 @@ impl Column {
             _ if self.is_count() => self.cell(row).replace(',', ""),
             _ => self.cell(row),
         }
+    }
+}
+
+/// The newest minor that the control plane may reach as all else is. If a version is unread, it is an upper limit.
+fn good_until(report: &Judgement) -> String {
+    let is_unread = report.in_policy.is_none() || report.nodes.iter().any(|row| row.half_unread);
+    match report.good_until.of_cluster(report) {
+        _ if report.in_policy == Some(false) => "out today".to_owned(),
+        Some(until) if !is_unread => until.to_string(),
+        Some(Until::Minor(minor)) => format!("≤{minor}"),
+        Some(Until::Any) | None => "?".to_owned(),
     }
 }
 

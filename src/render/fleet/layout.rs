@@ -30,7 +30,18 @@ impl Layout {
         dots: &str,
         cell: impl Fn(usize, Column) -> String,
     ) -> Self {
-        let rows = || 0..fleet.rows.len();
+        Self::in_order(fleet, &Vec::from_iter(0..fleet.rows.len()), terminal, dots, cell)
+    }
+
+    /// The same for rows that are shown in this order, which is then that of the names.
+    pub(super) fn in_order(
+        fleet: &Fleet,
+        order: &[usize],
+        terminal: usize,
+        dots: &str,
+        cell: impl Fn(usize, Column) -> String,
+    ) -> Self {
+        let rows = || order.iter().copied();
         let cells = |column| rows().map(|row| cell(row, column)).collect::<Vec<_>>();
         let is_empty = |column| {
             let mut judged = rows().filter(|row| fleet.rows[*row].unjudged.is_none());

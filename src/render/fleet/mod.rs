@@ -8,5 +8,5 @@ pub(crate) mod row;
 mod table;
 mod write;
 
-pub(crate) use write::notes;
 pub use write::{check, write};
+pub(crate) use write::{notes, shows_nodes};

@@ -1,6 +1,6 @@
 //! The verdict of a cluster in words, and the summary of all clusters.
 
-use crate::render::sentences::{self, Blockers};
+use crate::render::sentences;
 use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::{GateCause, Judgement, Outcome, Verdict, Verified};
 
@@ -43,17 +43,46 @@ fn leaves_out(row: &FleetRow) -> bool {
     row.is_done && sentences::outside_goal(&row.report).is_some()
 }
 
-/// The first line of a cluster of which "done" is not the whole truth, or that fails `--verify`.
-pub(crate) fn progress(row: &FleetRow) -> Vec<String> {
+/// The cause, if the cells of a row are not the whole answer: the first line of the cluster's own report, or why there is
+/// none.
+pub(super) fn cause(row: &FleetRow) -> Option<String> {
+    match &row.unjudged {
+        Some(why) => Some(why.clone()),
+        None => has_cause(row).then(|| sentences::whole_headline(&row.report)),
+    }
+}
+
+fn has_cause(row: &FleetRow) -> bool {
+    let report = &row.report;
     let has_more = if row.is_done {
-        !sentences::is_plainly_done(&row.report)
+        !sentences::is_plainly_done(report)
+    } else if report.target.is_none() {
+        report.outcome == Outcome::Unfinished || sentences::is_next_blocked(report)
     } else {
-        row.report.verified().is_some()
+        report.verified().is_some()
     };
-    named(
-        row,
-        (has_more && row.unjudged.is_none()).then(|| sentences::whole_headline(&row.report)),
-    )
+    has_more || weight(row) != Verdict::Ready || report.in_policy != Some(true)
+}
+
+/// The indexes of the rows for people: the worst first, and then by name.
+pub(super) fn worst_first(fleet: &Fleet) -> Vec<usize> {
+    let mut order = Vec::from_iter(0..fleet.rows.len());
+    order.sort_by_cached_key(|at| {
+        let row = &fleet.rows[*at];
+        match weight(row) {
+            Verdict::Blocked => 0,
+            Verdict::Unknown => 1,
+            Verdict::Ready if !row.report.gate.passed => 2,
+            Verdict::Ready if has_cause(row) => 3 + u8::from(row.is_done),
+            Verdict::Ready => 5 + u8::from(row.is_done),
+        }
+    });
+    order
+}
+
+/// Whether a row is ready and fails its gate all the same. As in its own report, it gets no tick.
+pub(super) fn is_ready_but_fails(row: &FleetRow) -> bool {
+    weight(row) == Verdict::Ready && !row.report.gate.passed
 }
 
 /// The verdict whose sign and colour the row gets.
@@ -149,14 +178,12 @@ fn line_with(row: &FleetRow, answer: fn(&Judgement) -> String) -> String {
     format!("{}: {}", row.names.join(", "), parts.join(" · "))
 }
 
-/// The line for people. It has the name only once, and does not say "first" of what cannot be upgraded yet.
+/// The line for people. It names the [`cause`], and has the name only once.
 pub(crate) fn line(row: &FleetRow) -> String {
-    let report = &row.report;
-    // Without a path, the line for programs has no "first".
-    let line = if report.path.is_empty() || !Blockers::of(report, None, |_| true).must_wait(report) {
-        line_for_programs(row)
-    } else {
+    let line = if has_cause(row) {
         line_with(row, sentences::whole_headline)
+    } else {
+        line_for_programs(row)
     };
     let parts: Vec<&str> = line.split(" · ").filter(|part| *part != row.names[0]).collect();
     parts.join(" · ")
@@ -164,7 +191,7 @@ pub(crate) fn line(row: &FleetRow) -> String {
 
 /// Why the gate of a cluster fails, as far as its verdict does not say so.
 pub(super) fn gate_lines(row: &FleetRow) -> Vec<String> {
-    let first_line = progress(row).concat();
+    let first_line = cause(row).unwrap_or_default();
     let judged = row.unjudged.is_none().then_some(&row.report);
     named(
         row,
@@ -174,13 +201,9 @@ pub(super) fn gate_lines(row: &FleetRow) -> Vec<String> {
     )
 }
 
-/// The verdict line of a cluster, and then its [`progress`] and [`gate_lines`].
+/// The [`line`] of a cluster, and then its [`gate_lines`].
 pub(super) fn lines(row: &FleetRow) -> impl Iterator<Item = String> {
-    // With `--verify` the verdict line is that line.
-    let progress = progress(row)
-        .into_iter()
-        .filter(|_| row.report.verified().is_none());
-    std::iter::once(line(row)).chain(progress).chain(gate_lines(row))
+    std::iter::once(line(row)).chain(gate_lines(row))
 }
 
 pub(super) fn named(row: &FleetRow, lines: impl IntoIterator<Item = String>) -> Vec<String> {

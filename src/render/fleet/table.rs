@@ -1,4 +1,4 @@
-//! Many clusters as a table; about forty fit on one screen.
+//! Many clusters as a table: the worst first, each with its cause below its row.
 
 use std::io::{self, Write};
 
@@ -10,7 +10,7 @@ use super::row;
 use crate::render::shortened::shortened;
 use crate::render::terminal_style::{Paint, TerminalStyle};
 use crate::render::{Format, Style, sentences};
-use crate::report::fleet::{Fleet, FleetRow};
+use crate::report::fleet::Fleet;
 
 pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
@@ -28,38 +28,34 @@ pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn 
         theme
     };
     let cell = |at: usize, column: Column| theme.plain(&column.cell(&fleet.rows[at]));
-    let Layout { columns, names } =
-        Layout::of(fleet, fitting.width.unwrap_or(usize::MAX), theme.dots(), cell);
+    let (order, width) = (row::worst_first(fleet), fitting.width.unwrap_or(usize::MAX));
+    let Layout { columns, names } = Layout::in_order(fleet, &order, width, theme.dots(), cell);
     if !style.no_headers {
         let heads = line(&columns, theme, None, |column| column.head().to_owned());
         writeln!(out, "{}", theme.paint(&heads, Paint::Strong))?;
     }
-    for (at, row) in fleet.rows.iter().enumerate() {
-        let paint = Paint::of_verdict(row::weight(row));
+    for (&at, name) in order.iter().zip(names) {
+        let row = &fleet.rows[at];
+        let paint = if row::is_ready_but_fails(row) {
+            Paint::Limit
+        } else {
+            Paint::of_verdict(row::weight(row))
+        };
         let cell = |column| match column {
-            Column::Cluster => names[at].clone(),
+            Column::Cluster => name.clone(),
             _ => cell(at, column),
         };
         writeln!(out, "{}", line(&columns, theme, Some(paint), cell))?;
+        if let Some(cause) = row::cause(row) {
+            writeln!(out, "{}", theme.wrapped(&theme.plain(&cause), 2, 2))?;
+        }
     }
-    let is_accepted = |row: &FleetRow| !sentences::acceptances(&row.report).is_empty();
-    let rows = || fleet.rows.iter();
-    lines(
-        "NOT JUDGED",
-        rows().filter(|row| row.unjudged.is_some()).map(row::line),
-        theme,
-        out,
-    )?;
-    lines(
-        "ACCEPTED",
-        rows().filter(|row| is_accepted(row)).map(row::line),
-        theme,
-        out,
-    )?;
-    lines("PROGRESS", rows().flat_map(row::progress), theme, out)?;
+    let rows = || order.iter().map(|at| &fleet.rows[*at]);
+    let accepted = rows().flat_map(|row| row::named(row, sentences::acceptances(&row.report)));
+    lines("ACCEPTED", accepted, theme, out)?;
     lines("GATE", rows().flat_map(row::gate_lines), theme, out)?;
     if style.details {
-        for row in fleet.rows.iter().filter(|row| row.unjudged.is_none()) {
+        for row in rows().filter(|row| row.unjudged.is_none()) {
             writeln!(
                 out,
                 "\n{}",

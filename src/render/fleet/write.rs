@@ -14,7 +14,7 @@ use crate::render::json::list_document;
 use crate::render::junit::{document, suite_of_cluster};
 use crate::render::markdown::text::{code, prose};
 use crate::render::{Format, Style, sentences, sign_of};
-use crate::report::fleet::Fleet;
+use crate::report::fleet::{Fleet, FleetRow};
 
 /// A format for a single cluster only.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -44,12 +44,21 @@ pub fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn Write) 
         Format::Json => json(fleet, &mut out),
         Format::Yaml => yaml(fleet, &mut out),
         Format::Junit => junit(fleet, &mut out),
-        Format::Markdown => markdown(fleet, &mut out),
+        Format::Markdown => markdown(fleet, style, &mut out),
         Format::Csv => csv(fleet, style, &mut out),
         Format::Html => html(fleet, &mut out),
         Format::Sarif | Format::Name | Format::Runbook => Err(io::Error::other(OfOneCluster(format))),
     }?;
     out.finish()
+}
+
+/// Whether the output has the report of each cluster with a list of its nodes.
+pub(crate) const fn shows_nodes(format: Format, style: &Style) -> bool {
+    match format {
+        Format::Table | Format::Wide => style.details && !style.quiet,
+        Format::Markdown => style.details,
+        _ => false,
+    }
 }
 
 /// Lines for standard error where the format has no place for them: why the gate of each cluster fails.
@@ -86,6 +95,7 @@ fn csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let mut writer = Writer::from_writer(out);
     // Programs read the columns by position, so the later ones follow the verdict line.
     let (later, first): (Vec<_>, Vec<_>) = (Column::ALL.into_iter())
+        .filter(|column| *column != Column::GoodUntil)
         .partition(|column| matches!(column, Column::Target | Column::BlockingPools | Column::Risks));
     let mut record = |cell: &dyn Fn(&Column) -> String, verdict_line: String| {
         writer.write_record(
@@ -109,27 +119,47 @@ fn csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     writer.flush()
 }
 
-fn markdown(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
+fn markdown(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "## {}\n\n{}\n", prose(&row::summary(fleet)), scope(fleet))?;
-    let columns = Column::of(fleet);
+    let (columns, rows) = (Column::of(fleet), worst_first(fleet));
     let mut line = |cell: &dyn Fn(&Column) -> String| {
         let cells: Vec<String> = columns.iter().map(cell).collect();
         writeln!(out, "| {} |", cells.join(" | "))
     };
     line(&|column| capitalized(column.head()))?;
     line(&|column| if column.is_count() { "---:" } else { "---" }.to_owned())?;
-    for row in &fleet.rows {
+    for row in &rows {
         line(&|column| match (column, column.cell(row)) {
-            (Column::Verdict, verdict) => format!("{} {verdict}", sign_of(row::weight(row))),
+            (Column::Verdict, verdict) => format!("{} {verdict}", mark(row).0),
             (Column::Cluster | Column::Server | Column::BlockingPools, name) => code(&name),
             (_, text) => prose(&text),
         })?;
     }
     writeln!(out)?;
-    for line in fleet.rows.iter().flat_map(row::lines) {
+    for line in rows.iter().copied().flat_map(row::lines) {
         writeln!(out, "- {}", prose(&line))?;
     }
+    for row in rows.iter().filter(|row| style.details && row.unjudged.is_none()) {
+        writeln!(out, "\n---\n\n**{}**\n", code(&row.names.join(", ")))?;
+        crate::render::write(&row.report, Format::Markdown, style, out)?;
+    }
     Ok(())
+}
+
+fn worst_first(fleet: &Fleet) -> Vec<&FleetRow> {
+    row::worst_first(fleet)
+        .into_iter()
+        .map(|at| &fleet.rows[at])
+        .collect()
+}
+
+/// The sign of a row's verdict, and its class in HTML.
+fn mark(row: &FleetRow) -> (&'static str, &'static str) {
+    if row::is_ready_but_fails(row) {
+        ("!", "limit")
+    } else {
+        (sign_of(row::weight(row)), row::weight(row).name())
+    }
 }
 
 fn scope(fleet: &Fleet) -> String {
@@ -149,14 +179,15 @@ const CSS: &str = "\
 :root{color-scheme:light dark}body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;max-width:70rem;padding:0 1rem}\
 table{border-collapse:collapse;width:100%}th,td{padding:.3rem .6rem;text-align:left;border-bottom:1px solid #8886}\
 td.n{text-align:right;font-variant-numeric:tabular-nums}.blocked{color:#d0342c;font-weight:bold}\
-.unknown{color:#a648a6;font-weight:bold}.ready{color:#2f74c0}.wide{overflow-x:auto}li{overflow-wrap:anywhere}\
+.unknown{color:#a648a6;font-weight:bold}.limit{color:#a86800;font-weight:bold}\
+.ready{color:#2f74c0}.wide{overflow-x:auto}li{overflow-wrap:anywhere}\
 @media print{body{font-size:8pt;margin:0;padding:0}.wide{overflow:visible}th,td{padding:.2rem}tr{break-inside:avoid}\
 td.name{overflow-wrap:anywhere;min-width:7rem}}";
 
 /// One page that needs no other file and no script.
 fn html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
     let summary = visible(&row::summary(fleet)).into_owned();
-    let columns = Column::of(fleet);
+    let (columns, rows) = (Column::of(fleet), worst_first(fleet));
     let page = html! {
         (DOCTYPE)
         html lang="en" {
@@ -172,11 +203,12 @@ fn html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
                 p { (scope(fleet)) }
                 div class="wide" tabindex="0" role="region" aria-label="Clusters" { table {
                     thead { tr { @for column in &columns { th scope="col" { (column.head()) } } } }
-                    tbody { @for row in &fleet.rows { tr {
+                    tbody { @for row in &rows { tr {
                         @for column in &columns {
                             @let cell = column.cell(row);
                             @if *column == Column::Verdict {
-                                td class=(row::weight(row).name()) { (sign_of(row::weight(row))) " " (visible(&cell)) }
+                                @let (sign, class) = mark(row);
+                                td class=(class) { (sign) " " (visible(&cell)) }
                             } @else if matches!(column, Column::Cluster | Column::BlockingPools) {
                                 td class="name" { (visible(&cell)) }
                             } @else {
@@ -186,7 +218,7 @@ fn html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
                     } } }
                 } }
                 h2 { "Verdicts" }
-                ul { @for line in fleet.rows.iter().flat_map(row::lines) { li { (visible(&line)) } } }
+                ul { @for line in rows.iter().copied().flat_map(row::lines) { li { (visible(&line)) } } }
             } }
         }
     };

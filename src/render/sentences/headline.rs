@@ -161,7 +161,7 @@ pub(super) fn next_minor(report: &Report) -> Option<(usize, Minor)> {
 }
 
 /// Whether a node or a manager blocks the next minor.
-pub(super) fn is_next_blocked(report: &Report) -> bool {
+pub(in crate::render) fn is_next_blocked(report: &Report) -> bool {
     next_minor(report).is_some_and(|(column, minor)| {
         !Blockers::previewed(report, column).is_empty() || !report.managers_blocking(minor).is_empty()
     })

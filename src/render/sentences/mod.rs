@@ -63,7 +63,7 @@ pub(crate) use gate_causes::verdict_with_causes;
 pub(super) use gate_causes::{
     causes_beside_verdict, gate_causes, gate_causes_below, gate_causes_beside_verdict,
 };
-pub(super) use headline::{headline_gap, is_in_headline};
+pub(super) use headline::{headline_gap, is_in_headline, is_next_blocked};
 pub(crate) use last_lines::repair_flags;
 pub(super) use last_lines::{
     drains_outside_plan, dump_advice, is_always_shown, next, not_checked, scope, table_warning,

@@ -78,8 +78,7 @@ pub(in crate::triage) fn draw_clusters(view: &ClustersView<'_>, theme: &Theme, b
             buffer,
         );
         let cluster = &view.fleet.rows[*index];
-        let line = row::progress(cluster).pop().unwrap_or_else(|| row::line(cluster));
-        page.text(&line, Some(Paint::of_verdict(row::weight(cluster))));
+        page.text(&row::line(cluster), Some(Paint::of_verdict(row::weight(cluster))));
         (below.y, below.height) = (below.bottom() - DETAIL, DETAIL);
         page.lines.truncate(usize::from(DETAIL));
     } else {

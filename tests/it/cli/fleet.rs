@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::cli::command::{Ran, on_dump, skew};
+use crate::cli::command::{Ran, command, on_dump, skew};
 use crate::support::objects::{control_plane_pod, gke_kube_proxy, kube_proxy, list, node, pod};
 
 fn dump(name: &str) -> String {
@@ -17,7 +17,7 @@ fn three(more: &[&str]) -> Ran {
 }
 
 #[test]
-fn each_dump_is_a_row_in_the_order_of_names_and_one_that_cannot_be_read_is_a_row_too() {
+fn each_dump_is_a_row_with_the_worst_first_and_one_that_cannot_be_read_is_a_row_too() {
     let ran = three(&["--target", "1.37"]);
     ran.ends(2);
     let rows: Vec<&str> = ran
@@ -28,8 +28,8 @@ fn each_dump_is_a_row_in_the_order_of_names_and_one_that_cannot_be_read_is_a_row
     assert_eq!(rows.len(), 3, "{}", ran.stdout);
     for (row, (name, verdict)) in rows.iter().zip([
         ("blocked.json", " blocked "),
-        ("fine.json", " ready "),
         ("no-such-dump.json", " not judged "),
+        ("fine.json", " ready "),
     ]) {
         assert!(row.contains(name) && row.contains(verdict), "{row}");
     }
@@ -44,8 +44,18 @@ fn each_dump_is_a_row_in_the_order_of_names_and_one_that_cannot_be_read_is_a_row
         "{}",
         ran.stderr
     );
-    let details = three(&["--target", "1.37", "--details"]).stdout;
-    assert!(details.contains("version-skew/kubelet-post-upgrade"), "{details}");
+    assert!(
+        ran.stdout.contains("\n  no-such-dump.json cannot be read"),
+        "{}",
+        ran.stdout
+    );
+    for format in ["table", "markdown"] {
+        let has_report = |more: &[&str]| {
+            let page = three(&[&["--target", "1.37", "-o", format], more].concat()).stdout;
+            page.contains("version-skew/kubelet-post-upgrade")
+        };
+        assert!(has_report(&["--details"]) && !has_report(&[]), "{format}");
+    }
     let lines = three(&["--target", "1.37", "-q"]).stdout;
     assert_eq!(lines.lines().count(), 3, "{lines}");
     assert!(lines.contains("no-such-dump.json: NOT JUDGED"), "{lines}");
@@ -65,9 +75,130 @@ fn the_suites_of_many_clusters_meet_the_schema_of_their_readers() {
 
 #[test]
 fn a_choice_of_rows_that_the_list_ignores_is_a_warning() {
-    let warning = "-l pool/gpu is ignored in the list of clusters";
-    assert!(three(&["-l", "pool/gpu"]).stderr.contains(warning));
-    assert!(!three(&["-l", "pool/gpu", "--details"]).stderr.contains(warning));
+    for (flag, named) in [("-l pool/gpu", "-l pool/gpu"), ("--sort-by version", "--sort-by")] {
+        for (more, is_ignored) in [
+            ("-o table", true),
+            ("--details", false),
+            ("--details -o markdown", false),
+            ("--details -o html", true),
+            ("--details -q", true),
+        ] {
+            let words: Vec<&str> = flag.split(' ').chain(more.split(' ')).collect();
+            let warning = format!("{named} is ignored in the list of clusters");
+            assert_eq!(three(&words).stderr.contains(&warning), is_ignored, "{words:?}");
+        }
+    }
+    let alone = |format| skew(["-f", &dump("fine"), "--sort-by", "name", "-o", format]).stderr;
+    assert!(alone("json").contains("--sort-by is ignored in the json output"));
+    assert_eq!(alone("csv"), "");
+}
+
+/// Clusters on 1.34 in files `a` to `e`: healthy, without pods, and with a kubelet at the limit, beyond it, and a
+/// scheduler that lags.
+fn five(flags: &str) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    let of = |kubelet, scheduler| {
+        vec![
+            node("n", kubelet).eks_pool("gpu"),
+            node("cp", "v1.34.1").control_plane(),
+            control_plane_pod("kube-apiserver", "cp", "v1.34.1"),
+            control_plane_pod("kube-controller-manager", "cp", "v1.34.1"),
+            control_plane_pod("kube-scheduler", "cp", scheduler),
+        ]
+    };
+    for (name, objects) in [
+        ("a", of("v1.34.1", "v1.34.1")),
+        ("b", of("v1.33.1", "v1.34.1")[..1].to_vec()),
+        ("c", of("v1.31.1", "v1.34.1")),
+        ("d", of("v1.30.1", "v1.34.1")),
+        ("e", of("v1.34.1", "v1.33.1")),
+    ] {
+        let version = serde_json::json!({"serverVersion": {"gitVersion": "v1.34.1"}});
+        std::fs::write(
+            folder.path().join(name),
+            format!("{}\n{version}\n", list(&objects)),
+        )
+        .unwrap();
+    }
+    let mut command = command("--each -f a b c d e".split(' ').chain(flags.split_whitespace()));
+    Ran::of(command.current_dir(&folder).output().unwrap()).stdout
+}
+
+#[test]
+fn a_row_has_its_last_good_minor_and_below_it_its_cause() {
+    let today = [
+        ("d", "out today", Some("OUT OF POLICY today: pool gpu")),
+        ("b", "≤1.36", Some("UNKNOWN: ")),
+        (
+            "c",
+            "1.34",
+            Some("IN POLICY today. Pool gpu (1 node) blocks 1.35"),
+        ),
+        ("e", "1.34", Some("IN POLICY today. kube-scheduler blocks 1.35")),
+        ("a", "1.37", None),
+    ];
+    let ahead = [
+        (
+            "c",
+            "1.34",
+            Some("BLOCKED for 1.35: upgrade pool gpu (1 node) first"),
+        ),
+        (
+            "d",
+            "out today",
+            Some("BLOCKED for 1.35: upgrade pool gpu (1 node) first"),
+        ),
+        (
+            "e",
+            "1.34",
+            Some("BLOCKED for 1.35: upgrade kube-scheduler first"),
+        ),
+        ("b", "≤1.36", Some("UNKNOWN for 1.35: ")),
+        ("a", "1.37", None),
+    ];
+    for (flags, rows) in [("", today), ("-t 1.35", ahead)] {
+        let page = five(flags);
+        let mut lines = page.lines().skip(3).take_while(|line| !line.is_empty());
+        for (name, until, cause) in rows {
+            let row = lines.next().unwrap();
+            assert!(
+                row.starts_with(name) && row.ends_with(&format!("  {until}")),
+                "{page}"
+            );
+            let is_below = |cause| lines.next().unwrap().starts_with(&format!("  {cause}"));
+            assert!(cause.is_none_or(is_below), "{page}");
+        }
+        assert_eq!(lines.next(), None, "{page}");
+    }
+}
+
+#[test]
+fn documents_have_the_worst_first_and_programs_the_order_of_names() {
+    for (format, before, after, order) in [
+        ("-o markdown", "| `", "` |", "cdeba"),
+        ("-o html", "<li>", ": ", "cdeba"),
+        ("-o csv", "\n", ",", "abcde"),
+        ("-o json", "\"name\": \"", "\"", "abcde"),
+        ("-q", "\n", ": ", "abcde"),
+    ] {
+        let page = format!("\n{}", five(&format!("-t 1.35 {format}")));
+        let places = order
+            .chars()
+            .map(|name| page.find(&format!("{before}{name}{after}")).expect(&page));
+        assert!(places.is_sorted(), "{page}");
+    }
+    assert!(five("-t 1.35 -o html").contains("c: BLOCKED for 1.35: upgrade pool gpu"));
+    assert!(!five("-t 1.35 -o csv").contains("good until"));
+}
+
+#[test]
+fn a_ready_row_has_no_tick_if_its_gate_fails() {
+    for format in ["markdown", "html"] {
+        let page = |more| five(&format!("-t 1.36 -o {format} {more}"));
+        assert!(page("").contains("✓ ready"));
+        let failing = page("--fail-on-skip");
+        assert!(failing.contains("! ready") && !failing.contains('✓'), "{failing}");
+    }
 }
 
 #[test]
@@ -158,11 +289,16 @@ fn the_words_of_a_shell_pattern_are_clusters_with_their_own_targets_and_blocking
             let cells = line.split("  ").map(str::trim).filter(|cell| !cell.is_empty());
             cells.skip(1).map(str::to_owned).collect()
         };
-        page.lines().skip(2).take(3).map(cells).collect()
+        page.lines()
+            .filter(|line| !line.starts_with(' '))
+            .skip(2)
+            .take(3)
+            .map(cells)
+            .collect()
     };
     let own = rows("next");
     assert_eq!(own[0][..2], ["SERVER", "TARGET"]);
-    assert_eq!(own[0].last().unwrap(), "BLOCKING POOLS");
+    assert_eq!(own[0][7], "BLOCKING POOLS");
     assert_eq!([&own[1][1], &own[1][3], &own[1][7]], ["1.35", "blocked", "gpu"]);
     assert_eq!([&own[2][1], &own[2][3], &own[2][7]], ["1.37", "ready", "-"]);
     assert!(!rows("1.37")[0].contains(&"TARGET".to_owned()));

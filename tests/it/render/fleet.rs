@@ -72,7 +72,11 @@ fn no_two_names_look_alike_at_any_width() {
     let clusters = clusters(&names, "1.32.9");
     for width in 50..200 {
         let table = table(&clusters, Some(width));
-        let rows = table.lines().skip(3).take(names.len());
+        let rows = table
+            .lines()
+            .skip(3)
+            .filter(|line| !line.starts_with(' '))
+            .take(names.len());
         let shown: BTreeSet<_> = rows.map(|row| row.split("  ").next()).collect();
         assert_eq!(shown.len(), names.len(), "{table}");
         assert!(table.lines().all(|line| line.chars().count() <= width), "{table}");
