@@ -176,8 +176,8 @@ fn check_rollback(flags: &TargetFlags) -> Result<(), Failure> {
     ];
     match typed.into_iter().find(|(_, is_typed)| *is_typed) {
         Some((flag, _)) => Err(usage(format!(
-            "{flag} is about an upgrade and cannot be used together with --rollback, which moves what is newer than its \
-             target and nothing else"
+            "{flag} is about an upgrade and cannot be used together with --rollback, which only downgrades what is newer \
+             than its target"
         ))),
         None => Ok(()),
     }

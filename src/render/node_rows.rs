@@ -317,8 +317,8 @@ pub(crate) fn distances_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> O
 /// Explains why the kubelets of some of these rows never fall behind.
 pub(crate) fn moving_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> Option<String> {
     let moving = rows.filter(|row| row.bound && is_judged(row)).count();
-    let nodes = sentences::count(moving, "control-plane node");
-    (moving > 0).then(|| format!("on {nodes} the kubelet moves with the control plane"))
+    let nodes = sentences::count(moving, "control plane node");
+    (moving > 0).then(|| format!("on {nodes} the kubelet is upgraded with the control plane"))
 }
 
 pub(crate) const fn meaning(state: CellState) -> &'static str {

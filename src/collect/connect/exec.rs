@@ -455,7 +455,7 @@ impl ExecError {
             }
             Self::Version { .. } => "update the plugin and let it write the kubeconfig again".to_owned(),
             Self::TimedOut { .. } | Self::Answer { .. } => {
-                "run it by hand, and check that \"kubectl get nodes{flags}\" works".to_owned()
+                "run it manually, and check that \"kubectl get nodes{flags}\" works".to_owned()
             }
             Self::Incomplete { .. } => "see the kubeconfig: \"kubectl config view{minify}{config}\"".to_owned(),
         }

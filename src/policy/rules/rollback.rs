@@ -21,7 +21,7 @@ pub static KUBELET: Rule = Rule {
     allows: Allows::InWords("No kubelet may be newer than the minor that kube-apiserver goes back to."),
     remedy: "Downgrade these nodes to that minor before the first kube-apiserver goes back: replace each worker by the \
              procedure of your platform, because the state files of a kubelet are not meant to be read by an older one. \
-             Drain the node first, unless the platform does. Do not reset or replace a control-plane host: it may hold \
+             Drain the node first, unless the platform does. Do not reset or replace a control plane node: it may hold \
              etcd's data.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: distance::must_go_first,

@@ -436,7 +436,7 @@ pub(super) fn out_today(report: &Judgement, pools: &Pools<'_>) -> Option<Clause>
         } else {
             to.to_string()
         };
-        let state = format!("out of policy until all hosts run {until}");
+        let state = format!("out of policy until the whole control plane runs {until}");
         return Some(Clause::or_counted(format!("{state}: {progress}"), state).naming(progress));
     }
     let (out, who) = (&report.out_today, counted_out_today(report));

@@ -7,8 +7,8 @@ use crate::inventory::static_pods::Missing;
 use crate::typed_words::shell_word;
 
 /// What to do about a k0s controller that does not run.
-pub(in crate::render) const START_CONTROLLER: &str = "Start k0s on that host; after a crash its Lease takes a minute. If \
-    the host was removed, delete its ControlNode, or set it aside with --exclude node/NAME.";
+pub(in crate::render) const START_CONTROLLER: &str = "Start k0s on that machine; after a crash its Lease takes a minute. \
+    If the machine was removed, delete its ControlNode, or leave it out with --exclude node/NAME.";
 
 /// The state of a leaving node whose kubelet has not met the goal. A stuck drain keeps it so, as does deallocation.
 pub(in crate::render) const LEFT_AND_LEAVING: &str =

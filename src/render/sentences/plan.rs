@@ -206,7 +206,7 @@ pub(crate) fn outrun(outrun: &Outrun, pools: &Pools<'_>) -> String {
              machine. To keep that short: --lockstep"
         ),
         Loss::Talosctl => format!(
-            "This plan leaves {who} two or more minor versions behind, where each node must be upgraded by hand. \
+            "This plan leaves {who} two or more minor versions behind, where each node must be upgraded manually. \
              To let talosctl do it: --lockstep"
         ),
         Loss::SingleMinors => format!(
@@ -390,7 +390,7 @@ fn held(held: Held) -> String {
         }
         Held::NoStep => "no step that the kube-apiservers allow makes it new enough".to_owned(),
         Held::Rollback => "it must be upgraded before the rollback".to_owned(),
-        Held::Raised => "it cannot move before the kube-apiservers".to_owned(),
+        Held::Raised => "it cannot be upgraded before the kube-apiservers".to_owned(),
     }
 }
 

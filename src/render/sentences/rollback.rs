@@ -54,14 +54,14 @@ pub(super) fn take_back(component: Component, target: Minor) -> String {
         Component::Kubelet => format!(
             "Downgrade these nodes to {target} before the first kube-apiserver goes back: replace each worker by the \
              procedure of your platform. Drain the node first, unless the platform does. Do not reset or replace a \
-             control-plane host: it may hold etcd's data."
+             control plane node: it may hold etcd's data."
         ),
         Component::KubeProxy => format!(
             "Set kube-proxy back to {target} before the first kube-apiserver goes back: its DaemonSet as a whole, its \
              add-on, or, where it is a static pod, with its node."
         ),
         component => format!(
-            "Set {component} back to {target} on every control-plane node before the first kube-apiserver goes back."
+            "Set {component} back to {target} on every control plane node before the first kube-apiserver goes back."
         ),
     }
 }

@@ -63,7 +63,8 @@ pub(in crate::render) fn lines_of(
         StepKind::Hop => vec![line("control plane", hop_remarks(report, step).join("; "))],
         StepKind::Emulation => vec![line("emulated version", "no binary changes".to_owned())],
         StepKind::ControlPlane => vec![line(
-            step.component.map_or("managers and scheduler", Component::name),
+            step.component
+                .map_or("kube-controller-manager, kube-scheduler", Component::name),
             if step.workloads.is_empty() {
                 why()
             } else {

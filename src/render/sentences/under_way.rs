@@ -98,9 +98,11 @@ impl<'a> UnderWay<'a> {
         remaining.sort_unstable();
         let hosts = [&self.done[..], &self.remaining].concat();
         let is_many = hosts.len() > HOSTS || hosts.concat().len() > LETTERS;
-        let said = |hosts: &[&str], one: &str, several: &str| {
-            let who = if is_many {
-                count(hosts.len(), "host")
+        // Only the first count has to say which nodes are meant.
+        let mut noun = "control plane node";
+        let mut said = |hosts: &[&str], one: &str, several: &str| {
+            let who = if is_many && !hosts.is_empty() {
+                count(hosts.len(), std::mem::replace(&mut noun, "node"))
             } else {
                 and(hosts)
             };

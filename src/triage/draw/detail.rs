@@ -263,7 +263,7 @@ pub(super) fn write(view: &View<'_>, index: usize, page: &mut Writer) {
         node.os.clone(),
         (!node.roles.is_empty()).then(|| node.roles.join(",")),
         node.bound
-            .then(|| "its kubelet moves with the control plane".to_owned()),
+            .then(|| "its kubelet is upgraded with the control plane".to_owned()),
     ];
     page.text(&facts.into_iter().flatten().collect::<Vec<_>>().join(" · "), None);
     pool::why(view, &[index], false, page);

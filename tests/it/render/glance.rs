@@ -146,7 +146,7 @@ fn a_running_upgrade_of_several_hosts_is_progress_and_its_fix_is_to_go_on() {
     assert!(!screen(&today).contains("FINDINGS"));
     assert_eq!(
         first_line(&half_upgraded("v1.34.0", &to("1.35"))),
-        format!("READY for 1.35, but out of policy until all hosts run it: {progress}")
+        format!("READY for 1.35, but out of policy until the whole control plane runs it: {progress}")
     );
     let comment = written(&today, Format::Markdown, &super::piped());
     assert!(

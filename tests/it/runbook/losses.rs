@@ -112,7 +112,7 @@ fn no_fix_replaces_a_control_plane_host_to_take_its_kubelet_back() {
         Page(text)
             .has_in_order(&[
                 "replace each worker",
-                "Do not reset or replace a control-plane host",
+                "Do not reset or replace a control plane node",
                 "etcd",
             ])
             .lacks("back: replace each node");

@@ -4,7 +4,7 @@ use kubectl_skew::{Format, Options, Snapshot, Style, judge};
 
 use super::clusters::{Cluster, Page, node, of};
 
-const MOVES: &str = "moves with the control plane";
+const MOVES: &str = "is upgraded with the control plane";
 
 fn shown(cluster: &Cluster, format: Format, width: Option<usize>) -> Page {
     let options = Options::new().target("1.35".parse().unwrap());
@@ -74,7 +74,7 @@ fn only_the_kube_proxy_of_a_daemon_set_limits_it() {
         .with([controller])
         .proxied("registry.example/kube-proxy:v1.34.3");
     shown(&k0s, Format::Table, Some(120))
-        .has("on 1 control-plane node the kubelet moves")
+        .has("on 1 control plane node the kubelet is upgraded")
         .has("✓ 0/1 1.37")
         .has("! 1/1 1.35");
 }

@@ -46,7 +46,7 @@ impl TlsError {
                 "run \"kubectl proxy{flags}\" beside it and give --server http://127.0.0.1:8001, or use a key of ECDSA P-256 or P-384, \
                  Ed25519, or RSA from 2048 bits on"
             }
-            Self::NoSystemAuthority(_) => "give the authority with --certificate-authority FILE",
+            Self::NoSystemAuthority(_) => "give the CA with --certificate-authority FILE",
             Self::NoKey => "decrypt an encrypted key with \"openssl pkey -in FILE -out FILE\"",
             Self::Unusable(_)
             | Self::KeyMismatch
@@ -71,7 +71,7 @@ pub enum HandshakeError {
     #[error("the server's certificate {}{}", .0, kubectl(.0))]
     Server(CertificateError),
     /// An authority in the chain is rejected, the trusted one included.
-    #[error("an authority above the server's certificate {}{}", .0, kubectl(.0))]
+    #[error("a CA above the server's certificate {}{}", .0, kubectl(.0))]
     Authority(CertificateError),
     #[error("the server supports no TLS of version 1.2 or newer")]
     OldProtocol,
@@ -140,7 +140,7 @@ impl HandshakeError {
                 Self::ClientRefused("refused the client certificate: it has expired")
             }
             AlertDescription::UnknownCA => {
-                Self::ClientRefused("refused the client certificate: its authority is unknown there")
+                Self::ClientRefused("refused the client certificate: its CA is unknown there")
             }
             AlertDescription::BadCertificate
             | AlertDescription::CertificateUnknown
@@ -157,7 +157,7 @@ impl HandshakeError {
     pub(crate) fn hint(&self) -> &'static str {
         match self {
             Self::UnknownAuthority => {
-                "give the authority with --certificate-authority FILE, or do not verify with --insecure-skip-tls-verify"
+                "give the CA with --certificate-authority FILE, or do not verify with --insecure-skip-tls-verify"
             }
             Self::Name(_) => {
                 "use a name in its certificate as the server's address, or give that name with --tls-server-name NAME"
@@ -248,7 +248,7 @@ pub enum CertificateError {
     NotAnAuthority,
     #[error("may not sign certificates (key usage)")]
     MayNotSign,
-    #[error("allows fewer authorities below it than there are (path length)")]
+    #[error("allows fewer CAs below it than there are (path length)")]
     PathLength,
     #[error("may not sign for this name or address (name constraints)")]
     NameConstraints,
@@ -260,7 +260,7 @@ pub enum CertificateError {
     PolicyRules,
     #[error("has the name and the key of a certificate that it signed")]
     Loop,
-    #[error("has more than six authorities between it and the trusted one")]
+    #[error("has more than six CAs between it and the trusted one")]
     ChainTooLong,
     #[error("is marked as a certificate authority")]
     AuthorityAsServer,

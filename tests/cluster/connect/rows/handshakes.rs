@@ -29,14 +29,12 @@ const fn row(kind: &'static str, outcome: Outcome) -> Row {
 const UNKNOWN: Outcome = Refused("signed by an unknown authority");
 const NAME: Outcome = Refused("not valid for the name or address in use");
 const CONSTRAINED: Outcome =
-    Refused("an authority above the server's certificate may not sign for this name or address");
-const NO_AUTHORITY: Outcome =
-    Refused("an authority above the server's certificate is not a certificate authority");
-const MAY_NOT_SIGN: Outcome =
-    Refused("an authority above the server's certificate may not sign certificates");
-const PATH: Outcome = Refused("allows fewer authorities below it than there are");
-const ABOVE_EXPIRED: Outcome = Refused("an authority above the server's certificate has expired");
-const ABOVE_FOR_CLIENTS: Outcome = Refused("an authority above the server's certificate is not for servers");
+    Refused("a CA above the server's certificate may not sign for this name or address");
+const NO_AUTHORITY: Outcome = Refused("a CA above the server's certificate is not a certificate authority");
+const MAY_NOT_SIGN: Outcome = Refused("a CA above the server's certificate may not sign certificates");
+const PATH: Outcome = Refused("allows fewer CAs below it than there are");
+const ABOVE_EXPIRED: Outcome = Refused("a CA above the server's certificate has expired");
+const ABOVE_FOR_CLIENTS: Outcome = Refused("a CA above the server's certificate is not for servers");
 const UNPARSED: Outcome = Refused("the server's certificate cannot be parsed");
 const NEGATIVE: &str = "has a negative serial number";
 const NOTHING_IN_COMMON: &str = "no key, cipher or key exchange that this program supports";
@@ -87,7 +85,7 @@ pub(crate) const ROWS: &[Row] = &[
     row("an authority of version 1 that has expired", ABOVE_EXPIRED),
     row(
         "an authority of version 1 that is not valid yet",
-        Refused("an authority above the server's certificate is not valid yet"),
+        Refused("a CA above the server's certificate is not valid yet"),
     ),
     row("another address", Refused("it is for localhost, 127.9.9.9")),
     row("no name but the subject", Refused("it has no names")),
@@ -114,7 +112,7 @@ pub(crate) const ROWS: &[Row] = &[
     ),
     row(
         "an authority with a critical extension that nobody knows",
-        Refused("an authority above the server's certificate has a critical extension that is unknown"),
+        Refused("a CA above the server's certificate has a critical extension that is unknown"),
     ),
     row("a self-signed certificate that is its own authority", Taken),
     row("a self-signed authority that is the server's certificate", Taken),
@@ -163,13 +161,13 @@ pub(crate) const ROWS: &[Row] = &[
     row("an authority between for any use", Taken),
     row(
         "an authority between with a critical extension that nobody knows",
-        Refused("an authority above the server's certificate has a critical extension that is unknown"),
+        Refused("a CA above the server's certificate has a critical extension that is unknown"),
     ),
     row("an authority between that has expired", ABOVE_EXPIRED),
     row("an authority between that permits other addresses", CONSTRAINED),
     row(
         "seven authorities between",
-        OnlyKubectl("has more than six authorities between"),
+        OnlyKubectl("has more than six CAs between"),
     ),
     row("an authority among others in a bundle with text", Taken),
     row(
@@ -208,7 +206,7 @@ pub(crate) const ROWS: &[Row] = &[
     ),
     row(
         "a stranger in the chain that is no certificate",
-        Refused("an authority above the server's certificate cannot be parsed"),
+        Refused("a CA above the server's certificate cannot be parsed"),
     ),
     row(
         "a stranger in the chain with a key of 8,201 bits",
@@ -308,7 +306,7 @@ pub(crate) const ROWS: &[Row] = &[
     row("a client's certificate of version 1", Taken),
     row(
         "a client's certificate signed with SHA-1",
-        Refused("refused the client certificate: its authority is unknown there"),
+        Refused("refused the client certificate: its CA is unknown there"),
     ),
     row(
         "a client's certificate that has expired",
@@ -316,7 +314,7 @@ pub(crate) const ROWS: &[Row] = &[
     ),
     row(
         "a client's certificate of another authority",
-        Refused("refused the client certificate: its authority is unknown there"),
+        Refused("refused the client certificate: its CA is unknown there"),
     ),
     row(
         "a client's certificate with a serial number below nought",
