@@ -27,12 +27,13 @@ pub(super) fn without_foreign_flags(mut command: clap::Command) -> clap::Command
     for &(name, foreign) in FOREIGN {
         command = command.mut_subcommand(name, |sub| {
             sub.mut_args(|flag| {
+                let long = flag.get_long().unwrap_or_default();
                 let is_foreign = flag
                     .get_help_heading()
                     .is_some_and(|heading| foreign.contains(&heading));
-                match flag.get_long().and_then(|long| borrowed(name, long)) {
+                match borrowed(name, long) {
                     Some(help) => flag.help(help).long_help(None),
-                    None if is_foreign => flag.hide(true),
+                    None if is_foreign || refuses(name, long) => flag.hide(true),
                     None => flag,
                 }
             })
@@ -41,21 +42,38 @@ pub(super) fn without_foreign_flags(mut command: clap::Command) -> clap::Command
     command
 }
 
+/// Whether a command refuses this flag although it accepts the flag's group. The command's own error gives the reason.
+fn refuses(command: &str, long: &str) -> bool {
+    matches!(
+        (command, long),
+        ("serve" | "agent", "verify" | "best-effort" | "rollout-file")
+            | ("serve", "output-file" | "interactive")
+            | ("serve" | "demo", "watch" | "until")
+            | ("agent", "target")
+    )
+}
+
 /// Flags that every command accepts, whatever their group: colour, and the logging of requests.
 pub(super) fn is_common(flag: &str) -> bool {
     matches!(flag, "--color" | "--v")
 }
 
-/// The help of a flag that a command accepts although it does not accept the rest of the flag's group.
+/// The help of a flag that has its own meaning or default in a command. The command accepts it, whatever its group.
 pub(super) fn borrowed(command: &str, flag: &str) -> Option<&'static str> {
-    if matches!(command, "serve" | "agent") && flag.trim_start_matches('-') == "max-memory" {
-        return Some(
+    match (command, flag.trim_start_matches('-')) {
+        ("serve" | "agent", "max-memory") => Some(
             "The memory for one cluster or request, which may have 200 nodes for each MiB; 0 for no limit",
-        );
+        ),
+        ("demo", "target") => {
+            Some("The version to upgrade to: 1.37, 1.36.5 (a patch), next, or +2 [default: 1.37]")
+        }
+        ("demo", "fail-on") => Some("Exit 2 at this severity or above [default: never]"),
+        ("wait", flag) => {
+            let mut flags = super::wait_flags::SHARED_FLAGS.into_iter();
+            flags.find(|(long, _)| *long == flag).map(|(_, help)| help)
+        }
+        _ => None,
     }
-    let mut flags = super::wait_flags::SHARED_FLAGS.into_iter();
-    let found = flags.find(|(long, _)| command == "wait" && *long == flag.trim_start_matches('-'));
-    found.map(|(_, help)| help)
 }
 
 /// The groups of flags that each command does not accept.

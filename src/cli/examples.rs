@@ -30,7 +30,7 @@ Examples:
   # The nodes that must be upgraded first, for xargs
   kubectl skew --target 1.37 -o name
 
-  # Look around in the report, full-screen
+  # Explore the report full-screen
   kubectl skew --target 1.37 -i
 
   # During a node upgrade: wait until 1.37 is ready
@@ -43,7 +43,7 @@ Every switch also takes =false, as in kubectl.
 
 Exit codes:
   0  the gate passes        1  error, no verdict: a wrong flag, no cluster, an unreadable file
-  2  the gate fails: a finding at or above --fail-on, something required was not assessed,
+  2  the gate fails: a finding at or above --fail-on, required data is missing,
      a target that is refused, a risk with --fail-on-risk, a skipped minor version with
      --fail-on-skip, a step left or an unhealthy node or component with --verify,
      or one of many clusters not read";
@@ -77,7 +77,7 @@ Examples:
 
 pub(super) const SAVE: &str = "\
 Examples:
-  # A small file for a ticket, with stand-ins for all names
+  # A small file for a ticket, with placeholders for all names
   kubectl skew save skew.json --redact
 
   # Check it like the cluster
@@ -141,7 +141,7 @@ Examples:
   # The control plane and the kube-proxies, for at most 45 minutes
   kubectl skew wait control-plane=1.36 kube-proxy=1.36 --timeout 45m
 
-  # One component on one node; look once
+  # One component on one node; check once
   kubectl skew wait kube-scheduler,node/cp-1=1.36 --timeout 0
 
 Exit codes:

@@ -70,7 +70,7 @@ pub(super) enum Command {
     /// Explain a rule, a platform or a file format; without KEY, list all rules
     #[command(after_help = examples::EXPLAIN, override_usage = "kubectl skew explain [KEY] [flags]")]
     Explain {
-        /// A rule's key as the findings show it, a platform, policy-file or waivers
+        /// The key of a rule or risk, a platform, policy-file or waivers
         #[arg(value_name = "KEY")]
         key: Option<String>,
     },
@@ -83,7 +83,7 @@ pub(super) enum Command {
         /// Replace a file that save did not write
         #[arg(long, switch())]
         force: bool,
-        /// Replace names by stable stand-ins: the file is safe to share
+        /// Replace names with stable placeholders, for sharing
         #[arg(long, switch())]
         redact: bool,
     },
@@ -96,8 +96,8 @@ pub(super) enum Command {
         /// The shell; `kubectl` is the script that kubectl runs
         #[arg(value_name = "SHELL", value_parser = values::shell())]
         shell: ShellName,
-        /// With `kubectl`: write kubectl_complete-skew beside the plugin instead of printing it
-        #[arg(long)]
+        /// With `kubectl`: write kubectl_complete-skew beside the plugin
+        #[arg(long, switch())]
         install: bool,
     },
     /// Run the gate server: check a live cluster or posted dumps over HTTP
@@ -123,21 +123,20 @@ pub(super) struct TargetFlags {
     /// Check and plan a rollback of the control plane by one minor version
     #[arg(long, global = true, switch())]
     pub(super) rollback: bool,
-    /// The policy: auto detects the platform's limits, upstream ignores them
+    /// Whose limits apply; auto detects the platform
     #[arg(long, global = true, value_name = "NAME", default_value = "auto", value_parser = values::policy(),
           ignore_case = true)]
     pub(super) policy: PolicyChoice,
     /// A custom policy, YAML or JSON
     #[arg(long, global = true, value_name = "FILE", conflicts_with = "policy")]
     pub(super) policy_file: Option<PathBuf>,
-    /// The nodes that this rollout upgrades, by name or pool/NAME. Nodes not listed are reported as left behind
+    /// The nodes to upgrade, by name or pool/NAME; others are reported as left behind
     #[arg(long, global = true, value_name = "NODE,…", value_delimiter = ',', action = ArgAction::Append)]
     pub(super) rollout: Vec<String>,
-    /// The same from a file: one name on each line, # for comments; - is standard input
+    /// The same from a file, or - for standard input
     #[arg(long, global = true, value_name = "FILE")]
     pub(super) rollout_file: Option<PathBuf>,
-    /// How far one node upgrade may go: one minor version, or as far as the policy allows [default: one on k0s
-    /// and Talos, else max]
+    /// How far a node upgrade may go: one minor version, or the policy's limit [default: one on k0s and Talos, else max]
     #[arg(long, global = true, value_name = "STEP", value_parser = values::node_step())]
     pub(super) node_step: Option<values::NodeStep>,
     /// Plan until every node and kube-proxy runs the target [default: on k0s, ACK and Cluster API]
@@ -147,7 +146,7 @@ pub(super) struct TargetFlags {
     /// kubeadm, and on Cluster API with Canonical Kubernetes]
     #[arg(long, global = true, optional_switch())]
     pub(super) lockstep: Option<bool>,
-    /// Upgrade all nodes of a pool if one of them must be upgraded [default: for node groups of EKS, GKE, AKS, ACK and LKE]
+    /// Upgrade a whole pool if one of its nodes needs it [default: for node groups of EKS, GKE, AKS, ACK and LKE]
     #[arg(long, global = true, optional_switch())]
     pub(super) whole_pools: Option<bool>,
     /// Upgrade each node as late as possible, so that a rollback touches fewer nodes
@@ -159,19 +158,19 @@ pub(super) struct TargetFlags {
 #[derive(Args, Debug)]
 #[command(next_help_heading = group::READING)]
 pub(super) struct ReadingFlags {
-    /// Check the hosted control plane in this namespace, instead of the one in kube-system
+    /// Check the hosted control plane in this namespace instead of kube-system
     #[arg(short, long, global = true, value_name = "NAMESPACE", value_parser = values::namespace())]
     pub(super) namespace: Option<String>,
     /// The node label that names the pool, if none is detected
     #[arg(long, global = true, value_name = "KEY", value_parser = values::label_key())]
     pub(super) pool_label: Option<String>,
-    /// Look for disruption budgets that would stop a drain of the plan [default: for a runbook]
+    /// Look for PodDisruptionBudgets that would block a planned drain [default: for a runbook]
     #[arg(long, global = true, optional_switch())]
     pub(super) check_drains: Option<bool>,
-    /// The version of kubectl, instead of asking the one that runs this plugin
+    /// The version of kubectl, instead of detecting it
     #[arg(long, global = true, value_name = "VERSION", value_parser = values::version())]
     pub(super) kubectl_version: Option<String>,
-    /// The version of kube-apiserver, instead of asking for it or where a dump does not have it. During an emulation, prefer the output of kubectl version -o json: the emulated version here gives the right verdict, but not the right steps
+    /// The version of kube-apiserver, instead of reading it. During an emulation, prefer the output of kubectl version -o json: the emulated version here gives the right verdict, but not the right steps
     #[arg(long, global = true, value_name = "VERSION", value_parser = values::version())]
     pub(super) server_version: Option<String>,
 }
@@ -192,19 +191,19 @@ pub(super) struct DumpFlags {
 #[derive(Args, Debug)]
 #[command(next_help_heading = group::FLEET)]
 pub(super) struct FleetFlags {
-    /// Check the clusters of these contexts: a name, a glob or /REGEX/; a leading ^ excludes; repeatable
+    /// Check these contexts: a name, a glob or /REGEX/; a leading ^ excludes; repeatable
     #[arg(long, global = true, value_name = "PATTERN", action = ArgAction::Append, value_parser = values::pattern())]
     pub(super) contexts: Vec<super::pattern::Pattern>,
-    /// Check the clusters of all contexts of the kubeconfig
+    /// Check every context in the kubeconfig
     #[arg(long, global = true, switch())]
     pub(super) all_contexts: bool,
-    /// Check each dump as a cluster of its own: --each -f fleet/*
+    /// Check each dump as a separate cluster
     #[arg(long, global = true, switch())]
     pub(super) each: bool,
     /// How many clusters are read at a time
     #[arg(long, global = true, value_name = "N", default_value_t = 8, value_parser = clap::value_parser!(u8).range(1..=64))]
     pub(super) max_parallel: u8,
-    /// How long one cluster may take: 30s, 2m
+    /// The time limit for each cluster
     #[arg(long, global = true, value_name = "DURATION", default_value = "2m", value_parser = values::time_limit())]
     pub(super) cluster_timeout: std::time::Duration,
 }
@@ -219,7 +218,7 @@ impl FleetFlags {
 #[derive(Args, Debug)]
 #[command(next_help_heading = group::WHAT_IF)]
 pub(super) struct WhatIfFlags {
-    /// Check as if these already ran that minor: node/NAME, pool/NAME, a label KEY=VALUE or a component, =MINOR
+    /// Check as if node/NAME, pool/NAME, a label KEY=VALUE or a component already ran that version
     #[arg(long, global = true, value_name = "SELECTOR=MINOR", action = ArgAction::Append, value_parser = values::assumption())]
     pub(super) assume: Vec<crate::inventory::assumption::Assumption>,
     /// Leave these nodes out: node/NAME, pool/NAME or a label KEY=VALUE
@@ -232,19 +231,19 @@ pub(super) struct WhatIfFlags {
 #[derive(Args, Debug)]
 #[command(next_help_heading = group::GATE)]
 pub(super) struct GateFlags {
-    /// Exit 2 from this severity on [default: blocker, without a target warning]
+    /// Exit 2 at this severity or above [default: blocker; warning without a target]
     #[arg(long, global = true, value_name = "SEVERITY", value_parser = values::fail_on())]
     pub(super) fail_on: Option<FailOn>,
     /// Exit 2 if there is a risk: something that can stop a step or do harm
     #[arg(long, global = true, switch())]
     pub(super) fail_on_risk: bool,
-    /// Exit 2 if the target is more than one minor version above the oldest kube-apiserver
+    /// Exit 2 if the oldest kube-apiserver needs more than one upgrade to reach the target
     #[arg(long, global = true, switch())]
     pub(super) fail_on_skip: bool,
-    /// A waiver file: findings that are accepted until a date and do not count in the gate; see explain waivers
+    /// Let the gate ignore the findings in this file until a date; see explain waivers
     #[arg(long, global = true, value_name = "FILE")]
     pub(super) accept: Vec<PathBuf>,
-    /// Let the gate pass although something required was not assessed; the verdict stays unknown
+    /// Let the gate pass although required data is missing; the verdict stays unknown
     #[arg(long, global = true, switch())]
     pub(super) allow_incomplete: bool,
     /// If the control plane already runs the target, report that as done and check today's state
@@ -253,7 +252,7 @@ pub(super) struct GateFlags {
     /// After an upgrade: exit 0 only if it is finished, and the nodes, control plane and kube-proxy run; implies --allow-reached and --fail-on-risk
     #[arg(long, global = true, switch())]
     pub(super) verify: bool,
-    /// A cluster that cannot be reached is a warning and exit 0, so that a broken control plane can be upgraded
+    /// Warn and exit 0 if the cluster is unreachable, so that a broken control plane can be upgraded
     #[arg(long, global = true, switch())]
     pub(super) best_effort: bool,
 }
@@ -267,34 +266,34 @@ pub(super) struct OutputFlags {
     #[arg(short, long, global = true, value_name = "FORMAT", default_value = "table", value_parser = values::format(),
           ignore_case = true)]
     pub(super) output: Format,
-    /// Write the report to a file as well, in a format of its own; repeatable
+    /// Also write the report to a file; repeatable
     #[arg(long, global = true, value_name = "FORMAT=PATH", action = ArgAction::Append, value_parser = values::file_format())]
     pub(super) output_file: Vec<FileFormat>,
-    /// Show the report full-screen: go into pools and nodes, move the target, ask what if; ? shows the keys
+    /// Explore the report full-screen; ? shows the keys
     #[arg(short, long, global = true, switch())]
     pub(super) interactive: bool,
-    /// Keep running, and print a new report whenever it changes
+    /// Print a new report whenever it changes
     #[arg(short, long, global = true, switch())]
     pub(super) watch: bool,
-    /// Watch until the verdict is ready, or until the report has changed; the exit code is the last report's
+    /// Watch until the verdict is ready or the report changes, and exit with that report's code
     #[arg(long, global = true, value_name = "CONDITION", value_parser = values::until())]
     pub(super) until: Option<values::Until>,
-    /// Show only nodes with these labels or of pool/NAME, and what concerns their pools; all nodes are checked
+    /// Show only nodes with these labels or in pool/NAME, and their pools' findings and steps; all nodes are checked
     #[arg(short = 'l', long, global = true, value_name = "SELECTOR", value_parser = values::selector())]
     pub(super) selector: Option<crate::inventory::selector::Selector>,
-    /// Show only nodes that are out of policy today or on the way, or left of an upgrade, and what concerns their pools; all nodes are checked
+    /// Like -l, for nodes that are out of policy today or on the way, or that an unfinished upgrade still needs
     #[arg(long, global = true, value_name = "WHICH", value_parser = ["problems"])]
     pub(super) only: Option<String>,
-    /// The order of the nodes [default: the worst signs first, then by pool and name]
+    /// The order of the nodes [default: worst first, then by pool and name]
     #[arg(long, global = true, value_name = "COLUMN", value_parser = values::sort_by())]
     pub(super) sort_by: Option<SortBy>,
     /// Group the nodes under headings
     #[arg(long, global = true, value_name = "COLUMN", value_parser = values::group_by())]
     pub(super) group_by: Option<GroupBy>,
-    /// Rows of nodes or of pools [default: nodes; on a terminal that they would overfill, those with a problem]
+    /// What a row shows [default: nodes; only those with a problem if the terminal is too small]
     #[arg(long, global = true, value_name = "ROWS", value_parser = values::view())]
     pub(super) view: Option<View>,
-    /// The full text of each finding, step and gap: numbers, nodes, versions, rule, remedy, source
+    /// Explain findings, steps and missing data in full, with fixes and sources
     #[arg(long, global = true, switch())]
     pub(super) details: bool,
     /// Fold identical nodes of a pool into one row [default: on a terminal]
@@ -303,7 +302,7 @@ pub(super) struct OutputFlags {
     /// One row for each node, and every node's name in path and plan
     #[arg(long, global = true, optional_switch(), overrides_with = "fold")]
     pub(super) no_fold: Option<bool>,
-    /// Leave the column headers of table, wide and csv out
+    /// Omit the column headers (table, wide, csv)
     #[arg(long, global = true, switch())]
     pub(super) no_headers: bool,
     #[arg(long, global = true, value_name = "WHEN", default_value = "auto", value_parser = values::color(),
@@ -348,13 +347,13 @@ pub(super) struct ConnectionFlags {
     /// An extra of the user to impersonate; repeatable
     #[arg(long = "as-user-extra", global = true, value_name = "KEY=VALUE", action = ArgAction::Append)]
     pub(super) impersonate_extra: Vec<String>,
-    /// The file of the certificate authority
+    /// The certificate authority (CA) file
     #[arg(long, global = true, value_name = "FILE", value_parser = values::path_or_none())]
     pub(super) certificate_authority: Option<PathBuf>,
-    /// The file of the client certificate
+    /// The client certificate file
     #[arg(long, global = true, value_name = "FILE", value_parser = values::path_or_none())]
     pub(super) client_certificate: Option<PathBuf>,
-    /// The file of the client key
+    /// The client key file
     #[arg(long, global = true, value_name = "FILE", value_parser = values::path_or_none())]
     pub(super) client_key: Option<PathBuf>,
     /// The name to expect in the server's certificate
@@ -363,20 +362,20 @@ pub(super) struct ConnectionFlags {
     /// Do not check the server's certificate
     #[arg(long, global = true, optional_switch())]
     pub(super) insecure_skip_tls_verify: Option<bool>,
-    /// How long one request may take: 30s, 2m; with 0 the whole read still ends after 10m [default: 30s]
+    /// The time limit for each request; with 0, the whole read still ends after 10m [default: 30s]
     #[arg(long, global = true, value_name = "DURATION")]
     pub(super) request_timeout: Option<String>,
     /// Do not ask for compressed answers
     #[arg(long, global = true, switch())]
     pub(super) disable_compression: bool,
-    /// Accepted because kubectl has it; nothing is cached
+    /// Ignored: nothing is cached
     #[arg(long, global = true, value_name = "DIR", value_parser = values::path_or_none())]
     pub(super) cache_dir: Option<PathBuf>,
-    /// How many objects to ask for at once, 0 for all; by default each list has its own number
+    /// How many objects to request at once, 0 for all; the default depends on the list
     #[arg(long, global = true, value_name = "N", allow_negative_numbers = true,
           value_parser = clap::value_parser!(u32).range(0..))]
     pub(super) chunk_size: Option<u32>,
-    /// Show the requests on standard error, from 6 on; credentials are masked
+    /// From 6 on, log requests to standard error, with credentials masked
     #[arg(
         short,
         long = "v",

@@ -83,17 +83,37 @@ pub fn flag_tables(shared: bool, commands: &[&str]) -> String {
         groups.push((format!("`{}`", command.get_name()), own.collect()));
     }
     let table = |(title, flags): &(String, Vec<&Arg>)| {
-        let rows: String = flags.iter().copied().map(flag_row).collect();
-        format!("## {title}\n\n| Flag | Effect |\n| --- | --- |\n{rows}")
+        let (named, described): (Vec<&Arg>, Vec<&Arg>) = flags.iter().partition(|it| is_as_in_kubectl(it));
+        let rows: String = described.into_iter().map(flag_row).collect();
+        let table = format!("## {title}\n\n| Flag | Effect |\n| --- | --- |\n{rows}");
+        if named.is_empty() {
+            return table;
+        }
+        let names: Vec<String> = named
+            .iter()
+            .map(|flag| format!("{}`--{}`", short_name(flag), flag.get_long().unwrap_or_default()))
+            .collect();
+        format!("{table}\nThese flags work as in kubectl: {}.\n", names.join(", "))
     };
     groups.iter().map(table).collect::<Vec<_>>().join("\n")
 }
 
+/// Whether a flag is one of kubectl's, with the same meaning and default. The manual only names those.
+fn is_as_in_kubectl(flag: &Arg) -> bool {
+    flag.get_help_heading() == Some(group::CONNECTION)
+        && !matches!(
+            flag.get_long(),
+            Some("request-timeout" | "cache-dir" | "chunk-size" | "v")
+        )
+}
+
+fn short_name(flag: &Arg) -> String {
+    let short = flag.get_short();
+    short.map(|short| format!("`-{short}`, ")).unwrap_or_default()
+}
+
 fn flag_row(flag: &Arg) -> String {
-    let short = flag
-        .get_short()
-        .map(|short| format!("`-{short}`, "))
-        .unwrap_or_default();
+    let short = short_name(flag);
     let mut text = flag.get_help().map(ToString::to_string).unwrap_or_default();
     if flag.get_action().takes_values() {
         let values = flag.get_possible_values();

@@ -11,31 +11,31 @@ use crate::typed_words::duration;
 
 #[derive(Args, Debug)]
 pub(super) struct ServeFlags {
-    /// Where the gate server listens; anything but loopback needs --token-file or --client-ca-file
+    /// The gate server's address; anything but loopback needs --token-file or --client-ca-file
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:8080")]
     listen: SocketAddr,
     /// Where /healthz, /readyz and /metrics are answered
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:8081")]
     probe_listen: SocketAddr,
-    /// The certificate chain; read again when it changes, as are the files below
+    /// The server's certificate chain; it and the files below are reloaded on change
     #[arg(long, value_name = "FILE", requires = "tls_key_file")]
     tls_cert_file: Option<PathBuf>,
     /// The private key of that certificate
     #[arg(long, value_name = "FILE", requires = "tls_cert_file")]
     tls_key_file: Option<PathBuf>,
-    /// Callers must show a certificate of these authorities
+    /// Require a client certificate from one of these CAs
     #[arg(long, value_name = "FILE")]
     client_ca_file: Option<PathBuf>,
-    /// Callers must send one of these tokens, one on each line; an emptied file admits nobody
+    /// Require one of these tokens, one on each line; an emptied file admits nobody
     #[arg(long, value_name = "FILE")]
     token_file: Option<PathBuf>,
     /// A context that a request may select with ?context=; repeatable
     #[arg(long, value_name = "NAME", action = ArgAction::Append)]
     allow_context: Vec<String>,
-    /// The highest accepted age of a cluster's data; a request can set its own with ?maxAge=
+    /// The maximum age of cluster data; ?maxAge= overrides it
     #[arg(long, value_name = "DURATION", default_value = "30s", value_parser = duration)]
     max_age: Duration,
-    /// The largest posted dump, in MiB before unpacking
+    /// The largest posted dump, before unpacking
     #[arg(long, value_name = "MIB", default_value_t = 64, value_parser = clap::value_parser!(u32).range(1..=65536))]
     max_body: u32,
     /// How many checks run at the same time
@@ -47,7 +47,7 @@ pub(super) struct ServeFlags {
     /// The time limit for making an answer, and again for sending it
     #[arg(long, value_name = "DURATION", default_value = "60s", value_parser = duration)]
     answer_timeout: Duration,
-    /// How long running requests may take to end after SIGTERM
+    /// How long requests may continue after SIGTERM
     #[arg(long, value_name = "DURATION", default_value = "25s", value_parser = duration)]
     drain_timeout: Duration,
     #[command(subcommand)]

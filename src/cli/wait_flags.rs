@@ -18,7 +18,7 @@ pub(super) const SHARED_FLAGS: [(&str, &str); 7] = [
     ("namespace", "Wait for the hosted control plane in this namespace"),
     (
         "filename",
-        "Look once at a dump instead of a live cluster; repeatable",
+        "Check a dump once instead of a live cluster; repeatable",
     ),
     (
         "server-version",
@@ -32,10 +32,10 @@ pub(super) struct WaitFlags {
     /// What must run which minor (or patch), such as pool/gpu=1.35
     #[arg(value_name = "SELECTOR=MINOR")]
     pub(super) conditions: Vec<String>,
-    /// How long to wait: 30s, 10m, 2h; 0 looks once
+    /// How long to wait; 0 checks once
     #[arg(long, value_name = "DURATION", default_value = "2h", allow_hyphen_values = true, value_parser = timeout)]
     pub(super) timeout: Duration,
-    /// How long the conditions must hold without a break: 30s, 2m
+    /// How long the conditions must hold without a break
     #[arg(long, value_name = "DURATION", default_value = "0", allow_hyphen_values = true, value_parser = timeout)]
     pub(super) settle: Duration,
     /// Exit with 2 once an awaited kubelet runs a newer minor version

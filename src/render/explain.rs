@@ -183,14 +183,20 @@ pub fn waivers(style: &Style, out: &mut dyn Write) -> io::Result<()> {
         ),
         (
             "limits",
-            "What was not assessed, the target and version-skew/no-legal-plan cannot be accepted. A waiver without a \
-             date, after its last day (UTC) or of an unknown key does not hold: standard error names its file and \
-             line, and what to write. It does the same for one that matches nothing, if the check of its key ran.",
+            "Missing data, a refused target and version-skew/no-legal-plan cannot be accepted. A waiver does not apply \
+             without a date, after its last day (UTC) or with an unknown key: standard error names its file and line, \
+             and what to write.",
+        ),
+        (
+            "no match",
+            "Standard error also says if a waiver, or a node in it, matches no finding in this run. Another run may \
+             still need it, such as one with --finish-nodes or --verify.",
         ),
         (
             "budgets",
-            "A waiver of drain/disruption-budget can list budgets, each as NAMESPACE/NAME or NAMESPACE/*. That risk is \
-             found with --check-drains, and fails the gate with --fail-on-risk.",
+            "To accept drain/disruption-budget only for some PodDisruptionBudgets (PDBs), list them under budgets, each \
+             as NAMESPACE/NAME or NAMESPACE/*. If a risk names several PDBs, list them all. That risk is found with \
+             --check-drains, and fails the gate with --fail-on-risk.",
         ),
     ] {
         labelled(theme, label, text, out)?;
@@ -205,7 +211,7 @@ pub fn waivers(style: &Style, out: &mut dyn Write) -> io::Result<()> {
 }
 
 const WAIVER_EXAMPLE: &str = "\
-# A YAML list. key, until and reason are what a reader needs; nodes, pool or budgets make it smaller.
+# A YAML list. Give key, until and a reason; nodes, pool or budgets limit the waiver.
 - key: version-skew/kubelet-current
   nodes: [gpu-1, gpu-2]
   until: 2099-12-31  # the last day; choose a near one
@@ -218,7 +224,7 @@ const WAIVER_EXAMPLE: &str = "\
 - key: drain/disruption-budget
   budgets: [shop/db, batch/*]
   until: 2099-12-31
-  reason: their owners move these pods before the drain
+  reason: their owners evict these pods before the drain
 ";
 
 /// Writes one rule, with its numbers for a cluster if there is a report.

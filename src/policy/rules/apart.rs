@@ -18,7 +18,7 @@ pub(crate) static APISERVERS: Rule = Rule {
     component: Some(Component::KubeApiserver),
     severities: &[Severity::Warning],
     about: About::Today,
-    what: "Instances of kube-apiserver that are too far apart, by the minors they emulate or by their binaries.",
+    what: "kube-apiservers whose binary or emulated versions are too far apart.",
     why: "They share one store. One that is too old may not read what a newer one has written, and every other \
           component has to work with all of them.",
     allows: Allows::ByTable(Component::KubeApiserver, Side::EitherWay),
@@ -70,7 +70,7 @@ pub static KUBE_PROXY_KUBELET: Rule = Rule {
     component: Some(Component::KubeProxy),
     severities: &[Severity::Warning],
     about: About::Today,
-    what: "A kube-proxy and the kubelet of the same node that are too far apart, either way.",
+    what: "A node's kube-proxy and kubelet are too far apart, either way.",
     why: "The two share the node's network rules. This needs no kube-apiserver's version to be found, and it names the \
           node.",
     allows: Allows::ByTable(Component::Kubelet, Side::EitherWay),
@@ -117,7 +117,7 @@ pub(crate) static KUBECTL: Rule = Rule {
     component: Some(Component::Kubectl),
     severities: &[Severity::Info],
     about: About::Today,
-    what: "The kubectl that runs this plugin, against the oldest and the newest kube-apiserver.",
+    what: "The local kubectl, against the oldest and newest kube-apiserver.",
     why: "A kubectl too far from the kube-apiserver that answers may send or print fields wrongly, and while an \
           upgrade is running any kube-apiserver may answer. It changes nothing in the cluster, so it fails no gate.",
     allows: Allows::ByTable(Component::KubeApiserver, Side::EitherWay),

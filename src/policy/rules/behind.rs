@@ -10,7 +10,7 @@ pub static KUBELET: Rule = Rule {
     component: Some(Component::Kubelet),
     severities: &[Severity::Warning],
     about: About::Today,
-    what: "Kubelets that are too far behind the newest kube-apiserver today.",
+    what: "Kubelets too far behind the newest kube-apiserver today.",
     why: "Kubernetes does not reject a node whose kubelet is out of support: it joins and runs until an API that it \
           needs is removed.",
     allows: Allows::ByTable(Component::KubeApiserver, Side::OlderToday),
@@ -30,7 +30,7 @@ pub static KUBE_PROXY: Rule = Rule {
     component: Some(Component::KubeProxy),
     severities: &[Severity::Warning],
     about: About::Today,
-    what: "kube-proxies that are too far behind the newest kube-apiserver today.",
+    what: "kube-proxies too far behind the newest kube-apiserver today.",
     why: "kube-proxy is often an add-on that was not upgraded with its cluster. One that is too old programs the \
           node's network from objects that it only partly understands.",
     allows: Allows::ByTable(Component::KubeApiserver, Side::OlderToday),
@@ -62,7 +62,7 @@ const fn manager(component: Component, name: &'static str) -> Rule {
         component: Some(component),
         severities: &[Severity::Warning],
         about: About::Today,
-        what: "Instances that are too far behind the newest kube-apiserver.",
+        what: "Instances too far behind the newest kube-apiserver.",
         why: "These components are expected to run kube-apiserver's own minor. One minor version behind is allowed \
               for the time of an upgrade; the next one would leave it two behind.",
         allows: Allows::ByTable(Component::KubeApiserver, Side::OlderToday),

@@ -46,23 +46,30 @@ pub static KUBE_PROXY: Rule = Rule {
 pub static KUBE_CONTROLLER_MANAGER: Rule = manager(
     Component::KubeControllerManager,
     "version-skew/kube-controller-manager-newer",
+    NEWER,
 );
-pub(crate) static KUBE_SCHEDULER: Rule =
-    manager(Component::KubeScheduler, "version-skew/kube-scheduler-newer");
+pub(crate) static KUBE_SCHEDULER: Rule = manager(
+    Component::KubeScheduler,
+    "version-skew/kube-scheduler-newer",
+    NEWER,
+);
 pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
     Component::CloudControllerManager,
     "version-skew/cloud-controller-manager-newer",
+    "Instances newer than the oldest kube-apiserver. Only a warning if kOps chooses the image, or if the control plane \
+     is not hosted and each has a new enough kube-apiserver on its own node.",
 );
 
-const fn manager(component: Component, name: &'static str) -> Rule {
+const NEWER: &str = "Instances newer than the oldest kube-apiserver. Only a warning if the control plane is not hosted and \
+    each has a new enough kube-apiserver on its own node, as during an upgrade.";
+
+const fn manager(component: Component, name: &'static str, what: &'static str) -> Rule {
     Rule {
         name,
         component: Some(component),
         severities: &[Severity::Blocker, Severity::Warning],
         about: About::Today,
-        what: "Instances newer than the oldest kube-apiserver. It is only a warning if each has a new enough \
-               kube-apiserver on its own node, as during an upgrade, and the control plane is not hosted, or if \
-               kOps chooses its image.",
+        what,
         why: "Installers such as kubeadm and kOps connect these components to the kube-apiserver of their own node. \
               Behind a load balancer they may reach any of them, the oldest too, and request what that one does not \
               serve.",

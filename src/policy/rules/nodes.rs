@@ -81,7 +81,7 @@ pub(crate) static KUBE_PROXY_MISSING: Rule = Rule {
     component: Some(Component::KubeProxy),
     severities: &[Severity::Info],
     about: About::Today,
-    what: "Linux nodes without a kube-proxy pod in a pool where more than half of the nodes have one.",
+    what: "Linux nodes without a kube-proxy pod, where more than half of their pool has one.",
     why: "No kube-proxy at all is healthy: Cilium, OVN-Kubernetes, k3s and others need none. But where most nodes of a \
           pool run it as a pod, a node without one is probably broken.",
     allows: Allows::InWords(
@@ -152,7 +152,7 @@ pub(crate) static RUNTIME: Rule = Rule {
     component: None,
     severities: &[Severity::Info],
     about: About::Target,
-    what: "Nodes whose container runtime ends at a kubelet minor that is on the way to the target.",
+    what: "Container runtimes that kubelets stop supporting on the way to the target.",
     why: "The control plane can be upgraded without these nodes, but their kubelets cannot follow: from that minor on a \
           kubelet does not start on the runtime that the node has. The end of containerd 1.x is only announced, for \
           1.38 or later.",

@@ -12,10 +12,13 @@ pub static UPGRADE_PATH: Rule = Rule {
     component: Some(Component::KubeApiserver),
     severities: &[Severity::Info],
     about: About::Target,
-    what: "A target more than one minor above the oldest kube-apiserver, and the minors on the way.",
+    what: "A target that the oldest kube-apiserver needs more than one upgrade to reach.",
     why: "kube-apiserver is upgraded one minor at a time, even if it is a single instance: what is deprecated in one \
           minor is converted there and may be removed in the next.",
-    allows: Allows::InWords("kube-apiserver is upgraded 1 minor version at a time."),
+    allows: Allows::InWords(
+        "kube-apiserver is upgraded 1 minor version at a time. Before 1.31, ACK has only even minor versions, so 1.28 to \
+         1.30 is one upgrade there.",
+    ),
     remedy: "Upgrade through each minor in turn, and let all kube-apiservers reach one before the next upgrade begins.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-apiserver-1",
     judge: |_, context| found(Severity::Info, minors_on_the_way(context)),
@@ -33,7 +36,7 @@ pub static NO_LEGAL_PLAN: Rule = Rule {
     component: None,
     severities: &[Severity::Blocker],
     about: About::Target,
-    what: "A target that no plan reaches without breaking a rule on the way, where nothing else blocks.",
+    what: "Nothing else blocks the target, but every plan would break a rule on the way.",
     why: "Every rule may hold today and at the target, and still no order of upgrades leads there: a node that cannot be \
           upgraded, or a limit that cannot be kept during a control plane upgrade.",
     allows: Allows::InWords(

@@ -12,7 +12,7 @@ pub static KUBELET: Rule = Rule {
     component: Some(Component::Kubelet),
     severities: &[Severity::Blocker],
     about: About::Target,
-    what: "Kubelets that would be too far behind once kube-apiserver runs the target minor.",
+    what: "Kubelets that would be too far behind the target.",
     why: "The control plane is upgraded first. A kubelet that is then too far behind may use APIs and fields that the \
           new kube-apiserver no longer serves. Kubernetes does not reject the node, so failures appear later.",
     allows: Allows::ByTable(Component::KubeApiserver, Side::Older),
@@ -32,7 +32,7 @@ pub static KUBE_PROXY: Rule = Rule {
     component: Some(Component::KubeProxy),
     severities: &[Severity::Blocker],
     about: About::Target,
-    what: "kube-proxies that would be too far behind once kube-apiserver runs the target minor.",
+    what: "kube-proxies that would be too far behind the target.",
     why: "A kube-proxy that is too far behind may not understand the Services and EndpointSlices that the new \
           kube-apiserver serves. Traffic of the node is then routed wrongly, often long after the upgrade.",
     allows: Allows::ByTable(Component::KubeApiserver, Side::Older),
@@ -49,23 +49,28 @@ pub static KUBE_PROXY: Rule = Rule {
 pub static KUBE_CONTROLLER_MANAGER: Rule = manager(
     Component::KubeControllerManager,
     "version-skew/kube-controller-manager-post-upgrade",
+    LAGGING,
 );
 pub(crate) static KUBE_SCHEDULER: Rule = manager(
     Component::KubeScheduler,
     "version-skew/kube-scheduler-post-upgrade",
+    LAGGING,
 );
 pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
     Component::CloudControllerManager,
     "version-skew/cloud-controller-manager-post-upgrade",
+    "Lagging instances that the next control plane upgrade would leave too far behind, unless kOps chooses the image.",
 );
 
-const fn manager(component: Component, name: &'static str) -> Rule {
+const LAGGING: &str = "Lagging instances that the next control plane upgrade would leave too far behind.";
+
+const fn manager(component: Component, name: &'static str, what: &'static str) -> Rule {
     Rule {
         name,
         component: Some(component),
         severities: &[Severity::Blocker],
         about: About::Target,
-        what: "Instances that lag already, and that the next minor of kube-apiserver would leave too far behind.",
+        what,
         why: "kube-apiserver is upgraded before these components. One that was left behind by the upgrade before is \
               then two minor versions behind, and may use APIs that are removed.",
         allows: Allows::ByTable(Component::KubeApiserver, Side::Older),

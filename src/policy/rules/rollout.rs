@@ -27,11 +27,11 @@ pub(crate) static LEFT_BEHIND: Rule = Rule {
     component: Some(Component::Kubelet),
     severities: &[Severity::Warning],
     about: About::Rollout,
-    what: "Kubelets below the target minor that no name of the rollout list matches.",
+    what: "Kubelets below the target minor version that the rollout list omits.",
     why: "They stay on their old minor. That may be allowed after this rollout, and then a later one is refused because \
           of them. This finding names them while it is still cheap to add them.",
     allows: Allows::InWords(
-        "A name matches a node's own name, its kubernetes.io/hostname label or its Hostname address. A patch move \
+        "A name matches a node's own name, its kubernetes.io/hostname label or its Hostname address. A patch upgrade \
          leaves no node behind. A list that names a k0s controller must name every running one below the target.",
     ),
     remedy: "Add these nodes to the rollout, or plan another one for them before the minor that will be refused.",
@@ -132,7 +132,7 @@ pub(crate) static UNKNOWN_NODE: Rule = Rule {
     component: None,
     severities: &[Severity::Warning],
     about: About::Rollout,
-    what: "Names of the rollout list that match no node.",
+    what: "Names in the rollout list that match no node.",
     why: "A misspelt name leaves a node behind that was meant to be upgraded.",
     allows: Allows::InWords(
         "A name matches a node's own name, its kubernetes.io/hostname label or its Hostname address, or a k0s controller.",

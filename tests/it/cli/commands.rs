@@ -39,6 +39,100 @@ fn help_is_as_it_is_typed() {
     );
 }
 
+/// The flags on a help page, each with a value if it needs one.
+fn listed_flags(words: &[&str]) -> Vec<String> {
+    let flag = regex_lite::Regex::new(r"(?m)^  (?:-\w,|   ) (--[\w-]+)(?: <(.+?)>)?").unwrap();
+    let page = skew(words.iter().chain(&["--help"])).stdout;
+    let typed = flag.captures_iter(&page).map(|it| {
+        let Some(placeholder) = it.get(2) else {
+            return it[1].to_owned();
+        };
+        let value = match placeholder.as_str() {
+            "VERSION" => "1.36",
+            "NAME" => "upstream",
+            "STEP" => "one",
+            "SEVERITY" | "WHEN" => "never",
+            "FORMAT" => "json",
+            "FORMAT=PATH" => "json=unwritten.json",
+            "CONDITION" => "ready",
+            "SELECTOR" => "pool/gpu",
+            "SELECTOR=MINOR" => "pool/gpu=1.35",
+            "WHICH" => "problems",
+            "COLUMN" => "pool",
+            "ROWS" => "pools",
+            "DURATION" => "30s",
+            "MIB" | "N" | "LEVEL" => "64",
+            "URL" => "https://127.0.0.1:1",
+            _ => "absent",
+        };
+        format!("{}={value}", &it[1])
+    });
+    typed
+        .filter(|it| !["--help", "--version"].contains(&it.as_str()))
+        .collect()
+}
+
+#[test]
+fn a_command_lists_exactly_the_flags_that_it_accepts() {
+    let all = listed_flags(&[]);
+    assert!(all.len() > 60, "{all:?}");
+    let commands = ["demo", "serve", "agent"].into_iter();
+    for command in commands.filter(|it| *it == "demo" || cfg!(feature = "server")) {
+        let listed = listed_flags(&[command]);
+        for flag in &all {
+            // The missing file ends the run after the flags are checked, and before a server starts.
+            let said = skew([command, flag, "--accept=absent"]).stderr;
+            let expected: &[&str] = match (listed.contains(flag), flag.as_str()) {
+                (true, "--interactive") => &["needs a terminal", "without the feature tui"],
+                (true, _) => &["cannot read --"],
+                (false, _) => &["does not take", "cannot be used with"],
+            };
+            assert!(
+                expected.iter().any(|it| said.contains(it)),
+                "{command} {flag}: {said}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_help_of_the_example_has_its_defaults() {
+    let page = skew(["demo", "--help"]).stdout;
+    let page = page.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(
+        page.contains("+2 [default: 1.37]") && page.contains("[default: never]"),
+        "{page}"
+    );
+    let typed = skew(["demo", "--target=1.37", "--fail-on=never"]);
+    let plain = skew(["demo"]);
+    assert_eq!((plain.code, plain.stdout), (typed.code, typed.stdout));
+}
+
+#[test]
+fn install_takes_false_like_every_switch() {
+    let ran = skew(["completion", "kubectl", "--install=false"]);
+    ran.ends(0);
+    assert_eq!(ran.stdout, skew(["completion", "kubectl"]).stdout);
+}
+
+#[test]
+fn explain_gives_an_exception_only_to_the_rule_that_has_it() {
+    let names = |key: &str, word: &str| {
+        let page = skew(["explain", key]).stdout;
+        page.split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" ")
+            .contains(word)
+    };
+    for rule in ["newer", "post-upgrade"] {
+        assert!(names(&format!("cloud-controller-manager-{rule}"), "kOps chooses"));
+        for component in ["kube-scheduler", "kube-controller-manager"] {
+            assert!(!names(&format!("{component}-{rule}"), "kOps chooses"));
+        }
+    }
+    assert!(names("upgrade-path", "ACK"));
+}
+
 #[test]
 fn the_short_help_fits_a_small_terminal_and_begins_with_examples() {
     let short = |words: &[&str]| {
