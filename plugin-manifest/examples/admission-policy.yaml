@@ -76,7 +76,7 @@ spec:
     messageExpression: >-
       'kubectl-skew: ' + variables.minor + ' is not the minor of the control plane, which runs ' + params.status.serverVersion
       + ': to go back, check it with kubectl skew --rollback and label the Plan kubectl-skew.github.io/check=false'
-  # A ready target may take several upgrades, but a Plan installs its version in one move.
+  # A ready target may take several upgrades, but a Plan installs its version in one step.
   - expression: "size(variables.answers) == 0 || int(variables.minor.substring(2)) <= int(variables.running.substring(2)) + 1"
     messageExpression: >-
       'kubectl-skew: ' + variables.minor + ' skips a minor: the control plane runs ' + params.status.serverVersion

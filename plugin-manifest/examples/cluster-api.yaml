@@ -20,7 +20,7 @@ kind: ExtensionConfig
 metadata:
   name: kubectl-skew
   annotations:
-    # The Secret needs a key ca.crt: the authority of the gate server's certificate.
+    # The Secret needs a key ca.crt: the certificate authority of the gate server's certificate.
     runtime.cluster.x-k8s.io/inject-ca-from-secret: kubectl-skew/kubectl-skew-gate
 spec:
   clientConfig:

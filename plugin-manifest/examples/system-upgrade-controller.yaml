@@ -1,7 +1,7 @@
 # Checks the cluster before each server is cordoned. Any exit code except 0 stops the Plan. The target is the Plan's own
 # version, also that of a channel. The controller runs `prepare` again after it has restarted k3s, so the check must
-# also pass when the target is reached. A Plan installs its version in one move, so --fail-on-skip stops one that would
-# skip a minor. --fail-on-risk stops it at a risk without a waiver, such as a NotReady server or a missing patch of etcd.
+# also pass when the target is reached. A Plan installs its version in one step, so --fail-on-skip stops one that would
+# skip a minor. --fail-on-risk stops it at a risk without a waiver, such as a NotReady server or a missing etcd patch.
 # To check the agents' risks too, such as cgroup v1, add --finish-nodes. A NotReady agent then also stops the servers.
 # If node/k3s-flannel stops the upgrade to 1.32, and the agents' Plan follows at once, add that flag too.
 #
@@ -21,8 +21,8 @@ metadata:
   name: kubectl-skew-waivers
   namespace: system-upgrade
 stringData:
-  # Keep this waiver, although the log says to remove it: without it, the Plan's own cordon stops a cluster of one node
-  # half-way. Accept other risks here too (docs/pipelines.md, "Waivers").
+  # Keep this waiver, even if the log says that it matches no finding: without it, the Plan's own cordon stops a cluster
+  # of one node half-way. Accept other risks here too (docs/pipelines.md, "Waivers").
   waivers.yaml: |
     - key: node/cordoned
       until: 2099-12-31

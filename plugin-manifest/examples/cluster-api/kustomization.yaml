@@ -3,8 +3,8 @@
 #
 # The Secret kubectl-skew-gate needs these keys:
 #   tls.crt, tls.key  the gate server's certificate, for the name kubectl-skew-gate.kubectl-skew.svc
-#   ca.crt            the authority of that certificate
-#   client-ca.crt     the authority of Cluster API's client certificate
+#   ca.crt            the certificate authority (CA) of that certificate
+#   client-ca.crt     the CA of Cluster API's client certificate
 #   kubeconfig        a context NAMESPACE/NAME for each Cluster, with the permissions of rbac.yaml
 #
 # Run: built by kubectl 1.37.2, and the gate server started with these arguments. ../cluster-api.yaml says what ran
