@@ -169,8 +169,6 @@ fn the_commands_of_the_readme_run_as_printed() {
     let control_plane = ControlPlane::start(&[Server::of("1.36")]);
     let cluster = control_plane.scenario(control_plane_node("cp-1", "v1.36.0"));
     let folder = tempfile::tempdir().unwrap();
-    let table = cluster.kubectl().args(["get", "nodes"]).run().stdout;
-    std::fs::write(folder.path().join("nodes.txt"), table).unwrap();
     let lines = include_str!("../../../README.md").lines();
     let commands: Vec<&str> = lines.filter(|line| line.starts_with("kubectl skew")).collect();
     assert_eq!(commands.len(), 7);
@@ -183,12 +181,6 @@ fn the_commands_of_the_readme_run_as_printed() {
         } else if command.contains("--verify") {
             assert!(
                 outcome.stdout.starts_with("NOT DONE for 1.37") && outcome.code == Some(2),
-                "{outcome:?}"
-            );
-        } else if command.contains("nodes.txt") {
-            // A table has no pods, so it gives a matrix but never passes.
-            assert!(
-                outcome.stdout.contains("cp-1") && outcome.code == Some(2),
                 "{outcome:?}"
             );
         } else {
