@@ -240,7 +240,7 @@ pub(super) struct GateFlags {
     /// Exit 2 if the oldest kube-apiserver needs more than one upgrade to reach the target
     #[arg(long, global = true, switch())]
     pub(super) fail_on_skip: bool,
-    /// Let the gate ignore the findings in this file until a date; see explain waivers
+    /// A waiver file: findings that the gate ignores until a date; see explain waivers
     #[arg(long, global = true, value_name = "FILE")]
     pub(super) accept: Vec<PathBuf>,
     /// Let the gate pass although required data is missing; the verdict stays unknown

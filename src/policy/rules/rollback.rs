@@ -14,7 +14,8 @@ pub static KUBELET: Rule = Rule {
     component: Some(Component::Kubelet),
     severities: &[Severity::Blocker],
     about: About::Target,
-    what: "Kubelets newer than the rollback's target, except those that are downgraded with their node's kube-apiserver.",
+    what: "With --rollback, kubelets newer than the target, except those that are downgraded with their node's \
+           kube-apiserver.",
     why: "No kubelet may be newer than the oldest kube-apiserver, and the first kube-apiserver that goes back is the \
           oldest from then on.",
     allows: Allows::InWords("No kubelet may be newer than the minor that kube-apiserver goes back to."),
@@ -31,7 +32,7 @@ pub static KUBE_PROXY: Rule = Rule {
     component: Some(Component::KubeProxy),
     severities: &[Severity::Blocker],
     about: About::Target,
-    what: "kube-proxies newer than the rollback's target, even if the platform upgrades them automatically.",
+    what: "With --rollback, kube-proxies newer than the target, even if the platform upgrades them automatically.",
     why: "No kube-proxy may be newer than the oldest kube-apiserver, and the first kube-apiserver that goes back is the \
           oldest from then on.",
     allows: Allows::InWords("No kube-proxy may be newer than the minor that kube-apiserver goes back to."),
@@ -57,7 +58,7 @@ const fn manager(component: Component, name: &'static str) -> Rule {
         component: Some(component),
         severities: &[Severity::Blocker],
         about: About::Target,
-        what: "Instances newer than the rollback's target.",
+        what: "With --rollback, instances newer than the target.",
         why: "None may be newer than the oldest kube-apiserver, and the first kube-apiserver that goes back is the oldest \
               from then on. They may be one minor behind, so they go back while all kube-apiservers are still new.",
         allows: Allows::InWords("No instance may be newer than the minor that kube-apiserver goes back to."),
@@ -82,7 +83,7 @@ pub(crate) static MIN_COMPATIBILITY: Rule = Rule {
     component: Some(Component::KubeApiserver),
     severities: &[Severity::Blocker],
     about: About::Target,
-    what: "A rollback below the minCompatibility that a kube-apiserver reports.",
+    what: "With --rollback, a target below the minCompatibility that a kube-apiserver reports.",
     why: "From its minCompatibility on a kube-apiserver may store data that an older one cannot read: a rollback \
           to an older minor is not possible.",
     allows: Allows::InWords(
@@ -115,7 +116,7 @@ pub(crate) static TOO_FAR: Rule = Rule {
     component: Some(Component::KubeApiserver),
     severities: &[Severity::Blocker],
     about: About::Target,
-    what: "A rollback to more than one minor version below the newest kube-apiserver.",
+    what: "With --rollback, a target more than one minor version below the newest kube-apiserver.",
     why: "kube-apiservers may be one minor version apart, and other components may have to go back before each step.",
     allows: Allows::InWords("The control plane may go back by one minor version at a time."),
     remedy: "Go back by one minor version: leave --target out.",
@@ -138,7 +139,7 @@ pub(crate) static PLATFORM: Rule = Rule {
     component: None,
     severities: &[Severity::Info],
     about: About::Target,
-    what: "Whether the platform offers a control plane rollback, and for how long after an upgrade.",
+    what: "With --rollback, whether the platform offers one, and for how long after an upgrade.",
     why: "The policy only says in which order versions may go back; the platform has to do it. The age of the last \
           upgrade is not checked.",
     allows: Allows::InWords("What the platform documents, with the date at which that was read."),

@@ -84,7 +84,8 @@ fn a_command_lists_exactly_the_flags_that_it_accepts() {
             let said = skew([command, flag, "--accept=absent"]).stderr;
             let expected: &[&str] = match (listed.contains(flag), flag.as_str()) {
                 (true, "--interactive") => &["needs a terminal", "without the feature tui"],
-                (true, _) => &["cannot read --"],
+                // Every command accepts these two, even if its help omits their groups.
+                (true, _) | (false, "--v=64" | "--color=never") => &["cannot read --"],
                 (false, _) => &["does not take", "cannot be used with"],
             };
             assert!(
