@@ -136,22 +136,15 @@ pub(super) fn bindings() -> impl Iterator<Item = &'static Binding> {
     TASKS.into_iter().flat_map(|(_, bindings)| bindings)
 }
 
-/// The keys as a Markdown table for the manual.
-pub fn key_table() -> String {
-    let rows = TASKS.into_iter().flat_map(|(task, bindings)| {
-        bindings.iter().enumerate().map(move |(place, binding)| {
-            let task = if place == 0 { task } else { "" };
-            format!(
-                "| {task} | `{}` | {} |\n",
-                binding.shown.replace(' ', "` `"),
-                binding.does
-            )
-        })
+/// The keys in Markdown for the manual: a list for each task.
+pub fn key_lists() -> String {
+    let lists = TASKS.map(|(task, bindings)| {
+        let lines = bindings
+            .iter()
+            .map(|it| format!("- `{}`: {}", it.shown.replace(' ', "` `"), it.does));
+        format!("**{task}**\n\n{}\n", lines.collect::<Vec<_>>().join("\n"))
     });
-    format!(
-        "| Task | Key | Action |\n| --- | --- | --- |\n{}",
-        rows.collect::<String>()
-    )
+    lists.join("\n")
 }
 
 /// The action of a key.

@@ -34,6 +34,6 @@ pub use app::App;
 pub use clusters::Clusters;
 pub use draw::Theme;
 pub use host::{Ask, Host, Judging, Written};
-pub use keys::key_table;
+pub use keys::key_lists;
 pub use session::{Effect, End, FullScreen, Session};
 pub use state::Start;

@@ -113,16 +113,17 @@ fn with_section(readme: &str, name: &str, section: &str) -> String {
 
 fn platform_table() -> String {
     let mut table = String::from(
-        "| Platform | `--policy` | Stricter than upstream | Source |\n| --- | --- | --- | --- |\n",
+        "| Platform | `--policy` | Minor versions that a kubelet may lag | Source |\n| --- | --- | --- | --- |\n",
     );
     for platform in LIMITS {
         let limits = match platform.rows {
-            [] => "nothing".to_owned(),
-            [row] => platform_limit(row),
-            _ => format!(
-                "it depends on the minor: `kubectl skew explain {}`",
-                platform.name
-            ),
+            [] => "as upstream".to_owned(),
+            [row] => {
+                let limit = platform_limit(row).replacen(" behind kube-apiserver", "", 1);
+                let of_kubelet = limit.strip_prefix("kubelet at most ");
+                of_kubelet.expect("the column is about kubelets").to_owned()
+            }
+            _ => format!("varies: `kubectl skew explain {}`", platform.name),
         };
         let _ = writeln!(
             table,
@@ -190,7 +191,7 @@ fn the_examples_of_waivers_are_read_and_do_not_expire() {
 #[test]
 fn every_flag_is_on_its_page() {
     let page = std::fs::read_to_string(path("docs/flags.md")).unwrap();
-    let commands = ["explain", "wait", "save", "completion"];
+    let commands = ["wait", "save", "completion"];
     let mut made = with_section(&page, "flags", &flag_tables(true, &commands));
     if cfg!(feature = "server") {
         made = with_section(
@@ -206,7 +207,7 @@ fn every_flag_is_on_its_page() {
 #[test]
 fn every_key_is_on_its_page() {
     let page = std::fs::read_to_string(path("docs/full-screen.md")).unwrap();
-    let keys = kubectl_skew::triage::key_table();
+    let keys = kubectl_skew::triage::key_lists();
     hold("docs/full-screen.md", &with_section(&page, "keys", &keys));
 }
 
