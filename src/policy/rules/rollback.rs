@@ -139,7 +139,7 @@ pub(crate) static PLATFORM: Rule = Rule {
     component: None,
     severities: &[Severity::Info],
     about: About::Target,
-    what: "With --rollback, whether the platform offers one, and for how long after an upgrade.",
+    what: "With --rollback, whether the platform offers a rollback, and for how long after an upgrade.",
     why: "The policy only says in which order versions may go back; the platform has to do it. The age of the last \
           upgrade is not checked.",
     allows: Allows::InWords("What the platform documents, with the date at which that was read."),
