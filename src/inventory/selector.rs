@@ -1,6 +1,6 @@
 //! Selectors: kubectl's label selectors, and those that name nodes or components on the command line.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::str::FromStr;
 
@@ -301,15 +301,18 @@ pub(crate) fn unpooled(nodes: &[Node]) -> &'static str {
     }))
 }
 
-/// Whether the node of a name is in the pool of a name, as reports print it. `fargate` always means Fargate's nodes.
-pub(crate) fn is_in_pool(inventory: &super::Inventory) -> impl Fn(&str, &str) -> bool {
-    let unpooled = std::cell::LazyCell::new(|| unpooled(&inventory.nodes));
-    move |node, pool| {
-        let is_in = |it: &Node| {
-            it.pool.as_deref().unwrap_or_else(|| *unpooled) == pool || pool == "fargate" && it.fargate
-        };
-        inventory.node(node).is_some_and(is_in)
+/// The names of the nodes of each pool, as reports print it. `fargate` always means Fargate's nodes.
+pub(crate) fn names_by_pool(nodes: &[Node]) -> BTreeMap<&str, Vec<&str>> {
+    let unpooled = unpooled(nodes);
+    let mut pools: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for node in nodes {
+        let pool = node.pool.as_deref().unwrap_or(unpooled);
+        pools.entry(pool).or_default().push(&node.name);
+        if node.fargate && pool != "fargate" {
+            pools.entry("fargate").or_default().push(&node.name);
+        }
     }
+    pools
 }
 
 /// How many of the [`pool_names`] an error lists.

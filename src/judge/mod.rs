@@ -13,7 +13,6 @@ mod risks;
 mod seen;
 mod snapshot;
 mod stages;
-mod waivers;
 
 pub use error::Error;
 #[cfg(feature = "live")]

@@ -99,12 +99,9 @@ impl Known<'_> {
             without_kube_proxy: self.missing_kube_proxies(),
             moves: OnceCell::new(),
         };
-        let (mut found, mut waivers) = (
-            risks::find(checks, &context),
-            self.assessment.accepted.waivers.clone(),
-        );
+        let mut found = risks::find(checks, &context);
         let today = options.question.waivers.today;
-        risks::accept(&mut found, &mut waivers, today, inventory, options.fail_on_risk);
+        let waivers = risks::accept(&mut found, &self.assessment.accepted, today, options.fail_on_risk);
         (found, waivers)
     }
 }

@@ -88,13 +88,12 @@ impl Seen {
         };
         let advice = known.advice(&plans, &policy, &self.source, self.cluster_entry);
         let plans = plans.advised(&advice);
-        let (risks, waivers) = known.risks(&plans, &advice);
+        let (risks, accepted) = known.risks(&plans, &advice);
         let drains = advice.drains();
         let mut unchecked = risks::unchecked(&inventory, options.check_drains);
         unchecked.retain(|it| options.check_drains || drains || !it.is_about_drains());
         let is_strict = options.fail_on_risk && !options.question.allow_incomplete;
         let lacks_drain_check = drains && risks::unchecked_drains(&inventory.extras).next().is_some();
-        let accepted = known.waivers(waivers, drains && !lacks_drain_check);
 
         let (has_table_rows, lacks_operators) = (inventory.extras.has_table_rows, inventory.lacks_operators);
         let failing_today =

@@ -2,7 +2,6 @@
 //! Pure and total. `rules` has the rules, `matrix` the cells.
 
 use super::assessment::{AssessedNode, Assessment, LaggingKubelet};
-use super::finding::Finding;
 use super::node_classes::NodeClasses;
 use super::question::Question;
 use super::rules::{self, Context, Rules, rollout};
@@ -13,7 +12,7 @@ use super::{gate, matrix, rollback};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::gap::Gap;
 use crate::inventory::version::Minor;
-use crate::inventory::{Inventory, Node, selector};
+use crate::inventory::{Inventory, Node};
 use crate::platforms::Spec;
 
 /// Judges `inventory` by `policy`.
@@ -70,7 +69,7 @@ pub(crate) fn evaluate_by(
     };
     let (rows, lagging_kubelets) = rows(&context, &columns);
     let verdict = gate::verdict(&findings, &gaps);
-    let accepted = accepted(inventory, question, &findings);
+    let accepted = Acceptance::new(&question.waivers, &findings, &inventory.nodes);
     Assessment {
         apiservers,
         target: asked,
@@ -86,10 +85,6 @@ pub(crate) fn evaluate_by(
         rules,
         rows,
     }
-}
-
-fn accepted(inventory: &Inventory, question: &Question, findings: &[Finding]) -> Acceptance {
-    Acceptance::new(&question.waivers, findings, selector::is_in_pool(inventory))
 }
 
 fn gaps(

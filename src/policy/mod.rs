@@ -27,6 +27,7 @@ pub mod skew_policy;
 pub mod target;
 pub mod verdict;
 pub mod waiver_file;
+pub(crate) mod waiver_index;
 pub mod waivers;
 
 pub use evaluate::evaluate;

@@ -9,6 +9,8 @@ use super::evidence::{Evidence, Group, Subject};
 use super::finding::Finding;
 use super::rules::{self, Rule, path};
 use super::verdict::Severity;
+use super::waiver_index::{Candidates, WaiverIndex};
+use crate::inventory::Node;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Waivers {
@@ -36,21 +38,9 @@ pub struct Waiver {
 }
 
 impl Waiver {
-    /// The test of whether it covers a node; `is_in_pool` takes the names of a node and of a pool.
-    pub(crate) fn covers_node(&self, is_in_pool: impl Fn(&str, &str) -> bool) -> impl Fn(&str) -> bool {
-        let named: BTreeSet<String> = self.nodes.iter().map(|node| node.to_ascii_lowercase()).collect();
-        move |node| match &self.pool {
-            Some(pool) => is_in_pool(node, pool),
-            None if named.is_empty() => self.budgets.is_empty(),
-            None => named.contains(&node.to_ascii_lowercase()),
-        }
-    }
-
-    pub(crate) fn covers_budget(&self, budget: &str) -> bool {
-        self.budgets.iter().any(|own| {
-            own.strip_suffix('*')
-                .map_or(own == budget, |namespace| budget.starts_with(namespace))
-        })
+    /// Whether no nodes, pool or budgets limit it.
+    pub(super) fn is_whole(&self) -> bool {
+        self.pool.is_none() && self.nodes.is_empty() && self.budgets.is_empty()
     }
 
     /// Its state by its date alone, before it is compared with what was found.
@@ -104,15 +94,23 @@ pub struct Accepted {
     pub nodes: Vec<String>,
     /// Nodes that it names without a matching finding, sorted.
     pub without_finding: Vec<String>,
-    /// Whether the check of its key ran in full, so that what matches nothing can be removed.
-    pub(crate) is_checked: bool,
-    /// If it has run out: the nodes that it names or that its pool has, in lower case.
-    pub(crate) former_nodes: BTreeSet<String>,
 }
 
 impl Accepted {
+    /// Its result before it is compared with what was found.
+    fn unmatched(waiver: &Waiver, today: Date) -> Self {
+        let mut nodes = waiver.nodes.clone();
+        crate::lists::sort_distinct(&mut nodes);
+        Self {
+            waiver: waiver.clone(),
+            state: refusal_of(&waiver.key).unwrap_or_else(|| waiver.state_without_match(today)),
+            nodes,
+            without_finding: Vec::new(),
+        }
+    }
+
     /// Records that it is valid and has matched, on these nodes.
-    pub(crate) fn accept(&mut self, covered: BTreeSet<String>) {
+    fn accept(&mut self, covered: BTreeSet<String>) {
         self.state = WaiverState::Accepted;
         self.without_finding = std::mem::take(&mut self.nodes);
         (self.without_finding)
@@ -122,22 +120,12 @@ impl Accepted {
 
     /// Whether it is valid and matches a finding with this rule and key.
     pub fn is_about(&self, rule: &Rule, key: &str) -> bool {
-        self.state == WaiverState::Accepted && is_meant(&self.waiver.key, rule, key)
-    }
-
-    /// Whether it has run out, and was for the findings with this rule and key.
-    pub(crate) fn was_about(&self, rule: &Rule, key: &str) -> bool {
-        self.state == WaiverState::Expired && is_meant(&self.waiver.key, rule, key)
-    }
-
-    /// Whether it covered all nodes or one of these, before it ran out.
-    pub(crate) fn covered_any<'a>(&self, mut nodes: impl Iterator<Item = &'a String>) -> bool {
-        self.is_whole() || nodes.any(|node| self.former_nodes.contains(&node.to_ascii_lowercase()))
+        self.state == WaiverState::Accepted && keys_of(rule, key).any(|it| it == self.waiver.key)
     }
 
     /// Whether it covers all nodes.
     pub fn is_whole(&self) -> bool {
-        self.waiver.pool.is_none() && self.waiver.nodes.is_empty() && self.waiver.budgets.is_empty()
+        self.waiver.is_whole()
     }
 }
 
@@ -145,79 +133,99 @@ impl Accepted {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Acceptance {
     pub waivers: Vec<Accepted>,
+    pub(crate) index: WaiverIndex,
     covered: BTreeMap<String, Coverage>,
 }
 
-/// The accepted part of one finding.
+/// The accepted part of one finding or risk.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Coverage {
-    is_whole: bool,
-    nodes: BTreeSet<String>,
+pub(crate) struct Coverage {
+    pub(crate) is_whole: bool,
+    pub(crate) nodes: BTreeSet<String>,
+}
+
+/// Compares the valid waivers with one finding or risk after the other.
+pub(crate) struct Matching<'a> {
+    waivers: &'a mut [Accepted],
+    /// The places of those that have matched, and on which nodes.
+    matched: BTreeMap<usize, BTreeSet<String>>,
+}
+
+impl<'a> Matching<'a> {
+    pub(crate) fn of(waivers: &'a mut [Accepted]) -> Self {
+        let matched = BTreeMap::new();
+        Self { waivers, matched }
+    }
+
+    /// The part that `own` accept of a finding or risk with these nodes and budgets.
+    pub(crate) fn cover(&mut self, own: &Candidates<'_>, nodes: &[String], budgets: &[String]) -> Coverage {
+        let Self { waivers, matched } = self;
+        // Whether the waiver is valid, which then matches on these nodes.
+        let mut matches = |place: usize, nodes: &[String]| {
+            let is_valid = waivers[place].state == WaiverState::Unmatched;
+            if is_valid {
+                matched.entry(place).or_default().extend(nodes.iter().cloned());
+            }
+            is_valid
+        };
+        let mut coverage = Coverage::default();
+        for place in own.whole() {
+            coverage.is_whole |= matches(place, nodes);
+        }
+        for node in nodes {
+            for place in own.on_node(node) {
+                if matches(place, std::slice::from_ref(node)) {
+                    coverage.nodes.insert(node.clone());
+                }
+            }
+        }
+        let mut covered = BTreeSet::new();
+        for budget in budgets {
+            for place in own.on_budget(budget) {
+                if matches(place, &[]) {
+                    covered.insert(budget);
+                }
+            }
+        }
+        coverage.is_whole |= !budgets.is_empty() && budgets.iter().all(|it| covered.contains(it));
+        coverage
+    }
+
+    /// Records the matches in the waivers.
+    pub(crate) fn settle(self) {
+        for (place, nodes) in self.matched {
+            self.waivers[place].accept(nodes);
+        }
+    }
 }
 
 impl Acceptance {
-    /// Applies the waivers to these findings; `is_in_pool` takes the names of a node and of a pool.
-    pub(super) fn new(
-        waivers: &Waivers,
-        findings: &[Finding],
-        is_in_pool: impl Fn(&str, &str) -> bool,
-    ) -> Self {
-        let mut acceptance = Self::default();
-        for waiver in &waivers.list {
-            let judged = acceptance.judge(waiver, waivers.today, findings, &is_in_pool);
-            acceptance.waivers.push(judged);
-        }
-        acceptance
-    }
-
-    fn judge(
-        &mut self,
-        waiver: &Waiver,
-        today: Date,
-        findings: &[Finding],
-        is_in_pool: &impl Fn(&str, &str) -> bool,
-    ) -> Accepted {
-        let mut named = waiver.nodes.clone();
-        named.sort_unstable();
-        named.dedup();
-        let mut accepted = Accepted {
-            waiver: waiver.clone(),
-            state: match key_of(&waiver.key) {
-                WaiverKey::Unknown => WaiverState::UnknownKey,
-                WaiverKey::NotAcceptable => WaiverState::NotAcceptable,
-                WaiverKey::Rule(_) => waiver.state_without_match(today),
-            },
-            nodes: named,
-            without_finding: Vec::new(),
-            is_checked: false,
-            former_nodes: BTreeSet::new(),
-        };
-        let WaiverKey::Rule(rule) = key_of(&waiver.key) else {
-            return accepted;
-        };
-        if accepted.state != WaiverState::Unmatched {
-            return accepted;
-        }
-        let is_covered = waiver.covers_node(is_in_pool);
-        let mut covers = BTreeSet::new();
-        let is_meant =
-            |finding: &&Finding| finding.rule == rule && is_meant(&waiver.key, rule, &finding.key());
-        for finding in findings.iter().filter(is_meant) {
-            let mut nodes = finding.evidence.nodes();
-            nodes.retain(|node| is_covered(node));
-            let is_whole = accepted.is_whole();
-            if is_whole || !nodes.is_empty() {
-                accepted.state = WaiverState::Accepted;
-                let coverage = self.covered.entry(finding.key().into_owned()).or_default();
-                coverage.is_whole |= is_whole;
-                coverage.nodes.extend(nodes.iter().cloned());
-                covers.extend(nodes);
+    /// Applies the waivers to the findings of a cluster with these nodes.
+    pub(super) fn new(asked: &Waivers, findings: &[Finding], nodes: &[Node]) -> Self {
+        let index = WaiverIndex::of(&asked.list, nodes);
+        let unmatched = |waiver| Accepted::unmatched(waiver, asked.today);
+        let mut waivers: Vec<Accepted> = asked.list.iter().map(unmatched).collect();
+        let mut matching = Matching::of(&mut waivers);
+        let mut covered: BTreeMap<String, Coverage> = BTreeMap::new();
+        for finding in findings {
+            let key = finding.key();
+            let own = index.of_finding(finding.rule, &key);
+            if own.is_empty() {
+                continue;
+            }
+            let part = matching.cover(&own, &finding.evidence.nodes(), &[]);
+            if part != Coverage::default() {
+                let coverage = covered.entry(key.into_owned()).or_default();
+                coverage.is_whole |= part.is_whole;
+                coverage.nodes.extend(part.nodes);
             }
         }
-        if accepted.state == WaiverState::Accepted {
-            accepted.accept(covers);
+        matching.settle();
+        Self {
+            waivers,
+            index,
+            covered,
         }
-        accepted
     }
 
     /// Whether all of the finding is accepted, so that the gate ignores it.
@@ -236,29 +244,25 @@ impl Acceptance {
     }
 }
 
-/// What the key of a waiver refers to.
-enum WaiverKey {
-    Rule(&'static Rule),
-    NotAcceptable,
-    Unknown,
-}
-
 /// Names for gaps in a report. They cannot be accepted.
 const NOT_ASSESSED: [&str; 3] = ["versions", "target", "notAssessed"];
 
-fn key_of(key: &str) -> WaiverKey {
+/// Why no finding can be accepted with this key.
+fn refusal_of(key: &str) -> Option<WaiverState> {
     match rules::named(key) {
-        Some(rule) if rule == &path::NO_LEGAL_PLAN => WaiverKey::NotAcceptable,
-        Some(rule) => WaiverKey::Rule(rule),
-        None if NOT_ASSESSED.contains(&key) => WaiverKey::NotAcceptable,
-        None => WaiverKey::Unknown,
+        Some(rule) => (rule == &path::NO_LEGAL_PLAN).then_some(WaiverState::NotAcceptable),
+        None if NOT_ASSESSED.contains(&key) => Some(WaiverState::NotAcceptable),
+        None => Some(WaiverState::UnknownKey),
     }
 }
 
-/// Whether the key of a waiver matches the finding or its rule.
-fn is_meant(key: &str, rule: &Rule, finding: &str) -> bool {
-    let is_it = |key: &str| [finding, rule.name, rule.key()].contains(&key);
-    is_it(key) || is_it(&format!("version-skew/{key}"))
+/// The keys by which a waiver can mean a finding: its own or its rule's, with or without the first part.
+pub(super) fn keys_of<'a>(rule: &Rule, finding: &'a str) -> impl Iterator<Item = &'a str> + use<'a> {
+    let keys = [finding, rule.name, rule.key()];
+    let short = keys
+        .into_iter()
+        .filter_map(|key| key.strip_prefix("version-skew/"));
+    keys.into_iter().chain(short)
 }
 
 enum Day {

@@ -90,6 +90,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         assumed: parts.assumed,
         excluded: parts.excluded,
         accepted: parts.accepted,
+        waiver_index: assessment.accepted.index,
     })
 }
 

@@ -7,7 +7,6 @@ use crate::plan::rest::Rest;
 use crate::policy::evidence::{Evidence, Path};
 use crate::policy::gate::Gate;
 use crate::policy::verdict::Severity;
-use crate::policy::waivers::{Accepted, WaiverState};
 use crate::risks::{Risk, Unchecked};
 
 #[derive(Clone, Copy)]
@@ -51,26 +50,6 @@ impl Report {
         match &finding.evidence {
             Evidence::Path(path) if finding.fails_gate && !self.gate.fails_on(finding.severity) => Some(path),
             _ => None,
-        }
-    }
-
-    /// Whether this waiver has run out, and would otherwise accept a part of this cause that no other one does.
-    pub(crate) fn has_run_out_on(&self, accepted: &Accepted, cause: GateCause<'_>) -> bool {
-        match cause {
-            GateCause::Finding(finding) => {
-                let open = finding
-                    .nodes
-                    .iter()
-                    .filter(|node| !self.is_accepted_on(finding, node));
-                accepted.was_about(finding.rule, &finding.key) && accepted.covered_any(open)
-            }
-            GateCause::Risk(risk) => {
-                accepted.state == WaiverState::Expired
-                    && accepted.waiver.key == risk.key()
-                    && (accepted.covered_any(risk.open_nodes.iter())
-                        || risk.budgets().iter().any(|it| accepted.waiver.covers_budget(it)))
-            }
-            _ => false,
         }
     }
 

@@ -12,6 +12,7 @@ mod judgement;
 mod model;
 mod narrow;
 mod rows;
+mod waivers;
 
 pub use crate::collect::location::Location;
 pub use crate::inventory::assumption::{Assumed, Excluded};

@@ -16,6 +16,7 @@ use crate::inventory::version::{Minor, Version};
 use crate::plan::steps::{NoPlan, Plan};
 use crate::platforms::{Product, Spec};
 use crate::policy::rules::{Rule, post_upgrade, rollback};
+use crate::policy::waiver_index::WaiverIndex;
 
 /// The judgement of one cluster.
 #[derive(Clone, Debug, PartialEq)]
@@ -59,6 +60,7 @@ pub struct Report {
     pub excluded: Vec<Excluded>,
     /// The waivers of `--accept`, with the result for each.
     pub accepted: Vec<Accepted>,
+    pub(crate) waiver_index: WaiverIndex,
 }
 
 /// What is out of policy today, from the warnings and blockers about today.
@@ -141,18 +143,6 @@ impl Report {
     /// The platform whose procedure the operator follows.
     pub(crate) fn advised(&self) -> &'static Spec {
         self.product.advised(self.platform.as_ref())
-    }
-
-    /// The waivers that accept the finding, or a part of it.
-    pub fn waivers_of<'a>(&'a self, finding: &'a FindingRow) -> impl Iterator<Item = &'a Accepted> {
-        let accepted = self.accepted.iter();
-        accepted.filter(|accepted| accepted.is_about(finding.rule, &finding.key))
-    }
-
-    pub fn is_accepted_on(&self, finding: &FindingRow, node: &str) -> bool {
-        let covers =
-            |accepted: &Accepted| accepted.is_whole() || accepted.nodes.iter().any(|covered| covered == node);
-        self.waivers_of(finding).any(covers)
     }
 }
 

@@ -26,7 +26,7 @@ mod unchecked;
 pub(crate) use cri_o_minor::REMEDY as CRI_O_REMEDY;
 pub(crate) use old_iptables_chains::REMEDY as OLD_CHAINS_REMEDY;
 pub use risk::Risk;
-pub(crate) use risk::{CgroupSign, Check, Context, Evidence, Mismatch, Needs, NoRoom, NotReady, Unplanned};
+pub(crate) use risk::{CgroupSign, Check, Context, Evidence, Mismatch, NoRoom, NotReady, Unplanned};
 pub(crate) use stage::{BEFORE_ADVICE, CHECKS, accept, check_named, find};
 pub use unchecked::Unchecked;
 pub(crate) use unchecked::{Why, unchecked, unchecked_drains};

@@ -1,15 +1,12 @@
 //! Runs all checks, and applies the waivers to their risks.
 
-use std::collections::BTreeSet;
-
 use super::risk::{Check, Context, Found, Risk};
 use super::{
     cgroup_v1, cluster_autoscaler, control_plane_not_ready, cri_o_minor, disruption_budget,
     etcd_image_volume, etcd_patch, k3s_flannel, last_minor, node_cordoned, node_kube_proxy, node_not_ready,
     node_unmanaged, old_iptables_chains, operator,
 };
-use crate::inventory::{Inventory, selector};
-use crate::policy::waivers::{Accepted, WaiverState};
+use crate::policy::waivers::{Acceptance, Accepted, Coverage, Matching};
 
 pub(crate) static CHECKS: [&Check; 15] = [
     &control_plane_not_ready::CHECK,
@@ -48,49 +45,32 @@ pub(crate) fn find(checks: &[&Check], context: &Context<'_>) -> Vec<Risk> {
     risks
 }
 
-/// Settles the waivers that have the key of a risk, and which risks fail the gate.
+/// Settles which risks fail the gate, and returns all waivers with those settled that have the key of a risk.
 pub(crate) fn accept(
     risks: &mut [Risk],
-    waivers: &mut [Accepted],
+    of_findings: &Acceptance,
     today: jiff::civil::Date,
-    inventory: &Inventory,
     fail_on_risk: bool,
-) {
-    let is_in_pool = selector::is_in_pool(inventory);
-    let mut waivers: Vec<_> = waivers
+) -> Vec<Accepted> {
+    let mut waivers = of_findings.waivers.clone();
+    for accepted in waivers
         .iter_mut()
         .filter(|it| check_named(&it.waiver.key).is_some())
-        .collect();
-    for accepted in &mut waivers {
-        let waiver = &accepted.waiver;
-        accepted.state = waiver.state_without_match(today);
-        let is_covered = waiver.covers_node(&is_in_pool);
-        let own = || risks.iter().filter(|risk| risk.key == waiver.key);
-        let nodes = own().flat_map(|risk| &risk.nodes);
-        let nodes: BTreeSet<String> = nodes.filter(move |it| is_covered(it)).cloned().collect();
-        let is_matched = !nodes.is_empty()
-            || own().flat_map(Risk::budgets).any(|it| waiver.covers_budget(&it))
-            || accepted.is_whole() && own().next().is_some();
-        if accepted.state == WaiverState::Unmatched && is_matched {
-            accepted.accept(nodes);
-        }
+    {
+        accepted.state = accepted.waiver.state_without_match(today);
     }
+    let mut matching = Matching::of(&mut waivers);
     for risk in risks {
-        let own = || {
-            waivers
-                .iter()
-                .filter(|it| it.state == WaiverState::Accepted && it.waiver.key == risk.key)
-        };
-        let is_covered = |node: &String| own().any(|it| it.nodes.binary_search(node).is_ok());
-        let budgets = risk.budgets();
-        let is_whole = own().any(|it| it.is_whole())
-            || !budgets.is_empty()
-                && budgets
-                    .iter()
-                    .all(|budget| own().any(|it| it.waiver.covers_budget(budget)));
-        let open = risk.nodes.iter().filter(|node| !is_whole && !is_covered(node));
+        let own = of_findings.index.of_risk(risk.key);
+        let Coverage { is_whole, nodes } = matching.cover(&own, &risk.nodes, &risk.budgets());
+        let open = risk
+            .nodes
+            .iter()
+            .filter(|node| !is_whole && !nodes.contains(*node));
         risk.open_nodes = open.cloned().collect();
         let is_accepted = is_whole || !risk.nodes.is_empty() && risk.open_nodes.is_empty();
         (risk.is_accepted, risk.fails_gate) = (is_accepted, fail_on_risk && !is_accepted);
     }
+    matching.settle();
+    waivers
 }

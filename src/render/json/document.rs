@@ -200,6 +200,7 @@ impl<'a> From<&'a Judgement> for Document<'a> {
             not_assessed,
             lagging_kubelets,
             lagging_managers: _,
+            waiver_index: _,
             assumed,
             excluded,
             accepted,

@@ -242,8 +242,6 @@ impl From<&report::Accepted> for AcceptedOut {
             state,
             nodes,
             without_finding: _,
-            is_checked: _,
-            former_nodes: _,
         } = accepted;
         Self {
             key: waiver.key.to_text(),

@@ -88,10 +88,12 @@ pub(super) fn all<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> LazyLi
         .into_iter()
         .map(|(place, findings)| Found::Findings(place, findings));
     let results: Vec<Found<'a>> = results.chain(report.risks().iter().map(Found::Risk)).collect();
+    // SARIF wants the list of suppressions in all results of a run, or in none.
+    let has_waivers = sentences::in_force(report).next().is_some();
     LazyList::owning(results, move |found| {
         let (place, findings) = match found {
             Found::Findings(place, findings) => (place, findings),
-            Found::Risk(risk) => return risk_result(report, locator, risk),
+            Found::Risk(risk) => return risk_result(report, locator, risk, has_waivers),
         };
         let parts = findings
             .iter()
@@ -107,6 +109,7 @@ pub(super) fn all<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> LazyLi
             locator,
             *place,
             &parts.iter().map(AsRef::as_ref).collect::<Vec<_>>(),
+            has_waivers,
         )
     })
 }
@@ -117,6 +120,7 @@ fn result(
     locator: &Locator<'_>,
     place: Place<'_>,
     findings: &[&FindingRow],
+    has_waivers: bool,
 ) -> SarifResult {
     let first = &findings[0];
     let rule = first.rule;
@@ -128,7 +132,7 @@ fn result(
     let nodes = of(|finding| &finding.nodes);
     let object = place.object();
     let failing = findings.iter().copied().filter(|it| it.fails_gate);
-    let run_out = waivers::run_out(report, &failing.map(GateCause::Finding));
+    let run_out = waivers::run_out(report, failing.map(GateCause::Finding));
     SarifResult {
         rule_id: rule.key(),
         rule_index: rules::ALL
@@ -141,7 +145,7 @@ fn result(
         partial_fingerprints: Fingerprints {
             primary_location_line_hash: format!("{:016x}:1", fnv1a(&format!("{}\n{object}", rule.key()))),
         },
-        suppressions: waivers::of_findings(report, findings),
+        suppressions: has_waivers.then(|| waivers::of_findings(report, findings)),
         properties: json!({
             "severity": severity.name(),
             "component": rule.component.map(Component::name),
@@ -160,7 +164,7 @@ fn result(
 }
 
 /// An error with `--fail-on-risk`, unless it is accepted.
-fn risk_result(report: &Judgement, locator: &Locator<'_>, risk: &Risk) -> SarifResult {
+fn risk_result(report: &Judgement, locator: &Locator<'_>, risk: &Risk, has_waivers: bool) -> SarifResult {
     let own = CHECKS.iter().position(|check| check.key == risk.key());
     let severity = if risk.fails_gate() {
         Severity::Blocker
@@ -175,7 +179,7 @@ fn risk_result(report: &Judgement, locator: &Locator<'_>, risk: &Risk) -> SarifR
     let (line, seen) = (sentences::risk::line(risk), sentences::risk::seen(risk));
     let run_out = waivers::run_out(
         report,
-        &risk.fails_gate().then_some(GateCause::Risk(risk)).into_iter(),
+        risk.fails_gate().then_some(GateCause::Risk(risk)).into_iter(),
     );
     SarifResult {
         rule_id: risk.key(),
@@ -190,7 +194,7 @@ fn risk_result(report: &Judgement, locator: &Locator<'_>, risk: &Risk) -> SarifR
         partial_fingerprints: Fingerprints {
             primary_location_line_hash: format!("{:016x}:1", fnv1a(&format!("{}\n{seen}", risk.key()))),
         },
-        suppressions: waivers::of_risk(report, risk),
+        suppressions: has_waivers.then(|| waivers::of_risk(report, risk)),
         properties: json!({
             "accepted": risk.is_accepted(),
             "steps": risk.steps(),

@@ -90,7 +90,9 @@ fn lines<'a>(
     lines.chain(expired_waivers(report)).collect()
 }
 
-/// A line for each waiver whose end fails the gate.
+/// The lines of the waivers whose end fails the gate.
 pub(super) fn expired_waivers(report: &Judgement) -> impl Iterator<Item = String> {
-    run_out(report).map(|line| format!("Gate fails: {line}"))
+    run_out(report, report.gate_causes())
+        .into_iter()
+        .map(|line| format!("Gate fails: {line}"))
 }

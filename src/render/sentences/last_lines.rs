@@ -79,7 +79,7 @@ fn outcome_beside_skip(report: &Judgement) -> Option<String> {
         .filter(counts)
         .partition(|it| it.fails_gate);
     if report.gate.passed {
-        let waivers = accepted.iter().flat_map(|finding| report.waivers_of(finding));
+        let waivers = report.waivers_of_all(accepted.iter().copied()).into_iter();
         let until = waivers
             .filter_map(|accepted| accepted.waiver.until.as_deref())
             .min()?;
@@ -127,8 +127,7 @@ fn by_severity(findings: &[&FindingRow]) -> String {
 fn not_accepted(report: &Report, failing: &[&FindingRow]) -> String {
     let mut nodes: Vec<&str> = Vec::new();
     for finding in failing {
-        let waivers = || report.waivers_of(finding);
-        let is_open = |node: &&String| !waivers().any(|accepted| accepted.nodes.binary_search(node).is_ok());
+        let is_open = |node: &&String| !report.is_accepted_on(finding, node);
         nodes.extend(finding.nodes.iter().filter(is_open).map(String::as_str));
     }
     nodes.sort_unstable();

@@ -47,9 +47,9 @@ pub use rollback::target;
 pub(crate) use step_lines::StepLine;
 pub(crate) use verdict::{SCOPE, excluded, missing};
 pub use verdict::{assumed, summary, today, verdict};
-pub(super) use waivers::ended;
 pub use waivers::waiver_notes;
 pub(crate) use waivers::{acceptance, acceptances};
+pub(super) use waivers::{in_force, run_out};
 
 pub(super) use blockers::Blockers;
 pub(crate) use cluster::cluster_parts;

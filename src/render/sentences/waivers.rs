@@ -1,12 +1,14 @@
 //! Texts for waivers: what is accepted, until when and why; and for an invalid waiver, how to correct it.
 
-use super::numbers::names;
+use super::numbers::{more, named, names};
 use crate::policy::rules;
-use crate::report::{Accepted, Judgement, Report, WaiverState};
+use crate::report::{Accepted, GateCause, Report, WaiverState};
 use crate::risks::CHECKS;
 use crate::typed_words::nearest;
 
 const NAMES: usize = 5;
+/// How many of the waivers that have run out a report names. Standard error has them all.
+const ENDED: usize = 3;
 
 /// One line for each valid waiver.
 pub(crate) fn acceptances(report: &Report) -> Vec<String> {
@@ -14,7 +16,7 @@ pub(crate) fn acceptances(report: &Report) -> Vec<String> {
 }
 
 /// The valid waivers.
-pub(super) fn in_force(report: &Report) -> impl Iterator<Item = &Accepted> {
+pub(in crate::render) fn in_force(report: &Report) -> impl Iterator<Item = &Accepted> {
     let accepted = report.accepted.iter();
     accepted.filter(|accepted| accepted.state == WaiverState::Accepted)
 }
@@ -39,56 +41,57 @@ pub(crate) fn acceptance(accepted: &Accepted) -> String {
     )
 }
 
-/// The waivers that have run out while their findings or risks fail the gate.
-pub(super) fn run_out(report: &Judgement) -> impl Iterator<Item = String> {
-    let expired = report
-        .accepted
-        .iter()
-        .filter(|it| it.state == WaiverState::Expired);
-    expired
-        .filter(|it| report.gate_causes().any(|cause| report.has_run_out_on(it, cause)))
-        .map(ended)
+/// The waivers that have run out while these causes fail the gate: the first few, and the number of the others.
+pub(in crate::render) fn run_out<'a>(
+    report: &Report,
+    causes: impl Iterator<Item = GateCause<'a>>,
+) -> Vec<String> {
+    let all = report.run_out_on(causes);
+    let (shown, rest) = all.split_at(named(all.len(), ENDED));
+    let rest = (!rest.is_empty()).then(|| format!("{} have ended", more(rest.len(), "waiver")));
+    shown.iter().copied().map(ended).chain(rest).collect()
 }
 
 /// "the waiver of version-skew/kubelet-current on gpu-1 ended on 2026-12-31"
-pub(in crate::render) fn ended(accepted: &Accepted) -> String {
+fn ended(accepted: &Accepted) -> String {
     let waiver = &accepted.waiver;
     let until = waiver.until.as_deref().unwrap_or_default();
     format!("the waiver of {}{} ended on {until}", waiver.key, on(accepted))
 }
 
-/// What is wrong with the waivers, with file, line and correction. With several clusters, a waiver that is valid for
-/// one of them is not reported, and removal is advised only if its check ran on all.
+/// What is wrong with the waivers, with file, line and correction. With several clusters, a waiver or a node in it
+/// that matches in one of them is not reported.
 pub fn waiver_notes<'a>(reports: impl IntoIterator<Item = &'a Report>) -> Vec<String> {
-    let mut by_waiver: Vec<(&Accepted, bool)> = Vec::new();
+    let mut by_waiver: Vec<(&Accepted, Vec<&String>)> = Vec::new();
     for report in reports {
         for (place, accepted) in report.accepted.iter().enumerate() {
-            let Some((found, is_checked)) = by_waiver.get_mut(place) else {
-                by_waiver.push((accepted, accepted.is_checked));
-                continue;
-            };
-            *is_checked &= accepted.is_checked;
-            if accepted.state == WaiverState::Accepted {
-                *found = accepted;
+            let own = &accepted.without_finding;
+            match by_waiver.get_mut(place) {
+                None => by_waiver.push((accepted, own.iter().collect())),
+                Some(_) if accepted.state != WaiverState::Accepted => {}
+                Some((found, nodes)) if found.state == WaiverState::Accepted => {
+                    nodes.retain(|node| own.binary_search(node).is_ok());
+                }
+                Some(found) => *found = (accepted, own.iter().collect()),
             }
         }
     }
     let notes = by_waiver.into_iter();
     notes
-        .filter_map(|(accepted, is_checked)| note(accepted, is_checked))
+        .filter_map(|(accepted, nodes)| note(accepted, &nodes))
         .collect()
 }
 
-fn note(accepted: &Accepted, is_checked: bool) -> Option<String> {
+/// What matches nothing gets no advice: another gate that reads the same file may need it, and no run can know that.
+fn note(accepted: &Accepted, without_finding: &[&String]) -> Option<String> {
     let waiver = &accepted.waiver;
     let key = &waiver.key;
     let until = waiver.until.as_deref().unwrap_or_default();
     let said = match accepted.state {
-        WaiverState::Accepted | WaiverState::Unmatched if !is_checked => return None,
-        WaiverState::Accepted if accepted.without_finding.is_empty() => return None,
+        WaiverState::Accepted if without_finding.is_empty() => return None,
         WaiverState::Accepted => format!(
-            "no finding of {key} names {}; remove from nodes what is fixed or mistyped",
-            names(&accepted.without_finding, NAMES)
+            "the waiver of {key} matches no finding on {} in this run",
+            names(without_finding, NAMES)
         ),
         WaiverState::Expired => format!(
             "the waiver of {key} ended on {until}; fix the finding and remove the waiver, or write a later date: \
@@ -112,7 +115,7 @@ fn note(accepted: &Accepted, is_checked: bool) -> Option<String> {
              the gate pass without it"
         ),
         WaiverState::Unmatched => format!(
-            "the waiver of {key}{} matches no finding; remove it",
+            "the waiver of {key}{} matches no finding in this run",
             on(accepted)
         ),
     };

@@ -148,12 +148,12 @@ fn a_waiver_that_does_not_hold_is_told_with_its_line_and_what_to_write() {
         (
             waiver("version-skew/kube-proxy-behind", &["a", "b"], "2026-12-31"),
             WaiverState::Unmatched,
-            "the waiver of version-skew/kube-proxy-behind on a, b matches no finding; remove it",
+            "the waiver of version-skew/kube-proxy-behind on a, b matches no finding in this run",
         ),
         (
             waiver(CURRENT, &["gpu-1", "gone-1"], "2026-12-31"),
             WaiverState::Accepted,
-            "no finding of version-skew/kubelet-current names gone-1; remove from nodes what is fixed or mistyped",
+            "the waiver of version-skew/kubelet-current matches no finding on gone-1 in this run",
         ),
     ] {
         let report = judged(vec![waiver]);

@@ -40,47 +40,29 @@ fn accepting(dump: &Dump, waivers: &str, flags: &str) -> Ran {
 }
 
 #[test]
-fn removal_is_advised_only_if_the_check_of_the_waiver_ran() {
+fn a_waiver_that_matches_nothing_is_named_in_every_run_and_without_advice() {
     let (sound, unread) = (cluster("v1.34.2", "v1.34.2"), cluster("v1.34.2", "unreadable"));
-    // A newer kube-apiserver would have to show its minCompatibility for a rollback.
-    let old = Dump::of("v1.30.2", [node("a", "v1.29.2", "Linux", &[])]);
+    let blocked = cluster("v1.31.2", "v1.34.2");
     let read = with_budgets(&sound, &json!([]));
     let beside_unread = format!("-t 1.35 --each -f {}", unread.path("dump.json"));
-    for (dump, key, flags, is_advised) in [
-        (&sound, "key: kubelet-current", "", true),
-        (&sound, "key: kubelet-current", "-t 1.34 --verify", false),
-        (&unread, "key: kubelet-current", "-t 1.35", false),
-        (&sound, POST_UPGRADE, "-t 1.35", true),
-        (&sound, POST_UPGRADE, "", false),
-        (&sound, POST_UPGRADE, "-t 1.34.9", false),
-        (&sound, POST_UPGRADE, "-t 1.34 --allow-reached", false),
-        (&old, POST_UPGRADE, "--rollback", false),
-        (&sound, POST_UPGRADE, "-t 1.35 --each", true),
-        (&sound, POST_UPGRADE, &beside_unread, false),
-        (&old, "key: rollback/kube-proxy-first", "--rollback", true),
-        (&sound, "key: rollback/kube-proxy-first", "-t 1.35", false),
-        (
-            &sound,
-            "key: rollout/left-behind",
-            "-t 1.35 --rollout gpu-1,web-1",
-            true,
-        ),
-        (&sound, "key: rollout/left-behind", "-t 1.35", false),
-        (&sound, "key: control-plane/not-ready", "", true),
-        (&sound, "key: node-image/cgroup-v1", "-t 1.35", true),
-        (&sound, "key: node-image/cgroup-v1", "", false),
-        (&read, BUDGET, DRAINS, true),
-        (&read, BUDGET, "-t 1.35 --check-drains", false),
-        (&sound, BUDGET, DRAINS, false),
+    for (dump, key, flags) in [
+        (&sound, "key: kubelet-current", ""),
+        (&sound, "key: kubelet-current", "-t 1.34 --verify"),
+        (&unread, "key: kubelet-current", "-t 1.35"),
+        (&sound, POST_UPGRADE, "-t 1.35"),
+        (&sound, POST_UPGRADE, ""),
+        (&sound, POST_UPGRADE, "-t 1.34 --allow-reached"),
+        (&sound, POST_UPGRADE, &beside_unread),
+        (&blocked, POST_UPGRADE, "-t 1.35 --assume pool/gpu=1.34"),
+        (&sound, "key: rollback/kube-proxy-first", "-t 1.35"),
+        (&sound, "key: node-image/cgroup-v1", "-t 1.35"),
+        (&read, BUDGET, DRAINS),
+        (&sound, BUDGET, DRAINS),
     ] {
-        let ran = accepting(
-            dump,
-            &format!("{{{key}, until: 2999-01-01}}"),
-            &format!("{flags} -o json"),
-        );
-        assert_eq!(
-            ran.stderr.contains("remove"),
-            is_advised,
+        let waiver = format!("{{{key}, until: 2999-01-01}}");
+        let ran = accepting(dump, &waiver, &format!("{flags} -o json"));
+        assert!(
+            ran.stderr.contains("matches no finding in this run\n") && !ran.stderr.contains("remove"),
             "{key} {flags}: {}",
             ran.stderr
         );
@@ -90,15 +72,61 @@ fn removal_is_advised_only_if_the_check_of_the_waiver_ran() {
             ran.stdout
         );
     }
-    let partly = format!("{{{POST_UPGRADE}, nodes: [gpu-1, web-1], until: 2999-01-01}}");
-    for (web, is_advised) in [("v1.34.2", true), ("unreadable", false)] {
-        let ran = accepting(&cluster("v1.31.2", web), &partly, "-t 1.35");
-        assert_eq!(
-            ran.stderr.contains("remove from nodes"),
-            is_advised,
-            "{}",
-            ran.stderr
+}
+
+#[test]
+fn a_node_of_a_waiver_is_named_only_if_it_matches_in_no_cluster_of_the_run() {
+    let waiver = format!("{{{POST_UPGRADE}, nodes: [gpu-1, web-1], until: 2999-01-01}}");
+    let (gpu, web) = (cluster("v1.31.2", "v1.34.2"), cluster("v1.34.2", "v1.31.2"));
+    let sound = cluster("v1.34.2", "v1.34.2");
+    let beside = |other: &Dump| format!("-t 1.35 --each -f {}", other.path("dump.json"));
+    for flags in ["-t 1.35".to_owned(), beside(&sound)] {
+        let said = accepting(&gpu, &waiver, &flags).stderr;
+        assert!(
+            said.ends_with("matches no finding on web-1 in this run\n"),
+            "{said}"
         );
+    }
+    assert_eq!(accepting(&gpu, &waiver, &beside(&web)).stderr, "");
+}
+
+#[test]
+fn a_report_names_a_few_waivers_that_have_run_out_and_counts_the_rest() {
+    for (waivers, named, counted) in [(4, 4, None), (9, 3, Some("6 more waivers have ended"))] {
+        let names: Vec<String> = (0..waivers).map(|number| format!("old-{number}")).collect();
+        let dump = Dump::of(
+            "v1.34.2",
+            names.iter().map(|name| node(name, "v1.31.2", "Linux", &[])),
+        );
+        let waiver = |name| format!("- {{{POST_UPGRADE}, nodes: [{name}], until: 2020-01-31}}\n");
+        let file: String = names.iter().map(waiver).collect();
+        for format in ["-otable", "-osarif"] {
+            let ran = accepting(&dump, &file, &format!("-t 1.35 {format}"));
+            ran.ends(2);
+            let text = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+            assert_eq!(text.matches("ended on 2020-01-31").count(), named, "{text}");
+            assert_eq!(
+                text.contains(counted.unwrap_or("more waiver")),
+                counted.is_some(),
+                "{text}"
+            );
+            assert_eq!(ran.stderr.matches("ended on 2020-01-31").count(), waivers);
+        }
+    }
+}
+
+#[test]
+fn sarif_has_each_suppression_of_a_result_once() {
+    let blocked = cluster("v1.31.2", "v1.34.2");
+    for (reason, expected) in [("driver", 1), ("long job", 2)] {
+        let waivers = format!(
+            "[{{{POST_UPGRADE}, until: 2999-01-01, reason: driver}}, \
+              {{{POST_UPGRADE}, pool: gpu, until: 2999-01-01, reason: {reason}}}]"
+        );
+        let ran = accepting(&blocked, &waivers, "-t 1.35 -o sarif");
+        let log: Value = serde_json::from_str(&ran.stdout).unwrap();
+        let texts = texts(&log["runs"][0]["results"][0]["suppressions"], "justification");
+        assert_eq!(texts.len(), expected, "{texts:?}");
     }
 }
 

@@ -1,0 +1,111 @@
+//! Finds waivers by what they name. A generated file may have one for each node, so nothing compares each waiver with
+//! each node.
+
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::rules::Rule;
+use super::waivers::{Waiver, keys_of};
+use crate::inventory::{Node, selector};
+
+/// The places of all waivers in their list, valid or not, by their key as it is written.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct WaiverIndex(BTreeMap<String, Scopes>);
+
+/// The waivers of one key.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct Scopes {
+    whole: Vec<usize>,
+    /// By the nodes that they name, in lower case.
+    named: Places,
+    /// By the nodes of their pool.
+    pooled: Places,
+    /// By `NAMESPACE/NAME` or `NAMESPACE/*`.
+    budgets: Places,
+}
+
+type Places = BTreeMap<String, Vec<usize>>;
+
+impl WaiverIndex {
+    pub(super) fn of(waivers: &[Waiver], nodes: &[Node]) -> Self {
+        let pools = LazyCell::new(|| selector::names_by_pool(nodes));
+        let mut by_key: BTreeMap<String, Scopes> = BTreeMap::new();
+        for (place, waiver) in waivers.iter().enumerate() {
+            let scopes = by_key.entry(waiver.key.clone()).or_default();
+            let add = |places: &mut Places, name: String| places.entry(name).or_default().push(place);
+            scopes.whole.extend(waiver.is_whole().then_some(place));
+            for node in &waiver.nodes {
+                add(&mut scopes.named, node.to_ascii_lowercase());
+            }
+            let pool = waiver.pool.as_deref().and_then(|pool| pools.get(pool));
+            for &node in pool.into_iter().flatten() {
+                add(&mut scopes.pooled, node.to_owned());
+            }
+            for budget in &waiver.budgets {
+                add(&mut scopes.budgets, budget.clone());
+            }
+        }
+        Self(by_key)
+    }
+
+    /// The waivers for the findings with this rule and key.
+    pub(crate) fn of_finding(&self, rule: &Rule, key: &str) -> Candidates<'_> {
+        let mut keys: Vec<&str> = keys_of(rule, key).filter(|it| self.0.contains_key(*it)).collect();
+        crate::lists::sort_distinct(&mut keys);
+        Candidates(keys.into_iter().filter_map(|it| self.0.get(it)).collect())
+    }
+
+    /// The waivers for the risks with this key.
+    pub(crate) fn of_risk(&self, key: &str) -> Candidates<'_> {
+        Candidates(self.0.get(key).into_iter().collect())
+    }
+}
+
+/// The waivers with the key of one finding or risk. The methods give their places.
+pub(crate) struct Candidates<'a>(Vec<&'a Scopes>);
+
+impl Candidates<'_> {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Those that no nodes, pool or budgets limit.
+    pub(crate) fn whole(&self) -> impl Iterator<Item = usize> {
+        self.0.iter().flat_map(|it| &it.whole).copied()
+    }
+
+    /// Those that name this node or its pool.
+    pub(crate) fn on_node(&self, node: &str) -> impl Iterator<Item = usize> {
+        let lists =
+            (self.0.iter()).flat_map(|it| [it.named.get(&node.to_ascii_lowercase()), it.pooled.get(node)]);
+        lists.flatten().flatten().copied()
+    }
+
+    /// Those that name this budget or its namespace.
+    pub(crate) fn on_budget(&self, budget: &str) -> impl Iterator<Item = usize> {
+        let all = budget
+            .split_once('/')
+            .map(|(namespace, _)| format!("{namespace}/*"));
+        let lists = (self.0.iter()).flat_map(move |it| {
+            [
+                it.budgets.get(budget),
+                all.as_ref().and_then(|all| it.budgets.get(all)),
+            ]
+        });
+        lists.flatten().flatten().copied()
+    }
+
+    /// Those that are whole, or are for one of these nodes or budgets.
+    pub(crate) fn on_any<'n>(
+        &self,
+        nodes: impl IntoIterator<Item = &'n String>,
+        budgets: &[String],
+    ) -> BTreeSet<usize> {
+        if self.is_empty() {
+            return BTreeSet::new();
+        }
+        let on_nodes = nodes.into_iter().flat_map(|node| self.on_node(node));
+        let on_budgets = budgets.iter().flat_map(|budget| self.on_budget(budget));
+        self.whole().chain(on_nodes).chain(on_budgets).collect()
+    }
+}

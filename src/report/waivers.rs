@@ -1,0 +1,87 @@
+//! Which waivers accept a finding or a risk of a report, and which would if they had not run out.
+
+use std::collections::BTreeSet;
+
+use super::gate_causes::GateCause;
+use super::model::{FindingRow, Report};
+use crate::policy::waiver_index::Candidates;
+use crate::policy::waivers::{Accepted, WaiverState};
+use crate::risks::Risk;
+
+impl Report {
+    /// The waivers that accept the finding, or a part of it.
+    pub fn waivers_of<'a>(&'a self, finding: &'a FindingRow) -> impl Iterator<Item = &'a Accepted> {
+        self.waivers_of_all([finding]).into_iter()
+    }
+
+    /// The same for several findings: each waiver once, in the order of the files.
+    pub(crate) fn waivers_of_all<'a>(
+        &self,
+        findings: impl IntoIterator<Item = &'a FindingRow>,
+    ) -> Vec<&Accepted> {
+        let places = (findings.into_iter()).flat_map(|it| self.candidates(it).on_any(&it.nodes, &[]));
+        let places: BTreeSet<usize> = places.collect();
+        self.waivers_at(places, WaiverState::Accepted).collect()
+    }
+
+    /// The waivers that accept the risk, or a part of it.
+    pub(crate) fn waivers_of_risk(&self, risk: &Risk) -> Vec<&Accepted> {
+        let places = self
+            .waiver_index
+            .of_risk(risk.key())
+            .on_any(risk.nodes(), &risk.budgets());
+        self.waivers_at(places, WaiverState::Accepted).collect()
+    }
+
+    pub fn is_accepted_on(&self, finding: &FindingRow, node: &str) -> bool {
+        let own = self.candidates(finding);
+        let mut valid = self.waivers_at(own.whole().chain(own.on_node(node)), WaiverState::Accepted);
+        valid.any(|it| it.is_whole() || it.nodes.binary_search_by(|it| it.as_str().cmp(node)).is_ok())
+    }
+
+    /// Whether waivers cover all of a finding, which may be narrowed to some of its nodes.
+    pub(crate) fn is_accepted(&self, finding: &FindingRow) -> bool {
+        let own = self.candidates(finding);
+        let is_whole = self
+            .waivers_at(own.whole(), WaiverState::Accepted)
+            .next()
+            .is_some();
+        // An instance of the control plane may be on no node.
+        let is_on_nodes = !finding.nodes.is_empty() && (finding.is_about_nodes() || !finding.fails_gate);
+        is_whole
+            || is_on_nodes
+                && finding
+                    .nodes
+                    .iter()
+                    .all(|node| self.is_accepted_on(finding, node))
+    }
+
+    /// The waivers that have run out, and would otherwise accept a part of these causes that no other one does.
+    pub(crate) fn run_out_on<'a>(&self, causes: impl Iterator<Item = GateCause<'a>>) -> Vec<&Accepted> {
+        let places = causes.flat_map(|cause| match cause {
+            GateCause::Finding(finding) => {
+                let open = (finding.nodes.iter()).filter(|node| !self.is_accepted_on(finding, node));
+                self.candidates(finding).on_any(open, &[])
+            }
+            GateCause::Risk(risk) => {
+                (self.waiver_index.of_risk(risk.key())).on_any(&risk.open_nodes, &risk.budgets())
+            }
+            _ => BTreeSet::new(),
+        });
+        let places: BTreeSet<usize> = places.collect();
+        self.waivers_at(places, WaiverState::Expired).collect()
+    }
+
+    fn candidates(&self, finding: &FindingRow) -> Candidates<'_> {
+        self.waiver_index.of_finding(finding.rule, &finding.key)
+    }
+
+    fn waivers_at(
+        &self,
+        places: impl IntoIterator<Item = usize>,
+        state: WaiverState,
+    ) -> impl Iterator<Item = &Accepted> {
+        let waivers = places.into_iter().filter_map(|place| self.accepted.get(place));
+        waivers.filter(move |it| it.state == state)
+    }
+}
