@@ -268,7 +268,7 @@ pub fn detail(evidence: &Evidence) -> String {
 pub(crate) fn reasons(
     report: &Report,
     finding: &FindingRow,
-    others: &[FindingRow],
+    others: &[&FindingRow],
     on: Option<&impl Fn(&[&str]) -> String>,
 ) -> Vec<String> {
     let who = |component: Component, group: &Group| {

@@ -164,7 +164,7 @@ fn step(view: &View<'_>, plan: &Plan, row: usize, page: &mut Writer) {
             .findings
             .iter()
             .filter(|finding| finding.nodes.is_empty() && finding.rule.component.is_none());
-        findings(unnamed.cloned(), true, page);
+        findings(report, unnamed.cloned(), true, page);
         return;
     };
     page.heading(&step_heading(step));
@@ -216,7 +216,7 @@ fn instance(view: &View<'_>, row: usize, page: &mut Writer) {
     page.field("node", one.node.as_deref().unwrap_or("-"), None);
     page.field("read from", sentences::instance_source(one.from), None);
     page.field("image", one.image.as_deref().unwrap_or(""), None);
-    findings(of_instance(view, row), true, page);
+    findings(report, of_instance(view, row), true, page);
     let moved = view
         .base
         .report

@@ -8,8 +8,9 @@ use crate::render::advice::{pool_need, pool_versions};
 use crate::render::markup::{self, Span};
 use crate::render::sentences::{self, StepLine};
 use crate::render::terminal_style::Paint;
-use crate::report::{FindingRow, Judgement, NodeRow};
+use crate::report::{FindingRow, Judgement, NodeRow, Report};
 use crate::risks::Risk;
+use crate::triage::tables::FEW;
 use crate::triage::work::{self, Work};
 
 /// The findings about these nodes, with only their numbers.
@@ -20,12 +21,21 @@ pub(super) fn own_findings(view: &View<'_>, nodes: &[usize], page: &mut Writer) 
         .findings
         .iter()
         .filter_map(|finding| finding.of_nodes(&rows));
-    findings(own, nodes.len() == 1, page);
+    findings(report, own, nodes.len() == 1, page);
 }
 
-/// Findings with their rule; with `in_full` also the numbers, the source and the
-/// remedy.
-pub(super) fn findings(findings: impl Iterator<Item = FindingRow>, in_full: bool, page: &mut Writer) {
+/// The text of a finding or risk, with a mark if waivers cover it.
+pub(super) fn marked(text: String, is_accepted: bool) -> String {
+    if is_accepted { text + " (accepted)" } else { text }
+}
+
+/// Findings with their rule and their waivers; with `in_full` also the numbers, the source and the remedy.
+pub(super) fn findings(
+    report: &Report,
+    findings: impl Iterator<Item = FindingRow>,
+    in_full: bool,
+    page: &mut Writer,
+) {
     let mut is_first = true;
     for finding in findings {
         if is_first {
@@ -35,10 +45,17 @@ pub(super) fn findings(findings: impl Iterator<Item = FindingRow>, in_full: bool
         let paint = Some(Paint::of_severity(finding.severity));
         page.field(
             finding.severity.name(),
-            &sentences::title(&finding.evidence),
+            &marked(sentences::title(&finding.evidence), report.is_accepted(&finding)),
             paint,
         );
         page.field("rule", &finding.key, None);
+        let mut waivers = report.waivers_of(&finding);
+        for accepted in waivers.by_ref().take(FEW) {
+            page.field("waiver", &sentences::acceptance(accepted), None);
+        }
+        if let rest @ 1.. = waivers.count() {
+            page.field("", &sentences::more(rest, "waiver"), None);
+        }
         if in_full {
             page.field("numbers", &sentences::detail(&finding.evidence), None);
             page.field("source", &finding.citations.join(" "), Some(Paint::Faint));
@@ -164,7 +181,8 @@ pub(super) fn step_lines(report: &Judgement, step: &Step) -> Vec<String> {
 /// Risks, each with what to do about it.
 pub(super) fn risks<'a>(risks: impl Iterator<Item = &'a Risk>, page: &mut Writer) {
     for risk in risks {
-        page.field("risk", &sentences::risk::line(risk), Some(Paint::Limit));
+        let line = marked(sentences::risk::line(risk), risk.is_accepted());
+        page.field("risk", &line, Some(Paint::Limit));
         page.field("fix", &sentences::risk::remediation(risk), None);
     }
 }

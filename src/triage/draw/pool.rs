@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::findings::{own_findings, work};
+use super::findings::{marked, own_findings, work};
 use super::page::Writer;
 use super::{View, bars, detail};
 use crate::inventory::component::Component;
@@ -45,7 +45,7 @@ pub(super) fn write(view: &View<'_>, pool: &Pool, width: usize, page: &mut Write
             0 => sentences::risk::line(risk),
             _ => sentences::risk::title(risk),
         };
-        page.field("risk", &text, Some(Paint::Limit));
+        page.field("risk", &marked(text, risk.is_accepted()), Some(Paint::Limit));
     }
     match work::for_what_if((view.real, view.base), pool, view.state) {
         Some(Ok(own)) => {
@@ -105,9 +105,11 @@ pub(super) fn why(view: &View<'_>, nodes: &[usize], is_named: bool, page: &mut W
         .partition(|it| matches!(it.evidence, Evidence::Pair(_)));
     others.sort_by_key(|finding| finding.rule.component);
     // A static kube-proxy of the kubelet's minor is upgraded with it, and would only repeat its line.
-    let follows = |row: &NodeRow| {
+    let follows = |row: &NodeRow, proxy: &FindingRow| {
         let is_of_kubelet = |it: &FindingRow| {
-            it.rule.component == Some(Component::Kubelet) && it.nodes.binary_search(&row.name).is_ok()
+            it.rule.component == Some(Component::Kubelet)
+                && it.nodes.binary_search(&row.name).is_ok()
+                && report.is_accepted_on(it, &row.name) == report.is_accepted_on(proxy, &row.name)
         };
         row.pair_distance == Some(0)
             && row.kube_proxy.iter().all(|proxy| proxy.workload.is_none())
@@ -117,31 +119,35 @@ pub(super) fn why(view: &View<'_>, nodes: &[usize], is_named: bool, page: &mut W
         let mut named = rows
             .iter()
             .filter(|row| finding.nodes.binary_search(&row.name).is_ok());
-        finding.rule.component != Some(Component::KubeProxy) || !named.all(|row| follows(row))
+        finding.rule.component != Some(Component::KubeProxy) || !named.all(|row| follows(row, finding))
     });
     let mut lines: Vec<(String, Severity)> = Vec::new();
+    // The line of an accepted finding never stands for one that is not.
+    let (accepted, open): (Vec<_>, Vec<_>) = own.iter().partition(|it| report.is_accepted(it));
     for finding in others {
-        let reasons = sentences::reasons(report, finding, &own, on).into_iter();
-        lines.extend(reasons.map(|reason| (reason, finding.severity)));
+        let is_accepted = report.is_accepted(finding);
+        let alike = if is_accepted { &accepted } else { &open };
+        let reasons = sentences::reasons(report, finding, alike, on).into_iter();
+        lines.extend(reasons.map(|reason| (marked(reason, is_accepted), finding.severity)));
     }
     if report.target.is_none() {
         lines.extend(preview(report, &rows, on).map(|line| (line, Severity::Warning)));
     }
     if pairs.len() <= FEW {
-        lines.extend(
-            pairs
-                .iter()
-                .map(|it| (sentences::title(&it.evidence), it.severity)),
-        );
+        lines.extend(pairs.iter().map(|it| {
+            (
+                marked(sentences::title(&it.evidence), report.is_accepted(it)),
+                it.severity,
+            )
+        }));
     } else {
         let apart = pairs.iter().filter_map(|finding| match &finding.evidence {
             Evidence::Pair(pair) => Some(pair),
             _ => None,
         });
-        lines.push((
-            sentences::pairs_title(&apart.collect::<Vec<_>>(), rows.len()),
-            pairs[0].severity,
-        ));
+        let title = sentences::pairs_title(&apart.collect::<Vec<_>>(), rows.len());
+        let is_accepted = pairs.iter().all(|it| report.is_accepted(it));
+        lines.push((marked(title, is_accepted), pairs[0].severity));
     }
     let below = view.tables.below_patch(nodes);
     if let Some(patch) = view.tables.patch().filter(|_| !below.is_empty()) {
@@ -205,7 +211,8 @@ fn why_of_components(report: &Report, pool: &Pool, page: &mut Writer) -> bool {
             if place == 0 { "why" } else { "" },
             Paint::of_severity(finding.severity),
         );
-        page.field(label, &sentences::title(&finding.evidence), Some(paint));
+        let title = marked(sentences::title(&finding.evidence), report.is_accepted(finding));
+        page.field(label, &title, Some(paint));
     }
     !own.is_empty()
 }

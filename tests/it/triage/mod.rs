@@ -13,4 +13,5 @@ mod recording;
 mod screens;
 mod turns;
 mod updates;
+mod waivers;
 mod walk;
