@@ -2,7 +2,7 @@
 //! refuses the control plane step for it.
 
 use super::last_minor;
-use super::risk::{CgroupSign, Check, Context, Evidence, Found, Needs, Source};
+use super::risk::{CgroupSign, Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
 use crate::inventory::labels::ACK_CGROUP;
 use crate::inventory::os_image::{Release, System};
@@ -11,7 +11,6 @@ use crate::platforms;
 
 pub(super) static CHECK: Check = Check {
     key: "node-image/cgroup-v1",
-    needs: Needs::Upgrade,
     what: "A step takes a kubelet to 1.35 or beyond on a node that uses cgroup v1 (by the label of ACK) or probably \
            does (by its operating system or kernel). On ACK the label already stops the control plane upgrade to 1.35, and \
            on kubeadm a control-plane host whose kubelet runs 1.34.",

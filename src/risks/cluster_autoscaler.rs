@@ -1,11 +1,10 @@
 //! `add-on/cluster-autoscaler`: its minor is too far from that of the control plane.
 
-use super::risk::{Check, Context, Evidence, Found, Mismatch, Needs, Source};
+use super::risk::{Check, Context, Evidence, Found, Mismatch, Source};
 use crate::inventory::apiservers::Apiservers;
 
 pub(super) static CHECK: Check = Check {
     key: "add-on/cluster-autoscaler",
-    needs: Needs::Upgrade,
     what: "cluster-autoscaler in kube-system is newer than the oldest kube-apiserver, or two or more minor versions \
            behind today's control plane or the target.",
     why: "cluster-autoscaler 1.N is made for Kubernetes 1.N. With another one it may stop adding nodes, and drained \

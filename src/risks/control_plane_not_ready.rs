@@ -1,12 +1,11 @@
 //! `control-plane/not-ready`: a control-plane node is NotReady, or a component or a member of etcd does not run.
 
-use super::risk::{Check, Context, Evidence, Found, Needs, Source};
+use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
 use crate::inventory::runs::Down;
 
 pub(super) static CHECK: Check = Check {
     key: "control-plane/not-ready",
-    needs: Needs::Nothing,
     what: "A control-plane or etcd node is NotReady, or the container of a control-plane component or of etcd is not \
            running and ready. On kubeadm and Talos also: a control-plane node has no pod of a component, although another \
            one has, or it has the other two. On kubeadm, also under Cluster API, and on RKE2: a host that should have a \

@@ -1,11 +1,10 @@
 //! `node-runtime/cri-o-minor`: CRI-O runs another minor than the kubelet of its node.
 
-use super::risk::{Check, Context, Evidence, Found, Needs, Source};
+use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::platforms;
 
 pub(super) static CHECK: Check = Check {
     key: "node-runtime/cri-o-minor",
-    needs: Needs::Nothing,
     what: "CRI-O runs another minor version than the kubelet of its node. Not reported where the platform chooses the \
            node's image, as OpenShift and OKD do, or in a node pool of OKE: CRI-O is then a part of that image.",
     why: "CRI-O 1.N is made for Kubernetes 1.N. Nothing enforces that, and upgrading a kubelet does not upgrade CRI-O, \

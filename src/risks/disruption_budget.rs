@@ -2,14 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::risk::{Check, Context, Evidence, Found, Needs, Source};
+use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
 use crate::inventory::extras::{Budget, BudgetOperator};
 use crate::platforms;
 
 pub(super) static CHECK: Check = Check {
     key: "drain/disruption-budget",
-    needs: Needs::Drains,
     what: "A pod on a node that the plan drains has a PodDisruptionBudget that allows no disruption, or has two \
            budgets. Checked on a live cluster with --check-drains, and for -o runbook.",
     why: "The API server refuses to evict the pod. kubectl drain then waits until the budget allows a disruption, and \

@@ -1,13 +1,12 @@
 //! `control-plane/etcd-image-volume`: kOps mounts etcd in a way that the containerd of a host's image may not support.
 
-use super::risk::{Check, Context, Evidence, Found, Needs, Source};
+use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::os_image::{Release, System};
 use crate::inventory::version::Minor;
 use crate::platforms::kops;
 
 pub(super) static CHECK: Check = Check {
     key: "control-plane/etcd-image-volume",
-    needs: Needs::Upgrade,
     what: "On kOps, a step takes the control plane to 1.32 or newer, or to a patch of it, and one of its hosts runs \
            Flatcar or Container-Optimized OS with a containerd older than 2.1.",
     why: "kOps mounts etcd as an image volume, which needs containerd 2.1: from kOps 1.34 on for Kubernetes 1.33 and \

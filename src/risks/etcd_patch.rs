@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::risk::{Check, Context, Evidence, Found, Needs};
+use super::risk::{Check, Context, Evidence, Found};
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{InstanceSource, Node};
@@ -12,7 +12,6 @@ use crate::policy::goal::Running;
 
 pub(super) static CHECK: Check = Check {
     key: "control-plane/etcd-patch",
-    needs: Needs::Upgrade,
     what: "A step of RKE2 or k3s brings the next minor version of etcd, and a server with the role etcd does not run the \
            release that must come first. etcd 3.6 comes with 1.34 and with late patches of 1.33 (reported from \
            1.33.11), and needs v1.33.7+rke2r3 or v1.33.7+k3s3, or the same builds of v1.32.11. etcd 3.7 comes with 1.37, \

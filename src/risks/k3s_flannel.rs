@@ -1,6 +1,6 @@
 //! `node/k3s-flannel`: an agent of k3s stays at a release whose Flannel does not work with the servers.
 
-use super::risk::{Check, Context, Evidence, Found, Needs, Source};
+use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
@@ -8,7 +8,6 @@ use crate::platforms::{Follows, Spec, k3s};
 
 pub(super) static CHECK: Check = Check {
     key: "node/k3s-flannel",
-    needs: Needs::Upgrade,
     what: "A kube-apiserver runs 1.32 or newer, or a step takes it to 1.32, and a k3s agent lacks the fix that came \
            with 1.29.13, 1.30.9 and 1.31.5. Older minor versions have no fix. Not reported if the plan or the platform \
            takes the agent to 1.32 or newer before the servers go further, nor for an excluded node, a rollback or k3d.",

@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-use super::risk::{Check, Context, Evidence, Found, Needs};
+use super::risk::{Check, Context, Evidence, Found};
 use crate::inventory::Node;
 use crate::inventory::os_image::{Release, System};
 use crate::inventory::platform::Platform;
@@ -13,7 +13,6 @@ use crate::platforms::{self, Image, ImageEnd, Spec, karpenter};
 
 pub(super) static CHECK: Check = Check {
     key: "node-image/last-minor",
-    needs: Needs::Upgrade,
     what: "A step takes a node beyond the last minor version of its image: Amazon Linux 2 on EKS (1.32); on AKS Windows \
            Server 2019 (1.32) and 2022 (1.36), and the OS SKUs Ubuntu2204 and AzureLinux3 (1.36) and Ubuntu2404 \
            (1.38); Talos 1.N (Kubernetes 1.N+23; certain for Talos 1.2 to 1.15). For Windows on AKS and for Talos, \

@@ -1,6 +1,6 @@
 //! `node/cordoned`: cordons leave no worker for the pods, today or during a drain.
 
-use super::risk::{Check, Context, Evidence, Found, Needs, NoRoom, Source};
+use super::risk::{Check, Context, Evidence, Found, NoRoom, Source};
 use crate::inventory::Node;
 use crate::inventory::apiservers::Apiservers;
 use crate::plan::steps::StepKind;
@@ -8,7 +8,6 @@ use crate::platforms::Room;
 
 pub(super) static CHECK: Check = Check {
     key: "node/cordoned",
-    needs: Needs::Upgrade,
     what: "Every worker is cordoned; or a step drains a node by hand, and only cordoned workers have room for its pods; or \
            a Linux worker without a taint is cordoned, no step moves it, and no open node has room for its pods. A node \
            has no room if it is NotReady or leaving, differs in being Windows, or has a NoSchedule or NoExecute taint that \

@@ -2,14 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use super::risk::{Check, Context, Evidence, Found, Needs, Source};
+use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
 use crate::inventory::labels::CILIUM_REPLACES_PROXY;
 use crate::inventory::runs::Down;
 
 pub(super) static CHECK: Check = Check {
     key: "node/kube-proxy",
-    needs: Needs::Nothing,
     what: "A kube-proxy on a Ready node is in a crash loop, or cannot pull its image. With --verify also one that \
            is starting, is not ready, or has ended without a replacement, and a Ready node that version-skew/kube-proxy-missing \
            names, unless it has the label of a migration to Cilium. One on a leaving worker is not reported.",

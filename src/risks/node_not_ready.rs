@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::risk::{Check, Context, Evidence, Found, Needs, NotReady, Source};
+use super::risk::{Check, Context, Evidence, Found, NotReady, Source};
 use crate::inventory::component::Component;
 use crate::inventory::version::Version;
 use crate::inventory::{KubeProxy, Node, ProxyUnit, Workload};
@@ -12,7 +12,6 @@ use crate::platforms;
 
 pub(super) static CHECK: Check = Check {
     key: "node/not-ready",
-    needs: Needs::Upgrade,
     what: "A node is NotReady, and a step upgrades it in place, updates a kube-proxy DaemonSet with a pod on it, or waits \
            for its pool without replacing it. Also reported if such an update is under way, if an upgrade that included \
            the node is done, with --verify, if no node is Ready, and before a control plane step of OKE, which refuses it. \

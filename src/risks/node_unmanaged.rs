@@ -1,11 +1,10 @@
 //! `node/unmanaged`: the platform's command fails with a node that runs another operating system.
 
-use super::risk::{Check, Context, Evidence, Found, Needs};
+use super::risk::{Check, Context, Evidence, Found};
 use crate::platforms;
 
 pub(super) static CHECK: Check = Check {
     key: "node/unmanaged",
-    needs: Needs::Upgrade,
     what: "A step upgrades kubelets of Talos, and a node of the cluster runs another operating system. If that is a \
            control-plane node, the control plane step is concerned too.",
     why: "talosctl upgrade-k8s calls the Talos API of every control-plane node, and of every worker unless it has \

@@ -1,13 +1,12 @@
 //! `node/old-iptables-chains`: a kube-proxy is so old that its update would skip the versions that remove its chains.
 
-use super::risk::{Check, Context, Evidence, Found, Needs, Source};
+use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{KubeProxy, Node, ProxyUnit};
 
 pub(super) static CHECK: Check = Check {
     key: "node/old-iptables-chains",
-    needs: Needs::Nothing,
     what: "A kube-proxy runs 1.23 or older under a kube-apiserver of 1.28 or newer. An excluded node counts too, except \
            with --verify. Not reported on Windows, or for a static pod on a node that is upgraded by replacement.",
     why: "kube-proxy 1.23 and older write the iptables chains KUBE-XLB-*, which 1.28 and newer do not remove. When the \

@@ -1,13 +1,12 @@
 //! `control-plane/operator`: a ClusterOperator of OpenShift is Degraded or not Available, or does not allow the upgrade.
 
-use super::risk::{Check, Context, Evidence, Found, Needs, Source};
+use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::Instance;
 use crate::inventory::health::OperatorState;
 use crate::plan::steps::StepKind;
 
 pub(super) static CHECK: Check = Check {
     key: "control-plane/operator",
-    needs: Needs::Upgrade,
     what: "A ClusterOperator of OpenShift is Degraded, or is not Available and not Progressing either, or is not \
            Upgradeable and the target is another minor version. With --verify, also one that is not Available while it is \
            Progressing. Available=Unknown counts as not Available.",

@@ -26,7 +26,6 @@ use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, Spec, Takers};
 #[derive(Debug)]
 pub(crate) struct Check {
     pub(crate) key: &'static str,
-    pub(crate) needs: Needs,
     pub(crate) what: &'static str,
     pub(crate) why: &'static str,
     pub(crate) remedy: &'static str,
@@ -34,20 +33,10 @@ pub(crate) struct Check {
     pub(super) find: fn(&Context<'_>, &mut Found),
 }
 
-/// What a question must include for a check to run in full.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Needs {
-    Nothing,
-    /// A higher minor as the target.
-    Upgrade,
-    /// The disruption budgets, and a step that drains.
-    Drains,
-}
-
 impl Check {
     /// Whether it needs `--check-drains`.
     pub(crate) fn is_about_drains(&self) -> bool {
-        self.needs == Needs::Drains
+        self.key == super::disruption_budget::CHECK.key
     }
 }
 
