@@ -2,9 +2,7 @@
 components:
   parameters:
     allow-incomplete:
-      description: >-
-        Let the gate pass although something required was not assessed; the verdict
-        stays unknown
+      description: Let the gate pass although required data is missing; the verdict stays unknown
       in: query
       name: allow-incomplete
       schema:
@@ -18,7 +16,9 @@ components:
       schema:
         type: boolean
     assume:
-      description: "Check as if these already ran that minor: node/NAME, pool/NAME, a label KEY=VALUE or a component, =MINOR"
+      description: >-
+        Check as if node/NAME, pool/NAME, a label KEY=VALUE or a component already ran
+        that version
       in: query
       name: assume
       schema:
@@ -26,7 +26,7 @@ components:
           type: string
         type: array
     check-drains:
-      description: "Look for disruption budgets that would stop a drain of the plan [default: for a runbook]"
+      description: "Look for PodDisruptionBudgets that would block a planned drain [default: for a runbook]"
       in: query
       name: check-drains
       schema:
@@ -38,7 +38,7 @@ components:
       schema:
         type: string
     details:
-      description: "The full text of each finding, step and gap: numbers, nodes, versions, rule, remedy, source"
+      description: Explain findings, steps and missing data in full, with fixes and sources
       in: query
       name: details
       schema:
@@ -52,7 +52,7 @@ components:
           type: string
         type: array
     fail-on:
-      description: "Exit 2 from this severity on [default: blocker, without a target warning]"
+      description: "Exit 2 at this severity or above [default: blocker; warning without a target]"
       in: query
       name: fail-on
       schema:
@@ -69,8 +69,8 @@ components:
         type: boolean
     fail-on-skip:
       description: >-
-        Exit 2 if the target is more than one minor version above the oldest
-        kube-apiserver
+        Exit 2 if the oldest kube-apiserver needs more than one upgrade to reach the
+        target
       in: query
       name: fail-on-skip
       schema:
@@ -104,7 +104,7 @@ components:
       schema:
         type: boolean
     kubectl-version:
-      description: The version of kubectl, instead of asking the one that runs this plugin
+      description: The version of kubectl, instead of detecting it
       in: query
       name: kubectl-version
       schema:
@@ -124,9 +124,7 @@ components:
       schema:
         type: string
     namespace:
-      description: >-
-        Check the hosted control plane in this namespace, instead of the one in
-        kube-system
+      description: Check the hosted control plane in this namespace instead of kube-system
       in: query
       name: namespace
       schema:
@@ -138,13 +136,13 @@ components:
       schema:
         type: boolean
     no-headers:
-      description: Leave the column headers of table, wide and csv out
+      description: Omit the column headers (table, wide, csv)
       in: query
       name: no-headers
       schema:
         type: boolean
     node-step:
-      description: "How far one node upgrade may go: one minor version, or as far as the policy allows [default: one on k0s and Talos, else max]"
+      description: "How far a node upgrade may go: one minor version, or the policy's limit [default: one on k0s and Talos, else max]"
       in: query
       name: node-step
       schema:
@@ -154,8 +152,8 @@ components:
         type: string
     only:
       description: >-
-        Show only nodes that are out of policy today or on the way, or left of an
-        upgrade, and what concerns their pools; all nodes are checked
+        Like -l, for nodes that are out of policy today or on the way, or that an
+        unfinished upgrade still needs
       in: query
       name: only
       schema:
@@ -181,7 +179,7 @@ components:
         - runbook
         type: string
     policy:
-      description: "The policy: auto detects the platform's limits, upstream ignores them"
+      description: Whose limits apply; auto detects the platform
       in: query
       name: policy
       schema:
@@ -223,9 +221,7 @@ components:
       schema:
         type: boolean
     rollout:
-      description: >-
-        The nodes that this rollout upgrades, by name or pool/NAME. Nodes not listed
-        are reported as left behind
+      description: The nodes to upgrade, by name or pool/NAME; others are reported as left behind
       in: query
       name: rollout
       schema:
@@ -234,20 +230,20 @@ components:
         type: array
     selector:
       description: >-
-        Show only nodes with these labels or of pool/NAME, and what concerns their
-        pools; all nodes are checked
+        Show only nodes with these labels or in pool/NAME, and their pools' findings
+        and steps; all nodes are checked
       in: query
       name: selector
       schema:
         type: string
     server-version:
-      description: "The version of kube-apiserver, instead of asking for it or where a dump does not have it. During an emulation, prefer the output of kubectl version -o json: the emulated version here gives the right verdict, but not the right steps"
+      description: "The version of kube-apiserver, instead of reading it. During an emulation, prefer the output of kubectl version -o json: the emulated version here gives the right verdict, but not the right steps"
       in: query
       name: server-version
       schema:
         type: string
     sort-by:
-      description: "The order of the nodes [default: the worst signs first, then by pool and name]"
+      description: "The order of the nodes [default: worst first, then by pool and name]"
       in: query
       name: sort-by
       schema:
@@ -264,7 +260,7 @@ components:
       schema:
         type: string
     view:
-      description: "Rows of nodes or of pools [default: nodes; on a terminal that they would overfill, those with a problem]"
+      description: "What a row shows [default: nodes; only those with a problem if the terminal is too small]"
       in: query
       name: view
       schema:
@@ -273,7 +269,7 @@ components:
         - pools
         type: string
     whole-pools:
-      description: "Upgrade all nodes of a pool if one of them must be upgraded [default: for node groups of EKS, GKE, AKS, ACK and LKE]"
+      description: "Upgrade a whole pool if one of its nodes needs it [default: for node groups of EKS, GKE, AKS, ACK and LKE]"
       in: query
       name: whole-pools
       schema:

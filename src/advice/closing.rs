@@ -75,8 +75,7 @@ pub(super) fn tasks(
         words: vec![("question", format!("--target {target}{}", request.flags))],
         ..Draft::new(row, Subject::Cluster, to)
     };
-    let mut again = draft(&general::PRINT_AGAIN, &typed);
-    again.notes.extend(cluster.platform.if_interrupted);
+    let again = draft(&general::PRINT_AGAIN, &typed);
     // A command for a whole pool or cluster may have taken the older nodes along. After an emulation only the nodes
     // decide, because its steps move the pods of the control plane.
     let has_older_pods = request.planned == 0

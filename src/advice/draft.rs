@@ -43,6 +43,8 @@ pub(super) struct Draft {
     pub(super) wait: Wait,
     /// What must hold before a block touches its host.
     pub(super) others_run: Wait,
+    /// A checkbox between its previews and the task.
+    pub(super) preparation: Option<&'static Row>,
     /// The hosts of a preview that goes by host; `None` if none of them can show it.
     pub(super) previewed: Option<Hosts>,
 }
@@ -66,7 +68,18 @@ impl Draft {
             uncordons: Uncordons::Always,
             wait: Wait::default(),
             others_run: Wait::default(),
+            preparation: None,
             previewed: None,
+        }
+    }
+
+    /// A task with the same words, before or after this one.
+    pub(super) fn beside(&self, row: &'static Row) -> Self {
+        Self {
+            words: self.words.clone(),
+            newest: self.newest,
+            hosts: self.previewed.clone(),
+            ..Self::new(row, Subject::ControlPlane, self.to)
         }
     }
 

@@ -121,6 +121,8 @@ pub(super) fn on_servers(
         }
         if applies {
             note_refusal(&mut draft, cluster, script, step);
+            draft.preparation = (!script.is_patching).then_some(&kubeadm::SWITCH_REPOSITORY);
+            draft.words.push(("hosts", script.names(cluster, servers)));
         }
         let mut wait = Wait::default();
         if let Some(whole) = whole.take_if(|_| place + 1 == servers.len()) {
@@ -217,6 +219,9 @@ pub(super) fn kubelet_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'st
 
 /// Adds the notes for the row of these nodes, and records what it does to them.
 pub(super) fn node_notes(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
+    if *draft.row == kubeadm::KUBELET && cluster.last_kubeadm != Some(draft.to) {
+        draft.note(kubeadm::NEEDS_REPOSITORY, []);
+    }
     if *draft.row == kubeadm::JOIN {
         // `--lockstep` helps only nodes at the minor of the control plane.
         if cluster.is_level_today(nodes) && !nodes.iter().any(|&node| cluster.is_replaced(node)) {

@@ -5,17 +5,19 @@
 //! `cluster` follows the versions through the steps. `control_plane`, `nodes` and `kube_proxy` choose among the rows of
 //! `platforms` for a step; `kubeadm`, `kubespray`, `etcd`, `k0s`, `talos` and `fargate` have the procedures that need more than a row.
 //! `deadline` gives each pool its own deadline, `selection` names the nodes for a `wait`, and `loops` the `hosts` of a
-//! loop. The result is a `draft`, whose text `access`, `script` and `shell` write.
+//! loop. The result is a `draft`, whose text `access`, `conditions`, `script` and `shell` write.
 //!
-//! `checklist` has the lists before and after the steps, `cordoned` and `cloud_manager` the checkboxes for cordoned hosts
+//! `checklist` has the lists before and after the steps, `checks` their sentences, `cordoned` and `cloud_manager` the checkboxes for cordoned hosts
 //! and for that add-on, `closing` the last check, `quorum` the check of the other control-plane hosts, and `release` the
 //! patch that commands name. `stage` puts everything together.
 
 mod access;
 mod checklist;
+mod checks;
 mod closing;
 mod cloud_manager;
 mod cluster;
+mod conditions;
 mod control_plane;
 mod cordoned;
 mod deadline;

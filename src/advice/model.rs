@@ -8,6 +8,7 @@ use crate::platforms::{Keeps, Purpose, Tested, WayBack};
 
 /// How to carry out a plan on one cluster. Without steps it has only the tasks for cordoned hosts and the closing check.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub struct Advice {
     pub(super) platform: Option<&'static str>,
 
@@ -23,6 +24,8 @@ pub struct Advice {
     pub(crate) older_may_move: bool,
     /// How many of them have a kubelet of an older minor, and not only an older patch or kube-proxy.
     pub(crate) older_kubelets: usize,
+    /// Whether one of them is older only by a kube-proxy.
+    pub(crate) older_proxies: bool,
     /// How many nodes of older minors get their steps only when the control plane has the patch.
     pub(crate) postponed: usize,
     /// Whether a host is cordoned today that the runbook has a checkbox for.
@@ -132,6 +135,7 @@ pub struct StepAdvice {
     pub(super) release: Option<String>,
     pub(super) patch: Option<Patch>,
     pub(super) tasks: Vec<Task>,
+    pub(super) recovery: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -189,9 +193,23 @@ impl StepAdvice {
         &self.tasks
     }
 
-    /// The commands of all its tasks.
+    /// What to do if a task fails. Each entry is a line of Markdown that begins with the symptom.
+    pub fn recovery(&self) -> &[String] {
+        &self.recovery
+    }
+
+    /// The commands of all its tasks, and then its [`recovery`](Self::recovery) as an instruction.
     pub fn commands(&self) -> Vec<Command> {
-        self.tasks.iter().flat_map(Task::commands).collect()
+        let change = self.tasks.iter().find(|task| task.purpose == Purpose::Change);
+        let recovery = change.filter(|_| !self.recovery.is_empty()).map(|task| Command {
+            run: format!("# If this step fails:\n# - {}", self.recovery.join("\n# - ")),
+            source: task.source,
+        });
+        self.tasks
+            .iter()
+            .flat_map(Task::commands)
+            .chain(recovery)
+            .collect()
     }
 }
 
@@ -429,7 +447,7 @@ impl Variable {
     pub(crate) fn context() -> Self {
         Self {
             name: "CONTEXT".to_owned(),
-            meaning: "the kubeconfig context of this cluster".to_owned(),
+            meaning: "this cluster's kubeconfig context".to_owned(),
             unsafe_name: None,
         }
     }

@@ -94,9 +94,11 @@ pub(super) fn protect(
         .notes
         .extend((!draft.others_run.is_empty()).then_some(general::OTHERS_RUN));
     // The block of a host that is down may have no check, but is the first that can fail.
-    draft
-        .notes
-        .extend((cluster.hosts.len() > 1).then_some(general::GONE_FOR_GOOD));
+    if cluster.hosts.len() > 1 {
+        draft.notes.push(general::GONE_FOR_GOOD);
+        let is_down = matches!(before, State::NotReady | State::MayServe);
+        draft.notes.extend(is_down.then_some(general::MAY_BE_LOST));
+    }
 }
 
 /// As it is today, unless a block has brought it back. A worker counts as healthy.

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::{ASKED_CONTEXT, Access};
 use super::cluster::Cluster;
+use super::conditions::Conditions;
 use super::draft::{Draft, Uncordons};
 use super::hosts::Hosts;
 use super::model::{Part, Subject, Task, Variable};
@@ -12,8 +13,8 @@ use super::shell;
 use super::wait::Wait;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
-use crate::plan::steps::Direction;
-use crate::platforms::{Asked, Purpose, Spec, general};
+use crate::plan::steps::{Direction, Plan};
+use crate::platforms::{Asked, Purpose, Row, Spec, general};
 use crate::policy::goal::Goal;
 
 /// The most names in an instruction.
@@ -23,6 +24,15 @@ const NAMES: usize = 10;
 const ANSWER: &str = "$(echo \"$nodes\")";
 
 const OTHERS_RUN: &str = "{others-run}";
+
+/// What the tasks of one step have so far.
+#[derive(Default)]
+pub(super) struct OfStep {
+    said: BTreeSet<String>,
+    /// The checkboxes for its end.
+    pub(super) follow_ups: Vec<Task>,
+    pub(super) recovery: Vec<String>,
+}
 
 #[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub(super) struct Script {
@@ -34,6 +44,7 @@ pub(super) struct Script {
     /// The values of words that the cluster shows.
     shown: BTreeMap<&'static str, String>,
     releases: Releases,
+    conditions: Conditions,
     is_rollback: bool,
     /// Whether the platform restarts the nodes without a drain, because the control plane has one host.
     is_single_host: bool,
@@ -41,8 +52,9 @@ pub(super) struct Script {
     pub(super) is_patching: bool,
     variables: BTreeMap<String, Variable>,
     unsafe_names: BTreeMap<String, String>,
-    /// The caveats that earlier tasks have.
+    /// The lines that earlier tasks have.
     said: BTreeSet<String>,
+    pub(super) of_step: OfStep,
     /// The previews that they have, each with the minor that it is for.
     previewed: BTreeSet<(&'static str, Minor)>,
     /// Whether one of their commands needs a backup of etcd.
@@ -50,7 +62,7 @@ pub(super) struct Script {
 }
 
 impl Script {
-    pub(super) fn new(cluster: &Cluster<'_>, goal: &Goal, access: &Access) -> Self {
+    pub(super) fn new(cluster: &Cluster<'_>, (plan, goal): (&Plan, &Goal), access: &Access) -> Self {
         let (inventory, is_rollback) = (cluster.inventory, cluster.direction == Direction::Down);
         Self {
             platform: cluster.platform,
@@ -58,12 +70,14 @@ impl Script {
             reading_flags: access.reading_flags.clone(),
             shown: access.names(inventory),
             releases: Releases::new(inventory, goal),
+            conditions: Conditions::of(cluster, plan),
             is_rollback,
             is_single_host: cluster.is_single_openshift(),
             is_patching: false,
             variables: BTreeMap::new(),
             unsafe_names: BTreeMap::new(),
             said: BTreeSet::new(),
+            of_step: OfStep::default(),
             previewed: BTreeSet::new(),
             needs_backup: false,
         }
@@ -130,7 +144,7 @@ impl Script {
                 _ => release.to_string(),
             };
         }
-        let meaning = format!("the patch number of the {minor} release that you install: 2 for {minor}.2");
+        let meaning = format!("the patch to install (2 for {minor}.2)");
         format!(
             "{minor}.{}",
             self.variable(format!("PATCH_1_{}", minor.number()), meaning)
@@ -180,46 +194,53 @@ impl Script {
     pub(super) fn task(&mut self, mut draft: Draft) -> Task {
         let precautions = draft.row.precautions;
         self.needs_backup |= precautions.needs_backup;
-        let previews = Vec::from_iter(self.preview(&draft));
+        let mut previews = self.previews(&draft);
+        previews.extend(draft.preparation.map(|row| self.write("", draft.beside(row))));
         self.note_other_patch(&mut draft);
+        if let Some(row) = precautions.follow_up {
+            let task = self.write("", draft.beside(row));
+            if !self.of_step.follow_ups.contains(&task) {
+                self.of_step.follow_ups.push(task);
+            }
+        }
         Task {
             previews,
             ..self.write(precautions.warning, draft)
         }
     }
 
-    /// Its preview, unless an earlier task has that.
-    fn preview(&mut self, draft: &Draft) -> Option<Task> {
+    /// Its previews, unless an earlier task has them.
+    fn previews(&mut self, draft: &Draft) -> Vec<Task> {
         let precautions = draft.row.precautions;
-        let row = precautions
-            .preview
-            .filter(|row| !row.is_by_host() || draft.previewed.is_some())?;
-        let preview = Draft {
-            words: draft.words.clone(),
-            newest: draft.newest,
-            hosts: draft.previewed.clone(),
-            ..Draft::new(row, Subject::ControlPlane, draft.to)
+        if draft.previewed.is_none() && precautions.previews.iter().any(|row| row.is_by_host()) {
+            return Vec::new();
+        }
+        let preview = |row: &&'static Row| {
+            let is_new = self.previewed.insert((row.text, draft.to));
+            is_new.then(|| self.write(precautions.warning, draft.beside(row)))
         };
-        self.previewed
-            .insert((row.text, draft.to))
-            .then(|| self.write(precautions.warning, preview))
+        precautions.previews.iter().filter_map(preview).collect()
     }
 
     fn write(&mut self, warning: &'static str, draft: Draft) -> Task {
         debug_assert_eq!(draft.row.is_by_host(), draft.row.text.contains("{node}"));
-        let own = draft
-            .row
-            .text
-            .lines()
-            .filter(|line| *line != OTHERS_RUN || !draft.others_run.is_empty());
+        let own = draft.row.text.lines();
+        let mut own = own.filter(|line| *line != OTHERS_RUN || !draft.others_run.is_empty());
+        let title = draft.row.has_title().then(|| own.next()).flatten();
         let leading = own.clone().take_while(|line| line.starts_with('#')).count();
         let notes = draft.notes.iter().flat_map(|note| note.lines());
-        let warnings = warning.lines().chain(draft.warning.lines());
+        let warnings = title
+            .into_iter()
+            .chain(warning.lines())
+            .chain(draft.warning.lines());
         let lines = warnings.chain(own.clone().take(leading)).chain(notes);
-        let lines: Vec<&str> = lines
-            .chain(own.skip(leading))
-            .chain(draft.ending.lines())
-            .collect();
+        let lines = lines.chain(own.skip(leading)).chain(draft.ending.lines());
+        let (recovery, lines): (Vec<&str>, Vec<&str>) = lines.partition(|line| line.starts_with("#?"));
+        let uses_ssh = lines.iter().any(|line| line.starts_with("ssh "));
+        for line in uses_ssh.then_some(general::CTRL_C).into_iter().chain(recovery) {
+            let text = self.sentence(line, &draft);
+            self.of_step.recovery.extend(text);
+        }
         let parts = self.parts(&lines, &draft);
         Task {
             subject: draft.subject,
@@ -249,11 +270,17 @@ impl Script {
         parts.collect()
     }
 
-    /// A line of an instruction; `None` for a caveat that an earlier task has.
+    /// A line of Markdown; `None` if its condition does not hold, or if its mark does not let it be said again.
     fn sentence(&mut self, line: &str, draft: &Draft) -> Option<String> {
         let (mark, text) = line.split_once(' ')?;
         let text = self.fill(text, draft, "")?;
-        (mark != "#!" || self.said.insert(text.clone())).then_some(text)
+        let is_new = self.said.insert(text.clone());
+        let is_printed = match mark {
+            "#!" => is_new,
+            "#." | "#?" => self.of_step.said.insert(text.clone()),
+            _ => true,
+        };
+        is_printed.then_some(text)
     }
 
     fn block(&mut self, lines: &[&str], draft: &Draft) -> String {
@@ -422,6 +449,18 @@ impl Script {
             return Some(value.clone());
         }
         let to = draft.to;
+        if let Some((test, rest)) = word.split_once(':') {
+            let (name, text) = rest
+                .split_once('|')
+                .map_or((rest, None), |(name, text)| (name, Some(text)));
+            let holds = match name {
+                "patch" => self.is_patching,
+                _ => self.conditions.holds(name, to),
+            };
+            let is_printed = holds == (test == "if");
+            return (is_printed || text.is_some())
+                .then(|| text.filter(|_| is_printed).unwrap_or_default().to_owned());
+        }
         Some(match word {
             "node" => node.to_owned(),
             "to" if self.typed(draft).is_none() => to.to_string(),
@@ -432,8 +471,8 @@ impl Script {
             }
             "to" | "version" => self.version(to, draft.newest),
             "minor" => to.to_string(),
-            "new-minor" => (!self.is_patching).then(|| to.to_string())?,
-            "new-patch" => self.is_patching.then(|| self.version(to, draft.newest))?,
+            "upgrade" if self.is_rollback => "downgrade".to_owned(),
+            "upgrade" => "upgrade".to_owned(),
             "tag" => match self.releases.to_install(to, None) {
                 Some(release) => release.without_build().released().to_string(),
                 None => self.version(to, None),

@@ -16,6 +16,7 @@ use crate::inventory::{BindingKind, Instance, Inventory, selector};
 use crate::lists::sort_distinct;
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
 use crate::platforms::{self, Back, Follows, Keeps, Offered, Purpose, Reach, Spec, Tested, eks, general};
+use crate::policy::goal::Running;
 use crate::policy::skew_policy::Policy;
 
 /// The advice for `plan`, which was made for `inventory` under `policy`. Each of `ending_images` has the numbers of steps,
@@ -29,7 +30,7 @@ pub(crate) fn advise(
 ) -> Advice {
     let (rest, planned) = (request.rest, request.planned);
     let mut cluster = Cluster::new(inventory, plan.direction, Some(&rest.goal));
-    let mut script = Script::new(&cluster, &rest.goal, access);
+    let mut script = Script::new(&cluster, (plan, &rest.goal), access);
     let way_back = platforms::way_back(inventory);
     let goes_back = plan.direction == Direction::Down
         && rest
@@ -110,8 +111,15 @@ pub(crate) fn advise(
     let has_older_kubelet = |&&node: &&usize| {
         cluster.kubelet(node).is_some_and(|own| own < end) && !cluster.is_carried_to(node, end)
     };
+    let has_only_older_proxy = |node: &usize| {
+        let kubelet = Running::kubelet(cluster.node(*node));
+        let lacks_patch =
+            cluster.is_below_patch(*node, end) && kubelet.is_some_and(|it| cluster.is_below_goal(it.release));
+        !has_older_kubelet(&node) && !lacks_patch
+    };
     let mut advice = Advice {
         older_kubelets: older.iter().filter(has_older_kubelet).count(),
+        older_proxies: older.iter().any(has_only_older_proxy),
         older_may_move: older
             .iter()
             .any(|&node| cluster.upgrader(node).follows == Follows::Maybe)
@@ -228,7 +236,10 @@ fn step_advice(
             advice.tasks = control_plane::component(cluster, script, step);
         }
     }
-    advice.tasks = advice.tasks.into_iter().flat_map(Task::after_previews).collect();
+    let of_step = std::mem::take(&mut script.of_step);
+    let tasks = advice.tasks.into_iter().flat_map(Task::after_previews);
+    advice.tasks = tasks.chain(of_step.follow_ups).collect();
+    advice.recovery = of_step.recovery;
     advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
     advice.etcd_patches = std::mem::take(&mut cluster.etcd_patches);
     advice.by_platform = cluster.count_once(&replaced, step.to);

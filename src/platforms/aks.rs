@@ -3,7 +3,7 @@
 use super::hazards::{Hint, Image, ImageEnd, Source};
 use super::limits::{Limits, kubelet};
 use super::row::Tested::Rehearsal;
-use super::row::{Row, command, instruction};
+use super::row::{Row, Topic, command, instruction};
 use super::spec::{
     Asked, MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack, updates_kube_proxy,
 };
@@ -42,16 +42,25 @@ pub(crate) static SPEC: Spec = Spec {
     upgraders: &[&NODE_POOLS],
     karpenter: &AUTO_PROVISIONING,
     before: &[
-        "# Check that `az` uses the subscription of this cluster, and that `az aks get-upgrades` offers the next version of the control plane, if a step upgrades it.",
-        "# Check that the cluster's version is still supported, or that the cluster has LTS. If not, these steps do not apply: AKS takes it only in one upgrade, pools included, to the oldest supported version. Then plan again.",
-        "# Check that the cluster's upgrade channel is `none`: with any other, AKS rejects an upgrade of only the control plane. Turning a channel off stops its upgrades until you set it again. AKS Automatic always has a channel, so there let it upgrade the cluster, and run only the waits.",
+        (
+            Topic::Tools,
+            "# `az` must use this cluster's subscription.{if:control-plane| `az aks get-upgrades` must offer the control plane's next version.}",
+        ),
+        (
+            Topic::Compatibility,
+            "# The cluster's version must still be supported, or have LTS. If not, these steps do not apply: AKS upgrades it only in one go, pools included, to the oldest supported version. Then plan again.",
+        ),
+        (
+            Topic::Own,
+            "# **Set the upgrade channel to `none`**, which stops its automatic upgrades. With any other, AKS rejects an upgrade of only the control plane. AKS Automatic always has a channel: let it upgrade the cluster, and run only the waits.",
+        ),
     ],
     release_notes: Some(ReleaseNotes {
         of: "AKS",
         url: "https://learn.microsoft.com/azure/aks/supported-kubernetes-versions#aks-components-breaking-changes-by-version",
     }),
     afterwards: &[
-        "# If you turned the upgrade channel off, set it again. AKS then upgrades the older node pools by itself, and the control plane if the channel has a newer version.",
+        "# **Restore the upgrade channel**, if you turned it off. AKS then upgrades older node pools by itself, and the control plane if the channel has a newer version.",
     ],
     picks_image: true,
     image_ends: IMAGE_ENDS,
@@ -207,6 +216,6 @@ static NEW_POOL: Row = instruction(
 pub(crate) static AWAIT_AUTO_PROVISIONING: Row = instruction(
     "https://learn.microsoft.com/azure/aks/node-auto-provisioning",
     "# Node auto-provisioning (Karpenter) replaces these nodes by itself.
-# If they stay, look for a disruption budget or a maintenance window that holds them.
+#? **Auto-provisioned nodes stay.** Look for a disruption budget or a maintenance window that blocks them.
 {wait}",
 );

@@ -1,6 +1,6 @@
 //! Cluster API, which upgrades clusters of other distributions from a management cluster.
 
-use super::row::{Row, instruction};
+use super::row::{Row, Topic, instruction};
 use super::spec::{
     Habits, KubeProxy, Loss, Offered, PoolLabel, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
 };
@@ -28,9 +28,9 @@ pub(crate) static SPEC: Spec = Spec {
     may_be_managed: true,
     // https://github.com/aws/eks-anywhere/blob/main/designs/isolate-cluster-upgrades.md
     before: &[
-        "# If a product such as EKS Anywhere creates the objects of Cluster API, it may overwrite your edits of them. In each step, set the version in that product instead, and run only the waits.
-# On EKS Anywhere, the minor version is `kubernetesVersion` in the cluster's spec.",
-        "# Check that your release of Cluster API supports each minor version on the way to {new-minor}.",
+        (Topic::Owners, "# If a product such as EKS Anywhere creates the Cluster API objects, it may overwrite your edits. Set each version in that product instead, and run only the waits.
+# On EKS Anywhere, that is `kubernetesVersion` in the cluster's spec."),
+        (Topic::Compatibility, "# {unless:patch}Your release of Cluster API must support {if:several-hops|each version up to }{minor}."),
     ],
     control_plane: &UPGRADE,
     notes: &[general::ETCD_3_6, general::ETCD_3_7],
@@ -84,12 +84,13 @@ const UPGRADES: &str = "https://cluster-api.sigs.k8s.io/user/guide/lifecycle/upg
 pub(crate) static UPGRADE: Row = instruction(
     UPGRADES,
     "# In the management cluster, give {control-plane-object} {a-version}.
-# If its machine template names an image, switch to a new template with an image of that version in the same edit.
-# With a ClusterClass, set `spec.topology.version` of the Cluster instead: that also replaces every worker after the control plane. Let them finish, or the next edit is refused.
+# If its machine template names an image, switch to a template with an image of that version in the same edit.
+# With a ClusterClass, set the Cluster's `spec.topology.version` instead. That also replaces every worker after the control plane. Let them finish, or the next edit is refused.
 {wait}",
 );
 
-pub(crate) const NO_SCALE_UP: &str = "# Until the workers run {to} too, a MachineSet with kubeadm bootstrap creates no machine: there is no scale-up and no remediation. `--lockstep` upgrades them after every step.";
+pub(crate) const NO_SCALE_UP: &str = "# Until the workers run {to} too, a MachineSet with kubeadm bootstrap creates no machine: no scale-up, and no remediation.
+#! `--lockstep` upgrades them after every step.";
 
 pub(crate) static UPGRADE_DEPLOYMENT: Row = instruction(
     UPGRADES,
@@ -106,7 +107,5 @@ pub(crate) static UPGRADE_POOL: Row = instruction(
 );
 
 /// <https://github.com/canonical/k8sd/blob/main/pkg/k8sd/app/hooks_join.go>
-pub(crate) const LEVEL_FIRST: &str = "# With Canonical Kubernetes, no control-plane machine of the next minor version joins until all nodes run one version, with the same patch. That is why `--lockstep` is the default here.";
-
-/// From the same source.
-pub(crate) const REFUSES_PATCH: &str = "# By default, Canonical Kubernetes refuses a control-plane machine that differs from the cluster only in its patch, so this rollout would stall. Look up its procedure for a patch before you change the version.";
+pub(crate) const JOINS_ONLY_IF_LEVEL: &str = "# {unless:patch}**Keep all nodes at one version, with the same patch.** Until then, Canonical Kubernetes lets no control plane machine of the next minor version join. That is why `--lockstep` is the default here.
+# {if:patch}**Look up the procedure of Canonical Kubernetes for a patch** before you change the version. By default it refuses a control plane machine that differs from the cluster only in its patch, so this rollout would stall.";

@@ -45,7 +45,7 @@ static NODES: Upgrader = Upgrader {
 pub(crate) static UPGRADE: Row = instruction(
     "https://docs.digitalocean.com/products/kubernetes/how-to/upgrade-cluster/",
     "# Upgrade the cluster to {a-version}, as `doctl kubernetes cluster get-upgrades` lists it, in the form `{minor}.PATCH-do.N`.
-# DOKS offers {new-minor} only from the latest patch of {from}, so that upgrade may have to come first.
+# {unless:patch}DOKS offers {minor} only from the latest patch of {from}, so that upgrade may have to come first.
 # Each upgrade replaces every node.
 {wait}",
 );

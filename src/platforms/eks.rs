@@ -4,10 +4,10 @@ use super::general;
 use super::hazards::{Hint, Image, ImageEnd, Source};
 use super::limits::Limits;
 use super::row::Tested::{Rehearsal, Shell};
-use super::row::{NO_PRECAUTIONS, Precautions, Reach, Row, command, instruction};
+use super::row::{Check, NO_PRECAUTIONS, Precautions, Purpose, Reach, Row, Topic, command, instruction};
 use super::spec::{
-    Asked, EVERY_MINOR, KubeProxy, MANAGED, Offered, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec,
-    Variant, WayBack, undocumented,
+    Asked, KubeProxy, MANAGED, Offered, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack,
+    undocumented,
 };
 use super::upgrader::{AUTOMATIC, BY_HAND, Back, Group, Is, Keeps, Upgrader};
 use crate::inventory::labels::COMPUTE_TYPE;
@@ -24,8 +24,8 @@ const OF_EKSCTL: &str = "alpha.eksctl.io/nodegroup-name";
 
 /// Behind a proxy, the endpoint is not the address in the kubeconfig.
 /// <https://github.com/aws/aws-cli/blob/develop/awscli/examples/eks/describe-cluster.rst>
-const SAME_CLUSTER: &str = "# Check that `aws` uses the account and the region of this cluster. It does not take `AWS_PROFILE` and `AWS_REGION` from the kubeconfig, so check them in each shell.
-# `aws eks describe-cluster --name {cluster}{region} --query cluster.endpoint` shows which cluster it would change.";
+const SAME_CLUSTER: Check = (Topic::Tools, "# In each shell, `aws` must use this cluster's account and region: it does not take `AWS_PROFILE` and `AWS_REGION` from the kubeconfig.
+# `aws eks describe-cluster --name {cluster}{region} --query cluster.endpoint` shows which cluster it would change.");
 
 pub(crate) static SPEC: Spec = Spec {
     variants: &[
@@ -58,16 +58,12 @@ const PLAIN: Spec = Spec {
     ],
     control_plane: &UPGRADE,
     patches_itself: Some(&PATCH),
-    notes: &[(
-        EVERY_MINOR,
-        "# Afterwards update the VPC CNI and CoreDNS to their versions for {to}, if the cluster has them as add-ons. EKS does not do that.",
-    )],
     kube_proxy: KubeProxy::AddOn(&UPDATE_ADD_ON),
     asks: &[Asked { word: "cluster", variable: "CLUSTER", meaning: "the name of the EKS cluster" }],
     upgraders: &[&NODE_GROUPS, &OWN_NODES],
     before: &[
         SAME_CLUSTER,
-        "# Check that the cluster's upgrade insights show no error on the way to {new-minor}, except for the skew of kubelets and kube-proxy, which the steps fix.",
+        (Topic::Compatibility, "# {unless:patch}Fix each error in the cluster's upgrade insights, except kubelet and kube-proxy skew, which the steps fix."),
     ],
     release_notes: Some(ReleaseNotes {
         of: "EKS",
@@ -91,11 +87,13 @@ const PLAIN: Spec = Spec {
     }),
     before_back: &[
         SAME_CLUSTER,
-        "# Check that the cluster was upgraded to its version less than 7 days ago, and not created at it or upgraded at the end of extended support.
-# It must also use no feature of EKS that {to} lacks. Otherwise EKS refuses, after the nodes have gone back.",
-        "# If {to} is in extended support, check that the cluster's upgrade policy is `EXTENDED`; read [the terms](https://docs.aws.amazon.com/eks/latest/userguide/rollback-cluster.html) before you change it.",
-        "# Check that no insight on the rollback has the status ERROR or UNKNOWN, except for the skew of kubelets and kube-proxy, which the steps fix. First downgrade any add-on that does not support {to}.
-aws eks list-insights --cluster-name {cluster} --filter categories=ROLLBACK_READINESS{region}",
+        (Topic::Own, "# **Check that EKS accepts the rollback.** Otherwise it refuses only after you have downgraded the nodes.
+# - The cluster must have been upgraded to its version less than 7 days ago: not created at it, and not upgraded at the end of extended support.
+# - It must use no EKS feature that {to} lacks.
+# - If {to} is in extended support, the cluster's upgrade policy must be `EXTENDED`. Read [the terms](https://docs.aws.amazon.com/eks/latest/userguide/rollback-cluster.html) before you change it.
+# - First downgrade any add-on that does not support {to}.
+# - No insight below may have the status ERROR or UNKNOWN, except kubelet and kube-proxy skew, which the steps fix.
+aws eks list-insights --cluster-name {cluster} --filter categories=ROLLBACK_READINESS{region}"),
     ],
     control_plane_back: &ROLL_BACK,
     ..MANAGED
@@ -162,14 +160,14 @@ pub(crate) static NODE_GROUPS: Upgrader = Upgrader {
     back: Back::By(&UPDATE_NODE_GROUP),
     if_skipping: Some(general::MAY_REFUSE_TO_SKIP),
     if_below: Some(
-        "#! If EKS refuses {to} for a node group, give it the control plane's version, {control-plane}.",
+        "#? **EKS refuses {to} for a node group.** Give it the control plane's version, {control-plane}.",
     ),
     // The API reference of EKS has such a rule, which was lifted in 2023.
     with_control_plane: Some(
-        "#! If EKS refuses because a node group is older than the control plane, plan again with `--lockstep`.",
+        "#? **EKS refuses because a node group is older than the control plane.** Plan again with `--lockstep`.",
     ),
     if_patch: Some(
-        "#! A node group gets the newest AMI for {minor}. First check that [an AMI](https://docs.aws.amazon.com/eks/latest/userguide/eks-linux-ami-versions.html) has kubelet {to}.
+        "#! First check that [an AMI](https://docs.aws.amazon.com/eks/latest/userguide/eks-linux-ami-versions.html) has kubelet {to}: a node group gets the newest one for {minor}.
 #! If none has, plan again with the patch that is offered.",
     ),
     if_labelled: Some(("eks.amazonaws.com/sourceLaunchTemplateId", LAUNCH_TEMPLATE)),
@@ -208,16 +206,28 @@ pub(crate) static FARGATE: Upgrader = Upgrader {
 const NODE_GROUP_UPDATES: &str =
     "https://docs.aws.amazon.com/eks/latest/userguide/update-managed-node-group.html";
 
+const CLUSTER_UPDATES: &str = "https://docs.aws.amazon.com/eks/latest/userguide/update-cluster.html";
+
 const ROLLBACK: &str = "https://docs.aws.amazon.com/eks/latest/userguide/rollback-cluster.html";
 
 // The waiters of `aws` also end before an update begins and after it fails, so they come after ours.
 pub(crate) static UPGRADE: Row = command(
     Rehearsal,
-    "https://docs.aws.amazon.com/eks/latest/userguide/update-cluster.html",
+    CLUSTER_UPDATES,
     "aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait cluster-active --name {cluster}{region}",
-);
+)
+.with(&Precautions {
+    follow_up: Some(&UPDATE_ADD_ONS),
+    ..NO_PRECAUTIONS
+});
+
+static UPDATE_ADD_ONS: Row = instruction(
+    CLUSTER_UPDATES,
+    "# **Update the VPC CNI and CoreDNS** for {minor}, if the cluster has them as add-ons. EKS does not do that.",
+)
+.to(Purpose::Chore);
 
 static PATCH: Row = instruction(
     "https://docs.aws.amazon.com/eks/latest/userguide/platform-versions.html",
@@ -226,52 +236,46 @@ static PATCH: Row = instruction(
 )
 .on(Reach::Nothing);
 
-static WAITER_GIVES_UP: Precautions = Precautions {
-    warning: "#! `aws eks wait nodegroup-active` gives up after 40 minutes, while the update goes on. Then repeat only that line.",
-    ..NO_PRECAUTIONS
-};
-
 pub(crate) static UPDATE_NODE_GROUP: Row = command(
     Rehearsal,
     NODE_GROUP_UPDATES,
     "aws eks update-nodegroup-version --cluster-name {cluster} --nodegroup-name {group} --kubernetes-version {minor}{region}
 {wait}
-aws eks wait nodegroup-active --cluster-name {cluster} --nodegroup-name {group}{region}",
-)
-.with(&WAITER_GIVES_UP);
+aws eks wait nodegroup-active --cluster-name {cluster} --nodegroup-name {group}{region}
+#? **`aws eks wait nodegroup-active` times out after 40 minutes.** The update continues. Repeat only that line.",
+);
 
 static NEW_NODE_GROUP: Row = instruction(
     "https://docs.aws.amazon.com/eks/latest/userguide/al2023.html",
     general::NEW_POOL,
 );
 
-const LAUNCH_TEMPLATE: &str = "# This node group has a launch template. If the template names an AMI, EKS refuses `--kubernetes-version`.
-# Then put an AMI for {to} into a new version of the template, and pass `--launch-template id={label},version=NUMBER` in its place.";
+const LAUNCH_TEMPLATE: &str = "#? **EKS refuses `--kubernetes-version` for `{group}`.** Its launch template names an AMI. Put an AMI for {to} into a new version of the template, and pass `--launch-template id={label},version=NUMBER` instead.";
 
 pub(crate) static REPLACE_NODES: Row = instruction(
     "https://docs.aws.amazon.com/eks/latest/userguide/update-workers.html",
-    "# These nodes have no label of a managed node group. Create nodes from an AMI for {to} with the tool that made them, such as eksctl or Terraform.
+    "# Create nodes from an AMI for {to} with the tool that made these, such as eksctl or Terraform: they have no label of a managed node group.
 # Drain each old node before it is removed.
 {wait}",
 );
 
 pub(crate) static RESTART_ON_FARGATE: Row = instruction(
-    "https://docs.aws.amazon.com/eks/latest/userguide/update-cluster.html",
-    "# A new Fargate pod gets a new node. Restart each workload on these nodes with `kubectl rollout restart`, one at a time, and let its rollout finish.
+    CLUSTER_UPDATES,
+    "# Restart each workload on these nodes with `kubectl rollout restart`, one at a time, and let its rollout finish. A new Fargate pod gets a new node.
 {wait}",
 );
 
 pub(crate) static AWAIT_AUTO_MODE: Row = instruction(
     "https://docs.aws.amazon.com/eks/latest/userguide/auto-upgrade.html",
     "# EKS Auto Mode replaces these nodes by itself.
-# If they stay, look for a disruption budget or a `karpenter.sh/do-not-disrupt` annotation that holds them.
+#? **Auto Mode's nodes stay.** Look for a disruption budget or a `karpenter.sh/do-not-disrupt` annotation that blocks them.
 {wait}",
 );
 
 pub(crate) static UPDATE_ADD_ON: Row = command(
     Rehearsal,
     "https://docs.aws.amazon.com/eks/latest/userguide/managing-kube-proxy.html",
-    "# If kube-proxy is not installed as an EKS add-on, the block stops at once. Then set the DaemonSet's image to the EKS build for {to}, and run only the wait.
+    "#? **`aws eks update-addon` fails, because kube-proxy is not an EKS add-on.** Set the DaemonSet's image to the EKS build for {to}, and run only `kubectl skew wait`.
 aws eks update-addon --cluster-name {cluster} --addon-name kube-proxy --addon-version {add-on} --resolve-conflicts PRESERVE{region}
 {wait}
 aws eks wait addon-active --cluster-name {cluster} --addon-name kube-proxy{region}",
@@ -282,7 +286,7 @@ pub(crate) static ROLL_BACK: Row = command(
     ROLLBACK,
     "# Read the insights again: one with the status ERROR or UNKNOWN blocks the rollback.
 aws eks list-insights --cluster-name {cluster} --filter categories=ROLLBACK_READINESS{region}
-# Then take the control plane back.
+# Then roll back the control plane.
 aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait cluster-active --name {cluster}{region}",
@@ -290,8 +294,8 @@ aws eks wait cluster-active --name {cluster}{region}",
 
 pub(crate) static FARGATE_STOP: Row = instruction(
     ROLLBACK,
-    "# A new Fargate pod gets the version of the control plane, so these nodes can only go back after the control plane.
-# Scale their workloads to zero now, or move them to other nodes. Stopped workloads are down until the end of this step.",
+    "# Scale the Fargate workloads to zero now, or move them to other nodes. Stopped workloads are down until the end of this step.
+# A new Fargate pod gets the control plane's version, so these nodes can only go back after the control plane.",
 );
 
 pub(crate) static FARGATE_START: Row = instruction(
@@ -302,7 +306,7 @@ pub(crate) static FARGATE_START: Row = instruction(
 
 pub(crate) static UPGRADE_ANYWHERE: Row = instruction(
     "https://anywhere.eks.amazonaws.com/docs/clustermgmt/cluster-upgrades/",
-    "# This control plane runs on your own nodes, so `aws eks` does not manage it. Upgrade it to {to} with the tool that installed it.
-# On EKS Anywhere, set `kubernetesVersion` in the cluster's spec to {new-minor}: that also replaces the worker groups without a version of their own.
+    "# Upgrade the control plane to {to} with the tool that installed it. It runs on your own nodes, so `aws eks` does not manage it.
+# {unless:patch}On EKS Anywhere, set `kubernetesVersion` in the cluster's spec to {minor}. That also replaces the worker groups without a version of their own.
 {wait}",
 );

@@ -64,8 +64,9 @@ pub(crate) const POOLS_FOLLOW: &str = "# A worker pool without a version of its 
 pub(crate) static UPGRADE_POOL: Row = instruction(
     "https://gardener.cloud/docs/gardener/shoot-operations/worker_pool_k8s_versions/",
     "# In the Shoot, set `kubernetes.version` of worker pool `{group}` to {a-version}. Change only that field: the pool's kubelet settings are beside it.
-# For {new-minor}, Gardener replaces the pool's nodes and its kube-proxy together.
+# {unless:patch}Gardener replaces the pool's nodes and its kube-proxy together.
 {wait}",
 );
 
-pub(crate) const IN_PLACE: &str = "#! A pool with in-place updates may not skip a minor version: for such a pool plan again with `--node-step one`.";
+pub(crate) const IN_PLACE: &str =
+    "#! If a pool has in-place updates, plan again with `--node-step one`: it may not skip a minor version.";

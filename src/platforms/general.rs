@@ -11,7 +11,7 @@ pub(crate) static UNKNOWN: Spec = Spec {
     notes: &[
         (
             EVERY_MINOR,
-            "#! There is no command here, because the platform was not recognised. `--policy` sets only the limits.",
+            "#! There is no command, because the platform was not recognised. `--policy` sets only the limits.",
         ),
         ETCD_3_6,
         ETCD_3_7,
@@ -34,8 +34,8 @@ pub(super) static WINDOWS_HOSTS: Upgrader = Upgrader {
 /// For platforms whose procedure upgrades some kubelets without a drain.
 pub(super) const RESTARTS_CONTAINERS: (u16, &str) = (
     31,
-    "# A kubelet that goes from 1.30 or older to 1.31 or newer [restarts all containers](https://github.com/kubernetes/kubernetes/issues/129385) on its node.
-# Where a step upgrades such a kubelet without a drain, plan for a short outage of the node's pods, whatever their disruption budgets allow.",
+    "# **Plan for a short outage of pods** wherever a step upgrades a kubelet from 1.30 or older to 1.31 or newer without a drain.
+# The kubelet then [restarts all containers](https://github.com/kubernetes/kubernetes/issues/129385) on its node, whatever their PodDisruptionBudgets allow.",
 );
 
 pub(crate) const RELEASE_NOTES: &str =
@@ -52,49 +52,48 @@ const COMPATIBILITY: &str =
 
 pub(crate) static CONTROL_PLANE: Row = instruction(
     CLUSTER_UPGRADE,
-    "# Upgrade the control plane to {to} with the tool or the provider that installed it.
-# By hand: each kube-apiserver in turn, then kube-controller-manager, kube-scheduler and cloud-controller-manager.
+    "# Upgrade the control plane to {to} with the tool or provider that installed it.
+# If you do it manually, upgrade each kube-apiserver in turn, then kube-controller-manager, kube-scheduler and cloud-controller-manager.
 {wait}",
 );
 
 pub(crate) static COMPONENT: Row = instruction(
     CLUSTER_UPGRADE,
-    "# Bring {component} to {to} with the tool or the provider that installed it, one instance at a time.
+    "# Bring {component} to {to} with the tool or provider that installed it, one instance at a time.
 {wait}",
 );
 
 /// After a step of the control plane that another one follows.
 pub(crate) static CLOUD_MANAGER: Row = instruction(
     CLUSTER_UPGRADE,
-    "# Bring this add-on to its release for {minor} with the tool that installed it, unless this step has done that. The next upgrade of the control plane needs it.
+    "# Unless this step has done so, upgrade it to its release for {minor} with the tool that installed it. The next control plane upgrade needs that.
 {wait}",
 );
 
 /// After the last such step.
 pub(crate) static CLOUD_MANAGER_LAST: Row = instruction(
     CLUSTER_UPGRADE,
-    "# Bring this add-on to its release for {minor} with the tool that installed it, unless this step has done that. If its vendor has none yet, it may stay at {awaited} until the next upgrade.",
+    "# Unless this step has done so, upgrade it to its release for {minor} with the tool that installed it. If its vendor has none yet, it may stay at {awaited} until the next upgrade.",
 );
 
 /// The same, if it would be out of policy where it is.
 pub(crate) static CLOUD_MANAGER_OUT: Row = instruction(
     CLUSTER_UPGRADE,
-    "# Bring this add-on to its release for {minor} with the tool that installed it, unless this step has done that. If its vendor has none yet, bring it to {awaited}, where it may stay until the next upgrade.
+    "# Unless this step has done so, upgrade it to its release for {minor} with the tool that installed it. If its vendor has none yet, bring it to {awaited}, where it may stay until the next upgrade.
 {wait}",
 );
 
 pub(crate) static EMULATION: Row = instruction(
     COMPATIBILITY,
     "# Set `--emulated-version={to}` with the tool that installed the control plane: for each kube-apiserver in turn, then for the other components.
-#! Each restarts for that. A newer binary goes on emulating that version until you raise or remove the flag.
+#! Each one restarts. A newer binary emulates that version until you raise or remove the flag.
 {wait}",
 );
 
 pub(crate) static HOST: Row = command(
     Shell,
     CLUSTER_UPGRADE,
-    "# The block drains one node at a time, and prints `Upgrade NODE now`.
-# Only then, from a second terminal, upgrade that node's kubelet, and a static kube-proxy, to {to} with the tool that installed them.
+    "# Only when the commands have drained a node and print `Upgrade NODE now`, upgrade its kubelet and any static kube-proxy to {to}. Do that from a second terminal, with the tool that installed them.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
 {wait} --fail-on-newer
@@ -103,12 +102,12 @@ kubectl uncordon {node}",
 .on(Reach::DrainedHosts);
 
 /// Follows [`HOST`] for workers, whose unknown upgrader may replace them.
-pub(crate) const OR_REPLACED: &str = "# If your tool or provider replaces nodes, use it in place of the block above, and then run only this one.
+pub(crate) const OR_REPLACED: &str = "# If your tool or provider replaces nodes, use it instead of the commands above, and then run only these.
 {wait}";
 
 /// The same with a rollout list, whose last check refuses a list of names that are gone.
-pub(crate) const OR_REPLACED_IN_ROLLOUT: &str = "# If your tool or provider replaces nodes, use it in place of the block above, and then run only this one.
-# If a node gets a new name, put that name in the rollout list, also for the last check.
+pub(crate) const OR_REPLACED_IN_ROLLOUT: &str = "# If your tool or provider replaces nodes, use it instead of the commands above, and then run only these.
+# Put each new node name in the rollout list, also for the last check.
 {wait}";
 
 pub(crate) const RENAMED_IN_ROLLOUT: &str =
@@ -117,8 +116,8 @@ pub(crate) const RENAMED_IN_ROLLOUT: &str =
 pub(crate) static WINDOWS: Row = command(
     Shell,
     "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-windows-nodes/",
-    "# The block drains one Windows node at a time, and prints `Upgrade NODE now`.
-# Only then, from a second terminal, upgrade that node to {to} in PowerShell: with kubeadm, run `kubeadm upgrade node`, stop the kubelet service, replace `kubelet.exe` and start it.
+    "# Only when the commands have drained a node and print `Upgrade NODE now`, upgrade it to {to} from a second terminal, in PowerShell.
+# With kubeadm: run `kubeadm upgrade node`, stop the kubelet service, replace `kubelet.exe`, and start the service.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
 {wait} --fail-on-newer
@@ -129,24 +128,24 @@ kubectl uncordon {node}",
 /// For a step of [`WINDOWS`] that reaches this minor. <https://github.com/kubernetes/kubernetes/pull/133779>
 pub(crate) const WINDOWS_FLAG: (u16, &str) = (
     35,
-    "# From 1.35 on, a kubelet does not start with `--pod-infra-container-image`. Remove that flag before you start it: with kubeadm, from `kubeadm-flags.env` and from `StartKubelet.ps1`.",
+    "# Before you start the kubelet, remove `--pod-infra-container-image`: 1.35 and later do not start with it. With kubeadm, it is in `kubeadm-flags.env` and `StartKubelet.ps1`.",
 );
 
 /// For a pool whose image ends. Each platform has its own procedure for it.
-pub(super) const NEW_POOL: &str = "# The image of this pool is not built for {to}, so its usual upgrade would fail. Move its nodes to an image that is, and drain each old node before it is removed.
-# If an earlier step has already moved them, upgrade their new pool in the usual way.
+pub(super) const NEW_POOL: &str = "# Move this pool's nodes to an image that is built for {to}: theirs is not, so the usual upgrade would fail. Drain each old node before it is removed.
+# If an earlier step has moved them, upgrade their new pool as usual.
 {wait}";
 
 /// <https://etcd.io/blog/2025/zombie_members_upgrade/>
 pub(super) const ETCD_3_6: (RangeInclusive<u16>, &str) = (
     34..=34,
-    "# If this step takes your own etcd from 3.5 to 3.6, first bring every member that still runs 3.5 to the latest 3.5, and at least to 3.5.26. Otherwise members that were removed long ago can come back, and etcd loses its quorum.",
+    "# {unless:ready-for-etcd-3.6}If this step upgrades your own etcd from 3.5 to 3.6, first upgrade every member that still runs 3.5 to the latest 3.5, at least 3.5.26. Otherwise long-removed members can return, and etcd loses quorum.",
 );
 
 /// <https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/>
 pub(super) const ETCD_3_7: (RangeInclusive<u16>, &str) = (
     37..=37,
-    "# If this step takes your own etcd from 3.6 to 3.7, first bring every member to 3.6.11 or newer. Also replace every `--experimental-` flag that you have set for etcd: 3.7 does not start with one.",
+    "# If this step upgrades your own etcd from 3.6 to 3.7, first {unless:ready-for-etcd-3.7|upgrade every member to 3.6.11 or newer, and }replace each `--experimental-` flag that you have set for etcd. 3.7 does not start with one.",
 );
 
 pub(crate) static DAEMON_SET: Row = command(
@@ -166,64 +165,72 @@ pub(crate) static KUBE_PROXY_IMAGE: Row = instruction(
 pub(crate) static KUBE_PROXY_OF_PLATFORM: Row = instruction(
     SKEW_POLICY,
     "# {platform} manages this kube-proxy and would undo a change of its image.
-# Bring it to {to} through the platform's add-on settings, or ask its support why it stayed behind.
+# Upgrade it to {to} in the platform's add-on settings, or ask its support why it stayed behind.
 {wait}",
 );
 
 /// For something that an earlier command has already moved.
 pub(crate) static ONLY_WAIT: Row = instruction(
     SKEW_POLICY,
-    "# An earlier command has started this upgrade. Only wait for it.
+    "#. An earlier command has started this upgrade. Only wait for it.
 {wait}",
 )
 .on(Reach::Nothing);
 
 pub(crate) static UNFINISHED: Row = instruction(
     SKEW_POLICY,
-    "# {platform} upgrades these nodes with the control plane, so its last upgrade has not finished. Find out there what holds them, and let it finish.
+    "# {platform} upgrades these nodes with the control plane, so its last upgrade has not finished. Find out there what blocks them, and let it finish.
 {wait}",
 );
 
 pub(crate) const ALWAYS_LATEST: &str = "# This upgrade always goes to the version of the control plane, {control-plane}; it cannot stop at {planned}.";
 
 pub(crate) const MAY_REFUSE_TO_SKIP: &str =
-    "#! If {platform} refuses to skip minor versions for any pool, plan again with `--node-step one`.";
+    "#? **{platform} refuses to skip minor versions.** Plan again with `--node-step one`.";
 
 pub(crate) const WHOLE_GROUP: &str = "# This upgrades all of `{group}`, so it also replaces {others} of it.";
 
-pub(crate) const REST_MAY_MOVE: &str = "# This acts on the whole pool, so it may also replace its {rest}, for example to bring the patch or the image up to date.";
+pub(crate) const REST_MAY_MOVE: &str =
+    "# This may also replace the pool's {rest}, for example to update the patch or image.";
 
-pub(crate) const REST_STAYS: &str = "# This checkbox does not touch the pool's {rest}.";
+pub(crate) const REST_STAYS: &str = "# This does not touch the pool's {rest}.";
 
-pub(crate) const DRAIN_MAY_HANG: &str = "#! If a drain repeats `Cannot evict pod`, a PodDisruptionBudget holds it: look for Pending pods and cordoned nodes. A block that you stop leaves its node cordoned, so print the runbook again.";
+pub(crate) const DRAIN_MAY_HANG: &str = "#? **A drain repeats `Cannot evict pod`.** A PodDisruptionBudget blocks it: look for Pending pods and cordoned nodes. If you stop the commands, the node stays cordoned, so print the runbook again.";
 
-pub(crate) const ONLY_WORKER: &str = "#! No other node takes the pods of {workers}: they stop until their node is uncordoned, and a PodDisruptionBudget on them holds the drain.";
+pub(crate) const ONLY_WORKER: &str = "#! No other node takes the pods of {workers}: they stop until their node is uncordoned, and a PodDisruptionBudget on them blocks the drain.";
 
-pub(crate) const OTHERS_RUN: &str = "#! A block for a control-plane host first waits until the other hosts run, excluded ones too. A host shows as down only after a minute or two, so leave that time after you reboot one.";
+pub(crate) const OTHERS_RUN: &str = "#! Each node's commands first wait until the other control plane nodes run{if:excluded|, even excluded ones}. After rebooting one, wait two minutes: a dead node can look Ready that long.";
 
-pub(crate) const GONE_FOR_GOOD: &str = "#! If a host is gone for good, remove its member of etcd and its Node as your platform describes it, and print the runbook again.
-#! If that leaves two members, they have no quorum while one restarts: join a new host after the removal, or expect the API to be away for about a minute in each block that restarts etcd.";
+pub(crate) const MAY_BE_LOST: &str = "# If this node is permanently lost, skip its commands. Remove its etcd member and Node as your platform describes, join a new node, and print the runbook again.";
+
+pub(crate) const GONE_FOR_GOOD: &str = "#! {if:two-members}etcd has only two members, so the API stops for about a minute whenever one restarts.
+#? **A control plane node is permanently lost.** Remove its etcd member and Node as your platform describes, join a new node, and print the runbook again.{unless:over-three-members| With only two members, each etcd restart loses quorum: the API stops for about a minute.}";
+
+/// For every step with `ssh`.
+pub(crate) const CTRL_C: &str =
+    "#? **You pressed Ctrl-C.** An `ssh` command may still run on the node. Let it end.";
 
 pub(crate) const THESE_NODES: &str = "# The nodes are {nodes}.";
 
-pub(crate) const WAIT_MAY_END_EARLY: &str = "# The wait cannot tell these nodes from older ones that stay, so it may end too early. Before you go on, check with `kubectl get nodes` that all of them run {to}.";
+pub(crate) const WAIT_MAY_END_EARLY: &str = "# Before you go on, check with `kubectl get nodes` that all these nodes run {to}. The wait may end too early, because it cannot tell them from older nodes that stay.";
 
 pub(crate) const WAIT_OF_OTHERS: &str =
     "# The wait asks only for {awaited}, because it also selects nodes that stay at that version.";
 
 pub(crate) const STAYS_CORDONED: &str =
-    "# The block does not uncordon a node that is cordoned today: a checkbox below does.";
+    "# The commands do not uncordon a node that is cordoned today: a checkbox below does.";
 
-pub(crate) const UNCORDONS_SCHEDULABLE: &str = "# The block uncordons only the nodes that were schedulable before their drain. The pods of all the others must fit elsewhere.";
+pub(crate) const UNCORDONS_SCHEDULABLE: &str = "# The commands uncordon only the nodes that were schedulable before their drain. The pods of all the others must fit elsewhere.";
 
-pub(crate) const LEAVES_CORDONED: &str = "# The block does not uncordon a node that is cordoned today and marked for removal. If the node is to stay, uncordon it yourself afterwards.";
+pub(crate) const LEAVES_CORDONED: &str = "# The commands do not uncordon a node that is cordoned today and marked for removal. To keep the node, uncordon it yourself afterwards.";
 
 const DRAINS: &str = "https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/";
 
 pub(crate) static UNCORDON: Row = command(
     Shell,
     DRAINS,
-    "# Node `{host}` is cordoned, as after an interrupted block, and takes no new pods. Uncordon it, unless you cordoned it for another reason. The block first waits until it is Ready.
+    "# **Uncordon `{host}`.**
+# It is cordoned, as after an interrupted drain, and takes no new pods. Skip this if you cordoned it for another reason. The commands first wait until it is Ready.
 {wait}
 kubectl uncordon {node}",
 )
@@ -233,14 +240,16 @@ kubectl uncordon {node}",
 /// No wait holds for a node whose version was not read.
 pub(crate) static UNCORDON_UNREAD: Row = instruction(
     DRAINS,
-    "# Node `{host}` is cordoned, and takes no new pods. When it is Ready, run `kubectl uncordon` for it, unless you cordoned it for another reason.",
+    "# **Uncordon `{host}`.**
+# It is cordoned, and takes no new pods. When it is Ready, run `kubectl uncordon` for it, unless you cordoned it for another reason.",
 )
 .to(Purpose::Uncordon);
 
 pub(crate) static UNCORDON_MANY: Row = command(
     Shell,
     DRAINS,
-    "# Many nodes are cordoned, and take no new pods. This lists them. Run `kubectl uncordon` for each that is Ready, unless you cordoned it for another reason.
+    "# **Uncordon nodes.**
+# Many nodes are cordoned, and take no new pods. This lists them. Run `kubectl uncordon` for each that is Ready, unless you cordoned it for another reason.
 kubectl get nodes --field-selector spec.unschedulable=true",
 )
 .to(Purpose::Uncordon);
@@ -249,15 +258,17 @@ pub(crate) const BUT_NOT_TOO_NEW: &str = "# Leave out the workers whose kubelet 
 
 pub(crate) static CORDON_TOO_NEW: Row = instruction(
     SKEW_POLICY,
-    "# These workers have a newer kubelet than the oldest kube-apiserver, so pods may not start there, even on a Ready node: {nodes}.
-# Cordon each or leave it cordoned, also if a drain needs room, unless all workers are too new or you know that new pods start there. If you cordon one now, print the runbook again.
-# Uncordon each when it is no longer too new, unless you cordoned it for another reason.",
+    "# **Cordon the workers that are too new**: {nodes}. Their kubelet is newer than the oldest kube-apiserver, so pods may not start there, even on a Ready node.
+# - Keep each cordoned, even if a drain needs the capacity, unless all workers are too new or you know that new pods start there.
+# - If you cordon one now, print the runbook again.
+# - Uncordon each when it is no longer too new, unless you cordoned it for another reason.",
 );
 
 /// It says when, because the full screen shows it beside the command of its step.
 pub(crate) static NO_LONGER_TOO_NEW: Row = instruction(
     SKEW_POLICY,
-    "# Once every kube-apiserver runs {minor}{unemulated}, workers with that kubelet are no longer too new: {nodes}.
+    "# **Uncordon nodes.**
+# Once every kube-apiserver runs {minor}{unemulated}, workers with that kubelet are no longer too new: {nodes}.
 # Then uncordon each that is Ready, unless you cordoned it for another reason.",
 )
 .to(Purpose::Uncordon);
@@ -267,7 +278,7 @@ pub(crate) const NOT_READY: &str =
 
 pub(crate) static NODES_BACK: Row = instruction(
     SKEW_POLICY,
-    "# Take these nodes back to {to}, one at a time: drain a node, then replace it by one with kubelet {to}.
+    "# Downgrade these nodes one at a time: drain a node, then replace it with one that has kubelet {to}.
 {wait}",
 );
 
@@ -281,7 +292,7 @@ pub(crate) static CONTROL_PLANE_NODE_BACK: Row = instruction(
 pub(crate) static CONTROL_PLANE_BACK: Row = instruction(
     COMPATIBILITY,
     "# Set each kube-apiserver back to {to} with the tool that installed it, one at a time. Leave etcd as it is.
-# Kubernetes documents no downgrade, so try this on a copy of the cluster first.
+# Try this on a copy of the cluster first: Kubernetes documents no downgrade.
 {wait}",
 );
 
@@ -299,7 +310,7 @@ pub(crate) static GOES_ON: Row = instruction(
 /// In place of a command that sets the version of the whole cluster.
 pub(crate) static OLDER_SERVERS: Row = instruction(
     SKEW_POLICY,
-    "# A part of the control plane is newer than {minor}, and the command of {platform} for the whole cluster would take it back. Upgrade only the older control-plane hosts to {to}, each by itself.
+    "# Upgrade only the older control plane nodes to {to}, each by itself. The command of {platform} for the whole cluster would downgrade the part that is newer than {minor}.
 {wait}",
 );
 
@@ -315,23 +326,23 @@ pub(crate) const NO_PRE_RELEASE: &str = "# This installs the release {tag}, and 
 /// In place of a command that would lower the build of one node, or take the others above the control plane's.
 pub(crate) static ABOVE_CONTROL_PLANE: Row = instruction(
     SKEW_POLICY,
-    "# A node of this pool is newer than the control plane, and a pool has only one version. Plan again with `--target {version}`, which upgrades the control plane first.
+    "# Plan again with `--target {version}`, which upgrades the control plane first. A node of this pool is newer than the control plane, and a pool has only one version.
 {wait}",
 );
 
-pub(crate) const HIGHER_PATCH: &str = "# This installs {version} and not {typed}, because it would otherwise take back what runs {version} already.";
+pub(crate) const HIGHER_PATCH: &str =
+    "# This installs {version}, because {typed} would downgrade what runs {version} already.";
 
 pub(crate) static PRINT_AGAIN: Row = command(
     Shell,
     CLUSTER_UPGRADE,
-    "# If a block stops or is interrupted, repair the cause and print this runbook again. It lists what is left.
-kubectl skew {question} --allow-reached -o runbook",
+    "kubectl skew {question} --allow-reached -o runbook",
 );
 
 pub(crate) static GO_ON: Row = command(
     Shell,
     CLUSTER_UPGRADE,
-    "# **Verify the patch, and go on.** Nodes of older minor versions are not in this plan. The block waits for all that was patched, and then prints the runbook again for them.
+    "# **Verify the patch, and go on.** This waits for all that was patched. It then prints the runbook again, for the nodes of older minor versions that this plan leaves out.
 {wait}
 kubectl skew {question} --allow-reached -o runbook",
 );
@@ -339,8 +350,8 @@ kubectl skew {question} --allow-reached -o runbook",
 pub(crate) static VERIFY: Row = command(
     Shell,
     CLUSTER_UPGRADE,
-    "# **Verify the whole cluster.** The block checks that no step is left, and that the nodes, the control plane and kube-proxy run.
-# It does not check workloads, or add-ons such as CoreDNS and the CNI, so look at them afterwards.
+    "# **Verify the whole cluster.** This checks that no step is left, and that nodes, control plane and kube-proxy run.
+# Check workloads and add-ons (CoreDNS, CNI) yourself.
 {wait}
 kubectl skew {question} --verify",
 )

@@ -3,7 +3,7 @@
 use super::hazards::{Hint, Source};
 use super::limits::{Limits, kubelet};
 use super::row::Tested::Rehearsal;
-use super::row::{Row, command, instruction};
+use super::row::{Row, Topic, command, instruction};
 use super::spec::{Asked, MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
 use super::upgrader::{AUTOMATIC, BY_HAND, Back, Follows, Group, Is, Upgrader};
 
@@ -38,9 +38,8 @@ pub(crate) static SPEC: Spec = Spec {
     ],
     upgraders: &[&AUTOPILOT, &NODE_POOLS],
     before: &[
-        "# Check that the cluster's release channel offers the version of each step: see its `validVersions` below.
-# Otherwise GKE refuses a step on the way to {new-minor}, and the earlier ones are final.
-gcloud container get-server-config --project {project} --location {location}",
+        (Topic::Compatibility, "# Below, the `validVersions` of the cluster's release channel must have the version of each step.{if:several-hops| Otherwise GKE refuses a step, and the earlier ones are final.}
+gcloud container get-server-config --project {project} --location {location}"),
     ],
     release_notes: Some(ReleaseNotes {
         of: "GKE",
@@ -87,11 +86,17 @@ static NODE_POOLS: Upgrader = Upgrader {
     to_control_plane: Some(&POOL_TO_CONTROL_PLANE),
     back: Back::By(&POOL_BACK),
     before: &[
-        "# Check that a maintenance exclusion with the scope `no_minor_or_node_upgrades` keeps GKE from upgrading node pools between the steps.",
-        "# Check that no workload counts on a disruption budget to hold an upgrade: GKE waits 60 minutes for it, and then deletes the pods.",
+        (
+            Topic::Owners,
+            "# Use a maintenance exclusion with the scope `no_minor_or_node_upgrades`, or GKE may upgrade node pools between the steps.",
+        ),
+        (
+            Topic::Drains,
+            "# Do not rely on a PodDisruptionBudget to block an upgrade: after 60 minutes, GKE deletes the pods.",
+        ),
     ],
     afterwards: &[
-        "# If you added a maintenance exclusion for this upgrade, remove it. Keep a standing one: without it GKE may upgrade the node pools, and take the control plane to the next minor version.",
+        "# **Remove the maintenance exclusion**, if you added it for this upgrade. Keep a standing one: without it GKE may upgrade the node pools, and the control plane to the next minor version.",
     ],
     ..BY_HAND
 };
@@ -105,7 +110,7 @@ pub(crate) static AUTOPILOT: Upgrader = Upgrader {
     upgrade: &AWAIT_AUTOPILOT,
     hours: 7 * 24,
     with_control_plane: Some(
-        "# Autopilot upgrades the nodes later, by its own schedule. That can take days, so this step does not wait for them.",
+        "# Autopilot upgrades the nodes later. That can take days, so this step does not wait for them.",
     ),
     ..AUTOMATIC
 };
@@ -122,7 +127,7 @@ pub(crate) static UPGRADE: Row = command(
 {wait}",
 );
 
-pub(crate) const SOAK: &str = "#! To keep a way back, use GKE's two-step upgrade with a soak time (`--control-plane-soak-duration`), and complete it before the wait.";
+pub(crate) const SOAK: &str = "#! This is final unless you use GKE's two-step upgrade with a soak time (`--control-plane-soak-duration`). Complete that before the wait.";
 
 pub(crate) static COMPLETE: Row = instruction(
     UPGRADES,
@@ -142,14 +147,15 @@ pub(crate) static UPGRADE_POOL: Row = command(
 static POOL_TO_CONTROL_PLANE: Row = command(
     Rehearsal,
     UPGRADES,
-    "#! Without a version, a pool gets exactly the version of the control plane, which must be {to} by now.
+    "#! The control plane must run {to} by now: without a version, a pool gets exactly its version.
 gcloud container clusters upgrade {cluster} --project {project} --location {location} --node-pool {group} --timeout 86400
 {wait}",
 );
 
 pub(crate) static AWAIT_AUTOPILOT: Row = instruction(
     UPGRADES,
-    "# GKE Autopilot upgrades its nodes by itself, in the cluster's maintenance windows, so only wait. That can take days. If they stay, look for a maintenance exclusion.
+    "# Only wait: Autopilot upgrades its nodes in the cluster's maintenance windows, which can take days.
+#? **Autopilot's nodes stay.** Look for a maintenance exclusion.
 {wait}",
 );
 

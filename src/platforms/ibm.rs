@@ -97,7 +97,7 @@ const ROKS_UPDATE: &str = "https://cloud.ibm.com/docs/openshift?topic=openshift-
 
 pub(crate) static IKS_MASTER: Row = instruction(
     IKS_UPDATE,
-    "# IBM installs patches such as {new-patch} on the master by itself, over several days. Update it by hand only if you do not want to wait for that, or if IBM skips this patch or this cluster.
+    "# {if:patch}IBM installs patches such as {version} on the master by itself, over several days. Update it manually only if you do not want to wait, or if IBM skips this patch or this cluster.
 # Update the master to {to} with `ibmcloud ks cluster master update`, and wait until its status is Ready.
 {wait}",
 );
@@ -111,7 +111,7 @@ pub(crate) static IKS_POOL: Row = instruction(
 
 pub(crate) static ROKS_MASTER: Row = instruction(
     ROKS_UPDATE,
-    "# IBM installs patches such as {new-patch} on the master by itself, over several days. Update it by hand only if you do not want to wait for that, or if IBM skips this patch or this cluster.
+    "# {if:patch}IBM installs patches such as {version} on the master by itself, over several days. Update it manually only if you do not want to wait, or if IBM skips this patch or this cluster.
 # Update the master to the OpenShift release with Kubernetes {to}, with `ibmcloud oc cluster master update`, and wait until its status is Ready.
 {wait}",
 );

@@ -56,10 +56,10 @@ pub(crate) static SPEC: Spec = Spec {
     ..SELF_MANAGED
 };
 
-const CONTAINERD_2: &str = "# Check that no node has `version = 2` or the table `io.containerd.grpc.v1.cri` in a file `/etc/k0s/containerd.d/*.toml`: with either, k0s 1.36 does not start there.
-# With such files, upgrade to 1.36 by hand, and convert each node's files to [the new form](https://docs.k0sproject.io/stable/runtime/#k0s-managed-dynamic-runtime-configuration) while k0s is stopped on it. Do not convert them earlier: 1.35 ignores the new form.";
+const CONTAINERD_2: &str = "# **Check containerd's configuration.** k0s 1.36 does not start on a node with `version = 2` or the table `io.containerd.grpc.v1.cri` in a file `/etc/k0s/containerd.d/*.toml`.
+# With such files, upgrade to 1.36 manually, and convert each node's files to [the new form](https://docs.k0sproject.io/stable/runtime/#k0s-managed-dynamic-runtime-configuration) while k0s is stopped on it. Do not convert them earlier: 1.35 ignores the new form.";
 
-const DUAL_STACK: &str = "# If the cluster is dual-stack, first set `cluster-cidr` in `spec.controllerManager.extraArgs` to both pod ranges, in the order of the nodes' `spec.podCIDRs`.
+const DUAL_STACK: &str = "# **If the cluster is dual-stack**, set `cluster-cidr` in `spec.controllerManager.extraArgs` to both pod ranges, in the order of the nodes' `spec.podCIDRs`.
 # Set it in each controller's configuration, and in `spec.k0s.config` if you use k0sctl. With dynamic configuration, set it in the ClusterConfig.
 # Otherwise kube-controller-manager may not start with k0s 1.36, unless your release has fixed [this issue](https://github.com/k0sproject/k0s/issues/7927).";
 
@@ -101,16 +101,17 @@ static NODES: Upgrader = Upgrader {
 const UPGRADES: &str = "https://docs.k0sproject.io/stable/upgrade/";
 
 static APPLIES_CONFIGURATION: Precautions = Precautions {
-    warning: "#! `k0sctl apply` also overwrites the controllers' configuration with `spec.k0s.config`, reinstalls hosts whose flags differ, installs hosts without k0s, and resets those marked `reset`.",
-    preview: Some(&DRY_RUN),
+    warning: "#! `k0sctl apply` overwrites the controllers' configuration with `spec.k0s.config`, reinstalls hosts whose flags differ, installs hosts without k0s, and resets those marked `reset`.",
+    previews: &[&DRY_RUN],
     ..AFTER_BACKUP
 };
 
 static DRY_RUN: Row = command(
     Shell,
     UPGRADES,
-    "# In your k0sctl configuration, set `spec.k0s.version` to {a-release}.
-# Look for changes other than the version, and bring the configuration up to date first.
+    "# **Check what k0sctl will change.**
+# In your k0sctl configuration, set `spec.k0s.version` to {a-release}.
+# This upgrades nothing. If it shows other changes, update that configuration first.
 k0sctl apply --config {k0sctl-config} --dry-run",
 )
 .preview();
@@ -118,12 +119,12 @@ k0sctl apply --config {k0sctl-config} --dry-run",
 pub(crate) static APPLY: Row = command(
     Shell,
     UPGRADES,
-    "# With `spec.k0s.version` at {a-release}, k0sctl upgrades every controller and then every worker in its file.
-#! It drains the workers, but not a controller that is also a worker.
-#! Its drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain`: a drain then fails at such a pod, including k0s's own metrics-server. That needs k0sctl 0.27.1 or newer. Autopilot always deletes such data and pods.
-#! By default k0sctl's drain also fails after five minutes. After a failed drain, k0sctl upgrades that worker undrained, and only then stops with an error.
-#! If `spec.images.kubeproxy` in the k0s configuration pins an image, kube-proxy stays behind and the wait does not end: see [the images of k0s](https://docs.k0sproject.io/stable/configuration/#specimages).
-# Without k0sctl, use Autopilot, or go by hand, one controller at a time and then the workers (drain, `k0s stop`, replace the binary, `k0s start`, uncordon). Then run only the wait.
+    "# With `spec.k0s.version` at {a-release}, k0sctl upgrades every controller, then every worker in its file.
+#! It drains workers, but not a controller that is also a worker:
+#! - A drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain` (k0sctl 0.27.1 or newer). A drain then fails at such pods, including k0s's metrics-server.
+#! - By default a drain fails after five minutes. After any failed drain, k0sctl upgrades that worker undrained, and only then stops with an error.
+#? **kube-proxy stays behind, and the wait does not end.** Check whether `spec.images.kubeproxy` in the k0s configuration [pins an image](https://docs.k0sproject.io/stable/configuration/#specimages).
+#! Without k0sctl, upgrade manually, one controller at a time and then the workers: drain, `k0s stop`, replace the binary, `k0s start`, uncordon. Then run only the wait. Autopilot also works, but always deletes `emptyDir` data and pods without a controller.
 k0sctl apply --config {k0sctl-config}
 {wait}",
 )
@@ -133,9 +134,9 @@ k0sctl apply --config {k0sctl-config}
 static STRANDED: Row = command(
     Shell,
     UPGRADES,
-    "#! Do not use k0sctl for this step: it can give a worker only the version of the controllers, and a worker of k0s should not skip a minor version.
-# The block drains one node at a time, and prints `Upgrade NODE now`.
-# Only then, from a second terminal, run `sudo k0s stop` on that node, replace the k0s binary by {a-release}, and run `sudo k0s start`.
+    "#! Do not use k0sctl for this step: it installs only the controllers' version, and a k0s worker should not skip a minor version.
+# Only when the commands have drained a node and print `Upgrade NODE now`, upgrade it from a second terminal.
+# Run `sudo k0s stop` there, replace the k0s binary with {a-release}, and run `sudo k0s start`.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
 {wait} --fail-on-newer
@@ -153,11 +154,11 @@ pub(crate) static UNPIN: Row = instruction(
 pub(crate) const LEFT_OUT: &str = "#! An earlier upgrade has not reached {hosts}. Make sure that your k0sctl configuration lists every controller and worker.";
 
 /// In action/apply.go, `UpgradeWorkers` follows `UpgradeControllers` without a pause.
-pub(crate) const DRAINS_AT_ONCE: &str = "# k0sctl drains the other workers as soon as all controllers run {minor}. If their pods need the room, uncordon the following nodes at that moment, from a second terminal: {too-new}.
+pub(crate) const DRAINS_AT_ONCE: &str = "# k0sctl drains the other workers as soon as all controllers run {minor}. If their pods need the capacity, uncordon these nodes at that moment, from a second terminal: {too-new}.
 # Leave out each that is not Ready, or that you cordoned for another reason than its version.";
 
-pub(crate) const SKIPS: &str = "# `k0sctl apply` would make {skipping} skip a minor version, which a worker of k0s should not do.
-# First take each worker below {previous} by hand through every minor version in between that the controllers have run. Leave out a version for which `kube-system` has no ConfigMap such as {config-maps}: the worker would not start.";
+pub(crate) const SKIPS: &str = "# `k0sctl apply` would make {skipping} skip a minor version, which a k0s worker should not do.
+# First upgrade each worker below {previous} manually, through every minor version in between that the controllers have run. Leave out a version for which `kube-system` has no ConfigMap such as {config-maps}: the worker would not start.";
 
 /// For a worker's step to a minor below the controllers', also on Windows.
 /// See pkg/component/worker/config/loader.go in github.com/k0sproject/k0s.

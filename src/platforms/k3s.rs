@@ -66,14 +66,14 @@ pub(super) const PLAIN: Spec = Spec {
 
 pub(super) const TRAEFIK: (u16, &str) = (
     32,
-    "# k3s 1.32 takes its packaged Traefik from v2 to v3. Routes in the API group `traefik.containo.us`, or with rules in the syntax of v2, can then stop working.
-# Unless that Traefik is disabled, [prepare the migration](https://docs.k3s.io/upgrades) first.",
+    "# **Prepare for Traefik v3**, unless the packaged Traefik is disabled. k3s 1.32 [upgrades it from v2](https://docs.k3s.io/upgrades).
+# Routes in the API group `traefik.containo.us`, or with rules in v2 syntax, can then stop working.",
 );
 
 /// An agent chooses the identity of its Flannel only when it starts: <https://github.com/k3s-io/k3s/pull/11569>.
 const FLANNEL: (u16, &str) = (
     32,
-    "# With k3s's Flannel, upgrade any agents as soon as all servers run 1.32. Until then, even an agent with the latest patch can miss the routes to new nodes.
+    "# **With k3s's Flannel, upgrade the agents as soon as all servers run 1.32.** Until then, even an agent with the latest patch can miss the routes to new nodes.
 # If the steps below leave agents behind at that point, first plan with `--target 1.32 --finish-nodes`.",
 );
 
@@ -124,7 +124,8 @@ const UPGRADES: &str = "https://docs.k3s.io/upgrades/manual";
 pub(crate) static SERVER: Row = command(
     Shell,
     UPGRADES,
-    "# On this node, replace the k3s binary by {a-release}. Do not run the installer again: it drops the options that it is not given.
+    "#. Do not rerun the installer: it drops every option that you omit.
+# Replace this node's k3s binary with {a-release}.
 ssh {node} sudo systemctl restart k3s
 {wait} --fail-on-newer",
 )
@@ -134,7 +135,8 @@ ssh {node} sudo systemctl restart k3s
 pub(crate) static AGENT: Row = command(
     Shell,
     UPGRADES,
-    "# On each node, replace the k3s binary by the servers' release of {to}. Do not run the installer again: it drops the options that it is not given.
+    "#. Do not rerun the installer: it drops every option that you omit.
+# Replace each node's k3s binary with the servers' release of {to}.
 kubectl drain {node} --ignore-daemonsets
 ssh {node} sudo systemctl restart k3s-agent
 {wait} --fail-on-newer

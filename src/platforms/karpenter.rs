@@ -1,6 +1,6 @@
 //! Karpenter, which makes nodes on several platforms.
 
-use super::row::{Row, instruction};
+use super::row::{Row, Topic, instruction};
 use super::spec::PoolLabel;
 use super::upgrader::{BY_HAND, Back, Follows, Is, Owner, Upgrader};
 use crate::inventory::Node;
@@ -27,37 +27,39 @@ pub(crate) static NODES: Upgrader = Upgrader {
     back: Back::By(&DRIFT_BACK),
     with_control_plane: Some(MAY_FOLLOW),
     as_add_on: Some(
-        "# Check the same for [your release of Karpenter](https://karpenter.sh/docs/upgrading/compatibility/).",
+        "# Also check [your release of Karpenter](https://karpenter.sh/docs/upgrading/compatibility/).",
     ),
     if_patch: Some(
-        "#! A patch of the control plane changes no image. Raise a pinned alias to a release that has kubelet {to}; `@latest` takes that when it appears. Karpenter then begins at once to replace the nodes of every pool with that class.",
+        "#! Raise a pinned alias to a release with kubelet {to}: a control plane patch changes no image. `@latest` takes that release when it appears. Karpenter then immediately starts to replace the nodes of every pool with that class.",
     ),
-    before: &[
-        "# Check that each [pinned alias](https://karpenter.sh/docs/tasks/managing-amis/) in Karpenter's node classes names a release that is built for every minor version on the way to {new-minor}. Otherwise Karpenter finds no image, and adds no node. Raising a pin begins at once to replace the nodes of that class, so check the disruption budgets below first. The new pin can stay.",
-    ],
-    before_back: &[
-        "# Keep Karpenter itself running, because it replaces its nodes in the steps below. Pause only the other tools that create nodes.",
-    ],
+    before: &[(
+        Topic::Compatibility,
+        "# {unless:patch}Each [pinned alias](https://karpenter.sh/docs/tasks/managing-amis/) in Karpenter's node classes must name a release that is built for {if:several-hops|every minor version up to }{minor}. Otherwise Karpenter finds no image, and adds no node. When you raise a pin, Karpenter immediately starts to replace the nodes of that class, so do the drain checks below first. The new pin can stay.",
+    )],
+    before_back: &[(
+        Topic::Own,
+        "# **Keep Karpenter running**: it replaces its nodes in the steps below. Pause only the other tools that create nodes.",
+    )],
     afterwards_back: &[
-        "# If you selected a fixed image in a node class of Karpenter for this rollback, put its alias back, or its nodes will miss the next upgrade. If the alias selects another image, Karpenter replaces them again at once.",
+        "# **Restore Karpenter's alias** in each node class that you gave a fixed image for this rollback, or its nodes will miss the next upgrade. If the alias selects another image, Karpenter replaces them again at once.",
     ],
     ..BY_HAND
 };
 
 pub(crate) static DRIFT: Row = instruction(
     "https://karpenter.sh/docs/concepts/disruption/#drift",
-    "# Karpenter manages this pool. It replaces the nodes by itself when their node class selects another image.
-# An alias selects an image for the control plane's minor version. If the class names a fixed image, point it at one for {to}.
-#! If they stay, look for a disruption budget or a `karpenter.sh/do-not-disrupt` annotation that holds them.
+    "# Karpenter replaces these nodes by itself when their node class selects another image.
+# If the class names a fixed image, point it at one for {to}. An alias follows the control plane's minor version.
+#? **Karpenter's nodes stay.** Look for a disruption budget or a `karpenter.sh/do-not-disrupt` annotation that blocks them.
 {wait}",
 );
 
 static DRIFT_BACK: Row = instruction(
     "https://karpenter.sh/docs/tasks/managing-amis/",
-    "# Karpenter manages this pool. In its node class, select an image for {to} by its id or its name: an alias always follows the control plane.
-# Karpenter then replaces the nodes of every pool with that class. A checkbox after the last step takes this back.
-#! If they stay, look for a disruption budget or a `karpenter.sh/do-not-disrupt` annotation that holds them.
+    "# In this pool's Karpenter node class, select an image for {to} by its ID or name: an alias always follows the control plane.
+# Karpenter then replaces the nodes of every pool with that class. A checkbox after the last step restores the alias.
+#? **Karpenter's nodes stay.** Look for a disruption budget or a `karpenter.sh/do-not-disrupt` annotation that blocks them.
 {wait}",
 );
 
-const MAY_FOLLOW: &str = "# Karpenter then replaces the nodes of {Karpenter} by itself, unless their node class names a fixed image: an alias selects one for {new-minor}.";
+const MAY_FOLLOW: &str = "# {unless:patch}Karpenter then replaces the nodes of {Karpenter} by itself, unless their node class names a fixed image: an alias selects one for {minor}.";

@@ -1,7 +1,7 @@
 //! kOps.
 
 use super::row::Tested::Shell;
-use super::row::{Row, command, instruction};
+use super::row::{Row, Topic, command, instruction};
 use super::spec::{
     Asked, ChosenManager, Ending, KubeProxy, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant,
     undocumented,
@@ -55,9 +55,9 @@ const PLAIN: Spec = Spec {
     upgraders: &[&INSTANCE_GROUPS, &SERVERS_BY_ROLE, &WORKERS_BY_ROLE],
     karpenter: &KARPENTER_GROUPS,
     before: &[
-        "# Check that `KOPS_STATE_STORE` names the state store of this cluster. For each step, get a kOps of that minor version or a little newer: each release drops old ones (1.36 takes 1.31 and later).
-# If you use a newer kOps, read its release notes too: [1.36](https://kops.sigs.k8s.io/releases/1.36-notes/) drops Ubuntu 20.04, Amazon Linux 2 and Debian 10, so a replaced node with such an image does not return.",
-        "# Check that `kops update cluster` shows no pending change, except for those of an interrupted step. For Terraform, the procedure has a section of its own.",
+        (Topic::Tools, "# `KOPS_STATE_STORE` must name this cluster's state store. For each step, use a kOps of that minor version or a little newer: each release drops old versions (1.36 takes 1.31 and later).
+# If it is newer, read its release notes too. [1.36](https://kops.sigs.k8s.io/releases/1.36-notes/) drops Ubuntu 20.04, Amazon Linux 2 and Debian 10: replaced nodes with such an image do not return."),
+        (Topic::Tools, "# `kops update cluster` must show no pending change, except from an interrupted step. The procedure has a section for Terraform."),
     ],
     release_notes: Some(ReleaseNotes {
         of: "kOps",
@@ -75,17 +75,18 @@ const PLAIN: Spec = Spec {
     ..SELF_MANAGED
 };
 
-/// Each release of kOps has one default image for AWS and one for Azure. That of OpenStack follows Kubernetes.
+/// Each release of kOps has one default image for Azure, and from 1.36.2 one for AWS. There, kOps 1.34.0 to 1.36.1 follow
+/// the control plane up to 1.34. The image for OpenStack follows Kubernetes.
 /// <https://github.com/kubernetes/kops/blob/master/pkg/model/components/awscloudcontrollermanager.go>
 static CLOUD_MANAGER: ChosenManager = ChosenManager {
     images: &[
         "provider-aws/cloud-controller-manager",
         "azure-cloud-controller-manager",
     ],
-    remedy: "kOps chooses this image by its own release, unless spec.cloudControllerManager.image is set. To run another \
+    remedy: "kOps chooses this image, unless spec.cloudControllerManager.image is set. To run another \
              version, set that field to the image for the minor version of the control plane. kOps then no longer \
              changes it, so raise or remove the field at each upgrade.",
-    before: "# If `spec.cloudControllerManager.image` is set, kOps does not change that image. Remove the field, so that kOps chooses the image by its own release, or raise it after each step of the control plane, up to {new-minor}.",
+    before: "# {unless:patch}If `spec.cloudControllerManager.image` is set, kOps keeps that image. Remove the field so that kOps chooses one, or raise it after {if:several-hops|each}{unless:several-hops|the} control plane step.",
     pinned_from: 3,
     if_pinned: "# The image is pinned, so kOps does not change it. Raise `spec.cloudControllerManager.image` with `kops edit cluster`, and apply that with `kops update cluster --yes`.",
 };
@@ -138,7 +139,8 @@ const UPGRADES: &str = "https://kops.sigs.k8s.io/tutorial/upgrading-kubernetes/"
 pub(crate) static UPGRADE: Row = command(
     Shell,
     UPGRADES,
-    "#! Before kOps 1.37, its cluster-autoscaler add-on scales nothing between the first `kops update` and the second. If the block stops, repair the control plane and run it again.
+    "#! Before kOps 1.37, its cluster-autoscaler add-on scales nothing between the two `kops update` commands.
+#? **The commands stop between the two `kops update` lines.** cluster-autoscaler may be stalled. Repair the control plane, and rerun them.
 # After the second update, new nodes of every instance group start at {to}.
 kops edit cluster {cluster} --set spec.kubernetesVersion={version}
 kops update cluster {cluster} --instance-group-roles=control-plane,apiserver --yes
@@ -172,7 +174,8 @@ kops rolling-update cluster {cluster} --instance-group {group} --yes
 static ROLL_SERVERS: Row = command(
     Shell,
     UPGRADES,
-    "# This drains and replaces every outdated control plane node, in any instance group, and excluded ones too. To roll single groups with `--instance-group`, find them with `kops get instances`.
+    "# This drains and replaces every outdated control plane node, in any instance group{if:excluded|, even excluded ones}.
+#! To roll single groups with `--instance-group`, find them with `kops get instances`.
 kops update cluster {cluster} --yes
 kops rolling-update cluster {cluster} --instance-group-roles=control-plane,apiserver --yes
 {wait}",
@@ -181,7 +184,8 @@ kops rolling-update cluster {cluster} --instance-group-roles=control-plane,apise
 static ROLL_WORKERS: Row = command(
     Shell,
     UPGRADES,
-    "# This drains and replaces every outdated node with the role `node`, in any instance group, and excluded ones too. To roll single groups with `--instance-group`, find them with `kops get instances`.
+    "# This drains and replaces every outdated node with the role `node`, in any instance group{if:excluded|, even excluded ones}.
+#! To roll single groups with `--instance-group`, find them with `kops get instances`.
 kops update cluster {cluster} --yes
 kops rolling-update cluster {cluster} --instance-group-roles=node --yes
 {wait}",
@@ -197,11 +201,11 @@ static DRIFT: Row = instruction(
 static FINISH: Row = command(
     Shell,
     UPGRADES,
-    "# Remove the old revisions of cloud resources that the upgrade needed.
+    "# **Remove old revisions** of the cloud resources that the upgrade needed.
 kops update cluster {cluster} --prune --yes",
 );
 
 static GROUPS_LEFT: Row = instruction(
     UPGRADES,
-    "# New nodes of every instance group now start at the control plane's version. The next `kops rolling-update cluster --yes` replaces the older ones.",
+    "# **Expect mixed versions.** New nodes of every instance group now start at the control plane's version. The next `kops rolling-update cluster --yes` replaces the older ones.",
 );

@@ -3,7 +3,7 @@
 use super::hazards::{Hint, Source};
 use super::limits::{Limits, kubelet};
 use super::row::Tested::{Rehearsal, Shell};
-use super::row::{NO_PRECAUTIONS, Precautions, Reach, Row, command, instruction};
+use super::row::{NO_PRECAUTIONS, Precautions, Purpose, Reach, Row, command, instruction};
 use super::spec::{
     Habits, KubeProxy, Loss, Offered, SELF_MANAGED, Sign, Spec, Variant, WayBack, updates_kube_proxy,
 };
@@ -23,9 +23,6 @@ pub(super) const PLAIN: Spec = Spec {
         "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint",
     )],
     only_upgrades: true,
-    if_interrupted: Some(
-        "# If `kubeadm upgrade` itself was interrupted, first run it again on that host: the pods do not show whether it has ended.",
-    ),
     habits: Habits {
         lagging_workers: Some(Loss::InPlaceUpgrade),
         is_finished_by_repeating: true,
@@ -51,8 +48,8 @@ pub(super) const PLAIN: Spec = Spec {
     way_back: Some(WayBack {
         name: "kubeadm",
         offered: Offered::Yes,
-        terms: "kubeadm supports no downgrade, and by itself restores only an upgrade that failed; kubeadm upgrade apply accepts \
-                one minor version down, but may refuse or stop half-way, so its dry run comes before any node goes back",
+        terms: "kubeadm supports no downgrade, and restores only a failed upgrade; kubeadm upgrade apply accepts one minor \
+                version down, but may refuse or stop halfway, so do its dry run before you downgrade any node",
         source: "https://github.com/kubernetes/website/issues/12327",
         date: "2026-11-29",
     }),
@@ -97,25 +94,48 @@ const NODE_UPGRADES: &str =
 static DIFF: Row = command(
     Rehearsal,
     RECONFIGURING,
-    "# Below, a flag or a volume in a line with `-` would be lost: move it into the ConfigMap `kubeadm-config` first.
-#! The kubelet's configuration is not compared, and neither is the manifest of etcd before 1.38.
+    "# **Save manual edits.**
+# Move each flag or volume on a `-` line below into the `kubeadm-config` ConfigMap, or it is lost.
+#! This diff upgrades nothing, and covers only the manifests{unless:1.38|, except etcd's}.
 echo Manifests of {node}
-ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgrade diff v{running} ;; *) echo Not compared: kubeadm is not {from} ;; esac\"
-# `DATA` below is the directory of etcd's volume `etcd-data`. It must be `etcd.local.dataDir` in `kubeadm-config`, by default `/var/lib/etcd`, because kubeadm goes back to that directory.
-#! If they differ, as after a restore of etcd into another directory, do not go on until `dataDir` has the current data on every host. An external etcd has no such pod.
-kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,DATA:.spec.volumes[?(@.name==\"etcd-data\")].hostPath.path'",
+ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgrade diff v{running} ;; *) echo Not compared: kubeadm is not {from} ;; esac\"",
 )
 .on(Reach::Hosts)
 .preview();
 
-/// What any kubeadm does to its add-ons. It is a macro because `concat!` takes no constant.
+static DATA_DIRECTORY: Row = command(
+    Rehearsal,
+    RECONFIGURING,
+    "# **Check etcd's data directory.**
+# `DATA` below must be `etcd.local.dataDir` in `kubeadm-config` (default `/var/lib/etcd`), because kubeadm returns to that directory.
+#! If it differs, as after a restore, **stop** until `dataDir` has the current data on every control plane node.{unless:etcd-pods| An external etcd is not listed.}
+kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,DATA:.spec.volumes[?(@.name==\"etcd-data\")].hostPath.path'",
+)
+.preview();
+
+pub(crate) static SWITCH_REPOSITORY: Row = instruction(
+    UPGRADES,
+    "# **Switch to the Kubernetes {minor} package repository** on {hosts}.",
+)
+.to(Purpose::Chore);
+
+static RESTORE_EDITS: Row =
+    instruction(UPGRADES, "# **Restore lost edits** to CoreDNS and kube-proxy.").to(Purpose::Chore);
+
+/// What any kubeadm does to its add-ons, as the end of a list. It is a macro because `concat!` takes no constant.
 /// The Corefile: <https://github.com/kubernetes/kubernetes/blob/master/cmd/kubeadm/app/phases/addons/dns/dns.go>
 /// `proxy.disabled`: <https://github.com/kubernetes/kubernetes/pull/129429>
 macro_rules! add_ons {
     () => {
-        "#! kubeadm also resets the Deployment of CoreDNS (a raised memory limit, for example), the Service `kube-dns`, the DaemonSet of kube-proxy, and the `server` in the ConfigMap `kube-proxy`. It can reset a Corefile that is close to the default.
-#! `kubeadm upgrade diff` shows none of these. Save them now, and make lost edits again after each step of the control plane.
-#! From 1.32 on, kubeadm installs kube-proxy even where Cilium or kube-router has replaced it. There, set `proxy.disabled` to `true` in the ConfigMap `kubeadm-config` just before such a step; kubeadm 1.32.0 ignores it."
+        "#! - The CoreDNS Deployment, such as its memory limit; the Corefile, if close to the default; the `kube-dns` Service.
+#! - The kube-proxy DaemonSet; `server` in the `kube-proxy` ConfigMap.
+#. {if:1.32}{unless:kube-proxy-everywhere}If Cilium or kube-router has replaced kube-proxy, set `proxy.disabled` to `true` in the `kubeadm-config` ConfigMap just before this step. Otherwise kubeadm installs kube-proxy again.{unless:1.33| kubeadm 1.32.0 ignores the setting.}"
+    };
+}
+
+macro_rules! interrupted {
+    () => {
+        "#? **`kubeadm upgrade` was interrupted.** First repeat it on that node. Pods do not show whether it finished."
     };
 }
 
@@ -123,19 +143,27 @@ macro_rules! add_ons {
 /// The target `corednsdeployment`: <https://github.com/kubernetes/kubernetes/pull/124820>
 static REWRITES_MANIFESTS: Precautions = Precautions {
     warning: concat!(
-        "#! kubeadm recreates the static pod manifests and `/var/lib/kubelet/config.yaml` from its ConfigMaps. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.
-#! If `--encryption-provider-config` is lost, encrypted Secrets cannot be read.
+        "#! **Save manual edits.**
+#! kubeadm overwrites:
+#! - Static pod manifests and `/var/lib/kubelet/config.yaml`, from its ConfigMaps. Patches are lost unless you add `--patches` to every `kubeadm upgrade`. **If kube-apiserver loses `--encryption-provider-config`, encrypted Secrets become unreadable.**
 ",
         add_ons!(),
         "
-#! From kubeadm 1.31 on, a patch for the target `corednsdeployment` in `--patches` keeps your edits of the Deployment of CoreDNS."
+#! {if:1.31}A `corednsdeployment` patch in `--patches` keeps your Deployment edits.
+",
+        interrupted!()
     ),
-    preview: Some(&DIFF),
+    previews: &[&DIFF, &DATA_DIRECTORY],
+    follow_up: Some(&RESTORE_EDITS),
     needs_backup: true,
 };
 
 static REWRITES_KUBELET: Precautions = Precautions {
-    warning: "#! kubeadm recreates `/var/lib/kubelet/config.yaml` from the ConfigMap `kubelet-config`. Edits by hand are lost, and so are patches unless you add `--patches` to every `kubeadm upgrade` below.",
+    warning: concat!(
+        "#! Save manual edits of `/var/lib/kubelet/config.yaml`: kubeadm overwrites it from the `kubelet-config` ConfigMap. Patches are lost unless you add `--patches` to every `kubeadm upgrade`.
+",
+        interrupted!()
+    ),
     ..NO_PRECAUTIONS
 };
 
@@ -143,9 +171,7 @@ static REWRITES_KUBELET: Precautions = Precautions {
 pub(crate) static APPLY: Row = command(
     Rehearsal,
     UPGRADES,
-    "# On this node, point the Kubernetes package repository at {new-minor}: each minor version has its own.
-# If `apply` stops with `[ERROR CreateJob]`, it has changed nothing: its test pod did not run in time, as just after a restart of kube-apiserver. Wait a minute, and run the block again.
-# If it stops there again, read the events of the pod `upgrade-health-check-…` in `kube-system`: it needs a schedulable node and the `pause` image.
+    "#? **`[ERROR CreateJob]`.** Nothing changed: kubeadm's test pod timed out, as just after a kube-apiserver restart. Retry in a minute. If it fails again, read the events of pod `upgrade-health-check-…` in `kube-system`. It needs a schedulable node and the `pause` image.
 ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade apply v{version} --yes
 {wait}",
@@ -157,8 +183,7 @@ ssh {node} sudo kubeadm upgrade apply v{version} --yes
 pub(crate) static FOLLOW: Row = command(
     Rehearsal,
     UPGRADES,
-    "# Only after `kubeadm upgrade apply` has succeeded.
-# On this node, point the Kubernetes package repository at {new-minor}.
+    "# Only after `apply` has succeeded.
 ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade node
 {wait}",
@@ -168,30 +193,37 @@ ssh {node} sudo kubeadm upgrade node
 
 pub(crate) const INSTALL_BY_HAND: &str = "# Install kubeadm `{version}` on this node.";
 
-pub(crate) const UNDER_WAY: &str = "# `apply` finishes an upgrade that has begun, and may be repeated with the flags of the first one. Do not use `kubeadm upgrade node` here: until an `apply` has ended, it installs the old version again.";
+pub(crate) const UNDER_WAY: &str = "# Repeat `apply`, with the flags of the first one, to finish the upgrade. Do not use `kubeadm upgrade node` here: until an `apply` has ended, it reinstalls the old version.";
 
 pub(crate) const VENDORS_BUILD: &str = concat!(
     "# These nodes run a vendor's build, so use that vendor's kubeadm and versions: `kubeadm upgrade apply` on one node, also after an interruption, and then `kubeadm upgrade node` on the others.
-# Both recreate the manifests and the kubelet's configuration: look at `kubeadm upgrade diff` first, and give patches again.
+# First read `kubeadm upgrade diff`, save manual edits, and pass your patches again.
+#! Both commands overwrite:
+#! - Static pod manifests and the kubelet's configuration.
 ",
-    add_ons!()
+    add_ons!(),
+    "
+#! `kubeadm upgrade diff` shows only the manifests.
+# Afterwards, restore lost edits to CoreDNS and kube-proxy.
+",
+    interrupted!()
 );
 
-pub(crate) const WOULD_GO_BACK: &str = "# A part of the control plane is newer than {to}, and `kubeadm upgrade` could take it back. Set the image in each older manifest in `/etc/kubernetes/manifests` instead.";
+pub(crate) const WOULD_GO_BACK: &str = "# Set the image in each older manifest in `/etc/kubernetes/manifests`. Do not use `kubeadm upgrade`: it could downgrade the part of the control plane that is newer than {to}.";
 
-pub(crate) const MAYBE_UNFINISHED: &str = "# kube-proxy is older than the control plane, as after an interrupted `kubeadm upgrade apply`. This must show {to}; if not, first follow the runbook for `--target {to}`.
+pub(crate) const MAYBE_UNFINISHED: &str = "# **Check that the last upgrade has finished.** kube-proxy is older than the control plane, as after an interrupted `kubeadm upgrade apply`. Unless this shows {to}, first follow the runbook for `--target {to}`.
 kubectl -n kube-system get configmap kubeadm-config -o yaml | sed -n '/kubernetesVersion/p'";
 
-pub(crate) const REFUSES_OLD_KUBELETS: &str = "# kubeadm {minor} refuses kubelets older than {from}, and this cluster has some by then. Plan again with `--policy kubeadm`, which upgrades them first.";
+pub(crate) const REFUSES_OLD_KUBELETS: &str = "# Plan again with `--policy kubeadm`, which upgrades old kubelets first. kubeadm {minor} refuses kubelets older than {from}, and this cluster has some by then.";
 
 pub(crate) const REFUSES_WORKERS: &str = "# kubeadm refuses this `apply` while a worker's kubelet is older than {oldest}: {workers}. Replace or remove these nodes first, and then print the runbook again.";
 
-pub(crate) const REFUSES_SERVERS: &str = "# kubeadm refuses this `apply` while a control-plane host's kubelet is older than {oldest}: {servers}. One host at a time, first drain it, upgrade its kubelet and uncordon it. Then print the runbook again.";
+pub(crate) const REFUSES_SERVERS: &str = "# kubeadm refuses this `apply` while a control plane node's kubelet is older than {oldest}: {servers}. First drain each, upgrade its kubelet and uncordon it, one node at a time. Then print the runbook again.";
 
 pub(crate) static WORKER: Row = command(
     Rehearsal,
     NODE_UPGRADES,
-    "# On each node, point the Kubernetes package repository at {new-minor}: each minor version has its own.
+    "# {unless:patch}First switch each node to the Kubernetes {minor} package repository.
 ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade node
 kubectl drain {node} --ignore-daemonsets
@@ -207,8 +239,7 @@ kubectl uncordon {node}",
 pub(crate) static KUBELET: Row = command(
     Rehearsal,
     UPGRADES,
-    "# The Kubernetes package repository of this node must point at {new-minor}.
-kubectl drain {node} --ignore-daemonsets
+    "kubectl drain {node} --ignore-daemonsets
 ssh {node} {install-kubelet}
 ssh {node} 'sudo systemctl daemon-reload && sudo systemctl restart kubelet'
 {wait}
@@ -216,13 +247,17 @@ kubectl uncordon {node}",
 )
 .on(Reach::DrainedHosts);
 
+/// For [`KUBELET`], unless an earlier step has switched the repository.
+pub(crate) const NEEDS_REPOSITORY: &str =
+    "#. {unless:patch}Each control plane node must use the Kubernetes {minor} package repository.";
+
 /// For an operating system whose package manager is not known.
 pub(crate) static WORKER_BY_HAND: Row = command(
     Shell,
     NODE_UPGRADES,
-    "# On each node, point the Kubernetes package repository at {new-minor}.
+    "# {unless:patch}First switch each node to the Kubernetes {minor} package repository.
 # Install kubeadm `{version}` on each node.
-# The block then drains one node at a time, and prints `Upgrade NODE now`. Only then, from a second terminal, install kubelet `{version}` on that node and restart the kubelet.
+# Only when the commands have drained a node and print `Upgrade NODE now`, install kubelet `{version}` on it from a second terminal, and restart the kubelet.
 ssh {node} sudo kubeadm upgrade node
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
@@ -243,7 +278,7 @@ pub(crate) const IN_PLACE: &str = "#! To upgrade them in place, plan with `--loc
 
 pub(crate) static JOINED: Row = instruction(
     NODE_UPGRADES,
-    "# An earlier step has replaced these nodes, and the names of the new ones are not known yet. Print the runbook again: it then has their commands.
+    "# Print the runbook again to get these commands. An earlier step replaces these nodes, and the new names are not known yet.
 {wait}",
 );
 
@@ -252,8 +287,9 @@ pub(crate) static JOINED: Row = instruction(
 pub(crate) static TRY_BACK: Row = command(
     Shell,
     "https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-upgrade/",
-    "# Check that kubeadm would accept the last step: install kubeadm `{version}` on the first control-plane node, and run `kubeadm upgrade apply` with `--dry-run`. Take no node back while it fails.
-# It refuses a CoreDNS that is newer than it knows (`CoreDNSUnsupportedPlugins`, `CoreDNSMigration`). If you ignore these two checks, `apply` takes the control plane back and then fails at CoreDNS.",
+    "# **Check that kubeadm accepts the rollback.**
+# Install kubeadm `{version}` on the first control plane node, and run `kubeadm upgrade apply` with `--dry-run`. Downgrade no node while that fails.
+# - It refuses a CoreDNS that is newer than it knows (`CoreDNSUnsupportedPlugins`, `CoreDNSMigration`). If you ignore these two checks, `apply` downgrades the control plane and then fails at CoreDNS.",
 )
 .preview();
 
@@ -262,21 +298,21 @@ pub(crate) const TRY_BACK_ON_HOST: &str = "ssh {host} sudo kubeadm upgrade apply
 /// For a rollback to this minor.
 pub(crate) const CRI_SOCKET: (u16, &str) = (
     33,
-    "# It also refuses a node without the annotation `kubeadm.alpha.kubernetes.io/cri-socket`, which kubeadm 1.34 removes. Set it again, to the `containerRuntimeEndpoint` in that node's `/var/lib/kubelet/instance-config.yaml`.",
+    "# - It refuses a node without the annotation `kubeadm.alpha.kubernetes.io/cri-socket`, which kubeadm 1.34 removes. Set it again, to the `containerRuntimeEndpoint` in that node's `/var/lib/kubelet/instance-config.yaml`.",
 );
 
 static APPLY_BACK: Row = instruction(
     UPGRADES,
-    "# With kubeadm `{version}`, run `kubeadm upgrade apply` on one control-plane node, and then `kubeadm upgrade node` on the others, one at a time. Give both `--etcd-upgrade=false`: etcd stays as it is.
+    "# Try this on a copy of the cluster first: kubeadm supports no downgrade.
+# With kubeadm `{version}`, run `kubeadm upgrade apply` on one control plane node, and then `kubeadm upgrade node` on the others, one at a time. Give both `--etcd-upgrade=false`: etcd stays as it is.
 # Its certificates are then not renewed until the next upgrade, and the API stops when they expire: see `kubeadm certs check-expiration`.
-# kubeadm supports no downgrade, so try this on a copy of the cluster first.
 {wait}",
 )
 .with(&REWRITES_MANIFESTS);
 
 pub(crate) static COMPONENT_BACK: Row = instruction(
     "https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/",
-    "# On each control-plane node, one at a time, set the image of {component} to {a-version} in its manifest in `/etc/kubernetes/manifests`.
+    "# On each control plane node, one at a time, set the image of {component} to {a-version} in its manifest in `/etc/kubernetes/manifests`.
 {wait}",
 );
 

@@ -46,43 +46,46 @@ pub(crate) static STEPS: [Step; 2] = [
 static BEFORE_ETCD_3_6: Row = command(
     Rehearsal,
     ETCD_3_6.source.url,
-    "# From 1.34 on, every `kubeadm upgrade` takes its etcd to 3.6 or newer. Members that were once removed can then come back and cost the quorum, unless every member has run 3.5.26 or newer before.
-# If one below is older:",
+    "# **Check etcd's version.**
+# This step installs etcd 3.6 or newer. Unless every member has run 3.5.26 or newer first, removed members can return, and etcd can lose quorum.
+# If a member below is older:",
 )
 .preview();
 
 static BEFORE_ETCD_3_7: Row = command(
     Rehearsal,
     ETCD_3_7.source.url,
-    "# From 1.37 on, every `kubeadm upgrade` takes its etcd to 3.7, which needs 3.6.11 or newer on every member first. A patch of Kubernetes 1.36 may not bring that.
-# If one below is older:",
+    "# **Check etcd's version.**
+# This step installs etcd 3.7, which first needs 3.6.11 or newer on every member. A patch of Kubernetes 1.36 may not bring that.
+# If a member below is older:",
 )
 .preview();
 
 /// The alternatives for a member that lacks the patch. Only this one ends the risk before the step.
-pub(crate) const PATCH_BEFORE: &str = "# - Patch etcd before this step: set `etcd.local.imageTag` in the ConfigMap `kubeadm-config` to an image of {etcd} or a later patch. Run `kubeadm upgrade apply` for the running patch of {before} on one control plane node, and `kubeadm upgrade node` on the others, one at a time. Then remove the tag. Both commands discard manual edits, so first do the checkbox below that saves them.";
+pub(crate) const PATCH_BEFORE: &str = "# - Patch etcd before this step: set `etcd.local.imageTag` in the `kubeadm-config` ConfigMap to an image of {etcd} or a later patch. Run `kubeadm upgrade apply` for the running patch of {before} on one control plane node, and `kubeadm upgrade node` on the others, one at a time. Then remove the tag. Both commands discard manual edits, so save those first.";
 
-pub(crate) const PATCH_BY_TAG: &str = "# - Patch etcd in this step: first set `etcd.local.imageTag` in the ConfigMap `kubeadm-config` to an image of {etcd} or a later patch. A later checkbox removes the tag.
-# - Leave etcd as it is: add `--etcd-upgrade=false` to every `kubeadm upgrade` below. Its certificates are then not renewed until an upgrade without that flag, and the API stops when they expire: see `kubeadm certs check-expiration`.";
+pub(crate) const PATCH_BY_TAG: &str = "# - Patch etcd in this step: first set `etcd.local.imageTag` in the `kubeadm-config` ConfigMap to an image of {etcd} or a later patch. A later checkbox removes the tag.
+# - Or leave etcd as it is: add `--etcd-upgrade=false` to every `kubeadm upgrade` below. Its certificates are then not renewed until an upgrade without that flag, and the API stops when they expire: see `kubeadm certs check-expiration`.";
 
-pub(crate) const PATCH_FIRST: &str = "# - Upgrade the members to {etcd} as etcd describes it, and print the runbook again. Until then stop here: kubeadm {minor} may fail to start that etcd, so `etcd.local.imageTag` in the ConfigMap `kubeadm-config` must not name that minor version in this step either.";
+pub(crate) const PATCH_FIRST: &str = "# - Stop here. Upgrade the members to {etcd} as etcd describes, and print the runbook again. kubeadm {minor} may fail to start that etcd, so in this step `etcd.local.imageTag` in the `kubeadm-config` ConfigMap must not name its minor version either.";
 
 pub(crate) static REMOVE_TAG: Row = command(
     Rehearsal,
     RECONFIGURING,
-    "# Once every member of etcd below runs {etcd} or newer, remove `etcd.local.imageTag` from the ConfigMap `kubeadm-config`, if it is set.
-# That restarts nothing: the next `kubeadm upgrade`, also for a patch, takes etcd to kubeadm's own version. With the tag etcd gets no update, and from 1.36 on kubeadm cannot start etcd 3.5.",
+    "# **Remove etcd's image tag.**
+# Once every etcd member below runs {etcd} or newer, remove `etcd.local.imageTag` from the `kubeadm-config` ConfigMap, if it is set.
+# With the tag, etcd gets no update, and kubeadm 1.36 and later cannot start etcd 3.5. Removing it restarts nothing: the next `kubeadm upgrade`, even for a patch, installs kubeadm's own etcd.",
 )
-.to(Purpose::TakeBack);
+.to(Purpose::Chore);
 
 /// The end of each of these rows.
-pub(crate) const MEMBERS: &str = "#! An external etcd is not listed, and stays as it is.
+pub(crate) const MEMBERS: &str = "#! {unless:etcd-pods}An external etcd is not listed, and stays as it is.
 kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image'";
 
 /// For a step to this minor or a later one. <https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/>
 pub(crate) const EXPERIMENTAL_FLAGS: (u16, &str) = (
     37,
-    "# etcd 3.7, which comes with kubeadm 1.37, does not start with an `--experimental-` flag. kubeadm replaces its own two, `--experimental-initial-corrupt-check` and `--experimental-watch-progress-notify-interval`.
-# Replace any that you have set in `etcd.local.extraArgs` of the ConfigMap `kubeadm-config` once etcd runs 3.6, and before it goes to 3.7. etcd 3.5 does not know the new names.
+    "# Replace each `--experimental-` flag that you have set in `etcd.local.extraArgs` of the `kubeadm-config` ConfigMap: etcd 3.7, which comes with kubeadm 1.37, does not start with one.
+# {unless:past-etcd-3.5|Do that once etcd runs 3.6, because 3.5 does not know the new names. }kubeadm replaces its own two, `--experimental-initial-corrupt-check` and `--experimental-watch-progress-notify-interval`.
 kubectl -n kube-system get pods -l component=etcd -o yaml | sed -n '/--experimental-/p'",
 );

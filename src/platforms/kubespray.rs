@@ -4,7 +4,7 @@
 use super::general;
 use super::hazards::{ETCD_3_6, EtcdUpgrade, Hint, Source};
 use super::kubeadm;
-use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Reach, Row, instruction};
+use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Reach, Row, Topic, instruction};
 use super::spec::{Habits, ReleaseNotes, Spec, undocumented};
 use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
 
@@ -14,7 +14,6 @@ pub(super) const ARGUMENT: &str = "--client-ca-file=/etc/kubernetes/ssl/ca.crt";
 pub(crate) static SPEC: Spec = Spec {
     title: "Kubespray",
     control_plane: &CONTROL_PLANE,
-    if_interrupted: None,
     notes: &[
         (
             0..=31,
@@ -29,9 +28,10 @@ pub(crate) static SPEC: Spec = Spec {
         ..kubeadm::PLAIN.habits
     },
     upgraders: &[&SERVERS, &WORKERS, &general::WINDOWS_HOSTS],
-    before: &[
-        "# Check that you have a Kubespray release for the version of each step, and skip no minor release of Kubespray. Run each playbook with your inventory and `-b`.",
-    ],
+    before: &[(
+        Topic::Tools,
+        "# Get a Kubespray release for the version of each step, and skip no minor release of Kubespray. Run each playbook with your inventory and `-b`.",
+    )],
     release_notes: Some(ReleaseNotes {
         of: "Kubespray",
         url: "https://github.com/kubernetes-sigs/kubespray/releases",

@@ -1,7 +1,7 @@
 //! OpenShift and OKD, whose operators upgrade the control plane and the nodes.
 
 use super::limits::{Limits, kubelet};
-use super::row::{Reach, Row, instruction};
+use super::row::{Reach, Row, Topic, instruction};
 use super::spec::{Offered, SELF_MANAGED, Sign, Spec, WayBack};
 use super::upgrader::{AUTOMATIC, BY_HAND, Follows, Is, Keeps, LINUX, Upgrader};
 use crate::inventory::version::Minor;
@@ -21,9 +21,9 @@ pub(crate) static SPEC: Spec = Spec {
     control_plane: &UPGRADE,
     upgraders: &[&MACHINE_CONFIG_POOLS, &WINDOWS_OPERATOR],
     before: &[
-        "# Check that `oc adm upgrade` shows no `Upgradeable=False` on the way to {new-minor}, except for old kubelets, which the steps fix. If it does, do what its message says: a missing acknowledgement by an administrator also blocks a minor update.",
-        "# Check that no machine config pool is paused, except for one that a step below resumes. Resuming a pool applies its pending changes at once, which {restarts} its nodes. The steps below pause none, so each one restarts all nodes.
-# On the way to {new-minor}, the exception is a Control Plane Only update between two even releases: keep its worker pools paused until the second release, and resume them then. Until then skip their steps, and wait only for `control-plane`.",
+        (Topic::Compatibility, "# {unless:patch}If `oc adm upgrade` shows `Upgradeable=False`, do what its message says, except for old kubelets, which the steps fix. A missing administrator acknowledgement also blocks a minor update."),
+        (Topic::Own, "# **Check that no machine config pool is paused**, except one that a step below resumes. If changes are pending, resuming a pool immediately {restarts} its nodes. No step pauses a pool, so each restarts all nodes.
+# {unless:patch}For a Control Plane Only update between two even releases, keep the worker pools paused until the second release instead. Until then skip their steps, and wait only for `control-plane`."),
     ],
     picks_image: true,
     way_back: Some(WayBack {
@@ -101,9 +101,10 @@ static WINDOWS_OPERATOR: Upgrader = Upgrader {
     with_control_plane: Some(
         "# The Windows Machine Config Operator may update itself after this step, and then drains and upgrades the Windows nodes.",
     ),
-    before: &[
-        "# Before each control plane step on the way to {new-minor}, check that the Windows Machine Config Operator has been updated for the cluster's release: it skips no minor version. A Control Plane Only update instead begins by [uninstalling it](https://docs.okd.io/latest/windows_containers/windows-node-upgrades.html), but not its namespace.",
-    ],
+    before: &[(
+        Topic::Compatibility,
+        "# {unless:patch}Before each control plane step, the Windows Machine Config Operator must be updated for the cluster's release: it skips no minor version. A Control Plane Only update instead begins by [uninstalling it](https://docs.okd.io/latest/windows_containers/windows-node-upgrades.html), but not its namespace.",
+    )],
     ..BY_HAND
 };
 
@@ -118,15 +119,15 @@ pub(crate) static UPGRADE: Row = instruction(
 
 pub(crate) static RESUME_POOL: Row = instruction(
     UPDATES,
-    "# These nodes have not followed the control plane, and `oc get machineconfigpools` shows why. Resume or repair their pool; the operator then {restarts} them at once.
-# Half-way through a Control Plane Only update, leave them paused and skip this step to {new-minor}: resume them after the second release.
+    "# Resume or repair the pool of these nodes; `oc get machineconfigpools` shows why they have not followed the control plane. The operator then {restarts} them at once.
+# {unless:patch}Halfway through a Control Plane Only update, skip this step: leave them paused, and resume them after the second release.
 {wait}",
 );
 
 static UPDATE_WINDOWS_OPERATOR: Row = instruction(
     "https://docs.okd.io/latest/windows_containers/windows-node-upgrades.html",
     "# Update the Windows Machine Config Operator to its release with kubelet {to}, unless it has updated itself. It then drains and upgrades the Windows nodes, one at a time.
-# On the way to {new-minor}, it goes one minor version at a time, except in a Control Plane Only update. Half-way through one, skip this step, and install the operator again after the second release.
+# {unless:patch}It goes one minor version at a time, except in a Control Plane Only update. Halfway through one, skip this step, and install the operator again after the second release.
 {wait}",
 )
 .on(Reach::AllNodes);

@@ -40,4 +40,4 @@ pub(super) const KUBEONE_LIMITS: Limits = Limits {
 pub(crate) const TKE_BUILD: &str = "-tke.";
 
 /// <https://www.tencentcloud.com/document/product/457/47894>
-pub(crate) const TKE_EVEN_MINORS: &str = "# TKE has only even minor versions, and upgrades a control plane only while all nodes run its version. Plan with `--lockstep` and an even target, and leave out the steps to odd minor versions.";
+pub(crate) const TKE_EVEN_MINORS: &str = "# **On TKE, plan with `--lockstep` and an even target**, and leave out the steps to odd minor versions. TKE has only even minor versions, and upgrades a control plane only while all nodes run its version.";

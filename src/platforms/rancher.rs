@@ -51,14 +51,14 @@ pub(super) const UPGRADE_CONTROLLER: &str = "the system-upgrade-controller";
 
 pub(crate) static UPGRADE: Row = instruction(
     "https://ranchermanager.docs.rancher.com/getting-started/installation-and-upgrade/upgrade-and-roll-back-kubernetes",
-    "# Rancher manages this cluster, so change nothing on the hosts. In Rancher, set the cluster's Kubernetes version to {a-release}.
-# Rancher upgrades the servers and then every worker. Check the drain options of its upgrade strategy first.
+    "# In Rancher, check the drain options of the cluster's upgrade strategy, and then set its Kubernetes version to {a-release}.
+# Rancher upgrades the servers and then every worker. Change nothing on the nodes.
 {wait}",
 );
 
 pub(crate) static UPGRADE_HARVESTER: Row = instruction(
     "https://docs.harvesterhci.io/latest/upgrade/index",
-    "# Harvester upgrades Kubernetes only as part of its own upgrade, which restarts every host. Change nothing on the hosts.
-# Upgrade Harvester along its supported path, to a release with Kubernetes {to}.
+    "# Upgrade Harvester along its supported path, to a release with Kubernetes {to}. That restarts every node.
+# Change nothing on the nodes: Kubernetes is upgraded only as a part of Harvester.
 {wait}",
 );

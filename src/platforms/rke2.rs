@@ -46,10 +46,10 @@ const PLAIN: Spec = Spec {
         ..NO_HABITS
     },
     upgraders: &[&NODES],
-    server_warning: "#! An upgraded RKE2 server also upgrades the packaged charts. If that fails for a chart, RKE2 may uninstall it, even the CNI: that depends on the chart's [`failurePolicy`](https://docs.rke2.io/add-ons/helm).",
+    server_warning: "#! An upgraded server also upgrades the packaged charts. If one fails, RKE2 may uninstall it, even the CNI, depending on its [`failurePolicy`](https://docs.rke2.io/add-ons/helm).",
     before_minor: &[(
         37,
-        "# Check that no server has `ingress-controller: ingress-nginx` as the only value: from 1.37 on it does not start with that, even if the chart is disabled.
+        "# **Check the ingress controller.** From 1.37, a server does not start with `ingress-controller: ingress-nginx` as the only value, even if the chart is disabled.
 # Set `traefik`, `none`, or both controllers while you [migrate](https://docs.rke2.io/reference/ingress_migration).",
     )],
     before_any_host: &[general::RESTARTS_CONTAINERS],
@@ -126,7 +126,7 @@ const UPGRADES: &str = "https://docs.rke2.io/upgrades/manual";
 /// <https://github.com/rancher/rke2/blob/master/install.sh>
 macro_rules! right_release {
     () => {
-        "#! The install script needs the release in `INSTALL_RKE2_VERSION`, in the form `vX.Y.Z+rke2rN`: by default it installs the channel `stable`, whichever minor version that is. Each minor version has its own RPM repository."
+        "#! For the install script, set `INSTALL_RKE2_VERSION` (`vX.Y.Z+rke2rN`), or it installs the `stable` channel, of any minor version. Each minor version has its own RPM repository."
     };
 }
 
@@ -136,11 +136,11 @@ pub(crate) static SERVER: Row = command(
     UPGRADES,
     concat!(
         "{others-run}
-# On this node only, install RKE2 {to} in the way that it was installed (script, binary or RPM).
+# On this node only, install RKE2 {to} the same way as before (script, binary or RPM).
 ",
         right_release!(),
         "
-#! Never install ahead on other nodes: the RPM restarts RKE2 by itself, and the script uses the RPM wherever there is `yum`.
+#! Never install ahead on other nodes: the RPM restarts RKE2, and the script uses the RPM wherever there is `yum`.
 ssh {node} sudo systemctl restart rke2-server
 {wait} --fail-on-newer"
     ),
@@ -152,11 +152,11 @@ pub(crate) static AGENT: Row = command(
     Rehearsal,
     UPGRADES,
     concat!(
-        "# The block drains one node at a time, and prints `Upgrade NODE now`. Only then, from a second terminal, install the servers' release of RKE2 {to} on that node, as an agent and in the way that it was installed.
+        "# Only when the commands have drained a node and print `Upgrade NODE now`, install the servers' release of RKE2 {to} on it from a second terminal, as an agent and the same way as before.
 ",
         right_release!(),
         "
-# An RPM restarts the agent by itself. Otherwise run `sudo systemctl restart rke2-agent` there.
+# Then run `sudo systemctl restart rke2-agent` there, unless the RPM has restarted it.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
 {wait} --fail-on-newer

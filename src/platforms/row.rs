@@ -1,8 +1,14 @@
 //! What an operator does in one task, as a template.
 //!
-//! Lines that begin with `#` are an instruction in Markdown, the others are commands. A line with `#!` is a caveat, which
-//! a runbook has only where it first applies. The advice replaces the words in braces, joins the commands to a block, and
-//! adds the context to `kubectl`.
+//! Lines that begin with `#` are Markdown, the others are commands. The advice replaces the words in braces, joins the
+//! commands to a block, and adds the context to `kubectl`.
+//!
+//! | Mark | The line is |
+//! | --- | --- |
+//! | `#` | an instruction; a first line that begins in bold is the title of the checkbox |
+//! | `#!` | a warning, which a runbook has only where it first applies |
+//! | `#.` | a warning that each step has once |
+//! | `#?` | recovery, which goes below the commands and begins with the symptom in bold |
 //!
 //! | Word | Value |
 //! | --- | --- |
@@ -10,8 +16,9 @@
 //! | `{to}` | `{minor}`, with the patch and the suffix if they were typed |
 //! | `{version}`, `{tag}` | `{minor}` with a patch in any case; `{tag}` has no suffix |
 //! | `{a-release}`, `{a-version}` | "a release of `{to}`", or only `{to}` where that is exact |
-//! | `{new-minor}` | `{minor}`; a line with it is left out where only the patch changes |
-//! | `{new-patch}` | `{version}`; a line with it is printed only there |
+//! | `{if:NAME}`, `{unless:NAME}` | nothing; the line is printed only if the condition of `advice::conditions` holds, or does not |
+//! | `{if:NAME\|text}`, `{unless:NAME\|text}` | the same for only this text |
+//! | `{upgrade}` | "upgrade", or "downgrade" in a rollback |
 //! | `{node}` | a host; a block with this word is repeated for each |
 //! | `{group}` | the name that the upgrader has for the pool |
 //! | `{others-run}` | the check of the other control-plane hosts, with which every block for one of several begins anyway |
@@ -37,16 +44,19 @@ pub(crate) struct Row {
 /// What belongs to a command wherever it is printed. The writer of a task adds it, and a runbook has each part once.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Precautions {
-    /// Caveats, above the preview and the command.
+    /// Warnings, above the previews and the command.
     pub(crate) warning: &'static str,
-    /// It has the words of the command's task.
-    pub(crate) preview: Option<&'static Row>,
+    /// They have the words of the command's task.
+    pub(crate) previews: &'static [&'static Row],
+    /// A checkbox at the end of each step that has the command.
+    pub(crate) follow_up: Option<&'static Row>,
     pub(crate) needs_backup: bool,
 }
 
 pub(super) const NO_PRECAUTIONS: Precautions = Precautions {
     warning: "",
-    preview: None,
+    previews: &[],
+    follow_up: None,
     needs_backup: false,
 };
 
@@ -65,11 +75,28 @@ pub(crate) enum Purpose {
     Preview,
     /// It uncordons what was cordoned before the first step.
     Uncordon,
-    /// It removes a setting that was advised for one step.
-    TakeBack,
+    /// It prepares a command or cleans up after one, and has no wait.
+    Chore,
     /// It checks at the end that nothing is left.
     Verify,
 }
+
+/// The checkbox of "Before you start" that has a check as one of its bullets, in the order of the list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Topic {
+    Tools,
+    Owners,
+    /// The check is a checkbox by itself, and begins with its title.
+    Own,
+    Compatibility,
+    /// Like `Own`.
+    Backup,
+    Nodes,
+    Drains,
+}
+
+/// What the operator makes sure of before the first step.
+pub(crate) type Check = (Topic, &'static str);
 
 /// Which nodes the task of a row acts on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -128,6 +155,11 @@ impl Row {
 
     pub(super) const fn to(self, purpose: Purpose) -> Self {
         Self { purpose, ..self }
+    }
+
+    /// Whether its first line is the title of its checkbox.
+    pub(crate) fn has_title(&self) -> bool {
+        self.text.starts_with("# **")
     }
 
     pub(crate) const fn is_by_host(&self) -> bool {

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::hazards::{EmbeddedEtcd, Hint, ImageEnd, Source};
-use super::row::Row;
+use super::row::{Check, Row};
 use super::upgrader::Upgrader;
 use super::{general, karpenter};
 
@@ -46,8 +46,6 @@ pub(crate) struct Spec {
 
     /// How the control plane goes up by one minor.
     pub(crate) control_plane: &'static Row,
-    /// What to do about an interrupted command that the cluster does not show.
-    pub(crate) if_interrupted: Option<&'static str>,
     /// The step for a patch, if only the provider can install one on the control plane.
     pub(crate) patches_itself: Option<&'static Row>,
     /// Another row for the steps to minors below this one.
@@ -70,8 +68,8 @@ pub(crate) struct Spec {
     /// Who upgrades the nodes that Karpenter made.
     pub(crate) karpenter: &'static Upgrader,
     /// What the operator makes sure of before an upgrade.
-    pub(crate) before: &'static [&'static str],
-    /// The same, if the control plane goes to this minor. It is only for what stops a step or does harm.
+    pub(crate) before: &'static [Check],
+    /// A checkbox of its own, if the control plane goes to this minor. It is only for what stops a step or does harm.
     pub(crate) before_minor: &'static [(u16, &'static str)],
     /// The same, if the control plane or any node goes to this minor.
     pub(crate) before_any_host: &'static [(u16, &'static str)],
@@ -106,7 +104,7 @@ pub(crate) struct Spec {
     /// Whether its makers stand behind that way back. If not, no step promises it.
     pub(crate) supports_downgrade: bool,
     /// What the operator makes sure of before anything goes back.
-    pub(crate) before_back: &'static [&'static str],
+    pub(crate) before_back: &'static [Check],
     /// How it goes back, if it can.
     pub(crate) control_plane_back: &'static Row,
 }
@@ -136,7 +134,6 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     build: None,
     takes_suffix: true,
     control_plane: &general::CONTROL_PLANE,
-    if_interrupted: None,
     patches_itself: None,
     control_plane_below: None,
     notes: &[],

@@ -3,7 +3,7 @@
 use super::general;
 use super::hazards::{Hint, Source, SystemSupport};
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command};
+use super::row::{AFTER_BACKUP, Precautions, Reach, Row, Topic, command};
 use super::spec::{
     Asked, Habits, KubeProxy, Loss, Offered, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
 };
@@ -26,17 +26,22 @@ pub(crate) static SPEC: Spec = Spec {
     asks: &[Asked {
         word: "address",
         variable: "CONTROL_PLANE_ADDRESS",
-        meaning: "the IP address of one control-plane node",
+        meaning: "the IP address of one control plane node",
     }],
     upgraders: &[&NODES],
     before: &[
-        "# Check that the Talos release of every node supports Kubernetes {to}, and that `talosctl` has that release too: an older one can refuse the step.
-# Check that `talosctl` uses this cluster's configuration.",
-        "# If the images come from a registry of your own, add the `--kubelet-image`, `--apiserver-image` and other image flags to `upgrade-k8s`.",
+        (
+            Topic::Tools,
+            "# Every node's Talos release must support Kubernetes {to}. Check that `talosctl` has that release too, because an older one can refuse the step, and that it uses this cluster's configuration.",
+        ),
+        (
+            Topic::Tools,
+            "# With your own registry, add `--kubelet-image`, `--apiserver-image` and the other image flags to `upgrade-k8s`.",
+        ),
     ],
     before_any_host: &[general::RESTARTS_CONTAINERS],
     afterwards: &[
-        "# Update the versions in machine configurations that you store, so that applying one does not downgrade a node.",
+        "# **Update the versions in stored machine configurations**, or applying one downgrades a node.",
     ],
     static_pods: Some(Hint {
         text: "'talosctl get staticpods' and 'talosctl logs kubelet'",
@@ -85,15 +90,16 @@ pub(crate) static NODES: Upgrader = Upgrader {
 const UPGRADES: &str = "https://docs.siderolabs.com/kubernetes-guides/advanced-guides/upgrading-kubernetes";
 
 static APPLIES_MANIFESTS: Precautions = Precautions {
-    warning: "#! talosctl applies all bootstrap, inline and extra manifests again. From Talos 1.13 it also takes over fields that other tools own, and deletes what has left the machine configuration.",
-    preview: Some(&DRY_RUN),
+    warning: "#! talosctl reapplies all bootstrap, inline and extra manifests, so it can undo a Helm upgrade of your CNI. From Talos 1.13 it also takes over fields that other tools own, and deletes what has left the machine configuration.",
+    previews: &[&DRY_RUN],
     ..AFTER_BACKUP
 };
 
 static DRY_RUN: Row = command(
     Shell,
     UPGRADES,
-    "# Look for changes other than versions, such as a CNI that Helm has upgraded since, and bring the configuration up to date first.
+    "# **Check what talosctl will overwrite.**
+# This upgrades nothing. If it shows changes other than versions, update the machine configuration first.
 talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false --dry-run",
 )
 .preview();
@@ -122,9 +128,8 @@ talosctl --nodes {address} upgrade-k8s{talos-from} --to {version}
 pub(crate) static EACH_KUBELET: Row = command(
     Shell,
     UPGRADES,
-    "# The block drains one node at a time, and prints `Upgrade NODE now`.
-# Only then, from a second terminal, change only the version in that node's kubelet image to {to}, with `talosctl edit machineconfig --mode=no-reboot` at its IP address.
-# The image is in `machine.kubelet`, or from Talos 1.14 on in the `KubeletConfig` document.
+    "# Only when the commands have drained a node and print `Upgrade NODE now`, change only the version in its kubelet image to {to}. Use `talosctl edit machineconfig --mode=no-reboot` at its IP address, from a second terminal.
+#. The image is in `machine.kubelet`, or from Talos 1.14 on in the `KubeletConfig` document.
 kubectl drain {node} --ignore-daemonsets
 echo Upgrade {node} now.
 {wait} --fail-on-newer

@@ -3,7 +3,7 @@
 use std::hash::{Hash, Hasher};
 
 use super::general;
-use super::row::{Reach, Row};
+use super::row::{Check, Reach, Row};
 use crate::inventory::Node;
 use crate::inventory::release::vendors_suffix;
 
@@ -59,10 +59,10 @@ pub(crate) struct Upgrader {
     /// A sentence for the check of the add-ons, if the upgrader is itself an add-on.
     pub(crate) as_add_on: Option<&'static str>,
     /// What the operator makes sure of before an upgrade, if the cluster has such nodes.
-    pub(crate) before: &'static [&'static str],
+    pub(crate) before: &'static [Check],
     pub(crate) afterwards: &'static [&'static str],
     /// The same two for a rollback.
-    pub(crate) before_back: &'static [&'static str],
+    pub(crate) before_back: &'static [Check],
     pub(crate) afterwards_back: &'static [&'static str],
 }
 

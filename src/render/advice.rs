@@ -5,6 +5,12 @@ use super::sentences::{count, list};
 use crate::advice::{Advice, Patch, PoolMove, Replaced, StepAdvice};
 use crate::plan::steps::{GoingBack, Reason, Step};
 
+/// The lines of an instruction for a view without lists: each item by itself, and the lines between them joined.
+pub(crate) fn paragraphs(lines: &[String]) -> impl Iterator<Item = String> {
+    let runs = lines.chunk_by(|one, next| !one.starts_with("- ") && !next.starts_with("- "));
+    runs.map(|run| run.join(" "))
+}
+
 /// `1.32 → 1.35`, or `1.33–1.34 → 1.35`.
 pub(crate) fn pool_versions(pool: &PoolMove) -> String {
     (pool.patch()).map_or_else(

@@ -6,6 +6,7 @@
 pub(crate) enum Span<'a> {
     Text(&'a str),
     Code(&'a str),
+    /// It may have code.
     Bold(&'a str),
     /// The label may have code.
     Link {

@@ -1,4 +1,4 @@
-//! `control-plane/not-ready`: a control-plane node is NotReady, or a component or a member of etcd does not run.
+//! `control-plane/not-ready`: a control plane node is NotReady, or a component or a member of etcd does not run.
 
 use super::risk::{Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
@@ -6,14 +6,14 @@ use crate::inventory::runs::Down;
 
 pub(super) static CHECK: Check = Check {
     key: "control-plane/not-ready",
-    what: "A control-plane or etcd node is NotReady, or the container of a control-plane component or of etcd is not \
-           running and ready. On kubeadm and Talos also: a control-plane node has no pod of a component, although another \
-           one has, or it has the other two. On kubeadm, also under Cluster API, and on RKE2: a host that should have a \
-           member of etcd has none, although another one has. An incomplete list of pods is not used for \
+    what: "A control plane or etcd node is NotReady, or the container of a control plane component or of etcd is not \
+           running and ready. On kubeadm and Talos also: a control plane node has no pod of a component, although another \
+           one has, or it has the other two. On kubeadm, also under Cluster API, and on RKE2: a node that should have an \
+           etcd pod has none, although another one has. An incomplete list of pods is not used for \
            either. Of etcd, only its static pods count here, and not its version or its quorum. On k0s also: the Lease of a controller \
            is released or stale.",
-    why: "An upgrade restarts the control plane host by host, and needs the other hosts to serve meanwhile. kubeadm \
-          refuses to start while a control-plane node is NotReady. A static pod with a broken manifest does not fail: it \
+    why: "An upgrade restarts the control plane node by node, and needs the other nodes to serve meanwhile. kubeadm \
+          refuses to start while a control plane node is NotReady. A static pod with a broken manifest does not fail: it \
           disappears.",
     remedy: "Repair the node or the component before the next step.",
     sources: || vec![SOURCE, CONTROLLERS],

@@ -9,15 +9,16 @@ use crate::platforms;
 
 pub(super) static CHECK: Check = Check {
     key: "drain/disruption-budget",
-    what: "A pod on a node that the plan drains has a PodDisruptionBudget that allows no disruption, or has two \
-           budgets. Checked on a live cluster with --check-drains, and for -o runbook.",
-    why: "The API server refuses to evict the pod. kubectl drain then waits until the budget allows a disruption, and \
-          fails on a pod with two budgets. A platform's own upgrade may override the budget: GKE deletes the pod after 60 \
+    what: "A pod on a node that the plan drains has a PodDisruptionBudget (PDB) that allows no disruption, or has two \
+           PDBs. Checked with --check-drains and for -o runbook, on a live cluster or in a file from save --check-drains.",
+    why: "The API server refuses to evict the pod. kubectl drain then waits until the PDB allows a disruption, and \
+          fails on a pod with two PDBs. A platform's own upgrade may override the PDB: GKE deletes the pod after 60 \
           minutes and DOKS after 15, and k0sctl by default upgrades the worker undrained after 5. An EKS node group update \
           fails after 15 minutes, and an AKS upgrade by default after 30.",
-    remedy: "Add replicas or repair the pods that are not ready, and give each pod one budget. If the controller \
-             cannot count the pods, as those of a Job, give the budget minAvailable as a whole number, or let them finish. Longhorn and \
-             CloudNativePG release their budgets by themselves when that is safe, so do not change those. Longhorn holds a \
+    remedy: "Add replicas or repair the pods that are not ready, and give each pod one PDB. If Kubernetes \
+             cannot count some pods, as those of a Job, give the PDB a selector that leaves them out, delete the finished \
+             ones, or set minAvailable as a whole number. Longhorn and \
+             CloudNativePG release their PDBs by themselves when that is safe, so do not change those. Longhorn blocks a \
              node with an attached volume or the last healthy replica of one, and CloudNativePG a primary without a ready \
              replica.",
     sources: || {

@@ -7,7 +7,7 @@ use crate::platforms::kops;
 
 pub(super) static CHECK: Check = Check {
     key: "control-plane/etcd-image-volume",
-    what: "On kOps, a step takes the control plane to 1.32 or newer, or to a patch of it, and one of its hosts runs \
+    what: "On kOps, a step takes the control plane to 1.32 or newer, or to a patch of it, and one of its nodes runs \
            Flatcar or Container-Optimized OS with a containerd older than 2.1.",
     why: "kOps mounts etcd as an image volume, which needs containerd 2.1: from kOps 1.34 on for Kubernetes 1.33 and \
           newer, and from kOps 1.37 on for 1.32 too. kOps goes by \

@@ -22,7 +22,7 @@ pub(super) static CHECK: Check = Check {
           loses its quorum. That happens only where members were ever replaced, which a cluster does not show. Members \
           older than 3.6.11 may not be compatible with a rolling upgrade to 3.7.",
     remedy: "First upgrade the older servers to that release. If any server is already newer, leave it as it is, and \
-             upgrade the older ones by hand, one at a time. On kubeadm, first give every member that patch of etcd; \
+             upgrade the older ones manually, one at a time. On kubeadm, first give every member that patch of etcd; \
              the report with --details says how.",
     sources: || {
         let embedded = platforms::ALL.iter().flat_map(|spec| spec.embedded_etcd);

@@ -20,7 +20,7 @@ pub(super) static CHECK: Check = Check {
     why: "The platform has no image for that minor version and refuses the node upgrade. AKS may refuse the control \
           plane upgrade too while such a Windows pool exists; there is one report of that, for Windows Server 2019. \
           Karpenter adds no Amazon Linux 2 node once the control plane runs 1.33. talosctl refuses the control plane \
-          upgrade while a control-plane node runs too old a release; it checks the workers only when it upgrades \
+          upgrade while a control plane node runs too old a release; it checks the workers only when it upgrades \
           kubelets too.",
     remedy: "Replace the pool by one with a newer image, or upgrade Talos first. For nodes of Karpenter or of AKS \
              auto-provisioning, change the image in their node class.",

@@ -19,7 +19,7 @@ pub(super) static CHECK: Check = Check {
     why: "The pods of such a node cannot end, so its drain does not finish. A DaemonSet counts its pod there as \
           unavailable, and by default updates no other pod while one is unavailable. A wait for a pool needs its nodes \
           to be Ready.",
-    remedy: "Repair or replace the node first, or remove its Node if it is gone for good. But a kube-proxy that is out of \
+    remedy: "Repair or replace the node first, or remove its Node if it is permanently lost. But a kube-proxy that is out of \
              policy today can itself keep new nodes NotReady; in that case, try its update first.",
     sources: || {
         let refusing = platforms::ALL.iter().filter_map(|spec| spec.needs_ready_nodes);

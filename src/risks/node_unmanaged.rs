@@ -6,8 +6,8 @@ use crate::platforms;
 pub(super) static CHECK: Check = Check {
     key: "node/unmanaged",
     what: "A step upgrades kubelets of Talos, and a node of the cluster runs another operating system. If that is a \
-           control-plane node, the control plane step is concerned too.",
-    why: "talosctl upgrade-k8s calls the Talos API of every control-plane node, and of every worker unless it has \
+           control plane node, the control plane step is concerned too.",
+    why: "talosctl upgrade-k8s calls the Talos API of every control plane node, and of every worker unless it has \
           --upgrade-kubelet=false. It stops at a node that does not answer, and cannot leave one out.",
     remedy: "Keep --upgrade-kubelet=false, and upgrade the kubelets node by node.",
     sources: || {

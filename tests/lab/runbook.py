@@ -18,6 +18,10 @@ class Block(NamedTuple):
     # The text between the block before, or the beginning of the checkbox, and this one.
     instruction: str
     commands: str
+    # The minor version whose package repository its hosts need, if the runbook has named one for them.
+    repository: str | None
+    # What the runbook says to do if a step fails.
+    recovery: str
 
     def names(self, host: str) -> bool:
         return host in self.commands.replace(";", " ").split()
@@ -42,9 +46,9 @@ class Operator:
         """Starts a block without a terminal, in a process group of its own."""
         say(f"{block.heading}\n{textwrap.indent(block.commands, ' ' * 11)}")
         # The only instruction that is no command.
-        if repository := re.search(r"package\s+repository[^.]*?\sat\s+(1\.\d+)", block.instruction):
+        if block.repository:
             for host in filter(block.names, self.cluster.numbers):
-                self.cluster.point_repository(host, repository[1])
+                self.cluster.point_repository(host, block.repository)
         patches = (release.split(".") for release in self.cluster.releases.values())
         variables = "".join(f"PATCH_1_{minor}={patch}\n" for _, minor, patch in patches)
         with (self.cluster.logs / "blocks.log").open("a") as log:
@@ -68,7 +72,7 @@ class Operator:
             time.sleep(0.1)
         ending = "\n".join(self.output().splitlines()[-15:])
         expect(shell.returncode is not None, f"the block did not end. It follows:\n{block.instruction}\n{ending}")
-        if shell.returncode and repeats and all("[ERROR CreateJob]" in text for text in (ending, block.instruction)):
+        if shell.returncode and repeats and all("[ERROR CreateJob]" in text for text in (ending, block.recovery)):
             say("[ERROR CreateJob]: waiting a minute, as the runbook says")
             time.sleep(60)
             self.do(block, repeats - 1)
@@ -102,8 +106,12 @@ class Operator:
 
 
 def blocks(runbook: str) -> Iterator[Block]:
+    recovery = runbook.partition("\n## If a step fails")[2].partition("\n## ")[0]
     for section in runbook.split("\n## ")[1:]:
         heading, _, body = section.partition("\n")
+        repository = None
         for checkbox in body.split("\n- [ ] "):
+            if named := re.search(r"Kubernetes\s+(1\.\d+)\s+package\s+repository", checkbox):
+                repository = named[1]
             for instruction, commands in re.findall(r"(.*?)^ *```sh\n(.*?)\n *```$", checkbox, re.S | re.M):
-                yield Block(heading, instruction, textwrap.dedent(commands))
+                yield Block(heading, instruction, textwrap.dedent(commands), repository, recovery)

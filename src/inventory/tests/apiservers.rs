@@ -91,7 +91,7 @@ fn fewer_answers_or_pods_than_live_leases_is_an_optional_gap() {
     };
     assert_eq!(
         inventory(observed).gaps,
-        [fewer(3, 1, Counted::Answers)],
+        [fewer(3, 1, Counted::Input)],
         "a dump holds one answer"
     );
 

@@ -183,7 +183,12 @@ fn fact(fact: &Fact<'_>) -> (&'static str, Markup) {
         ),
         Fact::Instruction(label, text) => (
             label,
-            html! { p { @if *label == "set" { "Set " } (instruction(&visible(text))) } },
+            html! {
+                p {
+                    @match *label { "set" => "Set ", "if" => "If it fails: ", _ => {} }
+                    (instruction(&visible(text)))
+                }
+            },
         ),
         Fact::Names(label, list) => (label, names(list)),
         Fact::Link(label, address) => (label, link(address)),
@@ -200,7 +205,7 @@ fn instruction(text: &str) -> Markup {
             @match span {
                 Span::Text(text) => (text),
                 Span::Code(text) => code { (text) },
-                Span::Bold(text) => b { (text) },
+                Span::Bold(text) => b { (instruction(text)) },
                 Span::Link { label, url } => a href=(url) rel="noreferrer noopener" { (instruction(label)) },
             }
         }

@@ -15,6 +15,8 @@ use super::progress::Progress;
 use super::risks::{NotChecked, Risk};
 use super::text::{Text, ToText, output, text};
 use crate::advice::Task;
+use crate::plan::steps::Command;
+use crate::platforms::general;
 use crate::render::lazy_list::LazyList;
 use crate::render::{escape, sentences};
 use crate::report::{self, Judgement, Mode, Report, Severity, Verdict};
@@ -175,7 +177,12 @@ impl<'a> From<&'a Judgement> for Document<'a> {
         let flags = &judgement.source.kubectl_flags;
         let causes: BTreeSet<&str> = judgement.gate_causes().map(report::GateCause::key).collect();
         let report = &judgement.report;
-        let before = judgement.advice().before().iter().flat_map(Task::commands);
+        let checks = judgement.advice().before().iter().flat_map(Task::commands);
+        let warning = sentences::table_warning(judgement).map(|text| Command {
+            run: format!("# {text}"),
+            source: general::CHECK.source,
+        });
+        let before = warning.into_iter().chain(checks);
         let Report {
             source,
             policy,

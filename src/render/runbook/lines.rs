@@ -45,6 +45,7 @@ pub(super) fn linked(name: &str, address: &str) -> String {
 /// Whether a word can begin a line without starting a list, a heading or a code block.
 fn may_begin(word: &str) -> bool {
     let is_list_number = matches!(word.trim_start_matches(|c: char| c.is_ascii_digit()), "." | ")");
+    let word = word.strip_prefix("**").unwrap_or(word);
     let word = word.strip_prefix(['`', '(']).unwrap_or(word);
     !is_list_number && word.starts_with(|c: char| c.is_alphanumeric() || c == '[')
 }
@@ -90,10 +91,22 @@ pub(super) fn checkbox(markdown: &str, out: &mut dyn Write) -> io::Result<()> {
     wrapped("\n- [ ] ", "  ", markdown, out)
 }
 
+/// A checkbox whose text is the beginning of these parts, up to a list or a block.
+pub(super) fn item(all: &[Part], out: &mut dyn Write) -> io::Result<()> {
+    let [Part::Instruction(lines), rest @ ..] = all else {
+        return parts(all, out);
+    };
+    let (lead, list) = lines.split_at(lines.iter().take_while(|it| !it.starts_with("- ")).count());
+    checkbox(&lead.join(" "), out)?;
+    instruction(list, out)?;
+    parts(rest, out)
+}
+
 /// Instructions and blocks below a checkbox.
 pub(super) fn parts(parts: &[Part], out: &mut dyn Write) -> io::Result<()> {
     for part in parts {
         match part {
+            Part::Instruction(lines) if lines.is_empty() => {}
             Part::Instruction(lines) => {
                 writeln!(out)?;
                 instruction(lines, out)?;

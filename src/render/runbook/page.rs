@@ -59,9 +59,12 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
     if plan.is_none() {
         paragraph(&without_steps(judgement), out)?;
     }
-    if let Some([Part::Instruction(sentences), rest @ ..]) = advice.again().map(Task::parts) {
-        paragraph(&sentences.join(" "), out)?;
-        lines::parts(rest, out)?;
+    if let Some(plan) = plan {
+        older_nodes(judgement, plan, out)?;
+    }
+    if let Some(task) = advice.again() {
+        paragraph(&if_stopped(advice.all_steps()), out)?;
+        lines::parts(task.parts(), out)?;
     }
     let flags = judgement.source.access(String::new()).flags();
     before(judgement, &flags, out)?;
@@ -308,8 +311,8 @@ fn same_server(server: &str, flags: &str, out: &mut dyn Write) -> io::Result<()>
     } else {
         "set `KUBECONFIG` to this cluster's file"
     };
-    let check = format!("In each shell, {command} must show that server. If it does not, {remedy}.");
-    checkbox(&format!("This runbook is for {server}. {check}"), out)
+    let check = format!("In each shell, {command} must show {server}. If it does not, {remedy}.");
+    checkbox(&format!("**Check the cluster.** {check}"), out)
 }
 
 /// The nodes that a rollout list forgets.
@@ -335,16 +338,13 @@ fn left_behind(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
 
 /// The shell for the blocks, and the variables to set in it.
 fn shell(variables: &[&Variable], out: &mut dyn Write) -> io::Result<()> {
-    let open = "Open bash or zsh for the blocks; on Windows, Git Bash or WSL.";
+    let open = "**Open bash or zsh** (on Windows, Git Bash or WSL).";
     if variables.is_empty() {
         return checkbox(open, out);
     }
-    checkbox(
-        &format!("{open} A block does nothing while one of its variables is not set."),
-        out,
-    )?;
+    checkbox(&format!("{open} Commands do nothing until you set:"), out)?;
     for variable in variables {
-        let set = format!("Set `{}` to {}.", variable.name(), variable.meaning());
+        let set = format!("`{}`: {}.", variable.name(), variable.meaning());
         lines::wrapped("  - ", "    ", &set, out)?;
         if let Some(name) = variable.unsafe_name() {
             writeln!(out, "    The name: {}", code(&lines::shortened(name)))?;
@@ -353,45 +353,63 @@ fn shell(variables: &[&Variable], out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// A task without a title: its first sentence is the text of the checkbox.
 fn item(task: &Task, out: &mut dyn Write) -> io::Result<()> {
-    match task.parts() {
-        [Part::Instruction(sentences), rest @ ..] => {
-            checkbox(&sentences.join(" "), out)?;
-            lines::parts(rest, out)
-        }
-        parts => lines::parts(parts, out),
+    lines::item(task.parts(), out)
+}
+
+/// The sentences above the command that prints the runbook again.
+fn if_stopped(steps: &[StepAdvice]) -> String {
+    let has_recovery = steps.iter().any(|step| !step.recovery().is_empty());
+    let read = has_recovery.then(|| format!("read \"{}\" and ", steps::RECOVERY));
+    let read = read.unwrap_or_default();
+    format!("If a command stops, {read}fix the cause. Then print what is left:")
+}
+
+/// The nodes that the plan leaves older. The reader decides about them before the first step.
+fn older_nodes(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+    let advice = judgement.advice();
+    let older = advice.left_behind();
+    if older.is_empty() {
+        return Ok(());
     }
+    let may = if advice.older_may_move { "may " } else { "" };
+    let runs = format!("{may}still run older, supported versions");
+    let proxies = if advice.older_proxies {
+        " or their kube-proxies"
+    } else {
+        ""
+    };
+    let mut all = vec![if older.len() == judgement.nodes.len() && older.len() > 1 {
+        format!("Afterwards, all {} nodes{proxies} {runs}.", older.len())
+    } else {
+        let nodes = text(&Pools::new(&judgement.nodes).describe(older, NAMES));
+        format!("Afterwards, these nodes{proxies} {runs}: {nodes}.")
+    }];
+    let last = || {
+        plan.steps
+            .iter()
+            .map(|step| step.to)
+            .max()
+            .map(|it| it.to_string())
+    };
+    let target = judgement.rest.as_ref().map(|rest| text(&rest.goal.to_string()));
+    if let Some(target) = target.or_else(last)
+        && plan.direction == Direction::Up
+        && !plan.finish_nodes
+    {
+        let why = "An older kubelet may not start pods that use newer features, which charts can enable on";
+        all.extend((advice.older_kubelets > 0).then(|| format!("{why} {target}.")));
+        all.push(format!(
+            "To upgrade the nodes too, plan with `--target {target} --finish-nodes`."
+        ));
+    }
+    paragraph(&all.join(" "), out)
 }
 
 /// What is unfinished after the last step.
 fn afterwards(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     let (advice, pools) = (judgement.advice(), Pools::new(&judgement.nodes));
     let mut rest = Vec::new();
-    let older = advice.left_behind();
-    if !older.is_empty() {
-        let nodes = pools.describe(older, NAMES);
-        let may = if advice.older_may_move { "may " } else { "" };
-        rest.push(format!(
-            "After the last step these nodes, or their kube-proxies, {may}still run older, supported versions: {}.",
-            text(&nodes)
-        ));
-        let target = judgement.rest.as_ref().map(|rest| text(&rest.goal.to_string()));
-        let target = target.or(plan
-            .steps
-            .iter()
-            .map(|step| step.to)
-            .max()
-            .map(|it| it.to_string()));
-        if let Some(target) = target.filter(|_| plan.direction == Direction::Up && !plan.finish_nodes) {
-            let why = "An older kubelet may not start pods that use newer features, and charts can enable those \
-                       based on the control plane's version.";
-            rest.extend((advice.older_kubelets > 0).then(|| why.to_owned()));
-            rest.push(format!(
-                "To upgrade these nodes too, plan with `--target {target} --finish-nodes`."
-            ));
-        }
-    }
     if !plan.unplanned.is_empty() {
         let nodes = pools.describe(&plan.unplanned, NAMES);
         rest.push(format!(

@@ -1,9 +1,10 @@
 //! The steps of the page: a heading, what the step also does, and a checkbox for each task.
 
+use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use super::lines::{self, NAMES, capitalized, checkbox, linked, paragraph, text};
-use crate::advice::{Access, StepAdvice, Subject, Task};
+use crate::advice::{Access, Part, PoolMove, StepAdvice, Subject, Task};
 use crate::inventory::component::Component;
 use crate::plan::steps::{Direction, GoingBack, Plan, Reason, Step, StepKind, StepNote};
 use crate::platforms::Purpose;
@@ -12,6 +13,11 @@ use crate::render::node_rows;
 use crate::render::sentences::{self, count, of};
 use crate::report::Judgement;
 use crate::risks::{Evidence, Risk};
+
+pub(super) const RECOVERY: &str = "If a step fails";
+
+/// The most bytes of pool names in a heading.
+const HEADING_NAMES: usize = 80;
 
 pub(super) fn write(judgement: &Judgement, plan: &Plan, flags: &str, out: &mut dyn Write) -> io::Result<()> {
     let (all, unpooled) = (judgement.advice(), node_rows::unpooled(&judgement.nodes));
@@ -36,21 +42,56 @@ pub(super) fn write(judgement: &Judgement, plan: &Plan, flags: &str, out: &mut d
         let risks = || judgement.risks_at(step.number);
         let mut apart = risks().filter(|own| !advice.tasks().iter().any(|task| is_remedy(task, own)));
         apart.try_for_each(|own| risk(own, flags, out))?;
+        let mut linked_last = "";
         for task in advice.tasks() {
             let remedied: Vec<String> = risks()
                 .filter(|own| is_remedy(task, own))
                 .map(risk_title)
                 .collect();
+            let mut parts = task.parts().to_vec();
+            let own = own_title(task, &mut parts).unwrap_or_else(|| title((step, advice), task, unpooled));
             let title = if remedied.is_empty() {
-                title((step, advice), task, unpooled)
+                own
             } else {
                 remedied.join(". ")
             };
-            checkbox(&format!("{title} ({})", linked("procedure", task.source())), out)?;
-            lines::parts(task.parts(), out)?;
+            if std::mem::replace(&mut linked_last, task.source()) == task.source() {
+                checkbox(&title, out)?;
+            } else {
+                checkbox(&format!("{title} ({})", linked("procedure", task.source())), out)?;
+            }
+            lines::parts(&parts, out)?;
+        }
+    }
+    recovery(all.all_steps(), out)
+}
+
+/// What to do if a step fails, with each symptom once.
+fn recovery(steps: &[StepAdvice], out: &mut dyn Write) -> io::Result<()> {
+    let mut printed = BTreeSet::new();
+    for line in steps.iter().flat_map(StepAdvice::recovery) {
+        if printed.is_empty() {
+            writeln!(out, "\n## {RECOVERY}\n")?;
+        }
+        if printed.insert(line) {
+            lines::wrapped("- ", "  ", line, out)?;
         }
     }
     Ok(())
+}
+
+/// Takes the title out of the `parts` of a task that changes no version.
+fn own_title(task: &Task, parts: &mut [Part]) -> Option<String> {
+    let (Purpose::Preview | Purpose::Chore | Purpose::Uncordon, [Part::Instruction(lines), ..]) =
+        (task.purpose(), parts)
+    else {
+        return None;
+    };
+    let own = lines.remove(0);
+    Some(match task.subject() {
+        Subject::Node(name) => format!("**Uncordon {}**", text(name)),
+        _ => (own.strip_suffix(".**")).map_or_else(|| own.clone(), |title| format!("{title}**")),
+    })
 }
 
 /// Whether the task has all the ways out of this risk, so that one checkbox serves both.
@@ -79,16 +120,19 @@ pub(super) fn risk(risk: &Risk, flags: &str, out: &mut dyn Write) -> io::Result<
 
 fn heading(plan: &Plan, step: &Step, advice: &StepAdvice) -> String {
     let what = match step.kind {
-        StepKind::Hop => "control plane",
-        StepKind::Kubelets => "nodes",
-        StepKind::KubeProxy => "kube-proxy",
-        StepKind::ControlPlane => step.component.map_or("control plane components", Component::name),
-        StepKind::Emulation => "emulated version",
+        StepKind::Hop if step.workloads.is_empty() => "the control plane".to_owned(),
+        StepKind::Hop => "the control plane and kube-proxy".to_owned(),
+        StepKind::Kubelets => nodes(advice),
+        StepKind::KubeProxy => "kube-proxy".to_owned(),
+        StepKind::ControlPlane => {
+            (step.component.map_or("control plane components", Component::name)).to_owned()
+        }
+        StepKind::Emulation => "the emulated version".to_owned(),
     };
-    let back = if plan.direction == Direction::Down {
-        " back"
-    } else {
-        ""
+    let verb = match (plan.direction, step.kind) {
+        (Direction::Down, _) => "roll back",
+        (Direction::Up, StepKind::Emulation) => "raise",
+        (Direction::Up, _) => "upgrade",
     };
     let window = step.window.filter(|_| plan.windows > 1);
     let window = window.map_or_else(String::new, |number| {
@@ -96,7 +140,23 @@ fn heading(plan: &Plan, step: &Step, advice: &StepAdvice) -> String {
     });
     let to = advice.patch().map(|patch| patch.to.as_str()).or(advice.release());
     let to = to.map_or_else(|| step.to.to_string(), str::to_owned);
-    format!("{what}{back} to {to}{window}")
+    format!("{verb} {what} to {to}{window}")
+}
+
+/// `pool gpu (2 nodes)`, or only the number if the names do not fit a heading, or are not what the checkboxes show.
+fn nodes(advice: &StepAdvice) -> String {
+    let nodes = count(advice.pools().iter().map(PoolMove::nodes).sum(), "node");
+    let names: Option<Vec<&str>> = advice.pools().iter().map(PoolMove::name).collect();
+    let are_joined = advice
+        .tasks()
+        .iter()
+        .any(|task| matches!(task.subject(), Subject::Pools(_)));
+    let names = names.filter(|names| !are_joined && names.concat().len() <= HEADING_NAMES);
+    match names.as_deref() {
+        Some([only]) => format!("pool {only} ({nodes})"),
+        Some([first, last]) => format!("pools {first} and {last} ({nodes})"),
+        _ => nodes,
+    }
 }
 
 /// What the step does besides its tasks, and whether it can be undone.
@@ -107,10 +167,9 @@ fn effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> io::Result<
     if let Some(nodes) = advice.replaced() {
         paragraph(&format!("**{}.**", text(&replaced(nodes, NAMES))), out)?;
     }
-    if step.kind == StepKind::Hop && !step.workloads.is_empty() {
-        paragraph("The platform also updates kube-proxy in this step.", out)?;
-    }
-    let is_final = advice.is_final() || matches!(step.going_back, Some(GoingBack::NotPossible { .. }));
+    let is_final = advice.is_final()
+        || advice.without_downgrade().is_some()
+        || matches!(step.going_back, Some(GoingBack::NotPossible { .. }));
     match rollback_cost(step, advice) {
         Some(cost) if is_final => paragraph(&format!("**This step {cost}.**"), out)?,
         Some(cost) => paragraph(&format!("This step {cost}."), out)?,
@@ -130,16 +189,6 @@ fn effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> io::Result<
 
 /// The subject of a task, with its own versions and deadline.
 fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> String {
-    match (task.purpose(), task.subject()) {
-        (Purpose::Preview, _) => {
-            return "**Check first**: the commands upgrade nothing, but you may have to act on what they show"
-                .to_owned();
-        }
-        (Purpose::Uncordon, Subject::Node(name)) => return format!("**Uncordon {}**", text(name)),
-        (Purpose::Uncordon, _) => return "**Uncordon**".to_owned(),
-        (Purpose::TakeBack, _) => return "**Clean up**".to_owned(),
-        (Purpose::Change | Purpose::Verify, _) => {}
-    }
     let subject = match (task.subject(), task.pool()) {
         (Subject::Cluster | Subject::ControlPlane, _) => "Control plane".to_owned(),
         (Subject::Node(name), _) => format!("Node {name}"),
@@ -158,7 +207,11 @@ fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> S
             Subject::Pool | Subject::Pools(_) => facts.push(count(moves.nodes(), "node")),
             _ => {}
         }
-        facts.extend([pool_versions(moves), pool_need(moves)]);
+        facts.push(pool_versions(moves));
+        // The title of the page has the target.
+        let is_on_the_way =
+            matches!(moves.reason(), Reason::FinishNodes { .. }) && moves.needed_before().is_none();
+        facts.extend((!is_on_the_way).then(|| pool_need(moves)));
     } else if step.raises_minor() && matches!(task.subject(), Subject::Component(_)) {
         // An add-on may come from another minor than the control plane.
         facts.push(format!("to {}", step.to));

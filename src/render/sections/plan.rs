@@ -4,7 +4,7 @@ use super::{BEFORE, Context, Depth, Fact, Note, Part, PlanStep, Section};
 use crate::advice::{self, StepAdvice, Subject, Task};
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
 use crate::platforms::Purpose;
-use crate::render::advice::{rollback_cost, rollback_terms};
+use crate::render::advice::{paragraphs, rollback_cost, rollback_terms};
 use crate::render::sentences::{self, Blockers};
 use crate::render::terminal_style::Paint;
 use crate::report::{PathHop, Verdict, Verified};
@@ -283,6 +283,8 @@ impl<'a> Context<'a, '_> {
                 advice.map_or(&[][..], StepAdvice::tasks),
                 self.shown.unpooled,
             ));
+            let recovery = advice.iter().flat_map(|it| it.recovery());
+            facts.extend(recovery.map(|line| Fact::Instruction("if", line.clone())));
         }
         facts
     }
@@ -345,9 +347,9 @@ fn task<'a>(task: &'a Task, unpooled: &str) -> impl Iterator<Item = Fact<'a>> + 
         Subject::Pool => Some(Fact::Subject("pool", task.pool().unwrap_or(unpooled).to_owned())),
         _ => None,
     };
-    let parts = task.parts().iter().map(|part| match part {
-        advice::Part::Instruction(lines) => Fact::Instruction("do", lines.join(" ")),
-        advice::Part::Block(block) => Fact::Command("run", block.as_str().into()),
+    let parts = task.parts().iter().flat_map(|part| match part {
+        advice::Part::Instruction(lines) => paragraphs(lines).map(|it| Fact::Instruction("do", it)).collect(),
+        advice::Part::Block(block) => vec![Fact::Command("run", block.as_str().into())],
     });
     subject.into_iter().chain(parts)
 }

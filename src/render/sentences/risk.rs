@@ -32,9 +32,9 @@ pub(crate) fn title(risk: &Risk) -> String {
 /// The title of a risk `control-plane/not-ready`, which also fits into the first line of a report.
 pub(in crate::render) fn control_plane(risk: &Risk) -> Option<String> {
     Some(match (&risk.evidence, risk.nodes()) {
-        (Evidence::ControlPlaneNodeNotReady, [node]) => format!("control-plane node {node} is NotReady"),
+        (Evidence::ControlPlaneNodeNotReady, [node]) => format!("control plane node {node} is NotReady"),
         (Evidence::ControlPlaneNodeNotReady, nodes) => {
-            format!("control-plane nodes {} are NotReady", names(nodes, NAMES))
+            format!("control plane nodes {} are NotReady", names(nodes, NAMES))
         }
         (Evidence::ControllerDown, [host]) => format!("controller {host} does not run"),
         (Evidence::ControllerDown, hosts) => format!("controllers {} do not run", names(hosts, NAMES)),
@@ -175,19 +175,19 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
             match operator {
                 BudgetOperator::Longhorn => {
                     format!(
-                        "Longhorn holds a drain while a volume is attached, or has no healthy replica elsewhere (budget {budgets})"
+                        "Longhorn blocks a drain while a volume is attached, or has no healthy replica elsewhere (PDB {budgets})"
                     )
                 }
                 BudgetOperator::CloudNativePg => {
                     format!(
-                        "A CloudNativePG primary holds a drain only if it has no ready replica (budget {budgets})"
+                        "A CloudNativePG primary blocks a drain only if it has no ready replica (PDB {budgets})"
                     )
                 }
             }
         }
-        Evidence::ControlPlaneNodeNotReady => "A control-plane node is NotReady".to_owned(),
+        Evidence::ControlPlaneNodeNotReady => "A control plane node is NotReady".to_owned(),
         Evidence::ControllerDown => "A k0s controller does not run".to_owned(),
-        Evidence::Missing(own) => format!("{} on a control-plane node", missing(own)),
+        Evidence::Missing(own) => format!("{} on a control plane node", missing(own)),
         Evidence::NotRunning { name, container } => match container {
             Some(container) => format!("{name} does not run in pod {}", container.pod),
             None => format!("{name} is on a NotReady node"),
@@ -211,16 +211,16 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
         Evidence::NotReady(why) => match why {
             NotReady::All => "No node is Ready".to_owned(),
             NotReady::Upgraded { is_drained: true } => {
-                "A NotReady host cannot be drained or upgraded".to_owned()
+                "A NotReady node cannot be drained or upgraded".to_owned()
             }
-            NotReady::Upgraded { is_drained: false } => "A NotReady host cannot be upgraded".to_owned(),
+            NotReady::Upgraded { is_drained: false } => "A NotReady node cannot be upgraded".to_owned(),
             NotReady::StallsDaemonSet(name) => {
                 format!("A NotReady node stalls the update of DaemonSet {name}")
             }
             NotReady::RefusedBy(platform) => {
                 format!("{platform} refuses an upgrade while a node is NotReady")
             }
-            NotReady::HoldsWait => "A NotReady node holds the wait for its pool".to_owned(),
+            NotReady::HoldsWait => "A NotReady node blocks the wait for its pool".to_owned(),
             NotReady::AfterUpgrade => "A node is NotReady after the upgrade".to_owned(),
         },
         Evidence::KubeProxy { .. } => "kube-proxy does not run".to_owned(),
@@ -243,7 +243,7 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
         Evidence::Cordoned {
             lack: NoRoom::Ordinary,
             ..
-        } => "Only cordoned workers have room for Linux pods without tolerations".to_owned(),
+        } => "Only cordoned workers can run Linux pods without tolerations".to_owned(),
         Evidence::Cordoned { .. } => "A drain leaves only cordoned workers".to_owned(),
     }
 }
@@ -360,22 +360,22 @@ pub(crate) fn remediation(risk: &Risk) -> String {
             }
         },
         Evidence::Budget { is_uncounted, cordoned, then, .. } => budget_remedy(*is_uncounted, cordoned, *then),
-        Evidence::SeveralBudgets { .. } => "Change the selectors first, so that each pod has one budget.".to_owned(),
+        Evidence::SeveralBudgets { .. } => "Change the selectors first, so that each pod has one PDB.".to_owned(),
         Evidence::OperatorBudgets { operator, .. } => match operator {
-            BudgetOperator::Longhorn => "Longhorn removes these budgets by itself during the drain. One stays while its \
+            BudgetOperator::Longhorn => "Longhorn removes these PDBs by itself during the drain. One stays while its \
                 node has the last healthy replica of a volume, or a volume is still attached there. Check first that all \
-                volumes are healthy and have a replica on another node. Do not change or delete the budgets: they protect the data.",
+                volumes are healthy and have a replica on another node. Do not change or delete the PDBs: they protect the data.",
             BudgetOperator::CloudNativePg => "CloudNativePG switches over to a replica when the node is cordoned, and the drain \
-                goes on. The budget stays while there is no ready replica: add an instance first. Do not change or delete the \
-                budget: it protects the data.",
+                goes on. The PDB stays while there is no ready replica: add an instance first. Do not change or delete the \
+                PDB: it protects the data.",
         }
         .to_owned(),
         Evidence::ControlPlaneNodeNotReady => {
-            format!("Repair these hosts before {step}, so that the control plane keeps serving while another host restarts.")
+            format!("Repair these nodes before {step}, so that the control plane keeps serving while another node restarts.")
         }
         Evidence::ControllerDown => START_CONTROLLER.to_owned(),
         Evidence::Missing(own) => format!(
-            "On that host, look at {}: the kubelet removes a static pod whose manifest it cannot read. Bring it back \
+            "On that node, look at {}: the kubelet removes a static pod whose manifest it cannot read. Bring it back \
              before {step}.",
             own.look_at
         ),
@@ -442,7 +442,7 @@ fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>, has_n
     let patch = &etcd.upgrade.needs;
     if let Some(platform) = chosen_by {
         return format!(
-            "{platform} chooses this release, so change nothing on the hosts. Take a snapshot of etcd, and ask \
+            "{platform} chooses this release, so change nothing on the nodes. Take a snapshot of etcd, and ask \
              {platform}'s makers which of their releases brings etcd {patch} before this upgrade."
         );
     }
@@ -451,7 +451,7 @@ fn etcd_remedy(etcd: &EmbeddedEtcd, needed: &str, chosen_by: Option<&str>, has_n
     });
     let upgrade = if has_newer_server {
         format!(
-            "First upgrade these servers by hand, one at a time, to {needed}, which has etcd {patch} or newer. Leave the \
+            "First upgrade these servers manually, one at a time, to {needed}, which has etcd {patch} or newer. Leave the \
              servers that are already beyond that release as they are."
         )
     } else {
@@ -472,9 +472,9 @@ fn kubeadm_etcd_remedy(needs: &semver::Version, patch: EtcdPatchBy) -> String {
     let waiver = "If you set the tag only for this step, or pass --etcd-upgrade=false, accept this risk with a waiver.";
     match patch {
         EtcdPatchBy::TagBefore(minor) => format!(
-            "Just before this step, set {tag}. Then run 'kubeadm upgrade apply' for the running patch of {minor} on one control-plane \
-             host, and 'kubeadm upgrade node' on the others, one at a time. Then remove the tag. Both commands discard edits by \
-             hand to the manifests, the kubelet's configuration, CoreDNS and kube-proxy, so back up etcd and follow the \
+            "Just before this step, set {tag}. Then run 'kubeadm upgrade apply' for the running patch of {minor} on one control plane \
+             node, and 'kubeadm upgrade node' on the others, one at a time. Then remove the tag. Both commands discard manual \
+             edits to the manifests, the kubelet's configuration, CoreDNS and kube-proxy, so back up etcd and follow the \
              runbook's warnings for them. {waiver}"
         ),
         EtcdPatchBy::TagInStep => format!(
@@ -498,14 +498,15 @@ fn budget_remedy(is_uncounted: bool, cordoned: &[String], then: Option<&str>) ->
         format!("If its pods are pending, they may be waiting for a cordoned node: {nodes}.")
     });
     let remedy = if is_uncounted {
-        "Kubernetes cannot count the pods of this budget, as with a Job or KubeVirt, so more replicas or another percentage \
-         do not help. First let its pods finish, or give it minAvailable as a whole number, in place of maxUnavailable or the \
-         percentage. Any drain or autoscaler can then evict the ready pods above that number."
+        "Kubernetes cannot count the pods of this PDB, as when one belongs to a Job or KubeVirt, so more replicas or another percentage \
+         do not help. If only some of its pods are such pods, give it a selector that leaves them out. If they have finished, \
+         delete them: a finished pod counts until it is deleted. Or give it minAvailable as a whole number, in place of \
+         maxUnavailable or the percentage. Any drain or autoscaler can then evict the ready pods above that number."
     } else {
-        "Add replicas, repair the pods that are not ready, or relax the budget first. A relaxed budget lets any \
+        "Add replicas, repair the pods that are not ready, or relax the PDB first. A relaxed PDB lets any \
          drain or autoscaler evict its pods at once, so restore it after the step."
     };
-    let then = then.unwrap_or("kubectl drain waits until the budget allows a disruption, but a platform's own upgrade may override it.");
+    let then = then.unwrap_or("kubectl drain waits until the PDB allows a disruption, but a platform's own upgrade may override it.");
     let sentences: Vec<&str> = cause.as_deref().into_iter().chain([remedy, then]).collect();
     sentences.join(" ")
 }
@@ -514,10 +515,10 @@ const fn not_ready_remedy(why: &NotReady) -> &'static str {
     match why {
         NotReady::All => "Find the cause in the conditions of a node, and repair it before anything else.",
         NotReady::Upgraded { .. } => {
-            "Repair these hosts first. If one is gone for good, remove its Node and plan again."
+            "Repair these nodes first. If one is permanently lost, remove its Node and plan again."
         }
         NotReady::StallsDaemonSet(_) => {
-            "Repair or replace these nodes first, or remove the Node of one that is gone for good. Its pod counts as \
+            "Repair or replace these nodes first, or remove the Node of one that is permanently lost. Its pod counts as \
              unavailable, and by default no other pod is updated until then; --exclude does not change that. But a kube-proxy \
              that is out of policy today can itself keep new nodes NotReady; in that case, try its update first."
         }
@@ -580,17 +581,16 @@ pub(crate) fn unchecked(unchecked: &Unchecked) -> String {
         Why::Failed(list, fault) => format!("cannot list {}: {}", rights(*list).resource, fault),
         Why::TooManyBudgets(left) => {
             format!(
-                "too many budgets allow no disruption; {} not followed to the pods",
-                count(*left, "budget")
+                "too many PDBs allow no disruption; {} not followed to the pods",
+                count(*left, "PDB")
             )
         }
         Why::TooManyNamespaces(left) => format!(
-            "too many namespaces have several budgets; {} not searched for a pod with two",
+            "too many namespaces have several PDBs; {} not searched for a pod with two",
             count(*left, "namespace")
         ),
         Why::NoBudgets => {
-            "disruption budgets are read only from a live cluster; save --check-drains keeps them in a dump"
-                .to_owned()
+            "PodDisruptionBudgets need a live cluster, or a dump from save --check-drains".to_owned()
         }
         Why::NoControlNodes => "no ControlNode was found".to_owned(),
         Why::NoControllerLeases => format!("no Lease in {LEASE_NAMESPACE} shows which ControlNodes run"),

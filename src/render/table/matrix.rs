@@ -429,7 +429,7 @@ impl<'a> Matrix<'a> {
         match moving[..] {
             [only] if !self.cells.is_stable && only.kube_proxy.iter().all(|it| it.workload.is_none()) => {
                 let (name, _) = self.cells.cell(Column::Node, &moving);
-                Some(format!("{name} is upgraded with the control plane"))
+                Some(format!("{name} follows the control plane"))
             }
             _ => node_rows::moving_legend(moving.into_iter()),
         }

@@ -4,7 +4,7 @@ use super::View;
 use super::page::Writer;
 use crate::advice::{Part, Variable};
 use crate::plan::steps::{Step, StepKind};
-use crate::render::advice::{pool_need, pool_versions};
+use crate::render::advice::{paragraphs, pool_need, pool_versions};
 use crate::render::markup::{self, Span};
 use crate::render::sentences::{self, StepLine};
 use crate::render::terminal_style::Paint;
@@ -116,7 +116,8 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
         let block = match part {
             Part::Block(block) => block,
             Part::Instruction(lines) => {
-                note(&lines.join(" "), page);
+                paragraphs(lines)
+                    .for_each(|text| note(if text.starts_with("- ") { "" } else { "note" }, &text, page));
                 continue;
             }
         };
@@ -144,11 +145,14 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
             page.command(block);
         }
     }
+    let advice = work.report.advice().step(work.step.number);
+    for line in advice.iter().flat_map(|it| it.recovery()) {
+        note("if", line, page);
+    }
 }
 
 /// An instruction. A bold sentence in it has lines of its own.
-fn note(text: &str, page: &mut Writer) {
-    let mut label = "note";
+fn note(mut label: &str, text: &str, page: &mut Writer) {
     for run in markup::spans(text).chunk_by(|one, next| one.is_bold() == next.is_bold()) {
         let text = run.iter().map(Span::plain).collect::<String>().replace('`', "");
         page.field(

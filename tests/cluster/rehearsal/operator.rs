@@ -133,11 +133,10 @@ impl Operator {
         let texts = before
             .flat_map(|checkbox| &checkbox.parts)
             .filter_map(|part| match part {
-                Part::Text(text) => text.strip_prefix("Set "),
+                Part::Text(text) => Some(text.split_once(": ")?.0),
                 Part::Block(_) => None,
             });
-        let words = texts.filter_map(|text| text.split(' ').next());
-        self.variables = words
+        self.variables = texts
             .filter_map(|word| Some((word.to_owned(), value(word)?)))
             .collect();
         checkboxes
@@ -146,9 +145,12 @@ impl Operator {
     /// Goes from top to bottom, and returns whether every block succeeded.
     pub(super) fn follow(&mut self, checkboxes: &[Checkbox]) -> bool {
         assert_eq!(self.violations(), [""; 0], "before the start");
+        let mut switched = None;
         for checkbox in checkboxes {
             let first = self.calls.len();
-            self.platform.prepared = None;
+            switched = minor_after(checkbox.title(), "Switch to").or(switched);
+            let is_of_server = checkbox.title().starts_with("Node cp-");
+            self.platform.prepared = switched.filter(|_| is_of_server);
             for part in &checkbox.parts {
                 match part {
                     Part::Text(text) if checkbox.is_of_step => self.carry_out(checkbox.title(), text),
@@ -159,9 +161,17 @@ impl Operator {
             let has_waited = self.calls[first..]
                 .iter()
                 .any(|call| is_wait(call) && !checks_other_hosts(call));
-            let restarts_nothing = ["Check first", "Clean up", "Uncordon ("]
-                .iter()
-                .any(|it| checkbox.title().starts_with(it));
+            let restarts_nothing = [
+                "Check ",
+                "Save ",
+                "Switch ",
+                "Restore ",
+                "Remove ",
+                "Update ",
+                "Uncordon nodes",
+            ]
+            .iter()
+            .any(|it| checkbox.title().starts_with(it));
             let acts = checkbox.is_of_step && !restarts_nothing;
             let waits = acts
                 || [" is cordoned", "Verify"]
@@ -206,7 +216,9 @@ impl Operator {
 
     /// A text that is not recognised is a note. If it was an instruction, the commands after it fail.
     fn carry_out(&mut self, title: &str, text: &str) {
-        let prepared = minor_after(text, "package repository").or_else(|| minor_after(text, " RKE2 "));
+        let prepared = minor_after(text, "the Kubernetes")
+            .filter(|_| text.contains("package repository"))
+            .or_else(|| minor_after(text, " RKE2 "));
         self.platform.prepared = self.mistaken.or(prepared).or(self.platform.prepared);
         let name = title
             .strip_prefix("Pool ")

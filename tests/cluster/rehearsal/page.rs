@@ -62,7 +62,9 @@ pub(super) fn checkboxes(page: &str) -> Vec<Checkbox> {
             _ => continue,
         };
         let text = std::mem::take(&mut text);
-        if let Some(checkbox) = all.last_mut().filter(|_| depth > 0 && !text.is_empty()) {
+        // The list of what to do if a step fails belongs to no checkbox.
+        let is_own = |it: &&mut Checkbox| depth > 0 && it.is_of_step == is_of_step && !text.is_empty();
+        if let Some(checkbox) = all.last_mut().filter(is_own) {
             checkbox.parts.push(part(text));
         }
         depth -= usize::from(event == Event::End(TagEnd::Item));

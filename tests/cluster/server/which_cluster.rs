@@ -17,15 +17,15 @@ fn kubectl_shows_the_server_that_the_runbook_names() {
     // The flag wins over the variable, so setting that would not help.
     for (flags, remedy) in [(&[][..], "KUBECONFIG"), (&typed, "--kubeconfig")] {
         let page = cluster.skew().args(RUNBOOK).args(flags).run().success();
-        let (_, item) = page.split_once("- [ ] This runbook is for ").expect(&page);
+        let (_, item) = page.split_once("- [ ] **Check the cluster.** ").expect(&page);
         let spans: Vec<&str> = item.split('`').skip(1).step_by(2).take(3).collect();
         let command = [&["kubectl cluster-info"], flags, &["--context test"]]
             .concat()
             .join(" ");
-        assert_eq!(spans[1..], [&command, remedy]);
+        assert_eq!([spans[0], spans[2]], [&command, remedy]);
         let shown = Program::shell(&command, &admin).run().success();
         assert!(
-            spans[0].starts_with("https://127.0.0.1:") && shown.contains(spans[0]),
+            spans[1].starts_with("https://127.0.0.1:") && shown.contains(spans[1]),
             "{shown}\n{page}"
         );
     }
@@ -87,7 +87,7 @@ fn in_a_pod_the_blocks_ask_for_a_context_and_an_unused_kubeconfig_warns() {
         let page = outcome.success();
         let wait = page.lines().find(|line| line.starts_with("  kubectl skew wait"));
         assert!(wait.is_some_and(|line| line.contains(connection)), "{page}");
-        assert_eq!(page.contains("Set `CONTEXT`"), connection == asked, "{page}");
+        assert_eq!(page.contains("- `CONTEXT`: "), connection == asked, "{page}");
         assert_eq!(page.contains("cluster-info"), flags == "--context test", "{page}");
     }
 }

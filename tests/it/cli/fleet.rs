@@ -398,8 +398,9 @@ fn a_dead_node_is_named_once_and_so_is_a_cluster_in_a_line_for_people() {
             "{}",
             ran.stdout
         );
-        // In its row, before its verdict, and before that cause.
-        assert_eq!(ran.stdout.matches(".json").count(), 3, "{}", ran.stdout);
+        // In its row and before that cause. A document lists the headline apart from the row.
+        let named = if format == "table" { 2 } else { 3 };
+        assert_eq!(ran.stdout.matches(".json").count(), named, "{}", ran.stdout);
     }
     let line = on_dump(&objects, "-t 1.37 --each -q").stdout;
     assert_eq!(line.matches(".json").count(), 2, "{line}");

@@ -319,7 +319,11 @@ fn a_waiver_names_a_pool_as_the_report_does() {
 fn json_has_what_must_be_true_before_the_first_step() {
     let json = report(&eks(&[NOW], |it| it), &format!("{ON_EKS} -t 1.35 --finish-nodes"));
     let before = json["beforeYouStart"].as_array().unwrap();
-    assert!(before.iter().any(|it| it["run"].as_str().unwrap().contains("loses its own disks") && it["source"].is_string()));
+    assert!(
+        before
+            .iter()
+            .any(|it| it["run"].as_str().unwrap().contains("keep their disks") && it["source"].is_string())
+    );
     assert_eq!(report(&eks(&[NOW], |it| it), ON_EKS)["beforeYouStart"], json!([]));
 }
 

@@ -80,6 +80,7 @@ fn the_warning_is_the_first_item_before_the_start() {
         ("runbook", "## Before you start - [ ] "),
         ("table --details", "BEFORE YOU START do "),
         ("html", "Before you start</h2><p>"),
+        ("json", r##""beforeYouStart": [ { "run": "# "##),
     ] {
         Page(run(&[&table(LABELS), &pods], format).stdout)
             .has(&format!("{start}Add the output of"))

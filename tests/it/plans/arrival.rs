@@ -28,7 +28,7 @@ fn lagging_managers_are_named_and_the_gate_is_as_before() {
         assert_eq!(interrupted.complaint(flags).0, Some(code));
         let runbook = interrupted.text(&format!("{flags} -o runbook"));
         assert!(
-            runbook.contains("## Step 1: kube-controller-manager to 1.32"),
+            runbook.contains("## Step 1: upgrade kube-controller-manager to 1.32"),
             "{runbook}"
         );
     }

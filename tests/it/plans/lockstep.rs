@@ -112,7 +112,7 @@ fn a_plan_that_outruns_workers_of_kubeadm_names_the_flag() {
 #[test]
 fn one_plan_has_one_hint() {
     for (target, hint, other) in [
-        ("1.32", "To upgrade it: --finish-nodes", "--lockstep"),
+        ("1.32", "To upgrade them: --finish-nodes", "--lockstep"),
         ("1.33", "To upgrade in place: --lockstep", ": --finish-nodes"),
     ] {
         let text = kubeadm("1.31").text(&format!("--target {target} --details"));

@@ -125,7 +125,11 @@ fn the_row_of_a_fleet_agrees_and_programs_get_all_blocking_nodes() {
             Format::Html,
             "prod: BLOCKED for 1.38: before 1.35, upgrade gpu; later",
         ),
-        (to("1.37"), Format::Html, "10 of 40 nodes must be upgraded first"),
+        (
+            to("1.37"),
+            Format::Html,
+            "upgrade pools gpu (2 nodes) and batch (8 nodes) first",
+        ),
         (to("1.38"), Format::Csv, "blocked,40,0,0"),
         (to("1.38"), Format::Csv, "40 of 40 nodes must be upgraded first"),
     ] {

@@ -33,7 +33,7 @@ fn rancher(node: Node) -> Node {
 
 #[test]
 fn agents_of_k3s_are_to_follow_the_servers_to_1_32() {
-    let note = "With k3s's Flannel, upgrade any agents as soon as all servers run 1.32.";
+    let note = "With k3s's Flannel, upgrade the agents as soon as all servers run 1.32.";
     let cure = "`--target 1.32 --finish-nodes`";
     at("k3s", "1.31")
         .runbook("-t 1.33")
@@ -59,15 +59,12 @@ fn agents_of_k3s_are_to_follow_the_servers_to_1_32() {
 
 #[test]
 fn only_a_kubelet_of_an_older_minor_gets_the_reason_to_upgrade_it() {
-    let (why, hint) = (
-        "An older kubelet may not start pods",
-        "To upgrade these nodes too",
-    );
+    let (why, hint) = ("An older kubelet may not start pods", "To upgrade the nodes too");
     for page in [
         of("eks").runbook("-t 1.35"),
         of("kubeadm").with([node("old", "v1.33.3")]).runbook("-t 1.34.9"),
     ] {
-        page.has_in_order(&["## Afterwards", why, hint]);
+        page.has_in_order(&[why, hint, "## Before you start"]);
     }
     let only_kube_proxy = of("eks-auto").proxied("registry.example/eks/kube-proxy:v1.34.0");
     only_kube_proxy.runbook("-t 1.35").has(hint).lacks(why);
@@ -82,7 +79,7 @@ fn talos_names_lockstep_before_the_first_step_and_under_the_plan() {
     let talos = of("talos");
     let line = [
         "This plan leaves pools control-plane (3 nodes) and workers (2 nodes)",
-        "by hand",
+        "manually",
         FLAG,
     ];
     for words in ["-t 1.36", "-t 1.37 --finish-nodes"] {
@@ -154,7 +151,7 @@ fn lockstep_is_not_named_where_it_is_refused_or_would_not_help() {
 fn the_restart_of_all_containers_by_kubelet_1_31_is_said_once_before_the_steps() {
     let note = "restarts all containers";
     let is_said = |page: Page| {
-        page.has_in_order(&[note, "without a drain", "budgets", "## Step 1"]);
+        page.has_in_order(&["without a drain", note, "PodDisruptionBudgets", "## Step 1"]);
         assert_eq!(page.joined().matches(note).count(), 1, "{}", page.0);
     };
     for platform in ["k3s", "rke2", "rancher", "talos", "k0s"] {

@@ -125,7 +125,7 @@ fn a_name_that_is_not_plain_is_left_to_the_operator() {
         );
         for cluster in [hosts, groups] {
             let page = cluster.runbook("--target 1.35 --finish-nodes");
-            page.has("Set `NAME_1` to ");
+            page.has("- `NAME_1`: ");
             let block = page.step(2).blocks().pop().unwrap();
             assert!(block.contains("${NAME_1:?}") && !block.contains(name), "{block}");
             let (calls, succeeded) = run(&block, &variables(&block), 0);

@@ -67,8 +67,8 @@ fn it_is_done_one_minor_behind_and_gets_a_step_to_there_from_further_behind() {
     let far_behind = with("kubeadm", AWS, 31);
     page(&far_behind, "-t 1.34 --verify -q").has("NOT DONE for 1.34: cloud-controller-manager runs 1.31");
     page(&far_behind, "-t 1.34 --allow-reached -o runbook")
-        .has("## Step 1: cloud-controller-manager to 1.33");
-    page(&far_behind, "-t 1.35 -o runbook").has("## Step 1: cloud-controller-manager to 1.34");
+        .has("## Step 1: upgrade cloud-controller-manager to 1.33");
+    page(&far_behind, "-t 1.35 -o runbook").has("## Step 1: upgrade cloud-controller-manager to 1.34");
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn what_kops_chooses_blocks_nothing_and_gets_no_step() {
             "{image} {minor}"
         );
         page(&world, "-t 1.36 -o runbook")
-            .has_in_order(&[FIELD, "## Step 1: control plane"])
+            .has_in_order(&[FIELD, "## Step 1: upgrade the control plane"])
             .lacks("**cloud-controller-manager**");
         page(&world, "-t 1.34.9 -o runbook").lacks(FIELD);
     }
@@ -123,7 +123,7 @@ fn what_kops_chooses_blocks_nothing_and_gets_no_step() {
 fn another_image_another_installer_and_a_rollback_keep_their_blockers() {
     let pinned = with("kops", OPENSTACK, 33);
     page(&pinned, "-t 1.35 -o runbook")
-        .has("## Step 1: cloud-controller-manager to 1.34")
+        .has("## Step 1: upgrade cloud-controller-manager to 1.34")
         .lacks(FIELD);
     page(&with("kubeadm", AWS, 36), "-t 1.35").has("BLOCKED");
     page(&with("kops", AWS, 34), "--rollback --details")

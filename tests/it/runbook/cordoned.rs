@@ -3,9 +3,9 @@
 use super::clusters::{EKS, NODE_GROUP, Node, all_runbooks, cluster, node, of};
 
 const FINISH: &str = "--target 1.35 --finish-nodes";
-const UNLESS: &str = "unless you cordoned it for another reason";
+const UNLESS: &str = "if you cordoned it for another reason";
 const MANY: &str = "Many nodes are cordoned";
-const AS_FOUND: &str = "The block uncordons only the nodes that were schedulable before their drain.";
+const AS_FOUND: &str = "The commands uncordon only the nodes that were schedulable before their drain.";
 
 /// The cordoned hosts `NAME-1` and so on.
 fn held(name: &str, count: usize) -> impl Iterator<Item = Node> {
@@ -61,7 +61,7 @@ fn a_runbook_without_steps_uncordons_too() {
         cluster
             .runbook(words)
             .lacks("## Step")
-            .has("Set `CONTEXT`")
+            .has("- `CONTEXT`: ")
             .has_in_order(&["wait node/x=1.34", "kubectl uncordon x"])
             .has("wait node/cp-4=1.34 control-plane,node/cp-4=1.34 --settle 1m");
     }
@@ -72,7 +72,7 @@ fn a_host_without_a_version_gets_no_wait_that_cannot_end() {
     let page = of("unknown")
         .with([node("x", "").cordoned()])
         .runbook("--target 1.35");
-    page.has("Node `x` is cordoned").lacks("node/x=");
+    page.has("**Uncordon `x`.** It is cordoned").lacks("node/x=");
 }
 
 #[test]

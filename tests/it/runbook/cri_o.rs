@@ -2,7 +2,7 @@
 
 use super::clusters::{Cluster, MANAGED, Node, Page, SELF_MANAGED, cluster, node, of};
 
-const CHECKBOX: &str = "No block changes CRI-O";
+const CHECKBOX: &str = "CRI-O yourself.**";
 const UP: &str = "-t 1.35 --finish-nodes";
 
 fn with_runtime(mut node: Node, runtime: &str) -> Node {
@@ -38,12 +38,13 @@ fn one_checkbox_names_cri_o_before_the_first_step() {
         let page = own.runbook(words);
         page.has_in_order(&[
             "## Before you start",
-            &format!("- [ ] {CHECKBOX}"),
+            "- [ ] **Prepare to",
+            CHECKBOX,
             "or the last check fails",
             "restarts all pods",
             "one drained node at a time",
-            "between the node's drain and the change of its kubelet",
-            "only for the nodes with CRI-O",
+            "drain a node and then change its kubelet, add the change between the two",
+            "only for nodes with CRI-O",
             "## Step 1",
         ]);
         assert_eq!(page.0.matches(CHECKBOX).count(), 1, "{words}");

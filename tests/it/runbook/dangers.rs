@@ -27,9 +27,11 @@ fn a_control_plane_node_of_kubeadm_never_leaves_the_cluster() {
 
 #[test]
 fn only_a_runbook_with_ssh_warns_that_a_command_may_outlast_ctrl_c() {
-    let warning = "After Ctrl-C, such a command may still run on the node";
+    let warning = "An `ssh` command may still run on the node";
     for platform in ["kubeadm", "k3s", "rke2"] {
-        of(platform).runbook(FINISH).has_in_order(&[warning, "## Step 1"]);
+        of(platform)
+            .runbook(FINISH)
+            .has_in_order(&["## If a step fails", "Ctrl-C", warning]);
     }
     for platform in ["eks", "rancher"] {
         of(platform).runbook(FINISH).lacks(warning);
@@ -40,7 +42,7 @@ fn only_a_runbook_with_ssh_warns_that_a_command_may_outlast_ctrl_c() {
 fn no_installer_runs_again() {
     of("k3s")
         .runbook(FINISH)
-        .has("Do not run the installer again")
+        .has("Do not rerun the installer")
         .has("sudo systemctl restart k3s-agent")
         .lacks("INSTALL_K3S");
     let page = of("rke2").runbook(FINISH);
@@ -50,7 +52,10 @@ fn no_installer_runs_again() {
 
 #[test]
 fn hosts_that_a_manager_owns_are_not_touched() {
-    for (platform, says) in [("rancher", "In Rancher, set"), ("harvester", "Upgrade Harvester")] {
+    for (platform, says) in [
+        ("rancher", "In Rancher, check"),
+        ("harvester", "Upgrade Harvester"),
+    ] {
         of(platform)
             .runbook(FINISH)
             .has(says)
@@ -82,7 +87,7 @@ fn talosctl_needs_the_release_of_the_nodes() {
     let client = "`talosctl` has that release";
     of("talos")
         .runbook(FINISH)
-        .has_in_order(&["the Talos release of every node", client, "--dry-run"]);
+        .has_in_order(&["Every node's Talos release", client, "--dry-run"]);
     of("talos").runbook("--rollback").lacks(client);
 }
 
@@ -101,7 +106,7 @@ fn talos_finishes_with_one_call_also_if_some_kubelets_have_arrived() {
 #[test]
 fn openshift_pauses_nothing_and_says_what_restarts() {
     let page = of("openshift").runbook("--target 1.35");
-    page.has("Resuming a pool applies its pending changes at once")
+    page.has("resuming a pool immediately drains and restarts its nodes")
         .has("also restarts 5 nodes")
         .lacks("\"paused\"")
         .lacks("still run older");
@@ -193,7 +198,7 @@ fn karpenter_gets_no_drain_and_is_named_in_the_upgrade_of_the_control_plane() {
     let page = of("karpenter").runbook(FINISH);
     page.step(1).has("Karpenter then replaces the nodes of `a`");
     page.step(2)
-        .has("Karpenter manages this pool")
+        .has("Karpenter replaces these nodes")
         .lacks("drain")
         .lacks("nodegroup");
 }

@@ -3,7 +3,7 @@
 use super::clusters::{Cluster, Node, cluster, node, of};
 
 const ROLE: &str = "k8sd.io/role";
-const LEVEL: &str = "joins until all nodes run one version";
+const LEVEL: &str = "Keep all nodes at one version";
 
 fn canonical(made: fn(Node, &str) -> Node) -> Cluster {
     let server = node("cp-1", "v1.34.3")
@@ -21,8 +21,9 @@ fn machines_of_canonical_kubernetes_go_in_lockstep() {
     let machines = canonical(|node, kind| node.owned(kind, &kind.to_lowercase()));
     machines.runbook("--target 1.35").has_in_order(&[
         LEVEL,
-        "Step 1: nodes to 1.34",
-        "Step 2: control plane",
+        "Step 1: upgrade ",
+        " to 1.34",
+        "Step 2: upgrade the control plane",
         "also replaces 1 node",
     ]);
     assert_eq!(machines.plan("--target 1.35")["lockstep"], true);
@@ -57,7 +58,9 @@ fn a_snap_keeps_its_node() {
 fn tke_has_only_even_minors() {
     let (tke, plain, even) = ("v1.32.2-tke.1", "v1.32.2", "TKE has only even minor versions");
     let page = |server, kubelet| cluster(server, [node("w-1", kubelet)]).runbook("--target 1.34");
-    page(tke, plain).has(even).has("Step 1: control plane to 1.33");
+    page(tke, plain)
+        .has(even)
+        .has("Step 1: upgrade the control plane to 1.33");
     page(plain, tke).has(even);
     page(plain, plain).lacks(even);
     let redacted = cluster(tke, [node("w-1", tke)])

@@ -29,7 +29,7 @@ fn ask(dump: &Value, server: &str, words: &str) -> Page {
 fn whoever_replaces_a_listed_node_is_told_to_list_its_new_name() {
     let unknown = of("unknown");
     (unknown.runbook("-t 1.35 --rollout w-1"))
-        .has_in_order(&["replaces nodes", "put that name in the rollout list"]);
+        .has_in_order(&["replaces nodes", "Put each new node name in the rollout list"]);
     unknown
         .runbook("-t 1.35 --finish-nodes")
         .has("replaces nodes")
@@ -116,7 +116,7 @@ fn a_missing_kube_proxy_is_named_before_the_start_unless_the_node_needs_none() {
         let eks = of("eks").with([last.label(NODE_GROUP, "a")]);
         changed(&eks, |it| Some(it).filter(|it| it.name() != "kube-proxy-x"))
     };
-    let note = "These nodes have no kube-proxy, which most nodes of their pool have: `x`.";
+    let note = "these nodes have no kube-proxy**, unlike most of their pool: `x`.";
     let words = "-t 1.35 -o runbook";
     ask(&lacking(node("x", EKS)), EKS, words).has_in_order(&["Before you start", note, "## Step 1"]);
     ask(&lacking(node("x", EKS)), EKS, "-t 1.34 --verify").has("NOT DONE");

@@ -30,7 +30,7 @@ fn advice_with(differing: &[[&'static str; 3]], minor: u16, tags: &[&str], targe
     let signs = [
         ("first set `etcd.local.imageTag`", "set"),
         ("remove `etcd.local.imageTag`", "remove"),
-        ("stop here", "stop"),
+        ("Stop here", "stop"),
         ("sudo kubeadm upgrade apply", "apply"),
     ];
     let found = page

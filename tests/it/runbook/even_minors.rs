@@ -40,9 +40,9 @@ fn a_node_is_good_until_one_of_its_releases() {
         let report = cluster.report(flags);
         assert_eq!(report["nodes"][0]["goodUntil"], until, "{flags}");
         assert_eq!(report["pools"][0]["goodUntil"], until, "{flags}");
-        Page(cluster.printed(flags, "table"))
-            .has(&format!("  {until}\n"))
-            .lacks("upstream allows");
+        let table = cluster.printed(flags, "table");
+        assert!(table.contains(&format!("  {until}\n")), "{table}");
+        Page(table).lacks("upstream allows");
     }
 }
 
@@ -72,8 +72,8 @@ fn no_step_goes_to_an_odd_minor_and_what_a_release_needs_comes_first() {
         runbook.has("CHANGELOG-1.29.md").lacks("not to 1.31");
     }
     (ack(28, 28, 26).runbook("-t 1.30")).has_in_order(&[
-        "## Step 1: kube-proxy to 1.28",
-        "## Step 2: control plane to 1.30",
+        "## Step 1: upgrade kube-proxy to 1.28",
+        "## Step 2: upgrade the control plane to 1.30",
     ]);
 }
 

@@ -105,10 +105,11 @@ impl Step<'_> {
                     (is_planned || is_whole) && self.is_in(&unit.node, name)
                 }
                 "DaemonSet" => unit.owner() == Some(name),
-                "Check" | "Risk" | "Clean" | "Uncordon" => false,
+                "Check" | "Risk" | "Save" | "Switch" | "Remove" | "Restore" | "Update" | "Uncordon" => false,
                 _ => panic!("the reader does not know {title}"),
             };
-            let is_preparing = matches!(kind, "Check" | "Risk") && unit.component == "kube-apiserver";
+            let is_preparing =
+                matches!(kind, "Check" | "Risk" | "Switch") && unit.component == "kube-apiserver";
             assert!(
                 !(is_own || is_preparing) || asked.is_none_or(|asked| asked >= unit.release.0),
                 "{} on {} runs 1.{}:\n{}",
@@ -161,7 +162,7 @@ impl Step<'_> {
 /// The lowest minor that a command or a sentence of the checkbox asks to install.
 fn lowest_asked(checkbox: &Page) -> Option<u64> {
     let asks = Regex::new(
-        r#"(?:upgrade apply|kube(?:adm|let)[=-]|running patch of|a (?:release|version) of|-version|--to|kubernetesVersion|kube_version(?:` to)?)[ ="'`v]*1\.(\d+)"#,
+        r#"(?:upgrade apply|kube(?:adm|let)[=-]|running patch of|a (?:release|version) of|the Kubernetes|-version|--to|kubernetesVersion|kube_version(?:` to)?)[ ="'`v]*1\.(\d+)"#,
     );
     let (asks, text) = (asks.unwrap(), checkbox.joined());
     asks.captures_iter(&text).map(|it| it[1].parse().unwrap()).min()

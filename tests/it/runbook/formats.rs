@@ -98,12 +98,9 @@ fn each_item_before_the_steps_is_an_instruction() {
         openings.extend(lists.flat_map(|list| list.split("- [ ] ").skip(1)));
     }
     assert!(openings.len() > 30);
-    let instruction = Regex::new("^(Check that|Back up|If|Keep|Look up|Open|Pause|Read|Try) ").unwrap();
-    // What was observed, and one general fact that leads to an instruction.
-    let statement = Regex::new(
-        r"^(Not assessed|Drains not checked|K0s controllers|\*\*Risk|Labels of its nodes show|A node that is replaced)",
-    )
-    .unwrap();
+    let instruction = Regex::new(r"^\*\*(Check|Back up|If|Keep|Open|Pause|Set) ").unwrap();
+    // What was observed.
+    let statement = Regex::new(r"^(Not assessed|Drains not checked|K0s controllers|\*\*Risk)").unwrap();
     openings.retain(|it| !instruction.is_match(it) && !statement.is_match(it));
     assert!(openings.is_empty(), "{openings:#?}");
 }
@@ -199,7 +196,7 @@ fn a_name_with_markup_stays_text() {
             node("spot", EKS).label(KARPENTER, name),
         ]);
         let [_, details, _, html] = views(&cluster, "-t 1.35");
-        details.has(&format!("pool {name} do")).lacks("l (https");
+        details.has(&format!("pool {name} run")).lacks("l (https");
         html.has(&format!("pool {name}"));
         let marked = select(&cluster.printed("-t 1.35", "html"), "a, b, code, em, i");
         assert!(marked.iter().all(|it| it.len() > 1), "{marked:?}");
@@ -225,7 +222,7 @@ fn a_narrow_terminal_gets_whole_links_and_bold_text() {
     let mut text = Vec::new();
     report.write_styled(Format::Table, &style, &mut text).unwrap();
     Page(String::from_utf8(text).unwrap())
-        .has("feature gate (https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates-removed/)")
+        .has("feature gates (https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates-removed/)")
         .has("\u{1b}[1mVerify the whole cluster.\u{1b}[0m");
 }
 
@@ -259,7 +256,7 @@ fn a_passed_verify_keeps_the_clean_up_and_the_variables_that_it_uses() {
         assert!(table.lacks(task).0.starts_with("DONE"), "{}", table.0);
         for page in [details, html] {
             page.has(task).lacks("Verify the whole cluster");
-            assert_eq!(page.0.contains("the kubeconfig context of"), has_variable);
+            assert_eq!(page.0.contains("kubeconfig context"), has_variable);
         }
     }
 }

@@ -9,7 +9,7 @@ use super::world::{CLOUD, Unit, World};
 const GROUP: &str = "kops.k8s.io/instancegroup";
 
 impl World {
-    fn page(&self, words: &str) -> Page {
+    pub(super) fn page(&self, words: &str) -> Page {
         Page(self.ask(&format!("{words} -o runbook")))
     }
 

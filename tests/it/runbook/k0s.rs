@@ -85,7 +85,7 @@ fn what_stops_1_36_is_named_while_any_host_has_yet_to_reach_it() {
             "## Before you start",
             "/etc/k0s/containerd.d/*.toml",
             "docs.k0sproject.io/stable/runtime/",
-            "- [ ] If the cluster is dual-stack",
+            "- [ ] **If the cluster is dual-stack",
             "k0s/issues/7927",
             "## Step 1",
         ]);
@@ -106,7 +106,7 @@ fn the_way_to_keep_empty_dirs_has_its_limits() {
     of("k0s").runbook("--target 1.35").step(1).has_in_order(&[
         "`deleteEmptyDirData`",
         "k0sctl 0.27.1 or newer",
-        "Autopilot always deletes",
+        "Autopilot also works, but always deletes",
     ]);
 }
 
@@ -154,7 +154,7 @@ fn k0sctl_names_the_workers_that_it_makes_skip_a_minor() {
     for page in pages(35) {
         page.step(1).has_in_order(&[
             "would make `w-1` skip a minor version",
-            "each worker below 1.36 by hand",
+            "each worker below 1.36 manually",
             "`worker-config-default-1.36`",
             "k0sctl apply --config",
         ]);

@@ -7,7 +7,7 @@ use super::soak::emulating;
 use crate::cli::command::on_dump;
 use crate::support::objects;
 
-const KEEP: &str = "Cordon each or leave it cordoned, also if a drain needs room, unless all workers are too new or you \
+const KEEP: &str = "Keep each cordoned, even if a drain needs the capacity, unless all workers are too new or you \
                     know that new pods start there.";
 const LEAVE: &str =
     "Leave a worker cordoned while its kubelet has a newer minor version than a kube-apiserver";
@@ -55,9 +55,9 @@ fn no_block_uncordons_it_while_the_control_plane_stays_older() {
             ("1.36.1", "--target 1.35 --finish-nodes"),
         ] {
             let page = stopped(platform, version).runbook(words);
-            page.has(&format!("even on a Ready node: `x`. {KEEP}"))
+            page.has(&format!("even on a Ready node. - {KEEP}"))
                 .lacks("uncordon x ")
-                .lacks("as after an interrupted block");
+                .lacks("as after an interrupted drain");
         }
     }
     stopped("kubeadm", "1.35.1")
@@ -70,7 +70,7 @@ fn no_block_uncordons_it_while_the_control_plane_stays_older() {
 fn one_instruction_names_all_of_them_and_other_hosts_keep_their_checkbox() {
     let others = [("y", "v1.36.1"), ("level", "v1.34.9")].map(|(name, own)| node(name, own).cordoned());
     let page = stopped("kubeadm", "1.35.1").with(others).runbook("--target 1.34");
-    page.has(&format!("node: `x`, `y`. {KEEP}"))
+    page.has_in_order(&["too new**: `x`, `y`.", KEEP])
         .has("kubectl uncordon level ")
         .lacks("## Step");
     assert_eq!(page.0.matches("kubectl uncordon").count(), 1, "{}", page.0);
@@ -86,14 +86,17 @@ fn its_checkbox_ends_the_step_that_takes_the_control_plane_to_its_minor() {
             page.has_in_order(&[KEEP, "## Step 1"]).lacks(ONCE);
             assert_eq!(page.0.matches("uncordon x ").count(), 1, "{}", page.0);
             let own = page.step(step);
-            own.has(&format!("control plane to {minor}"));
+            own.has_in_order(&["upgrade the control plane", &format!(" to {minor} ")]);
             last_checkbox(&own).has_in_order(&[
                 "**Uncordon x**",
                 &format!("wait node/x={minor} "),
                 "kubectl uncordon x ",
             ]);
             let commands = &cluster.plan(words)["steps"][step - 1]["commands"];
-            let last = commands.as_array().unwrap().last().unwrap();
+            let mut commands = commands.as_array().unwrap().iter();
+            let last = commands
+                .rfind(|it| !it["run"].as_str().unwrap().starts_with('#'))
+                .unwrap();
             assert!(last["run"].as_str().unwrap().contains("uncordon x "), "{last}");
         }
     }
@@ -110,8 +113,8 @@ fn without_a_checkbox_an_instruction_ends_that_step_on_every_platform() {
         let excluded = cordon(cluster.clone(), &["x"]).runbook("--target 1.35 --exclude node/x");
         for page in [cluster.runbook("--target 1.35"), excluded] {
             assert_eq!(page.0.matches(ONCE).count(), 1, "{}", page.0);
-            let last = last_checkbox(page.step(1).has("control plane to 1.35"));
-            last.has_in_order(&["**Uncordon**", &text]).lacks("```");
+            let last = last_checkbox(page.step(1).has("upgrade the control plane"));
+            last.has_in_order(&["**Uncordon nodes**", &text]).lacks("```");
         }
     }
 }
@@ -198,7 +201,7 @@ fn the_instruction_names_it_on_every_platform_cordoned_or_not_and_excluded_or_no
         for cluster in [cluster.clone(), cordon(cluster, &["x"])] {
             for words in [PATCH.to_owned(), format!("{PATCH} --exclude node/x")] {
                 let page = cluster.runbook(&words);
-                page.has_in_order(&[&format!("node: `x`. {KEEP}"), "Uncordon each when", "## Step 1"])
+                page.has_in_order(&["too new**: `x`.", KEEP, "Uncordon each when", "## Step 1"])
                     .lacks("kubectl cordon")
                     .lacks("uncordon x ");
                 assert_eq!(page.joined().matches(KEEP).count(), 1, "{}", page.0);
@@ -211,7 +214,7 @@ fn the_instruction_names_it_on_every_platform_cordoned_or_not_and_excluded_or_no
 fn no_block_uncordons_one_that_is_excluded_or_not_cordoned_today() {
     let excluded = stopped("rke2", "1.35.1").runbook("--target 1.35 --exclude node/x");
     for page in [excluded, open("kubeadm").runbook("--target 1.35")] {
-        page.has_in_order(&[KEEP, "control plane to 1.35"])
+        page.has_in_order(&[KEEP, "upgrade the control plane"])
             .lacks("uncordon x ");
     }
 }

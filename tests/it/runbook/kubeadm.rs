@@ -120,7 +120,7 @@ fn no_command_lowers_a_version() {
         .lacks("'1.34.3");
     let spread = [["kube-apiserver", "cp-1", "v1.35.1"]];
     let step = hosts(2, &spread).runbook("--target 1.35").step(1);
-    step.has("to 1.34").has("could take it back").lacks("ssh ");
+    step.has("to 1.34").has("could downgrade the part").lacks("ssh ");
 }
 
 #[test]
@@ -176,16 +176,15 @@ fn no_format_promises_a_rollback() {
 }
 
 #[test]
-fn the_block_with_apply_explains_create_job() {
+fn the_recovery_for_apply_explains_create_job() {
     let page = of("kubeadm").runbook("--target 1.35");
     page.has_in_order(&[
-        "**Node cp-1**",
-        "[ERROR CreateJob]",
-        "run the block again",
-        "events of the pod `upgrade-health-check",
-        "a schedulable node and the `pause` image",
         "--yes",
-        "**Node cp-2**",
+        "## If a step fails",
+        "[ERROR CreateJob]",
+        "Retry in a minute",
+        "events of pod `upgrade-health-check",
+        "a schedulable node and the `pause` image",
     ]);
     // `kubeadm upgrade node` runs no such pod.
     assert_eq!(page.0.matches("upgrade-health-check").count(), 1, "{}", page.0);
@@ -194,11 +193,11 @@ fn the_block_with_apply_explains_create_job() {
 #[test]
 fn a_lagging_kube_proxy_alone_raises_the_question_whether_apply_has_ended() {
     interrupted(3).runbook("--target 1.35").has_in_order(&[
-        "This must show 1.34; if not, first follow the runbook for `--target 1.34`.",
+        "Unless this shows 1.34, first follow the runbook for `--target 1.34`.",
         "configmap kubeadm-config",
         "## Step 1",
     ]);
-    hosts(1, &[]).runbook("--target 1.34").lacks("This must show");
+    hosts(1, &[]).runbook("--target 1.34").lacks("Unless this shows");
 }
 
 #[test]
@@ -219,13 +218,14 @@ fn no_runbook_says_to_follow_itself_first() {
 fn hand_edits_are_shown_before_they_are_lost() {
     let page = of("kubeadm").runbook("--target 1.36 --lockstep");
     page.step(1).has_in_order(&[
-        "- [ ] **Check first**",
+        "- [ ] **Save manual edits**",
         "`--patches`",
         "for node in cp-1 cp-2 cp-3;",
         "kubeadm upgrade diff v1.34.3",
         "- [ ] **Node cp-1**",
     ]);
-    page.step(2).has("recreates `/var/lib/kubelet/config.yaml`");
+    page.step(2)
+        .has("`/var/lib/kubelet/config.yaml`: kubeadm overwrites it");
     page.step(3)
         .has("in v1.35.*) sudo kubeadm upgrade diff v1.35.$PATCH_1_35 ;; *) echo Not compared");
 }
@@ -339,16 +339,16 @@ fn the_repair_and_the_way_out_stand_above_the_block_of_a_dead_host() {
     cluster.nodes[2] = dead(cluster.nodes[2].clone());
     let page = cluster.runbook(FINISH);
     page.step(1).lacks("before the next step").has_in_order(&[
-        "Repair these hosts before this step",
-        "If a host is gone for good",
-        "join a new host after the removal",
+        "Repair these nodes before this step",
+        "If this node is permanently lost",
+        "join a new node",
         "ssh cp-3 sudo kubeadm upgrade apply",
     ]);
-    assert_eq!(page.0.matches("If a host is gone for good").count(), 1);
+    assert_eq!(page.0.matches("If this node is permanently lost").count(), 1);
     cluster
         .runbook("--target 1.34 --verify")
         .has("before the next step");
-    hosts(1, &[]).runbook(FINISH).lacks("gone for good");
+    hosts(1, &[]).runbook(FINISH).lacks("permanently lost");
 }
 
 const REFUSES: &str = "kubeadm refuses";
@@ -390,7 +390,8 @@ fn an_apply_that_comes_before_the_step_of_too_old_a_kubelet_says_that_it_is_refu
 fn a_control_plane_host_with_a_refused_kubelet_is_not_to_be_removed() {
     let mut cluster = of("kubeadm");
     cluster.nodes[0].version = "v1.30.3".to_owned();
-    let host = "older than 1.31: `cp-1`. One host at a time, first drain it, upgrade its kubelet";
+    let host =
+        "older than 1.31: `cp-1`. First drain each, upgrade its kubelet and uncordon it, one node at a time";
     let step = |cluster: &Cluster| cluster.runbook("--target 1.34.5").step(1);
     step(&cluster).has(host).lacks("Replace or remove");
     step(&cluster.with([node("old", "v1.30.3")]))

@@ -3,16 +3,14 @@
 use super::clusters::{MANAGED, Page, SELF_MANAGED, all_runbooks, cluster, node, of};
 
 const DISKS: &str = "`hostPath`";
-const ADD_ONS: [&str; 8] = [
-    "resets the Deployment of CoreDNS",
-    "the Service `kube-dns`, the DaemonSet of kube-proxy, and the `server` in the ConfigMap `kube-proxy`",
-    "reset a Corefile that is close to the default",
-    "`kubeadm upgrade diff` shows none of these",
-    "Save them now, and make lost edits again",
-    "From 1.32 on, kubeadm installs kube-proxy",
-    "set `proxy.disabled` to `true`",
-    "kubeadm 1.32.0 ignores it",
+const ADD_ONS: [&str; 5] = [
+    "The CoreDNS Deployment",
+    "the Corefile, if close to the default",
+    "the `kube-dns` Service",
+    "The kube-proxy DaemonSet",
+    "`server` in the `kube-proxy` ConfigMap",
 ];
+const RESTORE: &str = "estore lost edits";
 const CHARTS: &str = "[`failurePolicy`](https://docs.rke2.io/add-ons/helm)";
 
 #[track_caller]
@@ -33,7 +31,7 @@ fn disks_are_named_directly_after_the_owner_in_every_runbook_with_a_step() {
         );
         let mut items = page
             .0
-            .split("\n- [ ] ")
+            .split("\n  - ")
             .skip_while(|it| !it.contains("If a tool owns"));
         assert_eq!(
             items.nth(1).is_some_and(|it| it.contains(DISKS)),
@@ -72,27 +70,21 @@ fn a_runbook_without_a_step_does_not_name_disks() {
 
 #[test]
 fn a_tool_may_replace_nodes_even_if_the_plan_moves_none() {
-    let nodes = "may upgrade or replace the nodes together with the control plane, even without a drain";
+    let nodes = "may also upgrade or replace nodes, even without a drain";
     for (name, page) in all_runbooks() {
         let times = page.joined().matches(nodes).count();
         assert_eq!(times, usize::from(!page.steps().is_empty()), "{name}");
     }
     of("eks-self-managed")
         .runbook("-t 1.35")
-        .has_in_order(&[
-            "If a tool owns",
-            "First look at what the tool will do",
-            nodes,
-            "## Step 1",
-        ])
+        .has_in_order(&["If a tool owns", "Preview its changes", nodes, "## Step 1"])
         .lacks("node upgrades");
 }
 
 #[test]
 fn only_the_drain_of_kubectl_is_said_to_stop_at_local_data() {
-    let others = "A platform or a tool may override a budget, delete `emptyDir` data and pods without a controller, or \
-                  not drain at all.";
-    let own = "`kubectl drain` stops at a pod with an `emptyDir` volume";
+    let others = "Platforms and tools may override PDBs, delete `emptyDir` data and pods without a controller, or skip the drain.";
+    let own = "They stop at pods with `emptyDir` data";
     for platform in ["kops", "cluster-api", "openshift", "eks"] {
         of(platform)
             .runbook("-t 1.35 --finish-nodes")
@@ -150,7 +142,8 @@ fn kubeadm_resets_its_add_ons_only_with_the_control_plane() {
         for text in ADD_ONS.into_iter().chain(["`corednsdeployment`"]) {
             warns(&page, text, "sudo kubeadm upgrade apply");
         }
-        page.lacks("Corefile stay");
+        page.lacks("Corefile stay")
+            .has_in_order(&["sudo kubeadm upgrade apply", RESTORE]);
     }
     of("kubeadm")
         .with([node("old", "v1.33.4")])
@@ -163,11 +156,12 @@ fn kubeadm_resets_its_add_ons_only_with_the_control_plane() {
 #[test]
 fn a_rollback_with_kubeadm_has_the_warning_of_an_upgrade_but_no_preview() {
     let page = of("kubeadm").runbook("--rollback");
-    let others = ["Edits by hand are lost", "`--encryption-provider-config`"];
+    let others = ["Save manual edits", "`--encryption-provider-config`"];
     for text in ADD_ONS.into_iter().chain(others) {
         warns(&page, text, "`--etcd-upgrade=false`");
     }
-    page.lacks("sudo kubeadm upgrade diff");
+    page.lacks("sudo kubeadm upgrade diff")
+        .has_in_order(&["`--etcd-upgrade=false`", RESTORE]);
     of("unknown")
         .runbook("--rollback")
         .has("## Step 1")
@@ -180,6 +174,7 @@ fn a_vendors_kubeadm_also_resets_its_add_ons_only_with_the_control_plane() {
     let hosts = [node("cp", version).control_plane(), node("w", "v1.33.4+vmware.1")];
     let vendors = cluster(version, hosts).kubeadm();
     let page = vendors.runbook("-t 1.36");
+    assert_eq!(page.0.matches(RESTORE).count(), 2, "{}", page.0);
     for text in ADD_ONS {
         warns(page.has("vendor's build"), text, "wait control-plane=1.35");
     }
@@ -208,7 +203,7 @@ fn rke2_warns_of_its_charts_before_the_first_server_whatever_upgrades_it() {
     let server = node("cp", version).control_plane();
     for (cluster, change) in [
         (of("rke2"), "install RKE2"),
-        (of("rancher"), "In Rancher, set"),
+        (of("rancher"), "In Rancher, check"),
         (cluster(version, [server.clone()]), "install RKE2"),
         (
             cluster(version, [server.owned("RKE2ControlPlane", "cp")]),
@@ -255,7 +250,7 @@ fn k3s_warns_of_traefik_only_on_the_way_to_1_32() {
         let at = |version| cluster(version, [node("cp", version).control_plane().label(label, "a")]);
         for words in ["-t 1.32", "-t 1.33"] {
             let page = at("v1.30.5+k3s1").runbook(words);
-            warns(&page, "Traefik from v2 to v3", "## Step 1");
+            warns(&page, "Prepare for Traefik v3", "## Step 1");
             page.has("(https://docs.k3s.io/upgrades)").lacks(CHARTS);
         }
         for (version, words) in [

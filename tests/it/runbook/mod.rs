@@ -28,6 +28,7 @@ mod local;
 mod losses;
 mod moving;
 mod patches;
+mod plain;
 mod precautions;
 mod progress;
 mod redacted;

@@ -26,7 +26,7 @@ fn on_every_platform_each_step_waits_for_the_typed_patch_or_says_why_not() {
     let mut steps = 0;
     for (name, page, typed) in patched {
         page.lacks("PATCH_1_3");
-        let is_of_add_on = |step: &str| step.contains(": kube-proxy to ");
+        let is_of_add_on = |step: &str| step.contains(": upgrade kube-proxy to ");
         for step in page.steps().iter().filter(|step| !is_of_add_on(&step.0)) {
             let waits = step
                 .blocks()
@@ -52,7 +52,7 @@ fn kubeadm_gets_a_patch_host_by_host_and_keeps_its_repository() {
         .lacks("--target next")
         .lacks("rolled back");
     page.step(1).has_in_order(&[
-        "control plane to 1.34.9",
+        "control plane and kube-proxy to 1.34.9",
         "**Node cp-1**: 1.34.3 → 1.34.9",
         "kubeadm upgrade apply v1.34.9",
         "control-plane,node/cp-1=1.34.9",
@@ -119,7 +119,7 @@ fn the_first_line_counts_what_is_below_and_half_way_names_the_hosts() {
 #[test]
 fn a_command_for_the_cluster_or_a_pool_takes_the_highest_patch_that_runs_there() {
     let page = begun(&["kube-scheduler"], "v1.34.12").runbook("--target 1.34.9");
-    page.has("This installs 1.34.12 and not 1.34.9")
+    page.has("This installs 1.34.12, because 1.34.9 would downgrade")
         .has("apply v1.34.12")
         .lacks("apply v1.34.9");
 
@@ -132,7 +132,7 @@ fn a_command_for_the_cluster_or_a_pool_takes_the_highest_patch_that_runs_there()
     gke.runbook("--target 1.34.9-gke.200 --finish-nodes")
         .has_in_order(&[
             "--node-pool a --cluster-version 1.34.9-gke.200",
-            "This installs 1.34.12-gke.7 and not 1.34.9-gke.200",
+            "This installs 1.34.12-gke.7, because 1.34.9-gke.200",
             "--node-pool b --cluster-version 1.34.12-gke.7",
         ]);
 
@@ -266,7 +266,7 @@ fn many_hosts_are_found_by_the_version_that_they_run() {
 fn a_higher_build_gets_the_steps_and_waits_of_a_patch() {
     let (cluster, words) = (of("k3s"), "--target v1.34.3-k3s2 --allow-reached --finish-nodes");
     cluster.runbook(words).has_in_order(&[
-        "binary by 1.34.3+k3s2",
+        "binary with 1.34.3+k3s2",
         "node/cp-1=1.34.3+k3s2",
         "node/$node=1.34.3+k3s2",
     ]);

@@ -11,13 +11,13 @@ const PATCH: &str = "--target 1.34.9 --finish-nodes";
 fn the_apply_that_only_finishes_kube_proxy_has_backup_warning_and_preview() {
     let late = of("kubeadm").proxied("registry.k8s.io/kube-proxy:v1.33.4");
     late.runbook("--target 1.34").has_in_order(&[
-        "run it again on that host",
         "Back up etcd",
         "--patches",
         "upgrade diff v1.34.3",
         "upgrade apply v1.34.3",
+        "repeat it on that node",
     ]);
-    of("k3s").runbook(PATCH).lacks("run it again on that host");
+    of("k3s").runbook(PATCH).lacks("repeat it on that node");
 }
 
 fn with_third_host_down(platform: &str) -> Cluster {
@@ -74,7 +74,7 @@ fn the_drain_of_the_only_worker_says_that_its_pods_stop() {
     let kubeadm = small("v1.34.3").kubeadm();
     kubeadm
         .runbook(PATCH)
-        .lacks("the other hosts")
+        .lacks("the other control plane nodes")
         .has_in_order(&["**Node w**", stop, "kubectl drain w"]);
     assert_eq!(kubeadm.report(PATCH)["risks"], json!([]));
     of("kubeadm").runbook(PATCH).lacks(stop);
@@ -154,8 +154,8 @@ fn the_head_has_the_whole_size_and_the_pools_follow_their_deadlines() {
         "2 node upgrades",
         "up to 2 more node upgrades in the same pools",
         "up to 6 more node upgrades where nodes follow",
-        "- [ ] Check that each [pinned alias]",
-        "- [ ] Look up the versions of any pools that are scaled to zero",
+        "pools scaled to zero",
+        "- Each [pinned alias]",
         "**Pool z**",
         "**Pool a**",
     ]);
@@ -169,11 +169,11 @@ fn the_head_has_the_whole_size_and_the_pools_follow_their_deadlines() {
 fn the_vendors_exceptions_are_named() {
     of("gke")
         .runbook("--target 1.34 --allow-reached")
-        .has("If you added a maintenance exclusion");
+        .has("Remove the maintenance exclusion**, if you added it");
     of("karpenter")
         .runbook(PATCH)
         .has("Raise a pinned alias")
-        .lacks("Check that each [pinned alias]");
+        .lacks("Each [pinned alias]");
     of("openshift")
         .runbook("--target 1.35")
         .has("Control Plane Only")
@@ -215,7 +215,7 @@ fn what_is_true_only_of_a_new_minor_is_not_said_of_a_patch() {
         ("eks-auto", "also replaces"),
         ("eks-anywhere", "`kubernetesVersion`"),
         ("gardener", "also replaces 2 nodes"),
-        ("gke", "are final"),
+        ("gke", "This is final"),
         ("openshift", "Upgradeable=False"),
         ("openshift", "Control Plane Only"),
     ] {
@@ -226,18 +226,18 @@ fn what_is_true_only_of_a_new_minor_is_not_said_of_a_patch() {
         .with(pool(NODE_GROUP, "old", 1, "v1.33.1-eks-1"))
         .runbook(PATCH)
         .lacks("pluto")
-        .lacks("Check that each [pinned alias]");
+        .lacks("Each [pinned alias]");
 }
 
 #[test]
 fn the_pin_of_karpenter_says_what_it_sets_off_and_a_rollback_takes_it_back() {
     of("karpenter")
         .runbook("-t 1.35")
-        .has("Raising a pin begins at once");
+        .has("When you raise a pin, Karpenter immediately starts");
     of("karpenter").runbook("--rollback").has_in_order(&[
-        "by its id or its name",
+        "by its ID or name",
         "## Afterwards",
-        "put its alias back",
+        "Restore Karpenter's alias",
     ]);
     of("eks").runbook("--rollback").lacks("alias");
 }
@@ -262,10 +262,14 @@ fn a_node_that_the_rollout_list_forgets_is_named_before_the_first_step() {
 
 #[test]
 fn a_preview_does_not_read_as_optional() {
-    for platform in ["kubeadm", "k0s", "talos"] {
+    for (platform, title) in [
+        ("kubeadm", "**Save manual edits**"),
+        ("k0s", "**Check what k0sctl will change**"),
+        ("talos", "**Check what talosctl will overwrite**"),
+    ] {
         of(platform)
             .runbook("--target 1.35")
-            .has("**Check first**: the commands upgrade nothing, but you may have to act")
+            .has_in_order(&[title, "upgrades nothing"])
             .lacks("change nothing")
             .lacks("changes nothing");
     }
@@ -273,7 +277,7 @@ fn a_preview_does_not_read_as_optional() {
         .runbook("--rollback")
         .has("`kubeadm upgrade apply` with `--dry-run`")
         .lacks("changes nothing");
-    of("eks").runbook("--target 1.35").lacks("**Check first**");
+    of("eks").runbook("--target 1.35").lacks("upgrades nothing");
 }
 
 #[test]
@@ -322,5 +326,5 @@ fn the_fix_for_a_kubelet_says_to_drain() {
 fn a_rollback_on_eks_asks_about_newer_features_before_nodes_go_back() {
     of("eks")
         .runbook("--rollback")
-        .has_in_order(&["no feature of EKS that 1.33 lacks", "## Step 1"]);
+        .has_in_order(&["no EKS feature that 1.33 lacks", "## Step 1"]);
 }

@@ -178,7 +178,7 @@ fn no_command_for_the_whole_cluster_goes_below_its_newest_apiserver() {
     let mut cluster = of("talos").with_static_pods();
     cluster.differing.push(["kube-apiserver", "cp-1", "v1.36.1"]);
     let page = cluster.runbook("--target 1.36");
-    page.step(1).has("would take it back").lacks("upgrade-k8s");
+    page.step(1).has("would downgrade the part").lacks("upgrade-k8s");
     page.step(2).has("--to 1.36.1");
 }
 

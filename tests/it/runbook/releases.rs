@@ -21,15 +21,15 @@ fn the_minors_that_only_nodes_enter_are_linked_too() {
     let (repair, iks) = ("--target 1.34 --allow-reached", old("iks", "v1.31.3+IKS"));
     iks.runbook(repair)
         .has("1.32.md#changelog-since-v1310)")
-        .has("those of IKS for [1.32, 1.33, 1.34](");
+        .has("and IKS [1.32, 1.33, 1.34](");
     iks.runbook("--target 1.35")
-        .has("those of IKS for [1.32, 1.33, 1.34, 1.35](");
+        .has("and IKS [1.32, 1.33, 1.34, 1.35](");
     old("k0s", "v1.32.3+k0s")
         .runbook("--target 1.34.9")
-        .has("1.34.md#changelog-since-v1330), and those of k0s for [1.33, 1.34](");
+        .has("1.34.md#changelog-since-v1330) and k0s [1.33, 1.34](");
 
     let staying = old("iks", "v1.33.3+IKS");
-    staying.runbook("--target 1.35").has("those of IKS for [1.35](");
+    staying.runbook("--target 1.35").has("and IKS [1.35](");
     let old_proxy = of("unknown").proxied("registry.k8s.io/kube-proxy:v1.30.3");
     for page in [
         old_proxy.runbook(repair),
@@ -67,24 +67,24 @@ fn one_item_links_the_notes_of_kubernetes_and_of_the_distribution() {
         (of("doks"), "DOKS", "details/changelog/)"),
     ] {
         cluster.runbook("--target 1.36").has_in_order(&[
-            "- [ ] Read the release notes of Kubernetes [1.35](",
-            &format!("1.36.md#changelog-since-v1350), and those of {name} for [1.35, 1.36]("),
+            "- Read the release notes of Kubernetes [1.35](",
+            &format!("1.36.md#changelog-since-v1350) and {name} [1.35, 1.36]("),
             page,
             "## Step 1",
         ]);
     }
-    of("kubeadm").runbook("--target 1.36").has("v1350). - [ ]");
+    of("kubeadm").runbook("--target 1.36").has("v1350). - ");
 }
 
 #[test]
 fn kops_has_notes_for_each_minor_and_for_a_newer_kops() {
     of("kops").runbook("--target 1.36").has_in_order(&[
-        "those of kOps for [1.35](",
+        "and kOps [1.35](",
         "1.35-notes/), [1.36](",
         "1.36-notes/).",
     ]);
     of("kops").runbook("--target 1.35").has_in_order(&[
-        "If you use a newer kOps, read its release notes too",
+        "If it is newer, read its release notes too",
         "Ubuntu 20.04",
         "## Step 1",
     ]);
@@ -103,7 +103,7 @@ fn the_preview_lists_the_directory_of_etcd() {
     for target in ["--target 1.35", "--target 1.34.9"] {
         let column = r#"DATA:.spec.volumes[?(@.name=="etcd-data")].hostPath.path"#;
         of("kubeadm").runbook(target).step(1).has_in_order(&[
-            "Check first",
+            "Check etcd's data directory",
             "`etcd.local.dataDir`",
             column,
             "upgrade apply",
@@ -140,7 +140,7 @@ fn only_the_step_to_1_37_names_etcd_3_7_where_no_preview_does() {
         let steps = of(platform).runbook("--target 1.38").steps();
         let noted: Vec<_> = steps.iter().filter(|it| it.0.contains("3.6.11")).collect();
         let [step] = noted[..] else { panic!("{platform}") };
-        step.has("control plane to 1.37").has("`--experimental-` flag");
+        step.has(" to 1.37 ").has("`--experimental-` flag");
     }
     for platform in ["kops", "eks", "kubeadm"] {
         of(platform)
@@ -151,7 +151,7 @@ fn only_the_step_to_1_37_names_etcd_3_7_where_no_preview_does() {
 
 #[test]
 fn the_release_of_cluster_api_is_checked_before_a_new_minor() {
-    let check = "your release of Cluster API supports each minor version on the way";
+    let check = "Your release of Cluster API must support each version up";
     of("cluster-api").runbook("--target 1.36").has_in_order(&[
         "Before you start",
         &format!("{check} to 1.36."),

@@ -218,7 +218,7 @@ fn a_pool_is_in_the_rollout_list_only_if_a_list_names_it() {
     let left_over = pools("doks.digitalocean.com/node-pool");
     left_over
         .runbook(REPAIR)
-        .has("**Pool b**: 2 nodes, 1.33 → 1.34 (");
+        .has("**Pool b**: 2 nodes, 1.33 → 1.34 DOKS");
     Page(left_over.printed(REPAIR, "table"))
         .has("pool b")
         .lacks("rollout list");

@@ -27,7 +27,7 @@ fn no_block_destroys_or_guesses() {
 }
 
 #[test]
-fn every_step_waits_and_every_checkbox_of_a_step_has_its_source() {
+fn every_step_waits_and_links_its_source() {
     let mut steps = 0;
     for (name, page) in all_runbooks() {
         assert!(
@@ -43,9 +43,15 @@ fn every_step_waits_and_every_checkbox_of_a_step_has_its_source() {
                 "{name}:\n{}",
                 step.0
             );
-            for checkbox in step.0.split("\n- [ ] ").skip(1) {
-                Page(checkbox.to_owned()).has("([procedure](https://");
-            }
+            // A checkbox with the source of the one above it has no link.
+            Page(
+                step.0
+                    .split("\n- [ ] ")
+                    .find(|it| it.starts_with("**") && !it.starts_with("**Risk"))
+                    .unwrap()
+                    .to_owned(),
+            )
+            .has("([procedure](https://");
             steps += 1;
         }
     }
@@ -64,7 +70,7 @@ fn every_kubectl_names_the_context_and_every_variable_is_explained() {
                 assert!(line.contains(r#"--context "$CONTEXT""#), "{name}: {line}");
             }
             for guard in block.split("${").skip(1) {
-                page.has(&format!("Set `{}` to ", guard.split_once(':').unwrap().0));
+                page.has(&format!("- `{}`: ", guard.split_once(':').unwrap().0));
             }
         }
     }
@@ -122,8 +128,15 @@ fn json_has_the_blocks_of_the_runbook_and_instructions_as_comments() {
                     .map(|block| block.trim_end())
                     .collect::<Vec<_>>()
             );
-            for line in instructions.iter().flat_map(|run| run.lines()) {
-                printed.has(line.strip_prefix("# ").unwrap());
+            let recovery = Page(page.0.rsplit("## If a step fails").next().unwrap().to_owned());
+            for run in instructions {
+                let (place, run) = run
+                    .strip_prefix("# If this step fails:\n")
+                    .map_or((&printed, run), |it| (&recovery, it));
+                for line in run.lines() {
+                    // A title has no full stop.
+                    place.has(line.strip_prefix("# ").unwrap().trim_end_matches(".**"));
+                }
             }
         }
     }
@@ -131,10 +144,10 @@ fn json_has_the_blocks_of_the_runbook_and_instructions_as_comments() {
 
 #[test]
 fn empty_pools_move_with_the_others_in_both_directions() {
-    for words in ["--target 1.35", "--rollback"] {
+    for (words, verb) in [("--target 1.35", "upgrade"), ("--rollback", "downgrade")] {
         of("eks")
             .runbook(words)
-            .has_in_order(&["scaled to zero", "move them with the others", "## Step 1"]);
+            .has_in_order(&[&format!("{verb} pools scaled to zero"), "## Step 1"]);
     }
 }
 
@@ -152,10 +165,10 @@ fn the_list_before_the_start_fits_the_platform() {
     }
     of("kubeadm")
         .runbook("--target 1.35 --finish-nodes")
-        .has("cgroup v2");
+        .has("cgroup2fs");
     // kubeadm already refuses the control plane step on cgroup v1. Elsewhere only a kubelet of 1.35 does.
-    of("kubeadm").runbook("--target 1.35").has("cgroup v2");
-    of("eks").runbook("--target 1.35").lacks("cgroup v2");
+    of("kubeadm").runbook("--target 1.35").has("cgroup2fs");
+    of("eks").runbook("--target 1.35").lacks("cgroup2fs");
 }
 
 #[test]
@@ -163,7 +176,7 @@ fn what_the_first_list_holds_the_last_releases() {
     of("gke").runbook("--target 1.35").has_in_order(&[
         "maintenance exclusion",
         "## Afterwards",
-        "If you added a maintenance exclusion",
+        "Remove the maintenance exclusion",
     ]);
     of("eks")
         .runbook("--rollback")
@@ -241,12 +254,15 @@ fn a_checkbox_is_one_pool_or_one_control_plane_node() {
     assert_eq!(
         titles(page.step(1)),
         [
-            "Check first",
-            "Check first",
+            "Check etcd's version",
+            "Save manual edits",
+            "Check etcd's data directory",
+            "Switch to the Kubernetes 1.35 package repository",
             "Node cp-1",
             "Node cp-2",
             "Node cp-3",
-            "Clean up"
+            "Remove etcd's image tag",
+            "Restore lost edits"
         ]
     );
     assert_eq!(

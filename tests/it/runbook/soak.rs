@@ -41,7 +41,7 @@ fn the_command_of_a_pool_names_its_version_until_the_emulation_ends() {
     runbook
         .step(1)
         .has("--node-pool web --cluster-version 1.35 ")
-        .lacks("Without a version");
+        .lacks("without a version");
     runbook.step(2).has("let its soak time end").has(DELAY);
     runbook.step(3).has("--node-pool web --timeout");
 
@@ -102,7 +102,7 @@ fn no_node_gets_a_typed_patch_before_the_control_plane() {
         let patched = cluster("v1.36.9-gke.1058000", gke().nodes);
         for minor in ["35", "36"] {
             emulating(&patched, minor, &words)
-                .has("nodes to 1.36.9")
+                .has("nodes) to 1.36.9")
                 .lacks("Not in this plan")
                 .has("Verify the whole cluster");
         }
@@ -133,6 +133,6 @@ fn a_plan_that_leaves_no_node_for_later_ends_with_the_check() {
         "34",
         "-t 1.35.9 --finish-nodes -o runbook",
     )
-    .has("nodes to 1.35.9")
+    .has("nodes) to 1.35.9")
     .lacks("Not in this plan");
 }

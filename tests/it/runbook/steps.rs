@@ -19,20 +19,23 @@ fn each_pool_of_eks_gets_the_procedure_of_its_own_manager() {
         pool(KARPENTER, "spot", 1, old),
         pool("alpha.eksctl.io/nodegroup-name", "own", 1, old),
     ];
-    let step = cluster(EKS, pools.concat())
+    let page = cluster(EKS, pools.concat())
         .with([templated])
-        .runbook("--target 1.35")
-        .step(1);
+        .runbook("--target 1.35");
+    let step = page.step(1);
     step.has_in_order(&[
         "**Pool gpu**: 2 nodes, 1.31 → 1.34, needed before 1.35",
-        "If EKS refuses to skip minor versions for any pool, plan again with `--node-step one`.",
+
         r#": "${CLUSTER:?}" "${CONTEXT:?}" && aws eks update-nodegroup-version --cluster-name "$CLUSTER" --nodegroup-name gpu --kubernetes-version 1.34 &&"#,
         r#"kubectl skew wait pool/gpu=1.34 --context "$CONTEXT" && aws eks wait nodegroup-active"#,
         "**Pool own**",
         "no label of a managed node group",
         "**Pool spot**",
-        "Karpenter manages",
-        "**Pool t**",
+        "Karpenter replaces", "**Pool t**"]);
+    page.has_in_order(&[
+        "## If a step fails",
+        "**EKS refuses to skip minor versions.** Plan again with `--node-step one`.",
+        "refuses `--kubernetes-version` for `t`",
         "--launch-template id=lt-0a,version=NUMBER",
     ]);
     step.lacks("--nodegroup-name own").lacks("--nodegroup-name spot");
@@ -78,7 +81,7 @@ fn the_managed_services_and_installers_have_their_commands() {
         (
             "kubeadm",
             &[
-                "repository at 1.35",
+                "Kubernetes 1.35 package repository",
                 "ssh cp-1 sudo kubeadm upgrade apply",
                 "control-plane,node/cp-1=1.35",
                 "ssh cp-2 sudo kubeadm upgrade node",

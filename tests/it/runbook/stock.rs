@@ -64,11 +64,11 @@ fn each_is_recognised_within_policy_and_has_only_the_risks_of_its_defaults() {
         let today = report(name, "");
         assert_eq!(today["platform"]["name"], platform, "{name}");
         let findings = today["findings"].as_array().unwrap().iter();
-        let out = findings.filter(|it| it["isOutToday"] == true);
-        let out: Vec<&Value> = out.map(|it| &it["key"]).collect();
+        let out: Vec<&Value> = findings.map(|it| &it["key"]).collect();
         // kOps 1.36 gives a cluster of 1.35 the cloud-controller-manager of 1.36.
         let expected = (name == "kops-136-aws").then_some("version-skew/cloud-controller-manager-newer");
         assert_eq!(out, Vec::from_iter(expected), "{name}");
+        assert_eq!(today["inPolicy"], expected.is_none(), "{name}");
         for (place, target) in targets(name).iter().enumerate() {
             let report = report(name, &format!("--target {target} --finish-nodes"));
             // The workers of k0s may be only one minor behind.

@@ -61,7 +61,7 @@ fn the_step_to_etcd_3_6_names_the_release_that_must_come_first() {
     for own in [kops("v1.33.4"), hosts("v1.33.4"), hosts("v1.33.4+k0s")] {
         let page = own.runbook("--target 1.35");
         page.step(1)
-            .has("every member that still runs 3.5 to the latest 3.5, and at least to 3.5.26");
+            .has("every member that still runs 3.5 to the latest 3.5, at least 3.5.26");
         page.steps().last().unwrap().lacks("3.5.26");
     }
     let server = node("cp", "v1.32.4+rke2r1").control_plane();
@@ -92,18 +92,18 @@ fn talos_shows_what_it_does_to_manifests_before_the_first_call() {
 #[test]
 fn aks_asks_first_for_what_an_upgrade_of_only_the_control_plane_needs() {
     of("aks").runbook("--target 1.35").has_in_order(&[
-        "still supported",
-        "upgrade channel is `none`",
+        "upgrade channel to `none`",
+        "must still be supported",
         "## Step 1",
         "--control-plane-only",
         "## Afterwards",
-        "set it again",
+        "Restore the upgrade channel",
     ]);
 }
 
 #[test]
 fn only_a_kubeadm_control_plane_of_cluster_api_updates_kube_proxy() {
-    let says = "also updates kube-proxy";
+    let says = "the control plane and kube-proxy to";
     of("cluster-api").runbook("--target 1.35").step(1).has(says);
     let workers = [node("w", EKS).owned("MachinePool", "prod-mp-0")];
     let on_eks = cluster(EKS, workers).proxied("registry.example/kube-proxy:v1.34.0-eksbuild.2");
@@ -128,7 +128,7 @@ fn autopilot_is_awaited_for_days_and_only_in_its_own_step() {
     let page = of("autopilot").runbook(FINISH);
     page.step(1).has("can take days").lacks("nodes=1.35");
     page.step(2)
-        .has("only wait")
+        .has("Only wait")
         .has("--timeout 168h")
         .lacks("gcloud");
 }
@@ -153,8 +153,8 @@ fn a_rollback_on_eks_asks_what_can_refuse_it_before_any_node_goes_back() {
         "list-insights",
         "## Step 1",
     ]);
-    page.has("Keep Karpenter itself running");
-    page.step(1).has("by its id or its name");
+    page.has("Keep Karpenter running");
+    page.step(1).has("by its ID or name");
 }
 
 #[test]
@@ -164,8 +164,13 @@ fn a_caveat_is_said_once_where_it_first_applies() {
     for caveat in ["refuses to skip", "older than the control plane"] {
         assert_eq!(page.0.matches(caveat).count(), 1, "{caveat}:\n{}", page.0);
     }
-    page.has_in_order(&["**Pool a**", "refuses to skip", "**Pool b**"]);
-    assert_eq!(page.0.matches("Afterwards update the VPC CNI").count(), 2);
+    page.has_in_order(&[
+        "**Pool a**",
+        "**Pool b**",
+        "## If a step fails",
+        "refuses to skip",
+    ]);
+    assert_eq!(page.0.matches("**Update the VPC CNI").count(), 2);
 }
 
 #[test]
@@ -173,8 +178,8 @@ fn rke2_asks_for_the_ingress_setting_before_the_first_step_towards_1_37() {
     for platform in ["rke2", "rancher"] {
         let page = of(platform).runbook("--target 1.37");
         page.has_in_order(&[
-            "`ingress-controller: ingress-nginx`",
             "does not start",
+            "`ingress-controller: ingress-nginx`",
             "## Step 1",
         ]);
         of(platform).runbook("--target 1.36").lacks("ingress");
@@ -186,24 +191,23 @@ fn rke2_asks_for_the_ingress_setting_before_the_first_step_towards_1_37() {
 #[test]
 fn an_agent_of_rke2_gets_its_release_only_after_its_drain() {
     let page = of("rke2").runbook(FINISH);
-    page.step(1)
-        .has("On this node only")
-        .has("the RPM restarts RKE2 by itself");
+    page.step(1).has("On this node only").has("the RPM restarts RKE2");
     page.step(2)
         .has_in_order(&[
-            "Only then, from a second terminal, install",
+            "Only when the commands have drained a node",
+            "from a second terminal",
             "kubectl drain",
             "echo Upgrade",
             "skew wait",
             "uncordon",
         ])
-        .lacks("On each node");
+        .lacks("each node");
 }
 
 #[test]
 fn k0sctl_has_a_dry_run_before_each_apply() {
     let order = [
-        "**Check first**",
+        "**Check what k0sctl will change**",
         "resets",
         "--dry-run",
         "- [ ]",
@@ -221,11 +225,11 @@ fn every_runbook_names_its_shell_and_the_tools_that_may_own_the_versions() {
         page.has_in_order(&[
             "bash or zsh",
             "(Terraform, ",
-            "run only the waits from here",
+            "run only the `kubectl skew wait` lines",
             "## Step",
         ]);
         assert_eq!(
-            page.0.contains("Labels of its nodes"),
+            page.0.contains("Node labels show"),
             name.starts_with("eks-self"),
             "{name}"
         );
@@ -268,7 +272,7 @@ fn a_step_for_a_part_of_a_pool_says_what_happens_to_the_rest() {
         .runbook("--target 1.35")
         .step(1)
         .has("1 of 4 nodes")
-        .has("may also replace its other 3 nodes");
+        .has("may also replace the pool's other 3 nodes");
     let worker = |name, version| node(name, version).label("node-role.kubernetes.io/db", "");
     let hosts = of("unknown").with([worker("a", "v1.31.1"), worker("b", "v1.34.3")]);
     hosts
@@ -278,7 +282,7 @@ fn a_step_for_a_part_of_a_pool_says_what_happens_to_the_rest() {
     for platform in ["eks", "kubeadm", "karpenter"] {
         of(platform)
             .runbook(FINISH)
-            .lacks("whole pool")
+            .lacks("may also replace")
             .lacks("does not touch");
     }
 }
@@ -375,7 +379,7 @@ fn the_table_and_the_runbook_have_one_name_for_a_platform() {
 
 #[test]
 fn the_budgets_are_listed_where_a_sentence_points_to_them() {
-    let (pointer, list) = ("disruption budgets below", "kubectl get poddisruptionbudgets");
+    let (pointer, list) = ("drain checks below", "kubectl get poddisruptionbudgets");
     of("karpenter")
         .runbook("--target 1.35")
         .has_in_order(&[pointer, list, "## Step 1"]);
@@ -402,7 +406,7 @@ fn only_on_eks_a_sentence_says_how_to_see_which_cluster_aws_would_change() {
     for words in ["--target 1.35", "--target 1.34.9 --finish-nodes", "--rollback"] {
         let page = of("eks").runbook(words);
         page.has_in_order(&[
-            "Set `CLUSTER`",
+            "- `CLUSTER`: ",
             "does not take `AWS_PROFILE` and `AWS_REGION` from the kubeconfig",
             "`aws eks describe-cluster --name $CLUSTER --query cluster.endpoint`",
             "## Step 1",

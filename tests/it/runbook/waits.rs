@@ -145,7 +145,7 @@ fn a_wait_for_a_part_of_a_pool_does_not_wait_for_the_rest() {
 
 #[test]
 fn a_wait_that_can_hold_before_its_step_says_so() {
-    let warning = "so it may end too early";
+    let warning = "may end too early";
     let spot = cluster(EKS, pool(KARPENTER, "spot", 30, "v1.33.1"));
     let rollout = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&rollout, &spot.nodes[0].name).unwrap();

@@ -25,7 +25,7 @@ fn the_procedure_of_kubeadm_is_only_for_kubeadm_and_unknown_platforms() {
         }
         assert_eq!(text.contains(OPERATOR), platform == "openshift", "{platform}");
         let mut checkboxes = text.split("- [ ] ");
-        if checkboxes.any(|it| it.contains("win-1") && it.contains("kubelet, and a static kube-proxy")) {
+        if checkboxes.any(|it| it.contains("win-1") && it.contains("kubelet and any static kube-proxy")) {
             general.push(platform);
         }
     }
@@ -59,7 +59,9 @@ fn each_control_plane_step_names_the_operator_and_does_not_count_on_it() {
     let cluster = with_windows("openshift");
     let page = cluster.runbook("-t 1.36");
     let steps = page.steps();
-    let hops = steps.iter().filter(|it| it.0.contains(": control plane"));
+    let hops = steps
+        .iter()
+        .filter(|it| it.0.contains(": upgrade the control plane"));
     assert_eq!(hops.filter(|it| it.joined().contains(MAY_UPDATE)).count(), 2);
     page.has_in_order(&["uninstalling it", "Step 1", &format!("Update the {OPERATOR}")]);
 

@@ -183,7 +183,7 @@ fn a_wait_stays_behind_the_instruction_that_it_waits_for() {
     press(&mut app, &["y"]);
     let screen = seen(&mut app, (120, 40));
     assert!(
-        screen.find("Karpenter manages").unwrap() < screen.find("kubectl skew wait").unwrap(),
+        screen.find("Karpenter replaces").unwrap() < screen.find("kubectl skew wait").unwrap(),
         "{screen}"
     );
     line(&screen, "sent to the terminal: only the wait of step 2 for gpu");

@@ -45,11 +45,7 @@ fn the_checkbox_on_budgets_warns_once_and_only_if_a_node_moves() {
     let dump = Dump::of("v1.34.2", [node("w-1", "v1.34.2", "", &[])]);
     for (flags, times) in [("--finish-nodes", 1), ("", 0)] {
         let runbook = dump.run(&format!("-t 1.35 -o runbook {flags}")).stdout;
-        assert_eq!(
-            runbook.matches("may override a budget").count(),
-            times,
-            "{runbook}"
-        );
+        assert_eq!(runbook.matches("may override PDBs").count(), times, "{runbook}");
     }
 }
 
@@ -76,11 +72,14 @@ fn replicas_are_not_advised_for_a_budget_whose_pods_cannot_be_counted() {
         let dump = with_budgets(&dump, &budget);
         for dump in [&dump.saved("--redact"), &dump] {
             let remedy = &texts(&dump.report("-t 1.35 --finish-nodes")["risks"], "remediation")[0];
-            assert_eq!(
-                ["minAvailable as a whole number", "Add replicas"].map(|it| remedy.contains(it)),
-                [is_uncounted, !is_uncounted],
-                "{remedy}"
-            );
+            for way in [
+                "a selector that leaves them out",
+                "If they have finished, delete them",
+                "minAvailable as a whole number",
+            ] {
+                assert_eq!(remedy.contains(way), is_uncounted, "{remedy}");
+            }
+            assert_eq!(remedy.contains("Add replicas"), !is_uncounted, "{remedy}");
         }
     }
 }

@@ -493,7 +493,7 @@ fn the_remedy_for_etcd_takes_no_newer_server_back() {
         assert_eq!(risks[0]["nodes"], json!(["a"]), "{other}");
         let remedy = &texts(risks, "remediation")[0];
         let has = |words| remedy.contains(words);
-        assert_eq!([has("by hand"), has("as they are")], [is_by_hand; 2], "{remedy}");
+        assert_eq!([has("manually"), has("as they are")], [is_by_hand; 2], "{remedy}");
         assert_eq!(
             [has("every server"), has("--target")],
             [!is_by_hand; 2],

@@ -46,7 +46,7 @@ fn a_control_plane_that_is_not_well_is_named_with_and_without_a_target() {
     for (dump, title, command) in [
         (
             with("cp-2", Object::switched_off),
-            "control-plane node cp-2 is NotReady",
+            "control plane node cp-2 is NotReady",
             "kubectl describe node/cp-2",
         ),
         (
@@ -368,11 +368,11 @@ fn the_closing_check_claims_nothing_of_add_ons() {
     let closing = runbook.split_once("Verify the whole cluster").unwrap().1;
     let words = closing.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
-        words.contains("the nodes, the control plane and kube-proxy run"),
+        words.contains("nodes, control plane and kube-proxy run"),
         "{closing}"
     );
     assert!(
-        words.contains("does not check workloads, or add-ons"),
+        words.contains("Check workloads and add-ons (CoreDNS, CNI) yourself"),
         "{closing}"
     );
 }

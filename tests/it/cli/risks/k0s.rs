@@ -69,7 +69,11 @@ fn a_forgotten_controller_is_a_kube_apiserver_also_in_saved_dumps() {
         1,
         "{runbook}"
     );
-    assert_eq!(runbook.matches("would take it back").count(), 1, "{runbook}");
+    assert_eq!(
+        runbook.matches("would downgrade the part").count(),
+        1,
+        "{runbook}"
+    );
     let redacted = dump.saved("--redact");
     assert!(!redacted.text().contains("acme"), "{}", redacted.text());
     assert_eq!(
@@ -250,7 +254,7 @@ fn the_remedy_for_etcd_takes_no_newer_controller_back_even_if_it_is_stopped() {
         let remedies = texts(&report["risks"], "remediation").concat();
         assert_eq!(
             [
-                remedies.contains("these servers by hand"),
+                remedies.contains("these servers manually"),
                 remedies.contains("--target")
             ],
             [is_by_hand, !is_by_hand],
@@ -278,7 +282,7 @@ fn the_step_says_what_follows_a_failed_drain_only_where_k0sctl_drains() {
     let runbook = k0s([]).run("-t 1.36 -o runbook").stdout;
     let words = runbook.split_whitespace().collect::<Vec<_>>().join(" ");
     for warning in [
-        "own metrics-server",
+        "k0s's metrics-server",
         "after five minutes",
         "upgrades that worker undrained",
     ] {

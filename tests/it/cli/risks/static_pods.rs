@@ -163,7 +163,7 @@ fn a_host_with_only_etcd_belongs_to_the_control_plane() {
     crashing.run("wait node/witness=1.34").ends(2);
     assert_eq!(
         dump(witness.clone().switched_off(), member.clone()).risks(""),
-        ["control-plane node witness is NotReady"]
+        ["control plane node witness is NotReady"]
     );
     dump(witness, member).run("wait node/witness=1.34").ends(0);
 }

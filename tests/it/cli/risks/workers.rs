@@ -175,7 +175,7 @@ fn explain_says_that_budgets_were_not_read_only_for_their_own_key() {
         (&unread, "node/kube-proxy", false),
     ] {
         let text = dump.run(&format!("explain {words} --target 1.35")).stdout;
-        assert_eq!(text.contains("read only from a live cluster"), is_said, "{text}");
+        assert_eq!(text.contains("need a live cluster"), is_said, "{text}");
         assert_eq!(text.contains("no risk of this kind"), !is_said, "{text}");
     }
 }

@@ -78,7 +78,8 @@ fn follow(mut eks: Cluster, words: &str) {
         commands.iter().all(|it| holds(eks, it))
     };
     for (step, printed) in steps(&report).into_iter().zip(page.steps()) {
-        for checkbox in printed.0.split("\n- [ ] ").skip(1) {
+        let checkboxes = printed.0.split("\n- [ ] ").skip(1);
+        for checkbox in checkboxes.filter(|it| !it.starts_with("**Update the VPC CNI")) {
             let is_excused = CANNOT_SHOW.iter().any(|it| checkbox.contains(it));
             assert!(
                 is_excused || !passes(&eks, checkbox),

@@ -13,32 +13,35 @@ use super::world::{Case, World, installed, names, on_each, release, steps};
 const BACKUP: &str = "Back up etcd";
 
 /// The commands that can do harm, with what must stand once above the first of each.
-const PRECAUTIONS: [(&str, &[&str]); 11] = [
+const PRECAUTIONS: [(&str, &[&str]); 10] = [
     (
         "sudo kubeadm upgrade apply",
         &[
             BACKUP,
-            "recreates the static pod manifests",
+            "Static pod manifests and",
             "--encryption-provider-config",
             "has run 3.5.26",
         ],
     ),
-    ("talosctl --nodes", &[BACKUP, "applies all bootstrap"]),
+    ("talosctl --nodes", &[BACKUP, "reapplies all bootstrap"]),
     (
         "k0sctl apply --config",
         &[BACKUP, "overwrites the controllers' configuration"],
     ),
     ("restart rke2-server", &[BACKUP, "Never install ahead"]),
     ("restart k3s &&", &[BACKUP]),
-    (
-        "--ignore-daemonsets --context",
-        &["Cannot evict pod", "Try the drains with this dry run"],
-    ),
+    ("--ignore-daemonsets --context", &["Try the drains"]),
     ("aws eks update-cluster-version", &["upgrade insights"]),
-    ("aws eks update-nodegroup-version", &["gives up after 40 minutes"]),
-    ("--node-pool ", &["GKE waits 60 minutes"]),
-    ("az aks upgrade", &["upgrade channel is `none`"]),
-    ("kops rolling-update cluster \"", &["shows no pending change"]),
+    ("--node-pool ", &["GKE deletes the pods"]),
+    ("az aks upgrade", &["upgrade channel to `none`"]),
+    ("kops rolling-update cluster \"", &["must show no pending change"]),
+];
+
+/// The commands that can stop, with the symptom that must stand once under "If a step fails".
+const RECOVERY: [(&str, &str); 3] = [
+    ("--ignore-daemonsets --context", "Cannot evict pod"),
+    ("aws eks update-nodegroup-version", "times out after 40 minutes"),
+    ("sudo kubeadm upgrade apply", "[ERROR CreateJob]"),
 ];
 
 /// How a step says that the cluster cannot show its change, or may show it already.
@@ -56,6 +59,17 @@ fn check_precautions(page: &Page) {
                 "{text}:\n{}",
                 page.0
             );
+        }
+    }
+    for (command, symptom) in RECOVERY {
+        assert_eq!(
+            page.0.matches(symptom).count(),
+            usize::from(page.0.contains(command)),
+            "{}",
+            page.0
+        );
+        if page.0.contains(command) {
+            page.has_in_order(&[command, "## If a step fails", symptom]);
         }
     }
     if let Some((above, _)) = page.0.split_once("sudo kubeadm upgrade node") {
