@@ -348,7 +348,9 @@ fn task<'a>(task: &'a Task, unpooled: &str) -> impl Iterator<Item = Fact<'a>> + 
         _ => None,
     };
     let parts = task.parts().iter().flat_map(|part| match part {
-        advice::Part::Instruction(lines) => paragraphs(lines).map(|it| Fact::Instruction("do", it)).collect(),
+        advice::Part::Instruction(lines) => paragraphs(lines)
+            .map(|it| Fact::Instruction(if it.starts_with("- ") { "" } else { "do" }, it))
+            .collect(),
         advice::Part::Block(block) => vec![Fact::Command("run", block.as_str().into())],
     });
     subject.into_iter().chain(parts)
