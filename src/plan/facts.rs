@@ -47,7 +47,7 @@ impl Followers {
         nodes.sort_unstable();
         Some(Self {
             platform: platform.known_title(),
-            keeps: followers().map(|node| node.upgraders.by_labels.keeps).max()?,
+            keeps: followers().map(|node| node.upgraders.own.keeps).max()?,
             nodes,
         })
     }
@@ -80,7 +80,7 @@ impl Outrun {
         let can_lose = |node: &Node| match loses {
             Loss::InPlaceUpgrade | Loss::Scaling => !node.has_apiserver,
             Loss::SingleMinors if node.is_server() => false,
-            Loss::SingleMinors | Loss::Talosctl => node.upgraders.by_labels.follows == Follows::Never,
+            Loss::SingleMinors | Loss::Talosctl => node.upgraders.own.follows == Follows::Never,
         };
         let concerned = inventory
             .nodes

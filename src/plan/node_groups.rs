@@ -40,10 +40,11 @@ impl<'a> NewestInGroup<'a> {
             kind: None,
             name: None,
         };
-        let (upgrader, owner) = if self.by_owner {
-            (node.upgraders.own, &node.machine.owner)
+        let upgrader = node.upgraders.own;
+        let owner = if self.by_owner {
+            &node.machine.owner
         } else {
-            (node.upgraders.by_labels, &UNKNOWN)
+            &UNKNOWN
         };
         let has_one_version = upgrader.has_one_image || node.pool_source == Some(PoolSource::NodeGroup);
         (upgrader.group_name(node, owner)).or(node.pool.as_deref().filter(|_| has_one_version))

@@ -24,7 +24,7 @@ impl<'a> Carried<'a> {
         let mut is_level: HashMap<&str, bool> = HashMap::default();
         if platform.upgraders.iter().any(|it| it.follows == Follows::IfLevel) {
             for node in inventory.nodes.iter().filter(|node| node.virtual_node.is_none()) {
-                if let Some((_, group)) = node.upgraders.by_labels.group_label(node) {
+                if let Some((_, group)) = node.upgraders.own.group_label(node) {
                     *is_level.entry(group).or_default() |= node.kubelet_minor() >= oldest;
                 }
             }
@@ -38,7 +38,7 @@ impl<'a> Carried<'a> {
 
     /// Whether the platform certainly takes this node to each new minor.
     pub(crate) fn moves_node(&self, node: &Node) -> bool {
-        let upgrader = node.upgraders.by_labels;
+        let upgrader = node.upgraders.own;
         match upgrader.follows {
             Follows::Always => true,
             Follows::IfLevel => {
@@ -58,7 +58,7 @@ impl<'a> Carried<'a> {
 
     /// Whether the control plane step upgrades this node: by itself, or because the node is one of its servers.
     pub(crate) fn is_part_of_step(&self, node: &Node) -> bool {
-        let is_server = node.is_server() && node.upgraders.by_labels.server.is_some();
+        let is_server = node.is_server() && node.upgraders.own.server.is_some();
         node.binding.is_some() || is_server || self.moves_node(node)
     }
 }

@@ -1,7 +1,7 @@
 //! Finds the platform that upgrades a cluster, and the upgrader of each of its nodes.
 
 use super::spec::{ChosenManager, Habits, Offered, SELF_MANAGED, Spec, Variant, WayBack};
-use super::upgrader::{Owner, Upgrader};
+use super::upgrader::Upgrader;
 use super::{ALL, cluster_api, eks, general, local};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
@@ -91,20 +91,14 @@ impl Spec {
         first.into_iter().chain(self.upgraders.iter().copied())
     }
 
-    fn first_upgrader(&self, node: &Node, owner: &Owner) -> &'static Upgrader {
-        let found = self
-            .all_upgraders()
-            .find(|upgrader| upgrader.manages(node, owner));
-        found.unwrap_or(&general::HOSTS)
-    }
-
     fn upgrader(&self, node: &Node) -> &'static Upgrader {
         let spec = if self.is_foreign(node) {
             &SELF_MANAGED
         } else {
             self
         };
-        spec.first_upgrader(node, &node.machine.owner)
+        let mut all = spec.all_upgraders();
+        (all.find(|upgrader| upgrader.manages(node, &node.machine.owner))).unwrap_or(&general::HOSTS)
     }
 
     /// Whether the platform upgrades only its own operating system, and this node runs another.
@@ -119,33 +113,21 @@ pub struct Upgraders {
     pub(crate) own: &'static Upgrader,
     /// The one whose procedure the operator follows. It differs on a local cluster.
     pub(crate) advised: &'static Upgrader,
-    /// As the labels alone show it. The planner asks this for what moves by itself, because it has other rules for the
-    /// machines of Cluster API, and for a rollback, in which owners can regroup nodes.
-    pub(crate) by_labels: &'static Upgrader,
 }
 
 impl Default for Upgraders {
     fn default() -> Self {
-        let (own, advised, by_labels) = (&general::HOSTS, &general::HOSTS, &general::HOSTS);
-        Self {
-            own,
-            advised,
-            by_labels,
-        }
+        let (own, advised) = (&general::HOSTS, &general::HOSTS);
+        Self { own, advised }
     }
 }
 
 impl Upgraders {
     pub(crate) fn of(node: &Node, platform: &Spec, local: Option<&Spec>) -> Self {
-        let (own, nobody) = (platform.upgrader(node), Owner::default());
+        let own = platform.upgrader(node);
         Self {
             own,
             advised: local.map_or(own, |it| it.upgrader(node)),
-            by_labels: if node.machine.owner == nobody && !platform.is_foreign(node) {
-                own
-            } else {
-                platform.first_upgrader(node, &nobody)
-            },
         }
     }
 }
