@@ -30,7 +30,8 @@ impl Layout {
         dots: &str,
         cell: impl Fn(usize, Column) -> String,
     ) -> Self {
-        Self::in_order(fleet, &Vec::from_iter(0..fleet.rows.len()), terminal, dots, cell)
+        let order: Vec<usize> = (0..fleet.rows.len()).collect();
+        Self::in_order(fleet, &order, terminal, dots, cell)
     }
 
     /// The same for rows that are shown in this order, which is then that of the names.

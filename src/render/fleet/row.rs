@@ -66,7 +66,7 @@ fn has_cause(row: &FleetRow) -> bool {
 
 /// The indexes of the rows for people: the worst first, and then by name.
 pub(super) fn worst_first(fleet: &Fleet) -> Vec<usize> {
-    let mut order = Vec::from_iter(0..fleet.rows.len());
+    let mut order: Vec<usize> = (0..fleet.rows.len()).collect();
     order.sort_by_cached_key(|at| {
         let row = &fleet.rows[*at];
         match weight(row) {

@@ -161,7 +161,7 @@ fn kubespray_needs_the_patch_of_etcd_one_minor_later() {
     let world = World::stock("kubeadm-3-hosts-132").changed(
         |it| it.component == "kube-apiserver",
         |it| {
-            it.json["spec"]["containers"][0]["args"] = json!(["--client-ca-file=/etc/kubernetes/ssl/ca.crt"])
+            it.json["spec"]["containers"][0]["args"] = json!(["--client-ca-file=/etc/kubernetes/ssl/ca.crt"]);
         },
     );
     assert_eq!(world.report("-t 1.34")["risks"], json!([]));
@@ -255,7 +255,7 @@ fn only_a_node_that_joined_oke_by_hand_has_the_risk_of_its_cri_o() {
 }
 
 /// One control plane node with these taints, and one worker.
-fn small(has_uid: bool, spec: Value) -> World {
+fn small(has_uid: bool, spec: &Value) -> World {
     let mut world = World::stock("kubeadm-1-host");
     let second = world
         .0
@@ -285,7 +285,7 @@ fn a_whole_control_plane_node_takes_pods_unless_a_taint_keeps_them_away() {
         (true, Value::Null, false),
         (false, json!({}), false),
     ] {
-        for page in small(has_uid, spec.clone()).pages_when_saved("-t 1.35 --finish-nodes") {
+        for page in small(has_uid, &spec).pages_when_saved("-t 1.35 --finish-nodes") {
             assert_eq!(page.0.contains("No other node"), !takes_pods, "{has_uid} {spec}");
         }
     }
@@ -293,7 +293,7 @@ fn a_whole_control_plane_node_takes_pods_unless_a_taint_keeps_them_away() {
 
 #[test]
 fn a_file_that_was_saved_earlier_does_not_show_taints() {
-    let saved = small(true, json!({})).ask("save -");
+    let saved = small(true, &json!({})).ask("save -");
     let earlier = saved.replace(r#""showsTaints":true,"#, "");
     assert_ne!(saved, earlier);
     let ran = run_text(
@@ -313,7 +313,7 @@ fn a_risk_goes_on_in_lower_case_after_not_done() {
         |it| it.node.starts_with("worker"),
         |it| {
             it.json =
-                serde_json::from_str(&it.json.to_string().replace("worker-", &"worker-".repeat(12))).unwrap()
+                serde_json::from_str(&it.json.to_string().replace("worker-", &"worker-".repeat(12))).unwrap();
         },
     );
     Page(world.ask("-t 1.34 --finish-nodes --verify")).has("NOT DONE for 1.34: every worker is cordoned");
