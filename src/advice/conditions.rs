@@ -32,7 +32,7 @@ impl Conditions {
             ("excluded", nodes().any(|node| node.excluded)),
             // Every kube-apiserver has an etcd pod beside it.
             ("etcd-pods", has_etcd_pods),
-            ("two-members", pods.etcd.len() == 2),
+            ("two-members", has_etcd_pods && pods.etcd.len() == 2),
             (
                 "past-etcd-3.5",
                 has_etcd_pods && pods.oldest_etcd().is_some_and(|it| (it.major, it.minor) > (3, 5)),

@@ -155,7 +155,7 @@ fn the_head_has_the_whole_size_and_the_pools_follow_their_deadlines() {
         "up to 2 more node upgrades in the same pools",
         "up to 6 more node upgrades where nodes follow",
         "pools scaled to zero",
-        "- Each [pinned alias]",
+        "- Check that each [pinned alias]",
         "**Pool z**",
         "**Pool a**",
     ]);
@@ -173,7 +173,7 @@ fn the_vendors_exceptions_are_named() {
     of("karpenter")
         .runbook(PATCH)
         .has("Raise a pinned alias")
-        .lacks("Each [pinned alias]");
+        .lacks("Check that each [pinned alias]");
     of("openshift")
         .runbook("--target 1.35")
         .has("Control Plane Only")
@@ -226,7 +226,7 @@ fn what_is_true_only_of_a_new_minor_is_not_said_of_a_patch() {
         .with(pool(NODE_GROUP, "old", 1, "v1.33.1-eks-1"))
         .runbook(PATCH)
         .lacks("pluto")
-        .lacks("Each [pinned alias]");
+        .lacks("Check that each [pinned alias]");
 }
 
 #[test]
