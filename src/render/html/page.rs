@@ -20,6 +20,8 @@ use crate::report::Judgement;
 const SCRIPT: &str = include_str!("page.js");
 /// How many names are shown; the others are folded.
 const NAMES: usize = 12;
+/// Marks the place of a step of the plan. Escaped text cannot contain it.
+const STEP: &str = "<!--step-->";
 
 pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let shown = Shown::new(report, style);
@@ -73,11 +75,17 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
             }
         }
     };
-    // The rows would need as much memory as a quarter of the report, so they are written one by one.
+    // The steps and the rows would need as much memory as half of the report, so they are written one by one.
     let columns = Column::of_nodes(report);
     let mut groups = shown.groups.iter();
+    let mut steps = sections.iter().flat_map(|it| &it.steps);
     for text in page.0.split(tables::ROWS) {
-        writeln!(out, "{text}")?;
+        let mut pieces = text.split(STEP);
+        out.write_all(pieces.next().unwrap_or_default().as_bytes())?;
+        for (piece, own) in pieces.zip(&mut steps) {
+            write!(out, "{}{piece}", step(own).0)?;
+        }
+        writeln!(out)?;
         for node in groups.next().into_iter().flat_map(|group| &group.rows) {
             out.write_all(tables::node(node, report, &columns, shown.unpooled).0.as_bytes())?;
         }
@@ -133,7 +141,7 @@ fn section(section: &Section<'_>, has_checklist: bool) -> Markup {
         @if !section.steps.is_empty() && has_checklist {
             p { "Before the first step, go through " (link_to(sections::BEFORE)) "." }
         }
-        @if !section.steps.is_empty() { ol class="steps" { @for it in &section.steps { (step(it)) "\n" } } }
+        @if !section.steps.is_empty() { ol class="steps" { @for _ in &section.steps { (PreEscaped(STEP)) "\n" } } }
         @for note in &section.notes {
             p class=[(note.paint == Some(Paint::Bad)).then_some("note behind")] { (visible(&note.text)) }
         }
