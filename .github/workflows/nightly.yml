@@ -18,6 +18,9 @@ jobs:
         with:
           go-version-file: tests/control-plane/1.37/go.mod
           cache-dependency-path: "**/go.sum"
+      - uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0 # v7.1.0
+        with:
+          python-version-file: .python-version
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: ~/.cache/kubectl-skew

@@ -4,8 +4,6 @@ No client has an account. `aws` accepts a command by sending its request to a se
 check the arguments and then ask for a login. Each client must also reject commands that were made wrong on purpose.
 """
 
-from __future__ import annotations
-
 import fcntl
 import gzip
 import json

@@ -2,7 +2,7 @@
 // versions of ../1.37, so that they are compiled once.
 module skew.test/control-plane/1.36
 
-go 1.26.0
+go 1.27
 
 require k8s.io/kubernetes v1.36.3
 

@@ -1,7 +1,7 @@
 // kube-apiserver and kubectl v1.37.2 and etcd, built from the Go module proxy for the tests.
 module skew.test/control-plane/1.37
 
-go 1.26.0
+go 1.27
 
 require (
 	go.etcd.io/etcd/server/v3 v3.7.3

@@ -1,3 +1,3 @@
 module kubectl-skew/tests/handshakes
 
-go 1.26
+go 1.27
