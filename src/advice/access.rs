@@ -43,7 +43,7 @@ impl Access {
     /// Those of these flags that name the cluster, and not the user.
     pub(crate) fn of_any_user(flags: &str) -> String {
         let words = shell::words(flags);
-        let pairs = words.chunks_exact(2);
+        let pairs = words.as_chunks::<2>().0.iter();
         let pairs =
             pairs.filter(|pair| ["--kubeconfig", "--context", "--cluster", "--server"].contains(&pair[0]));
         pairs.flatten().flat_map(|word| [" ", word]).collect()

@@ -54,7 +54,7 @@ pub(super) fn too_new_until(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
 /// The checkboxes that must come before the first drain: the pods that it evicts may need these hosts.
 pub(super) fn before_steps(cluster: &Cluster<'_>, script: &mut Script) -> Vec<Task> {
     let oldest = Apiservers::of(cluster.inventory).map(|it| it.lo);
-    let too_new = oldest.map(|it| too_new(cluster, it)).unwrap_or_default();
+    let too_new = oldest.map_or_default(|it| too_new(cluster, it));
     let others: Vec<usize> = not_drained_first(cluster)
         .filter(|it| !too_new.contains(it))
         .collect();

@@ -253,7 +253,7 @@ mod tests {
         Round {
             generation: 3,
             now: Timestamp::from_second(second).unwrap(),
-            lifetime: Duration::from_secs(1200),
+            lifetime: Duration::from_mins(20),
         }
     }
 

@@ -22,7 +22,7 @@ pub(super) fn long() -> Command {
 pub(super) fn short() -> Command {
     const MORE: &str = "All flags: --help";
     let command = long().mut_subcommands(|sub| {
-        let examples = sub.get_after_help().map(ToString::to_string).unwrap_or_default();
+        let examples = sub.get_after_help().map_or_default(ToString::to_string);
         sub.help_template(format!(
             "{{about}}\n\n{examples}\n\n{{usage-heading}} {{usage}}\n{MORE}"
         ))
@@ -51,7 +51,7 @@ pub(super) fn man_page() -> std::io::Result<Vec<u8>> {
         "For the flags of a command, run: kubectl skew help COMMAND",
     )]);
     for sub in command.get_subcommands().filter(|sub| !sub.is_hide_set()) {
-        let about = sub.get_about().map(ToString::to_string).unwrap_or_default();
+        let about = sub.get_about().map_or_default(ToString::to_string);
         rest.control("TP", [])
             .text([bold(sub.get_name())])
             .text([roman(about)]);
@@ -109,12 +109,12 @@ fn is_as_in_kubectl(flag: &Arg) -> bool {
 
 fn short_name(flag: &Arg) -> String {
     let short = flag.get_short();
-    short.map(|short| format!("`-{short}`, ")).unwrap_or_default()
+    short.map_or_default(|short| format!("`-{short}`, "))
 }
 
 fn flag_row(flag: &Arg) -> String {
     let short = short_name(flag);
-    let mut text = flag.get_help().map(ToString::to_string).unwrap_or_default();
+    let mut text = flag.get_help().map_or_default(ToString::to_string);
     if flag.get_action().takes_values() {
         let values = flag.get_possible_values();
         let values: Vec<_> = values

@@ -32,7 +32,7 @@ pub(super) fn report_panics() {
         let payload = panic.payload();
         let text = payload.downcast_ref::<String>().map(String::as_str);
         let said = text.or_else(|| payload.downcast_ref::<&str>().copied());
-        let place = panic.location().map(ToString::to_string).unwrap_or_default();
+        let place = panic.location().map_or_default(ToString::to_string);
         fail(&internal_error(said.unwrap_or("no message"), &place));
         #[expect(
             clippy::exit,

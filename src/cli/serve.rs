@@ -63,7 +63,7 @@ fn parameter(flag: &clap::Arg) -> Parameter {
     let values = flag.get_possible_values();
     Parameter {
         name: flag.get_long().unwrap_or_default().to_owned(),
-        description: flag.get_help().map(ToString::to_string).unwrap_or_default(),
+        description: flag.get_help().map_or_default(ToString::to_string),
         values: values.iter().map(|value| value.get_name().to_owned()).collect(),
         is_repeatable: matches!(flag.get_action(), ArgAction::Append),
     }

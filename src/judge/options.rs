@@ -275,5 +275,5 @@ impl Options {
 
 /// The day in UTC. A run that follows a cluster asks again for each report, because waivers expire.
 pub(crate) fn today() -> Date {
-    Timestamp::now().to_zoned(TimeZone::UTC).date()
+    Timestamp::now().to_zoned_datetime(TimeZone::UTC).date()
 }

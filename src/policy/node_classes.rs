@@ -25,7 +25,7 @@ pub(crate) struct NodeClasses<'a> {
 #[derive(PartialEq, Eq, Hash)]
 struct ClassKey<'a> {
     kubelet: Option<&'a str>,
-    proxies: SmallVec<[ProxyKey<'a>; 1]>,
+    proxies: SmallVec<ProxyKey<'a>, 1>,
     runtime: Option<&'a str>,
     os: Option<&'a str>,
     pool: Option<&'a str>,
@@ -40,7 +40,7 @@ type ProxyKey<'a> = (Option<&'a str>, Option<Unread>, bool);
 impl<'a> NodeClasses<'a> {
     /// The classes of `inventory`; `rollout` is the list of the rollout.
     pub(crate) fn of(inventory: &'a Inventory, rollout: Option<&[String]>) -> Self {
-        let listed = rollout.map(rollout::listed).unwrap_or_default();
+        let listed = rollout.map_or_default(rollout::listed);
         let mut known: HashMap<ClassKey<'a>, usize> = HashMap::default();
         let mut classes = Self {
             inventory,

@@ -96,7 +96,7 @@ impl Column {
             Self::Pair => "pair",
             Self::Now => return node_rows::now_heading(report),
             Self::Minor(index) => return report.columns[index].to_string(),
-            Self::Patch => return Patch::of(report).map(Patch::release).unwrap_or_default(),
+            Self::Patch => return Patch::of(report).map_or_default(Patch::release),
             Self::GoodUntil => "good until",
             Self::Steps => "in step",
             Self::Roles => "roles",

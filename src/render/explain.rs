@@ -264,7 +264,7 @@ pub(crate) fn risk(
     writeln!(out, "{}  risk\n", theme.paint(check.key, Paint::Strong))?;
     let gate = "A risk changes neither the plan nor the verdict. With --fail-on-risk the exit code is 2, unless a \
                 waiver has its key.";
-    let risks = judgement.map(Judgement::risks).unwrap_or_default();
+    let risks = judgement.map_or_default(Judgement::risks);
     for (label, text) in [
         ("checks", check.what),
         ("why", check.why),

@@ -199,7 +199,7 @@ pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String 
                 version,
                 emulated,
             } => {
-                let emulation = emulated.map(|minor| format!(" as {minor}")).unwrap_or_default();
+                let emulation = emulated.map_or_default(|minor| format!(" as {minor}"));
                 // An answer of `/version` has no other name than its version.
                 let own = if name == version { "the cluster" } else { name };
                 let advice = if progress.is_leaving(it) {

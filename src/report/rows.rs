@@ -25,7 +25,7 @@ pub(super) fn rows(
     let named: HashSet<&str> = by_findings.chain(by_gaps).collect();
     // Nodes are many and kinds of rows are few, so names are compared only within a kind.
     let mut kinds = grouped(inventory.nodes.iter().enumerate().map(|(at, node)| {
-        let states: SmallVec<[CellState; 8]> = states(&assessed[at]).collect();
+        let states: SmallVec<CellState, 8> = states(&assessed[at]).collect();
         let kind = (
             states.iter().min().copied(),
             states,

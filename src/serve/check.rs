@@ -100,8 +100,7 @@ pub(super) fn answer(report: &Judgement) -> Vec<u8> {
         lagging_kubelets: lagging.collect(),
         left_behind: left_behind.flat_map(Evidence::nodes).collect(),
         move_first: (report.path.last())
-            .map(|hop| hop.move_first.iter().map(String::as_str).collect())
-            .unwrap_or_default(),
+            .map_or_default(|hop| hop.move_first.iter().map(String::as_str).collect()),
     };
     let mut bytes = serde_json::to_vec(&answer).expect("names and texts are JSON");
     bytes.push(b'\n');

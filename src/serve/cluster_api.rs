@@ -93,7 +93,7 @@ async fn handle(gate: Arc<Gate>, hook: &'static str, request: Request) -> Respon
         Ok(Err(problem))
             if problem.status.is_client_error() && problem.status != StatusCode::TOO_MANY_REQUESTS =>
         {
-            let hint = problem.hint.map(|hint| format!("; {hint}")).unwrap_or_default();
+            let hint = problem.hint.map_or_default(|hint| format!("; {hint}"));
             answer(hook, "Failure", &(problem.error + &hint), 0)
         }
         Ok(Err(_)) | Err(_) => {

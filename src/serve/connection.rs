@@ -9,7 +9,6 @@ use hyper::server::conn::http1;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::service::TowerToHyperService;
 use prometheus_client::metrics::gauge::Gauge;
-use rustls::crypto::ring;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::server::WebPkiClientVerifier;
@@ -21,6 +20,8 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{Semaphore, watch};
 use tokio::time::{sleep, timeout};
 use tokio_rustls::TlsAcceptor;
+
+use crate::collect::connect::crypto_provider;
 
 /// The time limit for a handshake.
 const HANDSHAKE: Duration = Duration::from_secs(5);
@@ -148,8 +149,8 @@ impl Tls {
     pub(super) fn set_certificate(&self, chain: &[u8], key: &[u8]) -> Result<(), String> {
         let chain = certificates(chain)?;
         let key = PrivateKeyDer::from_pem_slice(key).map_err(|error| format!("no key: {error}"))?;
-        let certified = CertifiedKey::from_der(chain, key, &ring::default_provider())
-            .map_err(|error| error.to_string())?;
+        let certified =
+            CertifiedKey::from_der(chain, key, &crypto_provider()).map_err(|error| error.to_string())?;
         self.change(|parts| parts.certified = Some(Arc::new(certified)))
     }
 
@@ -159,7 +160,7 @@ impl Tls {
         for authority in certificates(authorities)? {
             roots.add(authority).map_err(|error| error.to_string())?;
         }
-        let provider = Arc::new(ring::default_provider());
+        let provider = Arc::new(crypto_provider());
         let callers = WebPkiClientVerifier::builder_with_provider(Arc::new(roots), provider)
             .build()
             .map_err(|error| error.to_string())?;
@@ -173,7 +174,7 @@ impl Tls {
         let Some(certified) = &parts.certified else {
             return Ok(());
         };
-        let builder = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
+        let builder = ServerConfig::builder_with_provider(Arc::new(crypto_provider()))
             .with_safe_default_protocol_versions()
             .map_err(|error| error.to_string())?;
         let builder = match &parts.callers {

@@ -293,12 +293,7 @@ impl<H: Host> App<H> {
             let marks = std::mem::take(&mut self.state.marks);
             if !self.ask() {
                 self.state.marks = marks;
-                return Err(self
-                    .state
-                    .message
-                    .take()
-                    .map(|message| message.text)
-                    .unwrap_or_default());
+                return Err(self.state.message.take().map_or_default(|message| message.text));
             }
             let what_ifs = sentences::count(marks.len(), "what-if");
             self.fail(format!(

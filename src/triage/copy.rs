@@ -118,9 +118,7 @@ fn block<H: Host>(app: &App<H>, work: &Work<'_>) -> Copied {
     } else {
         " of the what-if"
     };
-    let subject = work::subject(task, app.base.unpooled)
-        .map(|name| format!(" for {name}"))
-        .unwrap_or_default();
+    let subject = work::subject(task, app.base.unpooled).map_or_default(|name| format!(" for {name}"));
     let more = if place + 1 < all {
         "; y copies the next"
     } else {

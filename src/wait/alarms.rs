@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 /// How long a worker that comes or goes may be NotReady.
-const PATIENCE: Duration = Duration::from_secs(5 * 60);
+const PATIENCE: Duration = Duration::from_mins(5);
 /// If a condition has more alarms than this at one time, the others are only counted by its line.
 const AT_A_TIME: usize = 10;
 

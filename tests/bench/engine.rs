@@ -1,8 +1,6 @@
 //! Measures the engine alone: judging, path and plan for 5,000 nodes in 50 pools with several minors in each, and the
 //! highest memory use of all of it.
 
-#![expect(clippy::print_stderr, reason = "what was measured is for the reader")]
-
 use std::fmt;
 use std::process::Command;
 use std::time::Instant;

@@ -1,11 +1,5 @@
 //! Measures keys in the full-screen view with 5,000 nodes in 12 pools, from the key to the drawn screen.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "where a benchmark has nothing to measure, it ends"
-)]
-#![expect(clippy::print_stdout, reason = "the figures are what it is for")]
-
 #[path = "../support/view.rs"]
 #[expect(dead_code, reason = "the tests use the rest of it")]
 mod engine;

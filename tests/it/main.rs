@@ -1,7 +1,5 @@
 //! The tests that need only Rust: `cargo test`. `tests/cluster` and `tests/stress` hold the rest.
 
-#![expect(clippy::unwrap_used, reason = "a test fails if its setup fails")]
-
 #[path = "../support/mod.rs"]
 mod support;
 

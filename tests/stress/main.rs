@@ -1,7 +1,5 @@
 //! The tests that take long: large inputs, limits of memory, and long random runs. `tests/run` runs them.
 
-#![expect(clippy::unwrap_used, reason = "a test fails if its setup fails")]
-
 #[path = "../support/mod.rs"]
 mod support;
 

@@ -82,3 +82,8 @@ impl Authority {
         (crt, pem)
     }
 }
+
+#[expect(deprecated, reason = "the product uses ring too")]
+pub(crate) fn crypto_provider() -> std::sync::Arc<rustls::crypto::CryptoProvider> {
+    rustls::crypto::ring::default_provider().into()
+}

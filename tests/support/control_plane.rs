@@ -322,8 +322,7 @@ pub(crate) fn free_ports<const N: usize>() -> [u16; N] {
 
 fn files(directory: &Path) -> Vec<PathBuf> {
     let mut paths: Vec<_> = fs::read_dir(directory)
-        .map(|entries| entries.flatten().map(|entry| entry.path()).collect())
-        .unwrap_or_default();
+        .map_or_default(|entries| entries.flatten().map(|entry| entry.path()).collect());
     paths.sort();
     paths
 }

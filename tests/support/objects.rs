@@ -79,8 +79,7 @@ impl Object {
         let root = if version.contains('/') { "apis" } else { "api" };
         let namespace = self
             .namespace()
-            .map(|name| format!("/namespaces/{name}"))
-            .unwrap_or_default();
+            .map_or_default(|name| format!("/namespaces/{name}"));
         format!("/{root}/{version}{namespace}/{}", self.row().1)
     }
 

@@ -66,7 +66,7 @@ fn lines(candidates: &[CompletionCandidate]) -> String {
         };
         all_directories &= value.ends_with(['/', '=']);
         text.push_str(value);
-        let help = candidate.get_help().map(ToString::to_string).unwrap_or_default();
+        let help = candidate.get_help().map_or_default(ToString::to_string);
         if let Some(help) = help.lines().next().filter(|help| !help.is_empty()) {
             text.push('\t');
             text.push_str(help);

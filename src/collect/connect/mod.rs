@@ -37,3 +37,5 @@ pub(crate) use logins::end_logins;
 pub use options::ConnectOptions;
 pub(crate) use options::ReadLimits;
 pub(crate) use options::Shared;
+#[cfg(feature = "server")]
+pub(crate) use tls::crypto_provider;

@@ -47,9 +47,7 @@ pub(crate) fn choose(
     let Some((name, value)) = chosen else {
         return Ok(None);
     };
-    let exempt = either("NO_PROXY", "no_proxy")
-        .map(|(_, list)| list)
-        .unwrap_or_default();
+    let exempt = either("NO_PROXY", "no_proxy").map_or_default(|(_, list)| list);
     if !uses_proxy(server.host(), server.port(), &exempt) {
         return Ok(None);
     }

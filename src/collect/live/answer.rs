@@ -208,7 +208,7 @@ fn target(location: &str, asked: &Uri) -> Option<String> {
         _ => format!("{scheme}://{}", asked.authority()?),
     };
     let uri: Uri = whole.parse().ok()?;
-    let port = uri.port_u16().map(|port| format!(":{port}")).unwrap_or_default();
+    let port = uri.port_u16().map_or_default(|port| format!(":{port}"));
     Some(format!("{}://{}{port}", uri.scheme_str()?, uri.host()?))
 }
 
@@ -228,7 +228,7 @@ pub(super) fn retry_after(value: &str, now: Timestamp) -> Option<Duration> {
     }
     let date = DATES.iter().find_map(|format| {
         let date = BrokenDownTime::parse(format, value).ok()?.to_datetime().ok()?;
-        date.to_zoned(TimeZone::UTC).ok()
+        date.to_zoned_datetime(TimeZone::UTC).ok()
     })?;
     Some(Duration::try_from(date.timestamp() - now).unwrap_or(Duration::ZERO))
 }

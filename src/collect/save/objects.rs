@@ -42,7 +42,7 @@ fn bytes(text: &str) -> Bytes {
 }
 
 fn filled(text: Option<&String>) -> Bytes {
-    text.map(|text| bytes(text)).unwrap_or_default()
+    text.map_or_default(|text| bytes(text))
 }
 
 fn entries(pairs: &[(String, String)]) -> Vec<Entry> {

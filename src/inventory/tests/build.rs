@@ -278,10 +278,7 @@ pub(crate) fn apiservers(inventory: &Inventory) -> Vec<String> {
         .into_iter()
         .map(|instance| {
             let version = instance.version.as_ref().map_or("?", |version| version.raw());
-            let emulated = instance
-                .emulated
-                .map(|minor| format!("~{minor}"))
-                .unwrap_or_default();
+            let emulated = instance.emulated.map_or_default(|minor| format!("~{minor}"));
             format!("{} {version}{emulated} {}", instance.name, instance.from.name())
         })
         .collect()

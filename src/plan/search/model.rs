@@ -73,7 +73,7 @@ impl Scale {
         let daemon_sets = u64::try_from(daemon_sets).unwrap_or(u64::MAX);
         let slots = u64::try_from(slots).unwrap_or(u64::MAX);
         let minors = u64::try_from(minors).unwrap_or(u64::MAX);
-        let bits = |most: u64| u64::BITS - most.leading_zeros();
+        let bits = |most: u64| most.bit_width();
         let with = |most_rolls: u64| {
             let rolls = nodes.saturating_add(1).saturating_mul(most_rolls);
             let early = bits(rolls.saturating_mul(minors));

@@ -134,6 +134,10 @@ pub(crate) fn moves(partials: &[PartialSchedule], end: usize, last: usize) -> Ve
 fn rolls(partials: &[PartialSchedule], chain: &[usize]) -> Vec<Vec<Move>> {
     let mut rolls: Vec<Vec<Move>> = vec![Vec::new(); chain.len()];
     let groups = chain.first().map_or(0, |&first| partials[first].schedules.len());
+    #[expect(
+        clippy::needless_range_loop,
+        reason = "it indexes every partial schedule of the chain"
+    )]
     for position in 0..groups {
         let of = |at: usize| &partials[chain[at]].schedules[position];
         let end = of(chain.len() - 1)

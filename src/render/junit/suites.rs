@@ -91,7 +91,7 @@ pub(in crate::render) fn document(title: &str, suites: &[Suite<'_>], out: &mut d
             .sum::<usize>()
             .to_string()
     });
-    let mut xml = Writer::new_with_indent(out, b' ', 4);
+    let mut xml = Writer::new_with_indent(out, ' ', 4);
     xml.write_event(Event::Decl(BytesDecl::new("1.0", Some("UTF-8"), None)))?;
     xml.create_element("testsuites")
         .with_attribute(("name", &*visible(&format!("kubectl skew: {title}"))))

@@ -21,10 +21,7 @@ use crate::{
 /// The nodes that a rollout list leaves behind, to follow the title, which ends with those that block first.
 pub(in crate::render) fn forgotten(left: &LeftBehind, at_most: usize) -> String {
     let mut by_minor = left.refused.iter().map(|(_, nodes)| nodes);
-    let first = by_minor
-        .next()
-        .map(|nodes| names(nodes, at_most))
-        .unwrap_or_default();
+    let first = by_minor.next().map_or_default(|nodes| names(nodes, at_most));
     match &by_minor.flatten().collect::<Vec<_>>()[..] {
         [] => first,
         later => format!("{first}; later also {}", names(later, at_most)),
@@ -276,7 +273,7 @@ pub(crate) fn reasons(
         format!(
             "{component} {}{}",
             group.minor,
-            on.map(|on| on(&nodes)).unwrap_or_default()
+            on.map_or_default(|on| on(&nodes))
         )
     };
     match &finding.evidence {
@@ -295,9 +292,7 @@ pub(crate) fn reasons(
                 let first = group
                     .fails_from
                     .filter(|first| on.is_none() && *first < behind.apiserver);
-                let blocks = first
-                    .map(|first| format!(" blocks {first}, and"))
-                    .unwrap_or_default();
+                let blocks = first.map_or_default(|first| format!(" blocks {first}, and"));
                 let limit = match &group.limit {
                     Limit::Minors {
                         allowed, upstream, ..

@@ -98,11 +98,7 @@ pub(super) fn write(
 
 /// "No nodes match -l pool=web-a (0 of 201)", and the pool that may be meant.
 fn no_match(report: &Report, style: &Style, shown: &Shown<'_>) -> String {
-    let typed = style
-        .selector
-        .as_ref()
-        .map(ToString::to_string)
-        .unwrap_or_default();
+    let typed = style.selector.as_ref().map_or_default(ToString::to_string);
     let name = typed.rsplit(['/', '=']).next().unwrap_or_default();
     let pools = report
         .nodes

@@ -29,7 +29,7 @@ pub(super) fn title(column: Column, view: &View<'_>) -> String {
             .columns
             .get(place)
             .map_or_else(String::new, ToString::to_string),
-        Column::Patch => view.tables.patch().map(Patch::release).unwrap_or_default(),
+        Column::Patch => view.tables.patch().map_or_default(Patch::release),
         Column::GoodUntil => "GOOD UNTIL".to_owned(),
         Column::ToUpgrade => "TO UPGRADE".to_owned(),
         Column::Cordoned => "CORDONED".to_owned(),
@@ -148,11 +148,7 @@ pub(super) fn cell(view: &View<'_>, rows: &Rows, row: usize, column: Column, wid
 
 fn of_patch(view: &View<'_>, nodes: &[usize]) -> Text {
     let nodes = nodes.iter().map(|index| &view.tables.report.nodes[*index]);
-    let (text, is_below) = view
-        .tables
-        .patch()
-        .map(|patch| patch.cell(nodes))
-        .unwrap_or_default();
+    let (text, is_below) = view.tables.patch().map_or_default(|patch| patch.cell(nodes));
     (text, is_below.then_some(Paint::Limit))
 }
 

@@ -151,7 +151,7 @@ pub(super) fn why(view: &View<'_>, nodes: &[usize], is_named: bool, page: &mut W
     }
     let below = view.tables.below_patch(nodes);
     if let Some(patch) = view.tables.patch().filter(|_| !below.is_empty()) {
-        let on = on.map(|on| on(&below)).unwrap_or_default();
+        let on = on.map_or_default(|on| on(&below));
         lines.push((
             format!("the version{on} is below {}", patch.release()),
             Severity::Warning,
@@ -189,7 +189,7 @@ fn preview(
     }
     let next = report.columns.first().copied();
     behind.into_iter().filter_map(move |((name, minor), nodes)| {
-        let (next, on) = (next?, on.map(|on| on(&nodes)).unwrap_or_default());
+        let (next, on) = (next?, on.map_or_default(|on| on(&nodes)));
         // One minor version earlier they are within the policy.
         let (far, limit) = (minor.distance(next), minor.distance(next).saturating_sub(1));
         Some(format!(

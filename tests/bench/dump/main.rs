@@ -1,9 +1,6 @@
 //! Measures judging a large JSON dump beside `jq empty`, which only reads it: 5,000 nodes and 40,000 pods as kubectl
 //! writes them, some 450 MB. The dump is made once, below the target directory.
 
-#![expect(clippy::unwrap_used, reason = "a benchmark ends if its setup fails")]
-#![expect(clippy::print_stdout, reason = "the figures are what it is for")]
-
 mod cluster;
 #[path = "../measure.rs"]
 mod measure;

@@ -13,9 +13,6 @@
 //! `--more` also measures fleets, watches and, with the feature `server`, the gate and the agent. `--hold` keeps the
 //! cluster running with its cache, for a profiler.
 
-#![expect(clippy::unwrap_used, reason = "a benchmark ends if its setup fails")]
-#![expect(clippy::print_stdout, reason = "the figures are what it is for")]
-
 #[path = "../../support/mod.rs"]
 mod support;
 

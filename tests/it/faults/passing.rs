@@ -53,7 +53,7 @@ fn a_passing_fault_leaves_no_trace() {
         let server = Server::start(move |request| {
             let fails = Place::of(request) == Some(place)
                 && failures
-                    .fetch_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1))
+                    .try_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1))
                     .is_ok();
             if fails {
                 reply.clone()
@@ -77,7 +77,7 @@ fn an_expired_token_starts_the_list_again_and_counts_nothing_twice() {
             let server = Server::start(move |request| {
                 let expired = Place::of(request) == Some(place)
                     && left
-                        .fetch_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1))
+                        .try_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1))
                         .is_ok();
                 if expired {
                     Reply::protobuf(410, proto_status(410, "Expired", "too old"))

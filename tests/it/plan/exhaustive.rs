@@ -2,8 +2,6 @@
 //! default each test takes an evenly distributed part of the clusters; `SKEW_RUNS=4000` takes all of them and prints
 //! their number.
 
-#![expect(clippy::print_stderr, reason = "what was measured is for the reader")]
-
 use crate::support::plans::solver::{Habit, TestNode, Ways, World};
 use crate::support::random;
 

@@ -238,7 +238,7 @@ fn in_every_row_a_first_y_copies_only_from_step_1_of_today() {
             };
             let today = engine().judging()(&ask).unwrap();
             let steps: Vec<_> = (1..).map_while(|number| today.advice().step(number)).collect();
-            let first = steps.first().map(|step| step.commands()).unwrap_or_default();
+            let first = steps.first().map_or_default(|step| step.commands());
             for keys in [&[][..], &["."], &["3"], &["w", "Enter"], &["w", "Enter", "3"]] {
                 let start = Start {
                     target: ask.target.clone(),

@@ -15,6 +15,7 @@ use rustls::{
     DigitallySignedStruct, DistinguishedName, ServerConfig, ServerConnection, SignatureScheme, StreamOwned,
 };
 
+use crate::support::certificates::crypto_provider;
 use crate::support::net::{head, join, listen, listen_on};
 
 /// The parts of a request for `/version` that are compared.
@@ -71,10 +72,9 @@ impl Certificates {
     }
 
     fn config(&self) -> Arc<ServerConfig> {
-        let provider = Arc::new(rustls::crypto::ring::default_provider());
         let chain = vec![CertificateDer::from_pem_slice(self.server.as_bytes()).unwrap()];
         let key = PrivateKeyDer::from_pem_slice(self.server_key.as_bytes()).unwrap();
-        let config = ServerConfig::builder_with_provider(provider)
+        let config = ServerConfig::builder_with_provider(crypto_provider())
             .with_safe_default_protocol_versions()
             .unwrap()
             .with_client_cert_verifier(Arc::new(AnyClient))

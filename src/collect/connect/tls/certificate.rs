@@ -108,7 +108,7 @@ impl Certificate {
     }
 
     fn read_extensions(&mut self, tbs: &TbsCertificateInner<GoLimits>) -> Result<(), CertificateError> {
-        let extensions = tbs.extensions().map(Vec::as_slice).unwrap_or_default();
+        let extensions = tbs.extensions().map_or_default(Vec::as_slice);
         if !self.is_version_3 && !extensions.is_empty() {
             return Err(CertificateError::malformed("extensions before version 3"));
         }

@@ -8,12 +8,12 @@ use std::sync::Arc;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use rustls::ClientConfig;
-use rustls::crypto::ring;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
 
 use super::certificate::Certificate;
+use super::crypto_provider;
 use super::error::{CertificateError, TlsError};
 use super::verifier::{Trusted, Verifier};
 use crate::collect::masking::SecretString;
@@ -36,7 +36,7 @@ pub(crate) fn client_config(
         Trust::System => system()?,
         Trust::Everything => Verifier::Unverified,
     };
-    let provider = Arc::new(ring::default_provider());
+    let provider = Arc::new(crypto_provider());
     let config = ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
         .map_err(TlsError::Unusable)?
@@ -95,7 +95,7 @@ fn system() -> Result<Verifier, TlsError> {
 /// The system's own verifier, as in Go.
 #[cfg(any(windows, target_vendor = "apple"))]
 fn system() -> Result<Verifier, TlsError> {
-    let verifier = rustls_platform_verifier::Verifier::new(Arc::new(ring::default_provider()));
+    let verifier = rustls_platform_verifier::Verifier::new(Arc::new(crypto_provider()));
     let verifier = verifier.map_err(|error| TlsError::NoSystemAuthority(format!(": {error}")))?;
     Ok(Verifier::System(verifier))
 }
@@ -117,7 +117,7 @@ impl Identity {
         let own = chain.first().ok_or(TlsError::NoCertificate(WHAT))?;
         let own = Certificate::parse(own).map_err(|error| TlsError::Certificate(WHAT, error))?;
         let key = PrivateKeyDer::from_pem_slice(key.expose().as_bytes()).map_err(|_| TlsError::NoKey)?;
-        let key = ring::default_provider()
+        let key = crypto_provider()
             .key_provider
             .load_private_key(key)
             .map_err(|_| TlsError::KeyKind(own.unsupported_key.unwrap_or("an unknown kind")))?;

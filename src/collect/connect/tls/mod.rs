@@ -16,5 +16,14 @@ pub(crate) use config::{Bundle, Identity, Trust, bundle, client_config, load};
 pub(crate) use error::CertificateError;
 pub(crate) use error::{HandshakeError, TlsError};
 
+/// The cryptography of every connection, also of the gate server's.
+#[expect(
+    deprecated,
+    reason = "ring has no post-quantum key exchange; Cargo.toml says why it is used"
+)]
+pub(crate) fn crypto_provider() -> rustls::crypto::CryptoProvider {
+    rustls::crypto::ring::default_provider()
+}
+
 #[cfg(test)]
 mod tests;

@@ -12,7 +12,7 @@ use super::config::certificates;
 use super::verifier::{Trusted, Verifier};
 use super::*;
 
-const NOW: UnixTime = UnixTime::since_unix_epoch(Duration::from_secs(1_800_000_000));
+const NOW: UnixTime = UnixTime::since_unix_epoch(Duration::from_hours(500_000));
 
 /// A self-signed certificate, PEM, valid at any time.
 fn made(change: impl FnOnce(&mut CertificateParams)) -> String {

@@ -168,7 +168,7 @@ proptest! {
         let after = gone_back(&inventory, &made);
         prop_assert!(after.is_some(), "{:?}", summary(&made));
         prop_assert_eq!(span(&after.clone().unwrap_or_default()), (target, target));
-        let remaining = after.map(|after| broken_now(&after)).unwrap_or_default();
+        let remaining = after.map_or_default(|after| broken_now(&after));
         prop_assert_eq!(made.remaining.is_empty(), remaining.is_empty(), "{:?} {:?}", made.remaining, remaining);
         mutations(&inventory, target, &made)?;
     }

@@ -181,35 +181,48 @@ impl Writer<'_> {
     }
 
     fn take(&mut self, mut event: Event<'_>) -> Result<(), DumpError> {
-        if let (Event::Scalar(text, ..), true) = (&mut event, self.progress.has_mask.get()) {
-            *text = text.replace(PLAIN_STARS, STARS).into();
+        if let (Event::Scalar { value, .. }, true) = (&mut event, self.progress.has_mask.get()) {
+            *value = value.replace(PLAIN_STARS, STARS).into();
         }
         let is_key = self.next() == Some(Next::Key);
         match event {
-            Event::Scalar(text, ScalarStyle::Plain, ..) if is_key && text == "<<" => {
+            Event::Scalar {
+                value,
+                style: ScalarStyle::Plain { .. },
+                ..
+            } if is_key && value == "<<" => {
                 self.expect(Next::Merged);
             }
-            Event::Scalar(text, _, anchor, _) if is_key => {
-                if anchor != 0 {
-                    self.keep(anchor, serde_json::Value::from(&*text).to_string().into_bytes());
+            Event::Scalar { value, anchor_id, .. } if is_key => {
+                if anchor_id != 0 {
+                    self.keep(
+                        anchor_id,
+                        serde_json::Value::from(&*value).to_string().into_bytes(),
+                    );
                 }
-                self.key(&text)?;
+                self.key(&value)?;
             }
-            Event::Scalar(text, style, anchor, tag) => {
-                let is_text = style != ScalarStyle::Plain
+            Event::Scalar {
+                value,
+                style,
+                anchor_id,
+                tag,
+                ..
+            } => {
+                let is_text = !matches!(style, ScalarStyle::Plain { .. })
                     || tag.is_some_and(|tag| tag.core_suffix().is_none_or(|suffix| suffix == "str"));
-                let is_captured = self.value_start(anchor, Some(&text))?;
-                self.scalar(&text, is_text);
+                let is_captured = self.value_start(anchor_id, Some(&value))?;
+                self.scalar(&value, is_text);
                 self.value_end(is_captured);
             }
-            Event::SequenceStart(..) | Event::MappingStart(..) if is_key => {
+            Event::SequenceStart { .. } | Event::MappingStart { .. } if is_key => {
                 return self.refuse("a key that is a list or a map");
             }
-            Event::SequenceStart(_, anchor, _) => self.open(Next::Item, anchor)?,
-            Event::MappingStart(_, anchor, _) => self.open(Next::Key, anchor)?,
-            Event::SequenceEnd | Event::MappingEnd => self.close()?,
-            Event::Alias(anchor) => self.alias(anchor)?,
-            Event::DocumentStart(..) => self.progress.members.set(Members::default()),
+            Event::SequenceStart { anchor_id, .. } => self.open(Next::Item, anchor_id)?,
+            Event::MappingStart { anchor_id, .. } => self.open(Next::Key, anchor_id)?,
+            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => self.close()?,
+            Event::Alias { anchor_id, .. } => self.alias(anchor_id)?,
+            Event::DocumentStart { .. } => self.progress.members.set(Members::default()),
             _ => {}
         }
         Ok(())
