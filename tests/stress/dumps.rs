@@ -1,7 +1,6 @@
 //! Tests that time and memory stay limited whatever a file contains, measured for the whole program. The result must be
 //! an error or a gap, never "ready".
 
-#![expect(clippy::print_stderr, reason = "what was measured is for the reader")]
 #![cfg(target_os = "linux")]
 
 use std::fmt::Write as _;

@@ -1,8 +1,6 @@
 //! Tests with answers that try to fill the memory: the real binary ends with a gap or an error, within limited time and
 //! memory.
 
-#![expect(clippy::print_stderr, reason = "what was measured is for the reader")]
-
 use std::process::{Command, Stdio};
 use std::thread;
 use std::time::Duration;

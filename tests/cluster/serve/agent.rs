@@ -92,7 +92,7 @@ fn the_status_says_what_the_plugin_says() {
         (&json!("Ready"), &json!("False"), &json!("Blocked"))
     );
     let time = |field: &str| found[field].as_str().unwrap().parse::<jiff::Timestamp>().unwrap();
-    assert_eq!((time("validUntil") - time("evaluatedAt")).get_seconds(), 2);
+    assert_eq!((time("validUntil") - time("evaluatedAt")).as_secs(), 2);
     let row = scenario
         .kubectl()
         .args(["get", "csk", "--no-headers"])

@@ -71,7 +71,8 @@ fn every_log_meets_the_official_schema() {
         .unwrap();
     let manifest = std::path::Path::new(reader["manifest_path"].as_str().unwrap());
     let schema = std::fs::read_to_string(manifest.with_file_name("src/schema.json")).unwrap();
-    let schema: Value = serde_json::from_str(&schema).unwrap();
+    // Its pattern for `language`, which we do not write, has a stray bracket that the validator refuses.
+    let schema: Value = serde_json::from_str(&schema.replace("{2}]?$", "{2}$")).unwrap();
     let schema = jsonschema::validator_for(&schema).unwrap();
     for (name, report) in samples::all() {
         let mut log: Value = serde_json::from_str(&rendered(&report, Format::Sarif, &piped())).unwrap();
