@@ -166,7 +166,8 @@ fn trust<'a>(prepared: &Prepared<'a>) -> Trust<'a> {
 }
 
 fn value(what: &'static str, text: &str) -> Result<HeaderValue, ConnectError> {
-    HeaderValue::from_str(text).map_err(|_| ConnectError::Header(what))
+    // kubectl sends UTF-8, and `from_str` takes only ASCII.
+    HeaderValue::from_bytes(text.as_bytes()).map_err(|_| ConnectError::Header(what))
 }
 
 fn headers(prepared: &Prepared<'_>) -> Result<Vec<(HeaderName, HeaderValue)>, ConnectError> {
