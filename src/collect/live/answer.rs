@@ -14,7 +14,7 @@ use jiff::Timestamp;
 use jiff::fmt::strtime::BrokenDownTime;
 use jiff::tz::TimeZone;
 use kube::client::Body;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio::sync::{Mutex, OwnedMutexGuard};
 use tokio::time::{Instant, timeout_at};
 
 use super::encoding::Encoding;
@@ -26,8 +26,12 @@ use crate::collect::wire::{json, proto};
 /// Errors of the API are short; a longer body is some web page.
 pub(super) const LARGEST_REFUSAL: usize = 1 << 20;
 
-/// Bodies up to this size are held side by side.
+/// Answers that each hold up to this much in memory are read side by side.
 const LARGE: usize = 2 << 20;
+
+/// Only the answer that has this lock may hold more than [`LARGE`]. Large bodies share its buffer, because the allocator
+/// gives freed memory back only later.
+pub(super) type Turns = Arc<Mutex<Vec<u8>>>;
 
 /// An answer whose body is not read yet.
 pub(super) struct Answer {
@@ -35,9 +39,11 @@ pub(super) struct Answer {
     body: Body,
     until: Instant,
     too_long: RequestError,
-    large: Arc<Semaphore>,
-    /// Held by a large body until the answer is dropped.
-    turn: Option<OwnedSemaphorePermit>,
+    /// The body, until it needs a turn.
+    small: Vec<u8>,
+    large: Turns,
+    /// Taken once much of the body is in memory, and kept until the answer is dropped.
+    turn: Option<OwnedMutexGuard<Vec<u8>>>,
 }
 
 impl Answer {
@@ -60,31 +66,39 @@ impl Answer {
     }
 
     /// The complete body; an error if it is longer than `longest`.
-    pub(super) async fn whole(&mut self, longest: usize) -> Result<Vec<u8>, RequestError> {
-        let mut bytes = Vec::new();
-        while self.more(&mut bytes, longest).await? {}
-        Ok(bytes)
+    pub(super) async fn whole(&mut self, longest: usize) -> Result<&mut Vec<u8>, RequestError> {
+        while let Some(chunk) = self.chunk().await? {
+            let length = self.buffer().len() + chunk.len();
+            if length > longest {
+                return Err(RequestError::Garbled(format!(
+                    "it is longer than {longest} bytes"
+                )));
+            }
+            if self.take_turn(length).await? {
+                let start = std::mem::take(&mut self.small);
+                let large = self.buffer();
+                large.clear();
+                // Growing in steps would leave copies behind. Room that is not used costs no memory.
+                large.reserve_exact(longest);
+                large.extend(start);
+            }
+            self.buffer().extend_from_slice(&chunk);
+        }
+        Ok(self.buffer())
     }
 
-    /// Appends the next bytes of the body, up to `longest` in total; `false` at its end. Only one large body is in
-    /// memory at a time.
-    pub(super) async fn more(&mut self, body: &mut Vec<u8>, longest: usize) -> Result<bool, RequestError> {
-        let Some(chunk) = self.chunk().await? else {
-            return Ok(false);
-        };
-        let length = body.len() + chunk.len();
-        if length > longest {
-            return Err(RequestError::Garbled(format!(
-                "it is longer than {longest} bytes"
-            )));
+    /// Waits until `held` bytes of the body may be in memory, and returns whether this answer's turn has just begun.
+    pub(super) async fn take_turn(&mut self, held: usize) -> Result<bool, RequestError> {
+        let is_needed = held > LARGE && self.turn.is_none();
+        if is_needed {
+            let turn = timeout_at(self.until, Arc::clone(&self.large).lock_owned()).await;
+            self.turn = Some(turn.map_err(|_| self.too_long.clone())?);
         }
-        if length > LARGE && self.turn.is_none() {
-            let turn = timeout_at(self.until, Arc::clone(&self.large).acquire_owned()).await;
-            // It is never closed.
-            self.turn = turn.map_err(|_| self.too_long.clone())?.ok();
-        }
-        body.extend_from_slice(&chunk);
-        Ok(true)
+        Ok(is_needed)
+    }
+
+    fn buffer(&mut self) -> &mut Vec<u8> {
+        self.turn.as_deref_mut().unwrap_or(&mut self.small)
     }
 }
 
@@ -93,7 +107,7 @@ pub(super) async fn of(
     response: Response<Body>,
     until: Instant,
     too_long: RequestError,
-    large: &Arc<Semaphore>,
+    large: &Turns,
     console: &Console,
 ) -> Result<Answer, RequestError> {
     let status = response.status();
@@ -112,6 +126,7 @@ pub(super) async fn of(
         body: response.into_body(),
         until,
         too_long,
+        small: Vec::new(),
         large: Arc::clone(large),
         turn: None,
     };
@@ -120,7 +135,7 @@ pub(super) async fn of(
     }
     // If the body of an error is cut or too long, its status is enough.
     let body = match answer.whole(LARGEST_REFUSAL).await {
-        Ok(body) => body,
+        Ok(body) => std::mem::take(body),
         Err(fault @ (RequestError::TimedOut(_) | RequestError::RunTimedOut(_))) => return Err(fault),
         Err(_) => Vec::new(),
     };

@@ -215,6 +215,7 @@ impl<'a, T> Pager<'a, T> {
         let (mut bytes, listed) = (0, self.collected.listed);
         while let Some(chunk) = answer.chunk().await? {
             bytes += chunk.len();
+            answer.take_turn(reader.held()).await?;
             reader.push(&chunk);
             while let Some(part) = reader.part().map_err(garbled)? {
                 match part {
@@ -244,11 +245,10 @@ impl<'a, T> Pager<'a, T> {
         token: Option<&str>,
         decode: &DecodeText<'_, T>,
     ) -> Result<Option<PageRequest>, RequestError> {
-        let mut body = Vec::new();
         let largest = if self.is_large() { SMALL_JSON } else { LARGEST_PAGE };
-        while answer.more(&mut body, largest).await? {}
+        let body = answer.whole(largest).await?;
         let listed = self.collected.listed;
-        let read = json::list(&body, |text: &str| self.add(decode(text)));
+        let read = json::list(body, |text: &str| self.add(decode(text)));
         self.show_page(Encoding::Json, body.len(), listed);
         let head = read.map_err(garbled)?;
         self.check_kind(head.kind.as_deref())?;

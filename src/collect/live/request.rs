@@ -8,7 +8,6 @@ use http::{HeaderName, HeaderValue, Request, Uri};
 use kube::Client;
 use kube::client::Body;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use tokio::sync::Semaphore;
 use tokio::time::{Instant, sleep, timeout_at};
 
 use super::answer::{self, Answer};
@@ -43,8 +42,7 @@ pub(super) struct Requests {
     /// The server's address, to be shown.
     base: String,
     headers: Arc<[(HeaderName, HeaderValue)]>,
-    /// The one large body that is held at a time.
-    large: Arc<Semaphore>,
+    large: answer::Turns,
 }
 
 /// Counts the attempts of one request.
@@ -83,7 +81,7 @@ impl Requests {
                 .trim_end_matches('/')
                 .to_owned(),
             headers: connection.clients.headers().into(),
-            large: Arc::new(Semaphore::new(1)),
+            large: Arc::default(),
         }
     }
 
@@ -131,7 +129,7 @@ impl Requests {
         let mut tries = Tries::default();
         loop {
             let mut answer = self.get(path, JSON, &mut tries).await?;
-            match answer.whole(bytes).await {
+            match answer.whole(bytes).await.map(std::mem::take) {
                 Ok(_) if answer.encoding != Encoding::Json => {
                     return Err(RequestError::Garbled("it is protobuf instead of JSON".to_owned()));
                 }

@@ -1,8 +1,8 @@
-//! Tests of a slow connection, on which large pages take too long and smaller ones are requested.
+//! Tests of large pages. If they take too long or too much memory, smaller ones are requested.
 
 use std::sync::{Arc, Mutex};
 
-use crate::faults::{PATIENT, names, quiet, read_with};
+use crate::faults::{PATIENT, assert_whole, names, quiet, read, read_with};
 use crate::support::fake_apiserver::{Encoding, Place, Reply, Server, cluster, envelope, field, parameter};
 use crate::support::waiting::with_growing_limit;
 
@@ -50,4 +50,18 @@ fn a_page_that_is_too_large_to_hold_as_json_is_asked_for_in_smaller_ones() {
     );
     let observed = read_with(&server.address(), None, quiet(), PATIENT).unwrap();
     assert_eq!(names(&observed.nodes, |node| &node.meta.name), ["small"]);
+}
+
+#[test]
+fn large_answers_take_turns_and_each_is_read_whole() {
+    let server = Server::start(|target| {
+        let mut reply = cluster(target, Encoding::Json);
+        if let (Some(Place::Nodes(_) | Place::Pods(_)), Reply::Whole { body, .. }) =
+            (Place::of(target), &mut reply)
+        {
+            body.extend(" ".repeat(3 << 20).bytes());
+        }
+        reply
+    });
+    assert_whole(&read(&server).unwrap(), "pages of 3 MiB");
 }

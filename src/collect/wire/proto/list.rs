@@ -85,6 +85,11 @@ impl ListReader {
         self.buffer.extend_from_slice(chunk);
     }
 
+    /// How many bytes wait for the rest of their part.
+    pub fn held(&self) -> usize {
+        self.buffer.len()
+    }
+
     /// The next part, or `None` if more bytes are needed.
     pub fn part(&mut self) -> Result<Option<Part>, BrokenList> {
         loop {
