@@ -222,7 +222,7 @@ impl Wait {
         // nodes that stay are as old as those that move, such a condition holds from the start, so they are excluded.
         let is_read = chosen.nodes.iter().all(|&node| cluster.runs(node).is_some());
         if !is_read || cluster.has_reached(before, chosen.lowest(release)) {
-            chosen.exclude_short();
+            chosen.exclude_short(nodes);
         }
         let lowest = chosen.lowest(release);
         if lowest != release {
@@ -301,8 +301,8 @@ impl<'a> Chosen<'_, 'a> {
         }
     }
 
-    /// Leaves out as many of the nodes that stay behind as can be named.
-    fn exclude_short(&mut self) {
+    /// Leaves out the nodes that stay behind: by their names, or with all their kind if none of that is `moving`.
+    fn exclude_short(&mut self, moving: &[usize]) {
         let cluster = self.cluster;
         let is_unread = |&node: &usize| cluster.runs(node).is_none();
         let groups = split(&self.short(), |node| {
@@ -315,20 +315,16 @@ impl<'a> Chosen<'_, 'a> {
             .filter(|nodes| are_few || nodes.iter().any(is_unread))
         {
             let selector = Selector::of(cluster, nodes[0]);
-            if selector
-                .members(cluster)
-                .into_iter()
-                .all(|node| self.is_short(node))
-            {
+            let has_names = nodes.len() <= MOST_NAMES
+                && (nodes.iter()).all(|node| cluster.has_lasting_name(*node) || is_unread(node));
+            let is_apart = || !moving.iter().any(|&node| selector.matches(cluster.node(node)));
+            let mut members = selector.members(cluster).into_iter();
+            if members.all(|node| self.is_short(node)) || !has_names && is_apart() {
                 self.exclude(selector);
                 continue;
             }
             // No condition can hold for a node without a version, so its name is the lesser evil.
-            if nodes.len() > MOST_NAMES
-                || !nodes
-                    .iter()
-                    .all(|node| cluster.has_lasting_name(*node) || is_unread(node))
-            {
+            if !has_names {
                 nodes.retain(is_unread);
             }
             for node in nodes.into_iter().take(MOST_NAMES) {

@@ -3,8 +3,31 @@
 use serde_json::Value;
 
 use super::clusters::{
-    Cluster, EKS, KARPENTER, MANAGED, NODE_GROUP, Page, SELF_MANAGED, cluster, node, of, pool,
+    COMPUTE_TYPE, Cluster, EKS, KARPENTER, MANAGED, NODE_GROUP, Page, SELF_MANAGED, cluster, node, of, pool,
 };
+
+/// The blocks of a page without the connection, with each command on one line.
+fn blocks(page: &Page) -> impl Iterator<Item = String> {
+    let plain = |block: String| block.replace("\\\n", " ").replace(r#" --context "$CONTEXT""#, "");
+    page.blocks().into_iter().map(plain)
+}
+
+fn is_gate(line: &str) -> bool {
+    line.contains(" --fail-on-skip -q")
+}
+
+fn arguments(line: &str) -> Vec<String> {
+    shlex::split(line.split(" &&").next().unwrap()).unwrap()
+}
+
+/// The arguments of the gates of a page.
+pub(super) fn gates(page: &Page) -> Vec<Vec<String>> {
+    let blocks: String = blocks(page).collect();
+    let lines = blocks
+        .lines()
+        .filter_map(|line| line.strip_prefix("kubectl skew "));
+    lines.filter(|line| is_gate(line)).map(arguments).collect()
+}
 
 /// The arguments of the waits of a step, with the loops unrolled: the checks of other hosts, and the waits for changes.
 pub(super) fn waits(step: &Page) -> [Vec<Vec<String>>; 2] {
@@ -152,6 +175,23 @@ fn a_wait_that_can_hold_before_its_step_says_so() {
     let words = format!("--target 1.35 --rollout-file {}", rollout.path().display());
     spot.runbook(&words).has(warning);
     spot.runbook(FINISH).lacks(warning);
+}
+
+#[test]
+fn a_wait_for_a_pool_leaves_out_fargate_nodes_of_mixed_age() {
+    let fargate = |name, version| node(name, version).label(COMPUTE_TYPE, "fargate");
+    let mixed = cluster("v1.33.1-eks-113cf36", pool(NODE_GROUP, "old", 2, "v1.30.1")).with([
+        fargate("fargate-ip-1", "v1.30.1"),
+        fargate("fargate-ip-2", "v1.33.1"),
+    ]);
+    let page = mixed.runbook("--target 1.34");
+    let checkbox = page.0.split("\n- [ ] ").find(|it| it.starts_with("**Pool old"));
+    let [_, waits] = waits(&Page(checkbox.unwrap().to_owned()));
+    let mut done = mixed.clone();
+    for node in &mut done.nodes[..2] {
+        node.version = "v1.33.1".to_owned();
+    }
+    assert!(!holds(&mixed, &waits[0]) && holds(&done, &waits[0]), "{}", page.0);
 }
 
 #[test]
