@@ -10,7 +10,6 @@ use crate::collect::update::Update;
 use crate::render::fleet::columns::Column;
 use crate::render::fleet::row;
 use crate::render::sentences;
-use crate::report::Verdict;
 use crate::report::fleet::{Fleet, FleetRow};
 
 #[derive(Debug)]
@@ -18,6 +17,8 @@ pub struct Clusters {
     fleet: Fleet,
     /// For each cluster, a cell for each of [`Column::ALL`].
     cells: Vec<Cells>,
+    /// The indexes of the clusters, the worst first, each with whether it has a problem.
+    order: Vec<(usize, bool)>,
     /// A position among the rows that pass the filter.
     cursor: usize,
     filter: String,
@@ -32,6 +33,7 @@ impl Clusters {
     pub fn of(fleet: Fleet, only_problems: bool) -> Self {
         Self {
             cells: fleet.rows.iter().map(cells).collect(),
+            order: order(&fleet),
             fleet,
             cursor: 0,
             filter: String::new(),
@@ -50,25 +52,28 @@ impl Clusters {
             Err(why) => cluster.unjudged = Some(why),
         }
         self.cells[index] = cells(cluster);
+        self.order = order(&self.fleet);
+        // The cursor stays on the cluster that was open.
+        let place = self.shown().iter().position(|it| *it == index);
+        self.cursor = place.unwrap_or(self.cursor);
     }
 
     /// The indexes of the rows that pass the filter. Keeps the cursor within them.
     fn shown(&mut self) -> Vec<usize> {
         let filter = self.filter.to_lowercase();
-        let is_shown = |index: &usize| {
+        let is_shown = |(index, is_problem): &&(usize, bool)| {
             let cluster = &self.fleet.rows[*index];
             let words = Column::ALL
                 .iter()
                 .zip(&self.cells[*index])
                 .filter(|(column, _)| !column.is_count());
             let texts = || cluster.names.iter().chain(words.clone().map(|(_, cell)| cell));
-            let is_problem = row::weight(cluster) != Verdict::Ready || cluster.report.in_policy != Some(true);
-            (is_problem || !self.only_problems)
+            (*is_problem || !self.only_problems)
                 && filter
                     .split_whitespace()
                     .all(|word| texts().any(|text| text.to_lowercase().contains(word)))
         };
-        let shown: Vec<usize> = (0..self.cells.len()).filter(is_shown).collect();
+        let shown: Vec<usize> = self.order.iter().filter(is_shown).map(|it| it.0).collect();
         self.cursor = self.cursor.min(shown.len().saturating_sub(1));
         shown
     }
@@ -85,6 +90,11 @@ impl Clusters {
             None => "? help  q quit  Enter open  / filter  p problems".to_owned(),
         }
     }
+}
+
+fn order(fleet: &Fleet) -> Vec<(usize, bool)> {
+    let order = row::worst_first(fleet).into_iter();
+    order.map(|at| (at, row::is_problem(&fleet.rows[at]))).collect()
 }
 
 fn cells(cluster: &FleetRow) -> Cells {

@@ -61,11 +61,18 @@ fn has_cause(row: &FleetRow) -> bool {
     } else {
         report.verified().is_some()
     };
-    has_more || weight(row) != Verdict::Ready || report.in_policy != Some(true)
+    has_more || is_problem(row)
+}
+
+/// Whether something is wrong with a cluster, even if it is ready.
+pub(crate) fn is_problem(row: &FleetRow) -> bool {
+    weight(row) != Verdict::Ready
+        || row.report.in_policy != Some(true)
+        || sentences::has_objection(&row.report)
 }
 
 /// The indexes of the rows for people: the worst first, and then by name.
-pub(super) fn worst_first(fleet: &Fleet) -> Vec<usize> {
+pub(crate) fn worst_first(fleet: &Fleet) -> Vec<usize> {
     let mut order: Vec<usize> = (0..fleet.rows.len()).collect();
     order.sort_by_cached_key(|at| {
         let row = &fleet.rows[*at];
@@ -73,8 +80,9 @@ pub(super) fn worst_first(fleet: &Fleet) -> Vec<usize> {
             Verdict::Blocked => 0,
             Verdict::Unknown => 1,
             Verdict::Ready if !row.report.gate.passed => 2,
-            Verdict::Ready if has_cause(row) => 3 + u8::from(row.is_done),
-            Verdict::Ready => 5 + u8::from(row.is_done),
+            Verdict::Ready if is_problem(row) => 3 + u8::from(row.is_done),
+            Verdict::Ready if has_cause(row) => 5 + u8::from(row.is_done),
+            Verdict::Ready => 7 + u8::from(row.is_done),
         }
     });
     order

@@ -1,7 +1,7 @@
 //! Chooses the first line: that of `progress` once there is progress to tell, else that of `headline`.
 
 use super::cluster::cluster;
-use super::headline::{for_target, for_today};
+use super::headline::{for_target, for_today, unwell};
 use super::line::Line;
 use super::numbers::count;
 use super::pools::Pools;
@@ -22,6 +22,11 @@ pub(crate) fn first_lines(report: &Judgement) -> (String, Vec<String>) {
 /// The first line with all names, for a place that has nothing below it.
 pub(in crate::render) fn whole_headline(report: &Judgement) -> String {
     line(report).whole()
+}
+
+/// Whether the first line goes on with ", but", or names a control plane that does not run.
+pub(in crate::render) fn has_objection(report: &Judgement) -> bool {
+    line(report).has_but || unwell(report).is_some()
 }
 
 fn line(report: &Judgement) -> Line {

@@ -53,11 +53,14 @@ pub(super) fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools
         .into_iter()
         .chain(not_offered(report).map(Clause::from))
         .collect();
-    let (joint, answer) = match report.verdict {
-        Verdict::Ready if unwell(report).is_some() => (" by version skew, but ", Vec::new()),
-        Verdict::Ready if !buts.is_empty() => (", but ", Vec::new()),
+    let plain = || Line::new(format!("{head}: "));
+    let (line, answer) = match report.verdict {
+        Verdict::Ready if unwell(report).is_some() => {
+            (Line::but(&format!("{head} by version skew")), Vec::new())
+        }
+        Verdict::Ready if !buts.is_empty() => (Line::but(&head), Vec::new()),
         Verdict::Ready => (
-            ": ",
+            plain(),
             vec![
                 difference(report, pools)
                     .unwrap_or_else(|| ready(report, target, pools))
@@ -65,17 +68,16 @@ pub(super) fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools
             ],
         ),
         Verdict::Blocked => (
-            ": ",
+            plain(),
             difference(report, pools).map_or_else(|| blocked(report, pools), |it| vec![it.into()]),
         ),
         Verdict::Unknown => {
             let below = nodes_below_goal(report).filter(|_| target.kind != TargetKind::Refused);
             let clauses = below.into_iter().chain([unknown(report)]);
-            (": ", clauses.map(Clause::from).collect())
+            (plain(), clauses.map(Clause::from).collect())
         }
     };
-    Line::new(head + joint)
-        .with(unwell(report))
+    line.with(unwell(report))
         .with(answer)
         .with(buts)
         .with(distance(report))
@@ -101,8 +103,11 @@ pub(super) fn for_today(report: &Judgement, pools: &Pools<'_>) -> Line {
                 Some(nodes @ 1..) => format!(" ({} out of policy today)", are(nodes)),
                 _ => String::new(),
             };
-            let but = if unwell(report).is_some() { ", but " } else { "" };
-            let line = Line::new(format!("IN POLICY{when}{instead}{but}")).with(unwell(report));
+            let answer = format!("IN POLICY{when}{instead}");
+            let line = match unwell(report) {
+                Some(unwell) => Line::but(&answer).with([unwell]),
+                None => Line::new(answer),
+            };
             line.ending(&format!(".{}", outlook(report, pools)))
         }
         Some(false) => {

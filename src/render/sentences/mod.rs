@@ -54,8 +54,8 @@ pub(super) use waivers::{in_force, run_out};
 pub(super) use blockers::Blockers;
 pub(crate) use cluster::cluster_parts;
 pub(super) use cluster::{dump_time, read_time, undated_parts};
-pub(super) use first_line::whole_headline;
 pub(crate) use first_line::{first_lines, summary_lines, verdict_line};
+pub(super) use first_line::{has_objection, whole_headline};
 pub(crate) use gap::{WHO_GRANTS, gap_in};
 pub(super) use gap::{asking_for_json, command_for_dump, gap_on, is_said_elsewhere};
 #[cfg(feature = "server")]

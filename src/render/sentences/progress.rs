@@ -128,7 +128,7 @@ fn done(report: &Judgement, pools: &Pools<'_>) -> Line {
     let mut buts = not_running(report);
     buts.extend(out_today(report, pools).into_iter().chain(cordoned(report)));
     let line = match (&report.rest, outside_goal(report)) {
-        _ if !buts.is_empty() => Line::new(format!("DONE{conditions} by version, but "))
+        _ if !buts.is_empty() => Line::but(&format!("DONE{conditions} by version"))
             .with(buts)
             .ending(&format!("; the control plane {runs}")),
         (_, Some(_)) => Line::new(format!("DONE{conditions} for the control plane, which ")).with([runs]),

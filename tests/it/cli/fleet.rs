@@ -3,7 +3,9 @@
 use serde_json::Value;
 
 use crate::cli::command::{Ran, command, on_dump, skew};
-use crate::support::objects::{control_plane_pod, gke_kube_proxy, kube_proxy, list, node, pod};
+use crate::support::objects::{
+    control_plane_node, control_plane_pod, gke_kube_proxy, kube_proxy, list, node, pod,
+};
 
 fn dump(name: &str) -> String {
     crate::cli::command::dump(&format!("{name}.json"))
@@ -14,6 +16,49 @@ fn three(more: &[&str]) -> Ran {
     let (blocked, fine) = (dump("blocked"), dump("fine"));
     let words = ["-f", &fine, "-f", "no-such-dump.json", "-f", &blocked, "--each"];
     skew(words.iter().chain(more))
+}
+
+#[test]
+fn a_ready_cluster_whose_control_plane_is_down_stands_first_and_says_so() {
+    let folder = tempfile::tempdir().unwrap();
+    for (name, down) in [("a-healthy", 0), ("b-down", 2)] {
+        let mut objects = Vec::new();
+        for number in 0..3 {
+            let mut host = control_plane_node(&format!("cp-{number}"), "v1.35.6");
+            if number < down {
+                host[0] = host[0].clone().switched_off();
+            }
+            objects.extend(host);
+        }
+        std::fs::write(
+            folder.path().join(format!("{name}.json")),
+            list(&objects).to_string(),
+        )
+        .unwrap();
+    }
+    let printed = |format| {
+        let words = [
+            "--each",
+            "-f",
+            "a-healthy.json",
+            "-f",
+            "b-down.json",
+            "-t",
+            "1.36",
+            "-o",
+            format,
+        ];
+        let ran = Ran::of(command(words).current_dir(&folder).output().unwrap());
+        ran.ends(0);
+        ran.stdout.replace('\\', "")
+    };
+    for format in ["table", "markdown", "html"] {
+        let text = printed(format);
+        assert!(text.find("b-down") < text.find("a-healthy"), "{text}");
+        assert_eq!(text.matches("by version skew, but").count(), 1, "{text}");
+    }
+    let csv = printed("csv");
+    assert!(csv.find("a-healthy") < csv.find("b-down"), "{csv}");
 }
 
 #[test]

@@ -3,7 +3,8 @@
 use kubectl_skew::report::fleet::{Fleet, FleetRow};
 use kubectl_skew::triage::{Ask, Clusters, Effect};
 
-use crate::support::view::{mixed, press, report, seen};
+use crate::support::objects::{control_plane_node, list};
+use crate::support::view::{mixed, press, read, report, seen};
 
 fn clusters() -> Clusters {
     let ask = Ask {
@@ -33,7 +34,7 @@ fn the_list_at_each_size() {
 
 #[test]
 fn enter_opens_the_row_under_the_cursor_if_it_was_judged() {
-    assert_eq!(press(&mut clusters(), &["End", "Down", "Enter"]), Effect::Open(2));
+    assert_eq!(press(&mut clusters(), &["Down", "Enter"]), Effect::Open(2));
     assert_eq!(
         press(&mut clusters(), &["/", "o", "d", "d", "Enter", "Enter"]),
         Effect::Open(2)
@@ -43,6 +44,35 @@ fn enter_opens_the_row_under_the_cursor_if_it_was_judged() {
         Effect::None
     );
     let mut list = clusters();
-    assert_eq!(press(&mut list, &["Down", "Enter"]), Effect::None);
+    assert_eq!(press(&mut list, &["End", "Down", "Enter"]), Effect::None);
     assert!(seen(&mut list, (80, 24)).contains("down: NOT JUDGED · connection refused"));
+}
+
+#[test]
+fn a_ready_cluster_with_an_objection_comes_first_and_counts_as_a_problem() {
+    let ask = Ask {
+        target: "1.36".parse().ok(),
+        ..Ask::default()
+    };
+    let rows = [("healthy", false), ("unwell", true)].map(|(name, is_down)| {
+        let mut objects = control_plane_node("cp-1", "v1.35.6");
+        if is_down {
+            objects[0] = objects[0].clone().switched_off();
+        }
+        FleetRow {
+            names: vec![name.to_owned()],
+            is_done: false,
+            unjudged: None,
+            report: report(read(list(&objects).to_string().leak().as_bytes()), &ask).unwrap(),
+        }
+    });
+    let mut clusters = Clusters::of(Fleet::new(rows.to_vec(), false), false);
+    assert_eq!(press(&mut clusters, &["Enter"]), Effect::Open(1));
+    assert!(seen(&mut clusters, (80, 24)).contains("healthy"));
+    press(&mut clusters, &["p"]);
+    let screen = seen(&mut clusters, (80, 24));
+    assert!(
+        screen.contains("unwell") && !screen.contains("healthy"),
+        "{screen}"
+    );
 }
