@@ -227,6 +227,8 @@ impl Gap {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Counted {
     Pods,
+    /// Pods, and there are too few control plane Nodes too. So a kube-apiserver runs that nothing will ever show.
+    PodsAndNodes,
     /// The answers of `/version`.
     Answers,
     /// The server versions in a dump. Nobody asked each kube-apiserver.
@@ -308,9 +310,8 @@ impl GapReason {
     fn is_required(&self) -> bool {
         match self {
             Self::Read(gap) => gap.is_required(),
-            Self::FewerApiservers { .. } | Self::ManagerNotSeen { .. } | Self::OperatorProgressing { .. } => {
-                false
-            }
+            Self::FewerApiservers { counted, .. } => *counted == Counted::PodsAndNodes,
+            Self::ManagerNotSeen { .. } | Self::OperatorProgressing { .. } => false,
             // A kube-apiserver also answers `/version`; the versions of a vendor's kube-proxy are only disclosed.
             Self::OperatorVersionMissing { component } => *component != Component::KubeApiserver,
             Self::PodsUnread { pods, .. } => pods.iter().any(|pod| pod.required),

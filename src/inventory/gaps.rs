@@ -153,7 +153,12 @@ fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
         answered.max(server_nodes)
     };
     let was_asked = inventory.origin == Origin::Live || inventory.connections.is_some();
-    let counted = if pods > 0 {
+    let hosts = inventory.nodes.iter().filter(|node| node.has_apiserver).count();
+    let lacks_nodes = |gap: &Gap| gap.reason.lacks_list_of(Resource::Nodes);
+    let lacks_a_node = live > hosts.max(pods + never_ran) && !inventory.gaps.iter().any(lacks_nodes);
+    let counted = if pods > 0 && lacks_a_node {
+        Counted::PodsAndNodes
+    } else if pods > 0 {
         Counted::Pods
     } else if was_asked || server_nodes > 0 {
         Counted::Answers
@@ -184,13 +189,19 @@ pub(crate) fn unpatched_hosts(inventory: &Inventory, goal: Release) -> Option<Ga
 }
 
 /// Where kube-apiserver is no pod, as on RKE1, `/version` may come from the only host that is upgraded.
+pub(crate) fn only_kubelets_show_hosts(inventory: &Inventory) -> bool {
+    Spec::of(inventory).known_title().is_none()
+        && !inventory.hosts_its_apiservers()
+        && !inventory.leaves_out(Resource::Pods)
+}
+
 fn mixed_hosts(
     inventory: &Inventory,
     is_old: impl Fn(Release) -> bool,
     is_new: impl Fn(Release) -> bool,
 ) -> Option<GapReason> {
     let is_assumed = apiservers(inventory).any(|it| it.from == InstanceSource::Assumed);
-    if is_assumed || inventory.hosts_its_apiservers() || inventory.leaves_out(Resource::Pods) {
+    if is_assumed || !only_kubelets_show_hosts(inventory) {
         return None;
     }
     let hosts = inventory.nodes.iter().filter(|it| it.has_apiserver);
@@ -204,7 +215,7 @@ fn mixed_hosts(
         .filter(|(node, kubelet)| !node.excluded && is_old(*kubelet));
     let nodes: Vec<String> = older.map(|(node, _)| node.name.clone()).collect();
     let is_mixed = !nodes.is_empty() && hosts.any(|(_, kubelet)| is_new(kubelet));
-    (is_mixed && Spec::of(inventory).known_title().is_none()).then_some(GapReason::OlderHosts { nodes })
+    is_mixed.then_some(GapReason::OlderHosts { nodes })
 }
 
 /// Where kube-apiservers are found, a controller-manager and a scheduler must be running too.

@@ -16,7 +16,7 @@ use crate::policy::goal::Goal;
 use crate::policy::rules::rollout;
 use crate::policy::{self, platforms};
 use crate::report::good_until::GoodUntil;
-use crate::report::{self, AsRead, Expects, Judgement, ReportParts, Source};
+use crate::report::{self, AsRead, Expects, Judgement, Report, ReportParts, Source};
 use crate::risks;
 
 /// Checks a cluster against the version skew policy, and plans the way to the target.
@@ -116,7 +116,7 @@ impl Seen {
         });
         let judgement = Judgement {
             good_until: GoodUntil::of(&report, &policy),
-            report,
+            report: Report { expects, ..report },
             plan_facts: plans.facts,
             patched: plans.patched,
             advice,
@@ -131,7 +131,6 @@ impl Seen {
             rest: progress.rest,
             behind: progress.behind,
             outcome: progress.outcome,
-            expects,
             asks_for_drains: options.check_drains,
             unmatched_excludes: self.unmatched_excludes,
             cordoned_hosts: progress.cordoned_hosts,

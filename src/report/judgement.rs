@@ -84,7 +84,6 @@ pub struct Judgement {
     /// For one of many clusters that is past the target, and so has no goal: what is still below that target.
     pub(crate) behind: Option<Rest>,
     pub(crate) outcome: Outcome,
-    pub(crate) expects: Expects,
     /// The selectors of `--exclude` whose nodes may be gone by now.
     pub(crate) unmatched_excludes: Vec<String>,
     pub(crate) cordoned_hosts: Vec<String>,

@@ -61,6 +61,7 @@ pub struct Report {
     /// The waivers of `--accept`, with the result for each.
     pub accepted: Vec<Accepted>,
     pub(crate) waiver_index: WaiverIndex,
+    pub(crate) expects: super::Expects,
 }
 
 /// What is out of policy today, from the warnings and blockers about today.

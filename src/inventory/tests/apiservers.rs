@@ -96,6 +96,9 @@ fn fewer_answers_or_pods_than_live_leases_is_an_optional_gap() {
     );
 
     let mut pods = kubeadm(&["v1.36.2"]);
+    if let Listing::Read { items, .. } = &mut pods.nodes {
+        items.push(node("lost-its-pod", "v1.36.2").role("control-plane"));
+    }
     pods.leases = leases(2);
     assert_eq!(inventory(pods).gaps, [fewer(2, 1, Counted::Pods)]);
 
@@ -109,6 +112,18 @@ fn fewer_answers_or_pods_than_live_leases_is_an_optional_gap() {
     let mut whole = kubeadm(&["v1.36.2", "v1.36.2"]);
     whole.leases = leases(2);
     assert_eq!(inventory(whole).gaps, []);
+}
+
+#[test]
+fn an_apiserver_with_neither_pod_nor_node_is_a_required_gap() {
+    let mut observed = kubeadm(&["v1.36.2", "v1.36.2"]);
+    observed.leases = leases(3);
+    let inventory = inventory(observed);
+    let gap = Gap {
+        required: true,
+        ..fewer(3, 2, Counted::PodsAndNodes)
+    };
+    assert_eq!(inventory.gaps, [gap]);
 }
 
 #[test]
@@ -171,7 +186,11 @@ fn a_single_unread_apiserver_is_what_version_says() {
         assert_eq!(single.gaps, []);
     }
     let several_live = read(vec![by_digest("a")], 2);
-    assert_eq!(required(&several_live).len(), 1);
+    assert_eq!(
+        required(&several_live).len(),
+        2,
+        "the pod, and the Lease without a Node"
+    );
     let two = read(vec![by_digest("a"), by_digest("b")], 0);
     assert_eq!(required(&two)[0].objects().len(), 2);
     assert_eq!(

@@ -211,6 +211,7 @@ impl<'a> From<&'a Judgement> for Document<'a> {
             assumed,
             excluded,
             accepted,
+            expects: _,
         } = report;
         Self {
             api_version: "kubectl-skew/v1",

@@ -257,7 +257,7 @@ impl<'a> Context<'a, '_> {
             let facts = grant(text.grant).chain(verify).filter(|_| gap.required).collect();
             return Item {
                 mark,
-                text: sentences::asking_for_json(&gap.reason, source.mode, self.report.upgrader())
+                text: sentences::own_reason(&gap.reason, self.report)
                     .unwrap_or_else(|| sentences::gap_brief(&gap.reason)),
                 key: None,
                 facts,

@@ -17,5 +17,5 @@ pub(crate) use reason::{GapText, gap_brief};
 pub use reason::{gap, gap_reason};
 pub(crate) use summary::gap_in;
 pub(in crate::render) use summary::{
-    asking_for_json, command_for_dump, dump_command, gap_headline, gap_on, is_said_elsewhere,
+    asking_for_json, command_for_dump, dump_command, gap_headline, gap_on, is_said_elsewhere, own_reason,
 };

@@ -151,6 +151,9 @@ pub fn gap_reason(reason: &GapReason) -> String {
                 (Counted::Answers, _) => format!("only {seen} answered when asked for its version"),
                 (Counted::Pods, 1) => "only 1 was seen".to_owned(),
                 (Counted::Pods, _) => format!("only {seen} were seen"),
+                (Counted::PodsAndNodes, _) => "there are fewer pods and control plane Nodes: register or stop the \
+                    kube-apiserver that has no Node, or retry in a minute if a machine is being replaced"
+                    .to_owned(),
             };
             format!("{live} kube-apiservers hold a live Lease, but {but}")
         }

@@ -1,14 +1,14 @@
 //! What the report around a gap adds to its texts: why there is no verdict, and what to add to a dump.
 
 use super::commands::component_namespaces;
-use super::reason::{GapText, gap, gap_brief, has_patch};
+use super::reason::{GapText, gap, gap_brief, gap_reason, has_patch};
 use crate::inventory::component::Component;
-use crate::inventory::gap::{Gap, GapReason, TargetRefusal};
+use crate::inventory::gap::{Counted, Gap, GapReason, TargetRefusal};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::platforms::{Spec, gke};
 use crate::render::sentences::count;
 use crate::render::sentences::verdict::seen_today;
-use crate::report::{Judgement, Mode, Report};
+use crate::report::{Expects, Judgement, Mode, Report};
 use crate::typed_words::shell_word;
 
 const VERSION_AS_JSON: &str = "kubectl version -o json";
@@ -28,6 +28,26 @@ pub(in crate::render) fn asking_for_json(reason: &GapReason, mode: Mode, platfor
         .then(|| format!("the dump has no server version; add the output of {VERSION_AS_JSON} as another -f"))
 }
 
+/// The whole reason of a gap, if it depends on the report.
+pub(in crate::render) fn own_reason(reason: &GapReason, report: &Report) -> Option<String> {
+    let GapReason::FewerApiservers {
+        counted: Counted::PodsAndNodes,
+        ..
+    } = reason
+    else {
+        return asking_for_json(reason, report.source.mode, report.upgrader());
+    };
+    // `--verify` refuses an assumption.
+    let flag = match report.expects {
+        Expects::End => "--allow-incomplete",
+        Expects::Move | Expects::Either => "--assume kube-apiserver=1.NN",
+    };
+    Some(format!(
+        "{}. If you have checked its version, add {flag}",
+        gap_reason(reason)
+    ))
+}
+
 /// The texts of a gap of this report.
 pub(crate) fn gap_in(own: &Gap, report: &Report) -> GapText {
     gap_on(own, report, &report.source.kubectl_flags)
@@ -36,8 +56,9 @@ pub(crate) fn gap_in(own: &Gap, report: &Report) -> GapText {
 /// The same with other flags for kubectl.
 pub(in crate::render) fn gap_on(own: &Gap, report: &Report, flags: &str) -> GapText {
     let mut text = gap(own, flags);
-    if let Some(reason) = asking_for_json(&own.reason, report.source.mode, report.upgrader()) {
-        (text.reason, text.verify) = (reason, Some(format!("{VERSION_AS_JSON}{flags}")));
+    text.reason = own_reason(&own.reason, report).unwrap_or(text.reason);
+    if asking_for_json(&own.reason, report.source.mode, report.upgrader()).is_some() {
+        text.verify = Some(format!("{VERSION_AS_JSON}{flags}"));
     }
     text
 }
@@ -70,6 +91,9 @@ pub(in crate::render) fn gap_headline(gap: &Gap, report: &Report) -> String {
             "{} may run an older kube-apiserver",
             count(nodes.len(), "control-plane host")
         ),
+        (GapReason::FewerApiservers { .. }, ..) => {
+            "a kube-apiserver holds a Lease, but has no Node".to_owned()
+        }
         (GapReason::LostZero { minor, .. }, ..) => {
             format!("the policy file has 1.{minor} for \"1.{minor}0\"")
         }
