@@ -4,6 +4,7 @@
 use super::draft::Draft;
 use super::model::{StepAdvice, Subject};
 use super::script::Script;
+use super::wait::Wait;
 use crate::inventory::component::Component;
 use crate::inventory::{Instance, Inventory};
 use crate::plan::steps::{Direction, Plan, Step};
@@ -44,7 +45,13 @@ pub(super) fn add_tasks(
         draft.is_by_minor = true;
         draft.notes.extend(inventory.cloud_manager.if_pinned());
         draft.words.push(("awaited", awaited.to_string()));
-        draft.wait.add(MANAGER.name(), awaited);
+        let mut wait = Wait::default();
+        wait.add_component(inventory, MANAGER, awaited.into());
+        draft.wait_for(if awaited == runs {
+            wait.only_listing()
+        } else {
+            wait
+        });
         advice.tasks.push(script.task(draft));
         runs = awaited;
     }

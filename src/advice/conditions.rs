@@ -6,10 +6,10 @@ use crate::inventory::KubeProxy;
 use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Minor;
-use crate::plan::steps::Plan;
+use crate::plan::steps::{Direction, Plan};
 use crate::platforms::kubeadm_etcd;
 
-pub(super) struct Conditions([(&'static str, bool); 11]);
+pub(super) struct Conditions([(&'static str, bool); 12]);
 
 impl Conditions {
     pub(super) fn of(cluster: &Cluster<'_>, plan: &Plan) -> Self {
@@ -28,6 +28,7 @@ impl Conditions {
                 "control-plane",
                 plan.steps.iter().any(|step| step.kind.moves_apiservers()),
             ),
+            ("rollback", plan.direction == Direction::Down),
             ("several-hops", hops.count() > 1),
             ("excluded", nodes().any(|node| node.excluded)),
             // Every kube-apiserver has an etcd pod beside it.

@@ -342,7 +342,10 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
         } else {
             step.to.into()
         };
-        wait.add(name.unwrap_or("control-plane"), release);
+        match step.component {
+            Some(component) => wait.add_component(cluster.inventory, component, release),
+            None => wait.add("control-plane", release),
+        }
     }
     if is_kubeadm && !repairs {
         wait.settle();

@@ -8,6 +8,7 @@ use super::release;
 use super::script::Script;
 use super::wait::Wait;
 use crate::inventory::Workload;
+use crate::inventory::component::Outside;
 use crate::inventory::image::Reference;
 use crate::plan::steps::{Direction, Step};
 use crate::platforms::{KubeProxy, Reach, Row, general, talos};
@@ -38,7 +39,7 @@ pub(super) fn task(
     }
     let mut replaced = Vec::new();
     let is_up = cluster.direction == Direction::Up;
-    if is_up && draft.row.reach != Reach::Nothing && is_of_pool(cluster, nodes) {
+    if is_up && draft.row.reach != Reach::Nothing && outside(step).is_none() && is_of_pool(cluster, nodes) {
         let group = cluster.group_name(nodes[0]).unwrap_or_default();
         draft.words.push(("group", script.name(group)));
         replaced.extend(nodes.iter().filter(|&&node| cluster.is_short_of(node, to)));
@@ -57,6 +58,7 @@ pub(super) fn task(
     cluster.advance_workloads(&step.workloads, to);
     let mut wait = Wait::default();
     match daemon_set(step) {
+        _ if let Some(own) = outside(step) => wait.listed.extend([(own.clone(), to.into())]),
         // The DaemonSet of a pool has the version in its name.
         Some(name) if !matches!(cluster.platform.kube_proxy, KubeProxy::WithPool) => {
             wait.add(&format!("daemonset/{}", script.name(name)), to);
@@ -74,7 +76,17 @@ fn daemon_set(step: &Step) -> Option<&str> {
     }
 }
 
+fn outside(step: &Step) -> Option<&Outside> {
+    match step.workload()? {
+        Workload::Outside(own) => Some(own),
+        _ => None,
+    }
+}
+
 fn row(cluster: &Cluster<'_>, step: &Step, nodes: &[usize]) -> &'static Row {
+    if outside(step).is_some() {
+        return &general::KUBE_PROXY_IMAGE;
+    }
     let is_up = cluster.direction == Direction::Up;
     let is_done = |&node: &usize| cluster.proxies_run(node) >= Some(step.to);
     let is_listed = !nodes.is_empty() && nodes.len() == step.nodes.len();

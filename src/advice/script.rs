@@ -11,6 +11,7 @@ use super::model::{Part, Subject, Task, Variable};
 use super::release::Releases;
 use super::shell;
 use super::wait::Wait;
+use crate::inventory::component::Outside;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan};
@@ -264,7 +265,8 @@ impl Script {
                     .collect();
                 (!lines.is_empty()).then_some(Part::Instruction(lines))
             } else {
-                Some(Part::Block(self.block(lines, draft)))
+                let block = self.block(lines, draft);
+                (!block.is_empty()).then_some(Part::Block(block))
             }
         });
         parts.collect()
@@ -362,7 +364,10 @@ impl Script {
         let mut commands = Vec::new();
         for &line in lines {
             match line.strip_prefix("{wait}") {
-                Some(own) => commands.extend(self.waits(wait, own)),
+                Some(own) => {
+                    commands.extend(self.waits(wait, own));
+                    commands.extend(wait.listed.keys().map(|it| self.listing(it)));
+                }
                 None if line == OTHERS_RUN => commands.extend(self.waits(&draft.others_run, "")),
                 None => commands.extend(self.fill(line, draft, node).map(|it| shell::quoted(&it))),
             }
@@ -387,6 +392,15 @@ impl Script {
             }
         }
         finished.iter().map(|it| shell::wrapped(it, indent)).collect()
+    }
+
+    /// The command that lists the pods of a DaemonSet with their images. The blanks keep out a longer name.
+    fn listing(&mut self, Outside { namespace, name }: &Outside) -> String {
+        let (namespace, name) = (shell::quoted(&self.name(namespace)), self.name(name));
+        format!(
+            "kubectl -n {namespace} get pods -o 'custom-columns=POD:.metadata.name,OWNER:.metadata.ownerReferences[0].name,\
+             READY:.status.containerStatuses[*].ready,IMAGE:.spec.containers[*].image' | grep -F -e IMAGE -e \" {name} \""
+        )
     }
 
     /// `own` are the flags that the row gives this wait, each after a blank.

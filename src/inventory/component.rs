@@ -3,6 +3,9 @@
 
 use std::fmt;
 
+use compact_str::CompactString;
+
+use super::observed::Meta;
 use super::version::{Minor, Version};
 
 /// A component of Kubernetes, in the order of an upgrade.
@@ -171,6 +174,26 @@ const OPENSHIFT: [(&str, Component); 4] = [
     (OPENSHIFT_PROXY_NAMESPACE, Component::KubeProxy),
 ];
 
+/// A DaemonSet of a component outside the component namespaces. Only a dump shows its pods: a live run does not read them.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
+pub struct Outside {
+    pub namespace: CompactString,
+    pub name: CompactString,
+}
+
+impl Outside {
+    /// The DaemonSet of a pod, if that is such a one.
+    pub(super) fn of(pod: &Meta, hosted: Option<&str>) -> Option<Self> {
+        let (namespace, owner) = (pod.namespace.as_deref()?, pod.owner.as_ref()?);
+        (Namespace::of(Some(namespace), hosted) == Namespace::Outside && owner.kind == "DaemonSet").then(
+            || Self {
+                namespace: namespace.into(),
+                name: owner.name.clone(),
+            },
+        )
+    }
+}
+
 /// Which components run in a namespace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Namespace {
@@ -180,7 +203,9 @@ pub(super) enum Namespace {
     Hosted,
     /// One component of OpenShift.
     OpenShift(Component),
-    /// Nothing that is judged.
+    /// Any other namespace of the cluster. A DaemonSet there may run an add-on, and any other pod may be another cluster's.
+    Outside,
+    /// With `-n`, any other namespace.
     Elsewhere,
 }
 
@@ -194,20 +219,24 @@ impl Namespace {
             (Some(namespace), None) => OPENSHIFT
                 .iter()
                 .find(|(own, _)| *own == namespace)
-                .map_or(Self::Elsewhere, |(_, component)| Self::OpenShift(*component)),
+                .map_or(Self::Outside, |(_, component)| Self::OpenShift(*component)),
         }
     }
 }
 
 /// Whether components of the judged cluster run in that namespace.
 pub(crate) fn is_component_namespace(namespace: Option<&str>, hosted: Option<&str>) -> bool {
-    Namespace::of(namespace, hosted) != Namespace::Elsewhere
+    !matches!(
+        Namespace::of(namespace, hosted),
+        Namespace::Outside | Namespace::Elsewhere
+    )
 }
 
 /// Whether a pod in that namespace proves that the component pods were read. OpenShift's kube-proxies run in a separate
 /// namespace and prove nothing about its control plane.
 pub(super) fn is_evidence_of_reading(namespace: Option<&str>, hosted: Option<&str>) -> bool {
-    Namespace::of(namespace, hosted) != Namespace::OpenShift(Component::KubeProxy)
+    is_component_namespace(namespace, hosted)
+        && Namespace::of(namespace, hosted) != Namespace::OpenShift(Component::KubeProxy)
 }
 
 /// Whether that namespace contains a part of OpenShift's own control plane.

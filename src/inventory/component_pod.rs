@@ -1,7 +1,7 @@
 //! Finds the pods of components by their labels and images, and the container that runs the component.
 //! [`image`](super::image) reads the version from the image; `reading` decides whether the pod counts.
 
-use super::component::{Component, Namespace};
+use super::component::{Component, Namespace, Outside};
 use super::image::{Reference, Runs, autoscaler};
 use super::observed::{Meta, ObservedContainer, ObservedPod};
 
@@ -16,6 +16,7 @@ pub(crate) fn may_be_component<'a>(
     let label = |key: &str| labels.iter().find(|(k, _)| k == key).map(|(_, v)| v.as_str());
     match Namespace::of(namespace, hosted) {
         Namespace::Elsewhere => false,
+        Namespace::Outside => images.any(|image| add_on(&Reference::parse(image)).is_some()),
         // In these namespaces the name of a container decides as well, which the decoder has not read yet.
         Namespace::OpenShift(_) => !is_errand(name),
         Namespace::Hosted => true,
@@ -23,6 +24,14 @@ pub(crate) fn may_be_component<'a>(
             labelled(label).is_some() || images.any(|image| Reference::parse(image).runs().is_some())
         }
     }
+}
+
+/// The add-on that an image runs, if its name and tag show that and its version. Nothing else counts in other namespaces.
+fn add_on(image: &Reference<'_>) -> Option<Component> {
+    let Runs::One(own @ (Component::KubeProxy | Component::CloudControllerManager)) = image.runs()? else {
+        return None;
+    };
+    (image.version().is_some() && image.is_numbered_as_kubernetes(own)).then_some(own)
 }
 
 /// Whether a pod is a member of the cluster's etcd. A pod of a workload with that label, such as a backup, is none.
@@ -60,7 +69,11 @@ pub(crate) struct Claim<'a> {
 pub(crate) fn claims<'a>(pod: &'a ObservedPod, hosted: Option<&str>) -> Vec<Claim<'a>> {
     let meta = &pod.meta;
     match Namespace::of(meta.namespace.as_deref(), hosted) {
-        Namespace::Elsewhere => Vec::new(),
+        Namespace::Outside if Outside::of(meta, hosted).is_some() => {
+            let mut containers = pod.containers.iter();
+            Vec::from_iter(containers.find_map(|it| Some(claim(add_on(&reference(it))?, Some(it)))))
+        }
+        Namespace::Outside | Namespace::Elsewhere => Vec::new(),
         Namespace::OpenShift(_) if is_errand(&meta.name) => Vec::new(),
         Namespace::OpenShift(component) => container_called(pod, component)
             .map(|container| claim(component, Some(container)))

@@ -4,11 +4,11 @@
 use compact_str::CompactString;
 use foldhash::{HashMap, HashSet};
 
-use super::component::Component;
+use super::component::{Component, Instance, Outside};
 use super::component_pod::Claim;
 use super::health::{OperatorState, Unwell, UnwellOperator};
 use super::image;
-use super::observed::{Observed, ObservedOperator, ObservedPod, non_empty};
+use super::observed::{Observed, ObservedContainer, ObservedOperator, ObservedPod, non_empty};
 use super::static_pods::StaticPods;
 use super::version::Minor;
 use crate::platforms::kept_argument;
@@ -21,6 +21,8 @@ pub struct Details {
     terminating: HashSet<CompactString>,
     /// The name of the kube-proxy container, by the name of its DaemonSet.
     proxy_containers: HashMap<String, String>,
+    /// The DaemonSet of each cloud-controller-manager that a live run does not read, by the name of its pod.
+    outside: HashMap<CompactString, Outside>,
     /// Those arguments of the kube-apiserver pods that show a variant of a platform.
     pub(crate) apiserver_arguments: HashSet<&'static str>,
     pub(crate) static_pods: StaticPods,
@@ -44,9 +46,14 @@ impl Details {
             .filter(|(_, claim)| claim.component == Component::KubeApiserver);
         let arguments = apiservers
             .filter_map(|(_, claim)| claim.container)
-            .flat_map(|it| &it.arguments);
+            .flat_map(ObservedContainer::words);
+        let managers =
+            (claimed.iter()).filter(|(_, claim)| claim.component == Component::CloudControllerManager);
+        let outside = managers
+            .filter_map(|(pod, _)| Some((pod.meta.name.as_str().into(), Outside::of(&pod.meta, hosted)?)));
         Self {
-            apiserver_arguments: arguments.filter_map(|it| kept_argument(it)).collect(),
+            apiserver_arguments: arguments.filter_map(kept_argument).collect(),
+            outside: outside.collect(),
             unwell: claimed.iter().filter_map(unwell).collect(),
             terminating: terminating.map(|pod| pod.meta.name.as_str().into()).collect(),
             proxy_containers: proxy_containers(pods),
@@ -70,6 +77,11 @@ impl Details {
             .map_or("kube-proxy", String::as_str)
     }
 
+    /// The DaemonSet of an instance that only a dump shows.
+    pub(crate) fn outside(&self, instance: &Instance) -> Option<&Outside> {
+        self.outside.get(instance.name.as_str())
+    }
+
     pub(crate) fn is_terminating(&self, pod: &str) -> bool {
         self.terminating.contains(pod)
     }
@@ -78,7 +90,7 @@ impl Details {
 fn proxy_containers(pods: &[ObservedPod]) -> HashMap<String, String> {
     let mut containers: HashMap<String, String> = HashMap::default();
     for pod in pods {
-        let owner = pod.meta.owner.as_ref();
+        let owner = (pod.meta.owner.as_ref()).filter(|_| Outside::of(&pod.meta, None).is_none());
         let Some(owner) =
             owner.filter(|it| it.kind == "DaemonSet" && !containers.contains_key(it.name.as_str()))
         else {

@@ -5,7 +5,7 @@ use std::fmt;
 
 use compact_str::CompactString;
 
-use super::component::{Component, Instance};
+use super::component::{Component, Instance, Outside};
 use super::machine::Machine;
 use super::observed::Owner;
 use super::pool::PoolSource;
@@ -193,6 +193,8 @@ pub enum ProxyUnit {
     Static,
     /// With all pods of its workload at once, nearly always a DaemonSet.
     Workload(Owner),
+    /// The same, with a DaemonSet that no platform is known to manage.
+    Outside(Outside),
     /// Unknown: the pod has no owner.
     Lone,
 }
@@ -201,6 +203,7 @@ pub enum ProxyUnit {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Workload {
     Owned(Owner),
+    Outside(Outside),
     /// Pods without an owner, from a trimmed dump, whose names begin with this stem.
     Stem(CompactString),
 }
@@ -209,6 +212,7 @@ impl fmt::Display for Workload {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Owned(Owner { kind, name }) => write!(f, "{kind} {name}"),
+            Self::Outside(Outside { namespace, name }) => write!(f, "DaemonSet {namespace}/{name}"),
             Self::Stem(stem) => write!(f, "{stem} (owner unknown)"),
         }
     }
@@ -232,6 +236,7 @@ impl KubeProxy {
         match &self.unit {
             ProxyUnit::Static => None,
             ProxyUnit::Workload(owner) => Some(Workload::Owned(owner.clone())),
+            ProxyUnit::Outside(own) => Some(Workload::Outside(own.clone())),
             ProxyUnit::Lone => {
                 let (pod, node) = (self.pod.as_str(), self.node.as_deref());
                 let before_node = node.and_then(|node| pod.strip_suffix(node)?.strip_suffix('-'));

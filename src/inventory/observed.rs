@@ -302,6 +302,13 @@ pub struct ObservedContainer {
     pub arguments: Vec<String>,
 }
 
+impl ObservedContainer {
+    /// Its arguments, and each word of a shell command among them.
+    pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
+        self.arguments.iter().flat_map(|it| it.split_whitespace())
+    }
+}
+
 /// The status of a container.
 #[expect(
     clippy::struct_excessive_bools,

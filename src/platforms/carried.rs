@@ -7,7 +7,7 @@ use super::spec::{KubeProxy as Update, Spec};
 use super::upgrader::Follows;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::version::Minor;
-use crate::inventory::{Inventory, KubeProxy, Node};
+use crate::inventory::{Inventory, KubeProxy, Node, Workload};
 
 pub(crate) struct Carried<'a> {
     platform: &'static Spec,
@@ -51,9 +51,12 @@ impl<'a> Carried<'a> {
     /// Whether it updates this pod of a workload. `node` is the pod's node, if that is listed.
     pub(crate) fn moves_pod(&self, proxy: &KubeProxy, node: Option<&Node>) -> bool {
         let is_with_pool = matches!(self.platform.kube_proxy, Update::WithPool);
-        proxy.workload().is_some_and(|workload| {
-            workload.is_one_of(self.daemon_sets) || is_with_pool && node.is_some_and(|it| self.moves_node(it))
-        })
+        match proxy.workload() {
+            None | Some(Workload::Outside(_)) => false,
+            Some(own) => {
+                own.is_one_of(self.daemon_sets) || is_with_pool && node.is_some_and(|it| self.moves_node(it))
+            }
+        }
     }
 
     /// Whether the control plane step upgrades this node: by itself, or because the node is one of its servers.

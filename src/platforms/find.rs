@@ -167,6 +167,7 @@ impl CloudManager {
                 .as_deref()
                 .and_then(|image| Reference::parse(image).known_path());
             path.is_some_and(|path| terms.images.contains(&path.as_str()))
+                && inventory.details.outside(it).is_none()
         };
         let mut own = inventory.instances.iter().filter(is_own);
         let oldest = own.clone().filter_map(Instance::effective).min();

@@ -110,6 +110,7 @@ fn moves_pool_of(step: &Step, node: &Node) -> bool {
 fn daemon_set(proxy: &KubeProxy) -> Option<&str> {
     match &proxy.unit {
         ProxyUnit::Workload(owner) if owner.kind == "DaemonSet" => Some(&owner.name),
+        ProxyUnit::Outside(own) => Some(&own.name),
         ProxyUnit::Workload(_) | ProxyUnit::Static | ProxyUnit::Lone => None,
     }
 }

@@ -1,7 +1,7 @@
 //! The objects that a condition is about, each with its state. `progress` adds what was not read or has disappeared.
 
 use super::condition::{Condition, Subject, is_named, selects};
-use crate::inventory::component::Component;
+use crate::inventory::component::{Component, Outside};
 use crate::inventory::extras::Controller;
 use crate::inventory::release::Order;
 use crate::inventory::runs::{Down, Runs};
@@ -174,8 +174,9 @@ impl Matcher<'_> {
     /// The NotReady nodes with a pod of a DaemonSet that the condition is about. They stall its update, also if they
     /// are excluded or in another pool.
     pub(super) fn stalling(&self) -> impl Iterator<Item = &Node> {
-        let is_daemon =
-            |proxy: &KubeProxy| matches!(proxy.unit, ProxyUnit::Workload(_)) && self.is_about(proxy);
+        let is_daemon = |proxy: &KubeProxy| {
+            matches!(proxy.unit, ProxyUnit::Workload(_) | ProxyUnit::Outside(_)) && self.is_about(proxy)
+        };
         let down = self.now.nodes.iter().filter(|node| node.is_not_ready());
         down.filter(move |node| node.proxies.iter().any(is_daemon))
     }
@@ -209,7 +210,10 @@ impl Matcher<'_> {
             (Subject::DaemonSet(pattern), Some(Workload::Owned(owner))) => {
                 owner.kind == "DaemonSet" && is_named(&owner.name, pattern)
             }
-            (Subject::DaemonSet(pattern), Some(Workload::Stem(stem))) => is_named(&stem, pattern),
+            (
+                Subject::DaemonSet(pattern),
+                Some(Workload::Stem(name) | Workload::Outside(Outside { name, .. })),
+            ) => is_named(&name, pattern),
             _ => false,
         }
     }

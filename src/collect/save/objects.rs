@@ -31,10 +31,21 @@ pub(super) struct Item {
 #[derive(Serialize)]
 #[serde(untagged)]
 enum Body {
-    Node { spec: NodeSpec, status: NodeStatus },
-    Pod { spec: PodSpec, status: PodStatus },
-    Lease { spec: LeaseSpec },
-    Operator { status: OperatorStatus },
+    Node {
+        #[serde(skip_serializing_if = "Option::is_none")]
+        spec: Option<NodeSpec>,
+        status: NodeStatus,
+    },
+    Pod {
+        spec: PodSpec,
+        status: PodStatus,
+    },
+    Lease {
+        spec: LeaseSpec,
+    },
+    Operator {
+        status: OperatorStatus,
+    },
 }
 
 fn bytes(text: &str) -> Bytes {
@@ -107,31 +118,41 @@ pub(super) fn node(node: &ObservedNode) -> Item {
         },
         images: images.map(|image| image.encode_to_vec().into()).collect(),
     };
-    let spec = NodeSpec {
-        unschedulable: node.cordoned,
-        taints: node
-            .taints
-            .iter()
-            .map(|it| Taint {
-                key: bytes(&it.key),
-                value: bytes(&it.value),
-                effect: bytes(it.effect.unwrap_or_default()),
-            })
-            .collect(),
-        provider_id: bytes(if node.is_of_kind { KIND_PROVIDER } else { "" }),
-    };
-    // Every saved Node has a spec, so only its uid says whether it was whole. A redacted one has lost its own.
-    let uid = node.meta.uid.as_ref().unwrap_or(&node.meta.name);
+    // A Node with a uid and a spec shows its taints. A redacted one has lost its uid.
+    let stand_in = node.shows_taints.then_some(&node.meta.name);
     let metadata = ObjectMeta {
-        uid: filled(node.shows_taints.then_some(uid)),
+        uid: filled(node.meta.uid.as_ref().or(stand_in)),
         ..meta(&node.meta)
     };
     Item {
         api_version: "v1",
         kind: "Node",
         metadata,
-        body: Body::Node { spec, status },
+        body: Body::Node {
+            spec: node_spec(node),
+            status,
+        },
     }
+}
+
+/// `None` if there is nothing in it, and the Node does not show its taints.
+fn node_spec(node: &ObservedNode) -> Option<NodeSpec> {
+    let taints = node.taints.iter().map(|it| Taint {
+        key: bytes(&it.key),
+        value: bytes(&it.value),
+        effect: bytes(it.effect.unwrap_or_default()),
+    });
+    let spec = NodeSpec {
+        unschedulable: node.cordoned,
+        taints: taints.collect(),
+        provider_id: bytes(if node.is_of_kind { KIND_PROVIDER } else { "" }),
+    };
+    (node.shows_taints || spec != NodeSpec::default()).then_some(spec)
+}
+
+/// Whether the item of this Node looks as if it showed its taints, and does not. Only an older saved file has such Nodes.
+pub(super) fn only_looks_whole(node: &ObservedNode) -> bool {
+    !node.shows_taints && node.meta.uid.is_some() && node_spec(node).is_some()
 }
 
 pub(super) fn pod(pod: &ObservedPod) -> Item {
@@ -156,20 +177,17 @@ fn container(container: &ObservedContainer) -> Container {
     Container {
         name: bytes(&container.name),
         image: filled(container.image.as_ref()),
-        command: arguments(&container.arguments)
-            .into_iter()
-            .map(Bytes::from)
-            .collect(),
+        command: arguments(container).into_iter().map(Bytes::from).collect(),
         args: Vec::new(),
     }
 }
 
 /// Only the arguments that are read, because others may contain secrets. Whether there were any is kept too.
-pub(super) fn arguments(all: &[String]) -> Vec<String> {
+pub(super) fn arguments(container: &ObservedContainer) -> Vec<String> {
     const FLAG: &str = "--emulated-version";
-    let mut words = all.iter().flat_map(|argument| argument.split_whitespace());
+    let mut words = container.words();
     let mut kept = Vec::new();
-    if !all.is_empty() {
+    if !container.arguments.is_empty() {
         kept.push("component".to_owned());
     }
     while let Some(word) = words.next() {

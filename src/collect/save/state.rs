@@ -3,6 +3,7 @@
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use super::objects::only_looks_whole;
 use super::worded_gaps::{WordedGap, WordedRead};
 use super::wrapped_gaps::SavedGap;
 use crate::inventory::extras::Extras;
@@ -29,7 +30,7 @@ pub(crate) struct Saved<Read = SavedRead, Gap = SavedGap> {
     form: String,
     #[serde(default)]
     from_files: bool,
-    /// Whether only those Nodes have a uid that show their taints. In a file without this, a trimmed Node has one too.
+    /// Whether each Node with a uid and a spec shows its taints. In a file without this, none is known to.
     #[serde(default)]
     shows_taints: bool,
     /// When the dump was taken that this file was saved from.
@@ -89,7 +90,7 @@ impl Saved {
         Self {
             captured_at,
             form: FORM.to_owned(),
-            shows_taints: true,
+            shows_taints: !observed.nodes.items().iter().any(only_looks_whole),
             from_files: observed.origin == Origin::Files,
             server_versions: observed.versions.iter().map(SavedVersion::of).collect(),
             told_version: observed.told_version.clone(),

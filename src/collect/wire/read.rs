@@ -10,7 +10,7 @@ use serde::de::DeserializeOwned;
 
 use super::objects::{
     Condition, Container, ContainerImage, ContainerState, ContainerStatus, ControlNodeStatus, LeaseSpec,
-    NodeSpec, NodeStatus, ObjectMeta, OperatorStatus, PodPhase, PodSpec, PodStatus,
+    NodeSpec, NodeStatus, ObjectMeta, OperatorStatus, OwnerReference, PodPhase, PodSpec, PodStatus,
 };
 use super::values::{Entry, Time};
 use crate::inventory::component::is_component_namespace;
@@ -67,7 +67,7 @@ pub(crate) struct SeenNode {
 /// What a Pod is used for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SeenPod {
-    /// Ignored, because components do not run in its namespace.
+    /// Ignored, and outside the component namespaces.
     Elsewhere,
     /// Ignored, although components run in its namespace. If it is the running pod of a `DaemonSet`, it shows its node.
     PassedOver { meta: Meta, shown_node: Option<String> },
@@ -157,20 +157,27 @@ impl<E: Encoded> Members<E> {
     /// Reads a Pod, if it may belong to a component; `hosted` is the namespace of `-n`.
     pub(crate) fn pod(self, wanted: &Wanted, hosted: Option<&str>) -> Result<SeenPod, Box<UnreadableObject>> {
         let mut object = self.begin()?;
-        if !is_component_namespace(Some(&borrowed(&object.metadata.namespace)), hosted) {
+        let is_outside = !is_component_namespace(Some(&borrowed(&object.metadata.namespace)), hosted);
+        if is_outside && object.owner().is_none_or(|it| it.kind != "DaemonSet") {
             return Ok(SeenPod::Elsewhere);
         }
-        let meta = object.meta(wanted)?;
+        let (meta, spec) = match (object.meta(wanted), object.spec()) {
+            (Err(_), _) | (_, Err(_)) if is_outside => return Ok(SeenPod::Elsewhere),
+            (meta, spec) => (meta?, spec?),
+        };
         let PodSpec {
             containers,
             node_name,
-        } = object.spec()?;
+        } = spec;
         let images = containers
             .iter()
             .filter_map(|container| std::str::from_utf8(&container.image).ok());
         let namespace = meta.namespace.as_deref();
         let is_component = may_be_component(namespace, &meta.name, &meta.labels, images.clone(), hosted);
         if !is_component {
+            if is_outside {
+                return Ok(SeenPod::Elsewhere);
+            }
             // Without containers it is unknown what the Pod runs: its object was cut or trimmed.
             if containers.is_empty() {
                 return Err(object.error(Malformed::NoContainers));
@@ -343,10 +350,14 @@ impl<E: Encoded> NamedObject<E> {
         self.decode("status", status)
     }
 
+    /// The controlling owner, or the first.
+    fn owner(&self) -> Option<&OwnerReference> {
+        let owners = &self.metadata.owner_references;
+        owners.iter().find(|owner| owner.controller).or(owners.first())
+    }
+
     fn meta(&self, wanted: &Wanted) -> Result<Meta, Box<UnreadableObject>> {
-        let metadata = &self.metadata;
-        let owners = &metadata.owner_references;
-        let owner = owners.iter().find(|owner| owner.controller).or(owners.first());
+        let (metadata, owner) = (&self.metadata, self.owner());
         Ok(Meta {
             name: text(&metadata.name).ok_or_else(|| self.error(Malformed::Nameless))?,
             namespace: text(&metadata.namespace),

@@ -25,10 +25,8 @@ impl EmulationFlag {
 }
 
 /// The minor in the command and arguments of a component. The flag accepts `1.36` or `kube=1.36`, also in a
-/// comma-separated list with other components, in the same argument or the next one. A shell command is read word by
-/// word.
-pub(super) fn of_arguments(arguments: &[String]) -> EmulationFlag {
-    let mut words = arguments.iter().flat_map(|argument| argument.split_whitespace());
+/// comma-separated list with other components, in the same argument or the next one.
+pub(super) fn of_arguments<'a>(mut words: impl Iterator<Item = &'a str>) -> EmulationFlag {
     let mut asked = EmulationFlag::Nothing;
     while let Some(word) = words.next() {
         let value = match word.strip_prefix(FLAG) {
@@ -79,10 +77,14 @@ pub(super) fn of_numbers(major: &str, minor: &str) -> Option<Minor> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::inventory::observed::ObservedContainer;
 
     fn of(arguments: &[&str]) -> EmulationFlag {
-        let arguments: Vec<_> = arguments.iter().map(|a| (*a).to_owned()).collect();
-        of_arguments(&arguments)
+        let container = ObservedContainer {
+            arguments: arguments.iter().map(|a| (*a).to_owned()).collect(),
+            ..ObservedContainer::default()
+        };
+        of_arguments(container.words())
     }
 
     #[test]

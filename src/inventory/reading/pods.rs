@@ -8,7 +8,7 @@ use foldhash::HashSet;
 
 use super::emulation::{self, EmulationFlag};
 use crate::inventory::cluster::{SetAside, WhySetAside};
-use crate::inventory::component::Component;
+use crate::inventory::component::{Component, Outside};
 use crate::inventory::component_pod::Claim;
 use crate::inventory::gap::{UnreadPod, WhyUnread};
 use crate::inventory::health::Unwell;
@@ -50,7 +50,7 @@ impl Counting<'_> {
     pub(super) fn emulation(&self) -> EmulationFlag {
         match (self.claim.component, self.claim.container) {
             (Component::KubeProxy, _) | (_, None) => EmulationFlag::Nothing,
-            (_, Some(container)) => emulation::of_arguments(&container.arguments),
+            (_, Some(container)) => emulation::of_arguments(container.words()),
         }
     }
 
@@ -87,6 +87,7 @@ impl Counting<'_> {
             image: self.image().map(str::to_owned),
             unit: match &self.pod.meta.owner {
                 _ if is_static(&self.pod.meta) => ProxyUnit::Static,
+                _ if let Some(own) = Outside::of(&self.pod.meta, None) => ProxyUnit::Outside(own),
                 Some(owner) => ProxyUnit::Workload(owner.clone()),
                 None => ProxyUnit::Lone,
             },

@@ -281,8 +281,8 @@ fn known_pod() -> impl Strategy<Value = (ObservedPod, usize, usize)> {
             0,
             2,
         ),
-        (proxy().namespace("tenants"), 0, 0),
-        (proxy().namespace("default"), 0, 0),
+        (proxy().namespace("tenants").owned_by("ReplicaSet", "proxy"), 0, 0),
+        (proxy().namespace("default").owned_by("DaemonSet", "proxy"), 1, 0),
         (named("second-scheduler", scheduler), 0, 0),
         (
             named("coredns", "coredns:v1.12.0").label("k8s-app", "kube-dns"),
@@ -294,7 +294,7 @@ fn known_pod() -> impl Strategy<Value = (ObservedPod, usize, usize)> {
         let pod = ObservedPod {
             meta: Meta {
                 deleting: state.meta.deleting,
-                owner: state.meta.owner,
+                owner: known.meta.owner.or(state.meta.owner),
                 ..known.meta
             },
             containers: known.containers,

@@ -93,8 +93,8 @@ fn a_kube_proxy_is_found_however_its_platform_labels_it() {
 fn look_alikes_are_no_component() {
     for (name, pod) in [
         (
-            "another namespace",
-            proxy("kube-proxy-x", "a", "registry.k8s.io/kube-proxy:v1.20.0").namespace("default"),
+            "another namespace, without a version",
+            proxy("kube-proxy-x", "a", "registry.k8s.io/kube-proxy:latest").namespace("default"),
         ),
         (
             "another program called proxy",

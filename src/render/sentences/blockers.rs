@@ -215,6 +215,7 @@ impl<'a> Blockers<'a> {
             {
                 first.to_string()
             }
+            Workload::Outside(_) => first.to_string(),
             _ => "the kube-proxy DaemonSet".to_owned(),
         });
         let parts: Vec<String> = [nodes, static_pods, workloads].into_iter().flatten().collect();

@@ -182,8 +182,9 @@ fn stay(report: &Judgement) -> Option<String> {
         .iter()
         .filter(|row| row.is_judged())
         .flat_map(|row| &row.kube_proxy);
-    let comes_back =
-        proxies.any(|it| it.minor > Some(minor) && matches!(it.workload, Some(Workload::Owned(_))));
+    let comes_back = proxies.any(|it| {
+        it.minor > Some(minor) && matches!(it.workload, Some(Workload::Owned(_) | Workload::Outside(_)))
+    });
     (newer.into_iter().all(goes_with_workers) && !comes_back)
         .then(|| format!("To stay at {minor}, replace the newer workers"))
 }

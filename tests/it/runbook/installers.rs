@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::clusters::{Page, of, run_text};
 use super::followed::follow;
 use super::world::{CLOUD, Unit, World};
+use crate::cli::command::skew;
 
 const GROUP: &str = "kops.k8s.io/instancegroup";
 
@@ -296,12 +297,50 @@ fn a_file_that_was_saved_earlier_does_not_show_taints() {
     let saved = small(true, &json!({})).ask("save -");
     let earlier = saved.replace(r#""showsTaints":true,"#, "");
     assert_ne!(saved, earlier);
-    let ran = run_text(
-        &earlier,
-        "v1.34.3",
-        "-t 1.35 --finish-nodes -o runbook".split(' '),
-    );
-    Page(String::from_utf8(ran.stdout).unwrap()).has("No other node");
+    let ask = |text: &str, words: &str| {
+        String::from_utf8(run_text(text, "v1.34.3", words.split(' ')).stdout).unwrap()
+    };
+    let again = ask(&earlier, "save -");
+    assert!(again.contains(r#""uid":"cp-1""#), "{again}");
+    for text in [&earlier, &again, &ask(&earlier, "save - --redact")] {
+        Page(ask(text, "-t 1.35 --finish-nodes -o runbook")).has("No other node");
+    }
+}
+
+#[test]
+fn saved_files_of_two_clusters_with_the_same_node_names_are_refused_like_their_sources() {
+    let folder = tempfile::tempdir().unwrap();
+    let files = ["a", "b"].map(|cluster| {
+        let mut world = World::stock("kubeadm-1-host");
+        for (at, node) in world
+            .0
+            .iter_mut()
+            .filter(|it| it.component == "kubelet")
+            .enumerate()
+        {
+            node.json["metadata"]["uid"] = format!("{cluster}0000000-0000-4000-8000-{at:012}").into();
+            node.json["spec"] = Value::Null;
+        }
+        let file = folder.path().join(format!("{cluster}.json"));
+        std::fs::write(&file, world.ask("save -")).unwrap();
+        file.display().to_string()
+    });
+    skew(["-f", &files[0], "-f", &files[1], "-t", "1.35"]).fails("these are two clusters");
+    skew(["-f", &files[0], "-f", &files[0], "-t", "1.35"]).ends(0);
+}
+
+#[test]
+fn a_shell_command_shows_the_same_installer_in_a_dump_and_in_its_saved_file() {
+    for (folder, is_kubespray) in [("ssl", true), ("pki", false)] {
+        let line = format!("kube-apiserver --client-ca-file=/etc/kubernetes/{folder}/ca.crt");
+        let world = World::stock("kubeadm-1-host").changed(
+            |it| it.component == "kube-apiserver",
+            |it| it.json["spec"]["containers"][0]["command"] = json!(["sh", "-c", line]),
+        );
+        for page in world.pages_when_saved("-t 1.35") {
+            assert_eq!(page.0.contains("upgrade-cluster.yml"), is_kubespray, "{}", page.0);
+        }
+    }
 }
 
 #[test]

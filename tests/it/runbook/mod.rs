@@ -27,6 +27,7 @@ mod kubeadm;
 mod local;
 mod losses;
 mod moving;
+mod other_namespaces;
 mod patches;
 mod plain;
 mod precautions;

@@ -225,9 +225,9 @@ impl RedactedNames {
         let ObservedContainer {
             name,
             image,
-            arguments,
+            arguments: _,
         } = container;
-        let kept = super::super::objects::arguments(arguments);
+        let kept = super::super::objects::arguments(container);
         ObservedContainer {
             name: self.container_name(name),
             image: image.as_deref().map(|image| self.image(image)),
