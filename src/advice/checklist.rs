@@ -163,13 +163,7 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
         if platforms::joins_only_if_level(inventory) && !hops.is_empty() {
             texts.push((Topic::Own, cluster_api::JOINS_ONLY_IF_LEVEL));
         }
-        let kubelets = cluster
-            .real()
-            .filter_map(|node| cluster.node(node).kubelet.raw.as_ref());
-        let is_tke = kubelets
-            .chain(&inventory.server_version)
-            .any(|it| it.contains(others::TKE_BUILD));
-        texts.extend(is_tke.then_some((Topic::Own, others::TKE_EVEN_MINORS)));
+        texts.extend(others::is_tke(inventory).then_some((Topic::Own, others::TKE_EVEN_MINORS)));
         let is_hop = |minor| hops.contains(&Minor::new(minor)) && !script.is_patching;
         let is_new = |minor| {
             is_hop(minor)
@@ -406,6 +400,10 @@ fn excluded(cluster: &Cluster<'_>, script: &mut Script, policy: &Policy) -> Vec<
         (!nodes.is_empty()).then(|| script.task(draft))
     });
     tasks.collect()
+}
+
+pub(super) fn without_data(cluster: &Cluster<'_>, script: &mut Script) -> Task {
+    item(script, checks::NO_DATA, cluster.control_plane)
 }
 
 pub(super) fn without_kube_proxy(

@@ -22,7 +22,7 @@ pub(super) const OWNER_SHOWN: &str = "# Node labels show that {owner} manages th
 /// In its usual module for EKS, a group without a version of its own follows the cluster's, and a self-managed one is
 /// refreshed undrained. A pinned image is no cure: setting it can replace the nodes too.
 /// <https://github.com/terraform-aws-modules/terraform-aws-eks/blob/master/node_groups.tf>
-pub(super) const OWNER: &str = "# If a tool owns the versions (Terraform, eksctl, Kubespray, Rancher, GitOps), {upgrade} with it, and run only the `kubectl skew wait` lines.
+pub(super) const OWNER: &str = "# If a tool owns the versions (Terraform, eksctl, Kubespray, Rancher, GitOps), {upgrade} with it, and run only the `kubectl skew` lines before and after each change.
 # Preview its changes: it may also upgrade or replace nodes, even without a drain.
 # It may undo manual changes; Terraform may then replace the whole cluster.";
 
@@ -69,6 +69,9 @@ pub(super) const DRAINS: &str = "# Try the drains; this cordons nothing. They st
 pub(super) const EXCLUDED_OLD: &str = "# **Upgrade or remove the excluded nodes that are too old for {to}**: {nodes}. `--exclude` hides them only from this plan, so kubeadm or your provider may refuse the upgrade.";
 
 pub(super) const EXCLUDED_DEAD: &str = "# **Repair or remove the excluded nodes that are NotReady**: {nodes}. `--exclude` hides them only from this plan. They can stall the kube-proxy update and the control plane commands.";
+
+pub(super) const NO_DATA: &str = "# **Fix the missing data.** Required data is missing from this report, or only `--assume` fills it in.
+# The gate before a control plane upgrade stops until it can read that data, or you add `--allow-incomplete` to it.";
 
 pub(super) const NO_KUBE_PROXY: &str = "# **Find out why these nodes have no kube-proxy**, unlike most of their pool: {nodes}. Look for a taint, for example.
 # The last check fails until they have one. If they need none, accept `node/kube-proxy` with a waiver.";

@@ -18,8 +18,10 @@ pub(crate) struct Request<'a> {
     pub(crate) rest: &'a Rest,
     /// How many steps are between minors. The others change only the patch.
     pub(crate) planned: usize,
-    /// The flags that ask it again, besides the target and the connection.
-    pub(crate) flags: String,
+    /// The flags that ask it again, besides the target and those of [`Access`](super::Access).
+    pub(crate) flags: Vec<String>,
+    /// Whether a gate fails for what was not read.
+    pub(crate) lacks_data: bool,
     /// The nodes for whose lack of a kube-proxy the closing check fails.
     pub(crate) without_kube_proxy: Vec<String>,
 }
@@ -62,17 +64,11 @@ pub(super) fn tasks(
     if plan.steps.is_empty() && !(rest.has_arrived && rest.left.is_empty()) {
         return [None, None];
     }
-    for (flag, name) in Variable::FILES {
-        if request.flags.contains(&format!("\"${name}\"")) {
-            script.variable(
-                name.to_owned(),
-                format!("a file with what `--{flag}` has read from a pipe"),
-            );
-        }
-    }
+    let flags: String = request.flags.iter().flat_map(|it| [" ", it]).collect();
+    let flags = flags + &script.reading_flags;
     let typed = script.as_typed(&rest.goal);
     let draft = |row: &'static Row, target: &str| Draft {
-        words: vec![("question", format!("--target {target}{}", request.flags))],
+        words: vec![("question", format!("--target {target}{flags}"))],
         ..Draft::new(row, Subject::Cluster, to)
     };
     let again = draft(&general::PRINT_AGAIN, &typed);

@@ -8,8 +8,8 @@
 //! loop. The result is a `draft`, whose text `access`, `conditions`, `script` and `shell` write.
 //!
 //! `checklist` has the lists before and after the steps, `checks` their sentences, `cordoned` and `cloud_manager` the checkboxes for cordoned hosts
-//! and for that add-on, `closing` the last check, `quorum` the check of the other control-plane hosts, and `release` the
-//! patch that commands name. `stage` puts everything together.
+//! and for that add-on, `gate` the check before a control plane upgrade, `closing` the last check, `quorum` the check of the
+//! other control-plane hosts, and `release` the patch that commands name. `stage` puts everything together.
 
 mod access;
 mod checklist;
@@ -24,6 +24,7 @@ mod deadline;
 mod draft;
 mod etcd;
 mod fargate;
+mod gate;
 mod hosts;
 mod k0s;
 mod kube_proxy;

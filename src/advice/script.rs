@@ -24,12 +24,15 @@ const NAMES: usize = 10;
 /// The nodes of a query, as words. zsh does not split `$nodes`, but it splits the output of a command.
 const ANSWER: &str = "$(echo \"$nodes\")";
 
+const GATE: &str = "{gate}";
 const OTHERS_RUN: &str = "{others-run}";
 
 /// What the tasks of one step have so far.
 #[derive(Default)]
 pub(super) struct OfStep {
     said: BTreeSet<String>,
+    /// The command of its gate, until a task has it.
+    pub(super) gate: Option<String>,
     /// The checkboxes for its end.
     pub(super) follow_ups: Vec<Task>,
     pub(super) recovery: Vec<String>,
@@ -41,7 +44,7 @@ pub(super) struct Script {
     /// The flags of every `kubectl`; `None` if the operator names the context.
     connection: Option<String>,
     /// `--pool-label` and `--exclude`.
-    reading_flags: String,
+    pub(super) reading_flags: String,
     /// The values of words that the cluster shows.
     shown: BTreeMap<&'static str, String>,
     releases: Releases,
@@ -60,6 +63,8 @@ pub(super) struct Script {
     previewed: BTreeSet<(&'static str, Minor)>,
     /// Whether one of their commands needs a backup of etcd.
     pub(super) needs_backup: bool,
+    /// Whether one of them has a gate.
+    pub(super) has_gate: bool,
 }
 
 impl Script {
@@ -81,6 +86,7 @@ impl Script {
             of_step: OfStep::default(),
             previewed: BTreeSet::new(),
             needs_backup: false,
+            has_gate: false,
         }
     }
 
@@ -197,6 +203,13 @@ impl Script {
         self.needs_backup |= precautions.needs_backup;
         let mut previews = self.previews(&draft);
         previews.extend(draft.preparation.map(|row| self.write("", draft.beside(row))));
+        if draft.row.purpose == Purpose::Change && self.of_step.gate.is_some() {
+            self.has_gate = true;
+            draft.notes.push(general::GATE_FAILS);
+            if !draft.row.text.contains(GATE) {
+                previews.push(self.write("", draft.beside(&general::GATE)));
+            }
+        }
         self.note_other_patch(&mut draft);
         if let Some(row) = precautions.follow_up {
             let task = self.write("", draft.beside(row));
@@ -288,7 +301,8 @@ impl Script {
     fn block(&mut self, lines: &[&str], draft: &Draft) -> String {
         let is_per_node = lines.iter().any(|line| line.contains("{node}"));
         let check = (is_per_node && !draft.others_run.is_empty()).then_some(OTHERS_RUN);
-        let lines: Vec<&str> = check.into_iter().chain(lines.iter().copied()).collect();
+        let mut lines: Vec<&str> = check.into_iter().chain(lines.iter().copied()).collect();
+        lines.sort_by_key(|line| *line != GATE);
         let typed = self.typed(draft).filter(|_| !self.is_rollback);
         let release = typed.map_or(draft.to.into(), |goal| goal.release);
         let on = |node: &str| {
@@ -349,6 +363,12 @@ impl Script {
     fn joined(&mut self, commands: &[String]) -> String {
         for command in commands {
             self.declare_names(command);
+            for (flag, name) in Variable::FILES {
+                if command.contains(&format!("\"${name}\"")) {
+                    let meaning = format!("a file with what `--{flag}` has read from a pipe");
+                    self.variable(name.to_owned(), meaning);
+                }
+            }
         }
         shell::block(commands, |name| self.variables.contains_key(name))
     }
@@ -477,6 +497,7 @@ impl Script {
         }
         Some(match word {
             "node" => node.to_owned(),
+            "gate" => self.of_step.gate.take()?,
             "to" if self.typed(draft).is_none() => to.to_string(),
             "a-release" | "a-version" => {
                 let is_exact = |goal: &Goal| self.platform.build.is_none() || goal.release.has_build();

@@ -9,7 +9,8 @@ use super::deadline::Deadlines;
 use super::model::{Advice, MovedNode, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::script::Script;
 use super::{
-    checklist, closing, cloud_manager, control_plane, cordoned, fargate, kube_proxy, nodes, quorum, talos,
+    checklist, closing, cloud_manager, control_plane, cordoned, fargate, gate, kube_proxy, nodes, quorum,
+    talos,
 };
 use crate::inventory::component::Component;
 use crate::inventory::{BindingKind, Instance, Inventory, selector};
@@ -68,6 +69,7 @@ pub(crate) fn advise(
             newest,
         };
         (cluster.is_patching, script.is_patching) = (place >= planned, place >= planned);
+        script.of_step.gate = gate::command(&cluster, step, &request.flags, &access.reading_flags);
         let mut advice = step_advice(&mut cluster, &mut script, &deadlines, hop);
         if step.raises_minor() {
             newest = newest.max(step.to);
@@ -138,6 +140,11 @@ pub(crate) fn advise(
     if refusal.is_none() {
         script.is_patching = planned == 0;
         advice.before = checklist::before(&cluster, &mut script, policy, plan, &steps);
+        if script.has_gate && request.lacks_data {
+            advice
+                .before
+                .insert(0, checklist::without_data(&cluster, &mut script));
+        }
         let lacking = cluster.find_all(&request.without_kube_proxy);
         advice
             .before

@@ -278,7 +278,7 @@ pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
 
 /// What came from a pipe cannot be read again. So the names of a rollout list are written out, and any other file becomes
 /// a variable.
-fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> String {
+fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> Vec<String> {
     let target = &flags.target;
     let is_pipe = |file: &Path| is_dash(file) || file == Path::new("/dev/stdin") || !file.is_file();
     let rollout_file = target.rollout_file.as_ref().filter(|file| !is_pipe(file));
@@ -304,8 +304,7 @@ fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> String {
     let all = files
         .chain(names)
         .chain(fail_on.map(|it| ("fail-on", it.to_owned())));
-    all.flat_map(|(flag, value)| [format!(" --{flag} "), value])
-        .collect()
+    all.map(|(flag, value)| format!("--{flag} {value}")).collect()
 }
 
 fn policy_file(file: &Path) -> Result<Policy, Failure> {

@@ -23,7 +23,8 @@ impl Known<'_> {
         let request = Request {
             rest,
             planned: plans.plan.as_ref().map_or(0, |plan| plan.steps.len()),
-            flags: options.flags(source.mode == Mode::Live) + &reading_flags,
+            flags: options.flags(source.mode == Mode::Live),
+            lacks_data: self.is_incomplete && !options.question.allow_incomplete,
             without_kube_proxy: self.without_kube_proxy(plans),
         };
         let access = Access {

@@ -39,8 +39,8 @@ pub struct Options {
     /// Of many clusters, one that runs the target or is past it is always done.
     pub(crate) is_one_of_many: bool,
     pub(crate) scope: Scope,
-    /// The flags for the files that these options were read from, for a rollout list and for a typed threshold, each after a blank.
-    pub(crate) typed_flags: String,
+    /// The flags for the files that these options were read from, for a rollout list and for a typed threshold.
+    pub(crate) typed_flags: Vec<String>,
 }
 
 /// The options that decide what is read. Snapshots of one cluster with the same scope can replace each other.
@@ -236,9 +236,9 @@ impl Options {
         }
     }
 
-    /// The flags that ask this question again, each after a blank. The target, the assumptions and the flags that `wait`
+    /// The flags that ask this question again, each with its value. The target, the assumptions and the flags that `wait`
     /// needs too are not among them.
-    pub(super) fn flags(&self, is_live: bool) -> String {
+    pub(super) fn flags(&self, is_live: bool) -> Vec<String> {
         let (plan, question) = (&self.plan, &self.question);
         let switch = |name: &str, value: Option<bool>| {
             value.map(|on| format!("--{name}{}", if on { "" } else { "=false" }))
@@ -261,11 +261,7 @@ impl Options {
             server.map(|version| format!("--server-version {}", shell_word(version))),
             switch("allow-incomplete", question.allow_incomplete.then_some(true)),
         ];
-        let flags = flags
-            .into_iter()
-            .flatten()
-            .flat_map(|flag| [" ".to_owned(), flag]);
-        flags.chain([self.typed_flags.clone()]).collect()
+        (flags.into_iter().flatten().chain(self.typed_flags.clone())).collect()
     }
 
     fn keep_labels(&mut self, selector: &NodeSelector) {

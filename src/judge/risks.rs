@@ -21,6 +21,8 @@ pub(super) struct Known<'a> {
     pub(super) options: &'a Options,
     pub(super) assessment: &'a Assessment,
     pub(super) progress: &'a Progress,
+    /// Whether required data is missing, also if `--assume` fills it in.
+    pub(super) is_incomplete: bool,
 }
 
 impl Known<'_> {

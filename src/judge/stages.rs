@@ -8,6 +8,7 @@ use super::progress::Progress;
 use super::risks::Known;
 use super::seen::Seen;
 use super::snapshot::Snapshot;
+use crate::inventory::gap::Gap;
 use crate::inventory::{Inventory, assumption, gaps};
 use crate::plan::rest::Rest;
 use crate::plan::steps::Step;
@@ -57,6 +58,7 @@ impl Seen {
 
     fn stages(self, options: &Options, done: &[Step]) -> Result<Judgement, Error> {
         let as_read = (!options.assume.is_empty()).then(|| as_read(&self.inventory, options));
+        let is_read_in_part = self.inventory.gaps.iter().any(Gap::hides_versions);
         let (inventory, mut assumed) = assumption::assume(self.inventory, &options.assume)
             .map_err(|error| Error::unmatched("--assume", &error))?;
         assumed.extend(walk::assumed(done));
@@ -85,6 +87,7 @@ impl Seen {
             options,
             assessment: &assessment,
             progress: &progress,
+            is_incomplete: is_read_in_part || assessment.gaps.iter().any(Gap::hides_versions),
         };
         let advice = known.advice(&plans, &policy, &self.source, self.cluster_entry);
         let plans = plans.advised(&advice);

@@ -197,7 +197,8 @@ const POOL_UPGRADES: &str = "https://learn.microsoft.com/azure/aks/upgrade-node-
 pub(crate) static UPGRADE: Row = command(
     Rehearsal,
     "https://learn.microsoft.com/azure/aks/upgrade-aks-control-plane",
-    "az aks upgrade --resource-group {resource-group} --name {cluster} --kubernetes-version {to} --control-plane-only
+    "{gate}
+az aks upgrade --resource-group {resource-group} --name {cluster} --kubernetes-version {to} --control-plane-only
 {wait}",
 );
 

@@ -28,7 +28,7 @@ pub(crate) static SPEC: Spec = Spec {
     may_be_managed: true,
     // https://github.com/aws/eks-anywhere/blob/main/designs/isolate-cluster-upgrades.md
     before: &[
-        (Topic::Owners, "# If a product such as EKS Anywhere creates the Cluster API objects, it may overwrite your edits. Set each version in that product instead, and run only the waits.
+        (Topic::Owners, "# If a product such as EKS Anywhere creates the Cluster API objects, it may overwrite your edits. Set each version in that product instead, and run only the `kubectl skew` lines before and after each change.
 # On EKS Anywhere, that is `kubernetesVersion` in the cluster's spec."),
         (Topic::Compatibility, "# {unless:patch}Your release of Cluster API must support {if:several-hops|each version up to }{minor}."),
     ],

@@ -214,7 +214,8 @@ const ROLLBACK: &str = "https://docs.aws.amazon.com/eks/latest/userguide/rollbac
 pub(crate) static UPGRADE: Row = command(
     Rehearsal,
     CLUSTER_UPDATES,
-    "aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{region}
+    "{gate}
+aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait cluster-active --name {cluster}{region}",
 )

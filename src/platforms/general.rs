@@ -57,6 +57,18 @@ pub(crate) static CONTROL_PLANE: Row = instruction(
 {wait}",
 );
 
+/// Above an instruction that begins a control plane upgrade. A row with a command for that has `{gate}` itself.
+pub(crate) static GATE: Row = command(
+    Shell,
+    SKEW_POLICY,
+    "# **Check that the control plane may move to {minor}.**
+# Go on only if this gate passes, with exit code 0.
+{gate}",
+)
+.preview();
+
+pub(crate) const GATE_FAILS: &str = "#? **The gate, `kubectl skew --target`, fails.** Do not start the upgrade. Print the runbook again, and follow that.";
+
 pub(crate) static COMPONENT: Row = instruction(
     CLUSTER_UPGRADE,
     "# Bring {component} to {to} with the tool or provider that installed it, one instance at a time.

@@ -123,7 +123,8 @@ const UPGRADES: &str = "https://cloud.google.com/kubernetes-engine/docs/how-to/u
 pub(crate) static UPGRADE: Row = command(
     Rehearsal,
     UPGRADES,
-    "gcloud container clusters upgrade {cluster} --project {project} --location {location} --master --cluster-version {to} --timeout 86400
+    "{gate}
+gcloud container clusters upgrade {cluster} --project {project} --location {location} --master --cluster-version {to} --timeout 86400
 {wait}",
 );
 

@@ -124,7 +124,8 @@ pub(crate) static APPLY: Row = command(
 #! - A drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain` (k0sctl 0.27.1 or newer). A drain then fails at such pods, including k0s's metrics-server.
 #! - By default a drain fails after five minutes. After any failed drain, k0sctl upgrades that worker undrained, and only then stops with an error.
 #? **kube-proxy stays behind, and the wait does not end.** Check whether `spec.images.kubeproxy` in the k0s configuration [pins an image](https://docs.k0sproject.io/stable/configuration/#specimages).
-#! Without k0sctl, upgrade manually, one controller at a time and then the workers: drain, `k0s stop`, replace the binary, `k0s start`, uncordon. Then run only the wait. Autopilot also works, but always deletes `emptyDir` data and pods without a controller.
+#! Without k0sctl, upgrade manually, one controller at a time and then the workers: drain, `k0s stop`, replace the binary, `k0s start`, uncordon. Run only the `kubectl skew` lines before and after that. Autopilot also works, but always deletes `emptyDir` data and pods without a controller.
+{gate}
 k0sctl apply --config {k0sctl-config}
 {wait}",
 )

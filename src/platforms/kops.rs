@@ -142,6 +142,7 @@ pub(crate) static UPGRADE: Row = command(
     "#! Before kOps 1.37, its cluster-autoscaler add-on scales nothing between the two `kops update` commands.
 #? **The commands stop between the two `kops update` lines.** cluster-autoscaler may be stalled. Repair the control plane, and rerun them.
 # After the second update, new nodes of every instance group start at {to}.
+{gate}
 kops edit cluster {cluster} --set spec.kubernetesVersion={version}
 kops update cluster {cluster} --instance-group-roles=control-plane,apiserver --yes
 kops rolling-update cluster {cluster} --instance-group-roles=control-plane,apiserver --yes

@@ -172,6 +172,7 @@ pub(crate) static APPLY: Row = command(
     Rehearsal,
     UPGRADES,
     "#? **`[ERROR CreateJob]`.** Nothing changed: kubeadm's test pod timed out, as just after a kube-apiserver restart. Retry in a minute. If it fails again, read the events of pod `upgrade-health-check-…` in `kube-system`. It needs a schedulable node and the `pause` image.
+{gate}
 ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade apply v{version} --yes
 {wait}",

@@ -2,6 +2,7 @@
 
 use super::limits::{Limits, kubelet};
 use super::spec::PoolLabel;
+use crate::inventory::Inventory;
 
 pub(super) const CLOUD_POOLS: &[PoolLabel] = &[
     // TKE: https://www.tencentcloud.com/document/product/457
@@ -38,6 +39,12 @@ pub(super) const KUBEONE_LIMITS: Limits = Limits {
 };
 
 pub(crate) const TKE_BUILD: &str = "-tke.";
+
+pub(crate) fn is_tke(inventory: &Inventory) -> bool {
+    let nodes = inventory.nodes.iter().filter(|it| it.virtual_node.is_none());
+    let kubelets = nodes.filter_map(|it| it.kubelet.raw.as_ref());
+    (inventory.server_version.iter().chain(kubelets)).any(|it| it.contains(TKE_BUILD))
+}
 
 /// <https://www.tencentcloud.com/document/product/457/47894>
 pub(crate) const TKE_EVEN_MINORS: &str = "# **On TKE, plan with `--lockstep` and an even target**, and leave out the steps to odd minor versions. TKE has only even minor versions, and upgrades a control plane only while all nodes run its version.";

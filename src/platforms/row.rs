@@ -21,6 +21,7 @@
 //! | `{upgrade}` | "upgrade", or "downgrade" in a rollback |
 //! | `{node}` | a host; a block with this word is repeated for each |
 //! | `{group}` | the name that the upgrader has for the pool |
+//! | `{gate}` | the gate, if this is the first change of a step that has one; a row without it gets a checkbox above it |
 //! | `{others-run}` | the check of the other control-plane hosts, with which every block for one of several begins anyway |
 //! | `{wait}` | `kubectl skew wait` for the node, or else for all that the row moves |
 //!

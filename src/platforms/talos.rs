@@ -107,7 +107,8 @@ talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kube
 pub(crate) static UPGRADE: Row = command(
     Shell,
     UPGRADES,
-    "talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false
+    "{gate}
+talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false
 {wait}",
 )
 .with(&APPLIES_MANIFESTS);

@@ -38,7 +38,12 @@ def two_minors(cluster: Cluster, processes: Processes, operator: Operator) -> No
     cluster.start("1.32", control_planes=1, workers=2)
     ready = deploy_and_watch()
     processes.expect_all_at("1.32")
-    for block in operator.runbook("--target", "1.34", "--finish-nodes"):
+    blocks = operator.runbook("--target", "1.34", "--finish-nodes")
+    gates = [line for block in blocks for line in block.commands.splitlines() if "--fail-on-skip" in line]
+    expect(len(gates) == 2, f"each minor version needs a gate: {gates}")
+    early = attempt("bash", "-c", gates[1].removesuffix(" &&"))
+    expect(early.returncode == 2, f"the second gate passes before the first step:\n{early.stdout}{early.stderr}")
+    for block in blocks:
         operator.do(block)
         expect(all(ready), f"the Deployment had no ready pod in {block.heading}")
         processes.expect_true_report()

@@ -2,7 +2,7 @@
 //!
 //! The reader is lazy: they move only what a checkbox or the platform's step says, and no further than it demands.
 //! A control plane node moves only by its own checkbox, or by one for the whole control plane. Nothing may ask for a
-//! version below the one that runs by then. They run each wait, but never read one to learn what to move.
+//! version below the one that runs by then. They run each gate and each wait, but never read one to learn what to move.
 
 use std::cell::Cell;
 
@@ -13,7 +13,7 @@ use regex_lite::Regex;
 use serde_json::Value;
 
 use super::clusters::{MANAGED, Page, SELF_MANAGED};
-use super::waits::waits;
+use super::waits::{gates, waits};
 use super::world::{CLOUD, Unit, World, installed, release, steps};
 use crate::support::random;
 
@@ -168,6 +168,28 @@ fn lowest_asked(checkbox: &Page) -> Option<u64> {
     asks.captures_iter(&text).map(|it| it[1].parse().unwrap()).min()
 }
 
+/// What a step has changed: the place of each unit, with its state before and after.
+struct Change(Vec<(usize, Unit, Unit)>);
+
+impl Change {
+    fn between(before: &World, after: &World) -> Self {
+        let pairs = before.0.iter().zip(&after.0).enumerate();
+        let moved = pairs.filter(|(_, (before, after))| before.release != after.release);
+        Self(moved.map(|(at, it)| (at, it.0.clone(), it.1.clone())).collect())
+    }
+
+    /// Whether the gate stops a reader who has left this out, unless a later step has made up for it.
+    fn is_missed(&self, followed: &World, gate: &[String]) -> bool {
+        let mut world = followed.clone();
+        for (at, before, after) in &self.0 {
+            if world.0[*at].release == after.release {
+                world.0[*at] = before.clone();
+            }
+        }
+        world.0 == followed.0 || !world.run(gate.iter().map(String::as_str)).status.success()
+    }
+}
+
 /// Follows a runbook, and prints it again after the checkbox `stop`. Returns how many waits were for the manager.
 pub(super) fn follow(mut world: World, words: &str, stop: Option<Index>) -> usize {
     let (report, page) = (
@@ -188,7 +210,20 @@ pub(super) fn follow(mut world: World, words: &str, stop: Option<Index>) -> usiz
     let all: usize = printed.iter().map(|it| checkboxes(&it.0).len()).sum();
     let mut left = stop.map(|it| it.index(all));
     let mut for_manager = 0;
-    for (json, printed) in steps(&report).into_iter().zip(printed) {
+    // Without flags, a plan moves nodes only for a later control plane step.
+    let is_minimal = words.split_whitespace().count() == 2;
+    let last_hop = steps(&report).iter().rposition(|it| it["kind"] == "hop");
+    let mut unguarded: Vec<(usize, Change)> = Vec::new();
+    for (at, (json, printed)) in steps(&report).into_iter().zip(printed).enumerate() {
+        let before = world.clone();
+        // In a runbook that is printed again, the first such step may be under way.
+        let is_hop = json["kind"] == "hop";
+        let least = usize::from(is_hop && !words.contains("--allow-reached"));
+        assert!(
+            (least..=usize::from(is_hop)).contains(&gates(&printed).len()),
+            "{}",
+            page.0
+        );
         let (report, text) = (&report, printed.joined());
         let (step, boxes) = (Step { report, json, text }, checkboxes(&printed.0));
         let is_host =
@@ -199,6 +234,11 @@ pub(super) fn follow(mut world: World, words: &str, stop: Option<Index>) -> usiz
             .filter(|_| json["kind"] != "kubelets");
         for (place, checkbox) in boxes.iter().enumerate() {
             let [checks, own] = waits(checkbox);
+            run(&world, &gates(checkbox), &page);
+            for gate in gates(checkbox) {
+                assert!(before.0 == world.0, "a change comes before the gate:\n{}", page.0);
+                unguarded.retain(|(_, change)| !change.is_missed(&world, &gate));
+            }
             run(&world, &checks, &page);
             step.tick(&mut world, checkbox, last_host == Some(place));
             run(&world, &own, &page);
@@ -208,7 +248,16 @@ pub(super) fn follow(mut world: World, words: &str, stop: Option<Index>) -> usiz
             }
             left = left.map(|it| it - 1);
         }
+        if Some(at) < last_hop && (is_minimal || json["kind"] == "hop") {
+            unguarded.push((at + 1, Change::between(&before, &world)));
+        }
     }
+    let unguarded: Vec<usize> = unguarded.iter().map(|it| it.0).collect();
+    assert!(
+        unguarded.is_empty(),
+        "no gate misses steps {unguarded:?}:\n{}",
+        page.0
+    );
     let last = checkboxes(&page.0).pop().unwrap();
     let [_, closing] = waits(&last);
     if last.joined().contains("Verify the patch, and go on") {

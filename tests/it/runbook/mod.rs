@@ -19,6 +19,7 @@ mod etcd;
 mod even_minors;
 mod followed;
 mod formats;
+mod gate;
 mod installers;
 mod interrupted;
 mod k0s;

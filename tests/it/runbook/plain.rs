@@ -60,7 +60,10 @@ fn the_head_points_to_the_recovery_only_if_there_is_any() {
         "## If a step fails - **You pressed Ctrl-C.**",
         "## Afterwards",
     ]);
-    of("openshift").runbook("-t 1.35").lacks("If a step fails");
+    of("openshift")
+        .runbook("-t 1.34.9")
+        .has("## Step 1")
+        .lacks("If a step fails");
 }
 
 #[test]

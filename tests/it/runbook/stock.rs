@@ -86,10 +86,13 @@ fn each_is_recognised_within_policy_and_has_only_the_risks_of_its_defaults() {
     }
 }
 
-/// Follows each runbook to its end, once without the nodes, and once with them and printed again at some checkbox.
+/// Follows each runbook to its end, once without the nodes, and once with them and printed again at some checkbox. Over
+/// four minors, the nodes must move on the way.
 fn follow_each(clusters: &[(&str, &str, &[&str])]) {
     let mut runner = TestRunner::new(random::config(1));
     for (name, ..) in clusters {
+        let (next, ..) = release(&targets(name)[0]);
+        follow(World::stock(name), &format!("--target 1.{}", next + 3), None);
         for target in targets(name) {
             let stop = any::<Index>().new_tree(&mut runner).unwrap().current();
             follow(World::stock(name), &format!("--target {target}"), None);

@@ -225,7 +225,7 @@ fn every_runbook_names_its_shell_and_the_tools_that_may_own_the_versions() {
         page.has_in_order(&[
             "bash or zsh",
             "(Terraform, ",
-            "run only the `kubectl skew wait` lines",
+            "run only the `kubectl skew` lines before and after each change",
             "## Step",
         ]);
         assert_eq!(

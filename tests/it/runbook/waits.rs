@@ -32,8 +32,9 @@ pub(super) fn gates(page: &Page) -> Vec<Vec<String>> {
 /// The arguments of the waits of a step, with the loops unrolled: the checks of other hosts, and the waits for changes.
 pub(super) fn waits(step: &Page) -> [Vec<Vec<String>>; 2] {
     let mut waits = [Vec::new(), Vec::new()];
-    for block in step.blocks() {
-        let block = block.replace("\\\n", " ").replace(r#" --context "$CONTEXT""#, "");
+    for block in blocks(step) {
+        let lines = block.split_inclusive('\n');
+        let block: String = lines.filter(|line| !is_gate(line)).collect();
         let hosts = block
             .split_once("for node in ")
             .map(|(_, rest)| rest.split_once(';').unwrap().0);
@@ -48,7 +49,7 @@ pub(super) fn waits(step: &Page) -> [Vec<Vec<String>>; 2] {
                     && !line.contains("--rollback")
                     && !block.contains(&format!("{line}\nkubectl uncordon"))
                     && block.contains(&format!("?}}\" &&\nkubectl skew {line}"));
-                waits[usize::from(!is_check)].push(shlex::split(line.split(" &&").next().unwrap()).unwrap());
+                waits[usize::from(!is_check)].push(arguments(&line));
             }
         }
     }
@@ -107,6 +108,13 @@ fn follow(start: &Cluster, words: &str, renames: bool) {
     for (step, printed) in plan["steps"].as_array().unwrap().iter().zip(page.steps()) {
         let [_, waits] = waits(&printed);
         assert!(!waits.is_empty(), "{}", printed.0);
+        assert!(
+            gates(&printed)
+                .iter()
+                .all(|gate| holds(&cluster, gate) != page.0.contains("Fix the missing data")),
+            "{}",
+            page.0
+        );
         for wait in &waits {
             assert!(
                 !holds(&cluster, wait),
@@ -167,17 +175,6 @@ fn a_wait_for_a_part_of_a_pool_does_not_wait_for_the_rest() {
 }
 
 #[test]
-fn a_wait_that_can_hold_before_its_step_says_so() {
-    let warning = "may end too early";
-    let spot = cluster(EKS, pool(KARPENTER, "spot", 30, "v1.33.1"));
-    let rollout = tempfile::NamedTempFile::new().unwrap();
-    std::fs::write(&rollout, &spot.nodes[0].name).unwrap();
-    let words = format!("--target 1.35 --rollout-file {}", rollout.path().display());
-    spot.runbook(&words).has(warning);
-    spot.runbook(FINISH).lacks(warning);
-}
-
-#[test]
 fn a_wait_for_a_pool_leaves_out_fargate_nodes_of_mixed_age() {
     let fargate = |name, version| node(name, version).label(COMPUTE_TYPE, "fargate");
     let mixed = cluster("v1.33.1-eks-113cf36", pool(NODE_GROUP, "old", 2, "v1.30.1")).with([
@@ -192,6 +189,17 @@ fn a_wait_for_a_pool_leaves_out_fargate_nodes_of_mixed_age() {
         node.version = "v1.33.1".to_owned();
     }
     assert!(!holds(&mixed, &waits[0]) && holds(&done, &waits[0]), "{}", page.0);
+}
+
+#[test]
+fn a_wait_that_can_hold_before_its_step_says_so() {
+    let warning = "may end too early";
+    let spot = cluster(EKS, pool(KARPENTER, "spot", 30, "v1.33.1"));
+    let rollout = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&rollout, &spot.nodes[0].name).unwrap();
+    let words = format!("--target 1.35 --rollout-file {}", rollout.path().display());
+    spot.runbook(&words).has(warning);
+    spot.runbook(FINISH).lacks(warning);
 }
 
 #[test]

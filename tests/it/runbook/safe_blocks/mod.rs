@@ -7,7 +7,7 @@ mod unwell_hosts;
 use serde_json::Value;
 
 use super::clusters::{MANAGED, Page, SELF_MANAGED};
-use super::waits::waits;
+use super::waits::{gates, waits};
 use super::world::{Case, World, installed, names, on_each, release, steps};
 
 const BACKUP: &str = "Back up etcd";
@@ -136,6 +136,13 @@ fn follow(mut world: World, words: &str) -> bool {
     for (step, printed) in steps(&report).into_iter().zip(page.steps()) {
         let next = after(&world, step, &report, &printed.0);
         assert!(!waits(&printed)[1].is_empty(), "{}", page.0);
+        for gate in gates(&printed) {
+            assert!(
+                holds(&world, &gate),
+                "{gate:?} stops a healthy upgrade:\n{}",
+                page.0
+            );
+        }
         for checkbox in printed.0.split("\n- [ ] ") {
             let [checks, waits] = waits(&Page(checkbox.to_owned()));
             let restarts_server = checkbox.contains("**Node cp-");

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 
 use super::super::clusters::{Page, run};
-use super::super::waits::waits;
+use super::super::waits::{gates, waits};
 use crate::support::objects::{self, control_plane_pod, node, pod};
 use crate::support::random;
 
@@ -91,6 +91,14 @@ fn follow(faults: &[Option<Fault>], suffix: &str, flags: &str) {
     )
     .unwrap();
     let holds = |hosts, wait: &[String]| ask(hosts, suffix, &wait.join(" ")).status.success();
+    let [gate] = &gates(&Page(page.clone()))[..] else {
+        panic!("{page}");
+    };
+    assert_eq!(
+        holds(hosts, gate),
+        !page.contains("Fix the missing data"),
+        "{page}"
+    );
     for checkbox in page
         .split("\n- [ ] ")
         .filter_map(|it| it.strip_prefix("**Node cp-"))
