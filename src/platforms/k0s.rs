@@ -36,7 +36,7 @@ pub(crate) static SPEC: Spec = Spec {
     has_control_nodes: true,
     embedded_etcd: &ETCD,
     held_drain: Some(Hint {
-        text: "By default k0sctl waits for five minutes, then upgrades the worker undrained, and only then fails.",
+        text: "By default k0sctl waits for five minutes, and then fails. Before 0.34, it first upgrades the worker undrained.",
         source: Source {
             url: "https://github.com/k0sproject/k0sctl/blob/main/phase/upgrade_workers.go",
             date: "2027-01-03",
@@ -97,7 +97,7 @@ static NODES: Upgrader = Upgrader {
 };
 
 // What `apply` does is that of github.com/k0sproject/k0sctl: action/apply.go, and `spec.options.drain` in its README.
-// In phase/upgrade_workers.go, `ParallelEach` runs a worker's later functions even after an error.
+// Before 0.34, in phase/upgrade_workers.go, `ParallelEach` runs a worker's later functions even after an error.
 const UPGRADES: &str = "https://docs.k0sproject.io/stable/upgrade/";
 
 static APPLIES_CONFIGURATION: Precautions = Precautions {
@@ -122,7 +122,7 @@ pub(crate) static APPLY: Row = command(
     "# With `spec.k0s.version` at {a-release}, k0sctl upgrades every controller, then every worker in its file.
 #! It drains workers, but not a controller that is also a worker:
 #! - A drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain` (k0sctl 0.27.1 or newer). A drain then fails at such pods, including k0s's metrics-server.
-#! - By default a drain fails after five minutes. After any failed drain, k0sctl upgrades that worker undrained, and only then stops with an error.
+#! - By default a drain fails after five minutes. After any failed drain, k0sctl stops with an error. Before 0.34, it first upgrades that worker undrained.
 #? **kube-proxy stays behind, and the wait does not end.** Check whether `spec.images.kubeproxy` in the k0s configuration [pins an image](https://docs.k0sproject.io/stable/configuration/#specimages).
 #! Without k0sctl, upgrade manually, one controller at a time and then the workers: drain, `k0s stop`, replace the binary, `k0s start`, uncordon. Run only the `kubectl skew` lines before and after that. Autopilot also works, but always deletes `emptyDir` data and pods without a controller.
 {gate}

@@ -14,7 +14,7 @@ fn only_kubectl_drain_is_said_to_wait_for_a_budget() {
         (
             "v1.34.2+k0s",
             "acme",
-            "upgrades the worker undrained, and only then fails.",
+            "Before 0.34, it first upgrades the worker undrained.",
         ),
         (
             "v1.34.2",
