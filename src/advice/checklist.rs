@@ -357,8 +357,14 @@ pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan
         (cluster.platform.afterwards.iter()).chain(upgraders.flat_map(|upgrader| upgrader.afterwards));
     let mut tasks: Vec<Task> = texts.map(|text| item(script, text, to)).collect();
     let has_hop = plan.steps.iter().any(|step| step.kind == StepKind::Hop);
-    if let Some(ending) = cluster.platform.ending.filter(|_| has_hop) {
-        let row = if cluster.real().any(|node| cluster.is_short_of(node, to)) {
+    if let Some(ending) = cluster
+        .platform
+        .ending
+        .filter(|_| has_hop || plan.steps.is_empty())
+    {
+        let row = if !has_hop {
+            Some(ending.reached)
+        } else if cluster.real().any(|node| cluster.is_short_of(node, to)) {
             Some(ending.unfinished)
         } else {
             (to.number() >= ending.finished_from).then_some(ending.finished)

@@ -61,6 +61,8 @@ pub(super) struct Cluster<'a> {
     counted: HashSet<(usize, Minor)>,
     /// How many other nodes the tasks of this step may replace, because they act on whole pools.
     pub(super) rest_of_pools: usize,
+    /// The same for whole roles.
+    pub(super) rest_of_roles: usize,
     /// The upgraders of its nodes, in the order of their first nodes.
     pub(super) upgraders: Vec<&'static Upgrader>,
     members: Vec<Member>,
@@ -144,6 +146,7 @@ impl<'a> Cluster<'a> {
             etcd_patches: Vec::new(),
             counted: HashSet::default(),
             rest_of_pools: 0,
+            rest_of_roles: 0,
             upgraders: Vec::new(),
             members: Vec::with_capacity(inventory.nodes.len()),
             by_name: inventory.nodes.iter().map(|it| &*it.name).zip(0..).collect(),
@@ -163,7 +166,7 @@ impl<'a> Cluster<'a> {
             }
             if let Some(group) = upgrader
                 .group_name(node, &node.machine.owner)
-                .filter(|_| node.virtual_node.is_none() && upgrader.roles().is_empty())
+                .filter(|_| node.virtual_node.is_none())
             {
                 cluster.groups.entry((upgrader, group)).or_default().push(index);
             }
@@ -184,14 +187,6 @@ impl<'a> Cluster<'a> {
                 is_replaced: false,
                 drained_in: None,
             });
-        }
-        for upgrader in cluster.upgraders.clone() {
-            if let roles @ [name, ..] = upgrader.roles() {
-                let has_role =
-                    |&node: &usize| roles.iter().any(|key| inventory.nodes[node].label(key).is_some());
-                let group = cluster.real().filter(has_role).collect();
-                cluster.groups.insert((upgrader, name), group);
-            }
         }
         cluster
     }
@@ -268,7 +263,7 @@ impl<'a> Cluster<'a> {
             .group_name(self.node(node), &self.node(node).machine.owner)
     }
 
-    /// The nodes that the upgrader upgrades together with this one; empty if it upgrades single nodes.
+    /// The nodes of the group with its [`name`](Self::group_name); empty if it has none.
     pub(super) fn group(&self, node: usize) -> &[usize] {
         let name = self.group_name(node);
         let group = name.and_then(|name| self.groups.get(&(self.upgrader(node), name)));

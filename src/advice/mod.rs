@@ -4,7 +4,8 @@
 //!
 //! `cluster` follows the versions through the steps. `control_plane`, `nodes` and `kube_proxy` choose among the rows of
 //! `platforms` for a step; `kubeadm`, `kubespray`, `etcd`, `k0s`, `talos` and `fargate` have the procedures that need more than a row.
-//! `deadline` gives each pool its own deadline, `selection` names the nodes for a `wait`, and `loops` the `hosts` of a
+//! `deadline` gives each pool its own deadline, `batch` has the nodes that one command replaces,
+//! `selection` names the nodes for a `wait`, and `loops` the `hosts` of a
 //! loop. The result is a `draft`, whose text `access`, `conditions`, `script` and `shell` write.
 //!
 //! `checklist` has the lists before and after the steps, `checks` their sentences, `cordoned` and `cloud_manager` the checkboxes for cordoned hosts
@@ -12,6 +13,7 @@
 //! other control-plane hosts, and `release` the patch that commands name. `stage` puts everything together.
 
 mod access;
+mod batch;
 mod checklist;
 mod checks;
 mod closing;

@@ -129,6 +129,8 @@ pub struct StepAdvice {
     pub(crate) by_platform: usize,
     /// The same for those that its commands may replace, because they act on whole pools.
     pub(crate) rest_of_pools: usize,
+    /// The same for whole roles.
+    pub(crate) rest_of_roles: usize,
     pub(crate) etcd_patches: EtcdPatches,
     pub(super) part_of: Option<usize>,
     /// The typed version, if the step goes to its minor and can ask for its patch.

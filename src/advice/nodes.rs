@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::batch::Batch;
 use super::cluster::{Cluster, split};
 use super::deadline::Deadlines;
 use super::draft::{Draft, Uncordons};
@@ -111,9 +112,15 @@ pub(super) fn tasks(
 fn leaders(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> BTreeMap<usize, usize> {
     let mut leaders = BTreeMap::new();
     for &node in nodes {
-        let is_by_role = !cluster.upgrader(node).roles().is_empty() && cluster.direction == Direction::Up;
+        let batch = Batch::of(cluster, node);
+        let is_by_role = matches!(batch, Batch::Role(_)) && cluster.direction == Direction::Up;
         if is_by_role && !cluster.is_carried_to(node, to) && !leaders.contains_key(&node) {
-            leaders.extend(cluster.group(node).iter().map(|&other| (other, node)));
+            leaders.extend(
+                batch
+                    .members(cluster, node)
+                    .into_iter()
+                    .map(|other| (other, node)),
+            );
         }
     }
     leaders
@@ -285,7 +292,7 @@ fn newest(cluster: &Cluster<'_>, row: &Row, node: usize, to: Minor) -> Option<Re
         Reach::Subject if cluster.upgrader(node).has_one_image => {
             release::newest(of(cluster.pool(cluster.node(node).pool.as_deref()).to_vec()), to)
         }
-        Reach::Subject => release::newest(of(cluster.group(node).to_vec()), to),
+        Reach::Subject => release::newest(of(Batch::of(cluster, node).members(cluster, node)), to),
         Reach::Hosts | Reach::DrainedHosts | Reach::Nothing => None,
     }
 }
@@ -378,34 +385,36 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &
         return kubespray::limit(draft, cluster, script, nodes);
     }
     let is_whole = first.pool.is_some() && cluster.pool(first.pool.as_deref()).len() == nodes.len();
-    let is_named = draft.subject != Subject::Pool || cluster.group_name(nodes[0]).is_some();
+    let is_named = draft.subject != Subject::Pool || Batch::of(cluster, nodes[0]) != Batch::Hosts;
     let is_chosen = !upgrader.is_automatic() && draft.row.reach != Reach::AllNodes;
     if !is_whole && !is_named && is_chosen && !nodes.iter().any(|&node| cluster.may_be_renamed(node)) {
         draft.note(general::THESE_NODES, [("nodes", script.names(cluster, nodes))]);
     }
 }
 
-/// Says what the task does to the other nodes of the pool, if it names only some.
+/// Says what the task does to the other nodes of its batch or pool, if it names only some.
 fn rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
-    let (own, group) = (cluster.node(nodes[0]), cluster.group(nodes[0]));
-    let upgrader = cluster.upgrader(nodes[0]);
-    let is_left_to_platform =
-        upgrader.is_automatic() || matches!(draft.row.reach, Reach::Nothing | Reach::AllNodes);
-    if is_left_to_platform || group.is_empty() && own.pool.is_none() {
-        return;
-    }
-    let (all, note) = match (group, upgrader.follows) {
-        ([], Follows::Never) => (cluster.pool(own.pool.as_deref()), general::REST_STAYS),
-        ([], _) => (cluster.pool(own.pool.as_deref()), general::REST_MAY_MOVE),
-        _ => (group, general::REST_MAY_MOVE),
+    let (own, upgrader) = (cluster.node(nodes[0]), cluster.upgrader(nodes[0]));
+    let batch = Batch::of_row(cluster, draft.row, nodes[0]);
+    let mut rest = match batch {
+        _ if upgrader.is_automatic() || draft.row.reach == Reach::Nothing => return,
+        Batch::Hosts if own.pool.is_some() => cluster.pool(own.pool.as_deref()).to_vec(),
+        Batch::Hosts | Batch::AllNodes => return,
+        Batch::Group | Batch::Role(_) => batch.members(cluster, nodes[0]),
     };
-    let rest = all.len().saturating_sub(nodes.len());
-    if note == general::REST_MAY_MOVE {
-        let own: BTreeSet<&usize> = nodes.iter().collect();
-        let others: Vec<usize> = all.iter().filter(|node| !own.contains(node)).copied().collect();
-        cluster.rest_of_pools += cluster.count_once(&others, draft.to);
-    }
-    match rest {
+    let own: BTreeSet<&usize> = nodes.iter().collect();
+    rest.retain(|node| !own.contains(node));
+    let note = if batch == Batch::Hosts && upgrader.follows == Follows::Never {
+        general::REST_STAYS
+    } else {
+        let counted = cluster.count_once(&rest, draft.to);
+        match batch {
+            Batch::Role(_) => cluster.rest_of_roles += counted,
+            _ => cluster.rest_of_pools += counted,
+        }
+        batch.may_move_rest()
+    };
+    match rest.len() {
         0 => {}
         1 => draft.note(note, [("rest", "other node".to_owned())]),
         rest => draft.note(note, [("rest", format!("other {rest} nodes"))]),
@@ -420,31 +429,18 @@ fn carry_along(
     nodes: &[usize],
 ) -> Vec<usize> {
     let (upgrader, to) = (cluster.upgrader(nodes[0]), draft.to);
-    let moves_all = draft.row.reach == Reach::AllNodes;
+    let batch = Batch::of_row(cluster, draft.row, nodes[0]);
     if upgrader.takes_latest {
         cluster.carry(nodes, to);
     }
-    let together: Vec<usize> = if moves_all {
-        cluster
-            .real()
-            .filter(|&node| cluster.upgrader(node) == upgrader)
-            .collect()
-    } else {
-        cluster.group(nodes[0]).to_vec()
-    };
-    let others: Vec<usize> = together
-        .into_iter()
-        .filter(|&node| cluster.is_short_of(node, to))
-        .collect();
-    if !others.is_empty() && cluster.group_name(nodes[0]).is_some() && upgrader.roles().is_empty() {
+    let mut others = batch.members(cluster, nodes[0]);
+    others.retain(|&node| cluster.is_short_of(node, to));
+    if let Some(note) = batch.takes_along().filter(|_| !others.is_empty()) {
         let noun = if others.len() == 1 { "node" } else { "nodes" };
-        draft.note(
-            general::WHOLE_GROUP,
-            [("others", format!("{} more {noun}", others.len()))],
-        );
+        draft.note(note, [("others", format!("{} more {noun}", others.len()))]);
     }
     cluster.carry(&others, to);
-    if moves_all && talos::manages(cluster, nodes[0]) {
+    if batch == Batch::AllNodes && talos::manages(cluster, nodes[0]) {
         talos::prepare_call(draft, cluster, script, to);
     }
     others

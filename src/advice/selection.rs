@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use super::batch::Batch;
 use super::cluster::{Cluster, split};
 use super::script::Script;
 use super::wait::Wait;
@@ -36,16 +37,9 @@ impl<'a> Selector<'a> {
     fn of(cluster: &Cluster<'a>, node: usize) -> Self {
         let (own, upgrader) = (cluster.node(node), cluster.upgrader(node));
         let pool = own.pool.as_deref();
-        if let Some((key, value)) = upgrader
-            .roles()
-            .iter()
-            .find_map(|key| Some((key, own.label(key)?)))
-        {
-            return Self::Label(key, value);
-        }
-        match (upgrader.group_label(own), pool) {
+        match (Batch::of(cluster, node).label(cluster, node), pool) {
             _ if cluster.may_be_in_new_pool(node) => Self::All,
-            (Some((key, name)), _) if Some(name) != pool => Self::Label(key, name),
+            (Some((key, value)), _) => Self::Label(key, value),
             (_, None) if own.fargate => Self::of_compute_type(own),
             // The next MachineSet has the name of the MachineDeployment and another ending.
             (_, Some(pool))

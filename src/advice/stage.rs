@@ -107,8 +107,9 @@ pub(crate) fn advise(
     }
     cloud_manager::add_tasks((inventory, policy), &mut script, plan, &mut steps);
     let older = left_behind(&cluster, plan);
-    let takes_pool =
-        |(step, own): (&Step, &StepAdvice)| step.to == cluster.control_plane && own.rest_of_pools > 0;
+    let takes_pool = |(step, own): (&Step, &StepAdvice)| {
+        step.to == cluster.control_plane && own.rest_of_pools + own.rest_of_roles > 0
+    };
     let end = cluster.control_plane;
     let has_older_kubelet = |&&node: &&usize| {
         cluster.kubelet(node).is_some_and(|own| own < end) && !cluster.is_carried_to(node, end)
@@ -248,6 +249,7 @@ fn step_advice(
     advice.tasks = tasks.chain(of_step.follow_ups).collect();
     advice.recovery = of_step.recovery;
     advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
+    advice.rest_of_roles = std::mem::take(&mut cluster.rest_of_roles);
     advice.etcd_patches = std::mem::take(&mut cluster.etcd_patches);
     advice.by_platform = cluster.count_once(&replaced, step.to);
     moved.extend(&replaced);

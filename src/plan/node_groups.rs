@@ -6,7 +6,7 @@ use foldhash::HashMap;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node};
-use crate::platforms::Owner;
+use crate::platforms::{Group, Owner};
 
 /// The newest kubelet of each such pool. Excluded nodes count, because a provider does not know of `--exclude`.
 pub(super) struct NewestInGroup<'a> {
@@ -46,6 +46,9 @@ impl<'a> NewestInGroup<'a> {
         } else {
             &UNKNOWN
         };
+        if let Group::Role(keys) = upgrader.group {
+            return keys.first().copied();
+        }
         let has_one_version = upgrader.has_one_image || node.pool_source == Some(PoolSource::NodeGroup);
         (upgrader.group_name(node, owner)).or(node.pool.as_deref().filter(|_| has_one_version))
     }

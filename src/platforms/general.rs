@@ -206,6 +206,9 @@ pub(crate) const WHOLE_GROUP: &str = "# This upgrades all of `{group}`, so it al
 pub(crate) const REST_MAY_MOVE: &str =
     "# This may also replace the pool's {rest}, for example to update the patch or image.";
 
+pub(crate) const REST_OF_ROLE_MAY_MOVE: &str =
+    "# This may also replace the {rest} with that role, for example to update the patch or image.";
+
 pub(crate) const REST_STAYS: &str = "# This does not touch the pool's {rest}.";
 
 pub(crate) const DRAIN_MAY_HANG: &str = "#? **A drain repeats `Cannot evict pod`.** A PodDisruptionBudget blocks it: look for Pending pods and cordoned nodes. If you stop the commands, the node stays cordoned, so print the runbook again.";

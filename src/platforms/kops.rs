@@ -1,5 +1,6 @@
 //! kOps.
 
+use super::karpenter;
 use super::row::Tested::Shell;
 use super::row::{Row, Topic, command, instruction};
 use super::spec::{
@@ -7,7 +8,6 @@ use super::spec::{
     undocumented,
 };
 use super::upgrader::{BY_HAND, Follows, Group, Is, Upgrader};
-use super::{general, karpenter};
 
 /// The label of an instance group, the control plane's included. <https://kops.sigs.k8s.io/labels/>
 pub(crate) const GROUP: &str = "kops.k8s.io/instancegroup";
@@ -20,6 +20,7 @@ pub(crate) const CONTROLLER: &str = "kops.k8s.io/kops-controller-pki";
 const SERVER_ROLES: &[&str] = &[
     "node-role.kubernetes.io/control-plane",
     "node-role.kubernetes.io/api-server",
+    CONTROLLER,
 ];
 const WORKER_ROLE: &[&str] = &["node-role.kubernetes.io/node"];
 
@@ -31,7 +32,7 @@ pub(crate) static SPEC: Spec = Spec {
     ..PLAIN
 };
 
-/// kOps 1.36 loses Karpenter's nodes in the usual command, and a cluster does not show which kOps will run.
+/// kOps 1.36.0 to 1.36.2 lose Karpenter's nodes in the usual command, and a cluster does not show which kOps will run.
 static WITH_KARPENTER: Spec = Spec {
     control_plane: &UPGRADE_WITH_KARPENTER,
     ..PLAIN
@@ -44,7 +45,7 @@ const PLAIN: Spec = Spec {
     pools: &[PoolLabel::Pool(GROUP)],
     control_plane: &UPGRADE,
     control_plane_below: Some((STAGED_FROM, &UPGRADE_BEFORE_1_31)),
-    notes: &[general::ETCD_3_6],
+    notes: &[(34..=34, ETCD_3_6)],
     kube_proxy: KubeProxy::Image,
     asks: &[Asked {
         word: "cluster",
@@ -55,15 +56,16 @@ const PLAIN: Spec = Spec {
     upgraders: &[&INSTANCE_GROUPS, &SERVERS_BY_ROLE, &WORKERS_BY_ROLE],
     karpenter: &KARPENTER_GROUPS,
     before: &[
-        (Topic::Tools, "# `KOPS_STATE_STORE` must name this cluster's state store. For each step, use a kOps of that minor version or a little newer: each release drops old versions (1.36 takes 1.31 and later).
+        (Topic::Tools, "# `KOPS_STATE_STORE` must name this cluster's state store. For each step, use a kOps of that minor version or newer that still supports it (1.36 takes 1.31 and later).
 # If it is newer, read its release notes too. [1.36](https://kops.sigs.k8s.io/releases/1.36-notes/) drops Ubuntu 20.04, Amazon Linux 2 and Debian 10: replaced nodes with such an image do not return."),
-        (Topic::Tools, "# `kops update cluster` must show no pending change, except from an interrupted step. The procedure has a section for Terraform."),
+        (Topic::Tools, "# With the kOps that last updated the cluster, `kops update cluster` must show no pending change, except from an interrupted step. The procedure has a section for Terraform."),
     ],
     release_notes: Some(ReleaseNotes {
         of: "kOps",
         url: "https://kops.sigs.k8s.io/releases/{to}-notes/",
     }),
     ending: Some(Ending {
+        reached: &NOTHING_PENDING,
         unfinished: &GROUPS_LEFT,
         finished: &FINISH,
         finished_from: STAGED_FROM,
@@ -135,11 +137,17 @@ static KARPENTER_GROUPS: Upgrader = Upgrader {
 // The flags of `kops` are those of its command reference; the order is that of `kops reconcile cluster`.
 const UPGRADES: &str = "https://kops.sigs.k8s.io/tutorial/upgrading-kubernetes/";
 
-/// An update of some groups writes the add-ons as if there were no others, so a full update must follow.
+/// The default version of etcd is in pkg/model/components/etcd.go.
+const ETCD_3_6: &str = "# With 1.34, kOps takes etcd from 3.5 to 3.6, unless you have pinned its version. Every member must run 3.5.26 or newer first, or long-removed members can return, and etcd loses quorum.
+# Only kOps 1.34.3, and 1.35.1 or newer, bring that. Unless such a release has done so, update the cluster and roll its control plane with one before this step.";
+
+/// An update of some groups writes the add-ons as if there were no others, so a full update must follow. kOps 1.36.3 mends
+/// most of that: pull requests 18857, 18860 and 18952 of <https://github.com/kubernetes/kops>.
 pub(crate) static UPGRADE: Row = command(
     Shell,
     UPGRADES,
-    "#! Before kOps 1.37, its cluster-autoscaler add-on scales nothing between the two `kops update` commands.
+    "#. {unless:1.37}**Use kOps 1.36.3 or newer.** With an older one, the first `kops update` opens SSH past a bastion, and cluster-autoscaler scales nothing until the second.
+#! On Hetzner, cluster-autoscaler scales nothing between the two `kops update` commands, with any kOps.
 #? **The commands stop between the two `kops update` lines.** cluster-autoscaler may be stalled. Repair the control plane, and rerun them.
 # After the second update, new nodes of every instance group start at {to}.
 {gate}
@@ -152,8 +160,9 @@ kops update cluster {cluster} --yes
 
 static UPGRADE_WITH_KARPENTER: Row = instruction(
     UPGRADES,
-    "# Do not use kOps 1.36 for this step. Its update of only the control plane, also within `kops reconcile cluster`, deletes the NodePools that kOps made, and Karpenter then terminates their nodes.
-# With kOps 1.37 or newer, set `spec.kubernetesVersion` to {a-version}. Then update and roll the control plane, and run `kops update cluster --yes`, as in the first three commands of the procedure.
+    "# {unless:1.37}**Use kOps 1.36.3 or newer.** With an older one, an update of only the control plane opens SSH past a bastion, also within `kops reconcile cluster`.
+# {unless:1.37}With 1.36.0 to 1.36.2, it also deletes the NodePools that kOps made, and Karpenter then terminates their nodes.
+# Set `spec.kubernetesVersion` to {a-version}. Then update and roll the control plane, and run `kops update cluster --yes`, as in the first three commands of the procedure.
 {wait}",
 );
 
@@ -208,5 +217,13 @@ kops update cluster {cluster} --prune --yes",
 
 static GROUPS_LEFT: Row = instruction(
     UPGRADES,
-    "# **Expect mixed versions.** New nodes of every instance group now start at the control plane's version. The next `kops rolling-update cluster --yes` replaces the older ones.",
+    "# **Expect mixed versions.** New nodes of every instance group now start at the control plane's version. The next `kops rolling-update cluster --yes` replaces the older ones. Do not prune old revisions before that, which `kops reconcile cluster` also does.",
+);
+
+static NOTHING_PENDING: Row = command(
+    Shell,
+    UPGRADES,
+    "# **Check that kOps has finished.** With the kOps that last updated the cluster, this preview must show no pending change.
+# Otherwise the upgrade may have stopped before its second update, so run the command again with `--yes`.
+kops update cluster {cluster}",
 );

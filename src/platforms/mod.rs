@@ -56,7 +56,7 @@ pub(crate) use row::{Check, Purpose, Reach, Row, Topic};
 pub(crate) use spec::{
     Asked, ChosenManager, Habits, KubeProxy, Loss, Offered, PoolLabel, Sign, Spec, Variant, WayBack,
 };
-pub(crate) use upgrader::{Back, Follows, Keeps, Owner, Upgrader};
+pub(crate) use upgrader::{Back, Follows, Group, Keeps, Owner, Upgrader};
 
 macro_rules! platforms {
     ($($(#[$doc:meta])* $variant:ident: $spec:path,)+) => {

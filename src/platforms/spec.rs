@@ -236,6 +236,8 @@ pub(crate) struct ReleaseNotes {
 /// What remains to do after the control plane has moved.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Ending {
+    /// If it has moved before this runbook, which has no steps.
+    pub(crate) reached: &'static Row,
     /// If some nodes stay behind.
     pub(crate) unfinished: &'static Row,
     /// If all nodes have followed, to `finished_from` or a later minor.

@@ -154,8 +154,7 @@ pub(crate) enum Group {
     Label(&'static [&'static str]),
     /// The group is the node's [`Owner`], or else its pool.
     Owner,
-    /// The group is every node with one of these role labels, whoever else manages it. A new node keeps its role, and may
-    /// get another pool.
+    /// The group has no name, and is every node with one of these role labels.
     Role(&'static [&'static str]),
 }
 
@@ -242,14 +241,6 @@ impl Upgrader {
         !self.upgrade.is_by_host() && !matches!(self.keeps, Keeps::Node | Keeps::Name)
     }
 
-    /// The labels of its [`Group::Role`]; empty for another kind of group.
-    pub(crate) const fn roles(&self) -> &'static [&'static str] {
-        match self.group {
-            Group::Role(keys) => keys,
-            _ => &[],
-        }
-    }
-
     /// The key and the value of the label that names the node's group.
     pub(crate) fn group_label<'a>(&self, node: &'a Node) -> Option<(&'static str, &'a str)> {
         let Group::Label(keys) = self.group else {
@@ -262,8 +253,7 @@ impl Upgrader {
     pub(crate) fn group_name<'a>(&self, node: &'a Node, owner: &'a Owner) -> Option<&'a str> {
         match self.group {
             Group::Owner => owner.name.as_deref().or(node.pool.as_deref()),
-            Group::Role(keys) => keys.first().copied(),
-            Group::None | Group::Label(_) => self.group_label(node).map(|(_, name)| name),
+            Group::None | Group::Role(_) | Group::Label(_) => self.group_label(node).map(|(_, name)| name),
         }
     }
 }

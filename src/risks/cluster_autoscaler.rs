@@ -2,11 +2,14 @@
 
 use super::risk::{Check, Context, Evidence, Found, Mismatch, Source};
 use crate::inventory::apiservers::Apiservers;
+use crate::inventory::version::Minor;
+use crate::platforms::kops;
 
 pub(super) static CHECK: Check = Check {
     key: "add-on/cluster-autoscaler",
     what: "cluster-autoscaler in kube-system is newer than the oldest kube-apiserver, or two or more minor versions \
-           behind today's control plane or the target.",
+           behind today's control plane or the target. kOps chooses a newer one itself, so there only 1.35 or newer under a \
+           kube-apiserver below 1.34 counts as too new.",
     why: "cluster-autoscaler 1.N is made for Kubernetes 1.N. With another one it may stop adding nodes, and drained \
           pods then stay pending. Its releases follow those of Kubernetes by weeks, so one minor behind is not reported.",
     remedy: "Run the cluster-autoscaler of the control plane's minor version, and upgrade it after each control plane \
@@ -20,12 +23,22 @@ const SOURCE: Source = Source {
     date: "2026-08-22",
 };
 
+/// The last cluster-autoscaler that kOps gives an older cluster: <https://github.com/kubernetes/kops/pull/19008>
+const LAST_FOR_OLDER: Minor = Minor::new(34);
+
 fn find(context: &Context<'_>, found: &mut Found) {
     let today = Apiservers::of(context.inventory);
+    let is_too_new = |minor: Minor, server: Minor| {
+        if context.upgrader.name == kops::SPEC.name {
+            server < LAST_FOR_OLDER && minor > LAST_FOR_OLDER
+        } else {
+            minor > server
+        }
+    };
     for &minor in &context.inventory.details.autoscalers {
         let last = minor.next();
         let mismatch = match (today, context.target) {
-            (Some(today), _) if minor > today.lo => Mismatch::Newer(today.lo),
+            (Some(today), _) if is_too_new(minor, today.lo) => Mismatch::Newer(today.lo),
             (Some(today), _) if today.hi > last => Mismatch::Behind(today.hi),
             (_, Some(target)) if target > last => Mismatch::BehindTarget(target),
             _ => continue,

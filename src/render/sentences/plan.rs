@@ -163,6 +163,7 @@ pub(crate) fn possible_moves(report: &Judgement, plan: &Plan) -> impl Iterator<I
     let steps = || report.advice().all_steps().iter();
     let counts = [
         (steps().map(|it| it.rest_of_pools).sum(), "in the same pools"),
+        (steps().map(|it| it.rest_of_roles).sum(), "with the same role"),
         (
             steps().map(|it| it.may_follow).sum(),
             "where nodes follow the control plane",

@@ -4,22 +4,20 @@ use serde_json::{Value, json};
 
 use super::clusters::{Page, of, run_text};
 use super::followed::follow;
-use super::world::{CLOUD, Unit, World};
+use super::world::{Unit, World};
 use crate::cli::command::skew;
-
-const GROUP: &str = "kops.k8s.io/instancegroup";
 
 impl World {
     pub(super) fn page(&self, words: &str) -> Page {
         Page(self.ask(&format!("{words} -o runbook")))
     }
 
-    fn changed(mut self, is_such: impl Fn(&Unit) -> bool, change: impl Fn(&mut Unit)) -> Self {
+    pub(super) fn changed(mut self, is_such: impl Fn(&Unit) -> bool, change: impl Fn(&mut Unit)) -> Self {
         self.0.iter_mut().filter(|it| is_such(it)).for_each(change);
         self
     }
 
-    fn without_label(self, node: &str, key: &str) -> Self {
+    pub(super) fn without_label(self, node: &str, key: &str) -> Self {
         self.changed(kubelet(node), |it| {
             it.json["metadata"]["labels"]
                 .as_object_mut()
@@ -30,7 +28,7 @@ impl World {
     }
 
     /// Its runbook, and those of the two files that `save` writes.
-    fn pages_when_saved(&self, words: &str) -> [Page; 3] {
+    pub(super) fn pages_when_saved(&self, words: &str) -> [Page; 3] {
         let server = self.0.last().unwrap().json.as_str().unwrap();
         let words = format!("{words} -o runbook");
         let of_file = |save| {
@@ -44,62 +42,13 @@ impl World {
         ]
     }
 
-    fn passes(&self, words: &str) -> bool {
+    pub(super) fn passes(&self, words: &str) -> bool {
         self.run(words.split(' ')).status.success()
     }
 }
 
-fn kubelet(node: &str) -> impl Fn(&Unit) -> bool {
+pub(super) fn kubelet(node: &str) -> impl Fn(&Unit) -> bool {
     move |it| it.component == "kubelet" && it.node == node
-}
-
-#[test]
-fn kops_rolls_nodes_without_a_group_by_their_role_and_waits_for_that_role() {
-    for page in World::stock("kops-135-aws").pages_when_saved("-t 1.36 --finish-nodes") {
-        page.has_in_order(&[
-            "node-role.kubernetes.io/control-plane==1.36",
-            "kops get instances",
-            "--instance-group-roles=node --yes",
-            "wait node-role.kubernetes.io/node==1.36",
-        ])
-        .lacks("kubectl drain")
-        .lacks("pool/");
-    }
-    World::stock("kops-136-aws")
-        .page("-t 1.36 --finish-nodes")
-        .has("--instance-group nodes-eu-west-1a")
-        .lacks("--instance-group-roles=node");
-}
-
-#[test]
-fn the_roll_of_a_role_takes_labelled_and_excluded_nodes_along() {
-    let world = World::stock("kops-136-aws").without_label("i-0ac0aac6bfb92e0d8", GROUP);
-    let words = "-t 1.36 --finish-nodes";
-    let step = world.page(words).step(2);
-    step.has("**Nodes**: 2 nodes")
-        .lacks("--instance-group n")
-        .lacks("pool/");
-    assert_eq!(step.blocks().len(), 1);
-    follow(world.clone(), words, None);
-    world
-        .page(&format!("{words} --exclude pool/nodes-eu-west-1b"))
-        .step(2)
-        .has("This step also replaces 1 node: pool nodes-eu-west-1b");
-}
-
-#[test]
-fn a_manager_that_no_kops_would_choose_is_pinned_and_gets_its_steps() {
-    let at =
-        |minor| World::stock("kops-135-aws").changed(|it| it.component == CLOUD, |it| it.set((minor, 0, 0)));
-    let pinned = at(32);
-    assert!(!pinned.passes("-t 1.36") && !pinned.passes("-t 1.35 --verify"));
-    for step in pinned.page("-t 1.37").steps() {
-        step.has("Raise `spec.cloudControllerManager.image`");
-    }
-    follow(pinned, "-t 1.37", None);
-    // It is four behind the target, but only two behind today.
-    assert!(at(33).passes("-t 1.37"));
-    at(33).page("-t 1.37").lacks("wait cloud-controller-manager");
 }
 
 #[test]

@@ -24,6 +24,7 @@ mod installers;
 mod interrupted;
 mod k0s;
 mod kept_cordoned;
+mod kops;
 mod kubeadm;
 mod local;
 mod losses;

@@ -38,7 +38,12 @@ fn kops_with_karpenter_gets_no_command_that_deletes_its_node_pools() {
         .with(made.map(|it| it.label(INSTANCE_GROUP, "karp")))
         .runbook(FINISH);
     page.step(1)
-        .has("Do not use kOps 1.36")
+        .has_in_order(&[
+            "Use kOps 1.36.3 or newer",
+            "bastion",
+            "1.36.0 to 1.36.2",
+            "NodePools",
+        ])
         .lacks("--instance-group-roles");
     page.step(2).has("user data").lacks("point it at");
 }
@@ -58,7 +63,7 @@ fn kops_before_1_31_gets_no_flag_that_it_lacks() {
 #[test]
 fn the_step_to_etcd_3_6_names_the_release_that_must_come_first() {
     let hosts = |version| cluster(version, [node("cp", version).control_plane(), node("w", version)]);
-    for own in [kops("v1.33.4"), hosts("v1.33.4"), hosts("v1.33.4+k0s")] {
+    for own in [hosts("v1.33.4"), hosts("v1.33.4+k0s")] {
         let page = own.runbook("--target 1.35");
         page.step(1)
             .has("every member that still runs 3.5 to the latest 3.5, at least 3.5.26");

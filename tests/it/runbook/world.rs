@@ -193,7 +193,7 @@ impl World {
         Self(objects.chain([server]).map(Unit::of).collect())
     }
 
-    fn with_pod(mut self, pod: objects::Object, release: Release) -> Self {
+    pub(super) fn with_pod(mut self, pod: objects::Object, release: Release) -> Self {
         let text = |value: &Value| value.as_str().unwrap().to_owned();
         let unit = Unit {
             component: text(&pod.json["spec"]["containers"][0]["name"]),

@@ -1,0 +1,80 @@
+//! The nodes that one command replaces. That decides who else moves with a node, what its wait selects, and what the task
+//! says of the others.
+
+use super::cluster::Cluster;
+use crate::platforms::{Follows, Group, Reach, Row, general};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Batch {
+    /// A group of its upgrader, such as a node group.
+    Group,
+    /// The nodes with one of these role labels, in any group. A new node keeps its role, and may get another pool.
+    Role(&'static [&'static str]),
+    /// All nodes of its upgrader.
+    AllNodes,
+    /// Only the nodes that the task names.
+    Hosts,
+}
+
+impl Batch {
+    /// What the upgrader of this node usually replaces together.
+    pub(super) fn of(cluster: &Cluster<'_>, node: usize) -> Self {
+        match cluster.upgrader(node).group {
+            Group::Role(keys) => Self::Role(keys),
+            _ if cluster.group_name(node).is_some() => Self::Group,
+            _ => Self::Hosts,
+        }
+    }
+
+    /// The same for the command of this row.
+    pub(super) fn of_row(cluster: &Cluster<'_>, row: &Row, node: usize) -> Self {
+        match row.reach {
+            Reach::AllNodes => Self::AllNodes,
+            _ => Self::of(cluster, node),
+        }
+    }
+
+    /// All that the command for this node replaces, excluded nodes too. [`Self::Hosts`] has none of its own.
+    pub(super) fn members(self, cluster: &Cluster<'_>, node: usize) -> Vec<usize> {
+        let all = cluster.real();
+        match self {
+            Self::Group => cluster.group(node).to_vec(),
+            // kOps takes the nodes of Karpenter to be up to date.
+            Self::Role(_) => all
+                .filter(|&it| {
+                    self.label(cluster, it).is_some() && cluster.upgrader(it).follows == Follows::Never
+                })
+                .collect(),
+            Self::AllNodes => all
+                .filter(|&it| cluster.upgrader(it) == cluster.upgrader(node))
+                .collect(),
+            Self::Hosts => Vec::new(),
+        }
+    }
+
+    /// The label of this node by which a wait finds the members, also after they are replaced.
+    pub(super) fn label<'a>(self, cluster: &Cluster<'a>, node: usize) -> Option<(&'static str, &'a str)> {
+        let own = cluster.node(node);
+        match self {
+            Self::Group => {
+                let label = cluster.upgrader(node).group_label(own);
+                label.filter(|(_, name)| Some(*name) != own.pool.as_deref())
+            }
+            Self::Role(keys) => keys.iter().find_map(|key| Some((*key, own.label(key)?))),
+            Self::AllNodes | Self::Hosts => None,
+        }
+    }
+
+    /// The note for members of an older version that the plan does not ask for. The row of a role or of all nodes says that.
+    pub(super) fn takes_along(self) -> Option<&'static str> {
+        (self == Self::Group).then_some(general::WHOLE_GROUP)
+    }
+
+    /// The note for the members that need no upgrade.
+    pub(super) fn may_move_rest(self) -> &'static str {
+        match self {
+            Self::Role(_) => general::REST_OF_ROLE_MAY_MOVE,
+            _ => general::REST_MAY_MOVE,
+        }
+    }
+}

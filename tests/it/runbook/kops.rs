@@ -1,0 +1,160 @@
+//! The stock clusters of kOps with one thing changed: rolls by role, and what depends on the release of kOps.
+
+use super::clusters::KARPENTER;
+use super::followed::follow;
+use super::installers::kubelet;
+use super::world::{CLOUD, Unit, World};
+use crate::support::objects::pod;
+
+const GROUP: &str = "kops.k8s.io/instancegroup";
+
+#[test]
+fn kops_rolls_nodes_without_a_group_by_their_role_and_waits_for_that_role() {
+    for page in World::stock("kops-135-aws").pages_when_saved("-t 1.36 --finish-nodes") {
+        page.has_in_order(&[
+            "node-role.kubernetes.io/control-plane==1.36",
+            "kops get instances",
+            "--instance-group-roles=node --yes",
+            "wait node-role.kubernetes.io/node==1.36",
+        ])
+        .lacks("kubectl drain")
+        .lacks("pool/");
+    }
+    World::stock("kops-136-aws")
+        .page("-t 1.36 --finish-nodes")
+        .has("--instance-group nodes-eu-west-1a")
+        .lacks("--instance-group-roles=node");
+}
+
+#[test]
+fn the_roll_of_a_role_takes_labelled_and_excluded_nodes_along() {
+    let world = World::stock("kops-136-aws").without_label("i-0ac0aac6bfb92e0d8", GROUP);
+    let words = "-t 1.36 --finish-nodes";
+    let step = world.page(words).step(2);
+    step.has("**Nodes**: 2 nodes")
+        .lacks("--instance-group n")
+        .lacks("pool/");
+    assert_eq!(step.blocks().len(), 1);
+    follow(world.clone(), words, None);
+    world
+        .page(&format!("{words} --exclude pool/nodes-eu-west-1b"))
+        .step(2)
+        .has("This step also replaces 1 node: pool nodes-eu-west-1b");
+}
+
+#[test]
+fn a_manager_that_no_kops_would_choose_is_pinned_and_gets_its_steps() {
+    let at =
+        |minor| World::stock("kops-135-aws").changed(|it| it.component == CLOUD, |it| it.set((minor, 0, 0)));
+    let pinned = at(32);
+    assert!(!pinned.passes("-t 1.36") && !pinned.passes("-t 1.35 --verify"));
+    for step in pinned.page("-t 1.37").steps() {
+        step.has("Raise `spec.cloudControllerManager.image`");
+    }
+    follow(pinned, "-t 1.37", None);
+    // It is four behind the target, but only two behind today.
+    assert!(at(33).passes("-t 1.37"));
+    at(33).page("-t 1.37").lacks("wait cloud-controller-manager");
+}
+
+/// The cluster whose groups have no label, with this one on its last worker.
+fn with_label(key: &str, value: &str) -> World {
+    let mut world = World::stock("kops-135-aws");
+    let is_worker = |it: &&mut Unit| it.component == "kubelet" && !it.is_server();
+    world.0.iter_mut().rfind(is_worker).unwrap().json["metadata"]["labels"][key] = value.into();
+    world
+}
+
+#[test]
+fn the_roll_of_a_role_leaves_the_nodes_of_karpenter_to_their_own_task() {
+    let step = with_label(KARPENTER, "spot")
+        .page("-t 1.36 --finish-nodes")
+        .step(2);
+    step.has("**Pool node**: 1 node")
+        .has("--instance-group-roles=node")
+        .has_in_order(&["**Pool spot**", "nodeupscript.sh", "wait pool/spot=1.36"]);
+}
+
+#[test]
+fn the_other_nodes_of_a_role_are_not_called_a_pool() {
+    let mut world = with_label(GROUP, "gpu");
+    let is_worker = |it: &&mut Unit| it.component == "kubelet" && !it.is_server();
+    world.0.iter_mut().find(is_worker).unwrap().set((32, 1, 0));
+    (world.page("-t 1.36"))
+        .has("1 more node upgrade with the same role")
+        .has("may also replace the other node with that role")
+        .lacks("the pool's other")
+        .lacks("in the same pools");
+}
+
+#[test]
+fn a_control_plane_node_without_its_role_label_is_replaced_by_kops() {
+    let world = World::stock("kops-135-aws");
+    let host = world.0.iter().find(|it| it.is_server()).unwrap().node.clone();
+    let world = world.without_label(&host, "node-role.kubernetes.io/control-plane");
+    assert!(world.0.iter().any(kubelet(&host)));
+    (world.page("-t 1.36 --finish-nodes"))
+        .has("kops.k8s.io/kops-controller-pki==1.36")
+        .lacks("kubectl drain");
+}
+
+#[test]
+fn one_sentence_names_the_release_to_use_while_an_older_one_could_do_the_step() {
+    let page = World::stock("kops-135-aws").page("-t 1.37");
+    (page.step(1)).has_in_order(&["Use kOps 1.36.3 or newer", "bastion", "Hetzner", "kops edit"]);
+    page.step(2).lacks("1.36.3");
+    page.has("Do not prune").lacks("--prune").lacks("3.5.26");
+}
+
+#[test]
+fn kops_itself_takes_etcd_to_3_6_with_1_34() {
+    let page = World::of("kops", &[(0, 0); 2])
+        .changed(|it| it.release.0 == 34, |it| it.set((33, 3, 0)))
+        .page("-t 1.35");
+    (page.step(1))
+        .has_in_order(&[
+            "kOps takes etcd from 3.5 to 3.6",
+            "3.5.26",
+            "1.34.3, and 1.35.1 or newer",
+            "kops edit",
+        ])
+        .lacks("your own etcd");
+    page.step(2).lacks("etcd");
+}
+
+#[test]
+fn a_reached_target_asks_for_the_preview_of_the_second_update() {
+    let (world, check) = (World::stock("kops-135-aws"), "Check that kOps has finished");
+    let page = world.page("-t 1.35 --allow-reached");
+    page.has_in_order(&[check, "the kOps that last updated the cluster", "Verify"]);
+    assert!(
+        page.blocks()
+            .iter()
+            .any(|it| it.trim_end().ends_with(r#"kops update cluster "$CLUSTER""#))
+    );
+    world.page("-t 1.36").lacks(check);
+}
+
+#[test]
+fn a_newer_cluster_autoscaler_is_a_risk_only_if_kops_would_not_choose_it() {
+    for (platform, server, own, is_risk) in [
+        ("kops", 34, 37, false),
+        ("kops", 33, 34, false),
+        ("kops", 33, 35, true),
+        ("unknown", 34, 35, true),
+    ] {
+        let image = format!("registry.k8s.io/autoscaling/cluster-autoscaler:v1.{own}.0");
+        let world = World::of(platform, &[(0, 0); 2])
+            .changed(|it| it.release.0 == 34, |it| it.set((server, 3, 0)))
+            .with_pod(
+                pod("cluster-autoscaler-x", "w-1", "cluster-autoscaler", &image),
+                (own, 0, 0),
+            );
+        let risks = world.report("")["risks"].to_string();
+        assert_eq!(
+            risks.contains("add-on/cluster-autoscaler"),
+            is_risk,
+            "{platform} {server} {own}"
+        );
+    }
+}
