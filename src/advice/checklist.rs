@@ -7,7 +7,7 @@ use super::cluster::Cluster;
 use super::draft::Draft;
 use super::model::{Part, StepAdvice, Subject, Task};
 use super::script::Script;
-use super::{checks, cordoned, etcd, kubeadm};
+use super::{checks, cordoned, etcd, kubeadm, kubespray};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::lists::grouped;
@@ -123,7 +123,10 @@ fn of_owners(cluster: &Cluster<'_>, script: &mut Script) -> Checks {
     if let Some(name) = cluster.platform.owner {
         owner.note(checks::OWNER_SHOWN, [("owner", name.to_owned())]);
     }
-    owner.note(checks::OWNER, []);
+    let tools = checks::TOOLS
+        .into_iter()
+        .filter(|tool| *tool != cluster.platform.title);
+    owner.note(checks::OWNER, [("tools", Vec::from_iter(tools).join(", "))]);
     let mut tasks = vec![script.task(owner)];
     let texts = [checks::LOCAL_DISKS, checks::EMPTY_POOLS];
     tasks.extend(texts.map(|text| item(script, text, cluster.control_plane)));
@@ -234,7 +237,7 @@ fn of_versions(
         (has_flags, (Topic::Compatibility, checks::REMOVED_FLAGS)),
         (has_flags && meets_etcd, (Topic::Compatibility, of_etcd)),
         (
-            script.needs_backup || has_hop && !is_managed,
+            script.rows.iter().any(|row| row.precautions.needs_backup) || has_hop && !is_managed,
             (Topic::Backup, checks::BACKUP),
         ),
     ];
@@ -355,6 +358,7 @@ pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan
     }
     let texts =
         (cluster.platform.afterwards.iter()).chain(upgraders.flat_map(|upgrader| upgrader.afterwards));
+    let texts = texts.copied().chain(kubespray::left_over(script));
     let mut tasks: Vec<Task> = texts.map(|text| item(script, text, to)).collect();
     let has_hop = plan.steps.iter().any(|step| step.kind == StepKind::Hop);
     if let Some(ending) = cluster

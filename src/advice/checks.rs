@@ -22,9 +22,12 @@ pub(super) const OWNER_SHOWN: &str = "# Node labels show that {owner} manages th
 /// In its usual module for EKS, a group without a version of its own follows the cluster's, and a self-managed one is
 /// refreshed undrained. A pinned image is no cure: setting it can replace the nodes too.
 /// <https://github.com/terraform-aws-modules/terraform-aws-eks/blob/master/node_groups.tf>
-pub(super) const OWNER: &str = "# If a tool owns the versions (Terraform, eksctl, Kubespray, Rancher, GitOps), {upgrade} with it, and run only the `kubectl skew` lines before and after each change.
+pub(super) const OWNER: &str = "# If a tool owns the versions ({tools}), {upgrade} with it, and run only the `kubectl skew` lines before and after each change.
 # Preview its changes: it may also upgrade or replace nodes, even without a drain.
 # It may undo manual changes; Terraform may then replace the whole cluster.";
+
+/// Examples for [`OWNER`]. The platform itself is left out.
+pub(super) const TOOLS: [&str; 5] = ["Terraform", "eksctl", "Kubespray", "Rancher", "GitOps"];
 
 /// Also where nodes are upgraded in place: a cluster does not show who will replace its nodes.
 /// <https://github.com/longhorn/longhorn/issues/3873>

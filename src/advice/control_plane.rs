@@ -8,7 +8,7 @@ use super::hosts::Hosts;
 use super::model::{Subject, Task};
 use super::script::Script;
 use super::wait::Wait;
-use super::{etcd, k0s, kubeadm, kubespray, quorum, release, talos};
+use super::{etcd, k0s, kubeadm, kubespray, nodes, quorum, release, talos};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::selector;
@@ -59,6 +59,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     }
     if is_own_row && cluster.is_on(&platforms::kubespray::SPEC) {
         kubespray::check_etcd(&mut draft, cluster, step);
+        nodes::note_only_workers(&mut draft, cluster, script, &moved);
     }
     k0s::name_left_out(&mut draft, cluster, script);
     k0s::name_too_new(&mut draft, (cluster, script), step, &moved);

@@ -1,24 +1,41 @@
-//! What the plays of Kubespray need besides their rows: the hosts of `--limit`, and the patch of etcd.
+//! What the plays of Kubespray need besides their rows: the hosts of `--limit`, the patch of etcd, and what the last play
+//! leaves.
 
 use super::cluster::Cluster;
 use super::draft::Draft;
 use super::etcd::EtcdPatchBy;
 use super::script::Script;
+use super::shell;
+use crate::inventory::gap::{Gap, GapReason};
+use crate::inventory::read_gap::Resource;
 use crate::plan::steps::Step;
 use crate::platforms::kubespray;
 
-/// Limits the play to these workers.
-pub(super) fn limit(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) {
+/// Limits the play to these workers. Their group stands for them only if it is known to hold no other.
+pub(super) fn limit(
+    draft: &mut Draft,
+    (cluster, script): (&Cluster<'_>, &mut Script),
+    nodes: &[usize],
+    has_rollout: bool,
+) {
     let workers = cluster.real().filter(|&node| !cluster.node(node).is_server());
-    if workers.count() == nodes.len() {
-        draft.words.push(("limit", "kube_node".to_owned()));
+    let may_lack_node =
+        |gap: &Gap| matches!(&gap.reason, GapReason::Read(it) if it.may_lack(Resource::Nodes));
+    let may_have_others = has_rollout
+        || script.reading_flags.contains(" --exclude ")
+        || cluster.inventory.gaps.iter().any(may_lack_node);
+    if workers.count() == nodes.len() && !may_have_others {
+        draft.words.push(("limit", kubespray::ALL_WORKERS.to_owned()));
     } else {
-        let names = script.names(cluster, nodes);
-        draft.note(
-            kubespray::NAMES,
-            [("limit", "NAMES".to_owned()), ("nodes", names)],
-        );
+        let names = nodes.iter().map(|&node| script.name(&cluster.node(node).name));
+        draft.note(kubespray::NAMES, [("limit", shell::comma_list(names))]);
     }
+}
+
+/// The item for the end of a runbook whose last play is for the control plane.
+pub(super) fn left_over(script: &Script) -> Option<&'static str> {
+    let last = script.rows.iter().rfind(|row| kubespray::is_play(row))?;
+    (**last != kubespray::LIMITED).then_some(kubespray::KUBE_PROXY_LEFT)
 }
 
 /// In the hop that brings the next minor of etcd, the pods of its members show a risk. Other members need a note.
@@ -29,8 +46,10 @@ pub(super) fn check_etcd(draft: &mut Draft, cluster: &mut Cluster<'_>, hop: &Ste
             .etcd_patches
             .push((upgrade, EtcdPatchBy::Kubespray(hop.from)));
         let pods = &cluster.inventory.details.static_pods;
+        let is_unseen = !pods.shows_all_etcd();
+        draft.notes.extend(is_unseen.then_some(kubespray::UNSEEN_ETCD));
         draft
             .notes
-            .extend((!pods.shows_all_etcd()).then_some(kubespray::UNSEEN_ETCD));
+            .extend(pods.etcd.is_empty().then_some(kubespray::STOPS_ETCD));
     }
 }

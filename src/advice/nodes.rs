@@ -238,8 +238,13 @@ fn task(
             let of_step = cluster.find_all(&deadlines.step.nodes);
             quorum::protect(&mut draft, (cluster, script), first, &of_step);
         }
+    } else if *row == platforms::kubespray::LIMITED {
+        kubespray::limit(&mut draft, (cluster, script), nodes, deadlines.rest.has_rollout);
     } else if !is_only_wait && !cluster.needs_new_pool(first) {
         notes(&mut draft, cluster, script, nodes, skips_minors);
+    }
+    if platforms::kubespray::is_play(row) {
+        note_only_workers(&mut draft, cluster, script, nodes);
     }
     if kubeadm::manages(cluster, first) {
         kubeadm::node_notes(&mut draft, cluster, nodes);
@@ -332,14 +337,7 @@ fn on_hosts(
     }
     if draft.row.reach == Reach::DrainedHosts {
         draft.note(general::DRAIN_MAY_HANG, []);
-        let mut without_room = nodes.to_vec();
-        without_room.retain(|&node| is_only_worker(cluster, node, nodes.len() == 1));
-        if !without_room.is_empty() {
-            // A runbook has each caveat once, so the name also keeps that of another node.
-            let this = if nodes.len() == 1 { "this one, " } else { "" };
-            let names = script.names(cluster, &without_room);
-            draft.note(general::ONLY_WORKER, [("workers", format!("{this}{names}"))]);
-        }
+        note_only_workers(draft, cluster, script, nodes);
     }
 
     if first.ready == Some(false) {
@@ -347,6 +345,23 @@ fn on_hosts(
     }
     if *cluster.upgrader(nodes[0]) == general::HOSTS && !cluster.is_server(nodes[0]) {
         draft.ending = general::OR_REPLACED;
+    }
+}
+
+/// Names those of the drained `nodes` whose pods have nowhere to go.
+pub(super) fn note_only_workers(
+    draft: &mut Draft,
+    cluster: &Cluster<'_>,
+    script: &mut Script,
+    nodes: &[usize],
+) {
+    let mut without_room = nodes.to_vec();
+    without_room.retain(|&node| is_only_worker(cluster, node, nodes.len() == 1));
+    if !without_room.is_empty() {
+        // A runbook has each caveat once, so the name also keeps that of another node.
+        let this = if nodes.len() == 1 { "this one, " } else { "" };
+        let names = script.names(cluster, &without_room);
+        draft.note(general::ONLY_WORKER, [("workers", format!("{this}{names}"))]);
     }
 }
 
@@ -381,9 +396,6 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &
     draft
         .notes
         .extend(upgrader.if_patch.filter(|_| cluster.has_typed_patch(draft.to)));
-    if *upgrader == platforms::kubespray::WORKERS && cluster.direction == Direction::Up {
-        return kubespray::limit(draft, cluster, script, nodes);
-    }
     let is_whole = first.pool.is_some() && cluster.pool(first.pool.as_deref()).len() == nodes.len();
     let is_named = draft.subject != Subject::Pool || Batch::of(cluster, nodes[0]) != Batch::Hosts;
     let is_chosen = !upgrader.is_automatic() && draft.row.reach != Reach::AllNodes;

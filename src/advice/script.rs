@@ -61,8 +61,8 @@ pub(super) struct Script {
     pub(super) of_step: OfStep,
     /// The previews that they have, each with the minor that it is for.
     previewed: BTreeSet<(&'static str, Minor)>,
-    /// Whether one of their commands needs a backup of etcd.
-    pub(super) needs_backup: bool,
+    /// Their rows, in order.
+    pub(super) rows: Vec<&'static Row>,
     /// Whether one of them has a gate.
     pub(super) has_gate: bool,
 }
@@ -85,7 +85,7 @@ impl Script {
             said: BTreeSet::new(),
             of_step: OfStep::default(),
             previewed: BTreeSet::new(),
-            needs_backup: false,
+            rows: Vec::new(),
             has_gate: false,
         }
     }
@@ -200,7 +200,7 @@ impl Script {
     /// The task with the precautions of its command. There is no other way to write one.
     pub(super) fn task(&mut self, mut draft: Draft) -> Task {
         let precautions = draft.row.precautions;
-        self.needs_backup |= precautions.needs_backup;
+        self.rows.push(draft.row);
         let mut previews = self.previews(&draft);
         previews.extend(draft.preparation.map(|row| self.write("", draft.beside(row))));
         if draft.row.purpose == Purpose::Change && self.of_step.gate.is_some() {

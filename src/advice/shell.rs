@@ -79,6 +79,21 @@ pub(super) fn wrapped(line: &str, indent: usize) -> String {
     text
 }
 
+/// The names as one word, separated by commas. A long list goes on in the next line, for a reader that ignores blanks.
+pub(super) fn comma_list(names: impl Iterator<Item = String>) -> String {
+    let mut lines: Vec<String> = Vec::new();
+    for name in names {
+        match lines.last_mut() {
+            Some(line) if line.len() + name.len() < LONGEST_NAME => line.extend([",", &name]),
+            _ => lines.push(name),
+        }
+    }
+    match &lines[..] {
+        [only] => only.clone(),
+        _ => format!("\"{}\"", lines.join(",\\\n    ")),
+    }
+}
+
 /// The names of the operator's variables in a text. Those of the block itself are in lower case.
 pub(super) fn variables(text: &str) -> BTreeSet<&str> {
     let is_name = |c: char| c == '_' || c.is_ascii_uppercase() || c.is_ascii_digit();

@@ -183,6 +183,15 @@ impl ReadGap {
 
     /// Whether some objects of that resource may not have been read.
     pub(super) fn leaves_out(&self, wanted: Resource) -> bool {
+        let is_tolerated = matches!(
+            self,
+            Self::TableLines { .. } | Self::SavedNodesLost { .. } | Self::UnlistedNodes { .. }
+        ) && !self.is_required();
+        self.may_lack(wanted) && !is_tolerated
+    }
+
+    /// The same, also if too few are missing to change the verdict.
+    pub(crate) fn may_lack(&self, wanted: Resource) -> bool {
         match self {
             Self::Failed { resource, .. }
             | Self::OnePage { resource, .. }
@@ -191,7 +200,7 @@ impl ReadGap {
                 matches!(wanted, Resource::Nodes | Resource::Pods)
             }
             Self::TableLines { .. } | Self::SavedNodesLost { .. } | Self::UnlistedNodes { .. } => {
-                wanted == Resource::Nodes && self.is_required()
+                wanted == Resource::Nodes
             }
             Self::SeveralServerVersions { .. } => false,
         }

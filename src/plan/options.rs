@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashSet};
 use super::rest::Rest;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::{Inventory, Node};
-use crate::platforms::{self, KubeProxy, Loss, Spec};
+use crate::platforms::{self, Habits, KubeProxy, Loss, Spec};
 
 /// The options from the command line; `None` means the default of the platform.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -78,7 +78,8 @@ impl PlanOptions {
     /// The options for `inventory`.
     pub(super) fn settle(&self, inventory: &Inventory) -> Settings {
         let habits = platforms::habits(inventory);
-        let finish_nodes = self.finish_nodes.unwrap_or(habits.lag_only_under_way);
+        let finish_nodes =
+            (self.finish_nodes).unwrap_or(habits.lag_only_under_way || self.prefers_lockstep(&habits));
         let lockstep = self.lockstep == Some(true) || finish_nodes && self.finishes_in_lockstep(inventory);
         Settings {
             node_step_one: self.node_step_one.unwrap_or(habits.one_minor_a_roll),
@@ -108,9 +109,16 @@ impl PlanOptions {
     /// kubeadm cannot do in place, and with which Canonical Kubernetes admits no new control-plane machine.
     pub(super) fn finishes_in_lockstep(&self, inventory: &Inventory) -> bool {
         let would_replace = Spec::of(inventory).habits.lagging_workers == Some(Loss::InPlaceUpgrade);
-        (would_replace || platforms::joins_only_if_level(inventory))
+        (would_replace
+            || platforms::joins_only_if_level(inventory)
+            || self.prefers_lockstep(&platforms::habits(inventory)))
             && !self.keep_rollback
             && self.lockstep != Some(false)
+    }
+
+    /// Whether the platform's preference holds. A rollout list and `--keep-rollback` ask to leave nodes behind.
+    fn prefers_lockstep(&self, habits: &Habits) -> bool {
+        habits.prefers_lockstep && self.rollout.is_none() && !self.keep_rollback
     }
 
     /// The names in the rollout list.

@@ -4,8 +4,9 @@
 use super::general;
 use super::hazards::{ETCD_3_6, EtcdUpgrade, Hint, Source};
 use super::kubeadm;
-use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Reach, Row, Topic, instruction};
-use super::spec::{Habits, ReleaseNotes, Spec, undocumented};
+use super::row::Tested::Shell;
+use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Reach, Row, Topic, command};
+use super::spec::{Asked, Habits, Spec, undocumented};
 use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
 
 /// On a kube-apiserver of kubeadm. Clusters that were built without kubeadm use that folder too.
@@ -14,14 +15,15 @@ pub(super) const ARGUMENT: &str = "--client-ca-file=/etc/kubernetes/ssl/ca.crt";
 pub(crate) static SPEC: Spec = Spec {
     title: "Kubespray",
     control_plane: &CONTROL_PLANE,
-    notes: &[
-        (
-            0..=31,
-            "#! Before Kubespray 2.28, `kube_version` begins with a `v`.",
-        ),
-        general::ETCD_3_7,
-    ],
+    notes: &[general::ETCD_3_7],
+    asks: &[Asked {
+        word: "inventory",
+        variable: "INVENTORY",
+        meaning: "the path of this cluster's Ansible inventory",
+    }],
     habits: Habits {
+        // Workers must skip no release of Kubespray, and only their play repairs [`KUBE_PROXY_LEFT`].
+        prefers_lockstep: true,
         lagging_workers: None,
         sets_one_version: true,
         source: UPGRADES,
@@ -30,12 +32,9 @@ pub(crate) static SPEC: Spec = Spec {
     upgraders: &[&SERVERS, &WORKERS, &general::WINDOWS_HOSTS],
     before: &[(
         Topic::Tools,
-        "# Get a Kubespray release for the version of each step, and skip no minor release of Kubespray. Run each playbook with your inventory and `-b`.",
+        "# Run each step in the folder of a [Kubespray release](https://github.com/kubernetes-sigs/kubespray/releases) whose `checksums.yml` lists that step's exact patch.
+# Skip no minor release of Kubespray, and read the notes of each.",
     )],
-    release_notes: Some(ReleaseNotes {
-        of: "Kubespray",
-        url: "https://github.com/kubernetes-sigs/kubespray/releases",
-    }),
     refuses_cgroup_v1: Some(Hint {
         text: "set kubelet_fail_cgroup_v1: false in the inventory, and add SystemVerification to \
                kubeadm_ignore_preflight_errors",
@@ -47,7 +46,7 @@ pub(crate) static SPEC: Spec = Spec {
     held_drain: Some(Hint {
         text: "By default Kubespray tries a drain four times for six minutes, and then uncordons the node and fails.",
         source: Source {
-            url: "https://github.com/kubernetes-sigs/kubespray/blob/master/roles/upgrade/pre-upgrade/defaults/main.yml",
+            url: "https://github.com/kubernetes-sigs/kubespray/blob/master/roles/upgrade/pre_upgrade/defaults/main.yml",
             date: "2027-01-05",
         },
     }),
@@ -64,6 +63,15 @@ pub(crate) static ETCD: (u16, &EtcdUpgrade) = (35, &ETCD_3_6);
 /// For an etcd that runs as a service. Its role refuses the upgrade: `roles/etcd/tasks/clean_v2_store.yml`.
 pub(crate) const UNSEEN_ETCD: &str = "# With 1.35, Kubespray takes etcd from 3.5 to 3.6. First check that every member runs 3.5.26 or newer. Otherwise the play may stop, or etcd may lose its quorum.";
 
+/// The same file stops and starts the service on all hosts at once.
+pub(crate) const STOPS_ETCD: &str =
+    "# With 1.35, the play stops all members of etcd 3.5 together, so the API is briefly down.";
+
+/// The control plane's play runs `kubeadm init phase addon kube-proxy`, and only roles/kubernetes/kubeadm/tasks/main.yml
+/// sets the address back.
+pub(crate) const KUBE_PROXY_LEFT: &str = "# **Run the play for a worker soon**, unless the cluster has an external load balancer (`loadbalancer_apiserver`).
+# The play for the control plane points kube-proxy at the first control plane node alone, so it gets no updates while that node is down. Only a play with a worker repairs that.";
+
 /// A play with a lower version would take the control plane on them back.
 static SERVERS: Upgrader = Upgrader {
     name: "Kubespray control plane node",
@@ -74,11 +82,12 @@ static SERVERS: Upgrader = Upgrader {
     ..IN_PLACE
 };
 
-pub(crate) static WORKERS: Upgrader = Upgrader {
+static WORKERS: Upgrader = Upgrader {
     name: "Kubespray worker",
     nodes: &[LINUX],
+    // A lower version would also reach a newer worker that the input lacks.
+    takes_latest: true,
     upgrade: &LIMITED,
-    if_below: Some(BELOW),
     ..IN_PLACE
 };
 
@@ -90,7 +99,7 @@ const IN_PLACE: Upgrader = Upgrader {
 
 const UPGRADES: &str = "https://github.com/kubernetes-sigs/kubespray/blob/master/docs/operations/upgrades.md";
 
-/// It is a macro because `concat!` takes no constant. The flags are those of roles/upgrade/pre-upgrade/tasks/main.yml.
+/// It is a macro because `concat!` takes no constant. The flags are those of roles/upgrade/pre_upgrade/tasks/main.yml.
 macro_rules! drains {
     () => {
         "#! Kubespray drains with `--force --delete-emptydir-data`, which deletes `emptyDir` data and pods without a controller."
@@ -117,24 +126,40 @@ static REWRITES_KUBELET: Precautions = Precautions {
     ..NO_PRECAUTIONS
 };
 
-const PLAY_FOR_SERVERS: &str = "# Set `kube_version` to `{version}` in the inventory, and run `playbooks/facts.yml` without a limit.
-# Then run `upgrade-cluster.yml` with `--limit 'kube_control_plane:etcd'`. It drains and upgrades those nodes, also a worker that is in the group `etcd`.
-{wait}";
+/// The text of a row with both playbooks of a limited upgrade.
+macro_rules! play {
+    ($lead:literal, $limit:literal) => {
+        concat!(
+            $lead,
+            "#! {unless:1.32}Before Kubespray 2.28, begin `kube_version` with a `v`, also in the command.
+{gate}
+ansible-playbook playbooks/facts.yml -b -i {inventory}
+ansible-playbook upgrade-cluster.yml -b -i {inventory} -e kube_version={version} --limit ",
+            $limit,
+            "
+{wait}"
+        )
+    };
+}
 
-static CONTROL_PLANE: Row = instruction(UPGRADES, PLAY_FOR_SERVERS).with(&REWRITES_MANIFESTS);
+const PLAY_FOR_SERVERS: &str = play!(
+    "# First set `kube_version` in the inventory to the version in the command, so that later plays keep it.
+# The play drains and upgrades the control plane nodes, and also a worker that is in the group `etcd`.
+",
+    "kube_control_plane:etcd"
+);
 
-static SERVERS_AGAIN: Row = instruction(UPGRADES, PLAY_FOR_SERVERS)
-    .on(Reach::AllNodes)
-    .with(&REWRITES_MANIFESTS);
+static CONTROL_PLANE: Row = command(Shell, UPGRADES, PLAY_FOR_SERVERS).with(&REWRITES_MANIFESTS);
 
-static LIMITED: Row = instruction(
-    UPGRADES,
-    "# Run `playbooks/facts.yml` without a limit. Then run `upgrade-cluster.yml` with `-e kube_version={version}` and `--limit '{limit}:!kube_control_plane:!etcd'`.
-{wait}",
-)
-.with(&REWRITES_KUBELET);
+static SERVERS_AGAIN: Row = CONTROL_PLANE.on(Reach::AllNodes);
 
-pub(crate) const NAMES: &str =
-    "# `NAMES` are the inventory's names of these nodes, joined by colons: {nodes}.";
+pub(crate) static LIMITED: Row = command(Shell, UPGRADES, play!("", "{limit}")).with(&REWRITES_KUBELET);
 
-const BELOW: &str = "# Keep this version out of the inventory, and keep the limit: it would downgrade the control plane from {control-plane}.";
+pub(crate) const ALL_WORKERS: &str = "'kube_node:!kube_control_plane:!etcd'";
+
+pub(crate) const NAMES: &str = "#! If the inventory has other names for these nodes, put those in the limit.";
+
+/// Whether a row is a play, for the control plane or for workers.
+pub(crate) fn is_play(row: &Row) -> bool {
+    row.source == UPGRADES
+}

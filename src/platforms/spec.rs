@@ -284,6 +284,8 @@ pub(crate) struct Habits {
     pub(crate) one_minor_a_roll: bool,
     /// Whether older nodes are allowed only while an upgrade is running.
     pub(crate) lag_only_under_way: bool,
+    /// Whether all nodes follow each such step, unless the operator asks for another plan.
+    pub(crate) prefers_lockstep: bool,
     /// What workers lose while they are behind the control plane.
     pub(crate) lagging_workers: Option<Loss>,
     /// Whether managers that lag are mended by repeating the upgrade, which also moves kube-proxy.
@@ -311,6 +313,7 @@ pub(super) const NO_HABITS: Habits = Habits {
     moves_nodes: false,
     one_minor_a_roll: false,
     lag_only_under_way: false,
+    prefers_lockstep: false,
     lagging_workers: None,
     is_finished_by_repeating: false,
     sets_one_version: false,

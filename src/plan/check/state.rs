@@ -280,7 +280,8 @@ impl<'a> Replay<'a> {
     pub(super) fn finishes(&self) -> bool {
         let asked = self.options.lockstep.filter(|&is_on| is_on);
         let asked = asked.or(self.options.finish_nodes);
-        asked.unwrap_or(self.upgrade.lag_only_under_way)
+        let leaves_nodes = self.options.rollout.is_some() || self.options.keep_rollback;
+        asked.unwrap_or(self.upgrade.lag_only_under_way || self.upgrade.prefers_lockstep && !leaves_nodes)
     }
 
     fn whole_pool(&self, node: &'a Node) -> Option<&'a str> {

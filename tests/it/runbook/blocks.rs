@@ -14,7 +14,8 @@ fn run(block: &str, variables: &[(String, String)], failing: usize) -> (Vec<Stri
     let programs = PROGRAMS
         .iter()
         .chain(&["ssh"])
-        .map(|name| format!("{name}() {{ call {name} \"$@\"; }}\n"))
+        // sh takes no dash in the name of a function.
+        .map(|name| format!("alias {name}='call {name}'\n"))
         .collect::<Vec<_>>()
         .concat();
     let mut shell = Command::new("/bin/sh");

@@ -437,7 +437,16 @@ pub(crate) const SELF_MANAGED: [&str; 14] = [
 /// The programs that their blocks call, besides `ssh`. Tests that run a block put a function in place of each.
 #[cfg(unix)] // Only those tests use it, and they need a shell.
 pub(crate) const PROGRAMS: &[&str] = &[
-    "kubectl", "aws", "gcloud", "az", "kops", "talosctl", "k0sctl", "scw", "sed",
+    "kubectl",
+    "aws",
+    "gcloud",
+    "az",
+    "kops",
+    "talosctl",
+    "k0sctl",
+    "scw",
+    "sed",
+    "ansible-playbook",
 ];
 
 /// The runbooks of every platform for one minor, for three, for a patch of either kind, and for a rollback, each with a name.

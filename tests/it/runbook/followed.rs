@@ -162,7 +162,7 @@ impl Step<'_> {
 /// The lowest minor that a command or a sentence of the checkbox asks to install.
 fn lowest_asked(checkbox: &Page) -> Option<u64> {
     let asks = Regex::new(
-        r#"(?:upgrade apply|kube(?:adm|let)[=-]|running patch of|a (?:release|version) of|the Kubernetes|-version|--to|kubernetesVersion|kube_version(?:` to)?)[ ="'`v]*1\.(\d+)"#,
+        r#"(?:upgrade apply|kube(?:adm|let)[=-]|running patch of|a (?:release|version) of|the Kubernetes|-version|--to|kubernetesVersion|kube_version)[ ="'`v]*1\.(\d+)"#,
     );
     let (asks, text) = (asks.unwrap(), checkbox.joined());
     asks.captures_iter(&text).map(|it| it[1].parse().unwrap()).min()
@@ -210,8 +210,8 @@ pub(super) fn follow(mut world: World, words: &str, stop: Option<Index>) -> usiz
     let all: usize = printed.iter().map(|it| checkboxes(&it.0).len()).sum();
     let mut left = stop.map(|it| it.index(all));
     let mut for_manager = 0;
-    // Without flags, a plan moves nodes only for a later control plane step.
-    let is_minimal = words.split_whitespace().count() == 2;
+    // Without flags or lockstep, a plan moves nodes only for a later control plane step.
+    let is_minimal = words.split_whitespace().count() == 2 && report["plan"]["lockstep"] != true;
     let last_hop = steps(&report).iter().rposition(|it| it["kind"] == "hop");
     let mut unguarded: Vec<(usize, Change)> = Vec::new();
     for (at, (json, printed)) in steps(&report).into_iter().zip(printed).enumerate() {

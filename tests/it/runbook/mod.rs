@@ -26,6 +26,7 @@ mod k0s;
 mod kept_cordoned;
 mod kops;
 mod kubeadm;
+mod kubespray;
 mod local;
 mod losses;
 mod moving;
