@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
+use super::conditions::KEEPS_MINOR;
 use super::draft::Draft;
 use super::model::{Part, StepAdvice, Subject, Task};
 use super::script::Script;
@@ -21,12 +22,13 @@ const NO_CGROUP_V1: Minor = Minor::new(35);
 /// The checks before the steps, until those of a topic are joined to one checkbox.
 type Checks = Vec<(Topic, Task)>;
 
-/// The list before the steps, whose tasks are already written. `cluster` shows the end of the plan.
+/// The list before the steps, whose tasks are already written. `cluster` shows the end of the plan, and `planned` of its
+/// steps are between minors.
 pub(super) fn before(
     cluster: &Cluster<'_>,
     script: &mut Script,
     policy: &Policy,
-    plan: &Plan,
+    (plan, planned): (&Plan, usize),
     steps: &[StepAdvice],
 ) -> Vec<Task> {
     let is_up = cluster.direction == Direction::Up;
@@ -49,15 +51,9 @@ pub(super) fn before(
     if Spec::local(cluster.inventory).is_none() {
         all.extend(of_owners(cluster, script));
     }
-    // Nodes may change their minor while the control plane keeps its own.
-    let is_minor = !script.is_patching;
-    script.is_patching = !plan
-        .steps
-        .iter()
-        .any(|step| step.kind.moves_apiservers() && step.from != step.to);
-    let entered = entered(cluster, &hops, script.is_patching);
+    let entered = entered(cluster, &hops, script.conditions.is(KEEPS_MINOR));
     all.extend(of_platform(cluster, script, &hops));
-    all.extend(of_versions(cluster, script, (&hops, &entered), is_minor));
+    all.extend(of_versions(cluster, script, (&hops, &entered), planned > 0));
     all.extend(of_nodes(cluster, script, steps, &all));
     // A check whose condition does not hold has no text.
     all.retain(|(_, task)| !task.parts.is_empty());
@@ -147,6 +143,8 @@ fn of_this_cluster(
         tasks.extend(unfinished.map(|today| item(script, platforms::kubeadm::MAYBE_UNFINISHED, today)));
     } else if has_hop && cluster.is_on(&platforms::kubeadm::SPEC) {
         tasks.push(try_back(cluster, script));
+    } else if has_hop && *cluster.platform.control_plane_back == general::CONTROL_PLANE_BACK {
+        tasks.push(item(script, checks::TRY_ON_COPY, cluster.control_plane));
     }
     tasks.extend(cordoned::before_steps(cluster, script));
     if is_up && (has_hop || cluster.last_kubeadm.is_some()) {
@@ -167,7 +165,7 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
             texts.push((Topic::Own, cluster_api::JOINS_ONLY_IF_LEVEL));
         }
         texts.extend(others::is_tke(inventory).then_some((Topic::Own, others::TKE_EVEN_MINORS)));
-        let is_hop = |minor| hops.contains(&Minor::new(minor)) && !script.is_patching;
+        let is_hop = |minor| hops.contains(&Minor::new(minor)) && !script.conditions.is(KEEPS_MINOR);
         let is_new = |minor| {
             is_hop(minor)
                 || cluster
@@ -226,18 +224,18 @@ fn of_versions(
     let has_flags = is_minor && is_up && !is_managed;
     let (minor, of_etcd) = platforms::kubeadm_etcd::EXPERIMENTAL_FLAGS;
     let meets_etcd = cluster.is_on(&platforms::kubeadm::SPEC)
-        && !script.is_patching
+        && !script.conditions.is(KEEPS_MINOR)
         && hops.last() >= Some(&Minor::new(minor));
     let others = [
         (
-            !script.is_patching && is_up,
+            !script.conditions.is(KEEPS_MINOR) && is_up,
             (Topic::Compatibility, checks::REMOVED_APIS),
         ),
         (!is_up, (Topic::Compatibility, checks::NEWER_APIS)),
         (has_flags, (Topic::Compatibility, checks::REMOVED_FLAGS)),
         (has_flags && meets_etcd, (Topic::Compatibility, of_etcd)),
         (
-            script.rows.iter().any(|row| row.precautions.needs_backup) || has_hop && !is_managed,
+            script.needs_backup || has_hop && !is_managed,
             (Topic::Backup, checks::BACKUP),
         ),
     ];
@@ -312,7 +310,7 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
             && cluster.real().any(is_refused);
     // Karpenter's item for a new minor points to the budgets, also if no step moves a node.
     let may_raise_pin = cluster.direction == Direction::Up
-        && !script.is_patching
+        && !script.conditions.is(KEEPS_MINOR)
         && cluster.upgraders.contains(&&platforms::karpenter::NODES);
     let texts = [
         (uses_ssh, (Topic::Nodes, checks::SSH)),

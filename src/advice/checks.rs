@@ -22,7 +22,7 @@ pub(super) const OWNER_SHOWN: &str = "# Node labels show that {owner} manages th
 /// In its usual module for EKS, a group without a version of its own follows the cluster's, and a self-managed one is
 /// refreshed undrained. A pinned image is no cure: setting it can replace the nodes too.
 /// <https://github.com/terraform-aws-modules/terraform-aws-eks/blob/master/node_groups.tf>
-pub(super) const OWNER: &str = "# If a tool owns the versions ({tools}), {upgrade} with it, and run only the `kubectl skew` lines before and after each change.
+pub(super) const OWNER: &str = "# If a tool owns the versions ({tools}), {upgrade} with it, and run only the {if:gate|`kubectl skew` lines before and after each change}{unless:gate|`kubectl skew wait` lines}.
 # Preview its changes: it may also upgrade or replace nodes, even without a drain.
 # It may undo manual changes; Terraform may then replace the whole cluster.";
 
@@ -49,7 +49,7 @@ pub(super) const CLOUD_MANAGER: &str =
     "# {unless:cloud-manager}Include any cloud-controller-manager outside `kube-system`.";
 
 pub(super) const REMOVED_APIS: &str = "# Find removed APIs in workloads, with this cluster as current context: `pluto detect-all-in-cluster --target-versions k8s=v{to}.0`.
-# For clients, check `removed_release` below. It covers one kube-apiserver since its start.
+# Below are the deprecated APIs that clients have called since one kube-apiserver started. Check each `removed_release`.
 kubectl get --raw /metrics | sed -n '/^apiserver_requested_deprecated_apis/p'";
 
 pub(super) const NEWER_APIS: &str =
@@ -85,6 +85,9 @@ pub(super) const CRI_O: &str = "# **Prepare to {upgrade} CRI-O yourself.** No co
 # - The change restarts all pods of the node, so make it on one drained node at a time.
 # - Where the commands drain a node and then change its kubelet, add the change between the two, only for nodes with CRI-O.
 # - Where a kubelet changes without a drain, drain and uncordon that node yourself.";
+
+pub(super) const TRY_ON_COPY: &str =
+    "# **Try this on a copy of the cluster first**: Kubernetes documents no downgrade.";
 
 pub(super) const PAUSE_CREATORS: &str = "# **Pause everything that creates nodes of the newer minor version**: autoscalers and automatic upgrades. Pending pods get no new node until you resume them after the last step.";
 

@@ -1,6 +1,8 @@
 //! The conditions of `{if:NAME}` and `{unless:NAME}` in a template. Each holds only if the input shows it, so a sentence
 //! with `{unless:NAME}` stays where that was not read.
 
+use std::collections::BTreeMap;
+
 use super::cluster::Cluster;
 use crate::inventory::KubeProxy;
 use crate::inventory::component::Component;
@@ -9,7 +11,14 @@ use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan};
 use crate::platforms::kubeadm_etcd;
 
-pub(super) struct Conditions([(&'static str, bool); 12]);
+/// The step at this point changes only the patch.
+pub(super) const PATCH_STEP: &str = "patch";
+/// No step takes the control plane to another minor. Nodes may still change theirs.
+pub(super) const KEEPS_MINOR: &str = "keeps-minor";
+/// A step so far has a gate.
+pub(super) const GATE: &str = "gate";
+
+pub(super) struct Conditions(BTreeMap<&'static str, bool>);
 
 impl Conditions {
     pub(super) fn of(cluster: &Cluster<'_>, plan: &Plan) -> Self {
@@ -18,25 +27,32 @@ impl Conditions {
         let linux = || nodes().filter(|node| !node.is_windows());
         let is_standard = |it: &KubeProxy| it.workload().is_some_and(|own| own.is_one_of(&["kube-proxy"]));
         let pods = &inventory.details.static_pods;
-        let has_etcd_pods = pods.shows_all_etcd() && !pods.etcd.is_empty();
-        let [for_3_6, for_3_7] = (kubeadm_etcd::STEPS.each_ref())
-            .map(|step| has_etcd_pods && pods.oldest_etcd() >= Some(&step.upgrade.needs));
+        let has_etcd_pods = pods.shows_all_members(inventory) && !pods.etcd.is_empty();
+        let oldest_etcd = pods.oldest_etcd().filter(|_| pods.shows_all_etcd(inventory));
+        let [for_3_6, for_3_7] =
+            (kubeadm_etcd::STEPS.each_ref()).map(|step| oldest_etcd >= Some(&step.upgrade.needs));
+        let hosts = nodes().filter(|node| node.is_server()).count();
         let hops = plan.steps.iter().filter(|step| step.raises_minor());
+        let mut of_control_plane = plan.steps.iter().filter(|step| step.kind.moves_apiservers());
         let mut instances = inventory.instances.iter();
-        Self([
-            (
-                "control-plane",
-                plan.steps.iter().any(|step| step.kind.moves_apiservers()),
-            ),
+        Self(BTreeMap::from([
+            (PATCH_STEP, false),
+            (GATE, false),
+            ("control-plane", of_control_plane.clone().next().is_some()),
+            (KEEPS_MINOR, of_control_plane.all(|step| step.from == step.to)),
             ("rollback", plan.direction == Direction::Down),
             ("several-hops", hops.count() > 1),
             ("excluded", nodes().any(|node| node.excluded)),
-            // Every kube-apiserver has an etcd pod beside it.
+            // Every control plane node has an etcd pod.
             ("etcd-pods", has_etcd_pods),
-            ("two-members", has_etcd_pods && pods.etcd.len() == 2),
+            // That is a fact only with `etcd-pods`.
+            (
+                "two-members",
+                !pods.etcd.is_empty() && pods.etcd.len().max(hosts) == 2,
+            ),
             (
                 "past-etcd-3.5",
-                has_etcd_pods && pods.oldest_etcd().is_some_and(|it| (it.major, it.minor) > (3, 5)),
+                oldest_etcd.is_some_and(|it| (it.major, it.minor) > (3, 5)),
             ),
             ("over-three-members", pods.etcd.len() > 3),
             ("ready-for-etcd-3.6", for_3_6),
@@ -51,16 +67,51 @@ impl Conditions {
                 "cloud-manager",
                 instances.any(|it| it.component == Component::CloudControllerManager),
             ),
-        ])
+        ]))
+    }
+
+    pub(super) fn set(&mut self, name: &'static str, holds: bool) {
+        self.0.insert(name, holds);
+    }
+
+    pub(super) fn is(&self, name: &str) -> bool {
+        self.0.get(name) == Some(&true)
     }
 
     /// A name such as `1.31` holds for a task that goes `to` that minor or a later one.
     pub(super) fn holds(&self, name: &str, to: Minor) -> bool {
-        if let Some(minor) = name.strip_prefix("1.").and_then(|it| it.parse().ok()) {
-            return to >= Minor::new(minor);
+        minor(name).map_or_else(|| self.is(name), |minor| to >= minor)
+    }
+}
+
+fn minor(name: &str) -> Option<Minor> {
+    name.strip_prefix("1.")?.parse().ok().map(Minor::new)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::inventory::tests::build::{cluster, inventory};
+
+    #[test]
+    fn each_template_names_only_conditions_that_exist() {
+        let inventory = inventory(cluster("v1.36.0", Vec::new(), Vec::new()));
+        let known = Conditions::of(&Cluster::new(&inventory, Direction::Up, None), &Plan::default());
+        let word = regex_lite::Regex::new(r"\{(\w+):([^|}?]+)[|}]").unwrap();
+        let mut used = 0;
+        let folder = |name| std::fs::read_dir(format!("{}/src/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        for file in folder("advice").chain(folder("platforms")) {
+            let text = std::fs::read_to_string(file.unwrap().path()).unwrap();
+            let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
+            for (whole, [test, name]) in code
+                .flat_map(|line| word.captures_iter(line))
+                .map(|it| it.extract())
+            {
+                let is_known = known.0.contains_key(name) || minor(name).is_some();
+                assert!(matches!(test, "if" | "unless") && is_known, "{whole}");
+                used += 1;
+            }
         }
-        let own = self.0.iter().find(|(own, _)| *own == name);
-        debug_assert!(own.is_some(), "there is no condition {name}");
-        own.is_some_and(|&(_, holds)| holds)
+        assert!(used > 40, "{used}");
     }
 }

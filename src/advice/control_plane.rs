@@ -52,7 +52,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
         Direction::Down => Vec::new(),
     };
     if is_kubeadm && is_up {
-        draft.notes.extend(kubeadm::why_by_hand(cluster, step.to));
+        kubeadm::note_by_hand(&mut draft, cluster, step.to);
     }
     if is_own_row && cluster.is_on(&platforms::talos::SPEC) {
         talos::prepare_call(&mut draft, cluster, script, step.from);
@@ -353,7 +353,7 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
     }
     draft.wait_for(wait);
     if is_kubeadm && repairs && !is_repaired {
-        draft.notes.extend(kubeadm::why_by_hand(cluster, step.to));
+        kubeadm::note_by_hand(&mut draft, cluster, step.to);
     }
     if step.kind == StepKind::Emulation {
         cluster.control_plane = step.to;

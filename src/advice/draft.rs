@@ -5,7 +5,7 @@ use super::model::{PoolMove, Subject};
 use super::wait::Wait;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
-use crate::platforms::{Purpose, Row, general};
+use crate::platforms::{Precautions, Purpose, Row, general};
 
 /// Whether a block that drains a host also uncordons it.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -22,6 +22,8 @@ pub(super) struct Draft {
     pub(super) subject: Subject,
     pub(super) moves: Option<PoolMove>,
     pub(super) to: Minor,
+    /// Those of the row, unless its notes name another command.
+    pub(super) precautions: &'static Precautions,
     /// Caveats above the row, besides those of its command.
     pub(super) warning: &'static str,
     /// More instructions, after those at the beginning of the row.
@@ -53,6 +55,7 @@ impl Draft {
     pub(super) fn new(row: &'static Row, subject: Subject, to: Minor) -> Self {
         Self {
             row,
+            precautions: row.precautions,
             newest: None,
             is_by_minor: row.purpose == Purpose::Uncordon || subject == Subject::Cluster,
             is_vendors_choice: false,

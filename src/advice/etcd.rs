@@ -12,7 +12,7 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Node};
 use crate::platforms::kubeadm_etcd::{
-    MEMBERS, PATCH_BEFORE, PATCH_BY_TAG, PATCH_FIRST, REMOVE_TAG, STEPS, Step,
+    CHOICE, MEMBERS, PATCH_BEFORE, PATCH_BY_TAG, PATCH_FIRST, REMOVE_TAG, STEPS, Step,
 };
 use crate::platforms::{EtcdUpgrade, Row, kubeadm};
 
@@ -62,6 +62,10 @@ pub(super) fn around(
             preview
                 .notes
                 .push(if takes_tag { PATCH_BY_TAG } else { PATCH_FIRST });
+            let has_choice = takes_tag || preview.notes.len() > 1;
+            preview
+                .words
+                .push(("choice", if has_choice { CHOICE } else { "" }.to_owned()));
             cluster.etcd_patches.push((step.upgrade, by));
             before.push(preview);
             takes_tag
@@ -74,8 +78,11 @@ pub(super) fn around(
         };
         after = may_have_tag.then(|| draft(&REMOVE_TAG, step, to)).or(after);
     }
+    // A remedy for etcd runs `kubeadm upgrade` too, so what that command needs comes first.
+    let mut tasks = hosts.first().map_or_default(|first| script.previews(first));
     let all = before.into_iter().chain(hosts).chain(after);
-    all.map(|draft| script.task(draft)).collect()
+    tasks.extend(all.map(|draft| script.task(draft)));
+    tasks
 }
 
 /// The checkbox for the tag of an earlier upgrade, unless a step still needs that tag. `cluster` shows the end of the plan.
@@ -113,7 +120,7 @@ fn is_seen_to_lack_patch(cluster: &Cluster<'_>, step: &Step) -> bool {
 
 fn may_lack_patch(cluster: &Cluster<'_>, step: &Step) -> bool {
     let pods = &cluster.inventory.details.static_pods;
-    !pods.shows_all_etcd() || pods.oldest_etcd() < Some(&step.upgrade.needs)
+    !pods.shows_all_etcd(cluster.inventory) || pods.oldest_etcd() < Some(&step.upgrade.needs)
 }
 
 /// Whether a member is seen to run an earlier minor of etcd.

@@ -1,12 +1,24 @@
-//! Fargate in a rollback. A new pod gets a node of the control plane's version, so no such node can go back first.
+//! Fargate, where a new pod gets a new node of the control plane's version. So no such node can go back first.
 
 use super::cluster::Cluster;
 use super::draft::Draft;
 use super::model::{Subject, Task};
 use super::script::Script;
+use super::selection::MOST_NAMES;
 use super::wait::Wait;
 use crate::plan::steps::Step;
 use crate::platforms::eks;
+
+/// The arguments of `grep` for the lines that name these nodes. Many, or ones with new names, are found by their prefix.
+pub(super) fn patterns(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> String {
+    if nodes.len() > MOST_NAMES || nodes.iter().any(|&node| cluster.may_be_renamed(node)) {
+        return format!("-e {}", eks::FARGATE_NAME.trim_end_matches('-'));
+    }
+    let patterns = nodes
+        .iter()
+        .map(|&node| format!("-e {}", script.name(&cluster.node(node).name)));
+    Vec::from_iter(patterns).join(" ")
+}
 
 /// Stops the workloads on Fargate before the control plane goes back, and starts them after it.
 pub(super) fn around_rollback(

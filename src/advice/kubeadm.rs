@@ -13,7 +13,7 @@ use crate::inventory::Instance;
 use crate::inventory::component::Component;
 
 use crate::inventory::version::Minor;
-use crate::plan::steps::{Step, StepKind};
+use crate::plan::steps::{Direction, Step, StepKind};
 use crate::platforms::{Row, general, kubeadm};
 
 /// Up to this minor kubeadm allows kubelets only one minor behind.
@@ -30,7 +30,7 @@ fn instances<'a>(cluster: &Cluster<'a>) -> impl Iterator<Item = &'a Instance> + 
 }
 
 /// The reason why kubeadm's commands are not printed for a step of the control plane to `to`.
-pub(super) fn why_by_hand(cluster: &Cluster<'_>, to: Minor) -> Option<&'static str> {
+fn why_by_hand(cluster: &Cluster<'_>, to: Minor) -> Option<&'static str> {
     let mut versions = instances(cluster).filter_map(|it| it.version.as_ref());
     if versions.any(|version| version.minor() > to) {
         return Some(kubeadm::WOULD_GO_BACK);
@@ -39,6 +39,15 @@ pub(super) fn why_by_hand(cluster: &Cluster<'_>, to: Minor) -> Option<&'static s
         .into_keys()
         .any(|node| !manages(cluster, node));
     is_vendors.then_some(kubeadm::VENDORS_BUILD)
+}
+
+/// Gives the instruction for such a step that reason, and the precautions of the commands that it names.
+pub(super) fn note_by_hand(draft: &mut Draft, cluster: &Cluster<'_>, to: Minor) {
+    let why = why_by_hand(cluster, to);
+    draft.notes.extend(why);
+    if why == Some(kubeadm::VENDORS_BUILD) {
+        draft.precautions = &kubeadm::REWRITES_MANIFESTS;
+    }
 }
 
 /// The hosts on which the operator upgrades the control plane, in order: those that are not well, then those on
@@ -121,7 +130,7 @@ pub(super) fn on_servers(
         }
         if applies {
             note_refusal(&mut draft, cluster, script, step);
-            draft.preparation = (!script.is_patching).then_some(&kubeadm::SWITCH_REPOSITORY);
+            draft.preparation = (!cluster.is_patching).then_some(&kubeadm::SWITCH_REPOSITORY);
             draft.words.push(("hosts", script.names(cluster, servers)));
         }
         let mut wait = Wait::default();
@@ -185,6 +194,9 @@ fn compare_manifests(
     draft
         .words
         .extend([("from", from.to_string()), ("running", script.running(from))]);
+    let (complete, left_out) = kubeadm::LEFT_OUT_OF_DIFF;
+    let left_out = if from.number() < complete { left_out } else { "" };
+    draft.words.push(("left-out", left_out.to_owned()));
     let names = servers.iter().map(|&node| script.name(&cluster.node(node).name));
     draft.previewed = Some(Hosts::Listed(names.collect()));
 }
@@ -219,8 +231,12 @@ pub(super) fn kubelet_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'st
 
 /// Adds the notes for the row of these nodes, and records what it does to them.
 pub(super) fn node_notes(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
-    if *draft.row == kubeadm::KUBELET && cluster.last_kubeadm != Some(draft.to) {
-        draft.note(kubeadm::NEEDS_REPOSITORY, []);
+    let is_up = cluster.direction == Direction::Up;
+    if is_up && cluster.is_server(nodes[0]) && cluster.last_kubeadm != Some(draft.to) {
+        draft.notes.push(kubeadm::INTERRUPTED);
+        draft
+            .notes
+            .extend((*draft.row == kubeadm::KUBELET).then_some(kubeadm::NEEDS_REPOSITORY));
     }
     if *draft.row == kubeadm::JOIN {
         // `--lockstep` helps only nodes at the minor of the control plane.

@@ -46,7 +46,7 @@ pub(super) fn check_etcd(draft: &mut Draft, cluster: &mut Cluster<'_>, hop: &Ste
             .etcd_patches
             .push((upgrade, EtcdPatchBy::Kubespray(hop.from)));
         let pods = &cluster.inventory.details.static_pods;
-        let is_unseen = !pods.shows_all_etcd();
+        let is_unseen = !pods.shows_all_etcd(cluster.inventory);
         draft.notes.extend(is_unseen.then_some(kubespray::UNSEEN_ETCD));
         draft
             .notes

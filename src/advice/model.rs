@@ -26,6 +26,8 @@ pub struct Advice {
     pub(crate) older_kubelets: usize,
     /// Whether one of them is older only by a kube-proxy.
     pub(crate) older_proxies: bool,
+    /// Whether a kube-proxy stays older that no upgrade of its node would move.
+    pub(crate) older_workload: bool,
     /// How many nodes of older minors get their steps only when the control plane has the patch.
     pub(crate) postponed: usize,
     /// Whether a host is cordoned today that the runbook has a checkbox for.
@@ -327,6 +329,10 @@ pub struct Task {
     pub(super) subject: Subject,
     pub(super) moves: Option<PoolMove>,
     pub(super) parts: Vec<Part>,
+    /// Its warnings that `parts` lacks, because an earlier task has them.
+    pub(crate) said_earlier: Vec<String>,
+    /// Its part of [`StepAdvice::recovery`].
+    pub(crate) recovery: Vec<String>,
     pub(super) source: &'static str,
     pub(super) tested: Tested,
     pub(super) purpose: Purpose,

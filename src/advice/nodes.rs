@@ -11,7 +11,7 @@ use super::model::{Subject, Task};
 use super::script::Script;
 use super::selection;
 use super::wait::Wait;
-use super::{cordoned, k0s, kubeadm, kubespray, loops, quorum, release, talos};
+use super::{cordoned, fargate, k0s, kubeadm, kubespray, loops, quorum, release, talos};
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
@@ -242,6 +242,11 @@ fn task(
         kubespray::limit(&mut draft, (cluster, script), nodes, deadlines.rest.has_rollout);
     } else if !is_only_wait && !cluster.needs_new_pool(first) {
         notes(&mut draft, cluster, script, nodes, skips_minors);
+    }
+    if *row == platforms::eks::RESTART_ON_FARGATE {
+        draft
+            .words
+            .push(("node-patterns", fargate::patterns(cluster, script, nodes)));
     }
     if platforms::kubespray::is_play(row) {
         note_only_workers(&mut draft, cluster, script, nodes);

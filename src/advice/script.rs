@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::{ASKED_CONTEXT, Access};
 use super::cluster::Cluster;
-use super::conditions::Conditions;
+use super::conditions::{self, Conditions};
 use super::draft::{Draft, Uncordons};
 use super::hosts::Hosts;
 use super::model::{Part, Subject, Task, Variable};
@@ -35,10 +35,8 @@ pub(super) struct OfStep {
     pub(super) gate: Option<String>,
     /// The checkboxes for its end.
     pub(super) follow_ups: Vec<Task>,
-    pub(super) recovery: Vec<String>,
 }
 
-#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact")]
 pub(super) struct Script {
     platform: &'static Spec,
     /// The flags of every `kubectl`; `None` if the operator names the context.
@@ -48,12 +46,10 @@ pub(super) struct Script {
     /// The values of words that the cluster shows.
     shown: BTreeMap<&'static str, String>,
     releases: Releases,
-    conditions: Conditions,
+    pub(super) conditions: Conditions,
     is_rollback: bool,
     /// Whether the platform restarts the nodes without a drain, because the control plane has one host.
     is_single_host: bool,
-    /// Whether the tasks at this point change only the patch.
-    pub(super) is_patching: bool,
     variables: BTreeMap<String, Variable>,
     unsafe_names: BTreeMap<String, String>,
     /// The lines that earlier tasks have.
@@ -63,8 +59,8 @@ pub(super) struct Script {
     previewed: BTreeSet<(&'static str, Minor)>,
     /// Their rows, in order.
     pub(super) rows: Vec<&'static Row>,
-    /// Whether one of them has a gate.
-    pub(super) has_gate: bool,
+    /// Whether one of their commands needs a backup of etcd.
+    pub(super) needs_backup: bool,
 }
 
 impl Script {
@@ -79,14 +75,13 @@ impl Script {
             conditions: Conditions::of(cluster, plan),
             is_rollback,
             is_single_host: cluster.is_single_openshift(),
-            is_patching: false,
             variables: BTreeMap::new(),
             unsafe_names: BTreeMap::new(),
             said: BTreeSet::new(),
             of_step: OfStep::default(),
             previewed: BTreeSet::new(),
             rows: Vec::new(),
-            has_gate: false,
+            needs_backup: false,
         }
     }
 
@@ -199,12 +194,13 @@ impl Script {
 
     /// The task with the precautions of its command. There is no other way to write one.
     pub(super) fn task(&mut self, mut draft: Draft) -> Task {
-        let precautions = draft.row.precautions;
+        let precautions = draft.precautions;
         self.rows.push(draft.row);
+        self.needs_backup |= precautions.needs_backup;
         let mut previews = self.previews(&draft);
         previews.extend(draft.preparation.map(|row| self.write("", draft.beside(row))));
         if draft.row.purpose == Purpose::Change && self.of_step.gate.is_some() {
-            self.has_gate = true;
+            self.conditions.set(conditions::GATE, true);
             draft.notes.push(general::GATE_FAILS);
             if !draft.row.text.contains(GATE) {
                 previews.push(self.write("", draft.beside(&general::GATE)));
@@ -224,11 +220,8 @@ impl Script {
     }
 
     /// Its previews, unless an earlier task has them.
-    fn previews(&mut self, draft: &Draft) -> Vec<Task> {
-        let precautions = draft.row.precautions;
-        if draft.previewed.is_none() && precautions.previews.iter().any(|row| row.is_by_host()) {
-            return Vec::new();
-        }
+    pub(super) fn previews(&mut self, draft: &Draft) -> Vec<Task> {
+        let precautions = draft.precautions;
         let preview = |row: &&'static Row| {
             let is_new = self.previewed.insert((row.text, draft.to));
             is_new.then(|| self.write(precautions.warning, draft.beside(row)))
@@ -241,6 +234,8 @@ impl Script {
         let own = draft.row.text.lines();
         let mut own = own.filter(|line| *line != OTHERS_RUN || !draft.others_run.is_empty());
         let title = draft.row.has_title().then(|| own.next()).flatten();
+        // A preview that no host can show still has its title and its warnings.
+        let own = own.filter(|_| !draft.row.is_by_host() || draft.hosts.is_some());
         let leading = own.clone().take_while(|line| line.starts_with('#')).count();
         let notes = draft.notes.iter().flat_map(|note| note.lines());
         let warnings = title
@@ -251,15 +246,18 @@ impl Script {
         let lines = lines.chain(own.skip(leading)).chain(draft.ending.lines());
         let (recovery, lines): (Vec<&str>, Vec<&str>) = lines.partition(|line| line.starts_with("#?"));
         let uses_ssh = lines.iter().any(|line| line.starts_with("ssh "));
-        for line in uses_ssh.then_some(general::CTRL_C).into_iter().chain(recovery) {
-            let text = self.sentence(line, &draft);
-            self.of_step.recovery.extend(text);
-        }
-        let parts = self.parts(&lines, &draft);
+        let recovery = uses_ssh.then_some(general::CTRL_C).into_iter().chain(recovery);
+        let recovery = recovery
+            .filter_map(|line| self.fill(line.strip_prefix("#? ")?, &draft, ""))
+            .collect();
+        let mut said_earlier = Vec::new();
+        let parts = self.parts(&lines, &draft, &mut said_earlier);
         Task {
             subject: draft.subject,
             moves: draft.moves,
             parts,
+            said_earlier,
+            recovery,
             source: draft.row.source,
             tested: draft.row.tested,
             purpose: draft.row.purpose,
@@ -268,13 +266,13 @@ impl Script {
     }
 
     /// The instructions and blocks of these lines of a template.
-    fn parts(&mut self, lines: &[&str], draft: &Draft) -> Vec<Part> {
+    fn parts(&mut self, lines: &[&str], draft: &Draft, said_earlier: &mut Vec<String>) -> Vec<Part> {
         let sections = lines.chunk_by(|a, b| a.starts_with('#') == b.starts_with('#'));
         let parts = sections.filter_map(|lines| {
             if lines[0].starts_with('#') {
                 let lines: Vec<String> = lines
                     .iter()
-                    .filter_map(|line| self.sentence(line, draft))
+                    .filter_map(|line| self.sentence(line, draft, said_earlier))
                     .collect();
                 (!lines.is_empty()).then_some(Part::Instruction(lines))
             } else {
@@ -285,17 +283,21 @@ impl Script {
         parts.collect()
     }
 
-    /// A line of Markdown; `None` if its condition does not hold, or if its mark does not let it be said again.
-    fn sentence(&mut self, line: &str, draft: &Draft) -> Option<String> {
+    /// A line of Markdown; `None` if its condition does not hold, or if its mark makes it one that was `said_earlier`.
+    fn sentence(&mut self, line: &str, draft: &Draft, said_earlier: &mut Vec<String>) -> Option<String> {
         let (mark, text) = line.split_once(' ')?;
         let text = self.fill(text, draft, "")?;
         let is_new = self.said.insert(text.clone());
         let is_printed = match mark {
             "#!" => is_new,
-            "#." | "#?" => self.of_step.said.insert(text.clone()),
+            "#." => self.of_step.said.insert(text.clone()),
             _ => true,
         };
-        is_printed.then_some(text)
+        if is_printed {
+            return Some(text);
+        }
+        said_earlier.push(text);
+        None
     }
 
     fn block(&mut self, lines: &[&str], draft: &Draft) -> String {
@@ -487,11 +489,7 @@ impl Script {
             let (name, text) = rest
                 .split_once('|')
                 .map_or((rest, None), |(name, text)| (name, Some(text)));
-            let holds = match name {
-                "patch" => self.is_patching,
-                _ => self.conditions.holds(name, to),
-            };
-            let is_printed = holds == (test == "if");
+            let is_printed = self.conditions.holds(name, to) == (test == "if");
             return (is_printed || text.is_some())
                 .then(|| text.filter(|_| is_printed).unwrap_or_default().to_owned());
         }

@@ -1,6 +1,6 @@
 //! Goes through the steps of a plan in order, and puts the advice together.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::Access;
 use super::closing::Request;
@@ -9,8 +9,8 @@ use super::deadline::Deadlines;
 use super::model::{Advice, MovedNode, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
 use super::script::Script;
 use super::{
-    checklist, closing, cloud_manager, control_plane, cordoned, fargate, gate, kube_proxy, nodes, quorum,
-    talos,
+    checklist, closing, cloud_manager, conditions, control_plane, cordoned, fargate, gate, kube_proxy, nodes,
+    quorum, talos,
 };
 use crate::inventory::component::Component;
 use crate::inventory::{BindingKind, Instance, Inventory, selector};
@@ -68,7 +68,8 @@ pub(crate) fn advise(
             later: &plan.steps[place + 1..],
             newest,
         };
-        (cluster.is_patching, script.is_patching) = (place >= planned, place >= planned);
+        cluster.is_patching = place >= planned;
+        script.conditions.set(conditions::PATCH_STEP, cluster.is_patching);
         script.of_step.gate = gate::command(&cluster, step, &request.flags, &access.reading_flags);
         let mut advice = step_advice(&mut cluster, &mut script, &deadlines, hop);
         if step.raises_minor() {
@@ -123,6 +124,11 @@ pub(crate) fn advise(
     let mut advice = Advice {
         older_kubelets: older.iter().filter(has_older_kubelet).count(),
         older_proxies: older.iter().any(has_only_older_proxy),
+        older_workload: older.iter().any(|&node| {
+            cluster.proxies(node).any(|(workload, _)| workload.is_some())
+                && cluster.proxies_run(node) < Some(end)
+                && !cluster.has_proxy_of_pool(node)
+        }),
         older_may_move: older
             .iter()
             .any(|&node| cluster.upgrader(node).follows == Follows::Maybe)
@@ -139,9 +145,8 @@ pub(crate) fn advise(
         ..Advice::default()
     };
     if refusal.is_none() {
-        script.is_patching = planned == 0;
-        advice.before = checklist::before(&cluster, &mut script, policy, plan, &steps);
-        if script.has_gate && request.lacks_data {
+        advice.before = checklist::before(&cluster, &mut script, policy, (plan, planned), &steps);
+        if script.conditions.is(conditions::GATE) && request.lacks_data {
             advice
                 .before
                 .insert(0, checklist::without_data(&cluster, &mut script));
@@ -247,7 +252,9 @@ fn step_advice(
     let of_step = std::mem::take(&mut script.of_step);
     let tasks = advice.tasks.into_iter().flat_map(Task::after_previews);
     advice.tasks = tasks.chain(of_step.follow_ups).collect();
-    advice.recovery = of_step.recovery;
+    let mut symptoms = BTreeSet::new();
+    let recovery = advice.tasks.iter().flat_map(|task| &task.recovery);
+    advice.recovery = recovery.filter(|line| symptoms.insert(*line)).cloned().collect();
     advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
     advice.rest_of_roles = std::mem::take(&mut cluster.rest_of_roles);
     advice.etcd_patches = std::mem::take(&mut cluster.etcd_patches);
@@ -323,6 +330,8 @@ fn remark(text: String, source: &'static str) -> Task {
         subject: Subject::Cluster,
         moves: None,
         parts: vec![Part::Instruction(vec![text])],
+        said_earlier: Vec::new(),
+        recovery: Vec::new(),
         source,
         tested: Tested::Text,
         purpose: Purpose::Change,

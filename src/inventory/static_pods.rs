@@ -81,14 +81,23 @@ impl StaticPods {
         self.etcd.iter().filter_map(|it| it.version.as_ref()).min()
     }
 
-    /// Whether every host with a kube-apiserver has a member, and every member shows its version.
-    pub(crate) fn shows_all_etcd(&self) -> bool {
-        let mut hosts = self
+    /// Whether every control plane node has its member, and none of those nodes is missing.
+    pub(crate) fn shows_all_members(&self, inventory: &Inventory) -> bool {
+        let has_member = |host: Option<&String>| self.etcd.iter().any(|it| it.node.as_ref() == host);
+        let mut nodes = inventory.nodes.iter().filter(|it| it.is_server());
+        let mut apiservers = self
             .present
             .iter()
             .filter(|(it, _)| *it == Component::KubeApiserver);
-        hosts.all(|(_, host)| self.etcd.iter().any(|it| it.node == *host))
-            && self.etcd.iter().all(|it| it.version.is_some())
+        nodes.all(|it| has_member(Some(&it.name)))
+            && apiservers.all(|(_, host)| has_member(host.as_ref()))
+            && inventory.running <= Some(self.etcd.len())
+            && !inventory.leaves_out(Resource::Nodes)
+    }
+
+    /// Whether each of them also shows its version.
+    pub(crate) fn shows_all_etcd(&self, inventory: &Inventory) -> bool {
+        self.shows_all_members(inventory) && self.etcd.iter().all(|it| it.version.is_some())
     }
 
     /// The Ready hosts that lack a component, or their member of etcd.

@@ -28,9 +28,9 @@ pub(crate) static SPEC: Spec = Spec {
     may_be_managed: true,
     // https://github.com/aws/eks-anywhere/blob/main/designs/isolate-cluster-upgrades.md
     before: &[
-        (Topic::Owners, "# If a product such as EKS Anywhere creates the Cluster API objects, it may overwrite your edits. Set each version in that product instead, and run only the `kubectl skew` lines before and after each change.
+        (Topic::Owners, "# If a product such as EKS Anywhere creates the Cluster API objects, it may overwrite your edits. Set each version in that product instead, and run only the {if:gate|gates and }waits.
 # On EKS Anywhere, that is `kubernetesVersion` in the cluster's spec."),
-        (Topic::Compatibility, "# {unless:patch}Your release of Cluster API must support {if:several-hops|each version up to }{minor}."),
+        (Topic::Compatibility, "# {unless:keeps-minor}Your release of Cluster API must support {if:several-hops|each version up to }{minor}."),
     ],
     control_plane: &UPGRADE,
     notes: &[general::ETCD_3_6, general::ETCD_3_7],
@@ -107,5 +107,5 @@ pub(crate) static UPGRADE_POOL: Row = instruction(
 );
 
 /// <https://github.com/canonical/k8sd/blob/main/pkg/k8sd/app/hooks_join.go>
-pub(crate) const JOINS_ONLY_IF_LEVEL: &str = "# {unless:patch}**Keep all nodes at one version, with the same patch.** Until then, Canonical Kubernetes lets no control plane machine of the next minor version join. That is why `--lockstep` is the default here.
-# {if:patch}**Look up the procedure of Canonical Kubernetes for a patch** before you change the version. By default it refuses a control plane machine that differs from the cluster only in its patch, so this rollout would stall.";
+pub(crate) const JOINS_ONLY_IF_LEVEL: &str = "# {unless:keeps-minor}**Keep all nodes at one version, with the same patch.** Until then, Canonical Kubernetes lets no control plane machine of the next minor version join. That is why `--lockstep` is the default here.
+# {if:keeps-minor}**Look up the procedure of Canonical Kubernetes for a patch** before you change the version. By default it refuses a control plane machine that differs from the cluster only in its patch, so this rollout would stall.";

@@ -63,7 +63,7 @@ const PLAIN: Spec = Spec {
     upgraders: &[&NODE_GROUPS, &OWN_NODES],
     before: &[
         SAME_CLUSTER,
-        (Topic::Compatibility, "# {unless:patch}Fix each error in the cluster's upgrade insights, except kubelet and kube-proxy skew, which the steps fix."),
+        (Topic::Compatibility, "# {unless:keeps-minor}Fix each error in the cluster's upgrade insights, except kubelet and kube-proxy skew, which the steps fix."),
     ],
     release_notes: Some(ReleaseNotes {
         of: "EKS",
@@ -160,7 +160,7 @@ pub(crate) static NODE_GROUPS: Upgrader = Upgrader {
     back: Back::By(&UPDATE_NODE_GROUP),
     if_skipping: Some(general::MAY_REFUSE_TO_SKIP),
     if_below: Some(
-        "#? **EKS refuses {to} for a node group.** Give it the control plane's version, {control-plane}.",
+        "#? **EKS refuses the step's version for a node group.** Give it the version that the control plane runs at that time.",
     ),
     // The API reference of EKS has such a rule, which was lifted in 2023.
     with_control_plane: Some(
@@ -251,7 +251,7 @@ static NEW_NODE_GROUP: Row = instruction(
     general::NEW_POOL,
 );
 
-const LAUNCH_TEMPLATE: &str = "#? **EKS refuses `--kubernetes-version` for `{group}`.** Its launch template names an AMI. Put an AMI for {to} into a new version of the template, and pass `--launch-template id={label},version=NUMBER` instead.";
+const LAUNCH_TEMPLATE: &str = "#? **EKS refuses `--kubernetes-version` for `{group}`.** Its launch template names an AMI. Put an AMI for that step's version into a new version of the template, and pass `--launch-template id={label},version=NUMBER` instead.";
 
 pub(crate) static REPLACE_NODES: Row = instruction(
     "https://docs.aws.amazon.com/eks/latest/userguide/update-workers.html",
@@ -260,9 +260,12 @@ pub(crate) static REPLACE_NODES: Row = instruction(
 {wait}",
 );
 
-pub(crate) static RESTART_ON_FARGATE: Row = instruction(
+pub(crate) static RESTART_ON_FARGATE: Row = command(
+    Shell,
     CLUSTER_UPDATES,
-    "# Restart each workload on these nodes with `kubectl rollout restart`, one at a time, and let its rollout finish. A new Fargate pod gets a new node.
+    "# This lists the pods on these nodes with their owners, and changes nothing.
+kubectl get pods --all-namespaces -o 'custom-columns=NAMESPACE:.metadata.namespace,POD:.metadata.name,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName' | grep -Fw -e NAMESPACE {node-patterns}
+# Restart each workload on these nodes with `kubectl rollout restart`, one at a time, and let its rollout finish. A new Fargate pod gets a new node.
 {wait}",
 );
 
@@ -276,7 +279,7 @@ pub(crate) static AWAIT_AUTO_MODE: Row = instruction(
 pub(crate) static UPDATE_ADD_ON: Row = command(
     Rehearsal,
     "https://docs.aws.amazon.com/eks/latest/userguide/managing-kube-proxy.html",
-    "#? **`aws eks update-addon` fails, because kube-proxy is not an EKS add-on.** Set the DaemonSet's image to the EKS build for {to}, and run only `kubectl skew wait`.
+    "#? **`aws eks update-addon` fails, because kube-proxy is not an EKS add-on.** Set the DaemonSet's image to the EKS build for that step's version, and run only `kubectl skew wait`.
 aws eks update-addon --cluster-name {cluster} --addon-name kube-proxy --addon-version {add-on} --resolve-conflicts PRESERVE{region}
 {wait}
 aws eks wait addon-active --cluster-name {cluster} --addon-name kube-proxy{region}",

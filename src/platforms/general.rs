@@ -78,21 +78,21 @@ pub(crate) static COMPONENT: Row = instruction(
 /// After a step of the control plane that another one follows.
 pub(crate) static CLOUD_MANAGER: Row = instruction(
     CLUSTER_UPGRADE,
-    "# Unless this step has done so, upgrade it to its release for {minor} with the tool that installed it. The next control plane upgrade needs that.
+    "# Unless this step has done so, upgrade cloud-controller-manager to its release for {minor} with the tool that installed it. The next control plane upgrade needs that.
 {wait}",
 );
 
 /// After the last such step.
 pub(crate) static CLOUD_MANAGER_LAST: Row = instruction(
     CLUSTER_UPGRADE,
-    "# Unless this step has done so, upgrade it to its release for {minor} with the tool that installed it. If its vendor has none yet, it may stay at {awaited} until the next upgrade.
+    "# Unless this step has done so, upgrade cloud-controller-manager to its release for {minor} with the tool that installed it. If its vendor has none yet, it may stay at {awaited} until the next upgrade.
 {wait}",
 );
 
 /// The same, if it would be out of policy where it is.
 pub(crate) static CLOUD_MANAGER_OUT: Row = instruction(
     CLUSTER_UPGRADE,
-    "# Unless this step has done so, upgrade it to its release for {minor} with the tool that installed it. If its vendor has none yet, bring it to {awaited}, where it may stay until the next upgrade.
+    "# Unless this step has done so, upgrade cloud-controller-manager to its release for {minor} with the tool that installed it. If its vendor has none yet, bring it to {awaited}, where it may stay until the next upgrade.
 {wait}",
 );
 
@@ -219,8 +219,8 @@ pub(crate) const OTHERS_RUN: &str = "#! Each node's commands first wait until th
 
 pub(crate) const MAY_BE_LOST: &str = "# If this node is permanently lost, skip its commands. Remove its etcd member and Node as your platform describes, join a new node, and print the runbook again.";
 
-pub(crate) const GONE_FOR_GOOD: &str = "#! {if:two-members}etcd has only two members, so the API stops for about a minute whenever one restarts.
-#? **A control plane node is permanently lost.** Remove its etcd member and Node as your platform describes, join a new node, and print the runbook again.{unless:over-three-members| With only two members, each etcd restart loses quorum: the API stops for about a minute.}";
+pub(crate) const GONE_FOR_GOOD: &str = "#! {if:two-members}{if:etcd-pods|etcd has only two members, so}{unless:etcd-pods|With two members of etcd,} the API stops for about a minute whenever one restarts.
+#? **A control plane node is permanently lost.** Remove its etcd member and Node as your platform describes, join a new node, and print the runbook again.{unless:over-three-members| While etcd is left with two members, each restart of one loses quorum: the API stops for about a minute.}";
 
 /// For every step with `ssh`.
 pub(crate) const CTRL_C: &str =
@@ -310,7 +310,6 @@ pub(crate) static CONTROL_PLANE_NODE_BACK: Row = instruction(
 pub(crate) static CONTROL_PLANE_BACK: Row = instruction(
     COMPATIBILITY,
     "# Set each kube-apiserver back to {to} with the tool that installed it, one at a time. Leave etcd as it is.
-# Try this on a copy of the cluster first: Kubernetes documents no downgrade.
 {wait}",
 );
 

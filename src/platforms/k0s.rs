@@ -111,7 +111,7 @@ static DRY_RUN: Row = command(
     UPGRADES,
     "# **Check what k0sctl will change.**
 # In your k0sctl configuration, set `spec.k0s.version` to {a-release}.
-# This upgrades nothing. If it shows other changes, update that configuration first.
+# This upgrades nothing. If it shows other changes than the version, update that configuration first.
 k0sctl apply --config {k0sctl-config} --dry-run",
 )
 .preview();
@@ -124,7 +124,7 @@ pub(crate) static APPLY: Row = command(
 #! - A drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain` (k0sctl 0.27.1 or newer). A drain then fails at such pods, including k0s's metrics-server.
 #! - By default a drain fails after five minutes. After any failed drain, k0sctl stops with an error. Before 0.34, it first upgrades that worker undrained.
 #? **kube-proxy stays behind, and the wait does not end.** Check whether `spec.images.kubeproxy` in the k0s configuration [pins an image](https://docs.k0sproject.io/stable/configuration/#specimages).
-#! Without k0sctl, upgrade manually, one controller at a time and then the workers: drain, `k0s stop`, replace the binary, `k0s start`, uncordon. Run only the `kubectl skew` lines before and after that. Autopilot also works, but always deletes `emptyDir` data and pods without a controller.
+#! Without k0sctl, upgrade manually, one controller at a time and then the workers: drain, `k0s stop`, replace the binary, `k0s start`, uncordon. {if:gate|Run only the `kubectl skew` lines before and after that}{unless:gate|Then run only the wait}. Autopilot also works, but always deletes `emptyDir` data and pods without a controller.
 {gate}
 k0sctl apply --config {k0sctl-config}
 {wait}",

@@ -34,7 +34,7 @@ pub(crate) static NODES: Upgrader = Upgrader {
     ),
     before: &[(
         Topic::Compatibility,
-        "# {unless:patch}Check that each [pinned alias](https://karpenter.sh/docs/tasks/managing-amis/) in Karpenter's node classes names a release that is built for {if:several-hops|every minor version up to }{minor}. Otherwise Karpenter finds no image, and adds no node. When you raise a pin, Karpenter immediately starts to replace the nodes of that class, so do the drain checks below first. The new pin can stay.",
+        "# {unless:keeps-minor}Check that each [pinned alias](https://karpenter.sh/docs/tasks/managing-amis/) in Karpenter's node classes names a release that is built for {if:several-hops|every minor version up to }{minor}. Otherwise Karpenter finds no image, and adds no node. When you raise a pin, Karpenter immediately starts to replace the nodes of that class, so do the drain checks below first. The new pin can stay.",
     )],
     before_back: &[(
         Topic::Own,

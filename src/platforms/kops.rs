@@ -88,7 +88,7 @@ static CLOUD_MANAGER: ChosenManager = ChosenManager {
     remedy: "kOps chooses this image, unless spec.cloudControllerManager.image is set. To run another \
              version, set that field to the image for the minor version of the control plane. kOps then no longer \
              changes it, so raise or remove the field at each upgrade.",
-    before: "# {unless:patch}If `spec.cloudControllerManager.image` is set, kOps keeps that image. Remove the field so that kOps chooses one, or raise it after {if:several-hops|each}{unless:several-hops|the} control plane step.",
+    before: "# {unless:keeps-minor}If `spec.cloudControllerManager.image` is set, kOps keeps that image. Remove the field so that kOps chooses one, or raise it after {if:several-hops|each}{unless:several-hops|the} control plane step.",
     pinned_from: 3,
     if_pinned: "# The image is pinned, so kOps does not change it. Raise `spec.cloudControllerManager.image` with `kops edit cluster`, and apply that with `kops update cluster --yes`.",
 };

@@ -89,6 +89,9 @@ pub(super) const RECONFIGURING: &str =
 const NODE_UPGRADES: &str =
     "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-linux-nodes/";
 
+/// The diff of kubeadm before this minor lacks a manifest.
+pub(crate) const LEFT_OUT_OF_DIFF: (u16, &str) = (38, ", except etcd's");
+
 /// With the version that runs, kubeadm shows only what is not in its configuration. A newer kubeadm, which an interrupted
 /// block leaves behind, would show its own defaults as if they were edits.
 static DIFF: Row = command(
@@ -96,7 +99,7 @@ static DIFF: Row = command(
     RECONFIGURING,
     "# **Save manual edits.**
 # Move each flag or volume on a `-` line below into the `kubeadm-config` ConfigMap, or it is lost.
-#! This diff upgrades nothing, and covers only the manifests{unless:1.38|, except etcd's}.
+#! This diff upgrades nothing, and covers only the manifests{left-out}.
 echo Manifests of {node}
 ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgrade diff v{running} ;; *) echo Not compared: kubeadm is not {from} ;; esac\"",
 )
@@ -108,7 +111,7 @@ static DATA_DIRECTORY: Row = command(
     RECONFIGURING,
     "# **Check etcd's data directory.**
 # `DATA` below must be `etcd.local.dataDir` in `kubeadm-config` (default `/var/lib/etcd`), because kubeadm returns to that directory.
-#! If it differs, as after a restore, **stop** until `dataDir` has the current data on every control plane node.{unless:etcd-pods| An external etcd is not listed.}
+# If it differs, as after a restore, **stop** until `dataDir` has the current data on every control plane node.{unless:etcd-pods| An external etcd is not listed.}
 kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,DATA:.spec.volumes[?(@.name==\"etcd-data\")].hostPath.path'",
 )
 .preview();
@@ -122,34 +125,28 @@ pub(crate) static SWITCH_REPOSITORY: Row = instruction(
 static RESTORE_EDITS: Row =
     instruction(UPGRADES, "# **Restore lost edits** to CoreDNS and kube-proxy.").to(Purpose::Chore);
 
-/// What any kubeadm does to its add-ons, as the end of a list. It is a macro because `concat!` takes no constant.
-/// The Corefile: <https://github.com/kubernetes/kubernetes/blob/master/cmd/kubeadm/app/phases/addons/dns/dns.go>
-/// `proxy.disabled`: <https://github.com/kubernetes/kubernetes/pull/129429>
-macro_rules! add_ons {
-    () => {
-        "#! - The CoreDNS Deployment, such as its memory limit; the Corefile, if close to the default; the `kube-dns` Service.
-#! - The kube-proxy DaemonSet; `server` in the `kube-proxy` ConfigMap.
-#. {if:1.32}{unless:kube-proxy-everywhere}If Cilium or kube-router has replaced kube-proxy, set `proxy.disabled` to `true` in the `kubeadm-config` ConfigMap just before this step. Otherwise kubeadm installs kube-proxy again.{unless:1.33| kubeadm 1.32.0 ignores the setting.}"
-    };
-}
-
+/// It is a macro because `concat!` takes no constant.
 macro_rules! interrupted {
     () => {
         "#? **`kubeadm upgrade` was interrupted.** First repeat it on that node. Pods do not show whether it finished."
     };
 }
 
+pub(crate) const INTERRUPTED: &str = interrupted!();
+
 /// For every `kubeadm upgrade` on a control-plane host, also at the version that it runs already.
+/// The Corefile: <https://github.com/kubernetes/kubernetes/blob/master/cmd/kubeadm/app/phases/addons/dns/dns.go>
+/// `proxy.disabled`: <https://github.com/kubernetes/kubernetes/pull/129429>
 /// The target `corednsdeployment`: <https://github.com/kubernetes/kubernetes/pull/124820>
-static REWRITES_MANIFESTS: Precautions = Precautions {
+pub(crate) static REWRITES_MANIFESTS: Precautions = Precautions {
     warning: concat!(
-        "#! **Save manual edits.**
-#! kubeadm overwrites:
-#! - Static pod manifests and `/var/lib/kubelet/config.yaml`, from its ConfigMaps. Patches are lost unless you add `--patches` to every `kubeadm upgrade`. **If kube-apiserver loses `--encryption-provider-config`, encrypted Secrets become unreadable.**
-",
-        add_ons!(),
-        "
-#! {if:1.31}A `corednsdeployment` patch in `--patches` keeps your Deployment edits.
+        "#! kubeadm overwrites:
+#! - Static pod manifests and `/var/lib/kubelet/config.yaml`, from its ConfigMaps. Patches are lost unless you add `--patches` to every `kubeadm upgrade`.
+#! - The CoreDNS Deployment, such as its memory limit; the Corefile, if close to the default; the `kube-dns` Service.
+#! - The kube-proxy DaemonSet; `server` in the `kube-proxy` ConfigMap.
+#. **If kube-apiserver loses `--encryption-provider-config`, encrypted Secrets become unreadable.**
+#. {if:1.32}{unless:kube-proxy-everywhere}If Cilium, kube-router or another add-on has replaced kubeadm's kube-proxy, set `proxy.disabled` to `true` in the `kubeadm-config` ConfigMap just before this step. Otherwise kubeadm installs kube-proxy again.{unless:1.33| kubeadm 1.32.0 ignores the setting.}
+#! {if:1.31}A `corednsdeployment` patch in `--patches` keeps your edits to the CoreDNS Deployment.
 ",
         interrupted!()
     ),
@@ -196,19 +193,9 @@ pub(crate) const INSTALL_BY_HAND: &str = "# Install kubeadm `{version}` on this 
 
 pub(crate) const UNDER_WAY: &str = "# Repeat `apply`, with the flags of the first one, to finish the upgrade. Do not use `kubeadm upgrade node` here: until an `apply` has ended, it reinstalls the old version.";
 
-pub(crate) const VENDORS_BUILD: &str = concat!(
-    "# These nodes run a vendor's build, so use that vendor's kubeadm and versions: `kubeadm upgrade apply` on one node, also after an interruption, and then `kubeadm upgrade node` on the others.
-# First read `kubeadm upgrade diff`, save manual edits, and pass your patches again.
-#! Both commands overwrite:
-#! - Static pod manifests and the kubelet's configuration.
-",
-    add_ons!(),
-    "
-#! `kubeadm upgrade diff` shows only the manifests.
-# Afterwards, restore lost edits to CoreDNS and kube-proxy.
-",
-    interrupted!()
-);
+/// It needs [`REWRITES_MANIFESTS`].
+pub(crate) const VENDORS_BUILD: &str = "# These nodes run a vendor's build, so use that vendor's kubeadm and versions: `kubeadm upgrade apply` on one node, also after an interruption, and then `kubeadm upgrade node` on the others.
+# First read `kubeadm upgrade diff`, which shows only the manifests, and pass your patches again.";
 
 pub(crate) const WOULD_GO_BACK: &str = "# Set the image in each older manifest in `/etc/kubernetes/manifests`. Do not use `kubeadm upgrade`: it could downgrade the part of the control plane that is newer than {to}.";
 
@@ -289,6 +276,7 @@ pub(crate) static TRY_BACK: Row = command(
     Shell,
     "https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-upgrade/",
     "# **Check that kubeadm accepts the rollback.**
+# Try this on a copy of the cluster first: kubeadm supports no downgrade.
 # Install kubeadm `{version}` on the first control plane node, and run `kubeadm upgrade apply` with `--dry-run`. Downgrade no node while that fails.
 # - It refuses a CoreDNS that is newer than it knows (`CoreDNSUnsupportedPlugins`, `CoreDNSMigration`). If you ignore these two checks, `apply` downgrades the control plane and then fails at CoreDNS.",
 )
@@ -304,12 +292,15 @@ pub(crate) const CRI_SOCKET: (u16, &str) = (
 
 static APPLY_BACK: Row = instruction(
     UPGRADES,
-    "# Try this on a copy of the cluster first: kubeadm supports no downgrade.
-# With kubeadm `{version}`, run `kubeadm upgrade apply` on one control plane node, and then `kubeadm upgrade node` on the others, one at a time. Give both `--etcd-upgrade=false`: etcd stays as it is.
+    "# With kubeadm `{version}`, run `kubeadm upgrade apply` on one control plane node, and then `kubeadm upgrade node` on the others, one at a time. Give both `--etcd-upgrade=false`: etcd stays as it is.
 # Its certificates are then not renewed until the next upgrade, and the API stops when they expire: see `kubeadm certs check-expiration`.
 {wait}",
 )
-.with(&REWRITES_MANIFESTS);
+.with(&Precautions {
+    // It leaves the manifest of etcd alone.
+    previews: &[&DIFF],
+    ..REWRITES_MANIFESTS
+});
 
 pub(crate) static COMPONENT_BACK: Row = instruction(
     "https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/",

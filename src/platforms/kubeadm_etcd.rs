@@ -48,7 +48,7 @@ static BEFORE_ETCD_3_6: Row = command(
     ETCD_3_6.source.url,
     "# **Check etcd's version.**
 # This step installs etcd 3.6 or newer. Unless every member has run 3.5.26 or newer first, removed members can return, and etcd can lose quorum.
-# If a member below is older:",
+# If a member below is older{choice}:",
 )
 .preview();
 
@@ -57,12 +57,14 @@ static BEFORE_ETCD_3_7: Row = command(
     ETCD_3_7.source.url,
     "# **Check etcd's version.**
 # This step installs etcd 3.7, which first needs 3.6.11 or newer on every member. A patch of Kubernetes 1.36 may not bring that.
-# If a member below is older:",
+# If a member below is older{choice}:",
 )
 .preview();
 
+pub(crate) const CHOICE: &str = ", choose one of these";
+
 /// The alternatives for a member that lacks the patch. Only this one ends the risk before the step.
-pub(crate) const PATCH_BEFORE: &str = "# - Patch etcd before this step: set `etcd.local.imageTag` in the `kubeadm-config` ConfigMap to an image of {etcd} or a later patch. Run `kubeadm upgrade apply` for the running patch of {before} on one control plane node, and `kubeadm upgrade node` on the others, one at a time. Then remove the tag. Both commands discard manual edits, so save those first.";
+pub(crate) const PATCH_BEFORE: &str = "# - Patch etcd before this step: set `etcd.local.imageTag` in the `kubeadm-config` ConfigMap to an image of {etcd} or a later patch. Run `kubeadm upgrade apply` for the running patch of {before} on one control plane node, and `kubeadm upgrade node` on the others, one at a time. Then remove the tag. The warnings above hold for both commands.";
 
 pub(crate) const PATCH_BY_TAG: &str = "# - Patch etcd in this step: first set `etcd.local.imageTag` in the `kubeadm-config` ConfigMap to an image of {etcd} or a later patch. A later checkbox removes the tag.
 # - Or leave etcd as it is: add `--etcd-upgrade=false` to every `kubeadm upgrade` below. Its certificates are then not renewed until an upgrade without that flag, and the API stops when they expire: see `kubeadm certs check-expiration`.";

@@ -52,7 +52,7 @@ pub use limits::Limits;
 pub(crate) use limits::{Row as LimitRow, ServerMinors};
 pub(crate) use room::{Room, Takers};
 pub use row::Tested;
-pub(crate) use row::{Check, Purpose, Reach, Row, Topic};
+pub(crate) use row::{Check, Precautions, Purpose, Reach, Row, Topic};
 pub(crate) use spec::{
     Asked, ChosenManager, Habits, KubeProxy, Loss, Offered, PoolLabel, Sign, Spec, Variant, WayBack,
 };

@@ -21,9 +21,9 @@ pub(crate) static SPEC: Spec = Spec {
     control_plane: &UPGRADE,
     upgraders: &[&MACHINE_CONFIG_POOLS, &WINDOWS_OPERATOR],
     before: &[
-        (Topic::Compatibility, "# {unless:patch}If `oc adm upgrade` shows `Upgradeable=False`, do what its message says, except for old kubelets, which the steps fix. A missing administrator acknowledgement also blocks a minor update."),
+        (Topic::Compatibility, "# {unless:keeps-minor}If `oc adm upgrade` shows `Upgradeable=False`, do what its message says, except for old kubelets, which the steps fix. A missing administrator acknowledgement also blocks a minor update."),
         (Topic::Own, "# **Check that no machine config pool is paused**, except one that a step below resumes. If changes are pending, resuming a pool immediately {restarts} its nodes. No step pauses a pool, so each restarts all nodes.
-# {unless:patch}For a Control Plane Only update between two even releases, keep the worker pools paused until the second release instead. Until then skip their steps, and wait only for `control-plane`."),
+# {unless:keeps-minor}For a Control Plane Only update between two even releases, keep the worker pools paused until the second release instead. Until then skip their steps, and wait only for `control-plane`."),
     ],
     picks_image: true,
     way_back: Some(WayBack {
@@ -103,7 +103,7 @@ static WINDOWS_OPERATOR: Upgrader = Upgrader {
     ),
     before: &[(
         Topic::Compatibility,
-        "# {unless:patch}Before each control plane step, the Windows Machine Config Operator must be updated for the cluster's release: it skips no minor version. A Control Plane Only update instead begins by [uninstalling it](https://docs.okd.io/latest/windows_containers/windows-node-upgrades.html), but not its namespace.",
+        "# {unless:keeps-minor}Before each control plane step, the Windows Machine Config Operator must be updated for the cluster's release: it skips no minor version. A Control Plane Only update instead begins by [uninstalling it](https://docs.okd.io/latest/windows_containers/windows-node-upgrades.html), but not its namespace.",
     )],
     ..BY_HAND
 };

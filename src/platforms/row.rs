@@ -8,7 +8,7 @@
 //! | `#` | an instruction; a first line that begins in bold is the title of the checkbox |
 //! | `#!` | a warning, which a runbook has only where it first applies |
 //! | `#.` | a warning that each step has once |
-//! | `#?` | recovery, which goes below the commands and begins with the symptom in bold |
+//! | `#?` | recovery, which begins with the symptom in bold; all steps share it, so it names no version |
 //!
 //! | Word | Value |
 //! | --- | --- |

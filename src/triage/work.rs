@@ -1,8 +1,10 @@
 //! The part of a plan that is about one pool, and the commands that `y` copies.
 
+use std::collections::BTreeSet;
+
 use super::state::State;
 use super::tables::{Pool, Tables};
-use crate::advice::{Part, PoolMove, Subject, Task};
+use crate::advice::{Part, PoolMove, StepAdvice, Subject, Task};
 use crate::inventory::component::Component;
 use crate::plan::steps::{Step, StepKind};
 use crate::report::{Assumed, Judgement};
@@ -14,8 +16,8 @@ pub(super) struct Work<'a> {
     pub(super) step: &'a Step,
     pub(super) moves: Option<&'a PoolMove>,
     pub(super) tasks: Vec<&'a Task>,
-    /// Whether an earlier task of the step has notes and is left out. A warning stands only at the first pool.
-    pub(super) lacks_notes: bool,
+    /// The warnings of these tasks that a runbook has only at another pool or step.
+    pub(super) notes: Option<Part>,
 }
 
 impl<'a> Work<'a> {
@@ -26,7 +28,7 @@ impl<'a> Work<'a> {
             step,
             moves: None,
             tasks: advice.iter().flat_map(|advice| advice.tasks()).collect(),
-            lacks_notes: false,
+            notes: None,
         }
     }
 
@@ -35,18 +37,17 @@ impl<'a> Work<'a> {
         let mut work = Self::whole(report, step);
         // A DaemonSet or a control plane is upgraded for all pools at once, and a task without nodes is for all of them.
         if step.kind == StepKind::Kubelets {
-            let is_own = |task: &Task| task.is_for(pool);
-            let earlier = work
-                .tasks
-                .iter()
-                .rev()
-                .skip_while(|task| is_own(task) != Some(true));
-            let mut left_out = earlier
-                .filter(|task| is_own(task) == Some(false))
-                .flat_map(|task| task.parts());
-            work.lacks_notes = left_out.any(|part| matches!(part, Part::Instruction(_)));
-            work.tasks.retain(|task| is_own(task) != Some(false));
+            work.tasks.retain(|task| task.is_for(pool) != Some(false));
         }
+        let mut shown: BTreeSet<&String> = BTreeSet::new();
+        for (_, part) in work.parts() {
+            if let Part::Instruction(lines) = part {
+                shown.extend(lines);
+            }
+        }
+        let notes = work.tasks.iter().flat_map(|task| &task.said_earlier);
+        let notes: Vec<String> = notes.filter(|line| shown.insert(line)).cloned().collect();
+        work.notes = (!notes.is_empty()).then_some(Part::Instruction(notes));
         let advice = report.advice().step(step.number);
         work.moves = advice.and_then(|advice| advice.pools().iter().find(|moves| moves.name() == pool));
         work
@@ -57,6 +58,13 @@ impl<'a> Work<'a> {
         self.tasks
             .iter()
             .flat_map(|&task| task.parts().iter().map(move |part| (task, part)))
+    }
+
+    /// What to do if one of its tasks fails.
+    pub(super) fn recovery(&self) -> impl Iterator<Item = &'a String> {
+        let advice = self.report.advice().step(self.step.number);
+        let all = advice.into_iter().flat_map(StepAdvice::recovery);
+        all.filter(|line| self.tasks.iter().any(|task| task.recovery.contains(line)))
     }
 
     pub(super) fn blocks(&self) -> Vec<(&'a Task, &'a str)> {

@@ -362,7 +362,7 @@ fn if_stopped(steps: &[StepAdvice]) -> String {
     let has_recovery = steps.iter().any(|step| !step.recovery().is_empty());
     let read = has_recovery.then(|| format!("read \"{}\" and ", steps::RECOVERY));
     let read = read.unwrap_or_default();
-    format!("If a command stops, {read}fix the cause. Then print what is left:")
+    format!("If a command stops or hangs, {read}fix the cause. Then print what is left:")
 }
 
 /// The nodes that the plan leaves older. The reader decides about them before the first step.
@@ -376,6 +376,8 @@ fn older_nodes(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::R
     let runs = format!("{may}still run older, supported versions");
     let proxies = if advice.older_proxies {
         " or their kube-proxies"
+    } else if advice.older_workload {
+        " and kube-proxy"
     } else {
         ""
     };

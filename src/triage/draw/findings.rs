@@ -98,18 +98,15 @@ pub(super) fn work(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: &mut
 /// The commands and instructions of a step. The first command is moved before its notes, which would push it off the
 /// screen, unless it only waits for what they ask for.
 pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: &mut Writer) {
-    let mut parts: Vec<_> = work.parts().collect();
+    let earlier = work.tasks.first().copied().zip(work.notes.as_ref());
+    let mut parts: Vec<_> = earlier.into_iter().chain(work.parts()).collect();
     let first = parts.iter().position(|(_, part)| matches!(part, Part::Block(_)));
     let notes =
         first.filter(|first| matches!(parts[*first].1, Part::Block(block) if !work::only_waits(block)));
     if let Some(notes) = notes {
         parts[..=notes].rotate_right(1);
     }
-    let see = if work.lacks_notes {
-        Some("see the notes in pane 3")
-    } else {
-        (notes > Some(0)).then_some("see note")
-    };
+    let see = (notes > Some(0)).then_some("see note");
     let is_offered = is_copied && view.state.copies == 0 && work.out_of_turn().is_none();
     let (all, mut number) = (work.blocks().len(), 0);
     for (task, part) in parts {
@@ -145,8 +142,7 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
             page.command(block);
         }
     }
-    let advice = work.report.advice().step(work.step.number);
-    for line in advice.iter().flat_map(|it| it.recovery()) {
+    for line in work.recovery() {
         note("if", line, page);
     }
 }

@@ -9,10 +9,11 @@ use super::clusters::{NODE_GROUP, Node, PROGRAMS, all_runbooks, cluster, node, o
 fn run(block: &str, variables: &[(String, String)], failing: usize) -> (Vec<String>, bool) {
     let folder = tempfile::tempdir().unwrap();
     let record = format!(
-        "call() {{ printf '[%s]' \"$@\" >>calls; echo >>calls; n=0; while read -r _; do n=$((n + 1)); done <calls; [ $n != {failing} ]; }}\n"
+        "call() {{ printf '[%s]' \"$@\" >>calls; echo >>calls; n=0; while read -r _; do n=$((n + 1)); done <calls; [ $n != {failing} ] && echo output; }}\n"
     );
     let programs = PROGRAMS
         .iter()
+        .filter(|name| **name != "grep")
         .chain(&["ssh"])
         // sh takes no dash in the name of a function.
         .map(|name| format!("alias {name}='call {name}'\n"))
@@ -21,7 +22,8 @@ fn run(block: &str, variables: &[(String, String)], failing: usize) -> (Vec<Stri
     let mut shell = Command::new("/bin/sh");
     shell
         .arg("-c")
-        .arg(record + &programs + block)
+        // Like the real one, `grep` fails after a command that printed nothing.
+        .arg(record + &programs + "grep() { read -r _; }\n" + block)
         .current_dir(&folder);
     let ran = shell
         .env_clear()

@@ -447,6 +447,7 @@ pub(crate) const PROGRAMS: &[&str] = &[
     "scw",
     "sed",
     "ansible-playbook",
+    "grep",
 ];
 
 /// The runbooks of every platform for one minor, for three, for a patch of either kind, and for a rollback, each with a name.

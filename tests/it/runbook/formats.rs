@@ -98,7 +98,7 @@ fn each_item_before_the_steps_is_an_instruction() {
         openings.extend(lists.flat_map(|list| list.split("- [ ] ").skip(1)));
     }
     assert!(openings.len() > 30);
-    let instruction = Regex::new(r"^\*\*(Check|Back up|If|Keep|Open|Pause|Set) ").unwrap();
+    let instruction = Regex::new(r"^\*\*(Check|Back up|If|Keep|Open|Pause|Set|Try) ").unwrap();
     // What was observed.
     let statement = Regex::new(r"^(Not assessed|Drains not checked|K0s controllers|\*\*Risk)").unwrap();
     openings.retain(|it| !instruction.is_match(it) && !statement.is_match(it));

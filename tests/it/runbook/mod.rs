@@ -48,5 +48,6 @@ mod unseen_hosts;
 mod vendors;
 mod verify;
 mod waits;
+mod warnings;
 mod windows;
 mod world;

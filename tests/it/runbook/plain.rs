@@ -92,13 +92,16 @@ fn a_heading_names_what_changes() {
 }
 
 #[test]
-fn the_head_blames_kube_proxy_only_if_a_node_is_older_by_that_alone() {
+fn the_head_names_kube_proxy_where_it_stays_older_by_itself() {
     let proxies = "or their kube-proxies";
     of("eks")
         .runbook("-t 1.35")
-        .has("all 2 nodes still run older")
+        .has("all 2 nodes and kube-proxy still run older")
         .lacks(proxies);
     of("kubeadm").runbook("-t 1.34.9").lacks(proxies);
+    for platform in ["kubeadm", "gke", "gardener"] {
+        of(platform).runbook("-t 1.35").lacks("and kube-proxy still");
+    }
     let auto = of("eks-auto").proxied("registry.example/eks/kube-proxy:v1.34.0");
     auto.runbook("-t 1.35").has(proxies);
 }

@@ -254,9 +254,9 @@ fn a_checkbox_is_one_pool_or_one_control_plane_node() {
     assert_eq!(
         titles(page.step(1)),
         [
-            "Check etcd's version",
             "Save manual edits",
             "Check etcd's data directory",
+            "Check etcd's version",
             "Switch to the Kubernetes 1.35 package repository",
             "Node cp-1",
             "Node cp-2",

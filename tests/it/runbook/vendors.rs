@@ -230,7 +230,11 @@ fn every_runbook_names_its_shell_and_the_tools_that_may_own_the_versions() {
         page.has_in_order(&[
             "bash or zsh",
             "(Terraform, ",
-            "run only the `kubectl skew` lines before and after each change",
+            if page.0.contains("--fail-on-skip") {
+                "run only the `kubectl skew` lines before and after each change"
+            } else {
+                "run only the `kubectl skew wait` lines"
+            },
             "## Step",
         ]);
         assert_eq!(

@@ -68,7 +68,7 @@ fn a_step_that_moves_under_the_cursor_begins_with_its_check() {
         copied(press(&mut app, &["y", "y"]));
         changed(&mut app, kubeadm(&[NEW, NEW]));
         y_is_refused(&mut app);
-        for part in ["etcd", "kubeadm upgrade diff"] {
+        for part in ["kubeadm upgrade diff", "etcd"] {
             let command = copied(press(&mut app, &["y"]));
             assert!(command.contains(part) && !command.contains("--yes"), "{command}");
         }

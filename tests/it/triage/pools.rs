@@ -260,25 +260,53 @@ fn the_footer_has_the_keys_of_the_pane() {
 }
 
 #[test]
-fn only_a_later_pool_points_to_the_notes_of_its_step() {
+fn each_pool_shows_all_its_notes_once_in_each_step() {
     let workers =
         ["db", "gpu"].map(|pool| node(pool, OLD).label(&format!("node-role.kubernetes.io/{pool}"), ""));
-    for (keys, title, is_later) in [
-        (&["i"][..], "pool db ·", false),
-        (&["Down", "i"], "pool gpu ·", true),
-        (&["3", "Down", "i"], "step 1 ·", false),
+    for (keys, title, steps) in [
+        (&["i"][..], "pool db ·", 2),
+        (&["Down", "i"], "pool gpu ·", 2),
+        (&["3", "Down", "i"], "step 1 ·", 1),
     ] {
         let screen = seen(&mut at(keys, kubeadm(&workers), &[]), (120, 200));
         line(&screen, title);
-        let hint = if is_later {
-            "; see the notes in pane 3"
-        } else {
-            "; see note"
-        };
-        assert!(line(&screen, "y copies it").ends_with(hint), "{screen}");
+        assert!(line(&screen, "y copies it").ends_with("; see note"), "{screen}");
         assert_eq!(
-            screen.contains("/var/lib/kubelet/config.yaml"),
-            !is_later,
+            screen.matches("/var/lib/kubelet/config.yaml").count(),
+            steps,
+            "{screen}"
+        );
+    }
+}
+
+#[test]
+fn a_pool_shows_only_its_own_recovery() {
+    let (old, compute_type) = ("v1.31.1-eks-1", "eks.amazonaws.com/compute-type");
+    let items = [
+        node("group-1", "v1.34.1-eks-1").eks_pool("web"),
+        kube_proxy_image("group-1", "registry.example/eks/kube-proxy:v1.34.0"),
+        node("spot-1", old).label("karpenter.sh/nodepool", "spot"),
+        node("fargate-ip-1", old)
+            .label(compute_type, "fargate")
+            .label("eks.amazonaws.com/fargate-profile", "jobs"),
+    ];
+    for (pool, has_recovery) in [("spot", true), ("jobs", false)] {
+        let mut app = open(
+            of_dump(format!(
+                "{}\n{{\"serverVersion\":{{\"gitVersion\":\"v1.34.1-eks-1\"}}}}",
+                list(&items)
+            )),
+            Some("1.35"),
+            SMALL,
+        );
+        press(&mut app, &["/"]);
+        types(&mut app, pool);
+        press(&mut app, &["Enter", "i"]);
+        let screen = seen(&mut app, (120, 200));
+        line(&screen, "step 1");
+        assert_eq!(
+            screen.contains("Karpenter's nodes stay"),
+            has_recovery,
             "{screen}"
         );
     }

@@ -99,7 +99,7 @@ fn a_what_if_does_not_unblock_the_control_plane() {
         let mut app = open(kubeadm(&[node("w-1", "v1.31.4")]), Some("1.35"), SIZE);
         press(&mut app, &[&["w", "Enter"], *place].concat());
         y_stops(WHAT_IF, &mut app);
-        y_copies("etcd", &mut app);
+        y_copies("kubeadm upgrade diff", &mut app);
         press(&mut app, &["u"]);
         y_copies("kubectl skew wait nodes=1.34", &mut app);
     }

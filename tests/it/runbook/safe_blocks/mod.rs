@@ -16,12 +16,7 @@ const BACKUP: &str = "Back up etcd";
 const PRECAUTIONS: [(&str, &[&str]); 10] = [
     (
         "sudo kubeadm upgrade apply",
-        &[
-            BACKUP,
-            "Static pod manifests and",
-            "--encryption-provider-config",
-            "has run 3.5.26",
-        ],
+        &[BACKUP, "Static pod manifests and", "has run 3.5.26"],
     ),
     ("talosctl --nodes", &[BACKUP, "reapplies all bootstrap"]),
     (
@@ -70,6 +65,16 @@ fn check_precautions(page: &Page) {
         );
         if page.0.contains(command) {
             page.has_in_order(&[command, "## If a step fails", symptom]);
+        }
+    }
+    for step in page.steps() {
+        if let Some((above, _)) = step.0.split_once("sudo kubeadm upgrade apply") {
+            assert_eq!(
+                above.matches("--encryption-provider-config").count(),
+                1,
+                "{}",
+                page.0
+            );
         }
     }
     if let Some((above, _)) = page.0.split_once("sudo kubeadm upgrade node") {
