@@ -16,7 +16,7 @@ fn every_package_has_its_notices_also_those_in_subfolders() {
         ("libmimalloc-sys", "Microsoft Corporation"),
         ("mimalloc", "Microsoft Corporation"),
         ("regex-syntax", "Unicode, Inc."),
-        ("ring", "fiat-crypto authors"),
+        ("aws-lc-sys", "fiat-crypto authors"),
         ("tracing-core", "Mathijs van de Nes"),
     ] {
         let package = packages.iter().find(|it| it.name == name).expect(name);

@@ -83,7 +83,6 @@ impl Authority {
     }
 }
 
-#[expect(deprecated, reason = "the product uses ring too")]
 pub(crate) fn crypto_provider() -> std::sync::Arc<rustls::crypto::CryptoProvider> {
-    rustls::crypto::ring::default_provider().into()
+    rustls::crypto::aws_lc_rs::default_provider().into()
 }

@@ -434,7 +434,7 @@ mod tests {
             ),
             (
                 tls(rustls::Error::AlertReceived(AlertDescription::HandshakeFailure)),
-                "P-521",
+                "no key, cipher or key exchange",
             ),
             (
                 tls(rustls::Error::AlertReceived(

@@ -196,7 +196,7 @@ fn html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
                 meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'";
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 title { "kubectl skew: " (summary) }
-                style { (maud::PreEscaped(CSS)) }
+                style { (maud::Html::from_already_escaped_const(CSS)) }
             }
             body { main {
                 h1 { (summary) }

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
-use maud::{DOCTYPE, Markup, PreEscaped, html};
+use maud::{DOCTYPE, Html, html};
 use sha2::{Digest as _, Sha256};
 
 use super::style;
@@ -52,7 +52,7 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="generator" content=(concat!(env!("CARGO_PKG_NAME"), " ", env!("CARGO_PKG_VERSION")));
                 title { (visible(&headline)) " · " (visible(&cluster[0])) }
-                style { (PreEscaped(&stylesheet)) }
+                style { (Html::from_already_escaped(stylesheet)) }
             }
             body {
                 main {
@@ -70,7 +70,7 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
                     @for next in sentences::next(report, false) { p class="faint" { (next) } }
                 }
                 @if shown.count > 0 {
-                    script { (PreEscaped(SCRIPT)) }
+                    script { (Html::from_already_escaped_const(SCRIPT)) }
                 }
             }
         }
@@ -79,15 +79,19 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
     let columns = Column::of_nodes(report);
     let mut groups = shown.groups.iter();
     let mut steps = sections.iter().flat_map(|it| &it.steps);
-    for text in page.0.split(tables::ROWS) {
+    for text in page.into_string().split(tables::ROWS) {
         let mut pieces = text.split(STEP);
         out.write_all(pieces.next().unwrap_or_default().as_bytes())?;
         for (piece, own) in pieces.zip(&mut steps) {
-            write!(out, "{}{piece}", step(own).0)?;
+            write!(out, "{}{piece}", step(own).into_string())?;
         }
         writeln!(out)?;
         for node in groups.next().into_iter().flat_map(|group| &group.rows) {
-            out.write_all(tables::node(node, report, &columns, shown.unpooled).0.as_bytes())?;
+            out.write_all(
+                tables::node(node, report, &columns, shown.unpooled)
+                    .into_string()
+                    .as_bytes(),
+            )?;
         }
     }
     Ok(())
@@ -108,11 +112,11 @@ const fn class(paint: Paint) -> &'static str {
     }
 }
 
-fn link_to(title: &str) -> Markup {
+fn link_to(title: &str) -> Html {
     html! { a href={ "#" (anchor(title)) } { (title) } }
 }
 
-fn section(section: &Section<'_>, has_checklist: bool) -> Markup {
+fn section(section: &Section<'_>, has_checklist: bool) -> Html {
     html! {
         h2 id=(anchor(section.title)) { (section.title) }
         @if !section.summary.is_empty() {
@@ -141,14 +145,14 @@ fn section(section: &Section<'_>, has_checklist: bool) -> Markup {
         @if !section.steps.is_empty() && has_checklist {
             p { "Before the first step, go through " (link_to(sections::BEFORE)) "." }
         }
-        @if !section.steps.is_empty() { ol class="steps" { @for _ in &section.steps { (PreEscaped(STEP)) "\n" } } }
+        @if !section.steps.is_empty() { ol class="steps" { @for _ in &section.steps { (Html::from_already_escaped_const(STEP)) "\n" } } }
         @for note in &section.notes {
             p class=[(note.paint == Some(Paint::Bad)).then_some("note behind")] { (visible(&note.text)) }
         }
     }
 }
 
-fn step(step: &PlanStep<'_>) -> Markup {
+fn step(step: &PlanStep<'_>) -> Html {
     html! {
         li value=(step.numbers) {
             @for line in &step.lines {
@@ -163,7 +167,7 @@ fn step(step: &PlanStep<'_>) -> Markup {
 }
 
 /// Labelled facts are a list of definitions. The parts of the runbook are headings, paragraphs and blocks.
-fn facts(facts: &[Fact<'_>]) -> Markup {
+fn facts(facts: &[Fact<'_>]) -> Html {
     let is_labelled = |fact: &Fact<'_>| {
         !matches!(
             fact,
@@ -182,7 +186,7 @@ fn facts(facts: &[Fact<'_>]) -> Markup {
 }
 
 /// The label of a fact, and its content.
-fn fact(fact: &Fact<'_>) -> (&'static str, Markup) {
+fn fact(fact: &Fact<'_>) -> (&'static str, Html) {
     match fact {
         Fact::Text(label, text) => (label, html! { (visible(text)) }),
         Fact::Subject(label, name) => (
@@ -207,7 +211,7 @@ fn fact(fact: &Fact<'_>) -> (&'static str, Markup) {
     }
 }
 
-fn instruction(text: &str) -> Markup {
+fn instruction(text: &str) -> Html {
     html! {
         @for span in markup::spans(text) {
             @match span {
@@ -221,7 +225,7 @@ fn instruction(text: &str) -> Markup {
 }
 
 /// All names: the first ones visible, the others folded.
-fn names(names: &[String]) -> Markup {
+fn names(names: &[String]) -> Html {
     let (first, rest) = names.split_at(sentences::named(names.len(), NAMES));
     html! {
         (visible(&first.join(", ")))
@@ -232,7 +236,7 @@ fn names(names: &[String]) -> Markup {
 }
 
 /// An address, as a link if it is a URL.
-fn link(address: &str) -> Markup {
+fn link(address: &str) -> Html {
     let shown = visible(address);
     html! {
         @if address.starts_with("https://") { a href=(shown) rel="noreferrer noopener" { (shown) } } @else { (shown) }

@@ -1,6 +1,6 @@
 //! The tables of the page: the pools, the folded nodes, and the control plane with a row for each instance.
 
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 
 use crate::render::columns::{self, Column, Value};
 use crate::render::escape::visible;
@@ -28,12 +28,12 @@ pub(super) fn anchor(title: &str) -> String {
     format!("to-{}", title.to_lowercase().replace(' ', "-"))
 }
 
-fn head(headings: &[String]) -> Markup {
+fn head(headings: &[String]) -> Html {
     html! { thead { tr { @for heading in headings { th scope="col" { (heading) } } } } }
 }
 
 /// A row whose first value names it.
-fn row<'a>(kind: Option<&str>, mut values: impl Iterator<Item = Value<'a>>) -> Markup {
+fn row<'a>(kind: Option<&str>, mut values: impl Iterator<Item = Value<'a>>) -> Html {
     html! {
         tr data-row=[kind] {
             th scope="row" { @if let Some(first) = values.next() { (text(&first)) } }
@@ -59,7 +59,7 @@ fn text(value: &Value<'_>) -> String {
     }
 }
 
-pub(super) fn pools(report: &Judgement, shown: &Shown<'_>) -> Markup {
+pub(super) fn pools(report: &Judgement, shown: &Shown<'_>) -> Html {
     let pools = columns::pools(report, shown);
     let columns = Column::of_pools(report);
     let [(id, headings), ..] = headings(report);
@@ -81,7 +81,7 @@ pub(super) fn pools(report: &Judgement, shown: &Shown<'_>) -> Markup {
     }
 }
 
-pub(super) fn nodes(report: &Judgement, shown: &Shown<'_>) -> Markup {
+pub(super) fn nodes(report: &Judgement, shown: &Shown<'_>) -> Html {
     let count = shown
         .partial()
         .unwrap_or_else(|| sentences::count(shown.total, "node"));
@@ -103,7 +103,7 @@ pub(super) fn nodes(report: &Judgement, shown: &Shown<'_>) -> Markup {
                         @if let Some(heading) = &group.heading {
                             tbody class="group" { tr { th scope="rowgroup" colspan=(columns.len()) { (visible(heading)) } } }
                         }
-                        tbody { (PreEscaped(ROWS)) }
+                        tbody { (Html::from_already_escaped_const(ROWS)) }
                     }
                 }
             }
@@ -111,7 +111,7 @@ pub(super) fn nodes(report: &Judgement, shown: &Shown<'_>) -> Markup {
     }
 }
 
-pub(super) fn node(node: &NodeRow, report: &Judgement, columns: &[Column], unpooled: &str) -> Markup {
+pub(super) fn node(node: &NodeRow, report: &Judgement, columns: &[Column], unpooled: &str) -> Html {
     let kind = if node.is_problem { "problem" } else { "fine" };
     row(
         Some(kind),
@@ -121,7 +121,7 @@ pub(super) fn node(node: &NodeRow, report: &Judgement, columns: &[Column], unpoo
     )
 }
 
-pub(super) fn control_plane(report: &Judgement) -> Markup {
+pub(super) fn control_plane(report: &Judgement) -> Html {
     let instances = &report.control_plane.instances;
     let [.., (id, headings)] = headings(report);
     html! {

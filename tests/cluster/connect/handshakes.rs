@@ -165,7 +165,7 @@ fn what_kubectl_takes_and_we_do_not_goes_through_kubectl_proxy() {
     let told = servers
         .told
         .iter()
-        .find(|told| told.name == "a server key of ECDSA P-521")
+        .find(|told| told.name == "a cipher of CBC")
         .unwrap();
     let folder = tempfile::tempdir().unwrap();
     let setup = setup(told, folder.path());

@@ -384,6 +384,15 @@ func protocols() []kind {
 			made.config.CipherSuites = []uint16{tls.TLS_RSA_WITH_AES_128_GCM_SHA256}
 			return made
 		}},
+		speaking("an exchange of keys by X25519MLKEM768 and no other", func(config *tls.Config) {
+			config.CurvePreferences = []tls.CurveID{tls.X25519MLKEM768}
+		}),
+		speaking("an exchange of keys by X25519 and no other", func(config *tls.Config) {
+			config.CurvePreferences = []tls.CurveID{tls.X25519}
+		}),
+		speaking("an exchange of keys by P-256 and no other", func(config *tls.Config) {
+			config.CurvePreferences = []tls.CurveID{tls.CurveP256}
+		}),
 		speaking("an exchange of keys by P-521", func(config *tls.Config) {
 			config.CurvePreferences = []tls.CurveID{tls.CurveP521}
 		}),

@@ -1,5 +1,5 @@
-//! Tests of certificates, keys, authorities and tokens that change while the server runs. As in a projected volume, a
-//! link to a directory is replaced.
+//! Tests of certificates, keys, authorities and tokens that change while the server runs, and of its key exchange.
+//! As in a projected volume, a link to a directory is replaced.
 
 use std::io::Write as _;
 use std::net::TcpStream;
@@ -8,9 +8,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rcgen::{BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair};
+use rustls::client::WantsClientCert;
+use rustls::crypto::CryptoProvider;
+use rustls::crypto::aws_lc_rs::kx_group::{X25519, X25519MLKEM768};
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
-use rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
+use rustls::{ClientConfig, ClientConnection, ConfigBuilder, RootCertStore, StreamOwned};
 
 use crate::support::certificates::crypto_provider;
 use crate::support::gate::{Answer, Request, Server, connect, wait_until};
@@ -87,16 +90,23 @@ impl Volume {
     }
 }
 
-/// The status for a client that trusts this authority and has this certificate; `None` if the handshake fails.
-fn status(server: &Server, authority: &Authority, shown: Option<&(String, String)>) -> Option<u16> {
+fn trusting(
+    authority: &Authority,
+    provider: Arc<CryptoProvider>,
+) -> ConfigBuilder<ClientConfig, WantsClientCert> {
     let mut roots = RootCertStore::empty();
     roots
         .add(CertificateDer::from_pem_slice(authority.pem.as_bytes()).unwrap())
         .unwrap();
-    let config = ClientConfig::builder_with_provider(crypto_provider())
+    ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
         .unwrap()
-        .with_root_certificates(roots);
+        .with_root_certificates(roots)
+}
+
+/// The status for a client that trusts this authority and has this certificate; `None` if the handshake fails.
+fn status(server: &Server, authority: &Authority, shown: Option<&(String, String)>) -> Option<u16> {
+    let config = trusting(authority, crypto_provider());
     let config = match shown {
         Some((chain, key)) => config
             .with_client_auth_cert(
@@ -116,6 +126,28 @@ fn status(server: &Server, authority: &Authority, shown: Option<&(String, String
     let mut first = [0; 1];
     std::io::Read::read_exact(&mut stream, &mut first).ok()?;
     Some(Answer::read(&mut std::io::Read::chain(&first[..], &mut stream)).status)
+}
+
+#[test]
+fn the_key_exchange_is_post_quantum_unless_the_caller_lacks_that() {
+    let authority = Authority::new("own");
+    let (chain, key) = authority.sign(ExtendedKeyUsagePurpose::ServerAuth);
+    let volume = Volume::new(&[("tls.crt", &chain), ("tls.key", &key)]);
+    let server = Server::start(&[
+        &volume.flag("tls-cert-file", "tls.crt"),
+        &volume.flag("tls-key-file", "tls.key"),
+    ]);
+    for kx_groups in [vec![X25519MLKEM768, X25519], vec![X25519MLKEM768], vec![X25519]] {
+        let wanted = kx_groups[0].name();
+        let provider = CryptoProvider {
+            kx_groups,
+            ..Arc::unwrap_or_clone(crypto_provider())
+        };
+        let config = trusting(&authority, provider.into()).with_no_client_auth();
+        let mut session = ClientConnection::new(Arc::new(config), "localhost".try_into().unwrap()).unwrap();
+        session.complete_io(&mut connect(server.gate)).unwrap();
+        assert_eq!(session.negotiated_key_exchange_group().unwrap().name(), wanted);
+    }
 }
 
 fn is_failing(server: &Server, file: &str) -> bool {

@@ -25,7 +25,7 @@ use x509_cert::serial_number::SerialNumber;
 use x509_cert::time::Time;
 use x509_cert::{SubjectPublicKeyInfo, Version};
 
-use super::error::{CertificateError, ECDSA_SHA_512};
+use super::error::CertificateError;
 
 /// A certificate, and its permitted uses.
 #[derive(Debug)]
@@ -34,7 +34,7 @@ pub(crate) struct Certificate {
     pub(super) issuer: Vec<u8>,
     pub(super) subject: Vec<u8>,
     pub(super) public_key: Vec<u8>,
-    /// The type of its key, and its signature algorithm, if ring does not support them.
+    /// The type of its key, and its signature algorithm, if rustls does not support them.
     pub(super) unsupported_key: Option<&'static str>,
     pub(super) unsupported_signature: Option<&'static str>,
     pub(super) alternative_names: Vec<GeneralName>,
@@ -265,7 +265,6 @@ fn seconds(time: Time) -> u64 {
 fn unsupported_signature(algorithm: ObjectIdentifier) -> Option<&'static str> {
     const ECDSA_SHA_1: ObjectIdentifier = ObjectIdentifier::new_unwrap("1.2.840.10045.4.1");
     match algorithm {
-        rfc5912::ECDSA_WITH_SHA_512 => Some(ECDSA_SHA_512),
         rfc5912::SHA_1_WITH_RSA_ENCRYPTION | ECDSA_SHA_1 => Some("SHA-1"),
         rfc5912::MD_5_WITH_RSA_ENCRYPTION => Some("MD5"),
         _ => None,
@@ -435,7 +434,7 @@ fn bases(constraints: &NameConstraints) -> impl Iterator<Item = &GeneralName> {
         .map(|subtree| &subtree.base)
 }
 
-/// The type of a key that Go supports and ring does not; an error for a key that Go cannot parse.
+/// The type of a key that Go supports and rustls does not; an error for a key that Go cannot parse.
 pub(super) fn check(key: &SubjectPublicKeyInfo) -> Result<Option<&'static str>, CertificateError> {
     let unreadable = || CertificateError::malformed("an invalid public key");
     let bytes = key.subject_public_key.as_bytes().ok_or_else(unreadable)?;
@@ -458,7 +457,7 @@ pub(super) fn check(key: &SubjectPublicKeyInfo) -> Result<Option<&'static str>, 
                 Some(SECP_224_R_1) => (28, Some("ECDSA P-224")),
                 Some(SECP_256_R_1) => (32, None),
                 Some(SECP_384_R_1) => (48, None),
-                Some(SECP_521_R_1) => (66, Some("ECDSA P-521")),
+                Some(SECP_521_R_1) => (66, None),
                 _ => {
                     return Err(CertificateError::malformed("a key on an unknown curve"));
                 }

@@ -31,7 +31,7 @@ pub enum TlsError {
     /// The key is not PEM, or it is encrypted.
     #[error("the client key holds no PEM private key, or an encrypted one")]
     NoKey,
-    /// ring does not support this type of key.
+    /// AWS-LC does not support this type of key.
     #[error("the client key is of a kind that this program cannot use, although kubectl may: {0}")]
     KeyKind(&'static str),
     /// The key belongs to another certificate.
@@ -43,7 +43,7 @@ impl TlsError {
     pub(crate) fn hint(&self) -> &'static str {
         match self {
             Self::KeyKind(_) => {
-                "run \"kubectl proxy{flags}\" beside it and give --server http://127.0.0.1:8001, or use a key of ECDSA P-256 or P-384, \
+                "run \"kubectl proxy{flags}\" beside it and give --server http://127.0.0.1:8001, or use a key of ECDSA P-256, P-384 or P-521, \
                  Ed25519, or RSA from 2048 bits on"
             }
             Self::NoSystemAuthority(_) => "give the CA with --certificate-authority FILE",
@@ -77,7 +77,7 @@ pub enum HandshakeError {
     OldProtocol,
     /// No cipher or key type that both sides support.
     #[error(
-        "the server has no key, cipher or key exchange that this program supports (its key may be ECDSA P-521); kubectl may support it"
+        "the server has no key, cipher or key exchange that this program supports; kubectl may support it"
     )]
     NothingInCommon,
     /// The server rejects the client's certificate, or requires one.
@@ -166,7 +166,7 @@ impl HandshakeError {
             Self::OldProtocol => "enable TLS 1.2 or 1.3 on the server",
             Self::NothingInCommon => {
                 "where kubectl works, run \"kubectl proxy{flags}\" beside it and give --server http://127.0.0.1:8001; else give the server a \
-                 key of ECDSA P-256 or P-384, Ed25519 or RSA, and TLS 1.2 with ECDHE or 1.3"
+                 key of ECDSA P-256, P-384 or P-521, Ed25519 or RSA, and TLS 1.2 with ECDHE or 1.3"
             }
             Self::ClientRefused(_) => {
                 "log in again, or use a client certificate of this cluster: --client-certificate FILE --client-key FILE"
@@ -272,9 +272,6 @@ pub enum CertificateError {
     Key(&'static str),
 }
 
-/// kubectl can verify this, and ring cannot.
-pub(super) const ECDSA_SHA_512: &str = "ECDSA and SHA-512";
-
 /// What kubectl does with a certificate that is rejected here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kubectl {
@@ -292,7 +289,6 @@ impl CertificateError {
     pub(crate) fn kubectl(&self) -> Kubectl {
         match self {
             Self::ChainTooLong | Self::Key(_) => Kubectl::Accepts,
-            Self::Signature(algorithm) if *algorithm == ECDSA_SHA_512 => Kubectl::Accepts,
             Self::OtherCritical
             | Self::Uri
             | Self::OtherNameConstraints

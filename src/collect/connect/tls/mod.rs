@@ -1,4 +1,4 @@
-//! TLS by kubectl's rules, with rustls and ring in place of Go's library.
+//! TLS by kubectl's rules, with rustls and AWS-LC in place of Go's library.
 //!
 //! [`config`] loads what a kubeconfig names, [`certificate`] parses one certificate as Go does, and [`verifier`] checks
 //! a server's chain. [`error`] lists what can fail, and [`alert`] keeps the reason of a server that refuses the client's
@@ -16,13 +16,9 @@ pub(crate) use config::{Bundle, Identity, Trust, bundle, client_config, load};
 pub(crate) use error::CertificateError;
 pub(crate) use error::{HandshakeError, TlsError};
 
-/// The cryptography of every connection, also of the gate server's.
-#[expect(
-    deprecated,
-    reason = "ring has no post-quantum key exchange; Cargo.toml says why it is used"
-)]
+/// The cryptography of every connection, also of the gate server's. Like kubectl, it prefers X25519MLKEM768.
 pub(crate) fn crypto_provider() -> rustls::crypto::CryptoProvider {
-    rustls::crypto::ring::default_provider()
+    rustls::crypto::aws_lc_rs::default_provider()
 }
 
 #[cfg(test)]

@@ -137,7 +137,7 @@ impl Trusted {
         Ok(())
     }
 
-    /// Adds what webpki's error leaves out: which algorithm or key ring does not support, and that Go does not support
+    /// Adds what webpki's error leaves out: which algorithm or key it does not support, and that Go does not support
     /// an extension either.
     fn more_precise(
         &self,
@@ -250,11 +250,7 @@ impl ServerCertVerifier for Verifier {
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        let mut schemes = algorithms().supported_schemes();
-        if matches!(self, Self::Unverified) {
-            schemes.push(SignatureScheme::ECDSA_NISTP521_SHA512);
-        }
-        schemes
+        algorithms().supported_schemes()
     }
 }
 
@@ -262,7 +258,7 @@ fn algorithms() -> WebPkiSupportedAlgorithms {
     super::crypto_provider().signature_verification_algorithms
 }
 
-/// The server could not prove that it has the key of its certificate: ring may not support the type.
+/// The server could not prove that it has the key of its certificate: rustls may not support the type.
 fn own_key(error: Error, server: &CertificateDer<'_>) -> Error {
     match Certificate::parse(server).ok().and_then(|it| it.unsupported_key) {
         Some(kind) => HandshakeError::Server(CertificateError::Key(kind)).into(),

@@ -42,7 +42,7 @@ const NOTHING_IN_COMMON: &str = "no key, cipher or key exchange that this progra
 pub(crate) const ROWS: &[Row] = &[
     row("a server key of ECDSA P-256", Taken),
     row("a server key of ECDSA P-384", Taken),
-    row("a server key of ECDSA P-521", OnlyKubectl(NOTHING_IN_COMMON)),
+    row("a server key of ECDSA P-521", Taken),
     row("a server key of ECDSA P-224", Either(NOTHING_IN_COMMON)),
     row("a server key of Ed25519", Taken),
     row("a server key of RSA 2048", Taken),
@@ -52,10 +52,7 @@ pub(crate) const ROWS: &[Row] = &[
     ),
     row("an authority's key of ECDSA P-256", Taken),
     row("an authority's key of ECDSA P-384", Taken),
-    row(
-        "an authority's key of ECDSA P-521",
-        OnlyKubectl("has a key of ECDSA P-521"),
-    ),
+    row("an authority's key of ECDSA P-521", Taken),
     row(
         "an authority's key of ECDSA P-224",
         OnlyKubectl("has a key of ECDSA P-224"),
@@ -67,10 +64,7 @@ pub(crate) const ROWS: &[Row] = &[
         OnlyKubectl("has a key of RSA with fewer than 2048 bits"),
     ),
     row("a signature of ECDSA P-256 with SHA-384", Taken),
-    row(
-        "a signature of ECDSA P-256 with SHA-512",
-        OnlyKubectl("is signed with ECDSA and SHA-512"),
-    ),
+    row("a signature of ECDSA P-256 with SHA-512", Taken),
     row("a signature of RSA PSS with SHA-256", Taken),
     row("a signature of RSA with SHA-512", Taken),
     row("a signature of RSA with SHA-1", Refused("is signed with SHA-1")),
@@ -290,13 +284,13 @@ pub(crate) const ROWS: &[Row] = &[
     row("TLS 1.3 and no older", Taken),
     row("a cipher of CBC", OnlyKubectl(NOTHING_IN_COMMON)),
     row("a cipher without forward secrecy", Either(NOTHING_IN_COMMON)),
+    row("an exchange of keys by X25519MLKEM768 and no other", Taken),
+    row("an exchange of keys by X25519 and no other", Taken),
+    row("an exchange of keys by P-256 and no other", Taken),
     row("an exchange of keys by P-521", OnlyKubectl(NOTHING_IN_COMMON)),
     row("a client's key of ECDSA P-256", Taken),
     row("a client's key of ECDSA P-384", Taken),
-    row(
-        "a client's key of ECDSA P-521",
-        OnlyKubectl("cannot use, although kubectl may: ECDSA P-521"),
-    ),
+    row("a client's key of ECDSA P-521", Taken),
     row("a client's key of Ed25519", Taken),
     row("a client's key of RSA 2048", Taken),
     row(

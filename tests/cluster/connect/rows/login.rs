@@ -128,19 +128,6 @@ pub(super) fn credentials() -> Vec<Row> {
             Refused("has a client certificate and no client key"),
         ),
         row(
-            "a client key of ECDSA P-521",
-            |ground| {
-                let pem = STANDARD.encode(include_str!(
-                    "../../../../src/collect/connect/tls/samples/client-p521.pem"
-                ));
-                ground.user(&json!({"client-certificate-data": pem, "client-key-data": pem}))
-            },
-            OnlyKubectl(
-                "cannot use, although kubectl may: ECDSA P-521",
-                "ring signs with no P-521 key; the error says which keys it takes",
-            ),
-        ),
-        row(
             "a client certificate of X.509 version 1",
             |ground| {
                 let pem = STANDARD.encode(include_str!(
