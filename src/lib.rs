@@ -73,6 +73,7 @@ mod text;
 pub mod triage;
 mod typed_words;
 mod wait;
+mod yaml;
 
 #[doc(inline)]
 pub use inventory::version::Minor;

@@ -1,8 +1,8 @@
 //! Kubeconfig files as client-go reads them: which files are read, how they merge, and what their relative paths mean.
 //! Which entry is used, and what flags change in it, is left to `connect`.
 //!
-//! Unknown fields are skipped, as in client-go. The types are our own: those of kube 5.0.0 refuse a context without a
-//! cluster and a null list.
+//! Unknown fields are skipped, as in client-go. The types are our own: those of kube refuse a context without a
+//! cluster.
 //!
 //! An error never has the parser's message, because that quotes the file, including tokens.
 
@@ -240,12 +240,7 @@ struct NamedUser {
 /// Reads the text of a kubeconfig file.
 fn parse(path: &Path, text: &str) -> Result<KubeconfigFile, KubeconfigError> {
     let read = |duplicates: DuplicateKeyPolicy| -> Result<Option<KubeconfigFile>, _> {
-        let options = serde_saphyr::options! {
-            duplicate_keys: duplicates,
-            // A context with its cluster and an exec plugin has about fifty nodes; the default allows only 5,000
-            // contexts.
-            budget: serde_saphyr::budget! { max_nodes: 2_500_000, max_events: 5_000_000 },
-        };
+        let options = crate::yaml::options(duplicates);
         serde_saphyr::from_str_with_options(first_document(text), options).map_err(|error| error.location())
     };
     // In Go's YAML the last of two equal keys counts. That needs a copy of every mapping, so it is only the second try.
@@ -409,7 +404,9 @@ pub(crate) struct Exec {
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(default)]
 pub(crate) struct EnvVar {
+    #[serde(deserialize_with = "or_default")]
     pub(crate) name: String,
+    #[serde(deserialize_with = "or_default")]
     pub(crate) value: SecretString,
 }
 

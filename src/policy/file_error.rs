@@ -3,6 +3,7 @@
 
 use serde::de::DeserializeOwned;
 use serde_saphyr::Error;
+use serde_saphyr::options::DuplicateKeyPolicy;
 
 use crate::typed_words::nearest;
 
@@ -54,15 +55,16 @@ impl InputFile<'_> {
 
     /// The documents of a text in YAML or JSON, without the empty ones.
     pub(super) fn documents<T: DeserializeOwned>(&self, text: &str) -> Result<Vec<T>, FileError> {
-        serde_saphyr::from_multiple(text).map_err(|error| {
-            let error = error.without_snippet();
-            let place = error.location().map(|at| (at.line(), at.column()));
-            let reason = self.reason(error, &Spot::new(text, place.unwrap_or_default()));
-            match place {
-                Some((line, column)) => self.at(line, column, &reason),
-                None => self.whole(&reason),
-            }
-        })
+        serde_saphyr::from_multiple_with_options(text, crate::yaml::options(DuplicateKeyPolicy::Error))
+            .map_err(|error| {
+                let error = error.without_snippet();
+                let place = error.location().map(|at| (at.line(), at.column()));
+                let reason = self.reason(error, &Spot::new(text, place.unwrap_or_default()));
+                match place {
+                    Some((line, column)) => self.at(line, column, &reason),
+                    None => self.whole(&reason),
+                }
+            })
     }
 
     fn reason(&self, error: &Error, spot: &Spot<'_>) -> String {

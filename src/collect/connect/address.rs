@@ -1,5 +1,5 @@
 //! Reads `server:` as client-go does: a URL, or a host and port without a scheme, which means plain HTTP. A path is
-//! kept as a prefix, and a user name and a password may precede the host. kube 5.0.0 panics on an address without a
+//! kept as a prefix, and a user name and a password may precede the host. kube 5.3 panics on an address without a
 //! scheme, so it always gets one.
 
 use std::net::Ipv6Addr;

@@ -1,5 +1,5 @@
 //! Builds kube's client from the prepared settings. The loader, retries, proxy rules, exec plugins and token files of
-//! kube 5.0.0 are not used, because each differs from kubectl; the modules beside this one replace them. Its connectors
+//! kube 5.3 are not used, because each differs from kubectl; the modules beside this one replace them. Its connectors
 //! are not used either: they support neither our verifier, nor client certificates that rustls cannot read, nor a SOCKS
 //! login.
 

@@ -1,5 +1,5 @@
 //! Exec credential plugins, by client-go's rules: a plugin runs once, learns whether it may use the terminal, and shows
-//! its standard error; its output is read and never printed. kube 5.0.0 would run a plugin three times for each client
+//! its standard error; its output is read and never printed. kube 5.3 would run a plugin three times for each client
 //! and quote its output in errors, so it gets the finished credentials instead.
 //!
 //! [`Plugin`] runs a plugin, [`ClusterInfo`] is its input, and [`PluginRuns`] shares its result between clusters.
@@ -285,6 +285,14 @@ struct CredentialStatus {
     expiration_timestamp: Option<String>,
 }
 
+/// A plugin may write the last second of the year 9999 for "never", which is a day after the last [`Timestamp`].
+fn expiry(time: &str) -> Result<Timestamp, jiff::Error> {
+    time.parse().or_else(|error| {
+        let date = jiff::fmt::temporal::Pieces::parse(time)?.date();
+        (date.year() == 9999).then_some(Timestamp::MAX).ok_or(error)
+    })
+}
+
 /// Parses the output; the error never quotes it.
 fn credential(answer: &[u8], version: &str) -> Result<ExecCredential, String> {
     let text = str::from_utf8(answer).map_err(|_| "printed something that is not text")?;
@@ -309,7 +317,7 @@ fn credential(answer: &[u8], version: &str) -> Result<ExecCredential, String> {
         ));
     }
     let status = answer.status.ok_or("answered without a status")?;
-    let expires = status.expiration_timestamp.map(|time| time.parse()).transpose();
+    let expires = status.expiration_timestamp.as_deref().map(expiry).transpose();
     let expires = expires.map_err(|_| "answered with an expirationTimestamp that is not a time")?;
     let filled = |text: Option<SecretString>| text.filter(|text| !text.expose().is_empty());
     let token = filled(status.token);

@@ -87,7 +87,7 @@ impl Preference {
     }
 
     fn decode(document: &str) -> Option<Self> {
-        let options = serde_saphyr::options! { duplicate_keys: DuplicateKeyPolicy::LastWins };
+        let options = crate::yaml::options(DuplicateKeyPolicy::LastWins);
         // By way of JSON, as in kubectl, a number or a boolean is no text.
         let json: serde_json::Value = serde_saphyr::from_str_with_options(document, options).ok()?;
         let version = json["apiVersion"]

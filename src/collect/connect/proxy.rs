@@ -1,5 +1,5 @@
-//! Chooses the proxy for the API server: `proxy-url`, else the environment by Go's rules. kube 5.0.0 compares
-//! `NO_PROXY` with the proxy's own address, so it gets the final choice instead.
+//! Chooses the proxy for the API server: `proxy-url`, else the environment by Go's rules. Unlike Go, kube ignores
+//! `HTTP_PROXY` and applies `NO_PROXY` to `proxy-url` too, so it gets the final choice instead.
 
 use std::net::IpAddr;
 

@@ -1,11 +1,9 @@
 //! Finds out how a file is packed, by its first bytes and never by its name, and returns the texts in it.
 
-use std::io::{self, Cursor, Read};
-
-use flate2::read::MultiGzDecoder;
+use std::io::{self, BufReader, Cursor, Read};
 
 use super::bound::{Bounded, Counted, Unpacking, broken};
-use super::{tar, zip};
+use super::{gzip, tar, zip};
 use crate::collect::decoding::decoded;
 use crate::collect::dump::error::DumpError;
 use crate::collect::dump::file_kind::is_side_file;
@@ -137,7 +135,7 @@ impl Unpacking {
             }
             Packing::Gzip => {
                 let text = Box::new(Bounded {
-                    inner: MultiGzDecoder::new(whole),
+                    inner: gzip::Members::new(BufReader::with_capacity(32 << 10, whole)),
                     unpacking: self.clone(),
                 });
                 let file = Unpacked {
@@ -256,6 +254,23 @@ mod tests {
             })
             .unwrap();
         assert_eq!(unread, Some(Unread::Packed("xz")));
+    }
+
+    #[test]
+    fn zeros_may_pad_gzip_but_do_not_hide_damage() {
+        let whole = gzip(&tar_of(&[("a.json", b"{}")]));
+        let padded = |packed: &[u8]| [packed, &vec![0; 100_000]].concat();
+        assert_eq!(texts(&padded(&whole)).unwrap(), [pair("d:a.json", "{}")]);
+        assert_eq!(texts(&[padded(&whole), whole.clone()].concat()).unwrap().len(), 2);
+        let mut wrong_checksum = whole.clone();
+        wrong_checksum[whole.len() - 8] ^= 1;
+        for damaged in [
+            padded(&wrong_checksum),
+            padded(&whole[..whole.len() - 9]),
+            [padded(&whole), b"more".to_vec()].concat(),
+        ] {
+            assert!(texts(&damaged).is_err());
+        }
     }
 
     #[test]

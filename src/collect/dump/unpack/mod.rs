@@ -5,6 +5,7 @@
 
 mod bound;
 mod files;
+mod gzip;
 mod tar;
 mod zip;
 

@@ -239,6 +239,18 @@ printf '{{"kind":"ExecCredential","apiVersion":"{V1}","status":{{"token":"proxie
             Sent(|heard| heard.authorization.as_deref() == Some("Bearer old")),
         ),
         row(
+            "an exec plugin whose token ends with the year 9999, and that gets a variable without a value",
+            |ground| {
+                let command =
+                    ground.plugin(r#"{"token":"late","expirationTimestamp":"9999-12-31T23:59:59Z"}"#);
+                ground.exec(&json!({
+                    "apiVersion": V1, "command": command, "interactiveMode": "Never",
+                    "env": [{"name": "AWS_PROFILE", "value": null}],
+                }))
+            },
+            Sent(|heard| heard.authorization.as_deref() == Some("Bearer late")),
+        ),
+        row(
             "an exec plugin whose token ends at no time",
             |ground| {
                 let command = ground.plugin(r#"{"token":"odd","expirationTimestamp":"soon"}"#);
