@@ -66,6 +66,8 @@ pub(crate) enum Reply {
     Silence,
     /// Half an answer, and then nothing for a long time.
     Stall,
+    /// The same after 3 MiB of JSON.
+    LargeStall,
     /// An answer that would take minutes.
     Drip,
 }
@@ -153,6 +155,13 @@ impl Reply {
                     stream.flush()?;
                     thread::sleep(Duration::from_millis(100));
                 }
+            }
+            Self::LargeStall => {
+                let head =
+                    "HTTP/1.1 200 OK\r\ncontent-type: application/json\r\ncontent-length: 3999999\r\n\r\n";
+                stream.write_all((head.to_owned() + &" ".repeat(3 << 20)).as_bytes())?;
+                stream.flush()?;
+                thread::sleep(Duration::from_secs(60));
             }
             Self::Stall => {
                 stream.write_all(format!("{PROTOBUF}content-length: 99\r\n\r\n").as_bytes())?;
@@ -290,7 +299,7 @@ impl Pod {
             field(6, version.to_string()),
         ]
         .concat();
-        let labels = label.map_or_else(String::new, |(key, value)| {
+        let labels = label.map_or_default(|(key, value)| {
             metadata.extend(field(11, [field(1, key), field(2, value)].concat()));
             format!(r#""{key}":"{value}""#)
         });

@@ -33,12 +33,39 @@ const LARGE: usize = 2 << 20;
 /// gives freed memory back only later.
 pub(super) type Turns = Arc<Mutex<Vec<u8>>>;
 
+/// When a request must be over, and the error after that.
+#[derive(Clone)]
+pub(super) struct Deadline {
+    pub(super) until: Instant,
+    pub(super) too_long: RequestError,
+}
+
+impl Deadline {
+    pub(super) async fn limit<T>(&self, work: impl Future<Output = T>) -> Result<T, RequestError> {
+        timeout_at(self.until, work)
+            .await
+            .map_err(|_| self.too_long.clone())
+    }
+}
+
+/// The deadline of one request, if it has its own, and that of the whole read.
+pub(super) struct TimeLimit {
+    pub(super) own: Option<Deadline>,
+    pub(super) of_read: Deadline,
+}
+
+impl TimeLimit {
+    pub(super) fn first(&self) -> &Deadline {
+        let own = self.own.as_ref().filter(|own| own.until < self.of_read.until);
+        own.unwrap_or(&self.of_read)
+    }
+}
+
 /// An answer whose body is not read yet.
 pub(super) struct Answer {
     pub(super) encoding: Encoding,
     body: Body,
-    until: Instant,
-    too_long: RequestError,
+    limit: TimeLimit,
     /// The body, until it needs a turn.
     small: Vec<u8>,
     large: Turns,
@@ -50,10 +77,7 @@ impl Answer {
     /// The next bytes of the body; `None` at its end.
     pub(super) async fn chunk(&mut self) -> Result<Option<Bytes>, RequestError> {
         loop {
-            let frame = timeout_at(self.until, self.body.frame())
-                .await
-                .map_err(|_| self.too_long.clone())?;
-            match frame {
+            match self.limit.first().limit(self.body.frame()).await? {
                 None => return Ok(None),
                 Some(Err(error)) => return Err(RequestError::of_body(&error)),
                 Some(Ok(frame)) => {
@@ -74,27 +98,34 @@ impl Answer {
                     "it is longer than {longest} bytes"
                 )));
             }
-            if self.take_turn(length).await? {
-                let start = std::mem::take(&mut self.small);
-                let large = self.buffer();
-                large.clear();
-                // Growing in steps would leave copies behind. Room that is not used costs no memory.
-                large.reserve_exact(longest);
-                large.extend(start);
+            self.take_turn(length).await?;
+            let buffer = self.buffer();
+            if length > buffer.capacity() {
+                buffer.reserve_exact(length.next_power_of_two().min(longest) - buffer.len());
             }
-            self.buffer().extend_from_slice(&chunk);
+            buffer.extend_from_slice(&chunk);
         }
         Ok(self.buffer())
     }
 
-    /// Waits until `held` bytes of the body may be in memory, and returns whether this answer's turn has just begun.
-    pub(super) async fn take_turn(&mut self, held: usize) -> Result<bool, RequestError> {
-        let is_needed = held > LARGE && self.turn.is_none();
-        if is_needed {
-            let turn = timeout_at(self.until, Arc::clone(&self.large).lock_owned()).await;
-            self.turn = Some(turn.map_err(|_| self.too_long.clone())?);
+    /// Waits until `held` bytes of the body may be in memory. The wait is another answer's fault, so it does not count as
+    /// time of this request.
+    pub(super) async fn take_turn(&mut self, held: usize) -> Result<(), RequestError> {
+        if held > LARGE && self.turn.is_none() {
+            let asked = Instant::now();
+            let mut turn = self
+                .limit
+                .of_read
+                .limit(Arc::clone(&self.large).lock_owned())
+                .await?;
+            if let Some(own) = &mut self.limit.own {
+                own.until += asked.elapsed();
+            }
+            turn.clear();
+            turn.append(&mut std::mem::take(&mut self.small));
+            self.turn = Some(turn);
         }
-        Ok(is_needed)
+        Ok(())
     }
 
     fn buffer(&mut self) -> &mut Vec<u8> {
@@ -105,8 +136,7 @@ impl Answer {
 /// Returns a successful response with its body unread, or reads an error to its end.
 pub(super) async fn of(
     response: Response<Body>,
-    until: Instant,
-    too_long: RequestError,
+    limit: TimeLimit,
     large: &Turns,
     console: &Console,
 ) -> Result<Answer, RequestError> {
@@ -124,8 +154,7 @@ pub(super) async fn of(
     let mut answer = Answer {
         encoding: encoding.unwrap_or(Encoding::Json),
         body: response.into_body(),
-        until,
-        too_long,
+        limit,
         small: Vec::new(),
         large: Arc::clone(large),
         turn: None,

@@ -8,9 +8,9 @@ use http::{HeaderName, HeaderValue, Request, Uri};
 use kube::Client;
 use kube::client::Body;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use tokio::time::{Instant, sleep, timeout_at};
+use tokio::time::{Instant, sleep};
 
-use super::answer::{self, Answer};
+use super::answer::{self, Answer, Deadline, TimeLimit};
 use super::encoding::{Encoding, JSON};
 use super::log;
 use crate::collect::cap::Cap;
@@ -36,9 +36,8 @@ pub(super) struct Requests {
     client: Client,
     pub(super) console: Arc<Console>,
     limits: ReadLimits,
-    /// When all requests must be over, and the error that names this limit.
-    deadline: Instant,
-    overdue: RequestError,
+    /// When all requests must be over.
+    deadline: Deadline,
     /// The server's address, to be shown.
     base: String,
     headers: Arc<[(HeaderName, HeaderValue)]>,
@@ -72,8 +71,10 @@ impl Requests {
             client: connection.client.clone(),
             console: Arc::clone(&connection.console),
             limits: connection.limits,
-            deadline,
-            overdue: RequestError::RunTimedOut(connection.limits.run),
+            deadline: Deadline {
+                until: deadline,
+                too_long: RequestError::RunTimedOut(connection.limits.run),
+            },
             base: connection
                 .address
                 .uri
@@ -93,7 +94,7 @@ impl Requests {
     pub(super) fn within(connection: &Connection, limit: Duration) -> Self {
         let mut requests = Self::new(connection, Instant::now() + limit * 2);
         requests.limits.request = Some(limit);
-        requests.overdue = RequestError::TimedOut(limit * 2);
+        requests.deadline.too_long = RequestError::TimedOut(limit * 2);
         requests
     }
 
@@ -144,7 +145,7 @@ impl Requests {
 
     /// Waits before a retry, or returns the error if a retry cannot help.
     pub(super) async fn pause(&self, fault: RequestError, tries: &mut Tries) -> Result<(), RequestError> {
-        let is_in_time = |pause: &Duration| Instant::now() + *pause < self.deadline;
+        let is_in_time = |pause: &Duration| Instant::now() + *pause < self.deadline.until;
         let Some(pause) = tries.pause_after(&fault).filter(is_in_time) else {
             return Err(fault);
         };
@@ -162,11 +163,12 @@ impl Requests {
 
     async fn attempt(&self, path: &str, accept: &'static str) -> Result<Answer, RequestError> {
         let started = Instant::now();
-        let (until, too_long) = match self.limits.request {
-            Some(limit) if started + limit < self.deadline => {
-                (started + limit, RequestError::TimedOut(limit))
-            }
-            _ => (self.deadline, self.overdue.clone()),
+        let limit = TimeLimit {
+            own: self.limits.request.map(|limit| Deadline {
+                until: started + limit,
+                too_long: RequestError::TimedOut(limit),
+            }),
+            of_read: self.deadline.clone(),
         };
         let url: Uri = format!("{}{path}", self.base)
             .parse()
@@ -177,11 +179,10 @@ impl Requests {
             .header(ACCEPT, accept)
             .body(Body::empty())
             .map_err(|error| RequestError::Garbled(error.to_string()))?;
-        let response = match timeout_at(until, self.client.send(request)).await {
-            Err(_) => Err(too_long.clone()),
-            Ok(Err(error)) => Err(RequestError::of_client(&error).map_texts(|text| self.console.mask(text))),
-            Ok(Ok(response)) => Ok(response),
-        };
+        let sent = limit.first().limit(self.client.send(request)).await;
+        let response = sent.and_then(|sent| {
+            sent.map_err(|error| RequestError::of_client(&error).map_texts(|text| self.console.mask(text)))
+        });
         let outcome = response
             .as_ref()
             .map(|response| (response.status(), response.headers()));
@@ -190,7 +191,7 @@ impl Requests {
         self.show_warnings(response.headers());
         let answer = match answer::fault(response.status(), response.headers(), &url) {
             Some(fault) => Err(fault),
-            None => answer::of(response, until, too_long, &self.large, &self.console).await,
+            None => answer::of(response, limit, &self.large, &self.console).await,
         };
         answer.map_err(|fault| fault.map_texts(|text| self.console.mask(text)))
     }
@@ -279,7 +280,7 @@ mod tests {
         let connection = Connection::open(&options).unwrap();
         let at_deadline = |requests: Requests| {
             let answer = connection.runtime.block_on(async {
-                tokio::time::sleep_until(requests.deadline).await;
+                tokio::time::sleep_until(requests.deadline.until).await;
                 requests.text("/version").await
             });
             answer.unwrap_err().to_string()

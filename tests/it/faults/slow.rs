@@ -1,8 +1,9 @@
 //! Tests of large pages. If they take too long or too much memory, smaller ones are requested.
 
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
-use crate::faults::{PATIENT, assert_whole, names, quiet, read, read_with};
+use crate::faults::{PATIENT, assert_whole, listed, names, nodes_gap, quiet, read, read_with};
 use crate::support::fake_apiserver::{Encoding, Place, Reply, Server, cluster, envelope, field, parameter};
 use crate::support::waiting::with_growing_limit;
 
@@ -64,4 +65,25 @@ fn large_answers_take_turns_and_each_is_read_whole() {
         reply
     });
     assert_whole(&read(&server).unwrap(), "pages of 3 MiB");
+}
+
+#[test]
+fn a_list_that_waits_behind_a_stalled_one_does_not_time_out_with_it() {
+    with_growing_limit(1, |seconds| {
+        let server = Server::start(move |target| {
+            let mut reply = cluster(target, Encoding::Json);
+            match (Place::of(target), &mut reply) {
+                (Some(Place::Nodes(_)), _) => reply = Reply::LargeStall,
+                (Some(Place::Pods(_)), Reply::Whole { body, .. }) => {
+                    std::thread::sleep(Duration::from_millis(300 * seconds));
+                    body.extend(" ".repeat(3 << 20).bytes());
+                }
+                _ => {}
+            }
+            reply
+        });
+        let observed = read_with(&server.address(), None, quiet(), seconds).unwrap();
+        assert!(nodes_gap(&observed).is_some());
+        assert_eq!(listed(&observed.pods), Some(4), "{:?}", observed.pods);
+    });
 }
