@@ -14,7 +14,8 @@ use super::stray_bytes;
 use super::text_buffer::TextBuffer;
 use crate::collect::json_error::{bare, cause};
 use crate::collect::save::{MEMBER, Saved};
-use crate::collect::wire::json::{ListHead, Parts};
+use crate::collect::wire::json::ListHead;
+use crate::collect::wire::parts::Parts;
 
 /// The largest object that is accepted, in MiB. etcd stores about 2 MiB.
 pub(super) const MAX_OBJECT: usize = 8;
@@ -159,14 +160,7 @@ impl Documents<'_, '_, '_, '_> {
             return Err(self.bad(0, "lists nested less deep"));
         }
         match self.buffer.rest().first() {
-            Some(b'{') => {
-                if let Some(list) = list
-                    && self.plain_item(list, undecided)?
-                {
-                    return Ok(());
-                }
-                self.object(list, undecided, level)
-            }
+            Some(b'{') => self.object(list, undecided, level),
             Some(b'[') if list.is_none() => {
                 self.buffer.pass(1);
                 self.elements(None, undecided, "an array", level)
@@ -219,23 +213,6 @@ impl Documents<'_, '_, '_, '_> {
         }
     }
 
-    /// The fast path for nearly all items: reads an item that is complete in the buffer and is not itself a list.
-    fn plain_item(&mut self, list: &TypeMeta, undecided: &mut Undecided) -> Result<bool, DumpError> {
-        let mut objects = Deserializer::from_slice(self.buffer.rest()).into_iter::<Parts<'_>>();
-        let Some(Ok(parts)) = objects.next() else {
-            return Ok(false);
-        };
-        if parts.is_list() {
-            return Ok(false);
-        }
-        let end = objects.byte_offset();
-        let text = utf8(self.buffer, 0..end)?;
-        self.objects
-            .item(&parts, text, list, undecided, self.buffer.at(0))?;
-        self.buffer.pass(end);
-        Ok(true)
-    }
-
     /// Reads the object at the buffer's first byte: as a whole, or item by item if it is a list.
     fn object(
         &mut self,
@@ -252,17 +229,19 @@ impl Documents<'_, '_, '_, '_> {
                 return self.list(&members, start, level);
             }
             let (IgnoredAny, end) = self.value(start, inside)?;
-            if ListSoFar::holds(&key) || is_beside(&key) {
+            if Parts::KEYS.contains(&key.as_str()) || ListSoFar::holds(&key) || is_beside(&key) {
                 members.push((key, start..end));
             }
             (at, byte) = self.behind(end, inside)?;
         }
         let place = self.buffer.at(0);
         let text = utf8(self.buffer, 0..at + 1)?;
-        let parts = Parts::of(text).map_err(|error| self.refused(0, &error))?;
+        let values = members.iter().map(|(key, range)| (key.as_str(), &text[range.clone()]));
+        let parts = Parts::of_members(values)
+            .map_err(|(value, error)| self.refused(text.substr_range(value).map_or(0, |it| it.start), &error))?;
         match list {
             Some(list) => self.objects.item(&parts, text, list, undecided, place)?,
-            None if parts.kind.is_none() && parts.is_version() => self.objects.version(text, place)?,
+            None if parts.kind.is_none() && parts.is_version => self.objects.version(text, place)?,
             None => {
                 let value = |wanted: &str| {
                     let found = members.iter().find(|(key, _)| key.eq_ignore_ascii_case(wanted));

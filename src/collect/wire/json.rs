@@ -1,14 +1,14 @@
-//! Decodes JSON from live answers and dumps: splits an object into its members, and reads the version, the head of a
-//! list and the errors of a server.
+//! Decodes JSON from live answers and dumps: objects, the version, the head of a list and the errors of a server.
 
 use std::fmt;
 
 use bytes::Bytes;
 use serde::Deserialize;
-use serde::de::{DeserializeOwned, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
+use serde::de::{DeserializeOwned, Deserializer, SeqAccess, Visitor};
 use serde_json::value::RawValue;
 
 use super::objects::{ListMeta, Status, VersionInfo};
+use super::parts::Parts;
 use super::read::{Encoded, Members, SeenPod, text, undecodable};
 use super::values::or_default;
 use crate::collect::json_error::cause;
@@ -34,131 +34,6 @@ impl Encoded for &str {
         let inner = self.strip_prefix('{').and_then(|text| text.strip_suffix('}'));
         inner.is_some_and(|inner| inner.trim_ascii().is_empty())
     }
-}
-
-/// The members that identify an object, and those that are read, not decoded yet.
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-pub(crate) struct Parts<'a> {
-    /// `kind`; an empty one counts as none.
-    #[serde(deserialize_with = "filled")]
-    pub kind: Option<String>,
-    /// `apiVersion`; an empty one counts as none.
-    #[serde(deserialize_with = "filled")]
-    pub api_version: Option<String>,
-    #[serde(borrow)]
-    metadata: Option<&'a RawValue>,
-    #[serde(borrow)]
-    spec: Option<&'a RawValue>,
-    #[serde(borrow)]
-    status: Option<&'a RawValue>,
-    #[serde(borrow)]
-    items: Option<&'a RawValue>,
-    /// `serverVersion`, of `kubectl version`.
-    #[serde(borrow)]
-    pub server_version: Option<&'a RawValue>,
-    /// `info`, of the `cluster_version.json` of support bundles.
-    #[serde(borrow)]
-    info: Option<&'a RawValue>,
-    /// `message`, of an API server's refusal.
-    #[serde(borrow)]
-    message: Option<&'a RawValue>,
-    /// It has a `clientVersion`.
-    #[serde(deserialize_with = "is_there", rename = "clientVersion")]
-    pub has_client_version: bool,
-    #[serde(deserialize_with = "is_there", rename = "gitVersion")]
-    has_git_version: bool,
-    #[serde(deserialize_with = "is_there", rename = "major")]
-    has_major: bool,
-    verbs: Option<IgnoredAny>,
-}
-
-impl<'a> Parts<'a> {
-    /// Takes an object apart.
-    pub(crate) fn of(text: &'a str) -> Result<Self, serde_json::Error> {
-        serde_json::from_str(text)
-    }
-
-    /// Whether it is an answer of `/version`.
-    pub(crate) fn is_version(&self) -> bool {
-        self.has_git_version && self.has_major
-    }
-
-    /// Whether it holds a list's items.
-    pub(crate) fn is_list(&self) -> bool {
-        self.items.is_some_and(|items| items.get().starts_with('['))
-    }
-
-    /// `info`, where it is an answer of `/version`.
-    pub(crate) fn info_version(&self) -> Option<&'a str> {
-        self.info
-            .filter(|info| has_key(Some(info), "gitVersion"))
-            .map(RawValue::get)
-    }
-
-    /// `message`, where it is a text.
-    pub(crate) fn message(&self) -> Option<String> {
-        serde_json::from_str(self.message?.get()).ok()
-    }
-
-    /// Whether it is a `Status` that reports no error.
-    pub(crate) fn is_success(&self) -> bool {
-        self.status.is_some_and(|status| status.get() == "\"Success\"")
-    }
-
-    /// Whether its form is a Node's.
-    pub(crate) fn looks_like_node(&self) -> bool {
-        has_key(self.status, "nodeInfo")
-    }
-
-    /// Whether its form is a Pod's.
-    pub(crate) fn looks_like_pod(&self) -> bool {
-        has_key(self.spec, "containers")
-    }
-
-    /// Whether it is an entry of a list of API resources, whose `kind` is that of the objects which it describes.
-    pub(crate) const fn is_api_resource(&self) -> bool {
-        self.verbs.is_some() && self.metadata.is_none() && self.spec.is_none() && self.status.is_none()
-    }
-
-    pub(crate) const fn has_metadata(&self) -> bool {
-        self.metadata.is_some()
-    }
-
-    /// The pieces of its `text` before, between and after `metadata`, `spec` and `status`.
-    pub(crate) fn around_members<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
-        around([self.metadata, self.spec, self.status], text)
-    }
-
-    /// The pieces of its `text` before and after `metadata`.
-    pub(crate) fn around_metadata<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
-        around([self.metadata], text)
-    }
-
-    /// What is read of it, once it is known what it is.
-    pub(crate) fn members(&self) -> Members<&'a str> {
-        Members {
-            metadata: self.metadata.map(RawValue::get),
-            spec: self.spec.map(RawValue::get),
-            status: self.status.map(RawValue::get),
-        }
-    }
-}
-
-/// The pieces of `text` that are none of these members of it.
-fn around<'t, const N: usize>(
-    members: [Option<&RawValue>; N],
-    text: &'t str,
-) -> impl Iterator<Item = &'t str> {
-    let mut spans = members.map(|member| {
-        let member = member?.get();
-        let start = member.as_ptr().addr().checked_sub(text.as_ptr().addr())?;
-        Some((start, start + member.len()))
-    });
-    spans.sort_unstable();
-    let mut from = 0;
-    let spans = spans.into_iter().flatten().chain([(text.len(), text.len())]);
-    spans.filter_map(move |(start, end)| text.get(std::mem::replace(&mut from, end)..start))
 }
 
 /// The Node whose text this is.
@@ -187,37 +62,10 @@ pub(crate) fn members(text: &str) -> Result<Members<&str>, Box<UnreadableObject>
         .map_err(|error| undecodable(&cause(&error)))
 }
 
-/// Whether a member is an object with this key. A derived struct would refuse a key that is there twice.
-fn has_key(member: Option<&RawValue>, key: &str) -> bool {
-    struct Finder<'k>(&'k str);
-
-    impl<'de> Visitor<'de> for Finder<'_> {
-        type Value = bool;
-
-        fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-            formatter.write_str("an object")
-        }
-
-        fn visit_map<A: MapAccess<'de>>(self, mut members: A) -> Result<bool, A::Error> {
-            let mut is_found = false;
-            while let Some((key, IgnoredAny)) = members.next_entry::<String, _>()? {
-                is_found |= key == self.0;
-            }
-            Ok(is_found)
-        }
-    }
-
-    member.is_some_and(|member| member.deserialize_map(Finder(key)).unwrap_or(false))
-}
-
 /// A text that is not empty.
-fn filled<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
+pub(super) fn filled<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
     let text: String = or_default(deserializer)?;
     Ok((!text.is_empty()).then_some(text))
-}
-
-fn is_there<'de, D: Deserializer<'de>>(deserializer: D) -> Result<bool, D::Error> {
-    IgnoredAny::deserialize(deserializer).map(|_| true)
 }
 
 /// What `/version` answered; the text may also be the `serverVersion` of `kubectl version`.

@@ -8,13 +8,14 @@
 //!                                 └── collect::save writes them
 //! ```
 //!
-//! [`objects`] defines each field once, for both encodings, and [`values`] the types of fields. [`proto`] and [`json`]
+//! [`objects`] defines each field once, for both encodings, and [`values`] the types of fields. [`proto`] and [`parts`]
 //! split an object into its members without decoding them; [`read`] decodes the members that are needed.
 //! [`event`] splits a watch, and [`table`] reads the names of pods. `live` and `dump` provide the bytes.
 
 pub mod event;
 pub mod json;
 pub(crate) mod objects;
+pub(crate) mod parts;
 pub mod proto;
 mod read;
 pub mod table;

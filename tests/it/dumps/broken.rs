@@ -25,7 +25,7 @@ fn text_that_is_no_json_names_line_column_and_what_was_expected() {
         ),
         (
             "{\"kind\":\"Node\",\"kind\":\"Pod\"}",
-            "0:1:21: expected a Kubernetes object, found the key \"kind\" twice",
+            "0:1:23: expected a Kubernetes object, found the key \"kind\" twice",
         ),
         (
             "{}}\n",

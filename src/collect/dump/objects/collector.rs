@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use foldhash::HashSet;
 use jiff::Timestamp;
-use serde_json::value::RawValue;
 
 use super::clusters::Clusters;
 use super::kind::{self, Kind, Seen, TypeMeta};
@@ -18,7 +17,8 @@ use crate::collect::dump::unpack::Unpacking;
 use crate::collect::json_error::cause;
 use crate::collect::save::Saved;
 use crate::collect::wire::SeenPod;
-use crate::collect::wire::json::{self, Parts};
+use crate::collect::wire::json;
+use crate::collect::wire::parts::Parts;
 use crate::inventory::component_pod::is_only_for_risks;
 use crate::inventory::k0s::K0sObject;
 use crate::inventory::observed::{ObservedLease, ObservedNode, ObservedOperator, ObservedPod, VersionAnswer};
@@ -207,7 +207,6 @@ impl<'q> ObjectCollector<'q> {
         if parts.kind.is_none() || parts.has_client_version {
             let version = parts
                 .server_version
-                .map(RawValue::get)
                 .or_else(|| parts.info_version());
             if let Some(version) = version {
                 self.version(version, at.clone())?;

@@ -8,7 +8,7 @@ use crate::collect::dump::copies::ControlNode;
 use crate::collect::dump::error::At;
 use crate::collect::dump::signs;
 use crate::collect::dump::uids::is_uid;
-use crate::collect::wire::json::Parts;
+use crate::collect::wire::parts::Parts;
 use crate::collect::wire::{SeenLease, SeenNode, SeenPod};
 use crate::inventory::k0s::K0sObject;
 use crate::inventory::observed::{Meta, ObservedOperator, VersionAnswer};

@@ -5,7 +5,8 @@ use super::kind::{self, Kind, Seen, TypeMeta, is_custom, item_kind, kind_of};
 use crate::collect::dump::error::{At, DumpError};
 use crate::collect::save::Saved;
 use crate::collect::wire::SeenPod;
-use crate::collect::wire::json::{ListHead, Parts};
+use crate::collect::wire::json::ListHead;
+use crate::collect::wire::parts::Parts;
 use crate::inventory::read_gap::{Malformed, Sample, UnreadableObject};
 
 /// The items of a list whose kind is still unknown.
