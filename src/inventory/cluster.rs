@@ -65,7 +65,7 @@ impl Inventory {
     #[must_use]
     pub fn settled(mut self) -> Self {
         self.cloud_manager = CloudManager::of(&self);
-        let (upgrader, local) = (Spec::of(&self), Spec::local(&self));
+        let (platform, local) = (Spec::of(&self), Spec::local(&self));
         // AKS keeps the Nodes that it has deallocated. Elsewhere, a machine that is switched off is a fault.
         let mut detected = self.distribution.iter().chain(&self.platform);
         let deallocates = detected.any(|it| it.platform == Platform::Aks);
@@ -76,7 +76,7 @@ impl Inventory {
         let hosts: HashSet<&String> = apiservers.map(|it| &it.node).chain(members).flatten().collect();
         for node in &mut self.nodes {
             let is_real = node.virtual_node.is_none();
-            let roles_count = is_real && !upgrader.workers_have_master_role;
+            let roles_count = is_real && !platform.workers_have_master_role;
             node.has_apiserver =
                 roles_count && node.is_control_plane() || is_real && with_pod.contains(&node.name);
             let is_server = node.has_apiserver
@@ -91,7 +91,7 @@ impl Inventory {
             } else {
                 Standing::Worker
             };
-            node.upgraders = Upgraders::of(node, upgrader, local);
+            node.upgraders = Upgraders::of(node, platform, local);
         }
         self
     }

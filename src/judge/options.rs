@@ -14,6 +14,7 @@ use crate::plan::PlanOptions;
 use crate::policy::gate::Gate;
 use crate::policy::platforms::{self, PolicyChoice};
 use crate::policy::question::{FailOn, Question, Target};
+use crate::policy::waivers::{Acceptance, Accepted};
 use crate::policy::{target, waiver_file};
 use crate::report::Expects;
 use crate::typed_words::shell_word;
@@ -234,6 +235,12 @@ impl Options {
         } else {
             Expects::Move
         }
+    }
+
+    /// The result of each waiver in a cluster where it matches nothing.
+    pub(crate) fn unmatched_waivers(&self) -> Vec<Accepted> {
+        let waivers = &self.question.waivers;
+        crate::risks::accept(&mut [], &Acceptance::new(waivers, &[], &[]), waivers.today, false)
     }
 
     /// The flags that ask this question again, each with its value. The target, the assumptions and the flags that `wait`

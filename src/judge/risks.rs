@@ -92,7 +92,7 @@ impl Known<'_> {
                 .map(|rest| rest.goal.release)
                 .filter(|it| it.has_patch()),
             unplanned,
-            upgrader: Spec::of(inventory),
+            platform: Spec::of(inventory),
             takers: Takers::of(inventory, Spec::of(inventory)),
             runs: Runs::of(inventory),
             rest,

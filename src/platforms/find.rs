@@ -23,7 +23,7 @@ pub struct Product {
 impl Product {
     pub(crate) fn of(inventory: &Inventory) -> Self {
         let nodes = inventory.nodes.iter().filter(|node| node.virtual_node.is_none());
-        let platform = Self::default().upgrader(inventory.platform.as_ref());
+        let platform = Self::default().spec(inventory.platform.as_ref());
         let variant = platform.variants.iter().find(|(variant, _)| match *variant {
             Variant::Label(key) => nodes.clone().any(|node| node.label(key).is_some()),
             Variant::OwnApiservers => inventory.hosts_its_apiservers(),
@@ -37,21 +37,21 @@ impl Product {
     }
 
     /// What upgrades the control plane: the platform or its variant, or else [`general::UNKNOWN`].
-    pub(crate) fn upgrader(self, detected: Option<&Detected>) -> &'static Spec {
+    pub(crate) fn spec(self, detected: Option<&Detected>) -> &'static Spec {
         let platform = detected.map(|it| it.platform.spec());
         self.variant.or(platform).unwrap_or(&general::UNKNOWN)
     }
 
     /// The platform whose procedure the operator follows.
     pub(crate) fn advised(self, detected: Option<&Detected>) -> &'static Spec {
-        self.local.unwrap_or_else(|| self.upgrader(detected))
+        self.local.unwrap_or_else(|| self.spec(detected))
     }
 }
 
 impl Spec {
-    /// [`Product::upgrader`] of this cluster.
+    /// [`Product::spec`] of this cluster.
     pub(crate) fn of(inventory: &Inventory) -> &'static Self {
-        inventory.product.upgrader(inventory.platform.as_ref())
+        inventory.product.spec(inventory.platform.as_ref())
     }
 
     /// [`Product::advised`] of this cluster.

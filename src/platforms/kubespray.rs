@@ -99,7 +99,7 @@ const IN_PLACE: Upgrader = Upgrader {
 
 const UPGRADES: &str = "https://github.com/kubernetes-sigs/kubespray/blob/master/docs/operations/upgrades.md";
 
-/// It is a macro because `concat!` takes no constant. The flags are those of roles/upgrade/pre_upgrade/tasks/main.yml.
+/// It is a macro because `concat!` takes no constant. The flags are those of `roles/upgrade/pre_upgrade/tasks/main.yml`.
 macro_rules! drains {
     () => {
         "#! Kubespray drains with `--force --delete-emptydir-data`, which deletes `emptyDir` data and pods without a controller."

@@ -48,6 +48,22 @@ impl WaiverIndex {
         Self(by_key)
     }
 
+    /// Forgets the waivers at the other places.
+    pub(crate) fn retain(&mut self, is_kept: impl Fn(usize) -> bool) {
+        let has_any = |places: &mut Vec<usize>| {
+            places.retain(|place| is_kept(*place));
+            places.shrink_to_fit();
+            !places.is_empty()
+        };
+        self.0.retain(|_, scopes| {
+            let mut lists = [&mut scopes.named, &mut scopes.pooled, &mut scopes.budgets];
+            for list in &mut lists {
+                list.retain(|_, places| has_any(places));
+            }
+            has_any(&mut scopes.whole) || lists.iter().any(|list| !list.is_empty())
+        });
+    }
+
     /// The waivers for the findings with this rule and key.
     pub(crate) fn of_finding(&self, rule: &Rule, key: &str) -> Candidates<'_> {
         let mut keys: Vec<&str> = keys_of(rule, key).filter(|it| self.0.contains_key(*it)).collect();

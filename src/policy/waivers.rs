@@ -201,7 +201,7 @@ impl<'a> Matching<'a> {
 
 impl Acceptance {
     /// Applies the waivers to the findings of a cluster with these nodes.
-    pub(super) fn new(asked: &Waivers, findings: &[Finding], nodes: &[Node]) -> Self {
+    pub(crate) fn new(asked: &Waivers, findings: &[Finding], nodes: &[Node]) -> Self {
         let index = WaiverIndex::of(&asked.list, nodes);
         let unmatched = |waiver| Accepted::unmatched(waiver, asked.today);
         let mut waivers: Vec<Accepted> = asked.list.iter().map(unmatched).collect();

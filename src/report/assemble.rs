@@ -91,6 +91,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         excluded: parts.excluded,
         accepted: parts.accepted,
         waiver_index: assessment.accepted.index,
+        shared_waivers: None,
         expects: super::Expects::Move,
     })
 }

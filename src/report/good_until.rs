@@ -26,7 +26,7 @@ impl fmt::Display for Until {
 
 /// The last minor up to a given one that the control plane can run. Before 1.31, ACK has only every second one.
 fn offered(report: &Report) -> impl Fn(Minor) -> Minor + use<> {
-    let (platform, runs) = (report.upgrader(), report.control_plane.newest);
+    let (platform, runs) = (report.spec(), report.control_plane.newest);
     move |minor| minor.older_by(u16::from(!platform.has_release(minor) && runs != Some(minor)))
 }
 

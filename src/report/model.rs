@@ -61,6 +61,7 @@ pub struct Report {
     /// The waivers of `--accept`, with the result for each.
     pub accepted: Vec<Accepted>,
     pub(crate) waiver_index: WaiverIndex,
+    pub(crate) shared_waivers: Option<super::waivers::SharedWaivers>,
     pub(crate) expects: super::Expects,
 }
 
@@ -137,8 +138,8 @@ impl Report {
     }
 
     /// What upgrades the control plane.
-    pub(crate) fn upgrader(&self) -> &'static Spec {
-        self.product.upgrader(self.platform.as_ref())
+    pub(crate) fn spec(&self) -> &'static Spec {
+        self.product.spec(self.platform.as_ref())
     }
 
     /// The platform whose procedure the operator follows.

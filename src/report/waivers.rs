@@ -1,14 +1,59 @@
 //! Which waivers accept a finding or a risk of a report, and which would if they had not run out.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use super::gate_causes::GateCause;
+use super::judgement::Judgement;
 use super::model::{FindingRow, Report};
 use crate::policy::waiver_index::Candidates;
 use crate::policy::waivers::{Accepted, WaiverState};
 use crate::risks::Risk;
 
+/// What a report among many needs to list the waivers that it does not keep itself.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SharedWaivers {
+    /// The result of each waiver in a cluster where it matches nothing.
+    unmatched: Arc<[Accepted]>,
+    /// The places of those in [`Report::accepted`], sorted.
+    kept: Vec<usize>,
+}
+
+impl Judgement {
+    /// Keeps only the waivers that concern this cluster, so that many clusters share the others.
+    pub(crate) fn share_waivers(&mut self, unmatched: &Arc<[Accepted]>) {
+        let run_out = self.run_out_places(self.gate_causes());
+        let report = &mut self.report;
+        let all = std::mem::take(&mut report.accepted).into_iter().enumerate();
+        let own = all.filter(|(place, it)| it.state == WaiverState::Accepted || run_out.contains(place));
+        let (kept, accepted): (Vec<usize>, _) = own.unzip();
+        report.accepted = accepted;
+        report
+            .waiver_index
+            .retain(|place| kept.binary_search(&place).is_ok());
+        let unmatched = Arc::clone(unmatched);
+        report.shared_waivers = Some(SharedWaivers { unmatched, kept });
+    }
+}
+
 impl Report {
+    /// All waivers in the order of their files, also [shared](Judgement::share_waivers) ones.
+    pub(crate) fn all_waivers(&self) -> impl Iterator<Item = &Accepted> {
+        let shared = self.shared_waivers.as_ref();
+        let all = shared
+            .map_or(&self.accepted[..], |it| &it.unmatched)
+            .iter()
+            .enumerate();
+        all.map(|(place, shared)| self.waiver_at(place).unwrap_or(shared))
+    }
+
+    fn waiver_at(&self, place: usize) -> Option<&Accepted> {
+        match &self.shared_waivers {
+            Some(shared) => self.accepted.get(shared.kept.binary_search(&place).ok()?),
+            None => self.accepted.get(place),
+        }
+    }
+
     /// The waivers that accept the finding, or a part of it.
     pub fn waivers_of<'a>(&'a self, finding: &'a FindingRow) -> impl Iterator<Item = &'a Accepted> {
         self.waivers_of_all([finding]).into_iter()
@@ -58,6 +103,11 @@ impl Report {
 
     /// The waivers that have run out, and would otherwise accept a part of these causes that no other one does.
     pub(crate) fn run_out_on<'a>(&self, causes: impl Iterator<Item = GateCause<'a>>) -> Vec<&Accepted> {
+        self.waivers_at(self.run_out_places(causes), WaiverState::Expired)
+            .collect()
+    }
+
+    fn run_out_places<'a>(&self, causes: impl Iterator<Item = GateCause<'a>>) -> BTreeSet<usize> {
         let places = causes.flat_map(|cause| match cause {
             GateCause::Finding(finding) => {
                 let open = (finding.nodes.iter()).filter(|node| !self.is_accepted_on(finding, node));
@@ -68,8 +118,7 @@ impl Report {
             }
             _ => BTreeSet::new(),
         });
-        let places: BTreeSet<usize> = places.collect();
-        self.waivers_at(places, WaiverState::Expired).collect()
+        places.collect()
     }
 
     fn candidates(&self, finding: &FindingRow) -> Candidates<'_> {
@@ -81,7 +130,7 @@ impl Report {
         places: impl IntoIterator<Item = usize>,
         state: WaiverState,
     ) -> impl Iterator<Item = &Accepted> {
-        let waivers = places.into_iter().filter_map(|place| self.accepted.get(place));
+        let waivers = places.into_iter().filter_map(|place| self.waiver_at(place));
         waivers.filter(move |it| it.state == state)
     }
 }

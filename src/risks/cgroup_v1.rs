@@ -13,7 +13,7 @@ pub(super) static CHECK: Check = Check {
     key: "node-image/cgroup-v1",
     what: "A step takes a kubelet to 1.35 or beyond on a node that uses cgroup v1 (by the label of ACK) or probably \
            does (by its operating system or kernel). On ACK the label already stops the control plane upgrade to 1.35, and \
-           on kubeadm a control-plane host whose kubelet runs 1.34.",
+           on kubeadm a control plane node whose kubelet runs 1.34.",
     why: "From 1.35 a kubelet does not start on cgroup v1 unless failCgroupV1 is set to false. A Node does not report \
           its cgroup version, and a boot option can change the default of any system. The default is v1 on Amazon Linux 2, \
           Debian up to 10, Fedora up to 30, Ubuntu up to 21.04, Red Hat Enterprise Linux and its rebuilds up to 8, SUSE \
@@ -80,7 +80,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
             && last_minor::end_of(platforms, node).is_none()
             && let Some(steps) = stopped(context, node, sign)
         {
-            let refusal = context.upgrader.refuses_cgroup_v1;
+            let refusal = context.platform.refuses_cgroup_v1;
             let installer = refusal.map(|it| it.text);
             for source in refusal.map(|it| it.source).into_iter().chain([source]) {
                 found.add(
@@ -104,7 +104,7 @@ fn stopped(context: &Context<'_>, node: &Node, sign: CgroupSign) -> Option<Vec<u
 /// kubeadm judges a control-plane host as if its kubelet were one minor newer. One that is beyond 1.34 today has passed
 /// that check before.
 fn refused_hops(context: &Context<'_>, node: &Node) -> Option<Vec<usize>> {
-    context.upgrader.refuses_cgroup_v1?;
+    context.platform.refuses_cgroup_v1?;
     let today = node
         .kubelet_minor()
         .filter(|own| *own <= LAST && node.has_apiserver)?;

@@ -29,7 +29,7 @@ const LAST_FOR_OLDER: Minor = Minor::new(34);
 fn find(context: &Context<'_>, found: &mut Found) {
     let today = Apiservers::of(context.inventory);
     let is_too_new = |minor: Minor, server: Minor| {
-        if context.upgrader.name == kops::SPEC.name {
+        if context.platform.name == kops::SPEC.name {
             server < LAST_FOR_OLDER && minor > LAST_FOR_OLDER
         } else {
             minor > server

@@ -58,11 +58,11 @@ const CLOUD_NATIVE_PG: Source = Source {
 type Drains<'a> = Vec<(&'a Node, usize)>;
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let held = context.upgrader.held_drain.map(|it| it.text);
+    let held = context.platform.held_drain.map(|it| it.text);
     // What the platform does holds only where it drains: not for Karpenter's nodes, or the operator's own.
     let is_of_platform = |node: &Node| {
         let upgrader = node.upgraders.own;
-        context.upgrader.upgraders.contains(&upgrader) && *upgrader != platforms::eks::OWN_NODES
+        context.platform.upgraders.contains(&upgrader) && *upgrader != platforms::eks::OWN_NODES
     };
     let cordoned: Vec<&Node> = context.cordoned_workers().collect();
     let mut of_operators: BTreeMap<BudgetOperator, (BTreeSet<String>, Drains<'_>)> = BTreeMap::new();

@@ -39,7 +39,7 @@ const SOURCES: [Source; 3] = [
 ];
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    if context.upgrader.name != kops::SPEC.name {
+    if context.platform.name != kops::SPEC.name {
         return;
     }
     let step = context.hops_up().find(|hop| hop.to > LAST).map(|hop| hop.number);

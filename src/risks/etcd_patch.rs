@@ -74,7 +74,7 @@ fn in_distribution(context: &Context<'_>, found: &mut Found) {
     else {
         return;
     };
-    let chosen_by = context.upgrader.picks_release.then_some(context.upgrader.title);
+    let chosen_by = context.platform.picks_release.then_some(context.platform.title);
     for etcd in distribution.embedded_etcd {
         let (Some(steps), Some(&needed)) = (steps(context, etcd), etcd.first.last()) else {
             continue;
@@ -163,7 +163,7 @@ fn steps(context: &Context<'_>, etcd: &EmbeddedEtcd) -> Option<Vec<usize>> {
             earlier.unwrap_or_else(|| context.hops_up().chain(moves).map(|step| step.number).collect())
         }),
         // Whoever types no patch will take the latest.
-        (None, None) => earlier.filter(|_| !context.upgrader.picks_release),
+        (None, None) => earlier.filter(|_| !context.platform.picks_release),
     }
 }
 

@@ -8,12 +8,12 @@ use crate::platforms::Room;
 
 pub(super) static CHECK: Check = Check {
     key: "node/cordoned",
-    what: "Every worker is cordoned; or you drain a node in a step, and only cordoned workers can run its pods; or \
-           a Linux worker without a taint is cordoned, no step upgrades it, and no open node can run its pods. A node \
-           cannot run them if it is NotReady or leaving, differs in being Windows, or has a NoSchedule or NoExecute taint that \
-           the other lacks. A server of k3s or RKE2 counts as a worker, unless it has the taint of its role or \
-           CriticalAddonsOnly. Another control-plane host has room if it has neither that taint nor a cordon, and the \
-           input shows its taints. A PreferNoSchedule taint does not count.",
+    what: "Cordons leave pods nowhere to run: every worker is cordoned; or a step drains a node whose pods fit only on \
+           cordoned workers; or a cordoned Linux worker without a taint gets no step, and no schedulable node can run its \
+           pods. A node cannot run another's pods if it is NotReady or leaving, if only one of them runs Windows, or if it \
+           has a NoSchedule or NoExecute taint that the other lacks. A k3s or RKE2 server counts as a worker, unless it has \
+           the taint of its role or CriticalAddonsOnly. Any other control plane node can run pods if it has neither that \
+           taint nor a cordon, and the input shows its taints. A PreferNoSchedule taint does not count.",
     why: "A cordoned node takes no new pods. Evicted pods then stay pending, and a drain that a PodDisruptionBudget blocks \
           does not finish. An interrupted drain leaves such a cordon behind.",
     remedy: "Uncordon these nodes, unless they were cordoned for another reason; in that case add a worker.",

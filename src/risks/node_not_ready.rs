@@ -64,10 +64,10 @@ fn find(context: &Context<'_>, found: &mut Found) {
             reasons.extend(wait.map(|step| (NotReady::HoldsWait, Some(step.number))));
         }
         // `--exclude` binds neither the platform nor a DaemonSet.
-        if context.upgrader.needs_ready_nodes.is_some() {
+        if context.platform.needs_ready_nodes.is_some() {
             let hop = context.hops_up().next().filter(before).map(|step| step.number);
             if hop.is_some() || context.unplanned.is_some() && context.target.is_some() {
-                reasons.push((NotReady::RefusedBy(context.upgrader.title), hop));
+                reasons.push((NotReady::RefusedBy(context.platform.title), hop));
             }
         }
         for (proxy, name) in node.proxies.iter().filter_map(|it| Some((it, daemon_set(it)?))) {
@@ -95,7 +95,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         for (reason, step) in reasons {
             let source = match reason {
                 NotReady::StallsDaemonSet(_) => DAEMON_SETS,
-                NotReady::RefusedBy(_) => context.upgrader.needs_ready_nodes.unwrap_or(NODES),
+                NotReady::RefusedBy(_) => context.platform.needs_ready_nodes.unwrap_or(NODES),
                 _ => NODES,
             };
             found.add(Evidence::NotReady(reason), source, Some(node), step);

@@ -18,7 +18,7 @@ pub(super) static CHECK: Check = Check {
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let platform = context.upgrader;
+    let platform = context.platform;
     let Some(hint) = platform.foreign_nodes else {
         return;
     };

@@ -305,7 +305,7 @@ pub(crate) struct Context<'a> {
     pub(crate) patch: Option<Release>,
     pub(crate) unplanned: Option<Unplanned<'a>>,
     /// What upgrades the control plane.
-    pub(crate) upgrader: &'static Spec,
+    pub(crate) platform: &'static Spec,
     pub(crate) takers: Takers,
     /// The goal, and what is left of it.
     pub(crate) rest: Option<&'a Rest>,
@@ -356,9 +356,9 @@ impl<'a> Context<'a> {
 
     /// The platform that it runs on, and the one that upgrades it. They are often the same.
     pub(super) fn platforms(&self) -> [&'static Spec; 2] {
-        let upgrader = self.upgrader;
+        let own = self.platform;
         let distribution = self.inventory.distribution.as_ref();
-        [distribution.map_or(upgrader, |it| it.platform.spec()), upgrader]
+        [distribution.map_or(own, |it| it.platform.spec()), own]
     }
 
     /// Whether the upgrade takes the control plane to exactly this minor, and in which step; without a plan in none.

@@ -444,3 +444,31 @@ fn text_without_an_end_is_refused() {
     let stderr = child.wait_with_output().unwrap().stderr;
     assert!(String::from_utf8_lossy(&stderr).contains("found none in its first 100 MiB"));
 }
+
+#[test]
+fn the_clusters_of_a_fleet_share_their_waivers() {
+    let (folder, small) = (tempfile::tempdir().unwrap(), cluster(3, ""));
+    let path = |name: &str| folder.path().join(name).display().to_string();
+    let waiver =
+        |it| format!("- {{key: node/not-ready, node: n{it}, until: 2999-12-31, reason: replaced soon}}\n");
+    fs::write(path("waivers"), numbered(1_000, waiver)).unwrap();
+    let mut flags = vec!["--each".to_owned(), "-q".to_owned()];
+    for name in (0..500).map(|it| path(&format!("{it}.json"))) {
+        fs::copy(&small, &name).unwrap();
+        flags.push(format!("-f{name}"));
+    }
+    let run = |more: &[&str]| {
+        measure(
+            small.path(),
+            &Vec::from_iter(flags.iter().map(String::as_str).chain(more.iter().copied())),
+        )
+    };
+    let (plain, waived) = (run(&[]), run(&["--accept", &path("waivers")]));
+    assert_eq!(waived.exit, Some(2), "{waived:?}");
+    assert!(
+        waived.peak < plain.peak + (32 << 10),
+        "{} after {}",
+        waived.peak,
+        plain.peak
+    );
+}

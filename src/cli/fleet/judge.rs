@@ -2,7 +2,7 @@
 //! are in the order of the names, whichever cluster is finished first.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
 use clap::ArgMatches;
 
@@ -89,12 +89,21 @@ pub(in crate::cli) fn judge_all(
     #[cfg(feature = "live")]
     sources::exit_on_interrupt();
     let done = AtomicUsize::new(0);
+    let unmatched = Arc::from(options.unmatched_waivers());
+    let shared = |mut row: FleetRow| {
+        row.report.share_waivers(&unmatched);
+        row
+    };
     let results = side_by_side(members, flags.fleet.max_parallel, |member| {
         let result = match collect(member) {
             Ok(snapshot) => {
                 sources::warn_of_drains(&snapshot, options.check_drains, &format!("{}: ", member.names[0]));
                 let kept = flags.output.interactive.then(|| snapshot.clone());
-                (snapshot.masker.clone(), kept, row(member, options, snapshot))
+                (
+                    snapshot.masker.clone(),
+                    kept,
+                    row(member, options, snapshot).map(shared),
+                )
             }
             Err(Unread::Failed(failure) | Unread::Unreachable(failure)) => {
                 (Masker::default(), None, Err(failure))
@@ -116,7 +125,7 @@ pub(in crate::cli) fn judge_all(
     for (member, (credentials, snapshot, row)) in members.iter().zip(results) {
         masker.add(credentials.secrets());
         kept.push(snapshot.filter(|_| row.is_ok()));
-        rows.push(row.or_else(|failure| unjudged(member, options, &failure))?);
+        rows.push(row.or_else(|failure| unjudged(member, options, &failure).map(shared))?);
     }
     let fleet = Fleet::new(rows, options.question.fail_on == Some(FailOn::Never));
     Ok(Some(Judged { fleet, masker, kept }))

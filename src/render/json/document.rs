@@ -210,7 +210,8 @@ impl<'a> From<&'a Judgement> for Document<'a> {
             waiver_index: _,
             assumed,
             excluded,
-            accepted,
+            accepted: _,
+            shared_waivers: _,
             expects: _,
         } = report;
         Self {
@@ -252,7 +253,7 @@ impl<'a> From<&'a Judgement> for Document<'a> {
             lagging_kubelets: LazyList::of(lagging_kubelets, LaggingKubelet::from),
             assumed: assumed.iter().map(Assumed::from).collect(),
             excluded: excluded.iter().map(Excluded::from).collect(),
-            accepted: accepted.iter().map(AcceptedOut::from).collect(),
+            accepted: report.all_waivers().map(AcceptedOut::from).collect(),
             risks: judgement.risks().iter().map(Risk::from).collect(),
             not_checked: judgement
                 .unchecked()

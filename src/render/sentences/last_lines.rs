@@ -157,7 +157,7 @@ pub(crate) fn repair_flags(report: &Judgement) -> Option<String> {
 /// kubelets are. A DaemonSet would give a new worker the same kube-proxy.
 fn stay(report: &Judgement) -> Option<String> {
     // In a table without roles, as of MicroK8s, any node may be a control-plane host.
-    if report.has_table_rows && report.servers.is_empty() && !report.upgrader().is_managed {
+    if report.has_table_rows && report.servers.is_empty() && !report.spec().is_managed {
         return None;
     }
     let plane = &report.control_plane;

@@ -44,9 +44,7 @@ pub(in crate::render) fn stricter_limit(report: &Report) -> Option<String> {
             .filter(|_| row.pair_distance.unwrap_or(0) == 0 && !is_starting)?;
         let upstream = policy.good_until(Component::Kubelet, own);
         // If the platform lacks the next minor, the limit may allow that one too.
-        let until = row
-            .good_until
-            .filter(|it| report.upgrader().has_release(it.next()))?;
+        let until = row.good_until.filter(|it| report.spec().has_release(it.next()))?;
         Some((own.distance(until), own.distance(upstream)))
     });
     let stricter = broken.chain(previewed).filter(|(own, upstream)| own < upstream);
@@ -75,7 +73,7 @@ pub(super) fn policy_title(report: &Report) -> String {
         .platform
         .as_ref()
         .is_some_and(|found| found.platform.name() == name);
-    match (PolicyChoice::named(name), report.upgrader().known_title()) {
+    match (PolicyChoice::named(name), report.spec().known_title()) {
         (Some(_), Some(title)) if is_of_platform => title.to_owned(),
         _ => format!("policy {name}"),
     }

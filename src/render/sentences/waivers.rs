@@ -64,7 +64,7 @@ fn ended(accepted: &Accepted) -> String {
 pub fn waiver_notes<'a>(reports: impl IntoIterator<Item = &'a Report>) -> Vec<String> {
     let mut by_waiver: Vec<(&Accepted, Vec<&String>)> = Vec::new();
     for report in reports {
-        for (place, accepted) in report.accepted.iter().enumerate() {
+        for (place, accepted) in report.all_waivers().enumerate() {
             let own = &accepted.without_finding;
             match by_waiver.get_mut(place) {
                 None => by_waiver.push((accepted, own.iter().collect())),

@@ -176,7 +176,7 @@ fn the_diff_lacks_etcd_as_long_as_the_kubeadm_that_runs_it_does() {
 
 #[test]
 fn a_runbook_for_only_the_kubelets_of_the_control_plane_says_what_to_do_after_an_interruption() {
-    let world = World::stock("kubeadm-3-hosts-135").changed(|it| it.is_server(), |it| it.set((34, 3, 0)));
+    let world = World::stock("kubeadm-3-hosts-135").changed(Unit::is_server, |it| it.set((34, 3, 0)));
     world
         .page("-t 1.35 --finish-nodes")
         .has("`kubeadm upgrade` was interrupted");

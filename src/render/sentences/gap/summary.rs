@@ -35,7 +35,7 @@ pub(in crate::render) fn own_reason(reason: &GapReason, report: &Report) -> Opti
         ..
     } = reason
     else {
-        return asking_for_json(reason, report.source.mode, report.upgrader());
+        return asking_for_json(reason, report.source.mode, report.spec());
     };
     // `--verify` refuses an assumption.
     let flag = match report.expects {
@@ -57,7 +57,7 @@ pub(crate) fn gap_in(own: &Gap, report: &Report) -> GapText {
 pub(in crate::render) fn gap_on(own: &Gap, report: &Report, flags: &str) -> GapText {
     let mut text = gap(own, flags);
     text.reason = own_reason(&own.reason, report).unwrap_or(text.reason);
-    if asking_for_json(&own.reason, report.source.mode, report.upgrader()).is_some() {
+    if asking_for_json(&own.reason, report.source.mode, report.spec()).is_some() {
         text.verify = Some(format!("{VERSION_AS_JSON}{flags}"));
     }
     text
@@ -132,7 +132,7 @@ fn with_remedy(gap: &Gap, report: &Report) -> Option<String> {
             } else {
                 "the server version is unknown"
             };
-            let remedy = if needs_version_as_json(report.source.mode, report.upgrader()) {
+            let remedy = if needs_version_as_json(report.source.mode, report.spec()) {
                 VERSION_AS_JSON
             } else {
                 "--server-version 1.NN"
