@@ -105,13 +105,16 @@ Examples:
   curl --fail-with-body 'http://127.0.0.1:8080/v1/gate?target=1.37'
 
   # For a pipeline: TLS, and a file with one token on each line
-  kubectl-skew serve --listen 0.0.0.0:8443 --tls-cert-file tls.crt --tls-key-file tls.key --token-file tokens
+  kubectl-skew serve --listen 0.0.0.0:8443 --token-file tokens \\
+    --tls-cert-file tls.crt --tls-key-file tls.key
 
   # A dump instead of a live cluster
-  kubectl get nodes,pods -A -o json | curl --fail-with-body --data-binary @- 'http://127.0.0.1:8080/v1/gate?target=1.37&server-version=1.36'
+  kubectl get nodes,pods -A -o json | curl --fail-with-body --data-binary @- \\
+    'http://127.0.0.1:8080/v1/gate?target=1.37&server-version=1.36'
 
-Answers: 200 the gate passes, 422 it fails (the body is the whole report), 400 the request is wrong, 503 the cluster
-cannot be checked now.";
+Answers:
+  200  the gate passes          422  it fails; the body is the whole report
+  400  the request is wrong     503  the cluster cannot be checked now";
 
 #[cfg(feature = "server")]
 pub(super) const AGENT: &str = "\

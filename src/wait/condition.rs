@@ -180,10 +180,7 @@ pub(super) fn is_named(name: &str, pattern: &str) -> bool {
 pub(super) fn selects(selector: &NodeSelector, node: &Node, unpooled: &str) -> bool {
     match selector {
         NodeSelector::Node(pattern) => is_named(&node.name, pattern),
-        NodeSelector::Pool(pattern) => node
-            .pool
-            .as_ref()
-            .map_or(pattern == unpooled, |pool| is_named(pool, pattern)),
+        NodeSelector::Pool(pattern) => is_named(node.pool.as_deref().unwrap_or(unpooled), pattern),
         NodeSelector::Label(..) | NodeSelector::Component(_) => selector.matches(node),
     }
 }

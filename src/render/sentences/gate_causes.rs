@@ -13,6 +13,8 @@ use crate::report::{GateCause, Judgement, Severity, Verdict};
 /// The rule on pairs has a finding for each node, so there may be thousands of causes.
 const LINES: usize = 5;
 
+const FAILS: &str = "Gate fails: ";
+
 pub(super) const ALL_LEAVING: &str = "every node of the upgrade is leaving, and no replacement has joined";
 
 /// The key of a cause, and what was seen.
@@ -72,9 +74,20 @@ pub(in crate::render) fn causes_beside_verdict(report: &Judgement) -> impl Itera
 /// The verdict and why the gate fails, for a caller that shows one line and no report.
 #[cfg(feature = "server")]
 pub(crate) fn verdict_with_causes(report: &Judgement) -> String {
-    let mut parts = vec![super::verdict(report)];
-    parts.extend(gate_causes(report).iter().map(|cause| report.masker.mask(cause)));
-    parts.join(" · ")
+    let causes = gate_causes(report)
+        .into_iter()
+        .map(|cause| report.masker.mask(&cause));
+    one_line([super::verdict(report)].into_iter().chain(causes), " · ")
+}
+
+/// Joins sentences, of which only the first about the gate keeps its "Gate fails".
+pub(in crate::render) fn one_line(sentences: impl IntoIterator<Item = String>, separator: &str) -> String {
+    let mut is_said = false;
+    let parts = sentences.into_iter().map(|it| match it.strip_prefix(FAILS) {
+        Some(cause) if std::mem::replace(&mut is_said, true) => cause.to_owned(),
+        _ => it,
+    });
+    Vec::from_iter(parts).join(separator)
 }
 
 /// The lines of these causes, and those of the waivers that have run out.
@@ -86,7 +99,7 @@ fn lines<'a>(
     let mut lines: Vec<String> = causes.by_ref().take(LINES).map(text).collect();
     let rest = causes.count();
     lines.extend((rest > 0).then(|| more(rest, "cause")));
-    let lines = lines.into_iter().map(|line| format!("Gate fails: {line}"));
+    let lines = lines.into_iter().map(|line| format!("{FAILS}{line}"));
     lines.chain(expired_waivers(report)).collect()
 }
 
@@ -94,5 +107,5 @@ fn lines<'a>(
 pub(super) fn expired_waivers(report: &Judgement) -> impl Iterator<Item = String> {
     run_out(report, report.gate_causes())
         .into_iter()
-        .map(|line| format!("Gate fails: {line}"))
+        .map(|line| format!("{FAILS}{line}"))
 }

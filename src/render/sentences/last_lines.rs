@@ -2,7 +2,7 @@
 
 use super::finding::title;
 use super::gap::dump_command;
-use super::gate_causes::expired_waivers;
+use super::gate_causes::{expired_waivers, one_line};
 use super::headline::{is_next_blocked, next_minor};
 use super::numbers::{and, count};
 use super::pools::Pools;
@@ -67,7 +67,7 @@ pub(crate) fn gate_outcome(report: &Judgement) -> Option<String> {
         .flatten()
         .chain(expired_waivers(report))
         .collect();
-    (!parts.is_empty()).then(|| parts.join(" · "))
+    (!parts.is_empty()).then(|| one_line(parts, " · "))
 }
 
 fn outcome_beside_skip(report: &Judgement) -> Option<String> {

@@ -121,11 +121,10 @@ impl Line {
                 below.push(names.unwrap_or(&clause.whole).clone());
             }
         }
-        let more = self.clauses.len() - kept;
-        let more = if more > 0 {
-            format!(" ({more} more below)")
+        let more = if kept < self.clauses.len() {
+            " (more below)"
         } else {
-            String::new()
+            ""
         };
         (
             format!("{}{}{more}{}", self.head, shown.join("; "), self.tail),

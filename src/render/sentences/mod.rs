@@ -61,7 +61,7 @@ pub(super) use gap::{asking_for_json, command_for_dump, gap_on, is_said_elsewher
 #[cfg(feature = "server")]
 pub(crate) use gate_causes::verdict_with_causes;
 pub(super) use gate_causes::{
-    causes_beside_verdict, gate_causes, gate_causes_below, gate_causes_beside_verdict,
+    causes_beside_verdict, gate_causes, gate_causes_below, gate_causes_beside_verdict, one_line,
 };
 pub(super) use headline::{headline_gap, is_in_headline, is_next_blocked};
 pub(crate) use last_lines::repair_flags;

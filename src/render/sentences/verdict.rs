@@ -27,6 +27,7 @@ pub fn verdict(report: &Report) -> String {
         (None, Some(false)) => ("OUT OF POLICY today".to_owned(), now()),
         (None, None) => ("UNKNOWN today".to_owned(), now()),
     };
+    let keys = crate::lists::grouped(in_force(report).map(|it| (&it.waiver.key, ())));
     let parts = [
         Some(format!("{head} by version skew")),
         Some(cluster(&report.source)),
@@ -42,7 +43,7 @@ pub fn verdict(report: &Report) -> String {
                 .map(|it| format!("{}={}", it.selector, it.minor)),
         ),
         listed("excluded", report.excluded.iter().map(|it| it.selector.clone())),
-        listed("accepted", in_force(report).map(|it| it.waiver.key.clone())),
+        listed("accepted", keys.into_iter().map(|(key, _)| key.clone())),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }

@@ -131,7 +131,15 @@ fn it_is_named_beside_other_causes_and_blames_nothing_that_is_excused() {
     for (words, causes) in [(&accepted, 2), (&excused, 1)] {
         let table = on_dump(&objects, words).stdout;
         assert!(table.contains(LINE), "{table}");
-        assert_eq!(table.matches("Gate fails").count(), causes, "{table}");
+        let line = table
+            .split("Gate fails: ")
+            .nth(1)
+            .unwrap()
+            .lines()
+            .next()
+            .unwrap();
+        assert_eq!(line.split(" · ").count(), causes, "{table}");
+        assert_eq!(table.matches("Gate fails").count(), 1, "{table}");
     }
     let xml = on_dump(&objects, &format!("{excused} -o junit")).stdout;
     let junit = roxmltree::Document::parse(&xml).unwrap();

@@ -185,7 +185,12 @@ fn a_mistyped_pool_gets_the_list_of_assume() {
         assert!(list.ends_with(end), "{error}");
         let assumed = on_dump(&objects, "--assume pool/worker=1.35").stderr;
         assert!(assumed.contains(list), "{assumed}");
-        assert_eq!(on_dump(&objects, "wait pool/workers=1.35").code, Some(0));
+        for (pool, code) in [("workers", 0), ("work*", 0), ("workers-*", 2)] {
+            assert_eq!(
+                on_dump(&objects, &format!("wait pool/{pool}=1.35")).code,
+                Some(code)
+            );
+        }
     }
 }
 

@@ -135,3 +135,50 @@ fn many_clusters_share_their_waivers() {
         }
     }
 }
+
+#[test]
+fn each_of_many_clusters_lists_every_waiver_as_it_does_alone() {
+    let directory = tempfile::tempdir().unwrap();
+    let file = directory.path().join("waivers.yaml").display().to_string();
+    let unused = "- {key: node/not-ready, until: 2999-12-31, reason: never met}\n";
+    for waivers in [all("2999-12-31"), all("2020-01-31")] {
+        std::fs::write(&file, [unused, &waivers, unused].concat()).unwrap();
+        let json = |files: &[&str]| -> Value {
+            let flags = ["--target", "1.37", "--accept", &file, "-o", "json"];
+            serde_json::from_str(&skew(files.iter().chain(&flags)).stdout).unwrap()
+        };
+        let (blocked, fine) = (dump("blocked.json"), dump("fine.json"));
+        let list = json(&["-f", &blocked, "-f", &fine, "--each"]);
+        assert_eq!(
+            list["items"],
+            Value::from([json(&["-f", &blocked]), json(&["-f", &fine])])
+        );
+    }
+}
+
+#[test]
+fn an_anchor_may_be_used_often_unless_aliases_multiply() {
+    let more = "- {key: node/not-ready, until: *day, reason: never met}\n".repeat(2_000);
+    let waivers = all("2999-12-31").replacen("2999", "&day 2999", 1);
+    accepting(&(waivers + &more), &["-q"]).ends(0);
+    let level = |it: usize| format!("- &a{} [{}]\n", it + 1, format!("*a{it},").repeat(9));
+    let multiplied = format!("- &a0 x\n{}", String::from_iter((0..12).map(level)));
+    accepting(&multiplied, &[]).ends(1);
+}
+
+#[test]
+fn one_line_names_a_key_once_and_says_once_that_the_gate_fails() {
+    let twice = |until| all(until).repeat(2);
+    let line = accepting(&twice("2999-12-31"), &["-q"]).stdout;
+    assert_eq!(line.matches("kubelet-post-upgrade").count(), 1, "{line}");
+    let junit = accepting(&twice("2020-01-31"), &["-o", "junit"]).stdout;
+    let message = junit
+        .split("message=\"")
+        .nth(1)
+        .unwrap()
+        .split('"')
+        .next()
+        .unwrap();
+    assert!(message.matches("ended on").count() > 1, "{message}");
+    assert_eq!(message.matches("Gate fails").count(), 1, "{message}");
+}

@@ -156,7 +156,9 @@ fn every_format_names_a_waiver_that_has_run_out_where_its_finding_fails_the_gate
                 format,
                 &accepting(dump, &waiver, &format!("{flags} {format} {each}")),
             );
-            let ended = text.split_once("Gate fails: the waiver of");
+            let ended = text
+                .split_once("Gate fails: ")
+                .and_then(|it| it.1.split_once("the waiver of"));
             assert_eq!(
                 ended.is_some_and(|(_, rest)| rest.contains("ended on 2020-01-31")),
                 is_named,
