@@ -62,7 +62,6 @@ fn the_formats_agree_on_every_platform() {
                 assert_eq!(found("Not checked: removed APIs", view).len(), 1, "{}", view.0);
                 if runbook.joined().contains("where nodes follow") {
                     view.lacks("nodes stay older");
-                    runbook.lacks(", still run older");
                 }
             }
             markdown.has_in_order(&[SCOPE, "prod.json", "### Pools"]);

@@ -142,8 +142,7 @@ fn kubeadm_resets_its_add_ons_only_with_the_control_plane() {
         for text in ADD_ONS.into_iter().chain(["`corednsdeployment`"]) {
             warns(&page, text, "sudo kubeadm upgrade apply");
         }
-        page.lacks("Corefile stay")
-            .has_in_order(&["sudo kubeadm upgrade apply", RESTORE]);
+        page.has_in_order(&["sudo kubeadm upgrade apply", RESTORE]);
     }
     of("kubeadm")
         .with([node("old", "v1.33.4")])

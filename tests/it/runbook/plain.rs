@@ -38,6 +38,24 @@ fn a_fact_that_was_read_decides_its_condition_and_one_that_was_not_keeps_it() {
 }
 
 #[test]
+fn only_the_step_to_1_32_says_that_kubeadm_may_ignore_a_disabled_kube_proxy() {
+    let from = |minor| {
+        let mut world = World::stock("kubeadm-3-hosts-135");
+        world.0.retain(|it| it.component != "kube-proxy");
+        world
+            .changed(|it| it.release.0 > 0, |it| it.set((minor, 9, 0)))
+            .page("-t next")
+    };
+    let (setting, ignored) = (
+        "set `proxy.disabled` to `true`",
+        "kubeadm 1.32.0 ignores the setting.",
+    );
+    from(30).lacks(setting).lacks(ignored);
+    from(31).has_in_order(&[setting, ignored, "sudo kubeadm upgrade apply"]);
+    from(32).has(setting).lacks(ignored);
+}
+
+#[test]
 fn two_members_of_etcd_are_a_warning_above_the_commands() {
     let (warning, mut world) = ("etcd has only two members", World::stock("kubeadm-3-hosts-135"));
     world

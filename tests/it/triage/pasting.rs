@@ -13,13 +13,15 @@ use crate::support::objects::node;
 use crate::support::random::stride;
 use crate::support::view::{Engine, demo, mixed, press, seen};
 
-/// Each program prints its words. The command for `ssh` is read by a second shell, as on the host.
+/// Each program prints its words. The command for `ssh` is read by a second shell, as on the host. `grep` waits
+/// for its input, so that its words come last.
 const STAND_INS: &str = r#"
 PATH=/nonexistent
 exec 3>&1 >/dev/null
 words() { printf '[%s]' "$@" >&3; echo node-1 node-2; }
 for name in PROGRAMS sudo; do eval "$name() { words $name \"\$@\"; }"; done
 kubeadm() { words kubeadm "$@" >/dev/null; echo v1.34.3; }
+grep() { while read -r _; do :; done; words grep "$@"; }
 ssh() { words ssh "$1"; shift; eval "$*"; }
 "#;
 
