@@ -253,6 +253,8 @@ fn bare(error: io::Error) -> io::Error {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     /// The list of unfinished files is that of the process, so its tests take turns.
@@ -285,11 +287,8 @@ mod tests {
 
         let missing = directory.path().join("no/such/report.json");
         let error = file(&missing, b"x").unwrap_err();
-        assert!(matches!(error, OutputError::NoDirectory { .. }), "{error}");
-        assert!(matches!(
-            file(directory.path(), b"x"),
-            Err(OutputError::Directory(_))
-        ));
+        assert_matches!(error, OutputError::NoDirectory { .. });
+        assert_matches!(file(directory.path(), b"x"), Err(OutputError::Directory(_)));
         assert_eq!(std::fs::read_dir(directory.path()).unwrap().count(), 1);
     }
 

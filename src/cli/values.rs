@@ -313,6 +313,6 @@ mod tests {
         assert_eq!("junit=".parse::<FileFormat>(), Err(FileFormatError::NoPath));
         assert_eq!("json=-".parse::<FileFormat>(), Err(FileFormatError::Stdout));
         let typo = "jsno=x".parse::<FileFormat>();
-        assert!(matches!(typo, Err(FileFormatError::Format(_))), "{typo:?}");
+        std::assert_matches!(typo, Err(FileFormatError::Format(_)));
     }
 }

@@ -177,11 +177,11 @@ fn add_new<T: Clone>(merged: &mut BTreeMap<String, T>, later: &BTreeMap<String, 
 
 fn unique(mut names: Vec<&String>, list: &'static str, path: &Path) -> Result<(), KubeconfigError> {
     names.sort();
-    match names.windows(2).find(|pair| pair[0] == pair[1]) {
-        Some(pair) => Err(KubeconfigError::Duplicate {
+    match names.array_windows().find(|[one, next]| one == next) {
+        Some(&[name, _]) => Err(KubeconfigError::Duplicate {
             path: path.to_owned(),
             list,
-            name: pair[0].clone(),
+            name: name.clone(),
         }),
         None => Ok(()),
     }
@@ -506,6 +506,17 @@ mod tests {
                 .starts_with("the kubeconfig file /k is not a valid kubeconfig: line 3"),
             "{error}"
         );
+    }
+
+    #[test]
+    fn an_anchor_may_be_used_often_unless_aliases_multiply() {
+        let user = |it| format!("- {{name: u{it}, user: {{<<: *login}}}}\n");
+        let first = "users:\n- {name: u, user: &login {exec: {command: c, env: [{name: A, value: }]}}}\n";
+        let text = first.to_owned() + &String::from_iter((0..2_000).map(user));
+        assert_eq!(merged(&[&text]).users.len(), 2_001);
+        let level = |it: usize| format!("a{0}: &a{0} [{1}]\n", it + 1, format!("*a{it},").repeat(9));
+        let multiplied = format!("a0: &a0 x\n{}", String::from_iter((0..12).map(level)));
+        assert!(Kubeconfig::default().add(Path::new("/k"), &multiplied).is_err());
     }
 
     #[test]

@@ -176,10 +176,7 @@ mod tests {
             Ok(folder.path().join("login"))
         );
         for path in [relative.clone(), format!("{relative}:{absolute}")] {
-            assert!(
-                matches!(found(&path, "login"), Err(LookupError::Relative(_))),
-                "{path}"
-            );
+            std::assert_matches!(found(&path, "login"), Err(LookupError::Relative(_)), "{path}");
         }
         for (path, name) in [
             ("", "login"),

@@ -314,7 +314,7 @@ impl ReadFault {
 /// The words for a failed read, in a gap and in an error alike. Texts from the server are not escaped.
 impl fmt::Display for ReadFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let detailed = |detail: Option<&str>| detail.map_or_else(String::new, |detail| format!(": {detail}"));
+        let detailed = |detail: Option<&str>| detail.map_or_default(|detail| format!(": {detail}"));
         let text = match self {
             Self::Status {
                 code,
@@ -322,9 +322,7 @@ impl fmt::Display for ReadFault {
                 message,
                 user: _,
             } => {
-                let reason = reason
-                    .as_deref()
-                    .map_or_else(String::new, |reason| format!(" {reason}"));
+                let reason = reason.as_deref().map_or_default(|reason| format!(" {reason}"));
                 format!(
                     "the server answered {code}{reason}{}",
                     detailed(message.as_deref())
@@ -338,11 +336,11 @@ impl fmt::Display for ReadFault {
                 let kind = content_type.as_deref().unwrap_or("no content type");
                 let title = title
                     .as_deref()
-                    .map_or_else(String::new, |title| format!(" titled \"{title}\""));
+                    .map_or_default(|title| format!(" titled \"{title}\""));
                 format!("the server is not a Kubernetes API server: status {code}, {kind}{title}")
             }
             Self::OtherServer { code, to } => {
-                let to = to.as_deref().map_or_else(String::new, |to| format!(", {to}"));
+                let to = to.as_deref().map_or_default(|to| format!(", {to}"));
                 format!(
                     "the server answered {code} and redirects to another server{to}: no credentials are sent there"
                 )

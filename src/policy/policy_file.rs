@@ -189,7 +189,7 @@ impl TryFrom<LimitFields> for Limit {
             if let (Some(MinorText(from)), Some(MinorText(to))) = (from, to)
                 && from > to
             {
-                let hint = with_lost_zero(to).map_or_else(String::new, |meant| {
+                let hint = with_lost_zero(to).map_or_default(|meant| {
                     format!("; an unquoted {meant} may have become {to}, so quote it: \"{meant}\"")
                 });
                 return Err(format!(
@@ -493,10 +493,7 @@ mod tests {
             "component: kube-proxy, reference: kubelet, older: 0",
         ] {
             let warnings = warnings(&from_text("mine.yaml", &file(limit)).unwrap());
-            assert!(
-                matches!(&warnings[..], [only] if only.contains("which no upgrade can keep")),
-                "{limit}: {warnings:?}"
-            );
+            std::assert_matches!(&warnings[..], [only] if only.contains("which no upgrade can keep"), "{limit}: {warnings:?}");
         }
         for limit in [
             "component: kube-scheduler, older: 1",

@@ -128,7 +128,7 @@ fn header(report: &Report) -> Vec<String> {
 fn node(row: &NodeRow) -> Vec<String> {
     let optional = |text: &Option<String>| {
         text.as_deref()
-            .map_or_else(String::new, |text| untrusted(text).into_owned())
+            .map_or_default(|text| untrusted(text).into_owned())
     };
     let mut fields = vec![
         "node".to_owned(),
@@ -142,8 +142,7 @@ fn node(row: &NodeRow) -> Vec<String> {
             none if row.kube_proxy.is_empty() => none.into_owned(),
             versions => untrusted(&versions).into_owned(),
         },
-        row.pair_distance
-            .map_or_else(String::new, |distance| distance.to_string()),
+        row.pair_distance.map_or_default(|distance| distance.to_string()),
         node_rows::good_until_field(row),
     ];
     for cell in std::iter::once(&row.now).chain(row.hops.iter()) {
@@ -157,7 +156,7 @@ fn cell_fields(cell: &Cell) -> [String; 3] {
         Half::Behind(minors) => minors.to_string(),
         Half::Absent | Half::Unread => String::new(),
     };
-    let kubelet = cell.kubelet.map_or_else(String::new, |minors| minors.to_string());
+    let kubelet = cell.kubelet.map_or_default(|minors| minors.to_string());
     [cell.state.name().to_owned(), kubelet, kube_proxy]
 }
 

@@ -341,7 +341,7 @@ fn numbers(rule: &Rule, report: &Report, theme: TerminalStyle, out: &mut dyn Wri
     let target = report
         .target
         .as_ref()
-        .map_or_else(String::new, |target| format!(", target {}", target.text));
+        .map_or_default(|target| format!(", target {}", target.text));
     labelled(
         theme,
         "here",
@@ -352,7 +352,7 @@ fn numbers(rule: &Rule, report: &Report, theme: TerminalStyle, out: &mut dyn Wri
     let findings: Vec<&FindingRow> = findings.filter(|finding| finding.rule == rule).collect();
     if findings.is_empty() {
         let unread = sentences::missing(report);
-        let unread = unread.map_or_else(String::new, |missing| format!(" (not assessed: {missing})"));
+        let unread = unread.map_or_default(|missing| format!(" (not assessed: {missing})"));
         labelled(theme, "", &format!("no finding of this rule{unread}"), out)?;
     }
     for finding in findings {
@@ -402,7 +402,7 @@ mod tests {
             assert!(listed.contains(rule.name), "{}", rule.name);
             let link = format!("[`{}`]({})", rule.name, rule.source);
             let rows: Vec<&str> = table.lines().filter(|row| row.contains(&link)).collect();
-            assert!(matches!(rows[..], [row] if row.contains(rule.what)), "{rows:?}");
+            std::assert_matches!(rows[..], [row] if row.contains(rule.what), "{rows:?}");
             assert_eq!(table.matches(rule.what).count(), 1, "{}", rule.name);
         }
     }

@@ -107,7 +107,7 @@ impl FromStr for Format {
 }
 
 fn hint(nearest: Option<&str>) -> String {
-    nearest.map_or_else(String::new, |name| format!(", did you mean \"{name}\"?"))
+    nearest.map_or_default(|name| format!(", did you mean \"{name}\"?"))
 }
 
 fn all_names(names: &[&str]) -> String {

@@ -134,7 +134,7 @@ impl Report {
     /// The same for the target.
     pub(crate) fn blocking_managers(&self) -> Vec<&'static str> {
         let target = self.target.as_ref().and_then(TargetAsked::hop);
-        target.map_or_else(Vec::new, |minor| self.managers_blocking(minor))
+        target.map_or_default(|minor| self.managers_blocking(minor))
     }
 
     /// What upgrades the control plane.

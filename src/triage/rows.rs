@@ -80,8 +80,7 @@ impl Rows {
             Screen::Pools => Self::Pools(pools(&filter, tables, by)),
             Screen::Versions(name) => {
                 let pool = tables.pool(name.as_deref());
-                let mut pairs =
-                    pool.map_or_else(Vec::new, |pool| tables.pairs(pool, |node| filter.takes(node)));
+                let mut pairs = pool.map_or_default(|pool| tables.pairs(pool, |node| filter.takes(node)));
                 if let Some((column, sort)) = by {
                     sort_by(&mut pairs, sort, |pair| pair_key(tables, pair, column));
                 }

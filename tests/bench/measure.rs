@@ -100,7 +100,7 @@ pub(crate) fn run(command: &mut Command) -> Sample {
     });
     let code = child.wait().unwrap().code();
     let wall = started.elapsed();
-    assert!(matches!(code, Some(0 | 2)), "{command:?} ended with {code:?}");
+    std::assert_matches!(code, Some(0 | 2), "{command:?} ended with {code:?}");
     Sample {
         wall,
         peak: watcher.join().unwrap(),

@@ -48,7 +48,7 @@ fn output(line: &str) -> String {
         .env_remove("CLICOLOR_FORCE")
         .output()
         .unwrap();
-    assert!(matches!(ran.status.code(), Some(0 | 2)), "{line}: {ran:?}");
+    std::assert_matches!(ran.status.code(), Some(0 | 2), "{line}: {ran:?}");
     let text = String::from_utf8(ran.stdout).unwrap();
     let mut lines: Vec<&str> = text.lines().collect();
     for part in parts {

@@ -121,7 +121,7 @@ fn attack_that_keeps(kept: Kept, name: &str, answer: impl Fn(&'static str) -> Re
         "{name}: {code:?} {stderr}"
     );
     // The result may be blocked, unknown or an error, but never ready or a crash.
-    assert!(matches!(code, Some(1 | 2)), "{name}: {code:?}");
+    std::assert_matches!(code, Some(1 | 2), "{name}: {code:?}");
     assert!(peak > 0 && peak < MOST_MEMORY, "{name} took {} MiB", peak >> 20);
     eprintln!("{name}: {} MiB, {time:?}", peak >> 20);
 }

@@ -1,5 +1,6 @@
 //! Tests of the gate server with many connections and large bodies: its memory is limited, and the probes keep answering.
 
+use std::assert_matches;
 use std::io::{ErrorKind, Read as _, Write as _};
 use std::thread;
 use std::time::Duration;
@@ -29,7 +30,7 @@ fn slow_heads_and_idle_connections_are_ended() {
     // Every connection is ended after two minutes, so only an earlier end shows that there is a limit for heads.
     half.set_read_timeout(Some(Duration::from_secs(100))).unwrap();
     let end = half.read_to_end(&mut Vec::new()).map_err(|error| error.kind());
-    assert!(matches!(end, Ok(_) | Err(ErrorKind::ConnectionReset)), "{end:?}");
+    assert_matches!(end, Ok(_) | Err(ErrorKind::ConnectionReset));
     trickle.join().unwrap();
     // The waiting clients are served when the idle ones have been disconnected.
     let answer = server.post("/v1/gate?target=1.37&server-version=1.36&allow-incomplete", DUMP);
@@ -66,8 +67,9 @@ fn yaml_and_json_made_to_grow_are_refused() {
     for body in [aliases, deep, long, flow] {
         let start: String = body.chars().take(40).collect();
         let answer = server.post("/v1/gate?target=1.37", body);
-        assert!(
-            matches!(answer.status, 400 | 413),
+        assert_matches!(
+            answer.status,
+            400 | 413,
             "{start}: {} {}",
             answer.status,
             answer.text()

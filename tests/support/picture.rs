@@ -112,7 +112,7 @@ impl Look {
 
     fn attributes(self) -> String {
         let class = if self.bold { " class=\"bold\"" } else { "" };
-        let fill = self.color.map_or_else(String::new, |color| {
+        let fill = self.color.map_or_default(|color| {
             let [red, green, blue] = rgb(color);
             format!(" style=\"fill:#{red:02x}{green:02x}{blue:02x}\"")
         });

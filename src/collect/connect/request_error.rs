@@ -361,6 +361,8 @@ impl TransportError {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
     use crate::collect::connect::tls::HandshakeError;
     use rustls::{AlertDescription, CertificateError};
@@ -411,13 +413,11 @@ mod tests {
         let proxy = told(io::Error::other("tunnel error: proxy authorization required"));
         assert_eq!(proxy, RequestError::NoConnection(TransportError::ProxyLogin));
         let proxy = told(io::Error::other("tunnel error: unsuccessful"));
-        assert!(
-            matches!(proxy, RequestError::NoConnection(TransportError::Proxy(why)) if why.contains("refused to connect"))
-        );
-        assert!(matches!(
+        assert_matches!(proxy, RequestError::NoConnection(TransportError::Proxy(why)) if why.contains("refused to connect"));
+        assert_matches!(
             told(io::Error::other("else")),
             RequestError::NoConnection(TransportError::Other(_))
-        ));
+        );
     }
 
     #[test]

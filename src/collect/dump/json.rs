@@ -236,9 +236,12 @@ impl Documents<'_, '_, '_, '_> {
         }
         let place = self.buffer.at(0);
         let text = utf8(self.buffer, 0..at + 1)?;
-        let values = members.iter().map(|(key, range)| (key.as_str(), &text[range.clone()]));
-        let parts = Parts::of_members(values)
-            .map_err(|(value, error)| self.refused(text.substr_range(value).map_or(0, |it| it.start), &error))?;
+        let values = members
+            .iter()
+            .map(|(key, range)| (key.as_str(), &text[range.clone()]));
+        let parts = Parts::of_members(values).map_err(|(value, error)| {
+            self.refused(text.substr_range(value).map_or(0, |it| it.start), &error)
+        })?;
         match list {
             Some(list) => self.objects.item(&parts, text, list, undecided, place)?,
             None if parts.kind.is_none() && parts.is_version => self.objects.version(text, place)?,

@@ -317,9 +317,9 @@ mod tests {
                 sign: CutSign::LastObjectShort
             }
         );
-        assert!(matches!(
+        std::assert_matches!(
             ReadGap::from(gap("edited by hand", true)),
             ReadGap::FileMayBeCut { at: None, .. }
-        ));
+        );
     }
 }

@@ -181,6 +181,8 @@ pub fn refusal(bytes: &[u8]) -> Option<Refusal> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
     use crate::collect::wire::SeenPod;
     use crate::inventory::labels::Wanted;
@@ -291,10 +293,7 @@ mod tests {
             field("spec", "the string \"none\" instead of a list")
         );
         let error = node(r#"{"metadata":{"name":["x"]}}"#, &wanted()).unwrap_err();
-        assert!(
-            matches!(&error.malformed, Malformed::Field { member, .. } if member == "metadata"),
-            "{error:?}"
-        );
+        assert_matches!(&error.malformed, Malformed::Field { member, .. } if member == "metadata", "{error:?}");
         let error = node(r#"{"metadata":{}}"#, &wanted()).unwrap_err();
         assert_eq!(error.malformed, Malformed::Nameless);
         let elsewhere = r#"{"metadata":{"name":"p","namespace":"shop"},"spec":{"containers":7}}"#;
@@ -342,14 +341,11 @@ mod tests {
             of("shop", "registry.k8s.io/kube-proxy:v1.36.2"),
             SeenPod::Elsewhere
         );
-        assert!(matches!(
-            of("kube-system", "coredns:v1.12"),
-            SeenPod::PassedOver { .. }
-        ));
-        assert!(matches!(
+        assert_matches!(of("kube-system", "coredns:v1.12"), SeenPod::PassedOver { .. });
+        assert_matches!(
             of("kube-system", "registry.k8s.io/kube-proxy:v1.36.2"),
             SeenPod::Kept(_)
-        ));
+        );
     }
 
     #[test]

@@ -35,18 +35,33 @@ pub(crate) struct Parts<'a> {
 impl<'a> Parts<'a> {
     /// The keys of the members that count.
     pub(crate) const KEYS: [&'static str; 13] = [
-        "kind", "apiVersion", "metadata", "spec", "status", "serverVersion", "info", "message", "verbs", "clientVersion", "gitVersion", "major", "items",
+        "kind",
+        "apiVersion",
+        "metadata",
+        "spec",
+        "status",
+        "serverVersion",
+        "info",
+        "message",
+        "verbs",
+        "clientVersion",
+        "gitVersion",
+        "major",
+        "items",
     ];
 
     /// Takes an object apart.
     pub(crate) fn of(text: &'a str) -> Result<Self, Error> {
         let members = entries::<&RawValue>(text)?;
-        Self::of_members(members.iter().map(|(key, value)| (key.as_str(), value.get()))).map_err(|(_, error)| error)
+        Self::of_members(members.iter().map(|(key, value)| (key.as_str(), value.get())))
+            .map_err(|(_, error)| error)
     }
 
     /// For a caller that has found the members already: finding them takes most of the time of a large dump, and twice
     /// as long with [`RawValue`]. An error comes with the value that it is about.
-    pub(crate) fn of_members<'k>(members: impl Iterator<Item = (&'k str, &'a str)>) -> Result<Self, (&'a str, Error)> {
+    pub(crate) fn of_members<'k>(
+        members: impl Iterator<Item = (&'k str, &'a str)>,
+    ) -> Result<Self, (&'a str, Error)> {
         let mut found = [None; Parts::KEYS.len()];
         for (key, value) in members {
             if let Some(place) = Self::KEYS.iter().position(|known| *known == key)
@@ -55,11 +70,23 @@ impl<'a> Parts<'a> {
                 return Err((value, Error::duplicate_field(Self::KEYS[place])));
             }
         }
-        let [kind, api_version, metadata, spec, status, server_version, info, message, verbs, ..] =
-            found.map(|value| value.filter(|text| *text != "null"));
+        let [
+            kind,
+            api_version,
+            metadata,
+            spec,
+            status,
+            server_version,
+            info,
+            message,
+            verbs,
+            ..,
+        ] = found.map(|value| value.filter(|text| *text != "null"));
         let [.., client_version, git_version, major, _items] = found;
         let text = |value: Option<&'a str>| {
-            value.map_or(Ok(None), |value| filled(&mut serde_json::Deserializer::from_str(value)).map_err(|error| (value, error)))
+            value.map_or(Ok(None), |value| {
+                filled(&mut serde_json::Deserializer::from_str(value)).map_err(|error| (value, error))
+            })
         };
         Ok(Self {
             kind: text(kind)?,

@@ -1,5 +1,7 @@
 //! Tests of what `--assume` and `--exclude` change, and which gaps they close.
 
+use std::assert_matches;
+
 use super::build::*;
 use crate::inventory::Inventory;
 use crate::inventory::assumption::{AssumeError, Assumed, Assumption, assume, exclude};
@@ -64,10 +66,10 @@ fn an_assumption_is_split_at_its_last_equals_sign() {
         parse("kube-proxy=v1.36.2").unwrap().selector,
         NodeSelector::Component(Component::KubeProxy)
     );
-    assert!(matches!(parse("kube-proxy"), Err(AssumeError::Shape(_))));
-    assert!(matches!(parse("web-1=1.36"), Err(AssumeError::Selector { .. })));
-    assert!(matches!(parse("node/web-1="), Err(AssumeError::Minor { .. })));
-    assert!(matches!(parse("node/web-1=2.0"), Err(AssumeError::Minor { .. })));
+    assert_matches!(parse("kube-proxy"), Err(AssumeError::Shape(_)));
+    assert_matches!(parse("web-1=1.36"), Err(AssumeError::Selector { .. }));
+    assert_matches!(parse("node/web-1="), Err(AssumeError::Minor { .. }));
+    assert_matches!(parse("node/web-1=2.0"), Err(AssumeError::Minor { .. }));
 }
 
 #[test]
@@ -124,18 +126,16 @@ fn what_matches_nothing_is_an_error() {
         "kube-scheduler=1.36",
         "kubectl=1.36",
     ] {
-        assert!(
-            matches!(
-                with(inventory(observed()), &[text]),
-                Err(AssumeError::NoMatch { .. })
-            ),
+        assert_matches!(
+            with(inventory(observed()), &[text]),
+            Err(AssumeError::NoMatch { .. }),
             "{text}"
         );
     }
-    assert!(matches!(
+    assert_matches!(
         with(inventory(observed()), &["team=vk=1.36"]),
         Err(AssumeError::OnlyVirtual(_))
-    ));
+    );
 }
 
 #[test]
@@ -225,14 +225,14 @@ fn an_excluded_node_takes_its_gaps_along_and_leaves_the_rest() {
         Some(Resource::Nodes),
         "nothing is left to judge"
     );
-    assert!(matches!(
+    assert_matches!(
         without(before.clone(), &["node/nobody"]),
         Err(AssumeError::NoMatch { .. })
-    ));
-    assert!(matches!(
+    );
+    assert_matches!(
         without(before, &["kube-proxy"]),
         Err(AssumeError::NotNodes(Component::KubeProxy))
-    ));
+    );
 }
 
 #[test]
@@ -305,5 +305,5 @@ fn what_an_operator_leaves_open_is_closed_by_assuming_its_component() {
 #[test]
 fn a_virtual_node_is_no_more_excluded_than_assumed() {
     let excluded = without(inventory(observed()), &["team=vk"]);
-    assert!(matches!(excluded, Err(AssumeError::OnlyVirtual(_))));
+    assert_matches!(excluded, Err(AssumeError::OnlyVirtual(_)));
 }

@@ -97,13 +97,13 @@ fn an_emulated_version_that_nobody_can_read_is_a_required_gap() {
         assert_eq!(gaps_of(&cluster), (vec![name], vec![]));
         let gap = required(&cluster)[0];
         assert_eq!(gap.component(), Some(component));
-        assert!(matches!(
+        std::assert_matches!(
             gap.reason,
             GapReason::PodsUnread {
                 kind: UnreadKind::Emulation,
                 ..
             }
-        ));
+        );
         // The version of the binary is known anyway.
         let instance = of(&cluster, component)[0];
         assert_eq!(instance.effective(), Some(Minor::new(37)));

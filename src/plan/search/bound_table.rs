@@ -121,8 +121,8 @@ impl TableMaker<'_> {
         let has = |class: &NodeClass| (class.profile.statics.is_empty(), class.profile.pods.is_empty());
         let is_uniform = group
             .classes
-            .windows(2)
-            .all(|pair| has(&pair[0]) == has(&pair[1]));
+            .array_windows()
+            .all(|[one, next]| has(one) == has(next));
         let covered = (1..=model.last).find(|&slot| {
             kind.is_some()
                 && self.has_moved(group, daemon_set, slot)

@@ -271,7 +271,9 @@ impl Occurrences {
         // If some schedule has made its first roll by slot 1 (at 1.31), and another is still without one in slot 2 (at
         // 1.32), the first roll lies in slots 1 to 2. The same holds for the second roll, and for updates.
         let of = |seen: &[Option<(usize, usize)>]| {
-            let pairs = seen.windows(2).map_while(|pair| Some((pair[1]?.0, pair[0]?.1)));
+            let pairs = seen
+                .array_windows()
+                .map_while(|&[one, next]| Some((next?.0, one?.1)));
             pairs.collect()
         };
         Spans {

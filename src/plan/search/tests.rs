@@ -97,10 +97,7 @@ fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
             ] {
                 let made = planned(&budget, &inventory, pair, target);
                 let cause = made.obstacle.as_ref().map(|obstacle| &obstacle.cause);
-                assert!(
-                    matches!(cause, None | Some(Cause::SearchStopped)),
-                    "{steps}: {cause:?}"
-                );
+                std::assert_matches!(cause, None | Some(Cause::SearchStopped), "{steps}: {cause:?}");
                 assert!(
                     !made.proved || counts(&made) == counts(&least),
                     "{steps}: {nodes:?}"

@@ -163,7 +163,7 @@ fn counts(kinds: impl Iterator<Item = (u8, &'static str)>) -> String {
 /// The summary of all clusters.
 pub(crate) fn summary(fleet: &Fleet) -> String {
     let clusters = sentences::count(fleet.rows.len(), "cluster");
-    let target = shared_target(fleet).map_or_else(String::new, |target| format!(" for {target}"));
+    let target = shared_target(fleet).map_or_default(|target| format!(" for {target}"));
     let verdicts = counts(fleet.rows.iter().map(counted_as));
     let failing = counts(fleet.rows.iter().filter_map(failing_as));
     let separator = if failing.is_empty() { "" } else { " · " };

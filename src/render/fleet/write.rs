@@ -171,7 +171,7 @@ fn capitalized(head: &str) -> String {
     let mut chars = lower.chars();
     chars
         .next()
-        .map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
+        .map_or_default(|first| first.to_uppercase().chain(chars).collect())
 }
 
 /// The colours are those of the page for one cluster. The text also has a sign and a word for each state.

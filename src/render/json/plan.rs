@@ -254,10 +254,7 @@ impl<'a> PlanOut<'a> {
             finish_nodes: *finish_nodes,
             whole_pools: *whole_pools,
             lockstep: facts.lockstep,
-            platform_nodes: facts
-                .followers
-                .as_ref()
-                .map_or_else(Vec::new, |it| it.nodes.to_text()),
+            platform_nodes: facts.followers.as_ref().map_or_default(|it| it.nodes.to_text()),
         }
     }
 }

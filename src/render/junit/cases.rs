@@ -171,10 +171,7 @@ fn instance(report: &Report, row: &InstanceRow, findings: &[&FindingRow]) -> Cas
     });
     let (judged, mut output) = outcome(&own.collect::<Vec<_>>());
     output.insert(0, format!("version {}", sentences::instance_version(row)));
-    let on = row
-        .node
-        .as_ref()
-        .map_or_else(String::new, |node| format!(" on {node}"));
+    let on = row.node.as_ref().map_or_default(|node| format!(" on {node}"));
     let message = "not judged".to_owned();
     Case {
         name: format!("{}{on}", row.name),

@@ -162,7 +162,7 @@ impl Page {
             let heading = group
                 .heading
                 .as_deref()
-                .map_or_else(String::new, |it| format!("\n**{}**\n\n", prose(it)));
+                .map_or_default(|it| format!("\n**{}**\n\n", prose(it)));
             // The headings are written with the first row, because they are useless without one.
             let mut before = format!("{heading}{head}\n");
             let columns = &columns;
@@ -229,7 +229,7 @@ const fn sign(state: CellState) -> &'static str {
 }
 
 fn item(item: &Item<'_>) -> String {
-    let key = item.key.map_or_else(String::new, |key| format!(" {}", code(key)));
+    let key = item.key.map_or_default(|key| format!(" {}", code(key)));
     format!(
         "- **{}** {}{key}{}",
         item.mark.word(),

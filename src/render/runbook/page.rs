@@ -105,8 +105,7 @@ fn has_arrived(judgement: &Judgement) -> bool {
 fn title(judgement: &Judgement) -> String {
     let name = judgement.source.cluster();
     let control_plane = &judgement.control_plane;
-    let from =
-        |minor: Option<_>| minor.map_or_else(String::new, |minor: crate::Minor| format!(" from {minor}"));
+    let from = |minor: Option<_>| minor.map_or_default(|minor: crate::Minor| format!(" from {minor}"));
     let goal = judgement.rest.as_ref().map(|rest| (rest, rest.goal.to_string()));
     match &goal {
         Some((rest, goal)) if rest.has_arrived => {

@@ -135,9 +135,8 @@ fn heading(plan: &Plan, step: &Step, advice: &StepAdvice) -> String {
         (Direction::Up, _) => "upgrade",
     };
     let window = step.window.filter(|_| plan.windows > 1);
-    let window = window.map_or_else(String::new, |number| {
-        format!(" (maintenance window {number} of {})", plan.windows)
-    });
+    let window =
+        window.map_or_default(|number| format!(" (maintenance window {number} of {})", plan.windows));
     let to = advice.patch().map(|patch| patch.to.as_str()).or(advice.release());
     let to = to.map_or_else(|| step.to.to_string(), str::to_owned);
     format!("{verb} {what} to {to}{window}")

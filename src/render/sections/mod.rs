@@ -216,9 +216,8 @@ pub(super) fn source(report: &Judgement) -> Vec<Fact<'_>> {
         .into_iter()
         .flatten();
     let detected = report.policy.detected_from.as_ref();
-    let detected = detected.map_or_else(String::new, |from| {
-        format!(", detected from {}", sentences::detected_from(from))
-    });
+    let detected =
+        detected.map_or_default(|from| format!(", detected from {}", sentences::detected_from(from)));
     let skipped = (source.skipped > 0).then(|| {
         format!(
             "{} without a Kubernetes object",

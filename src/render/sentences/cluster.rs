@@ -177,7 +177,7 @@ pub(crate) fn instance_version(row: &InstanceRow) -> String {
     };
     let emulated = row
         .emulated_minor
-        .map_or_else(String::new, |minor| format!(" emulating {minor}"));
+        .map_or_default(|minor| format!(" emulating {minor}"));
     let own = if row.judged || row.version.is_none() {
         ""
     } else {

@@ -326,8 +326,8 @@ pub(crate) fn obstacle(obstacle: &Obstacle) -> String {
         rule,
         cause,
     } = obstacle;
-    let hop = hop.map_or_else(String::new, |minor| format!(" before {minor}"));
-    let rule = rule.map_or_else(String::new, |rule| format!(" ({})", rule.key()));
+    let hop = hop.map_or_default(|minor| format!(" before {minor}"));
+    let rule = rule.map_or_default(|rule| format!(" ({})", rule.key()));
     format!(
         "the plan stops{hop}: {}{rule}",
         self::cause(cause, object.as_deref())
@@ -346,7 +346,7 @@ pub(crate) fn cause(cause: &Cause, object: Option<&str>) -> String {
             newest,
             held,
         } => {
-            let object = object.map_or_else(String::new, |object| format!(" of {object}"));
+            let object = object.map_or_default(|object| format!(" of {object}"));
             format!(
                 "{component} {minor}{object} is too old for a kube-apiserver at {newest}, and {}",
                 self::held(*held)
@@ -358,7 +358,7 @@ pub(crate) fn cause(cause: &Cause, object: Option<&str>) -> String {
             target,
             held,
         } => {
-            let object = object.map_or_else(String::new, |object| format!(" of {object}"));
+            let object = object.map_or_default(|object| format!(" of {object}"));
             let held = match held {
                 Held::NoStep => "no step that the policy allows makes it older".to_owned(),
                 held => self::held(*held),

@@ -31,10 +31,7 @@ pub(crate) fn acceptance(accepted: &Accepted) -> String {
         nodes => format!(" on {}", names(nodes, NAMES)),
     };
     let reason = waiver.reason.as_deref().unwrap_or("none is given");
-    let by = waiver
-        .by
-        .as_ref()
-        .map_or_else(String::new, |by| format!(" · by: {by}"));
+    let by = waiver.by.as_ref().map_or_default(|by| format!(" · by: {by}"));
     format!(
         "accepted until {until}: {}{on} · reason: {reason}{by}",
         waiver.key

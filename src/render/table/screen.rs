@@ -119,7 +119,7 @@ fn control_plane(page: &mut Page<'_>, report: &Report) -> io::Result<()> {
     page.titled(HEAD, std::iter::empty())?;
     if page.style.details {
         for row in instances {
-            let on = host(row).map_or_else(String::new, |node| format!(" on {node}"));
+            let on = host(row).map_or_default(|node| format!(" on {node}"));
             let (version, from) = (
                 sentences::instance_version(row),
                 sentences::instance_source(row.from),

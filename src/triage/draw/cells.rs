@@ -25,10 +25,7 @@ pub(super) fn title(column: Column, view: &View<'_>) -> String {
         Column::Why => "WHY".to_owned(),
         Column::Pair => "PAIR".to_owned(),
         Column::Now => "now".to_owned(),
-        Column::Hop(place) => report
-            .columns
-            .get(place)
-            .map_or_else(String::new, ToString::to_string),
+        Column::Hop(place) => report.columns.get(place).map_or_default(ToString::to_string),
         Column::Patch => view.tables.patch().map_or_default(Patch::release),
         Column::GoodUntil => "GOOD UNTIL".to_owned(),
         Column::ToUpgrade => "TO UPGRADE".to_owned(),

@@ -56,9 +56,7 @@ pub(super) fn row(view: &View<'_>, row: usize) -> Text {
                 };
                 return (start.to_owned(), None);
             };
-            let when = step
-                .window
-                .map_or_else(String::new, |window| format!("window {window}: "));
+            let when = step.window.map_or_default(|window| format!("window {window}: "));
             let has_risk = view.base.report.risks_at(step.number).next().is_some();
             let paint = step.kind.moves_apiservers().then_some(Paint::Strong);
             let (when, paint) = if has_risk {
@@ -77,10 +75,7 @@ pub(super) fn row(view: &View<'_>, row: usize) -> Text {
         }
         Rows::Instances(_) => {
             let one = &report.control_plane.instances[row];
-            let on = one
-                .node
-                .as_ref()
-                .map_or_else(String::new, |node| format!(" on {node}"));
+            let on = one.node.as_ref().map_or_default(|node| format!(" on {node}"));
             let text = format!(
                 "{:24} {} {}{on}",
                 one.component,

@@ -144,10 +144,7 @@ fn measure_end(other: Option<&Path>, admin: &Kubeconfig, runs: usize) {
         let lines = BufReader::new(child.stderr.take().unwrap()).lines();
         let answers = lines.filter(|line| line.as_ref().unwrap().contains("\"Response\""));
         let last = answers.fold(None, |_, _| Some(Instant::now())).unwrap();
-        assert!(
-            matches!(child.wait().unwrap().code(), Some(0 | 2)),
-            "{command:?} failed"
-        );
+        std::assert_matches!(child.wait().unwrap().code(), Some(0 | 2), "{command:?} failed");
         let wall = last.elapsed();
         Sample { wall, peak: 0 }
     };

@@ -125,7 +125,7 @@ impl Operator {
     /// Prints the runbook, and sets the variables that the list before the start asks for.
     pub(super) fn plan(&mut self, flags: &str) -> Vec<Checkbox> {
         let page = self.skew().args(flags.split(' ')).args(["-o", "runbook"]).run();
-        assert!(matches!(page.code, Some(0 | 2)), "{page:#?}");
+        std::assert_matches!(page.code, Some(0 | 2), "{page:#?}");
         // Shown if the test fails.
         println!("{}", page.stdout);
         let checkboxes = checkboxes(&page.stdout);

@@ -80,10 +80,7 @@ fn nodes_that_only_pods_show_are_required_once_they_outnumber_the_others() {
     ] {
         cluster.api().delete(&[worker(deleted)]);
         let live = report(cluster.skew());
-        assert!(
-            matches!(gaps(&live)[..], [gap] if gap.0 == required && gap.1.contains(names)),
-            "{live:#}"
-        );
+        std::assert_matches!(gaps(&live)[..], [gap] if gap.0 == required && gap.1.contains(names), "{live:#}");
         assert_eq!(live["gate"]["exitCode"], if required { 2 } else { 0 });
         let wait = cluster.skew().args(["wait", "nodes=1.36", "--timeout=0"]).run();
         assert_eq!(wait.code, Some(if required { 2 } else { 0 }));

@@ -172,7 +172,7 @@ fn report(program: Program, pages: &str) -> (String, String) {
     let outcome = program
         .args(["--target", "1.38", "-o", "json", "-v=6", "--chunk-size", pages])
         .run();
-    assert!(matches!(outcome.code, Some(0 | 2)), "{outcome:#?}");
+    std::assert_matches!(outcome.code, Some(0 | 2), "{outcome:#?}");
     (outcome.stdout, outcome.stderr)
 }
 

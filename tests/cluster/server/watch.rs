@@ -79,7 +79,7 @@ fn every_change_is_one_document_in_both_encodings() {
     for (mut running, _) in watches {
         assert_eq!((running.interrupt(), running.stderr().as_str()), (Some(130), ""));
         let documents = running.documents();
-        assert!(documents.len() > changes.len() && documents.windows(2).all(|pair| pair[0] != pair[1]));
+        assert!(documents.len() > changes.len() && documents.array_windows().all(|[one, next]| one != next));
     }
 }
 
@@ -111,10 +111,7 @@ fn until_ends_with_the_gate_of_the_last_report() {
     scenario.api().upgrade("old", "v1.37.0");
     assert_eq!(ready.end().0, Some(0));
     let lines = ready.stdout();
-    assert!(
-        matches!(lines.lines().collect::<Vec<_>>()[..], [first, last] if first.contains("BLOCKED") && last.contains("READY")),
-        "{lines}"
-    );
+    std::assert_matches!(lines.lines().collect::<Vec<_>>()[..], [first, last] if first.contains("BLOCKED") && last.contains("READY"), "{lines}");
     skew(&scenario.admin()).arg("--until=ready").run().success();
     skew(&scenario.admin_at(&closed().to_string()))
         .arg("-w")

@@ -178,7 +178,7 @@ fn a_kubectl_of_the_current_directory_is_not_run() {
                 .current_dir(&folder)
                 .output()
                 .unwrap();
-            assert!(matches!(ran.status.code(), Some(0 | 2)), "{ran:?}");
+            std::assert_matches!(ran.status.code(), Some(0 | 2), "{ran:?}");
             assert!(!folder.path().join("ran").exists(), "{path} {args:?}");
         }
     }

@@ -264,5 +264,5 @@ fn standard_input_is_given_once() {
         inputs: vec![Input::Stdin, Input::Stdin],
         ..request(&[])
     };
-    assert!(matches!(observe(&twice), Err(DumpError::StdinTwice)));
+    std::assert_matches!(observe(&twice), Err(DumpError::StdinTwice));
 }

@@ -40,10 +40,10 @@ fn packed_input_is_refused_only_if_it_yields_little() {
     let padding = " ".repeat(10_000);
     let (observed, _) = read(nodes(400).replace("\"spec\":", &format!("\"spec\":{padding}"))).unwrap();
     assert_eq!(listed(&observed.nodes), Some(400));
-    assert!(matches!(
+    std::assert_matches!(
         read(nodes(1) + &padding.repeat(400)),
         Err(DumpError::Endless { .. })
-    ));
+    );
 }
 
 #[test]

@@ -247,8 +247,9 @@ fn no_damage_makes_a_verdict_better() {
     let offenders = offenders();
     for (why, list, _) in &offenders {
         let whole = verdict(list.to_string().as_bytes());
-        assert!(
-            matches!(whole, Some(Verdict::Blocked | Verdict::Unknown)),
+        std::assert_matches!(
+            whole,
+            Some(Verdict::Blocked | Verdict::Unknown),
             "{why}: {whole:?}"
         );
     }

@@ -242,11 +242,8 @@ fn a_line_with_more_than_its_row_is_named() {
         let (observed, _) = read(&text).unwrap();
         assert_eq!(kubelets(&observed), two(), "{text}");
         let wanted = format!("a line (0:{line}) is not a whole row of the table of kubectl get nodes");
-        assert!(
-            matches!(&reasons(&observed)[..], [only] if only.starts_with(&wanted)),
-            "{text}: {:?}",
-            reasons(&observed)
-        );
+        std::assert_matches!(&reasons(&observed)[..], [only] if only.starts_with(&wanted), "{text}: {:?}",
+            reasons(&observed));
     }
 }
 

@@ -141,7 +141,7 @@ fn a_lasting_fault_on_a_read_of_openshift_is_a_named_gap() {
             let observed = read_within(&server, seconds).unwrap_or_else(|error| panic!("{what}: {error}"));
             // MicroShift has no ClusterOperators and answers 404.
             if name == "404" && place == Place::Operators(1) {
-                assert!(matches!(observed.operators, Listing::NotAsked), "{what}");
+                std::assert_matches!(observed.operators, Listing::NotAsked, "{what}");
                 return;
             }
             let gap = gap_at(&observed, place).unwrap_or_else(|| panic!("{what}: no gap"));

@@ -139,10 +139,7 @@ fn the_selection_gives_what_the_whole_list_gives_and_leaves_the_rest_out() {
         for pages in [18, 500] {
             let of = all.clone();
             let server = Server::start(move |target| {
-                assert!(
-                    matches!(Read::of(target), None | Some(Read::FirstPage)),
-                    "{target}"
-                );
+                std::assert_matches!(Read::of(target), None | Some(Read::FirstPage), "{target}");
                 answer(target, encoding, &of)
             });
             assert_eq!(shown(&read_in_pages(&server, pages).unwrap()), whole);

@@ -1,5 +1,7 @@
 //! Plans for rare clusters, up and back.
 
+use std::assert_matches;
+
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::observed::Owner;
 use kubectl_skew::inventory::platform::{Detected, Mark, Platform};
@@ -67,13 +69,13 @@ fn a_manager_that_may_not_lag_at_all_is_the_obstacle() {
         35,
         &PlanOptions::default(),
     );
-    assert!(matches!(
+    assert_matches!(
         made.obstacle.unwrap().cause,
         Cause::TooOld {
             held: Held::Raised,
             ..
         }
-    ));
+    );
 }
 
 #[test]
@@ -159,13 +161,13 @@ fn a_machine_that_lags_or_may_lag_does_not_move_in_the_hop() {
 fn the_obstacle_on_a_machine_is_its_daemon_set_and_not_its_static_pod() {
     let bound = machine(34, with_static(with_daemon_set("a", 34, 31), 34));
     let made = upstream(&cluster(34, vec![bound, with_daemon_set("b", 34, 35)]), 35);
-    assert!(matches!(
+    assert_matches!(
         made.obstacle.unwrap().cause,
         Cause::TooOld {
             held: Held::NewerPod { .. },
             ..
         }
-    ));
+    );
 }
 
 #[test]
@@ -217,7 +219,7 @@ fn there_is_no_going_back_below_the_min_compatibility() {
         steps[0].going_back,
         Some(GoingBack::NotPossible { min_compatibility })
     );
-    assert!(matches!(steps[1].going_back, Some(GoingBack::Possible { .. })));
+    assert_matches!(steps[1].going_back, Some(GoingBack::Possible { .. }));
 }
 
 #[test]
@@ -232,13 +234,13 @@ fn a_daemon_set_that_cannot_go_back_is_the_obstacle() {
     let made = back(&pairs_within(1), &inventory);
     let obstacle = made.obstacle.unwrap();
     assert_eq!(obstacle.rule, Some(&rules::rollback::KUBE_PROXY));
-    assert!(matches!(
+    assert_matches!(
         obstacle.cause,
         Cause::TooNew {
             held: Held::NoStep,
             ..
         }
-    ));
+    );
     assert_eq!(made.remaining, []);
 }
 
@@ -324,13 +326,13 @@ fn a_manager_cannot_go_back_while_the_apiservers_are_two_minors_apart() {
     let planned = rollback::plan(&inventory, &Policy::upstream(), m(33));
     let obstacle = planned.obstacle().unwrap();
     assert_eq!(obstacle.object.as_deref(), Some("s"));
-    assert!(matches!(
+    assert_matches!(
         obstacle.cause,
         Cause::TooNew {
             held: Held::NoStep,
             ..
         }
-    ));
+    );
     // One that emulates the older minor is too far behind already, and one at the target stays.
     inventory.instances[1].emulated = Some(m(32));
     inventory
@@ -348,13 +350,13 @@ fn a_kubelet_that_may_not_lag_at_all_is_not_called_newer() {
         35,
         &PlanOptions::default(),
     );
-    assert!(matches!(
+    assert_matches!(
         made.obstacle.unwrap().cause,
         Cause::TooOld {
             held: Held::NoStep,
             ..
         }
-    ));
+    );
 }
 
 #[test]

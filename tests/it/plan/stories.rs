@@ -456,10 +456,7 @@ fn a_roll_past_what_its_runtime_bears_says_so() {
         ["kubelets 1.35 → 1.38 [new old]", "hop 1.38 → 1.39"]
     );
     let notes = &made.steps[0].notes;
-    assert!(
-        matches!(&notes[..], [StepNote::Runtime { kind: "containerd", nodes, .. }] if *nodes == ["old"]),
-        "{notes:?}"
-    );
+    std::assert_matches!(&notes[..], [StepNote::Runtime { kind: "containerd", nodes, .. }] if *nodes == ["old"], "{notes:?}");
 }
 
 #[test]

@@ -25,7 +25,7 @@ struct Case {
 fn line(step: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap().to_owned();
     let window = step["window"].as_u64();
-    let mut line = window.map_or_else(String::new, |number| format!("window {number}: "));
+    let mut line = window.map_or_default(|number| format!("window {number}: "));
     let [kind, from, to] = ["kind", "from", "to"].map(|key| text(&step[key]));
     write!(line, "{kind} {from} → {to}").unwrap();
     let nodes: Vec<_> = step["nodes"].as_array().unwrap().iter().map(text).collect();

@@ -300,8 +300,7 @@ fn check(component: Component, table: &[Line], behind: &str, newer: &str) {
     }
     // With two kube-apiservers a minor apart, the newer one limits how old a component may be, and the older one how
     // new.
-    for lines in table.windows(2) {
-        let [(lo, _, newest), (hi, oldest, _)] = [lines[0], lines[1]];
+    for &[(lo, _, newest), (hi, oldest, _)] in table.array_windows() {
         for own in TRIED {
             let mut expected = Vec::new();
             if own < oldest {

@@ -1,5 +1,7 @@
 //! Judgements of rare clusters and questions.
 
+use std::assert_matches;
+
 use kubectl_skew::inventory::component::Component;
 use kubectl_skew::inventory::gap::Gap;
 use kubectl_skew::inventory::read_gap::Resource;
@@ -95,7 +97,7 @@ fn only_the_fargate_nodes_that_are_behind_are_named() {
         ..node
     });
     let assessment = judged(&cluster("v1.36.0", nodes.to_vec()), &question("1.37"));
-    assert!(matches!(&assessment.findings[0].evidence, Evidence::Behind(behind) if behind.fargate == ["a"]));
+    assert_matches!(&assessment.findings[0].evidence, Evidence::Behind(behind) if behind.fargate == ["a"]);
 }
 
 #[test]
@@ -151,10 +153,7 @@ fn on_the_path_a_manager_keeps_emulating_until_its_binary_is_reached() {
         &judged(&inventory, &question),
         None,
     );
-    assert!(
-        matches!(&hops[0].resolved[..], [key] if key.contains("scheduler-newer")),
-        "{hops:?}"
-    );
+    assert_matches!(&hops[0].resolved[..], [key] if key.contains("scheduler-newer"), "{hops:?}");
 }
 
 #[test]
@@ -183,10 +182,10 @@ fn an_optional_gap_does_not_excuse_an_unread_version() {
 #[test]
 fn a_finding_has_its_limit_and_only_a_blocker_fails_an_upgrade() {
     let found = judged(&cluster("v1.36.0", vec![node("a", "v1.33.0")]), &question("1.37"));
-    assert!(matches!(
+    assert_matches!(
         found.findings[0].evidence.limit(),
         Some(Limit::Minors { allowed: 3, .. })
-    ));
+    );
     assert!(found.gate.fails_on(Severity::Blocker) && !found.gate.fails_on(Severity::Warning));
 }
 

@@ -172,7 +172,7 @@ impl Cluster {
 
     pub(super) fn printed(&self, words: &str, format: &str) -> String {
         let ran = self.run(words.split(' ').chain(["-o", format]));
-        assert!(matches!(ran.status.code(), Some(0 | 2)), "{ran:?}");
+        std::assert_matches!(ran.status.code(), Some(0 | 2), "{ran:?}");
         String::from_utf8(ran.stdout).unwrap()
     }
 

@@ -128,10 +128,7 @@ fn hosts_that_are_leaving_keep_their_block_apart_from_many_others() {
         let mut blocks = step.blocks();
         blocks.retain(|it| it.contains("kubectl drain") && !it.contains("kubectl uncordon"));
         // A query would also find the others, if their block was skipped.
-        assert!(
-            matches!(&blocks[..], [own] if own.contains(&format!(" {name}-1 ")) && !own.contains("kubectl get")),
-            "{blocks:#?}"
-        );
+        std::assert_matches!(&blocks[..], [own] if own.contains(&format!(" {name}-1 ")) && !own.contains("kubectl get"), "{blocks:#?}");
     }
 }
 

@@ -18,7 +18,7 @@ fn flagged(page: &Page) -> usize {
                 let words = shlex::split(line).unwrap();
                 let conditions = words[3..].iter().take_while(|it| !it.starts_with("--"));
                 let kubelets: Vec<_> = conditions.filter(|it| !it.starts_with("control-plane")).collect();
-                assert!(matches!(kubelets[..], [it] if it.starts_with("node/")), "{line}");
+                std::assert_matches!(kubelets[..], [it] if it.starts_with("node/"), "{line}");
                 number += 1;
             }
             let signs = ["echo Upgrade ", "restart rke2-server", "restart k3s"];

@@ -58,7 +58,7 @@ pub(super) fn waits(step: &Page) -> [Vec<Vec<String>>; 2] {
 
 pub(super) fn holds(cluster: &Cluster, wait: &[String]) -> bool {
     let ran = cluster.run(wait.iter().map(String::as_str));
-    assert!(matches!(ran.status.code(), Some(0 | 2)), "{wait:?}: {ran:?}");
+    std::assert_matches!(ran.status.code(), Some(0 | 2), "{wait:?}: {ran:?}");
     ran.status.success()
 }
 

@@ -240,7 +240,7 @@ impl World {
         let items: Vec<&Value> = objects.iter().map(|unit| &unit.json).collect();
         let dump = json!({"apiVersion": "v1", "kind": "List", "items": items});
         let ran = run(&dump, server.json.as_str().unwrap(), words);
-        assert!(matches!(ran.status.code(), Some(0 | 2)), "{ran:?}");
+        std::assert_matches!(ran.status.code(), Some(0 | 2), "{ran:?}");
         ran
     }
 

@@ -171,7 +171,7 @@ fn long_names_neither_push_the_command_off_a_small_screen_nor_look_alike() {
     let screen = seen(&mut app, SMALL);
     let rows: Vec<&str> = screen.lines().filter(|row| row.starts_with("  gke-")).collect();
     assert!(
-        rows.len() > 10 && rows.windows(2).all(|two| two[0] != two[1]),
+        rows.len() > 10 && rows.array_windows().all(|[one, next]| one != next),
         "{screen}"
     );
 }

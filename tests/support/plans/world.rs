@@ -354,9 +354,7 @@ pub(crate) fn summary(plan: &Plan) -> Vec<String> {
     plan.steps
         .iter()
         .map(|step| {
-            let what = step
-                .component
-                .map_or(String::new(), |component| format!(" {component}"));
+            let what = step.component.map_or_default(|component| format!(" {component}"));
             let nodes = if step.nodes.is_empty() {
                 String::new()
             } else {

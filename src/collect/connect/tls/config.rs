@@ -153,6 +153,8 @@ pub(crate) fn load(
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     #[test]
@@ -167,24 +169,18 @@ mod tests {
         };
         let ((certificate, key), (_, other)) = (made(), made());
         checked(&certificate, &key).unwrap();
-        assert!(matches!(
-            checked(&certificate, &other),
-            Err(TlsError::KeyMismatch)
-        ));
-        assert!(matches!(
-            checked(&certificate, &certificate),
-            Err(TlsError::NoKey)
-        ));
-        assert!(matches!(checked(&key, &key), Err(TlsError::NoCertificate(_))));
+        assert_matches!(checked(&certificate, &other), Err(TlsError::KeyMismatch));
+        assert_matches!(checked(&certificate, &certificate), Err(TlsError::NoKey));
+        assert_matches!(checked(&key, &key), Err(TlsError::NoCertificate(_)));
         let v1 = include_str!("samples/client-v1.pem");
-        assert!(matches!(checked(v1, &key), Err(TlsError::KeyMismatch)));
+        assert_matches!(checked(v1, &key), Err(TlsError::KeyMismatch));
     }
 
     #[test]
     fn data_is_base64_with_or_without_line_breaks() {
         let load = |data| load("the certificate authority", Some("/no/such/file"), Some(data));
         assert_eq!(load("Q0\n E=\n").unwrap().unwrap(), b"CA");
-        assert!(matches!(load("!"), Err(TlsError::Base64(_))));
+        assert_matches!(load("!"), Err(TlsError::Base64(_)));
         let file = super::load("the client key", Some("/no/such/file"), None).unwrap_err();
         assert_eq!(file.to_string(), "the client key /no/such/file cannot be read");
     }

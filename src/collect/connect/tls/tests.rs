@@ -40,7 +40,7 @@ fn what_cannot_be_parsed_is_passed_over_and_named_where_it_is_alone() {
     assert_eq!(count(&format!("text\n{broken}{}", made(authority))).unwrap(), 1);
     let key = KeyPair::generate().unwrap().serialize_pem();
     for text in ["", "nothing", &key] {
-        assert!(matches!(count(text), Err(TlsError::NoCertificate(_))), "{text}");
+        std::assert_matches!(count(text), Err(TlsError::NoCertificate(_)), "{text}");
     }
 }
 

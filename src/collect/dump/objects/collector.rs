@@ -205,9 +205,7 @@ impl<'q> ObjectCollector<'q> {
         self.document_of(parts.kind.as_deref().unwrap_or_default(), &at);
         // `kubectl version -o yaml` may have been appended to an object.
         if parts.kind.is_none() || parts.has_client_version {
-            let version = parts
-                .server_version
-                .or_else(|| parts.info_version());
+            let version = parts.server_version.or_else(|| parts.info_version());
             if let Some(version) = version {
                 self.version(version, at.clone())?;
             } else if parts.has_client_version {

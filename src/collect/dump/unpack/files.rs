@@ -184,6 +184,7 @@ impl Unpacking {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
     use std::io::Write;
 
     use flate2::Compression;
@@ -301,18 +302,18 @@ mod tests {
                     .map_err(|error| broken("d", error))
             })
         };
-        assert!(matches!(read(&bomb), Err(DumpError::Endless { .. })));
-        assert!(matches!(read(&gzip(&bomb)), Err(DumpError::Endless { .. })));
+        assert_matches!(read(&bomb), Err(DumpError::Endless { .. }));
+        assert_matches!(read(&gzip(&bomb)), Err(DumpError::Endless { .. }));
         let mut nested = gzip(b"{}");
         for _ in 0..10 {
             nested = gzip(&nested);
         }
-        assert!(matches!(
+        assert_matches!(
             read(&nested),
             Err(DumpError::Packed {
                 packing: TOO_DEEP,
                 ..
             })
-        ));
+        );
     }
 }

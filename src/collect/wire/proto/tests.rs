@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use bytes::Bytes;
 
 use super::*;
@@ -200,7 +202,7 @@ fn other_pods_are_passed_over_and_bare_ones_are_not() {
         field(2, field(2, field(2, "r.io/app:1"))),
     ]);
     let seen = pod(other.into(), &Wanted::default(), None).unwrap();
-    assert!(matches!(seen, SeenPod::PassedOver { meta, .. } if meta.name == "app"));
+    assert_matches!(seen, SeenPod::PassedOver { meta, .. } if meta.name == "app");
     let bare = message(&[field(1, field(1, "app"))]);
     let error = pod(bare.into(), &Wanted::default(), None).unwrap_err();
     assert_eq!(
@@ -239,18 +241,12 @@ fn what_does_not_decode_is_an_error_that_names_it_where_it_can() {
     let error = |bytes: Vec<u8>| node(bytes.into(), &Wanted::default()).unwrap_err();
     let broken = error(message(&[field(1, field(1, "n1")), field(3, [0xff])]));
     assert_eq!(broken.name.as_deref(), Some("n1"));
-    assert!(
-        matches!(&broken.malformed, Malformed::Field { member, .. } if member == "status"),
-        "{broken:?}"
-    );
+    assert_matches!(&broken.malformed, Malformed::Field { member, .. } if member == "status", "{broken:?}");
     let broken = error(message(&[field(1, field(1, "n1")), vec![3 << 3, 1]]));
     assert_eq!(broken.name.as_deref(), Some("n1"), "it is named before the fault");
     let broken = error(vec![0xff]);
     assert_eq!(broken.name, None);
-    assert!(
-        matches!(broken.malformed, Malformed::Encoding { .. }),
-        "{broken:?}"
-    );
+    assert_matches!(broken.malformed, Malformed::Encoding { .. }, "{broken:?}");
     assert_eq!(error(field(2, "")).malformed, Malformed::Nameless);
 }
 

@@ -105,7 +105,7 @@ fn verify_read(gap: &ReadGap) -> String {
             let named = objects.first().iter().find_map(|object| {
                 let name = object.name.as_deref()?;
                 let namespace = object.namespace.as_deref().or(namespace.as_deref());
-                let namespace = namespace.map_or_else(String::new, |it| format!(" -n {}", shell_word(it)));
+                let namespace = namespace.map_or_default(|it| format!(" -n {}", shell_word(it)));
                 let name = shell_word(&format!("{}/{name}", resource.singular()));
                 Some(format!("kubectl get {name}{namespace} -o yaml"))
             });
@@ -142,7 +142,7 @@ pub(in crate::render) fn grant_on(grant: &Grant, flags: &str) -> String {
         namespace,
         user,
     } = grant;
-    let whom = user.as_deref().map_or_else(String::new, |user| {
+    let whom = user.as_deref().map_or_default(|user| {
         let user = user.strip_prefix("system:serviceaccount:").unwrap_or(user);
         let plain = |c: char| c.is_ascii_alphanumeric() || "-_.:@".contains(c);
         format!(":{}", user.replace(|c| !plain(c), "-"))

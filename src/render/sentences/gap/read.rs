@@ -9,7 +9,7 @@ pub(super) const NAMED: usize = 5;
 
 /// The name of a resource, and what is unknown without it.
 pub(super) fn of_resource(resource: Resource, namespace: Option<&str>) -> (String, &'static str) {
-    let namespace = namespace.map_or_else(String::new, |namespace| format!(" of namespace {namespace}"));
+    let namespace = namespace.map_or_default(|namespace| format!(" of namespace {namespace}"));
     match resource {
         Resource::Nodes => ("nodes".to_owned(), "kubelet skew was not assessed"),
         Resource::Pods => (
@@ -57,7 +57,7 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
             let (file, line) = at
                 .as_ref()
                 .map_or(("a file", None), |at| (at.file.as_str(), Some(at.line)));
-            let line = line.map_or_else(String::new, |line| format!(" {}", thousands(line)));
+            let line = line.map_or_default(|line| format!(" {}", thousands(line)));
             match sign {
                 CutSign::LastLineUnended => format!(
                     "{file} ends in the middle of line{line} and may have been cut there: take the dump again, or \
@@ -91,11 +91,8 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
         }
         ReadGap::ListFailed { at, message } => format!(
             "an error{} follows the Nodes or Pods, so their list may be incomplete and must be taken again{}",
-            at.as_ref()
-                .map_or_else(String::new, |at| format!(" ({})", line(at))),
-            message
-                .as_ref()
-                .map_or_else(String::new, |message| format!(": {message}"))
+            at.as_ref().map_or_default(|at| format!(" ({})", line(at))),
+            message.as_ref().map_or_default(|message| format!(": {message}"))
         ),
         ReadGap::FilesSkipped { why, files } => skipped(*why, files),
         ReadGap::SavedNodesLost { listed, held } => format!(
@@ -167,13 +164,11 @@ fn malformed(malformed: &Malformed) -> String {
 }
 
 fn detailed(detail: Option<&str>) -> String {
-    detail.map_or_else(String::new, |detail| format!(": {detail}"))
+    detail.map_or_default(|detail| format!(": {detail}"))
 }
 
 fn place(at: Option<&FilePlace>) -> String {
-    at.map_or_else(String::new, |FilePlace { file, line, column }| {
-        format!(" ({file}:{line}:{column})")
-    })
+    at.map_or_default(|FilePlace { file, line, column }| format!(" ({file}:{line}:{column})"))
 }
 
 fn skipped(why: Skipped, files: &Sample<String>) -> String {

@@ -59,7 +59,7 @@ fn gap_title(gap: &Gap) -> String {
     let weight = if gap.required { "required" } else { "optional" };
     let component = gap
         .component()
-        .map_or_else(String::new, |component| format!(" of {component}"));
+        .map_or_default(|component| format!(" of {component}"));
     let extent = if gap.partial {
         "partly assessed"
     } else {
@@ -98,9 +98,7 @@ pub(crate) fn gap_brief(reason: &GapReason) -> String {
             fault: fault @ ReadFault::Status { code, reason, .. },
         }) => {
             let (what, _) = of_resource(*resource, namespace.as_deref());
-            let reason = reason
-                .as_deref()
-                .map_or_else(String::new, |reason| format!(" {reason}"));
+            let reason = reason.as_deref().map_or_default(|reason| format!(" {reason}"));
             format!("{what}: the server answered {code}{reason}{}", fault.remedy())
         }
         whole => gap_reason(whole),
@@ -200,12 +198,10 @@ fn no_server_version(reported: Option<&str>, namespace: Option<&str>) -> String 
 }
 
 fn kubelets_unread(nodes: &[(String, Option<String>)]) -> String {
-    let first = nodes
-        .first()
-        .map_or_else(String::new, |(name, reported)| match reported {
-            Some(raw) => format!(": {name} reports \"{raw}\", which is not a Kubernetes version"),
-            None => format!(": {name} reports none"),
-        });
+    let first = nodes.first().map_or_default(|(name, reported)| match reported {
+        Some(raw) => format!(": {name} reports \"{raw}\", which is not a Kubernetes version"),
+        None => format!(": {name} reports none"),
+    });
     format!(
         "the kubelet version of {} cannot be read{first}",
         count(nodes.len(), "node")

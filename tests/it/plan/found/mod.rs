@@ -140,11 +140,8 @@ fn a_reason_names_what_the_step_mends() {
         .find(|step| step.kind == StepKind::Kubelets)
         .expect("a roll");
     let rules = [&rules::behind::KUBELET, &rules::apart::KUBE_PROXY_KUBELET];
-    assert!(
-        matches!(roll.reason, Reason::MendToday { rule } if rules.contains(&rule)),
-        "{:?}",
-        roll.reason
-    );
+    std::assert_matches!(roll.reason, Reason::MendToday { rule } if rules.contains(&rule), "{:?}",
+        roll.reason);
 }
 
 #[test]

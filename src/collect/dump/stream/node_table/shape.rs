@@ -78,9 +78,11 @@ pub(super) fn has_row(words: &[&str]) -> bool {
 
 /// The name in what looks like a row; empty if there is none, or more than one.
 pub(super) fn row_name<'w>(words: &[&'w str]) -> Option<&'w str> {
-    let mut names = words.windows(2).filter(|pair| ready(pair[1]).is_some());
+    let mut names = words
+        .array_windows()
+        .filter(|[_, status]| ready(status).is_some());
     has_row(words).then(|| match (names.next(), names.next()) {
-        (Some(pair), None) => pair[0].trim_start_matches('#').trim_start_matches("node/"),
+        (Some([name, _]), None) => name.trim_start_matches('#').trim_start_matches("node/"),
         _ => "",
     })
 }
@@ -123,10 +125,10 @@ pub(super) fn has_start_of_row(words: &[&str]) -> bool {
 /// Whether the words are the start or the end of a row.
 pub(super) fn is_piece_of_row(words: &[&str]) -> bool {
     let is_end =
-        |pair: &[&str]| is_age(pair[0]) && is_version(pair[1]) || pair[0] == "<none>" && is_age(pair[1]);
+        |&[one, next]: &[&str; 2]| is_age(one) && is_version(next) || one == "<none>" && is_age(next);
     let is_row_alone = words.len() < 5 && words.get(1).is_some_and(|word| word.starts_with(['R', 'N']));
     let lacks_version = matches!(words, [_, status, _, age] if ready(status).is_some() && is_age(age));
-    words.windows(2).any(is_end) || lacks_version || is_row_alone && has_start_of_row(words)
+    words.array_windows().any(is_end) || lacks_version || is_row_alone && has_start_of_row(words)
 }
 
 /// Whether a line says that something was left out, by dots or in words.
@@ -182,19 +184,19 @@ pub(super) fn says_omission(words: &[&str]) -> bool {
     let tokens: Vec<&str> = tokens.filter(|token| !token.is_empty()).collect();
     let has = |wanted: &[&str]| tokens.iter().any(|token| wanted.contains(token));
     let is_number = |token: &str| is_made_of(token, "0123456789");
-    let counts_rest = |pair: &[&str]| {
-        is_number(pair[0]) && (REST.contains(&pair[1]) || matches!(pair[1], "lines" | "rows"))
+    let counts_rest = |&[count, what]: &[&str; 2]| {
+        is_number(count) && (REST.contains(&what) || matches!(what, "lines" | "rows"))
     };
     let names_rest =
         |at: usize| REST.contains(&tokens[at]) && tokens[at..].iter().take(4).any(|it| ROWS.contains(it));
-    let is_share = |it: &[&str]| is_number(it[0]) && it[1] == "of" && is_number(it[2]);
+    let is_share = |&[part, of, all]: &[&str; 3]| is_number(part) && of == "of" && is_number(all);
     let spaced = format!(" {} ", tokens.join(" "));
     ANYWHERE.iter().any(|phrase| spaced.contains(phrase))
         || line.contains("8<")
         || tokens.len() < 4 && has(&ALONE)
-        || tokens.windows(2).any(counts_rest)
+        || tokens.array_windows().any(counts_rest)
         || (0..tokens.len()).any(names_rest)
-        || has(&["showing", "shown"]) && tokens.windows(3).any(is_share)
+        || has(&["showing", "shown"]) && tokens.array_windows().any(is_share)
 }
 
 /// Whether a line is a command, with or without a prompt.
