@@ -450,7 +450,7 @@ fn the_clusters_of_a_fleet_share_their_waivers() {
     let (folder, small) = (tempfile::tempdir().unwrap(), cluster(3, ""));
     let path = |name: &str| folder.path().join(name).display().to_string();
     let waiver =
-        |it| format!("- {{key: node/not-ready, node: n{it}, until: 2999-12-31, reason: replaced soon}}\n");
+        |it| format!("- {{key: node/not-ready, nodes: [n{it}], until: 2999-12-31, reason: replaced soon}}\n");
     fs::write(path("waivers"), numbered(1_000, waiver)).unwrap();
     let mut flags = vec!["--each".to_owned(), "-q".to_owned()];
     for name in (0..500).map(|it| path(&format!("{it}.json"))) {
