@@ -410,3 +410,15 @@ pub(crate) fn k0s_controller(name: &str, version: &str, renewed: &str) -> [Objec
         lease.with("/spec", spec),
     ]
 }
+
+/// The Lease that a running kube-apiserver renews.
+pub(crate) fn apiserver_lease(id: &str) -> Object {
+    Object::new(
+        "coordination.k8s.io/v1",
+        "Lease",
+        Some("kube-system"),
+        &format!("apiserver-{id}"),
+    )
+    .label("apiserver.kubernetes.io/identity", "kube-apiserver")
+    .with("/spec", json!({"renewTime": "2026-09-01T12:00:00.000000Z"}))
+}

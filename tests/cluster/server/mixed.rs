@@ -59,8 +59,10 @@ pub(crate) fn cluster() -> Vec<Object> {
         // Virtual nodes.
         node("aci", "v1.19.10-vk-azure-aci-1.6.2").label("type", "virtual-kubelet"),
         node("kwok-1", "kwok-v0.7.0").annotation("kwok.x-k8s.io/node", "fake"),
-        // A similar pod in another namespace.
-        kube_proxy("web-1", "v1.20.0").namespaced("tenant"),
+        // A similar pod of a Deployment in another namespace.
+        kube_proxy("web-1", "v1.20.0")
+            .namespaced("tenant")
+            .with("/metadata/ownerReferences/0/kind", "ReplicaSet".into()),
     ];
     objects.extend(control_plane("cp-1", "v1.37.2"));
     objects

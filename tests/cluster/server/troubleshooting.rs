@@ -5,7 +5,7 @@ use serde_json::json;
 
 use crate::server::control_planes::SINGLE;
 use crate::support::objects::{
-    Object, control_plane_node, grant, kube_proxy, kube_proxy_image, list, node, pod,
+    Object, apiserver_lease, control_plane_node, grant, kube_proxy, kube_proxy_image, list, node, pod,
 };
 use crate::support::outcome::Program;
 use crate::support::running::Running;
@@ -109,6 +109,10 @@ fn an_unknown_verdict_prints_each_of_its_quotes() {
         "registry.example/release",
     )
     .namespaced("openshift-kube-scheduler");
+    let leases = ["a", "b", "c"].map(apiserver_lease);
+    let two_hosts = ["cp-1", "cp-2"]
+        .map(|it| control_plane_node(it, "v1.36.0"))
+        .concat();
     let outputs = [
         live(cluster.user("lister-of-nothing")),
         live(cluster.user("lister-of-nodes")),
@@ -127,6 +131,7 @@ fn an_unknown_verdict_prints_each_of_its_quotes() {
         live(cluster.admin()),
         without_pods,
         dump("1.37", &[version, &with(&hosts)]),
+        dump("1.37", &[version, &with(&[&two_hosts[..], &leases].concat())]),
         dump("1.37", &[version, &with(&[node("b", "v1.36.0"), pinned])]),
     ];
     assert_eq!(quotes("UNKNOWN").count(), outputs.len());

@@ -1,11 +1,9 @@
 //! The gate before a control plane upgrade: its place, its flags, and the steps that have none. `followed` runs it.
 
-use serde_json::json;
-
 use super::clusters::{MANAGED, Page, SELF_MANAGED, all_runbooks, of, run};
 use super::waits::gates;
 use super::world::World;
-use crate::support::objects::{Object, control_plane_node, list};
+use crate::support::objects::{Object, apiserver_lease, control_plane_node, list};
 
 const GATE: &str = "kubectl skew --target 1.35 --allow-reached --fail-on-skip -q";
 const IF_IT_FAILS: &str = "The gate, `kubectl skew --target`, fails.";
@@ -101,21 +99,13 @@ fn missing_data_keeps_the_gate_and_is_named_before_the_first_step() {
 
 #[test]
 fn a_lease_without_a_node_stops_it_and_the_remedy_names_a_flag_that_works() {
-    let lease = |number| {
-        Object::new(
-            "coordination.k8s.io/v1",
-            "Lease",
-            Some("kube-system"),
-            &format!("apiserver-{number}"),
-        )
-        .label("apiserver.kubernetes.io/identity", "kube-apiserver")
-        .with("/spec", json!({"renewTime": "2026-09-01T12:00:00.000000Z"}))
-    };
     let ask = |leases: usize, words: &str| {
         let hosts = ["cp-1", "cp-2"]
             .into_iter()
             .flat_map(|it| control_plane_node(it, "v1.34.3"));
-        let objects: Vec<Object> = hosts.chain((0..leases).map(lease)).collect();
+        let objects: Vec<Object> = hosts
+            .chain(["a", "b", "c"][..leases].iter().copied().map(apiserver_lease))
+            .collect();
         let ran = run(&list(&objects), "v1.34.3", words.split(' '));
         (ran.status.success(), Page(String::from_utf8(ran.stdout).unwrap()))
     };
