@@ -52,6 +52,11 @@ pub(super) fn cause(row: &FleetRow) -> Option<String> {
     }
 }
 
+/// The [`cause`] of a row that would pass for healthy without it.
+pub(super) fn objection(row: &FleetRow) -> Option<String> {
+    cause(row).filter(|_| weight(row) == Verdict::Ready && sentences::has_objection(&row.report))
+}
+
 fn has_cause(row: &FleetRow) -> bool {
     let report = &row.report;
     let has_more = if row.is_done {

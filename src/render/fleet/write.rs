@@ -134,6 +134,12 @@ fn markdown(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()>
             (Column::Cluster | Column::Server | Column::BlockingPools, name) => code(&name),
             (_, text) => prose(&text),
         })?;
+        if let Some(objection) = row::objection(row) {
+            line(&|column| match column {
+                Column::Verdict => prose(&objection),
+                _ => String::new(),
+            })?;
+        }
     }
     writeln!(out)?;
     for line in rows.iter().copied().flat_map(row::lines) {
@@ -180,7 +186,7 @@ const CSS: &str = "\
 table{border-collapse:collapse;width:100%}th,td{padding:.3rem .6rem;text-align:left;border-bottom:1px solid #8886}\
 td.n{text-align:right;font-variant-numeric:tabular-nums}.blocked{color:#d0342c;font-weight:bold}\
 .unknown{color:#a648a6;font-weight:bold}.limit{color:#a86800;font-weight:bold}\
-.ready{color:#2f74c0}.wide{overflow-x:auto}li{overflow-wrap:anywhere}\
+.ready{color:#2f74c0}.wide{overflow-x:auto}li,[colspan]{overflow-wrap:anywhere}tr:has(+tr [colspan]) td{border:0}\
 @media print{body{font-size:8pt;margin:0;padding:0}.wide{overflow:visible}th,td{padding:.2rem}tr{break-inside:avoid}\
 td.name{overflow-wrap:anywhere;min-width:7rem}}";
 
@@ -203,8 +209,8 @@ fn html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
                 p { (scope(fleet)) }
                 div class="wide" tabindex="0" role="region" aria-label="Clusters" { table {
                     thead { tr { @for column in &columns { th scope="col" { (column.head()) } } } }
-                    tbody { @for row in &rows { tr {
-                        @for column in &columns {
+                    tbody { @for row in &rows {
+                        tr { @for column in &columns {
                             @let cell = column.cell(row);
                             @if *column == Column::Verdict {
                                 @let (sign, class) = mark(row);
@@ -214,8 +220,11 @@ fn html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
                             } @else {
                                 td class=[column.is_count().then_some("n")] { (visible(&cell)) }
                             }
+                        } }
+                        @if let Some(objection) = row::objection(row) {
+                            tr { td class="limit" colspan=(columns.len()) { (visible(&objection)) } }
                         }
-                    } } }
+                    } }
                 } }
                 h2 { "Verdicts" }
                 ul { @for line in rows.iter().copied().flat_map(row::lines) { li { (visible(&line)) } } }

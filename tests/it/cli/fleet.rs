@@ -54,8 +54,12 @@ fn a_ready_cluster_whose_control_plane_is_down_stands_first_and_says_so() {
     };
     for format in ["table", "markdown", "html"] {
         let text = printed(format);
-        assert!(text.find("b-down") < text.find("a-healthy"), "{text}");
-        assert_eq!(text.matches("by version skew, but").count(), 1, "{text}");
+        let [down, but, healthy] =
+            ["b-down", "by version skew, but", "a-healthy"].map(|it| text.find(it).unwrap());
+        assert!(down < but && but < healthy, "{text}");
+        // Only Markdown and HTML repeat it, in their list of all verdicts.
+        let times = if format == "table" { 1 } else { 2 };
+        assert_eq!(text.matches("by version skew, but").count(), times, "{text}");
     }
     let csv = printed("csv");
     assert!(csv.find("a-healthy") < csv.find("b-down"), "{csv}");
