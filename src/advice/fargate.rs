@@ -9,15 +9,19 @@ use super::wait::Wait;
 use crate::plan::steps::Step;
 use crate::platforms::eks;
 
-/// The arguments of `grep` for the lines that name these nodes. Many, or ones with new names, are found by their prefix.
-pub(super) fn patterns(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> String {
-    if nodes.len() > MOST_NAMES || nodes.iter().any(|&node| cluster.may_be_renamed(node)) {
-        return format!("-e {}", eks::FARGATE_NAME.trim_end_matches('-'));
-    }
-    let patterns = nodes
-        .iter()
-        .map(|&node| format!("-e {}", script.name(&cluster.node(node).name)));
-    Vec::from_iter(patterns).join(" ")
+/// Gives `grep` the names of these nodes. It gets their prefix if they have new names, or are many and no other node has it.
+pub(super) fn list_pods(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) {
+    let has_others = cluster.inventory.nodes.iter().filter(|it| it.fargate).count() > nodes.len();
+    let is_renamed = nodes.iter().any(|&node| cluster.may_be_renamed(node));
+    let names = if is_renamed || nodes.len() > MOST_NAMES && !has_others {
+        draft.notes.extend(has_others.then_some(eks::LISTS_OTHERS));
+        vec![eks::FARGATE_NAME.trim_end_matches('-').to_owned()]
+    } else {
+        Vec::from_iter(nodes.iter().map(|&node| script.name(&cluster.node(node).name)))
+    };
+    draft
+        .words
+        .push(("node-patterns", format!("-e {}", names.join(" -e "))));
 }
 
 /// Stops the workloads on Fargate before the control plane goes back, and starts them after it.

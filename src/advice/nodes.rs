@@ -244,9 +244,7 @@ fn task(
         notes(&mut draft, cluster, script, nodes, skips_minors);
     }
     if *row == platforms::eks::RESTART_ON_FARGATE {
-        draft
-            .words
-            .push(("node-patterns", fargate::patterns(cluster, script, nodes)));
+        fargate::list_pods(&mut draft, cluster, script, nodes);
     }
     if platforms::kubespray::is_play(row) {
         note_only_workers(&mut draft, cluster, script, nodes);

@@ -260,6 +260,8 @@ pub(crate) static REPLACE_NODES: Row = instruction(
 {wait}",
 );
 
+pub(crate) const LISTS_OTHERS: &str = "# It also lists the pods on the other Fargate nodes, because an earlier step has replaced these. Skip each pod whose node already runs {to} in `kubectl get nodes`.";
+
 pub(crate) static RESTART_ON_FARGATE: Row = command(
     Shell,
     CLUSTER_UPDATES,

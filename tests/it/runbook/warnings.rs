@@ -229,8 +229,14 @@ fn the_pods_on_old_fargate_nodes_are_listed_before_they_are_restarted() {
             "rollout restart",
         ])
         .lacks("fargate-ip-2");
-    let many = few.with((3..40).map(|it| fargate(&format!("fargate-ip-{it}"), "v1.31.1")));
-    many.runbook("-t 1.35")
-        .step(1)
-        .has("-e NAMESPACE -e fargate-ip ```");
+    let (by_prefix, others) = ("-e NAMESPACE -e fargate-ip ```", "the other Fargate nodes");
+    let old = || (30..70).map(|it| fargate(&format!("fargate-ip-{it}"), "v1.31.1"));
+    let all = cluster(EKS, old()).runbook("-t 1.35");
+    all.step(1).has(by_prefix).lacks(others);
+    let mixed = few.with(old());
+    let step = mixed.runbook("-t 1.35").step(1);
+    step.has("-e fargate-ip-69").lacks("fargate-ip-2").lacks(others);
+    // The second restart meets nodes with new names.
+    let newer = fargate("fargate-ip-3", EKS).label("eks.amazonaws.com/fargate-profile", "jobs");
+    (mixed.with([newer]).runbook("-t 1.38")).has_in_order(&["-e fargate-ip-69", others, by_prefix]);
 }
