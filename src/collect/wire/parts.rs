@@ -10,7 +10,7 @@ use serde_json::value::RawValue;
 use super::json::filled;
 use super::read::Members;
 
-/// A member that is `null` counts as absent.
+/// A member that is `null` counts as absent, except those that show an answer with versions.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Parts<'a> {
     /// `kind`; an empty one counts as none.

@@ -161,9 +161,18 @@ fn an_anchor_may_be_used_often_unless_aliases_multiply() {
     let more = "- {key: node/not-ready, until: *day, reason: never met}\n".repeat(2_000);
     let waivers = all("2999-12-31").replacen("2999", "&day 2999", 1);
     accepting(&(waivers + &more), &["-q"]).ends(0);
-    let level = |it: usize| format!("- &a{} [{}]\n", it + 1, format!("*a{it},").repeat(9));
-    let multiplied = format!("- &a0 x\n{}", String::from_iter((0..12).map(level)));
-    accepting(&multiplied, &[]).ends(1);
+    let level = |it: usize| format!("- &a{} {{<<: [{}]}}\n", it + 1, format!("*a{it},").repeat(9));
+    let first = "- &a0 {key: node/not-ready, until: 2999-12-31, reason: never met}\n";
+    let multiplied = |levels| {
+        accepting(
+            &(first.to_owned() + &String::from_iter((0..levels).map(level))),
+            &[],
+        )
+    };
+    multiplied(2).ends(2);
+    let refused = multiplied(12);
+    refused.ends(1);
+    assert!(refused.stderr.contains("too large"), "{}", refused.stderr);
 }
 
 #[test]

@@ -62,6 +62,8 @@ fn the_formats_agree_on_every_platform() {
                 assert_eq!(found("Not checked: removed APIs", view).len(), 1, "{}", view.0);
                 if runbook.joined().contains("where nodes follow") {
                     view.lacks("nodes stay older");
+                    let older = found(r"\S+ still run older", &runbook);
+                    assert!(older.iter().all(|it| it.starts_with("may ")), "{}", runbook.0);
                 }
             }
             markdown.has_in_order(&[SCOPE, "prod.json", "### Pools"]);
