@@ -24,9 +24,9 @@ pub struct RuntimeEnd {
 }
 
 impl RuntimeEnd {
-    /// Whether no released kubelet enforces it yet. The end at 1.38 has been put off twice.
+    /// Whether no released kubelet enforces it yet. The end of containerd 1.x has been put off three times.
     pub(crate) fn is_only_announced(&self) -> bool {
-        self.kubelet >= Minor::new(38)
+        self.kubelet >= Minor::new(39)
     }
 
     /// Whether a kubelet meets it on this way. An end that is only announced may come with any later minor.
@@ -53,18 +53,18 @@ pub(crate) const ENDS: &[RuntimeEnd] = &[
     RuntimeEnd {
         kind: "containerd",
         since: Some((2, 0)),
-        kubelet: Minor::new(38),
-        what: "you may need containerd 2.0; the end of 1.x is announced for 1.38 or later",
-        source: "https://github.com/kubernetes/kubernetes/pull/139121",
-        date: "2026-05",
+        kubelet: Minor::new(39),
+        what: "you may need containerd 2.0; the end of 1.x is announced for 1.39 or later",
+        source: "https://github.com/kubernetes/kubernetes/pull/144484",
+        date: "2026-12",
     },
     RuntimeEnd {
         kind: "cri-o",
         since: Some((1, 28)),
-        kubelet: Minor::new(38),
-        what: "you may need CRI-O 1.28; the end of older versions is announced for 1.38 or later",
-        source: "https://github.com/kubernetes/kubernetes/pull/139121",
-        date: "2026-05",
+        kubelet: Minor::new(39),
+        what: "you may need CRI-O 1.28; the end of older versions is announced for 1.39 or later",
+        source: "https://github.com/kubernetes/kubernetes/pull/144484",
+        date: "2026-12",
     },
     RuntimeEnd {
         kind: "docker",

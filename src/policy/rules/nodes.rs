@@ -155,9 +155,9 @@ pub(crate) static RUNTIME: Rule = Rule {
     what: "Container runtimes that kubelets stop supporting on the way to the target.",
     why: "The control plane can be upgraded without these nodes, but their kubelets cannot follow: from that minor on a \
           kubelet does not start on the runtime that the node has. The end of containerd 1.x is only announced, for \
-          1.38 or later.",
+          1.39 or later.",
     allows: Allows::InWords(
-        "Kubelet 1.24 has no dockershim; 1.26 needs CRI v1 (containerd 1.6); 1.38 or later is announced to need \
+        "Kubelet 1.24 has no dockershim; 1.26 needs CRI v1 (containerd 1.6); 1.39 or later is announced to need \
          the RuntimeConfig call (containerd 2.0, CRI-O 1.28). For cgroup v1, which matters from 1.35 on, see \
          node-image/cgroup-v1.",
     ),

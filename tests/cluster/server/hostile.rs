@@ -101,7 +101,7 @@ fn cluster() -> Vec<Object> {
 }
 
 fn stuffed() -> String {
-    format!("v1.35.0-{}", "x".repeat(FOUR_KILOBYTES))
+    format!("v1.36.0-{}", "x".repeat(FOUR_KILOBYTES))
 }
 
 /// The expired Lease of a kube-apiserver.
@@ -125,7 +125,7 @@ fn shown(text: &str) -> String {
 fn output(program: Program, format: Format) -> Outcome {
     program
         .env("LANG", "C.UTF-8")
-        .args(["--target", "1.38", "-o", format.name()])
+        .args(["--target", "1.39", "-o", format.name()])
         .run()
 }
 

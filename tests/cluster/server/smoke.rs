@@ -49,9 +49,10 @@ fn the_rules_judge_every_kind_of_component() {
                 vec!["cp-1"]
             ),
             ("version-skew/kubelet-post-upgrade", "blocker", vec!["old"]),
-            ("node-runtime/containerd", "info", vec!["runtime"]),
         ]
     );
+    let later = cluster.skew().args(["--target", "1.39"]).report();
+    assert!((later.findings()).contains(&("node-runtime/containerd", "info", vec!["runtime"])));
     assert_eq!(report.node("digest")["kubeProxy"][0]["minor"], "1.34");
     assert_eq!(report.gaps(), []);
     assert_eq!(report.verdict(), ("blocked", Some(2)));

@@ -444,16 +444,16 @@ fn notes_say_what_the_nodes_of_a_step_are() {
 fn a_roll_past_what_its_runtime_bears_says_so() {
     let on = |name: &str, runtime: &str| Node {
         runtime: Some(runtime.to_owned()),
-        ..node(name, 35)
+        ..node(name, 36)
     };
     let inventory = cluster(
-        38,
+        39,
         vec![on("new", "containerd://2.1.4"), on("old", "containerd://1.7.28")],
     );
-    let made = upstream(&inventory, 39);
+    let made = upstream(&inventory, 40);
     assert_eq!(
         summary(&made),
-        ["kubelets 1.35 → 1.38 [new old]", "hop 1.38 → 1.39"]
+        ["kubelets 1.36 → 1.39 [new old]", "hop 1.39 → 1.40"]
     );
     let notes = &made.steps[0].notes;
     std::assert_matches!(&notes[..], [StepNote::Runtime { kind: "containerd", nodes, .. }] if *nodes == ["old"], "{notes:?}");

@@ -672,7 +672,7 @@ const CASES: &[Case] = &[
     },
     Case {
         why: "containerd 1.x ends on the way",
-        target: "1.38",
+        target: "1.39",
         change: |inventory| {
             let at = worker(inventory, "web-2");
             inventory.nodes[at].runtime = Some("containerd://1.7.28".to_owned());
@@ -684,22 +684,23 @@ const CASES: &[Case] = &[
                 &["web-2"],
                 &["containerd://1.7.28"],
             ),
-            (Info, "version-skew/upgrade-path", &[], &["1.37", "1.38"]),
+            (Info, "version-skew/upgrade-path", &[], &["1.37", "1.38", "1.39"]),
         ],
         ..READY
     },
     Case {
-        why: "containerd 1.x is supported at 1.37",
-        target: "1.37",
+        why: "containerd 1.x is supported at 1.38",
+        target: "1.38",
         change: |inventory| {
             let at = worker(inventory, "web-2");
             inventory.nodes[at].runtime = Some("containerd://1.7.28".to_owned());
         },
+        findings: &[(Info, "version-skew/upgrade-path", &[], &["1.37", "1.38"])],
         ..READY
     },
     Case {
         why: "CRI-O before 1.28 ends with it",
-        target: "1.38",
+        target: "1.39",
         change: |inventory| {
             let at = worker(inventory, "web-2");
             inventory.nodes[at].runtime = Some("cri-o://1.27.3-1.rhaos4.14".to_owned());
@@ -711,7 +712,7 @@ const CASES: &[Case] = &[
                 &["web-2"],
                 &["cri-o://1.27.3-1.rhaos4.14"],
             ),
-            (Info, "version-skew/upgrade-path", &[], &["1.37", "1.38"]),
+            (Info, "version-skew/upgrade-path", &[], &["1.37", "1.38", "1.39"]),
         ],
         ..READY
     },

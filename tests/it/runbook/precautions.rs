@@ -283,7 +283,9 @@ fn a_preview_does_not_read_as_optional() {
 #[test]
 fn only_an_announced_end_of_a_runtime_is_noted_at_each_later_minor() {
     for (kubelet, runtime, target, notes) in [
-        ("v1.37.1", "1.7.2", "1.40", 3),
+        ("v1.37.1", "1.7.2", "1.40", 2),
+        ("v1.37.1", "1.7.2", "1.38", 0),
+        ("v1.39.1", "1.7.2", "1.40", 1),
         ("v1.38.1", "1.7.2", "1.39", 1),
         ("v1.38.1", "1.7.2", "1.38.2", 0),
         ("v1.38.1", "2.1.0", "1.39", 0),
@@ -296,7 +298,7 @@ fn only_an_announced_end_of_a_runtime_is_noted_at_each_later_minor() {
         let text = page.joined();
         assert_eq!(text.matches("Note: containerd").count(), notes, "{text}");
         assert_eq!(
-            text.contains("announced for 1.38 or later"),
+            text.contains("announced for 1.39 or later"),
             notes > 0 && runtime == "1.7.2"
         );
     }

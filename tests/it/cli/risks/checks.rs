@@ -265,7 +265,7 @@ fn the_end_of_containerd_1_is_worded_as_announced() {
         )
         .join("; ")
     };
-    let announced = title("v1.37.0", "containerd://1.7.27");
+    let announced = title("v1.38.0", "containerd://1.7.27");
     assert!(
         announced.contains("announced") && !announced.contains("not supported"),
         "{announced}"
