@@ -12,7 +12,7 @@ use super::{checks, cordoned, etcd, kubeadm, kubespray};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::lists::grouped;
-use crate::plan::steps::{Direction, Plan, StepKind};
+use crate::plan::steps::{Direction, Plan};
 use crate::platforms::{self, Check, Spec, Topic, cluster_api, general, others};
 use crate::policy::skew_policy::Policy;
 
@@ -358,20 +358,15 @@ pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan
         (cluster.platform.afterwards.iter()).chain(upgraders.flat_map(|upgrader| upgrader.afterwards));
     let texts = texts.copied().chain(kubespray::left_over(script));
     let mut tasks: Vec<Task> = texts.map(|text| item(script, text, to)).collect();
-    let has_hop = plan.steps.iter().any(|step| step.kind == StepKind::Hop);
-    if let Some(ending) = cluster
-        .platform
-        .ending
-        .filter(|_| has_hop || plan.steps.is_empty())
-    {
-        let row = if !has_hop {
-            Some(ending.reached)
-        } else if cluster.real().any(|node| cluster.is_short_of(node, to)) {
+    if let Some(ending) = cluster.platform.ending {
+        let reached = plan.steps.is_empty().then_some(ending.reached);
+        let last = if cluster.real().any(|node| cluster.is_short_of(node, to)) {
             Some(ending.unfinished)
         } else {
             (to.number() >= ending.finished_from).then_some(ending.finished)
         };
-        tasks.extend(row.map(|row| script.task(Draft::new(row, Subject::Cluster, to))));
+        let rows = reached.into_iter().chain(last);
+        tasks.extend(rows.map(|row| script.task(Draft::new(row, Subject::Cluster, to))));
     }
     tasks
 }

@@ -89,6 +89,6 @@ pub(super) const CRI_O: &str = "# **Prepare to {upgrade} CRI-O yourself.** No co
 pub(super) const TRY_ON_COPY: &str =
     "# **Try this on a copy of the cluster first**: Kubernetes documents no downgrade.";
 
-pub(super) const PAUSE_CREATORS: &str = "# **Pause everything that creates nodes of the newer minor version**: autoscalers and automatic upgrades. Pending pods get no new node until you resume them after the last step.";
+pub(super) const PAUSE_CREATORS: &str = "# **Pause everything that creates nodes of the newer minor version**: autoscalers and automatic upgrades{if:auto-mode|, except Auto Mode}. Pending pods get no new node {if:auto-mode|from those }until you resume them after the last step.";
 
 pub(super) const RESUME_CREATORS: &str = "# **Point the autoscalers' templates at {to}, then resume them.** Resume automatic upgrades only when the cause of the rollback is fixed.";

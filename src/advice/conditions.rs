@@ -9,7 +9,7 @@ use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan};
-use crate::platforms::kubeadm_etcd;
+use crate::platforms::{eks, kops, kubeadm_etcd};
 
 /// The step at this point changes only the patch.
 pub(super) const PATCH_STEP: &str = "patch";
@@ -17,6 +17,8 @@ pub(super) const PATCH_STEP: &str = "patch";
 pub(super) const KEEPS_MINOR: &str = "keeps-minor";
 /// A step so far has a gate.
 pub(super) const GATE: &str = "gate";
+/// The cluster has nodes of EKS Auto Mode.
+pub(super) const AUTO_MODE: &str = "auto-mode";
 
 pub(super) struct Conditions(BTreeMap<&'static str, bool>);
 
@@ -35,7 +37,9 @@ impl Conditions {
         let hops = plan.steps.iter().filter(|step| step.raises_minor());
         let mut of_control_plane = plan.steps.iter().filter(|step| step.kind.moves_apiservers());
         let mut instances = inventory.instances.iter();
-        Self(BTreeMap::from([
+        let dropped = || nodes().filter_map(kops::dropped_system);
+        let systems = kops::DROPPED_SYSTEMS.map(|(name, ..)| (name, dropped().any(|it| it == name)));
+        let mut all = BTreeMap::from([
             (PATCH_STEP, false),
             (GATE, false),
             ("control-plane", of_control_plane.clone().next().is_some()),
@@ -43,6 +47,9 @@ impl Conditions {
             ("rollback", plan.direction == Direction::Down),
             ("several-hops", hops.count() > 1),
             ("excluded", nodes().any(|node| node.excluded)),
+            (AUTO_MODE, cluster.upgraders.contains(&&eks::AUTO_MODE)),
+            // A node runs a system that kOps has dropped. The name of each such system is a condition too.
+            ("dropped-system", dropped().next().is_some()),
             // Every control plane node has an etcd pod.
             ("etcd-pods", has_etcd_pods),
             // That is a fact only with `etcd-pods`.
@@ -67,7 +74,9 @@ impl Conditions {
                 "cloud-manager",
                 instances.any(|it| it.component == Component::CloudControllerManager),
             ),
-        ]))
+        ]);
+        all.extend(systems);
+        Self(all)
     }
 
     pub(super) fn set(&mut self, name: &'static str, holds: bool) {

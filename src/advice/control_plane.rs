@@ -8,13 +8,15 @@ use super::hosts::Hosts;
 use super::model::{Subject, Task};
 use super::script::Script;
 use super::wait::Wait;
-use super::{etcd, k0s, kubeadm, kubespray, nodes, quorum, release, talos};
+use super::{conditions, etcd, k0s, kubeadm, kubespray, nodes, quorum, release, talos};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::selector;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
-use crate::platforms::{self, Back, Carried, Follows, Reach, Row, Spec, Upgrader, ack, cluster_api, general};
+use crate::platforms::{
+    self, Back, Carried, Follows, Reach, Row, Spec, Upgrader, ack, cluster_api, eks, general,
+};
 
 /// The most pools that a note names.
 const POOLS: usize = 5;
@@ -80,6 +82,9 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     let mut wait = wait(cluster, script, step, &awaited);
     if !is_up && !cluster.platform.is_managed {
         wait.settle();
+    }
+    if !is_up && script.conditions.is(conditions::AUTO_MODE) {
+        wait.hours = wait.hours.max(eks::AUTO_MODE_ROLLBACK_HOURS);
     }
     let tasks = if servers.is_empty() {
         draft.wait_for(wait);

@@ -52,7 +52,7 @@ pub(crate) static SPEC: Spec = Spec {
         ),
         (
             Topic::Own,
-            "# **Set the upgrade channel to `none`**, which stops its automatic upgrades. With any other, AKS rejects an upgrade of only the control plane. AKS Automatic always has a channel: let it upgrade the cluster, and run only the waits.",
+            "# **Set the upgrade channel to `none`** a day ahead: the change can take 24 hours. That stops automatic upgrades. With any other channel, AKS rejects an upgrade of only the control plane. AKS Automatic always has a channel: let it upgrade the cluster, and run only the waits.",
         ),
     ],
     release_notes: Some(ReleaseNotes {
@@ -118,6 +118,8 @@ const IMAGE_ENDS: &[ImageEnd] = &[
     ),
 ];
 
+const NODE_CLASS: &str = "https://learn.microsoft.com/azure/aks/node-auto-provisioning-aksnodeclass";
+
 const TO_UBUNTU: &str = "Change the OS SKU of the node pool to Ubuntu, which can reimage its nodes at once. Then upgrade the pool.";
 
 const fn windows(image: &'static str, year: u16, last: u16, refusal: &'static str) -> ImageEnd {
@@ -138,7 +140,14 @@ const fn windows(image: &'static str, year: u16, last: u16, refusal: &'static st
                 date: "2027-01-03",
             },
         }),
-        for_karpenter: None,
+        for_karpenter: Some(Hint {
+            text: "Before this step, set imageFamily: Windows2025 in the AKSNodeClass of these nodes, which can replace \
+                   them at once. The new nodes always use FIPS.",
+            source: Source {
+                url: NODE_CLASS,
+                date: "2027-01-08",
+            },
+        }),
         stops_karpenter: None,
     }
 }
@@ -189,8 +198,15 @@ static AUTO_PROVISIONING: Upgrader = Upgrader {
     name: "AKS node auto-provisioning",
     nodes: karpenter::MADE_BY_KARPENTER,
     upgrade: &AWAIT_AUTO_PROVISIONING,
+    with_control_plane: Some(FOLLOW_UNLESS_PINNED),
     ..AUTOMATIC
 };
+
+/// The pin is described in [`NODE_CLASS`], and `nodeImageVersion` is only valid beside it. A maintenance window holds
+/// back only routine images: <https://learn.microsoft.com/azure/aks/node-auto-provisioning-upgrade-image>
+const FOLLOW_UNLESS_PINNED: &str = "# Auto-provisioning then replaces the nodes of {AKS node auto-provisioning}, unless `spec.versions.kubernetesVersion` in their AKSNodeClass pins them.
+#! For the wait to end, remove such a pin, with any `nodeImageVersion`. That can replace the nodes at once.
+#? **Auto-provisioned nodes stay.** Look for `spec.versions.kubernetesVersion` in their AKSNodeClass, or a disruption budget that blocks them. A maintenance window of AKS does not hold them back.";
 
 const POOL_UPGRADES: &str = "https://learn.microsoft.com/azure/aks/upgrade-node-pools";
 
@@ -216,7 +232,8 @@ static NEW_POOL: Row = instruction(
 
 pub(crate) static AWAIT_AUTO_PROVISIONING: Row = instruction(
     "https://learn.microsoft.com/azure/aks/node-auto-provisioning",
-    "# Node auto-provisioning (Karpenter) replaces these nodes by itself.
-#? **Auto-provisioned nodes stay.** Look for a disruption budget or a maintenance window that blocks them.
+    "# Node auto-provisioning (Karpenter) replaces these nodes by itself, unless `spec.versions.kubernetesVersion` in their AKSNodeClass pins them.
+#! For the wait to end, remove such a pin, with any `nodeImageVersion`. That can replace the nodes at once.
+#? **Auto-provisioned nodes stay.** Look for `spec.versions.kubernetesVersion` in their AKSNodeClass, or a disruption budget that blocks them. A maintenance window of AKS does not hold them back.
 {wait}",
 );

@@ -117,8 +117,8 @@ pub(crate) static ANYWHERE: Spec = Spec {
 pub(super) const LIMITS: Limits = Limits {
     name: "eks",
     title: "Amazon EKS",
-    source: "https://docs.aws.amazon.com/eks/latest/userguide/cluster-insights.html",
-    date: "2024-12-18",
+    source: CLUSTER_UPDATES,
+    date: "2026-10-15",
     note: "three minors for kubelets from 1.25 on, two before: upstream's own limits. The API reference \
            still has the rule, lifted in 2023, that node groups must match the control plane before its upgrade",
     rows: &[],
@@ -183,14 +183,21 @@ pub(crate) static OWN_NODES: Upgrader = Upgrader {
     ..BY_HAND
 };
 
-pub(super) static AUTO_MODE: Upgrader = Upgrader {
+pub(crate) static AUTO_MODE: Upgrader = Upgrader {
     name: "EKS Auto Mode",
     nodes: &[Is::LabelledAs(COMPUTE_TYPE, "auto")],
     has_own_patches: true,
     upgrade: &AWAIT_AUTO_MODE,
     back: Back::WithControlPlane,
+    before_back: &[(
+        Topic::Own,
+        "# **Let Auto Mode replace its nodes**: [the rollback begins with that](https://docs.aws.amazon.com/eks/latest/userguide/rollback-automode.html). A NodePool's budget of 0 for drift blocks it, and so does `karpenter.sh/do-not-disrupt` on a node.",
+    )],
     ..AUTOMATIC
 };
+
+/// How long EKS lets Auto Mode take its nodes back, by default. The rollback then fails.
+pub(crate) const AUTO_MODE_ROLLBACK_HOURS: usize = 12;
 
 pub(crate) static FARGATE: Upgrader = Upgrader {
     name: "Fargate",
@@ -292,7 +299,9 @@ pub(crate) static ROLL_BACK: Row = command(
     ROLLBACK,
     "# Read the insights again: one with the status ERROR or UNKNOWN blocks the rollback.
 aws eks list-insights --cluster-name {cluster} --filter categories=ROLLBACK_READINESS{region}
-# Then roll back the control plane.
+# Then roll back the control plane.{if:auto-mode| Auto Mode first replaces its nodes, for which EKS allows 12 hours.}
+#? {if:auto-mode}**Auto Mode's nodes do not go back.** Raise their NodePool's budget for drift, and look for a PDB or a `karpenter.sh/do-not-disrupt` annotation that blocks them. After 12 hours the rollback fails, and the nodes return to the newer version.
+#? {if:auto-mode}**The wait for the rollback times out.** If `aws eks describe-update` shows that it still runs, repeat only the waits.
 aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait cluster-active --name {cluster}{region}",

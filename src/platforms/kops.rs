@@ -1,13 +1,17 @@
 //! kOps.
 
+use super::hazards::Source;
 use super::karpenter;
 use super::row::Tested::Shell;
-use super::row::{Row, Topic, command, instruction};
+use super::row::{NO_PRECAUTIONS, Precautions, Row, Topic, command, instruction};
 use super::spec::{
     Asked, ChosenManager, Ending, KubeProxy, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant,
     undocumented,
 };
 use super::upgrader::{BY_HAND, Follows, Group, Is, Upgrader};
+use crate::inventory::Node;
+use crate::inventory::os_image::System;
+use crate::inventory::version::Minor;
 
 /// The label of an instance group, the control plane's included. <https://kops.sigs.k8s.io/labels/>
 pub(crate) const GROUP: &str = "kops.k8s.io/instancegroup";
@@ -26,6 +30,31 @@ const WORKER_ROLE: &[&str] = &["node-role.kubernetes.io/node"];
 
 /// From kOps 1.31 on, the control plane is updated before the other instance groups, and old revisions are pruned last.
 const STAGED_FROM: u16 = 31;
+
+/// The first kOps whose nodeup refuses the [`DROPPED_SYSTEMS`]. No older kOps supports this minor of Kubernetes.
+pub(crate) const DROPS_SYSTEMS: Minor = Minor::new(36);
+
+/// Each operating system that kOps has dropped, with its name and the first number of its release.
+pub(crate) const DROPPED_SYSTEMS: [(&str, System, u16); 3] = [
+    ("Amazon Linux 2", System::AmazonLinux, 2),
+    ("Debian 10", System::Debian, 10),
+    ("Ubuntu 20.04", System::Ubuntu, 20),
+];
+
+pub(crate) const NOTES_OF_1_36: Source = Source {
+    url: "https://kops.sigs.k8s.io/releases/1.36-notes/",
+    date: "2027-01-08",
+};
+
+/// The name of the node's operating system, if kOps no longer supports it from [`DROPS_SYSTEMS`] on. A node that
+/// already runs that minor has shown that it can.
+pub(crate) fn dropped_system(node: &Node) -> Option<&'static str> {
+    let image = (node.machine.image).filter(|_| node.kubelet_minor() < Some(DROPS_SYSTEMS))?;
+    let mut systems = DROPPED_SYSTEMS.into_iter();
+    systems.find_map(|(name, system, major)| {
+        ((image.system, image.release.major) == (system, major)).then_some(name)
+    })
+}
 
 pub(crate) static SPEC: Spec = Spec {
     variants: &[(Variant::Label(karpenter::POOL), &WITH_KARPENTER)],
@@ -141,12 +170,24 @@ const UPGRADES: &str = "https://kops.sigs.k8s.io/tutorial/upgrading-kubernetes/"
 const ETCD_3_6: &str = "# With 1.34, kOps takes etcd from 3.5 to 3.6, unless you have pinned its version. Every member must run 3.5.26 or newer first, or long-removed members can return, and etcd loses quorum.
 # Only kOps 1.34.3, and 1.35.1 or newer, bring that. Unless such a release has done so, update the cluster and roll its control plane with one before this step.";
 
+/// For each command that applies the cluster's spec. kOps 1.36 takes Kubernetes 1.31 and later, and no kOps updates a
+/// cluster after a newer one has. From 1.36 on, the risk `node-image/last-minor` has the remedy.
+static IMAGE_FIRST: Precautions = Precautions {
+    warning: "#. {if:1.31}{if:Amazon Linux 2}**First change the image of the nodes with Amazon Linux 2.**
+#. {if:1.31}{if:Debian 10}**First change the image of the nodes with Debian 10.**
+#. {if:1.31}{if:Ubuntu 20.04}**First change the image of the nodes with Ubuntu 20.04.**
+#. {if:1.31}{if:dropped-system}Once kOps 1.36 or newer has updated the cluster, a replaced node with such an image does not return.
+#! {if:1.31}{if:dropped-system}{unless:1.36}Set a newer `image` with `kops edit instancegroup`. Then update the cluster and roll those groups, with the kOps that last updated it.
+#. {if:1.31}{if:dropped-system}{unless:1.36}Or keep the image and use kOps 1.35 or older, unless a newer one has already updated the cluster.",
+    ..NO_PRECAUTIONS
+};
+
 /// An update of some groups writes the add-ons as if there were no others, so a full update must follow. kOps 1.36.3 mends
 /// most of that: pull requests 18857, 18860 and 18952 of <https://github.com/kubernetes/kops>.
 pub(crate) static UPGRADE: Row = command(
     Shell,
     UPGRADES,
-    "#. {unless:1.37}**Use kOps 1.36.3 or newer.** With an older one, the first `kops update` opens SSH past a bastion, and cluster-autoscaler scales nothing until the second.
+    "#. {unless:1.37}{unless:dropped-system|**Use kOps 1.36.3 or newer.**}{if:dropped-system|With the new image, use kOps 1.36.3 or newer.} With an older one, the first `kops update` opens SSH past a bastion, and cluster-autoscaler scales nothing until the second.
 #! On Hetzner, cluster-autoscaler scales nothing between the two `kops update` commands, with any kOps.
 #? **The commands stop between the two `kops update` lines.** cluster-autoscaler may be stalled. Repair the control plane, and rerun them.
 # After the second update, new nodes of every instance group start at {to}.
@@ -156,15 +197,17 @@ kops update cluster {cluster} --instance-group-roles=control-plane,apiserver --y
 kops rolling-update cluster {cluster} --instance-group-roles=control-plane,apiserver --yes
 kops update cluster {cluster} --yes
 {wait}",
-);
+)
+.with(&IMAGE_FIRST);
 
 static UPGRADE_WITH_KARPENTER: Row = instruction(
     UPGRADES,
-    "# {unless:1.37}**Use kOps 1.36.3 or newer.** With an older one, an update of only the control plane opens SSH past a bastion, also within `kops reconcile cluster`.
+    "# {unless:1.37}{unless:dropped-system|**Use kOps 1.36.3 or newer.**}{if:dropped-system|With the new image, use kOps 1.36.3 or newer.} With an older one, an update of only the control plane opens SSH past a bastion, also within `kops reconcile cluster`.
 # {unless:1.37}With 1.36.0 to 1.36.2, it also deletes the NodePools that kOps made, and Karpenter then terminates their nodes.
 # Set `spec.kubernetesVersion` to {a-version}. Then update and roll the control plane, and run `kops update cluster --yes`, as in the first three commands of the procedure.
 {wait}",
-);
+)
+.with(&IMAGE_FIRST);
 
 static UPGRADE_BEFORE_1_31: Row = instruction(
     UPGRADES,
@@ -179,7 +222,8 @@ pub(crate) static ROLL_GROUP: Row = command(
     "kops update cluster {cluster} --yes
 kops rolling-update cluster {cluster} --instance-group {group} --yes
 {wait}",
-);
+)
+.with(&IMAGE_FIRST);
 
 static ROLL_SERVERS: Row = command(
     Shell,
@@ -189,7 +233,8 @@ static ROLL_SERVERS: Row = command(
 kops update cluster {cluster} --yes
 kops rolling-update cluster {cluster} --instance-group-roles=control-plane,apiserver --yes
 {wait}",
-);
+)
+.with(&IMAGE_FIRST);
 
 static ROLL_WORKERS: Row = command(
     Shell,
@@ -199,25 +244,27 @@ static ROLL_WORKERS: Row = command(
 kops update cluster {cluster} --yes
 kops rolling-update cluster {cluster} --instance-group-roles=node --yes
 {wait}",
-);
+)
+.with(&IMAGE_FIRST);
 
 static DRIFT: Row = instruction(
     "https://kops.sigs.k8s.io/operations/karpenter/",
     "# The user data that `kops update cluster --yes` generates decides the version of these nodes, not their image. From kOps 1.36 that command also updates their node class, so only wait.
 # With an older kOps, copy the group's new `nodeupscript.sh` from the state store into `userData` of the node class. Karpenter then replaces the nodes.
 {wait}",
-);
+)
+.with(&IMAGE_FIRST);
 
 static FINISH: Row = command(
     Shell,
     UPGRADES,
-    "# **Remove old revisions** of the cloud resources that the upgrade needed.
+    "# **Remove old revisions** of the cloud resources that the upgrade needed. Use the kOps that last updated the cluster.
 kops update cluster {cluster} --prune --yes",
 );
 
 static GROUPS_LEFT: Row = instruction(
     UPGRADES,
-    "# **Expect mixed versions.** New nodes of every instance group now start at the control plane's version. The next `kops rolling-update cluster --yes` replaces the older ones. Do not prune old revisions before that, which `kops reconcile cluster` also does.",
+    "# **Expect mixed versions.** New nodes of every instance group now start at the control plane's version. The next `kops rolling-update cluster --yes` replaces the older ones. Do not prune the old revisions of cloud resources until then. `kops reconcile cluster --yes` also replaces the older nodes, and then prunes.",
 );
 
 static NOTHING_PENDING: Row = command(

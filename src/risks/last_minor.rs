@@ -5,25 +5,29 @@ use std::collections::BTreeSet;
 
 use super::risk::{Check, Context, Evidence, Found};
 use crate::inventory::Node;
+use crate::inventory::apiservers::Apiservers;
 use crate::inventory::os_image::{Release, System};
 use crate::inventory::platform::Platform;
 use crate::inventory::version::Minor;
+use crate::plan::steps::StepKind;
 use crate::platforms::talos::SUPPORT;
-use crate::platforms::{self, Image, ImageEnd, Spec, karpenter};
+use crate::platforms::{self, Image, ImageEnd, Spec, karpenter, kops};
 
 pub(super) static CHECK: Check = Check {
     key: "node-image/last-minor",
     what: "A step takes a node beyond the last minor version of its image: Amazon Linux 2 on EKS (1.32); on AKS Windows \
            Server 2019 (1.32) and 2022 (1.36), and the OS SKUs Ubuntu2204 and AzureLinux3 (1.36) and Ubuntu2404 \
-           (1.38); Talos 1.N (Kubernetes 1.N+23; certain for Talos 1.2 to 1.15). For Windows on AKS and for Talos, \
-           the control plane's step counts too, even if no node moves.",
+           (1.38); on kOps Ubuntu 20.04, Amazon Linux 2 and Debian 10 (1.35); Talos 1.N (Kubernetes 1.N+23; certain \
+           for Talos 1.2 to 1.15). For Windows on AKS, for kOps and for Talos, the control plane's step counts too, \
+           even if no node moves.",
     why: "The platform has no image for that minor version and refuses the node upgrade. AKS may refuse the control \
           plane upgrade too while such a Windows pool exists; there is one report of that, for Windows Server 2019. \
-          Karpenter adds no Amazon Linux 2 node once the control plane runs 1.33. talosctl refuses the control plane \
+          Karpenter adds no Amazon Linux 2 node once the control plane runs 1.33. Once kOps 1.36 has updated the \
+          cluster, no new node with a system that it has dropped joins. talosctl refuses the control plane \
           upgrade while a control plane node runs too old a release; it checks the workers only when it upgrades \
           kubelets too.",
     remedy: "Replace the pool by one with a newer image, or upgrade Talos first. For nodes of Karpenter or of AKS \
-             auto-provisioning, change the image in their node class.",
+             auto-provisioning, change the image in their node class; on kOps, in their instance group.",
     sources: || {
         let ends = platforms::ALL.iter().flat_map(|spec| spec.image_ends);
         let hints = ends
@@ -32,7 +36,7 @@ pub(super) static CHECK: Check = Check {
         let sources = ends
             .map(|end| end.source)
             .chain(hints.flatten().map(|it| it.source));
-        sources.chain([SUPPORT.source]).collect()
+        sources.chain([kops::NOTES_OF_1_36, SUPPORT.source]).collect()
     },
     find,
 };
@@ -80,12 +84,16 @@ fn find(context: &Context<'_>, found: &mut Found) {
             let for_karpenter = end.for_karpenter.filter(|_| is_karpenters);
             let moves = context.moves_above(node, last);
             let hop = end.stops_control_plane.and_then(|_| context.hop_to(last.next()));
+            let refusal = hop.as_ref().and(end.stops_control_plane);
+            // A node class gets another image in place, so there is no old pool and no new one.
+            let is_in_pool = for_karpenter.is_none();
             let evidence = Evidence::ImageEnds {
                 image,
                 last,
                 instead: for_karpenter.map_or(end.instead, |it| it.text),
-                refusal: hop.as_ref().and(end.stops_control_plane).map(|it| it.text),
-                needs_new_pool: matches!(end.shown_by, Image::System(..))
+                refusal: refusal.filter(|_| is_in_pool).map(|it| it.text),
+                needs_new_pool: is_in_pool
+                    && matches!(end.shown_by, Image::System(..))
                     && moves
                         .as_ref()
                         .is_some_and(|steps| steps.is_empty() || is_listed_in(steps, node, end)),
@@ -100,6 +108,9 @@ fn find(context: &Context<'_>, found: &mut Found) {
                 is_guess: !SUPPORT.known.contains(&minor),
             };
             (evidence, SUPPORT.source, [context.moves_above(node, last), hops])
+        } else if let Some(system) = kops::dropped_system(node).filter(|_| *context.platform == kops::SPEC) {
+            let steps = steps_with_new_kops(context, node);
+            (Evidence::KopsDrops { system }, kops::NOTES_OF_1_36, [steps, None])
         } else {
             continue;
         };
@@ -107,6 +118,26 @@ fn find(context: &Context<'_>, found: &mut Found) {
             found.add(evidence.clone(), source, Some(node), steps);
         }
     }
+}
+
+/// Whether the upgrade needs a kOps that has dropped the node's system, and in which steps: those of the control plane
+/// and those of the node. kOps gives a node the control plane's version, whatever the step asks for.
+fn steps_with_new_kops(context: &Context<'_>, node: &Node) -> Option<Vec<usize>> {
+    let mut control_plane = Apiservers::of(context.inventory).map(|it| it.lo);
+    let mut steps = Vec::new();
+    for step in context.steps {
+        let is_hop = step.kind == StepKind::Hop;
+        if is_hop {
+            control_plane = Some(step.to);
+        }
+        let concerns_node =
+            is_hop && step.to >= step.from || context.moves(node).any(|it| it.number == step.number);
+        if concerns_node && control_plane >= Some(kops::DROPS_SYSTEMS) {
+            steps.push(step.number);
+        }
+    }
+    let without_plan = || context.hops_above(kops::DROPS_SYSTEMS.older_by(1));
+    Some(steps).filter(|it| !it.is_empty()).or_else(without_plan)
 }
 
 /// The end of the node's image, if one of these platforms stops offering it.

@@ -59,6 +59,10 @@ pub(crate) enum Evidence {
         last: Minor,
         instead: &'static str,
     },
+    /// A step needs a kOps that cannot set up a node with this operating system.
+    KopsDrops {
+        system: &'static str,
+    },
     /// Servers with etcd run `release`, which is older than `needed`.
     EtcdPatch {
         etcd: &'static EmbeddedEtcd,

@@ -11,7 +11,7 @@ use crate::inventory::gap::Grant;
 use crate::inventory::health::{OperatorState, UnwellOperator};
 use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
-use crate::platforms::EmbeddedEtcd;
+use crate::platforms::{EmbeddedEtcd, kops};
 use crate::risks::{
     CRI_O_REMEDY, CgroupSign, Check, Evidence, Mismatch, NoRoom, NotReady, OLD_CHAINS_REMEDY, Risk,
     Unchecked, Why,
@@ -107,6 +107,9 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
                 "Karpenter adds no {image} node once the control plane runs {}",
                 last.next()
             )
+        }
+        Evidence::KopsDrops { system } => {
+            format!("{system} is not supported from kOps {} on", kops::DROPS_SYSTEMS)
         }
         Evidence::EtcdPatch {
             etcd,
@@ -329,6 +332,11 @@ pub(crate) fn remediation(risk: &Risk) -> String {
         Evidence::ImageEnds { instead, .. }
         | Evidence::KarpenterStops { instead, .. }
         | Evidence::Unmanaged { instead, .. } => (*instead).to_owned(),
+        Evidence::KopsDrops { .. } => format!(
+            "Before {step}, set a newer image with 'kops edit instancegroup'. Then update the cluster and roll those \
+             groups, with the kOps that last updated it. Otherwise no new node of these groups joins, also when one is \
+             replaced or added by an autoscaler."
+        ),
         Evidence::EtcdPatch { etcd, needed, chosen_by, has_newer_server, .. } => {
             etcd_remedy(etcd, needed, *chosen_by, *has_newer_server)
         }

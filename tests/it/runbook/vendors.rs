@@ -1,5 +1,7 @@
 //! Where a vendor's usual command has a catch, the runbook avoids it or says so.
 
+use serde_json::json;
+
 use super::clusters::{
     Cluster, EKS, KARPENTER, MANAGED, NODE_GROUP, Page, SELF_MANAGED, all_runbooks, cluster, node, of, pool,
 };
@@ -60,6 +62,125 @@ fn kops_before_1_31_gets_no_flag_that_it_lacks() {
         .lacks("--prune");
 }
 
+/// kOps with one more worker, which runs this system.
+fn kops_with(version: &str, kubelet: &str, system: &str) -> Cluster {
+    kops(version).with([node("old-1", kubelet).label(INSTANCE_GROUP, "old").system(system)])
+}
+
+#[test]
+fn a_system_that_kops_drops_gets_another_image_above_each_command() {
+    for (system, name) in [
+        ("Ubuntu 20.04.6 LTS", "Ubuntu 20.04"),
+        ("Amazon Linux 2", "Amazon Linux 2"),
+        ("Debian GNU/Linux 10 (buster)", "Debian 10"),
+    ] {
+        let (cluster, words) = (kops_with("v1.32.9", "v1.32.9", system), "-t 1.33 --finish-nodes");
+        let first = format!("First change the image of the nodes with {name}.");
+        let (page, other_way) = (cluster.runbook(words), "kOps 1.35 or older");
+        page.lacks("**Use kOps 1.36.3");
+        (page.step(1)).has_in_order(&[
+            &first,
+            other_way,
+            "With the new image",
+            "bastion",
+            "kops edit cluster",
+        ]);
+        (page.step(2)).has_in_order(&[&first, other_way, "kops update cluster"]);
+        assert_eq!(cluster.report(words)["risks"], json!([]));
+    }
+    let made = node("karp-1", "v1.32.9").label(KARPENTER, "karp");
+    let with_karpenter = kops_with("v1.32.9", "v1.32.9", "Amazon Linux 2").with([made]);
+    (with_karpenter.runbook("-t 1.33").step(1))
+        .has_in_order(&["First change", "Set `spec.kubernetesVersion`"]);
+    // kOps 1.36 cannot do a step to 1.30.
+    (kops_with("v1.29.3", "v1.29.3", "Amazon Linux 2").runbook("-t 1.30 --finish-nodes"))
+        .lacks("First change");
+}
+
+#[test]
+fn a_system_that_kops_drops_is_a_risk_of_each_step_that_needs_kops_1_36() {
+    for (server, words, steps) in [
+        ("v1.35.2", "-t 1.36", json!([1])),
+        ("v1.35.2", "-t 1.36 --finish-nodes", json!([1, 2])),
+        ("v1.36.1", "-t 1.36 --finish-nodes", json!([1])),
+        ("v1.36.1", "-t 1.36.4", json!([1])),
+    ] {
+        let cluster = kops_with(server, "v1.35.2", "Ubuntu 20.04.6 LTS");
+        let risk = &cluster.report(words)["risks"][0];
+        assert_eq!(risk["key"], "node-image/last-minor", "{words}");
+        assert_eq!(
+            (&risk["steps"], &risk["nodes"]),
+            (&steps, &json!(["old-1"])),
+            "{words}"
+        );
+        (cluster.runbook(words).step(1))
+            .has_in_order(&[
+                "Ubuntu 20.04 is not supported from kOps 1.36 on",
+                "kops update cluster",
+            ])
+            .lacks("1.35 or older");
+    }
+}
+
+#[test]
+fn no_other_system_or_platform_is_told_to_change_its_image_for_kops() {
+    let on_kubeadm = of("kubeadm").with([node("old-1", "v1.34.3").system("Ubuntu 20.04.6 LTS")]);
+    let systems = [
+        "Ubuntu 22.04.5 LTS",
+        "Amazon Linux 2023.9.20251027",
+        "Debian GNU/Linux 11 (bullseye)",
+    ];
+    let on_kops = systems.map(|system| kops_with("v1.34.3", "v1.34.3", system));
+    for cluster in on_kops.into_iter().chain([on_kubeadm]) {
+        (cluster.runbook("-t 1.36 --finish-nodes"))
+            .lacks("First change the image")
+            .lacks("not supported from kOps");
+    }
+}
+
+#[test]
+fn kops_prunes_after_the_last_roll_also_in_a_runbook_that_is_printed_again() {
+    let half_way = kops("v1.35.2").with(pool(INSTANCE_GROUP, "old", 1, "v1.34.3"));
+    (half_way.runbook(FINISH)).has_in_order(&["--instance-group old", "## Afterwards", "--prune --yes"]);
+    (half_way.runbook("--target 1.35 --allow-reached"))
+        .has("Do not prune")
+        .lacks("--prune");
+    (kops("v1.35.2").runbook(&format!("{FINISH} --allow-reached")))
+        .has_in_order(&["Check that kOps has finished", "--prune --yes"]);
+}
+
+#[test]
+fn auto_mode_is_not_paused_for_a_rollback_and_gets_its_12_hours() {
+    let page = of("eks-auto").runbook("--rollback");
+    page.has_in_order(&[
+        "Let Auto Mode replace its nodes",
+        "budget of 0 for drift",
+        "except Auto Mode",
+        "aws eks update-cluster-version",
+        "--timeout 12h",
+        "After 12 hours the rollback fails",
+    ]);
+    of("eks")
+        .runbook("--rollback")
+        .lacks("--timeout")
+        .lacks("Auto Mode replace")
+        .lacks("except Auto Mode");
+    of("eks-auto").runbook("--target 1.35").lacks("--timeout");
+}
+
+#[test]
+fn each_step_that_awaits_auto_provisioned_nodes_names_their_pin() {
+    let pin = "unless `spec.versions.kubernetesVersion` in their AKSNodeClass pins them";
+    let behind = pool(KARPENTER, "old", 1, "v1.31.3").into_iter();
+    let behind = behind.map(|it| it.label("kubernetes.azure.com/cluster", "MC_x"));
+    let page = of("aks-auto").with(behind).runbook("--target 1.35");
+    for number in [1, 2] {
+        page.step(number).has_in_order(&[pin, "kubectl skew wait"]);
+    }
+    assert_eq!(page.0.matches("Auto-provisioned nodes stay").count(), 1);
+    of("aks").runbook(FINISH).lacks("AKSNodeClass");
+}
+
 #[test]
 fn the_step_to_etcd_3_6_names_the_release_that_must_come_first() {
     let hosts = |version| cluster(version, [node("cp", version).control_plane(), node("w", version)]);
@@ -97,7 +218,7 @@ fn talos_shows_what_it_does_to_manifests_before_the_first_call() {
 #[test]
 fn aks_asks_first_for_what_an_upgrade_of_only_the_control_plane_needs() {
     of("aks").runbook("--target 1.35").has_in_order(&[
-        "upgrade channel to `none`",
+        "upgrade channel to `none`** a day ahead",
         "must still be supported",
         "## Step 1",
         "--control-plane-only",

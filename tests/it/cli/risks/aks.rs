@@ -122,3 +122,14 @@ fn only_auto_provisioned_nodes_are_told_to_change_their_class() {
         dump.run(&format!("-t {target} --fail-on-risk")).ends(0);
     }
 }
+
+#[test]
+fn auto_provisioned_windows_nodes_get_another_image_family_and_no_new_pool() {
+    let auto = |year| {
+        let image = format!("Windows Server {year} Datacenter");
+        aks(36, 36, &image, &[("karpenter.sh/nodepool", "win")])
+    };
+    let remedies = texts(&auto(2022).report("-t 1.37")["risks"], "remediation");
+    std::assert_matches!(&remedies[..], [it] if it.contains("imageFamily: Windows2025") && !it.contains("pool"));
+    auto(2025).run("-t 1.37 --fail-on-risk").ends(0);
+}
