@@ -121,14 +121,6 @@ impl Line {
                 below.push(names.unwrap_or(&clause.whole).clone());
             }
         }
-        let more = if kept < self.clauses.len() {
-            " (more below)"
-        } else {
-            ""
-        };
-        (
-            format!("{}{}{more}{}", self.head, shown.join("; "), self.tail),
-            below,
-        )
+        (format!("{}{}{}", self.head, shown.join("; "), self.tail), below)
     }
 }
