@@ -417,8 +417,8 @@ fn rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
         Batch::Hosts | Batch::AllNodes => return,
         Batch::Group | Batch::Role(_) => batch.members(cluster, nodes[0]),
     };
-    let own: BTreeSet<&usize> = nodes.iter().collect();
-    rest.retain(|node| !own.contains(node));
+    let named: BTreeSet<&usize> = nodes.iter().collect();
+    rest.retain(|node| !named.contains(node));
     let note = if batch == Batch::Hosts && upgrader.follows == Follows::Never {
         general::REST_STAYS
     } else {
@@ -429,10 +429,29 @@ fn rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
         }
         batch.may_move_rest()
     };
-    match rest.len() {
-        0 => {}
-        1 => draft.note(note, [("rest", "other node".to_owned())]),
-        rest => draft.note(note, [("rest", format!("other {rest} nodes"))]),
+    let outside = rest
+        .iter()
+        .filter(|&&node| cluster.node(node).pool != own.pool)
+        .count();
+    if matches!(batch, Batch::Role(_)) && draft.subject == Subject::Pool && outside > 0 {
+        // The title of the task counts the nodes of its pool, so those of other pools are counted apart.
+        let inside = other_nodes(rest.len() - outside).map_or_default(|it| format!("the pool's {it}, and "));
+        let noun = if outside == 1 { "node" } else { "nodes" };
+        draft.note(
+            general::ROLE_OUTSIDE_POOL_MAY_MOVE,
+            [("rest", format!("{inside}{outside} {noun}"))],
+        );
+    } else if let Some(rest) = other_nodes(rest.len()) {
+        draft.note(note, [("rest", rest)]);
+    }
+}
+
+/// "other node" or "other 2 nodes", or `None` for no node.
+fn other_nodes(count: usize) -> Option<String> {
+    match count {
+        0 => None,
+        1 => Some("other node".to_owned()),
+        _ => Some(format!("other {count} nodes")),
     }
 }
 

@@ -209,6 +209,8 @@ pub(crate) const REST_MAY_MOVE: &str =
 pub(crate) const REST_OF_ROLE_MAY_MOVE: &str =
     "# This may also replace the {rest} with that role, for example to update the patch or image.";
 
+pub(crate) const ROLE_OUTSIDE_POOL_MAY_MOVE: &str = "# This may also replace {rest} with that role outside the pool, for example to update the patch or image.";
+
 pub(crate) const REST_STAYS: &str = "# This does not touch the pool's {rest}.";
 
 pub(crate) const DRAIN_MAY_HANG: &str = "#? **A drain repeats `Cannot evict pod`.** A PodDisruptionBudget blocks it: look for Pending pods and cordoned nodes. If you stop the commands, the node stays cordoned, so print the runbook again.";

@@ -82,9 +82,37 @@ fn the_other_nodes_of_a_role_are_not_called_a_pool() {
     world.0.iter_mut().find(is_worker).unwrap().set((32, 1, 0));
     (world.page("-t 1.36"))
         .has("1 more node upgrade with the same role")
-        .has("may also replace the other node with that role")
+        .has("may also replace 1 node with that role outside the pool")
         .lacks("the pool's other")
         .lacks("in the same pools");
+}
+
+#[test]
+fn the_other_nodes_of_a_role_add_up_with_the_count_of_its_pool() {
+    let is_worker = |it: &Unit| it.component == "kubelet" && !it.is_server();
+    let mut world = World::stock("kops-135-aws");
+    let mut gpu = world.0.iter().find(|it| is_worker(it)).unwrap().clone();
+    world
+        .0
+        .iter_mut()
+        .find(|it| is_worker(it))
+        .unwrap()
+        .set((32, 1, 0));
+    (world.page("-t 1.36")).has_in_order(&[
+        "**Pool node**: 1 of 2 nodes",
+        "may also replace the other node with that role,",
+    ]);
+    "gpu-1".clone_into(&mut gpu.node);
+    let metadata = &mut gpu.json["metadata"];
+    metadata["name"] = "gpu-1".into();
+    metadata["uid"] = "gpu-1".into();
+    metadata["labels"]["kubernetes.io/hostname"] = "gpu-1".into();
+    metadata["labels"][GROUP] = "gpu".into();
+    world.0.insert(0, gpu);
+    (world.page("-t 1.36")).has_in_order(&[
+        "**Pool node**: 1 of 2 nodes",
+        "may also replace the pool's other node, and 1 node with that role outside the pool,",
+    ]);
 }
 
 #[test]
