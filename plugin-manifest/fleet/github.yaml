@@ -12,7 +12,7 @@ jobs:
     runs-on: ubuntu-latest
     env:
       SKEW_VERSION: v0.1.0
-      SKEW_TARGET: "1.37" # quoted: an unquoted 1.40 is the number 1.4 in YAML
+      SKEW_TARGET: next # for each cluster; quote a version, because YAML reads 1.40 as the number 1.4
     steps:
       - name: Install
         run: |

@@ -9,7 +9,7 @@ version-skew-fleet:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   variables:
     SKEW_VERSION: v0.1.0
-    SKEW_TARGET: "1.37" # quoted: an unquoted 1.40 is the number 1.4 in YAML
+    SKEW_TARGET: next # for each cluster; quote a version, because YAML reads 1.40 as the number 1.4
   before_script:
     - apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl
     - archive=kubectl-skew_${SKEW_VERSION}_linux_amd64.tar.gz

@@ -9,7 +9,7 @@ use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::good_until::Until;
 use crate::report::{Judgement, Report, TargetKind};
 
-/// At most so many blocking pools are named in a cell.
+/// At most so many blocking pools are named in a cell for people.
 const POOLS: usize = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,8 +96,14 @@ impl Column {
         }
     }
 
-    /// The cell of a cluster. A count that would be 0 is `?` if something that it depends on was not read.
+    /// The cell of a cluster for people, with a dash in place of no value.
     pub(crate) fn cell(self, row: &FleetRow) -> String {
+        self.value(row).unwrap_or_else(|| "-".to_owned())
+    }
+
+    /// The text of a cluster in this column, if it has one. A count that would be 0 is `?` if something that it depends on
+    /// was not read.
+    fn value(self, row: &FleetRow) -> Option<String> {
         let report = &row.report;
         let is_judged = row.unjudged.is_none();
         let counted = |number: usize, is_known: bool| match number {
@@ -105,7 +111,7 @@ impl Column {
             0 if !is_known => "?".to_owned(),
             number => sentences::thousands(number),
         };
-        match self {
+        Some(match self {
             Self::Cluster if row.names.len() > 1 => format!("{} (+{})", row.names[0], row.names.len() - 1),
             Self::Cluster => row.names[0].clone(),
             Self::Server if is_judged => sentences::server(report),
@@ -136,23 +142,27 @@ impl Column {
                     components
                         .chain(has_daemon_set.then_some("kube-proxy"))
                         .chain(pools),
-                )
+                    POOLS,
+                )?
             }
-            Self::Policy | Self::Target | Self::UpgradeFirst => "-".to_owned(),
-        }
+            Self::Policy | Self::Target | Self::UpgradeFirst => return None,
+        })
     }
 
-    /// The cell for programs: every blocking node counts, also for its kube-proxy, a node without a
-    /// pool stands for itself, no component stands among the pools, and the verdict has no remarks.
+    /// The cell of a cluster for programs, which is empty without a value. Every blocking node counts, also for its
+    /// kube-proxy, and every blocking pool is named. A node without a pool is named itself, components are not among the
+    /// pools, and the verdict has no remarks.
     pub(super) fn field(self, row: &FleetRow) -> String {
         let first = moves_first(&row.report);
         let is_blocked = row.unjudged.is_none() && !first.is_empty();
         match self {
             Self::Verdict => row::verdict(row),
             Self::UpgradeFirst if is_blocked && row.report.target.is_some() => first.len().to_string(),
-            Self::BlockingPools if row.unjudged.is_none() => listed(pools(&row.report, first, None)),
-            _ if self.is_count() => self.cell(row).replace(',', ""),
-            _ => self.cell(row),
+            Self::BlockingPools if row.unjudged.is_none() => {
+                listed(pools(&row.report, first, None), usize::MAX).unwrap_or_default()
+            }
+            _ if self.is_count() => self.value(row).map_or_default(|count| count.replace(',', "")),
+            _ => self.value(row).unwrap_or_default(),
         }
     }
 }
@@ -190,9 +200,8 @@ fn pools<'a>(
     pools.filter(move |pool| seen.insert(*pool))
 }
 
-fn listed<'a>(names: impl Iterator<Item = &'a str>) -> String {
-    match &names.collect::<Vec<_>>()[..] {
-        [] => "-".to_owned(),
-        names => sentences::names(names, POOLS),
-    }
+/// The first names and the number of the others, or `None` if there is no name.
+fn listed<'a>(names: impl Iterator<Item = &'a str>, at_most: usize) -> Option<String> {
+    let names: Vec<&str> = names.collect();
+    (!names.is_empty()).then(|| sentences::names(&names, at_most))
 }

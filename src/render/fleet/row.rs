@@ -1,6 +1,6 @@
 //! The verdict of a cluster in words, and the summary of all clusters.
 
-use crate::render::sentences;
+use crate::render::sentences::{self, Blockers};
 use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::{GateCause, Judgement, Outcome, Verdict, Verified};
 
@@ -82,15 +82,30 @@ pub(crate) fn worst_first(fleet: &Fleet) -> Vec<usize> {
     order.sort_by_cached_key(|at| {
         let row = &fleet.rows[*at];
         match weight(row) {
-            Verdict::Blocked => 0,
-            Verdict::Unknown => 1,
-            Verdict::Ready if !row.report.gate.passed => 2,
-            Verdict::Ready if is_problem(row) => 3 + u8::from(row.is_done),
-            Verdict::Ready if has_cause(row) => 5 + u8::from(row.is_done),
-            Verdict::Ready => 7 + u8::from(row.is_done),
+            Verdict::Blocked if is_stuck(&row.report) => 0,
+            Verdict::Blocked if has_upgrade_to_do_now(&row.report) => 1,
+            Verdict::Blocked => 2,
+            Verdict::Unknown => 3,
+            Verdict::Ready if !row.report.gate.passed => 4,
+            Verdict::Ready if is_problem(row) => 5 + u8::from(row.is_done),
+            Verdict::Ready if has_cause(row) => 7 + u8::from(row.is_done),
+            Verdict::Ready => 9 + u8::from(row.is_done),
         }
     });
     order
+}
+
+/// Whether a cluster needs work even without a far target: it is out of policy, its upgrade is not done, or the first
+/// control plane upgrade of its path is blocked.
+fn is_stuck(report: &Judgement) -> bool {
+    report.in_policy == Some(false)
+        || report.verified() == Some(Verified::NotDone)
+        || (report.path.first()).is_some_and(|hop| hop.verdict == Verdict::Blocked)
+}
+
+/// Whether something that blocks the target can be upgraded before the control plane.
+fn has_upgrade_to_do_now(report: &Judgement) -> bool {
+    !report.blocking_managers().is_empty() || Blockers::of(report, None, |_| true).can_start_now(report)
 }
 
 /// Whether a row is ready and fails its gate all the same. As in its own report, it gets no tick.

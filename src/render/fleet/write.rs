@@ -94,9 +94,12 @@ fn junit(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
 fn csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let mut writer = Writer::from_writer(out);
     // Programs read the columns by position, so the later ones follow the verdict line.
-    let (later, first): (Vec<_>, Vec<_>) = (Column::ALL.into_iter())
-        .filter(|column| *column != Column::GoodUntil)
-        .partition(|column| matches!(column, Column::Target | Column::BlockingPools | Column::Risks));
+    let (later, first): (Vec<_>, Vec<_>) = Column::ALL.into_iter().partition(|column| {
+        matches!(
+            column,
+            Column::Target | Column::BlockingPools | Column::Risks | Column::GoodUntil
+        )
+    });
     let mut record = |cell: &dyn Fn(&Column) -> String, verdict_line: String| {
         writer.write_record(
             first

@@ -162,13 +162,14 @@ impl<'a> Blockers<'a> {
 
     /// Whether a node or a DaemonSet cannot be upgraded yet.
     pub(in crate::render) fn must_wait(&self, report: &'a Report) -> bool {
-        let start = start(report);
-        let is_level = |workload: &Workload| {
-            let pods = report.nodes.iter().flat_map(|row| &row.kube_proxy);
-            let own = pods.filter(|pod| pod.workload.as_ref() == Some(workload));
-            start.is_some() && own.filter_map(|pod| pod.minor).min() >= start
-        };
-        !self.not_yet(report).is_empty() || self.workloads.iter().copied().any(is_level)
+        !self.not_yet(report).is_empty()
+            || (self.workloads.iter()).any(|it| has_reached_control_plane(it, report))
+    }
+
+    /// Whether a node or a DaemonSet can be upgraded before the control plane.
+    pub(in crate::render) fn can_start_now(&self, report: &'a Report) -> bool {
+        self.not_yet(report).len() < self.nodes.len() + self.static_pods.len()
+            || !(self.workloads.iter()).all(|it| has_reached_control_plane(it, report))
     }
 
     pub(in crate::render) fn is_empty(&self) -> bool {
@@ -292,6 +293,14 @@ impl<'a> Blockers<'a> {
 
 fn is_usual(workload: &Workload) -> bool {
     workload.is_one_of(&["kube-proxy"])
+}
+
+/// Whether all kube-proxies of a workload run the minor from which the control plane is upgraded, or a newer one.
+fn has_reached_control_plane(workload: &Workload, report: &Report) -> bool {
+    let pods = report.nodes.iter().flat_map(|row| &row.kube_proxy);
+    let own = pods.filter(|pod| pod.workload.as_ref() == Some(workload));
+    let oldest = own.filter_map(|pod| pod.minor).min();
+    start(report).is_some_and(|start| oldest >= Some(start))
 }
 
 /// The minor from which the control plane is upgraded. Without a server version, the newest kubelet stands for it.

@@ -237,7 +237,96 @@ fn documents_have_the_worst_first_and_programs_the_order_of_names() {
         assert!(places.is_sorted(), "{page}");
     }
     assert!(five("-t 1.35 -o html").contains("c: BLOCKED for 1.35: upgrade pool gpu"));
-    assert!(!five("-t 1.35 -o csv").contains("good until"));
+}
+
+#[test]
+fn stuck_clusters_come_first_and_those_that_are_only_far_from_the_target_last_among_the_blocked() {
+    let folder = tempfile::tempdir().unwrap();
+    for (name, kubelet, proxy) in [
+        ("a-far", "v1.32.1", "v1.32.1"),
+        ("b-old-node", "v1.31.1", "v1.32.1"),
+        ("c-old-proxy", "v1.32.1", "v1.31.1"),
+        ("d-stuck", "v1.29.1", "v1.32.1"),
+    ] {
+        let objects = [node("n", kubelet).eks_pool("gpu"), kube_proxy("n", proxy)];
+        let version = serde_json::json!({"serverVersion": {"gitVersion": "v1.32.1"}});
+        std::fs::write(
+            folder.path().join(name),
+            format!("{}\n{version}\n", list(&objects)),
+        )
+        .unwrap();
+    }
+    for format in ["table", "markdown", "html"] {
+        let words = "--each -f a-far b-old-node c-old-proxy d-stuck -t 1.36 -o".split(' ');
+        let page = Ran::of(
+            command(words.chain([format]))
+                .current_dir(&folder)
+                .output()
+                .unwrap(),
+        )
+        .stdout;
+        assert!(page.contains("4 blocked"), "{page}");
+        let places = ["d-stuck", "b-old-node", "c-old-proxy", "a-far"].map(|name| page.find(name).unwrap());
+        assert!(places.is_sorted(), "{page}");
+    }
+}
+
+/// The cells of each row of CSV in these columns, counted from 0. The first row is the header.
+fn cells<const N: usize>(sheet: &str, columns: [usize; N]) -> Vec<[String; N]> {
+    let mut reader = csv::ReaderBuilder::new()
+        .has_headers(false)
+        .from_reader(sheet.as_bytes());
+    let rows = reader.records().map(Result::unwrap);
+    rows.map(|row| columns.map(|at| row[at].to_owned())).collect()
+}
+
+#[test]
+fn csv_has_an_empty_cell_for_no_value_and_good_until_at_the_end() {
+    assert_eq!(
+        cells(&five("-t 1.35 -o csv"), [8, 9, 11]),
+        [
+            ["target", "blocking pools", "good until"],
+            ["1.35", "", "1.37"],
+            ["1.35", "", "≤1.36"],
+            ["1.35", "gpu", "1.34"],
+            ["1.35", "gpu", "out today"],
+            ["1.35", "", "1.34"],
+        ]
+    );
+    let without_target = cells(&three(&["-o", "csv"]).stdout, [2, 4, 8, 9]);
+    assert_eq!(
+        without_target[0],
+        ["policy", "upgrade first", "target", "blocking pools"]
+    );
+    assert_eq!(without_target[2][1..], ["", "", ""]);
+    assert_eq!(without_target[3], ["", "", "", "?"]);
+}
+
+#[test]
+fn csv_names_every_blocking_pool_and_the_table_only_the_first() {
+    let pools = ["a", "b", "c", "d", "e", "f", "g", "h"];
+    let mut objects = Vec::from(pools.map(|pool| node(pool, "v1.32.1").eks_pool(pool)));
+    objects.push(control_plane_pod("kube-apiserver", "a", "v1.35.1"));
+    let shown = |format| on_dump(&objects, &format!("-t 1.36 --each -o {format}")).stdout;
+    assert_eq!(cells(&shown("csv"), [9])[1], [pools.join(", ")]);
+    assert!(shown("table").contains("  a, b and 6 more  "));
+}
+
+#[test]
+fn the_nightly_jobs_pass_healthy_clusters_of_mixed_versions() {
+    let folder = tempfile::tempdir().unwrap();
+    let old = cluster(folder.path(), "web", "v1.32.1", "v1.32.1");
+    let new = cluster(folder.path(), "web", "v1.36.1", "v1.36.1");
+    for (file, pointer) in [
+        ("github", "/jobs/version-skew/env/SKEW_TARGET"),
+        ("gitlab", "/version-skew-fleet/variables/SKEW_TARGET"),
+        ("tekton", "/spec/params/1/default"),
+    ] {
+        let path = format!("{}/plugin-manifest/fleet/{file}.yaml", env!("CARGO_MANIFEST_DIR"));
+        let job: Value = serde_saphyr::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
+        let target = job.pointer(pointer).and_then(Value::as_str).unwrap();
+        skew(["--each", "-f", &old, &new, "--target", target]).ends(0);
+    }
 }
 
 #[test]
