@@ -65,6 +65,8 @@ mod progress_line;
 pub mod render;
 pub mod report;
 pub mod risks;
+#[doc(hidden)]
+pub mod run_flags;
 #[cfg(feature = "server")]
 mod serve;
 mod text;

@@ -1,91 +1,73 @@
-//! How the commands name the cluster: the flags of `kubectl`, and what the kubeconfig shows of the provider's names.
+//! How the commands name the cluster: their flags, and what the kubeconfig shows of the provider's names.
 
 use std::collections::BTreeMap;
 
+use super::model::Variable;
 use super::shell;
 use crate::inventory::Inventory;
 use crate::inventory::labels::CLUSTER_NAME;
-use crate::inventory::selector::NodeSelector;
-use crate::typed_words::shell_word;
+use crate::run_flags::{Flag, RunFlags, Use};
 
-/// The flag of `kubectl` where the context is not known.
-pub(super) const ASKED_CONTEXT: &str = " --context \"$CONTEXT\"";
-
-/// How the commands reach the cluster. Flags are quoted for a shell, each after a blank.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// How the commands of a runbook reach the cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Access {
-    /// Whether the cluster itself was read, and not a dump.
-    pub(crate) is_live: bool,
-    pub(crate) context: Option<String>,
-    /// The name of the context's cluster in the kubeconfig.
+    /// The context of a live cluster.
+    context: Option<String>,
+    /// The name of that context's cluster in the kubeconfig.
     pub(crate) cluster_entry: Option<String>,
-    /// The connection flags that were typed.
-    pub(crate) kubectl_flags: String,
-    /// The flags with which `kubectl skew wait` sees the same nodes and pools.
-    pub(crate) reading_flags: String,
+    /// The flags of the question, and then those of the connection.
+    pub(crate) flags: RunFlags,
 }
 
 impl Access {
-    /// The flags for `--pool-label` and `--exclude`.
-    pub(crate) fn reading_flags(pool_label: Option<&str>, excluded: &[NodeSelector]) -> String {
-        let pool_label = pool_label.map(|key| format!(" --pool-label {}", shell_word(key)));
-        let excluded = excluded
-            .iter()
-            .map(|it| format!(" --exclude {}", shell_word(&it.to_string())));
-        pool_label.into_iter().chain(excluded).collect()
-    }
-
-    /// The flags that make `kubectl` reach the cluster.
-    pub(crate) fn flags(&self) -> String {
-        self.connection().unwrap_or_else(|| ASKED_CONTEXT.to_owned())
-    }
-
-    /// Those of these flags that name the cluster, and not the user.
-    pub(crate) fn of_any_user(flags: &str) -> String {
-        let words = shell::words(flags);
-        let pairs = words.as_chunks::<2>().0.iter();
-        let pairs =
-            pairs.filter(|pair| ["--kubeconfig", "--context", "--cluster", "--server"].contains(&pair[0]));
-        pairs.flatten().flat_map(|word| [" ", word]).collect()
-    }
-
-    /// A command with these flags as a block.
-    pub(crate) fn block(command: &str) -> String {
-        shell::block(&[shell::wrapped(command, 0)], |name| name == "CONTEXT")
-    }
-
-    /// The flags for a live cluster, with its context even if that was the current one; `None` for a dump, and for a
-    /// pod's own cluster, which no flag names.
-    pub(super) fn connection(&self) -> Option<String> {
-        let mut flags = self.kubectl_flags.clone();
-        if let Some(context) = &self.context
-            && !shell::words(&flags).contains(&"--context")
-        {
-            // The contexts of kubeadm and Talos have an `@`, which needs no quotes.
-            let is_plain = shell::is_plain(&context.replace('@', "-"));
-            let word = if is_plain {
-                context.clone()
-            } else {
-                shell_word(context)
-            };
-            flags.extend([" --context ", &word]);
+    /// The commands name the context of a live cluster even if it was the current one, because that can change. They ask
+    /// for one if nothing names the cluster, as for a dump or a pod's own cluster.
+    pub(crate) fn new(question: RunFlags, connection: &RunFlags, context: Option<String>) -> Self {
+        let mut access = Self {
+            context,
+            cluster_entry: None,
+            flags: question,
+        };
+        access.flags.append(connection);
+        match &access.context {
+            _ if access.flags.has(Flag::Context) => {}
+            Some(context) => access.flags.add(Flag::Context, [context]),
+            None if access.is_redirected() => {}
+            None => access.flags.ask_for_context(),
         }
-        let is_printable =
-            !flags.contains(char::is_control) && shell::words(&flags).iter().all(|word| word.len() <= 160);
-        let is_named = self.context.is_some() || self.is_redirected();
-        (self.is_live && is_named && is_printable).then_some(flags)
+        access
+    }
+
+    /// The flags that make `kubectl` reach the cluster, quoted for a shell, each after a blank.
+    pub(crate) fn kubectl_flags(&self) -> String {
+        self.flags.in_runbook(Use::Kubectl).to_string()
+    }
+
+    /// The variables in the flags of this kind of command.
+    pub(crate) fn variables(&self, command: Use) -> impl Iterator<Item = Variable> {
+        self.flags.variables(command).map(|asked| Variable {
+            name: asked.name.clone(),
+            meaning: asked.meaning.clone(),
+            unsafe_name: None,
+        })
+    }
+
+    /// A command of `kubectl` as a block, which stops if a variable of its flags is not set.
+    pub(crate) fn block(&self, command: &str) -> String {
+        let is_variable = |name: &str| self.flags.variables(Use::Kubectl).any(|it| it.name == name);
+        shell::block(&[shell::wrapped(command, 0)], is_variable)
     }
 
     /// Whether a flag names the cluster. The context may then belong to another one.
     fn is_redirected(&self) -> bool {
-        (shell::words(&self.kubectl_flags).iter()).any(|word| ["--cluster", "--server"].contains(word))
+        self.flags.has(Flag::Cluster) || self.flags.has(Flag::Server)
     }
 
     /// The provider's names for the cluster: from the kubeconfig, or from eksctl's label. People rename contexts, so the
     /// cluster entry comes first.
     pub(super) fn names(&self, inventory: &Inventory) -> BTreeMap<&'static str, String> {
         let entries = self.cluster_entry.iter().chain(&self.context);
-        let mut entries = entries.filter(|_| self.is_live && !self.is_redirected());
+        let mut entries = entries.filter(|_| !self.is_redirected());
         let words = entries.find_map(|entry| names_in(entry)).unwrap_or_else(|| {
             let named = inventory.nodes.iter().find_map(|node| node.label(CLUSTER_NAME));
             named.map(|name| ("cluster", name)).into_iter().collect()

@@ -12,14 +12,13 @@ use crate::plan::rest::Rest;
 use crate::plan::steps::{Plan, StepKind};
 use crate::platforms::{self, Row, general};
 use crate::policy::goal::is_add_on;
+use crate::run_flags::Use;
 
 /// The question that a plan answers.
 pub(crate) struct Request<'a> {
     pub(crate) rest: &'a Rest,
     /// How many steps are between minors. The others change only the patch.
     pub(crate) planned: usize,
-    /// The flags that ask it again, besides the target and those of [`Access`](super::Access).
-    pub(crate) flags: Vec<String>,
     /// Whether a gate fails for what was not read.
     pub(crate) lacks_data: bool,
     /// The nodes for whose lack of a kube-proxy the closing check fails.
@@ -64,8 +63,7 @@ pub(super) fn tasks(
     if plan.steps.is_empty() && !(rest.has_arrived && rest.left.is_empty()) {
         return [None, None];
     }
-    let flags: String = request.flags.iter().flat_map(|it| [" ", it]).collect();
-    let flags = flags + &script.reading_flags;
+    let flags = script.own_flags(Use::SameQuestion);
     let typed = script.as_typed(&rest.goal);
     let draft = |row: &'static Row, target: &str| Draft {
         words: vec![("question", format!("--target {target}{flags}"))],

@@ -7,20 +7,9 @@ use crate::inventory::gaps;
 use crate::plan::steps::Step;
 use crate::platforms::{self, others};
 
-/// The flags of the last check that say what is judged, and by which rules. `--fail-on` could let it pass anything, and
-/// `--server-version` goes stale.
-const FLAGS: [&str; 4] = ["--policy", "--policy-file", "--accept", "--allow-incomplete"];
-
-/// The command for this step, if it has one. `cluster` shows the beginning of the step.
-pub(super) fn command(cluster: &Cluster<'_>, step: &Step, flags: &[String], reading: &str) -> Option<String> {
-    let is_kept = |flag: &&String| flag.split(' ').next().is_some_and(|name| FLAGS.contains(&name));
-    (step.raises_minor() && !would_stop_the_plan(cluster, step)).then(|| {
-        let flags: String = flags.iter().filter(is_kept).flat_map(|it| [" ", it]).collect();
-        format!(
-            "kubectl skew --target {} --allow-reached --fail-on-skip -q{flags}{reading}",
-            step.to
-        )
-    })
+/// Whether this step begins with the gate. `cluster` shows the beginning of the step.
+pub(super) fn is_needed(cluster: &Cluster<'_>, step: &Step) -> bool {
+    step.raises_minor() && !would_stop_the_plan(cluster, step)
 }
 
 /// Whether it would stop a reader who has done each earlier step.

@@ -10,6 +10,7 @@ use crate::inventory::gap::{Gap, GapReason};
 use crate::inventory::read_gap::Resource;
 use crate::plan::steps::Step;
 use crate::platforms::kubespray;
+use crate::run_flags::Flag;
 
 /// Limits the play to these workers. Their group stands for them only if it is known to hold no other.
 pub(super) fn limit(
@@ -22,7 +23,7 @@ pub(super) fn limit(
     let may_lack_node =
         |gap: &Gap| matches!(&gap.reason, GapReason::Read(it) if it.may_lack(Resource::Nodes));
     let may_have_others = has_rollout
-        || script.reading_flags.contains(" --exclude ")
+        || script.access.flags.has(Flag::Exclude)
         || cluster.inventory.gaps.iter().any(may_lack_node);
     if workers.count() == nodes.len() && !may_have_others {
         draft.words.push(("limit", kubespray::ALL_WORKERS.to_owned()));

@@ -449,17 +449,6 @@ pub struct Variable {
 }
 
 impl Variable {
-    /// The flags whose file may have come from a pipe, each with the variable that then takes its place.
-    pub(crate) const FILES: [(&str, &str); 2] = [("accept", "WAIVER_FILE"), ("policy-file", "POLICY_FILE")];
-
-    pub(crate) fn context() -> Self {
-        Self {
-            name: "CONTEXT".to_owned(),
-            meaning: "this cluster's kubeconfig context".to_owned(),
-            unsafe_name: None,
-        }
-    }
-
     pub fn name(&self) -> &str {
         &self.name
     }

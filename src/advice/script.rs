@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::access::{ASKED_CONTEXT, Access};
+use super::access::Access;
 use super::cluster::Cluster;
 use super::conditions::{self, Conditions};
 use super::draft::{Draft, Uncordons};
@@ -17,6 +17,7 @@ use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan};
 use crate::platforms::{Asked, Purpose, Row, Spec, general};
 use crate::policy::goal::Goal;
+use crate::run_flags::Use;
 
 /// The most names in an instruction.
 const NAMES: usize = 10;
@@ -31,18 +32,15 @@ const OTHERS_RUN: &str = "{others-run}";
 #[derive(Default)]
 pub(super) struct OfStep {
     said: BTreeSet<String>,
-    /// The command of its gate, until a task has it.
-    pub(super) gate: Option<String>,
+    /// The minor version that its gate checks, until a task has that gate.
+    pub(super) gate: Option<Minor>,
     /// The checkboxes for its end.
     pub(super) follow_ups: Vec<Task>,
 }
 
 pub(super) struct Script {
     platform: &'static Spec,
-    /// The flags of every `kubectl`; `None` if the operator names the context.
-    connection: Option<String>,
-    /// `--pool-label` and `--exclude`.
-    pub(super) reading_flags: String,
+    pub(super) access: Access,
     /// The values of words that the cluster shows.
     shown: BTreeMap<&'static str, String>,
     releases: Releases,
@@ -68,8 +66,7 @@ impl Script {
         let (inventory, is_rollback) = (cluster.inventory, cluster.direction == Direction::Down);
         Self {
             platform: cluster.platform,
-            connection: access.connection(),
-            reading_flags: access.reading_flags.clone(),
+            access: access.clone(),
             shown: access.names(inventory),
             releases: Releases::new(inventory, goal),
             conditions: Conditions::of(cluster, plan),
@@ -365,12 +362,6 @@ impl Script {
     fn joined(&mut self, commands: &[String]) -> String {
         for command in commands {
             self.declare_names(command);
-            for (flag, name) in Variable::FILES {
-                if command.contains(&format!("\"${name}\"")) {
-                    let meaning = format!("a file with what `--{flag}` has read from a pipe");
-                    self.variable(name.to_owned(), meaning);
-                }
-            }
         }
         shell::block(commands, |name| self.variables.contains_key(name))
     }
@@ -391,15 +382,11 @@ impl Script {
                     commands.extend(wait.listed.keys().map(|it| self.listing(it)));
                 }
                 None if line == OTHERS_RUN => commands.extend(self.waits(&draft.others_run, "")),
-                None => commands.extend(self.fill(line, draft, node).map(|it| shell::quoted(&it))),
+                None => commands.extend(self.command(line, draft, node)),
             }
         }
         let mut finished = Vec::new();
-        for mut command in commands {
-            if command.starts_with("kubectl ") {
-                let at = command.find(" | ").unwrap_or(command.len());
-                command.insert_str(at, &self.connection());
-            }
+        for command in commands {
             match draft.uncordons {
                 Uncordons::Never if command.starts_with("kubectl uncordon ") => {}
                 Uncordons::IfSchedulable if command.starts_with("kubectl uncordon ") => {
@@ -416,25 +403,40 @@ impl Script {
         finished.iter().map(|it| shell::wrapped(it, indent)).collect()
     }
 
+    /// A line of a template as a command. `kubectl` gets the connection flags, before any pipe.
+    fn command(&mut self, line: &str, draft: &Draft, node: &str) -> Option<String> {
+        let (first, pipe) = line.split_at(line.find(" | ").unwrap_or(line.len()));
+        let mut command = self.fill(first, draft, node)?;
+        if command.starts_with("kubectl ") {
+            command += &self.connection();
+        }
+        command += &self.fill(pipe, draft, node)?;
+        Some(shell::quoted(&command))
+    }
+
     /// The command that lists the pods of a DaemonSet with their images. The blanks keep out a longer name.
     fn listing(&mut self, Outside { namespace, name }: &Outside) -> String {
         let (namespace, name) = (shell::quoted(&self.name(namespace)), self.name(name));
+        let connection = self.connection();
         format!(
             "kubectl -n {namespace} get pods -o 'custom-columns=POD:.metadata.name,OWNER:.metadata.ownerReferences[0].name,\
-             READY:.status.containerStatuses[*].ready,IMAGE:.spec.containers[*].image' | grep -F -e IMAGE -e \" {name} \""
+             READY:.status.containerStatuses[*].ready,IMAGE:.spec.containers[*].image'{connection} | grep -F -e IMAGE -e \" {name} \""
         )
     }
 
     /// `own` are the flags that the row gives this wait, each after a blank.
-    fn waits(&self, wait: &Wait, own: &str) -> impl Iterator<Item = String> {
+    fn waits(&mut self, wait: &Wait, own: &str) -> Vec<String> {
         let back = if self.is_rollback { " --rollback" } else { "" };
-        let flags = if wait.names_excluded_host {
-            ""
+        let kind = if wait.names_excluded_host {
+            Use::WaitForAnyNode
         } else {
-            &self.reading_flags
+            Use::Wait
         };
-        wait.calls()
-            .map(move |words| format!("kubectl skew wait {}{own}{back}{flags}", shell::quoted(&words)))
+        let command = |words: String| {
+            let flags = self.own_flags(kind) + &self.connection();
+            format!("kubectl skew wait {}{own}{back}{flags}", shell::quoted(&words))
+        };
+        wait.calls().map(command).collect()
     }
 
     /// Lists the variables for unsafe names that a text uses.
@@ -457,11 +459,21 @@ impl Script {
 
     /// The flags that make `kubectl` reach this cluster.
     fn connection(&mut self) -> String {
-        self.connection.clone().unwrap_or_else(|| {
-            let context = Variable::context();
-            self.variables.entry(context.name.clone()).or_insert(context);
-            ASKED_CONTEXT.to_owned()
-        })
+        self.declare_flags(Use::Kubectl);
+        self.access.kubectl_flags()
+    }
+
+    /// The flags that this command of `kubectl skew` takes besides those of [`Self::connection`].
+    pub(super) fn own_flags(&mut self, command: Use) -> String {
+        self.declare_flags(command);
+        let own = self.access.flags.without_those_of(Use::Kubectl);
+        own.in_runbook(command).to_string()
+    }
+
+    /// Lists the variables in the flags of this kind of command.
+    fn declare_flags(&mut self, command: Use) {
+        let variables = self.access.variables(command);
+        self.variables.extend(variables.map(|it| (it.name.clone(), it)));
     }
 
     /// The line with its words replaced; `None` if the cluster does not show the value of one. Values are not searched
@@ -495,7 +507,11 @@ impl Script {
         }
         Some(match word {
             "node" => node.to_owned(),
-            "gate" => self.of_step.gate.take()?,
+            "gate" => {
+                let minor = self.of_step.gate.take()?;
+                let flags = self.own_flags(Use::Preflight);
+                format!("kubectl skew --target {minor} --allow-reached --fail-on-skip -q{flags}")
+            }
             "to" if self.typed(draft).is_none() => to.to_string(),
             "a-release" | "a-version" => {
                 let is_exact = |goal: &Goal| self.platform.build.is_none() || goal.release.has_build();
@@ -527,7 +543,8 @@ impl Script {
                 let asked = self.platform.asks.iter().find(|asked| asked.word == word);
                 debug_assert!(asked.is_some(), "the word {word} has no value");
                 let Asked { variable, meaning, .. } = asked?;
-                self.variable((*variable).to_owned(), (*meaning).to_owned())
+                let variable = variable.replace("{minor}", &format!("1_{}", to.number()));
+                self.variable(variable, meaning.replace("{minor}", &to.to_string()))
             }
         })
     }

@@ -70,7 +70,7 @@ pub(crate) fn advise(
         };
         cluster.is_patching = place >= planned;
         script.conditions.set(conditions::PATCH_STEP, cluster.is_patching);
-        script.of_step.gate = gate::command(&cluster, step, &request.flags, &access.reading_flags);
+        script.of_step.gate = gate::is_needed(&cluster, step).then_some(step.to);
         let mut advice = step_advice(&mut cluster, &mut script, &deadlines, hop);
         if step.raises_minor() {
             newest = newest.max(step.to);

@@ -14,7 +14,6 @@ use super::message::{self, Failure};
 use super::terminal::{self, Terminal};
 use super::usage::usage;
 use super::values::{FileFormat, NodeStep};
-use crate::advice::Variable;
 use crate::collect::cap::Cap;
 #[cfg(feature = "live")]
 use crate::collect::connect::{ConnectOptions, Shared};
@@ -30,7 +29,7 @@ use crate::policy::skew_policy::Policy;
 use crate::policy::waivers::Waivers;
 use crate::policy::{policy_file, rollout_file, waiver_file};
 use crate::render::{Format, Style};
-use crate::typed_words::shell_word;
+use crate::run_flags::{Flag, RunFlags};
 
 /// The namespace of a cluster's own control plane.
 const KUBE_SYSTEM: &str = "kube-system";
@@ -276,35 +275,33 @@ pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
     })
 }
 
-/// What came from a pipe cannot be read again. So the names of a rollout list are written out, and any other file becomes
-/// a variable.
-fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> Vec<String> {
+/// The flags of [`Options::typed_flags`]. A rollout list that came from a pipe cannot be read again, so its names are written out.
+fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> RunFlags {
     let target = &flags.target;
-    let is_pipe = |file: &Path| is_dash(file) || file == Path::new("/dev/stdin") || !file.is_file();
+    let is_pipe = |file: &Path| is_dash(file) || small_file::is_pipe(file);
     let rollout_file = target.rollout_file.as_ref().filter(|file| !is_pipe(file));
-    let files = (target.policy_file.iter().map(|file| ("policy-file", file)))
-        .chain(rollout_file.map(|file| ("rollout-file", file)))
-        .chain(flags.gate.accept.iter().map(|file| ("accept", file)));
-    let files = files.map(
-        |(flag, file)| match Variable::FILES.iter().find(|it| it.0 == flag) {
-            Some((_, name)) if is_pipe(file) => (flag, format!("\"${name}\"")),
-            _ => (flag, shell_word(&file.to_string_lossy())),
-        },
-    );
+    let files = (target.policy_file.iter().map(|file| (Flag::PolicyFile, file)))
+        .chain(rollout_file.map(|file| (Flag::RolloutFile, file)))
+        .chain(flags.gate.accept.iter().map(|file| (Flag::Accept, file)));
+    let mut typed = RunFlags::default();
+    for (flag, file) in files {
+        typed.add_file(flag, file, is_pipe(file));
+    }
     let names = rollout
         .filter(|_| rollout_file.is_none())
         .unwrap_or(&target.rollout);
-    let names = names.iter().map(|name| ("rollout", shell_word(name.trim())));
+    typed.add(Flag::Rollout, names.iter().map(|name| name.trim()));
     // The threshold of the example is its own.
     let is_example = matches!(flags.command, Some(Command::Demo));
     let fail_on = flags.gate.fail_on.filter(|_| !is_example).map(|it| match it {
         FailOn::Severity(severity) => severity.name(),
         FailOn::Never => "never",
     });
-    let all = files
-        .chain(names)
-        .chain(fail_on.map(|it| ("fail-on", it.to_owned())));
-    all.map(|(flag, value)| format!("--{flag} {value}")).collect()
+    typed.add(Flag::FailOn, fail_on);
+    typed.add(Flag::ChunkSize, flags.connection.chunk_size);
+    let max_memory = Some(flags.dumps.max_memory).filter(|&it| it != Cap::DEFAULT_MEBIBYTES);
+    typed.add(Flag::MaxMemory, max_memory);
+    typed
 }
 
 fn policy_file(file: &Path) -> Result<Policy, Failure> {

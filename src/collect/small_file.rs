@@ -77,6 +77,11 @@ fn line_at(bytes: &[u8], at: usize) -> usize {
     1 + memchr::memchr_iter(b'\n', &bytes[..at]).count()
 }
 
+/// Whether the path names something that another command cannot read again, such as `<(…)` or standard input.
+pub(crate) fn is_pipe(path: &Path) -> bool {
+    path == Path::new("/dev/stdin") || path != Path::new("/dev/null") && path.exists() && !path.is_file()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

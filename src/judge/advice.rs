@@ -6,6 +6,7 @@ use crate::advice::{self, Access, Advice, Request};
 use crate::plan::steps::{Direction, Plan};
 use crate::policy::skew_policy::Policy;
 use crate::report::{Mode, Source};
+use crate::run_flags::RunFlags;
 
 impl Known<'_> {
     /// Empty if there is no goal.
@@ -19,18 +20,14 @@ impl Known<'_> {
         let (Some(rest), options) = (&self.progress.rest, self.options) else {
             return Advice::default();
         };
-        let reading_flags = Access::reading_flags(options.scope.pool_label.as_deref(), &options.exclude);
         let request = Request {
             rest,
             planned: plans.plan.as_ref().map_or(0, |plan| plan.steps.len()),
-            flags: options.flags(source.mode == Mode::Live),
             lacks_data: self.is_incomplete && !options.question.allow_incomplete,
             without_kube_proxy: self.without_kube_proxy(plans),
         };
-        let access = Access {
-            cluster_entry: entry,
-            ..source.access(reading_flags)
-        };
+        let mut access = source.access(options.flags(source.mode == Mode::Live));
+        access.cluster_entry = entry;
         let stopping = self.replacing_commands(plans);
         let ending_images: Vec<_> = stopping
             .iter()
@@ -50,14 +47,9 @@ impl Known<'_> {
 }
 
 impl Source {
-    /// How commands reach this cluster. `reading_flags` are those of [`Access`].
-    pub(crate) fn access(&self, reading_flags: String) -> Access {
-        Access {
-            is_live: self.mode == Mode::Live,
-            context: self.context.clone(),
-            cluster_entry: None,
-            kubectl_flags: self.kubectl_flags.clone(),
-            reading_flags,
-        }
+    /// How commands reach this cluster. `question` has the flags that are not about the connection.
+    pub(crate) fn access(&self, question: RunFlags) -> Access {
+        let context = self.context.clone().filter(|_| self.mode == Mode::Live);
+        Access::new(question, &self.connection, context)
     }
 }

@@ -10,7 +10,7 @@ use crate::collect::live::{self, Follower, LiveRequest, LiveSource};
 use crate::collect::masking::Masker;
 use crate::collect::update::Update;
 use crate::inventory::observed::Observed;
-use crate::report::{Mode, ReadAt, Source};
+use crate::report::{ReadAt, Source};
 
 impl Snapshot {
     /// Reads the cluster of a kubeconfig context, or with `None` of the current one, as kubectl would.
@@ -53,8 +53,7 @@ impl Snapshot {
             context: live.context,
             elsewhere: live.elsewhere,
             api_server: Some(live.api_server),
-            kubectl_flags: live.kubectl_flags,
-            ..Source::of(Mode::Live)
+            ..Source::connected_with(live.connection)
         };
         Self {
             masker,

@@ -17,7 +17,7 @@ use crate::policy::question::{FailOn, Question, Target};
 use crate::policy::waivers::{Acceptance, Accepted};
 use crate::policy::{target, waiver_file};
 use crate::report::Expects;
-use crate::typed_words::shell_word;
+use crate::run_flags::{Flag, RunFlags};
 
 /// What to ask about a cluster. Each method is the flag of the same name; without any, today's state is checked.
 ///
@@ -40,8 +40,8 @@ pub struct Options {
     /// Of many clusters, one that runs the target or is past it is always done.
     pub(crate) is_one_of_many: bool,
     pub(crate) scope: Scope,
-    /// The flags for the files that these options were read from, for a rollout list and for a typed threshold.
-    pub(crate) typed_flags: Vec<String>,
+    /// The typed flags that the other fields do not show: files, the rollout list, the threshold and limits for reading.
+    pub(crate) typed_flags: RunFlags,
 }
 
 /// The options that decide what is read. Snapshots of one cluster with the same scope can replace each other.
@@ -243,32 +243,35 @@ impl Options {
         crate::risks::accept(&mut [], &Acceptance::new(waivers, &[], &[]), waivers.today, false)
     }
 
-    /// The flags that ask this question again, each with its value. The target, the assumptions and the flags that `wait`
-    /// needs too are not among them.
-    pub(super) fn flags(&self, is_live: bool) -> Vec<String> {
-        let (plan, question) = (&self.plan, &self.question);
-        let switch = |name: &str, value: Option<bool>| {
-            value.map(|on| format!("--{name}{}", if on { "" } else { "=false" }))
-        };
+    /// The flags that ask this question again, without the target, the assumptions and the connection.
+    pub(super) fn flags(&self, is_live: bool) -> RunFlags {
+        let (plan, question, scope) = (&self.plan, &self.question, &self.scope);
         let policy = match self.policy {
             PolicyChoice::Auto | PolicyChoice::File(_) => None,
             PolicyChoice::Upstream => Some("upstream"),
             PolicyChoice::Named(name) => Some(name),
         };
-        let server = self.scope.server_version.as_ref().filter(|_| is_live);
-        let flags = [
-            switch("rollback", question.rollback.then_some(true)),
-            switch("finish-nodes", plan.finish_nodes),
-            switch("lockstep", plan.lockstep),
-            switch("whole-pools", plan.whole_pools),
-            switch("keep-rollback", plan.keep_rollback.then_some(true)),
-            plan.node_step_one
-                .map(|one| format!("--node-step {}", if one { "one" } else { "max" })),
-            policy.map(|name| format!("--policy {name}")),
-            server.map(|version| format!("--server-version {}", shell_word(version))),
-            switch("allow-incomplete", question.allow_incomplete.then_some(true)),
-        ];
-        (flags.into_iter().flatten().chain(self.typed_flags.clone())).collect()
+        let mut flags = RunFlags::default();
+        flags.add_switch(Flag::Rollback, question.rollback.then_some(true));
+        flags.add_switch(Flag::FinishNodes, plan.finish_nodes);
+        flags.add_switch(Flag::Lockstep, plan.lockstep);
+        flags.add_switch(Flag::WholePools, plan.whole_pools);
+        flags.add_switch(Flag::KeepRollback, plan.keep_rollback.then_some(true));
+        flags.add(
+            Flag::NodeStep,
+            plan.node_step_one.map(|one| if one { "one" } else { "max" }),
+        );
+        flags.add(Flag::Policy, policy);
+        flags.add(
+            Flag::ServerVersion,
+            scope.server_version.as_ref().filter(|_| is_live),
+        );
+        flags.add_switch(Flag::AllowIncomplete, question.allow_incomplete.then_some(true));
+        flags.append(&self.typed_flags);
+        flags.add(Flag::Namespace, &scope.hosted);
+        flags.add(Flag::PoolLabel, &scope.pool_label);
+        flags.add(Flag::Exclude, &self.exclude);
+        flags
     }
 
     fn keep_labels(&mut self, selector: &NodeSelector) {

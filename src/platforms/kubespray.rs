@@ -16,11 +16,18 @@ pub(crate) static SPEC: Spec = Spec {
     title: "Kubespray",
     control_plane: &CONTROL_PLANE,
     notes: &[general::ETCD_3_7],
-    asks: &[Asked {
-        word: "inventory",
-        variable: "INVENTORY",
-        meaning: "the path of this cluster's Ansible inventory",
-    }],
+    asks: &[
+        Asked {
+            word: "inventory",
+            variable: "INVENTORY",
+            meaning: "the absolute path of this cluster's Ansible inventory",
+        },
+        Asked {
+            word: "kubespray",
+            variable: "KUBESPRAY_{minor}",
+            meaning: "the folder of the Kubespray release for {minor}",
+        },
+    ],
     habits: Habits {
         // Workers must skip no release of Kubespray, and only their play repairs [`KUBE_PROXY_LEFT`].
         prefers_lockstep: true,
@@ -32,7 +39,7 @@ pub(crate) static SPEC: Spec = Spec {
     upgraders: &[&SERVERS, &WORKERS, &general::WINDOWS_HOSTS],
     before: &[(
         Topic::Tools,
-        "# Run each step in the folder of a [Kubespray release](https://github.com/kubernetes-sigs/kubespray/releases) whose `checksums.yml` lists that step's exact patch.
+        "# Each step needs a [Kubespray release](https://github.com/kubernetes-sigs/kubespray/releases) whose `checksums.yml` lists that step's exact patch.
 # Skip no minor release of Kubespray, and read the notes of each.",
     )],
     refuses_cgroup_v1: Some(Hint {
@@ -126,17 +133,19 @@ static REWRITES_KUBELET: Precautions = Precautions {
     ..NO_PRECAUTIONS
 };
 
-/// The text of a row with both playbooks of a limited upgrade.
+/// The text of a row with both playbooks of a limited upgrade. Ansible takes Kubespray's `ansible.cfg` from the working
+/// directory. Only a subshell goes there, so that the files in the flags of `kubectl skew` are still found.
 macro_rules! play {
     ($lead:literal, $limit:literal) => {
         concat!(
             $lead,
             "#! {unless:1.32}Before Kubespray 2.28, begin `kube_version` with a `v`, also in the command.
 {gate}
+( cd {kubespray}
 ansible-playbook playbooks/facts.yml -b -i {inventory}
 ansible-playbook upgrade-cluster.yml -b -i {inventory} -e kube_version={version} --limit ",
             $limit,
-            "
+            " )
 {wait}"
         )
     };

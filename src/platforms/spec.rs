@@ -218,7 +218,7 @@ pub(crate) struct ChosenManager {
 pub(crate) struct Asked {
     /// A command refers to the value as `{word}`.
     pub(crate) word: &'static str,
-    /// The shell variable that takes its place.
+    /// The shell variable that takes its place. With `{minor}` here and in `meaning`, each minor version has its own.
     pub(crate) variable: &'static str,
     /// What to set the variable to.
     pub(crate) meaning: &'static str,

@@ -17,6 +17,7 @@ use crate::plan::steps::{NoPlan, Plan};
 use crate::platforms::{Product, Spec};
 use crate::policy::rules::{Rule, post_upgrade, rollback};
 use crate::policy::waiver_index::WaiverIndex;
+use crate::run_flags::{RunFlags, Use};
 
 /// The judgement of one cluster.
 #[derive(Clone, Debug, PartialEq)]
@@ -111,6 +112,8 @@ pub struct Source {
     pub api_server: Option<String>,
     /// The flags with which kubectl connects to the same cluster, quoted for a shell, each after a blank.
     pub kubectl_flags: String,
+    /// The connection flags, from which `kubectl_flags` is written.
+    pub(crate) connection: RunFlags,
     /// The inputs as named on the command line, sorted.
     pub files: Vec<String>,
     /// How many files in directories and archives contain no Kubernetes object.
@@ -157,11 +160,23 @@ impl Source {
             elsewhere: None,
             api_server: None,
             kubectl_flags: String::new(),
+            connection: RunFlags::default(),
             files: Vec::new(),
             skipped: 0,
             captured_at: None,
             age_seconds: None,
             locations: Vec::new(),
+        }
+    }
+
+    /// A live cluster that was read with these connection flags.
+    #[doc(hidden)]
+    pub fn connected_with(connection: RunFlags) -> Self {
+        let kubectl_flags = connection.in_hint(Use::Kubectl).to_string();
+        Self {
+            kubectl_flags,
+            connection,
+            ..Self::of(Mode::Live)
         }
     }
 

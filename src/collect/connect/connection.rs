@@ -23,6 +23,7 @@ use super::{in_cluster, proxy, tls};
 use crate::collect::cap::Cap;
 use crate::collect::kubeconfig::{Kubeconfig, UserEntry};
 use crate::collect::masking::Masker;
+use crate::run_flags::RunFlags;
 
 /// A prepared client and its runtime.
 pub struct Connection {
@@ -40,8 +41,8 @@ pub struct Connection {
     pub(crate) cluster_entry: Option<String>,
     /// The cluster or address that a flag has put in place of the context's.
     pub(crate) elsewhere: Option<String>,
-    /// The connection flags in kubectl's form, for the commands that verify a gap by hand.
-    pub(crate) flags: String,
+    /// The connection flags, for the commands in a report.
+    pub(crate) flags: RunFlags,
     /// When the credential of a plugin expires.
     pub(crate) expires: Option<jiff::Timestamp>,
 }
@@ -122,7 +123,7 @@ impl Connection {
             context: settings.context,
             cluster_entry: settings.cluster_name,
             elsewhere: settings.elsewhere,
-            flags: options.kubectl_flags(),
+            flags: options.run_flags(),
             expires: credentials.expires,
         })
     }

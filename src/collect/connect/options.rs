@@ -10,7 +10,8 @@ use super::address::Address;
 use super::exec::PluginRuns;
 use crate::collect::cap::Cap;
 use crate::collect::kubeconfig::Kubeconfig;
-use crate::typed_words::shell_word;
+use crate::collect::small_file::is_pipe;
+use crate::run_flags::{Flag, RunFlags, Use};
 
 /// The connection flags as typed, by kubectl's names.
 #[derive(Clone, Debug, Default)]
@@ -66,41 +67,57 @@ impl ConnectOptions {
         self
     }
 
-    /// Those of [`Self::kubectl_flags`] that `kubectl config` obeys.
-    pub(crate) fn config_flags(&self) -> String {
-        let obeyed = Self {
-            kubeconfig: self.kubeconfig.clone(),
-            context: self.context.clone(),
-            ..Self::default()
+    /// The flags with which another command connects to the same cluster as the same user.
+    pub(crate) fn run_flags(&self) -> RunFlags {
+        let given = self.clone().given();
+        let mut flags = RunFlags::default();
+        let add_file = |flags: &mut RunFlags, flag, path: Option<PathBuf>| {
+            if let Some(path) = path {
+                flags.add_file(flag, &path, is_pipe(&path));
+            }
         };
-        obeyed.kubectl_flags()
+        add_file(&mut flags, Flag::Kubeconfig, given.kubeconfig);
+        flags.add(Flag::Context, given.context);
+        flags.add(Flag::Cluster, given.cluster);
+        flags.add(Flag::User, given.user);
+        match given.server.and_then(|it| Address::parse(&it, "").ok()) {
+            Some(address) if address.login.is_some() => {
+                flags.add_secret(Flag::Server, Some(address.without_login()));
+            }
+            address => flags.add(Flag::Server, address.map(|it| it.without_login())),
+        }
+        if given.token.is_some() {
+            flags.add_secret(Flag::Token, None);
+        }
+        flags.add(Flag::As, given.impersonate);
+        flags.add(Flag::AsUid, given.impersonate_uid);
+        flags.add(Flag::AsGroup, given.impersonate_groups);
+        flags.add(Flag::AsUserExtra, given.impersonate_extra);
+        add_file(
+            &mut flags,
+            Flag::CertificateAuthority,
+            given.certificate_authority,
+        );
+        add_file(&mut flags, Flag::ClientCertificate, given.client_certificate);
+        add_file(&mut flags, Flag::ClientKey, given.client_key);
+        flags.add(Flag::TlsServerName, given.tls_server_name);
+        flags.add_switch(Flag::InsecureSkipTlsVerify, given.insecure_skip_tls_verify);
+        flags.add_switch(
+            Flag::DisableCompression,
+            given.disable_compression.then_some(true),
+        );
+        flags.add(Flag::RequestTimeout, given.request_timeout);
+        flags
     }
 
-    /// The flags with which kubectl connects to the same cluster as the same user. They contain no credentials.
+    /// The flags for `kubectl config` in a hint.
+    pub(crate) fn config_flags(&self) -> String {
+        self.run_flags().in_hint(Use::KubectlConfig).to_string()
+    }
+
+    /// The flags for any other `kubectl` command in a hint. They contain no secret.
     pub(crate) fn kubectl_flags(&self) -> String {
-        let server = self
-            .server
-            .as_ref()
-            .and_then(|it| Some(Address::parse(it, "").ok()?.without_login()));
-        let kubeconfig = self.kubeconfig.as_ref().map(|path| path.to_string_lossy());
-        let mut flags = String::new();
-        for (name, value) in [
-            ("kubeconfig", kubeconfig.as_deref()),
-            ("context", self.context.as_deref()),
-            ("cluster", self.cluster.as_deref()),
-            ("user", self.user.as_deref()),
-            ("server", server.as_deref()),
-            ("as", self.impersonate.as_deref()),
-            ("as-uid", self.impersonate_uid.as_deref()),
-        ] {
-            if let Some(value) = value.filter(|it| !it.is_empty()) {
-                flags.extend([" --", name, " ", &shell_word(value)]);
-            }
-        }
-        for group in &self.impersonate_groups {
-            flags.extend([" --as-group ", &shell_word(group)]);
-        }
-        flags
+        self.run_flags().in_hint(Use::Kubectl).to_string()
     }
 }
 

@@ -18,6 +18,7 @@ use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::k0s::is_k0s;
 use crate::inventory::labels::{OPENSHIFT, Wanted};
 use crate::inventory::observed::{Observed, ObservedLease, ObservedNode, ObservedPod, Origin, VersionAnswer};
+use crate::run_flags::RunFlags;
 
 /// Where the answers came from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,8 +28,8 @@ pub struct LiveSource {
     pub elsewhere: Option<String>,
     /// Scheme, host and port.
     pub api_server: String,
-    /// The flags with which kubectl connects to the same cluster, quoted for a shell, each after a blank.
-    pub kubectl_flags: String,
+    /// The flags with which another command connects to the same cluster.
+    pub connection: RunFlags,
     /// Whether the server answered but could not list its nodes, for example without etcd.
     pub nodes_out_of_reach: bool,
 }
@@ -68,7 +69,7 @@ impl LiveSource {
             context: connection.context.clone(),
             elsewhere: connection.elsewhere.clone(),
             api_server: connection.api_server(),
-            kubectl_flags: connection.flags.clone(),
+            connection: connection.flags.clone(),
             nodes_out_of_reach,
         }
     }

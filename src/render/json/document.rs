@@ -276,6 +276,7 @@ impl From<&report::Source> for Source {
             elsewhere,
             api_server,
             kubectl_flags: _,
+            connection: _,
             files,
             skipped,
             captured_at,

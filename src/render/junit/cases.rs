@@ -291,6 +291,7 @@ fn gap_case(report: &Report, gap: &Gap) -> Case {
         [Some(text.reason.clone()), objects, more],
         text.verify,
         text.grant,
+        report,
     );
     Case {
         name: format!("{}: {}", text.title, text.reason),
@@ -313,7 +314,7 @@ fn unchecked_case(report: &Report, unchecked: &Unchecked) -> Case {
     let grant = sentences::risk::unchecked_grant(unchecked);
     Case {
         outcome: Outcome::NotAssessed {
-            message: with_commands([Some(name.clone())], Some(verify), grant),
+            message: with_commands([Some(name.clone())], Some(verify), grant, report),
         },
         name,
         output: Vec::new(),
@@ -326,10 +327,10 @@ fn with_commands(
     said: impl IntoIterator<Item = Option<String>>,
     verify: Option<String>,
     grant: Option<String>,
+    report: &Report,
 ) -> String {
     let verify = verify.map(|verify| format!("verify: {verify}"));
-    let grant = grant
-        .map(|grant| format!("with their own kubeconfig and context for this cluster, an administrator must run this grant: {grant}"));
+    let grant = grant.map(|grant| format!("{} {grant}", sentences::who_grants(&report.source)));
     let parts: Vec<String> = said.into_iter().chain([verify, grant]).flatten().collect();
     parts.join("; ")
 }

@@ -11,7 +11,8 @@ use crate::plan::steps::{Direction, Plan, Step, StepKind};
 use crate::platforms::WayBack;
 use crate::render::markdown::text::code;
 use crate::render::sentences::{self, Pools, count};
-use crate::report::{Evidence, Judgement, Outcome, TargetKind};
+use crate::report::{Evidence, Judgement, Outcome, Source, TargetKind};
+use crate::run_flags::{Flag, RunFlags, Use};
 
 pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
     let advice = judgement.advice();
@@ -66,10 +67,10 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
         paragraph(&if_stopped(advice.all_steps()), out)?;
         lines::parts(task.parts(), out)?;
     }
-    let flags = judgement.source.access(String::new()).flags();
-    before(judgement, &flags, out)?;
+    let access = judgement.source.access(RunFlags::default());
+    before(judgement, &access, out)?;
     if let Some(plan) = plan {
-        steps::write(judgement, plan, &flags, out)?;
+        steps::write(judgement, plan, &access, out)?;
         afterwards(judgement, plan, out)?;
     } else {
         advice.afterwards().iter().try_for_each(|task| item(task, out))?;
@@ -235,7 +236,7 @@ fn without_steps(judgement: &Judgement) -> String {
 }
 
 /// The variables, what could not be assessed, and what this tool does not check.
-fn before(judgement: &Judgement, flags: &str, out: &mut dyn Write) -> io::Result<()> {
+fn before(judgement: &Judgement, access: &Access, out: &mut dyn Write) -> io::Result<()> {
     // That the control plane runs the target already is nothing to check.
     let is_open = |gap: &&Gap| gap.capability() != Capability::Target || !has_arrived(judgement);
     let gaps: Vec<&Gap> = judgement.not_assessed.iter().filter(is_open).collect();
@@ -259,39 +260,43 @@ fn before(judgement: &Judgement, flags: &str, out: &mut dyn Write) -> io::Result
     if let Some(warning) = sentences::table_warning(judgement) {
         checkbox(warning, out)?;
     }
-    let context = Variable::context();
-    let needs_context = flags.contains("\"$CONTEXT\"") && !advice.variables().contains(&context);
-    let variables = needs_context
-        .then_some(&context)
-        .into_iter()
-        .chain(advice.variables());
-    shell(&variables.collect::<Vec<_>>(), out)?;
+    let mut variables: Vec<Variable> = access.variables(Use::Kubectl).collect();
+    variables.retain(|it| !advice.variables().contains(it));
+    variables.extend_from_slice(advice.variables());
+    shell(&variables, out)?;
     if let (Some(_), Some(server)) = (&judgement.source.context, &judgement.source.api_server) {
-        same_server(server, flags, out)?;
+        same_server(server, access, out)?;
     }
+    let flags = &access.kubectl_flags();
     for gap in gaps {
         let gap = sentences::gap_on(gap, judgement, flags);
         let weight = if gap.required { "required" } else { "optional" };
         checkbox(&format!("Not assessed ({weight}): {}", text(&gap.reason)), out)?;
-        verify_and_grant(gap.verify, gap.grant, out)?;
+        verify_and_grant((gap.verify, gap.grant), &judgement.source, access, out)?;
     }
     left_behind(judgement, out)?;
     for risk in risks {
-        steps::risk(risk, flags, out)?;
+        steps::risk(risk, access, out)?;
     }
     for own in unchecked {
         checkbox(&text(&capitalized(&sentences::risk::unchecked(own))), out)?;
         let verify = sentences::risk::unchecked_verify(own, flags);
-        verify_and_grant(Some(verify), sentences::risk::unchecked_grant_on(own, flags), out)?;
+        let grant = sentences::risk::unchecked_grant(own);
+        verify_and_grant((Some(verify), grant), &judgement.source, access, out)?;
     }
     advice.before().iter().try_for_each(|task| item(task, out))
 }
 
-fn verify_and_grant(verify: Option<String>, grant: Option<String>, out: &mut dyn Write) -> io::Result<()> {
-    let block = |command: String| Part::Block(Access::block(&command));
+fn verify_and_grant(
+    (verify, grant): (Option<String>, Option<String>),
+    source: &Source,
+    access: &Access,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let block = |command: String| Part::Block(access.block(&command));
     let who = grant
         .as_ref()
-        .map(|_| Part::Instruction(vec![sentences::WHO_GRANTS.to_owned()]));
+        .map(|_| Part::Instruction(vec![text(&sentences::who_grants(source))]));
     let parts: Vec<Part> = [verify.map(block), who, grant.map(block)]
         .into_iter()
         .flatten()
@@ -302,10 +307,10 @@ fn verify_and_grant(verify: Option<String>, grant: Option<String>, out: &mut dyn
 /// In another shell, the context's name may mean another cluster. `cluster-info` prints the address as the kubeconfig has
 /// it, which is often without the usual port.
 /// <https://github.com/kubernetes/kubectl/blob/master/pkg/cmd/clusterinfo/clusterinfo.go>
-fn same_server(server: &str, flags: &str, out: &mut dyn Write) -> io::Result<()> {
+fn same_server(server: &str, access: &Access, out: &mut dyn Write) -> io::Result<()> {
     let server = code(server.strip_suffix(":443").unwrap_or(server));
-    let command = code(&format!("kubectl cluster-info{flags}"));
-    let remedy = if flags.contains(" --kubeconfig ") {
+    let command = code(&format!("kubectl cluster-info{}", access.kubectl_flags()));
+    let remedy = if access.flags.has(Flag::Kubeconfig) {
         "check the file that `--kubeconfig` names"
     } else {
         "set `KUBECONFIG` to this cluster's file"
@@ -336,7 +341,7 @@ fn left_behind(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// The shell for the blocks, and the variables to set in it.
-fn shell(variables: &[&Variable], out: &mut dyn Write) -> io::Result<()> {
+fn shell(variables: &[Variable], out: &mut dyn Write) -> io::Result<()> {
     let open = "**Open bash or zsh** (on Windows, Git Bash or WSL).";
     if variables.is_empty() {
         return checkbox(open, out);
@@ -430,14 +435,17 @@ fn afterwards(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Re
 
 #[cfg(test)]
 mod tests {
+    use super::{Access, RunFlags};
+
     #[test]
     fn the_server_is_named_without_the_usual_port() {
+        let access = Access::new(RunFlags::default(), &RunFlags::default(), None);
         for (server, named) in [
             ("https://k.example:443", "`https://k.example`"),
             ("https://k.example:6443", "`https://k.example:6443`"),
         ] {
             let mut out = Vec::new();
-            super::same_server(server, "", &mut out).unwrap();
+            super::same_server(server, &access, &mut out).unwrap();
             assert!(String::from_utf8(out).unwrap().contains(named), "{server}");
         }
     }

@@ -19,7 +19,12 @@ pub(super) const RECOVERY: &str = "If a step fails";
 /// The most bytes of pool names in a heading.
 const HEADING_NAMES: usize = 80;
 
-pub(super) fn write(judgement: &Judgement, plan: &Plan, flags: &str, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write(
+    judgement: &Judgement,
+    plan: &Plan,
+    access: &Access,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let (all, unpooled) = (judgement.advice(), node_rows::unpooled(&judgement.nodes));
     let steps = || plan.steps.iter().zip(all.all_steps());
     for (step, advice) in steps().filter(|(_, advice)| advice.part_of().is_none()) {
@@ -41,7 +46,7 @@ pub(super) fn write(judgement: &Judgement, plan: &Plan, flags: &str, out: &mut d
         effects(step, advice, out)?;
         let risks = || judgement.risks_at(step.number);
         let mut apart = risks().filter(|own| !advice.tasks().iter().any(|task| is_remedy(task, own)));
-        apart.try_for_each(|own| risk(own, flags, out))?;
+        apart.try_for_each(|own| risk(own, access, out))?;
         let mut linked_last = "";
         for task in advice.tasks() {
             let remedied: Vec<String> = risks()
@@ -104,18 +109,18 @@ fn risk_title(risk: &Risk) -> String {
     format!("**Risk{accepted}**: {}", text(&sentences::risk::title(risk)))
 }
 
-/// A checkbox for a risk. `flags` are those of `kubectl`.
-pub(super) fn risk(risk: &Risk, flags: &str, out: &mut dyn Write) -> io::Result<()> {
+/// A checkbox for a risk.
+pub(super) fn risk(risk: &Risk, access: &Access, out: &mut dyn Write) -> io::Result<()> {
     let source = risk
         .citations()
         .first()
         .map(|source| format!(" ({})", linked("source", source)));
     checkbox(&(risk_title(risk) + &source.unwrap_or_default()), out)?;
     lines::wrapped("\n  ", "  ", &text(&sentences::risk::remediation(risk)), out)?;
-    let verify = sentences::risk::verify(risk, flags);
+    let verify = sentences::risk::verify(risk, &access.kubectl_flags());
     verify
         .iter()
-        .try_for_each(|command| lines::block(&Access::block(command), out))
+        .try_for_each(|command| lines::block(&access.block(command), out))
 }
 
 fn heading(plan: &Plan, step: &Step, advice: &StepAdvice) -> String {

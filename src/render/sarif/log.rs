@@ -112,7 +112,7 @@ fn other_causes(report: &Judgement, locator: &Locator<'_>) -> Vec<Notification> 
         }
         GateCause::Drains(unchecked) => {
             let verify = sentences::risk::unchecked_verify(unchecked, &report.source.kubectl_flags);
-            let commands = commands(Some(verify), sentences::risk::unchecked_grant(unchecked));
+            let commands = commands(Some(verify), sentences::risk::unchecked_grant(unchecked), report);
             Some(format!(
                 "{}{commands}",
                 sentence(&sentences::risk::unchecked(unchecked))
@@ -143,7 +143,7 @@ fn notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notificati
         verify,
         grant,
     } = sentences::gap_in(gap, report);
-    let commands = commands(verify, grant);
+    let commands = commands(verify, grant, report);
     let shown = objects
         .iter()
         .take(sentences::named(objects.len() + more_objects, NAMES))
@@ -163,10 +163,8 @@ fn notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notificati
 }
 
 /// The end of a message about what was not read.
-fn commands(verify: Option<String>, grant: Option<String>) -> String {
+fn commands(verify: Option<String>, grant: Option<String>, report: &Report) -> String {
     let verify = verify.map(|verify| format!(" Verify: {verify}"));
-    let grant = grant.map(|grant| {
-        format!(" Grant (an administrator must run it, with their own kubeconfig and context for this cluster): {grant}")
-    });
+    let grant = grant.map(|grant| format!(" {} {grant}", sentences::who_grants(&report.source)));
     verify.into_iter().chain(grant).collect()
 }

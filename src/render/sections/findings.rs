@@ -7,7 +7,7 @@ use crate::inventory::gap::Gap;
 use crate::platforms::Offered;
 use crate::render::sentences::{self, Blockers};
 use crate::render::terminal_style::Paint;
-use crate::report::{Evidence, FindingRow, Mode};
+use crate::report::{Evidence, FindingRow, Mode, Source};
 use crate::risks::{Risk, Unchecked};
 
 /// Up to this many findings about single pairs have their own details.
@@ -202,9 +202,10 @@ impl<'a> Context<'a, '_> {
             "verify",
             sentences::risk::unchecked_verify(unchecked, flags).into(),
         );
-        let facts = [verify]
-            .into_iter()
-            .chain(grant(sentences::risk::unchecked_grant_on(unchecked, flags)));
+        let facts = [verify].into_iter().chain(grant(
+            sentences::risk::unchecked_grant(unchecked),
+            &self.report.source,
+        ));
         let is_required = self.report.is_required(unchecked);
         let facts = facts.filter(|_| is_required || !self.depth.is_brief()).collect();
         Item {
@@ -254,7 +255,10 @@ impl<'a> Context<'a, '_> {
         if self.depth == Depth::Screen {
             // An optional gap changes nothing, so its command is a detail.
             let verify = verify.filter(|_| text.grant.is_none());
-            let facts = grant(text.grant).chain(verify).filter(|_| gap.required).collect();
+            let facts = grant(text.grant, source)
+                .chain(verify)
+                .filter(|_| gap.required)
+                .collect();
             return Item {
                 mark,
                 text: sentences::own_reason(&gap.reason, self.report)
@@ -269,7 +273,7 @@ impl<'a> Context<'a, '_> {
         let facts = [objects, more, verify]
             .into_iter()
             .flatten()
-            .chain(grant(text.grant))
+            .chain(grant(text.grant, source))
             .collect();
         Item {
             mark,
@@ -280,10 +284,10 @@ impl<'a> Context<'a, '_> {
     }
 }
 
-fn grant<'a>(commands: Option<String>) -> impl Iterator<Item = Fact<'a>> {
+fn grant<'a>(commands: Option<String>, source: &Source) -> impl Iterator<Item = Fact<'a>> {
     commands.into_iter().flat_map(|commands| {
         [
-            Fact::Text("fix", sentences::WHO_GRANTS.to_owned()),
+            Fact::Text("fix", sentences::who_grants(source)),
             Fact::Command("grant", commands.into()),
         ]
     })

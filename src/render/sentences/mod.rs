@@ -56,8 +56,8 @@ pub(crate) use cluster::cluster_parts;
 pub(super) use cluster::{dump_time, read_time, undated_parts};
 pub(crate) use first_line::{first_lines, summary_lines, verdict_line};
 pub(super) use first_line::{has_objection, whole_headline};
-pub(crate) use gap::{WHO_GRANTS, gap_in};
 pub(super) use gap::{asking_for_json, command_for_dump, gap_on, is_said_elsewhere, own_reason};
+pub(crate) use gap::{gap_in, who_grants};
 #[cfg(feature = "server")]
 pub(crate) use gate_causes::verdict_with_causes;
 pub(super) use gate_causes::{

@@ -1,6 +1,5 @@
 //! Texts for risks, and for what was not checked.
 
-use super::gap::grant_on;
 use super::health::{START_CONTROLLER, log_command, missing, node_command, unwell};
 use super::line::Clause;
 use super::numbers::{count, names, numbers, of};
@@ -628,11 +627,6 @@ pub(crate) fn unchecked_verify(unchecked: &Unchecked, flags: &str) -> String {
 
 /// The commands that grant the missing right, if the request was forbidden to a user who is logged in.
 pub(crate) fn unchecked_grant(unchecked: &Unchecked) -> Option<String> {
-    unchecked_grant_on(unchecked, "")
-}
-
-/// The same for the cluster that these flags of kubectl name.
-pub(in crate::render) fn unchecked_grant_on(unchecked: &Unchecked, flags: &str) -> Option<String> {
     let Why::Failed(list, fault @ ReadFault::Status { code: 403, user, .. }) = &unchecked.0 else {
         return None;
     };
@@ -644,7 +638,7 @@ pub(in crate::render) fn unchecked_grant_on(unchecked: &Unchecked, flags: &str) 
     if unchecked.is_about_drains() {
         (grant.group, grant.resource) = ("policy", "pods,poddisruptionbudgets");
     }
-    (!fault.is_anonymous()).then(|| grant_on(&grant, flags))
+    (!fault.is_anonymous()).then(|| super::gap::grant(&grant))
 }
 
 fn rights(list: ExtraList) -> Grant {

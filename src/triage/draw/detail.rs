@@ -241,7 +241,7 @@ fn gap(view: &View<'_>, row: usize, page: &mut Writer) {
     }
     if let Some(grant) = &text.grant {
         page.heading("grant access");
-        page.text(sentences::WHO_GRANTS, None);
+        page.text(&sentences::who_grants(&report.source), None);
         for line in grant.lines() {
             page.command(line);
         }

@@ -46,21 +46,77 @@ fn a_grant_for_people_names_the_cluster_and_not_the_user() {
         kubeconfig("prod", "k", &json!({"server": server.address()}), &json!({})),
     );
     let shown = |words: &str| Page(proxy.skew(&[&file], &format!("--target next {words}")).stdout);
-    let typed = "--context prod --user k --as ann --as-group ops";
-    for format in ["table", "markdown", "html", "runbook", "junit", "sarif"] {
-        shown(&format!("{typed} -o {format}"))
-            .has("administrator must run")
-            .has("their own kubeconfig and context for this cluster")
-            .has("--resource=nodes --context prod &")
-            .has("--user=USER --context prod")
-            .lacks("--user=USER --context prod --");
+    let typed = "--kubeconfig 1.conf --context prod --user k --as ann --as-group ops";
+    for format in ["table", "markdown", "html", "runbook", "junit", "sarif", "json"] {
+        let page = shown(&format!("{typed} --details -o {format}"));
+        page.has("--resource=nodes &").lacks("--user=USER --");
+        if format != "json" {
+            page.has("administrator must run")
+                .has("their own kubeconfig and context for the cluster prod at http")
+                .has(server.address().rsplit(':').next().unwrap());
+        }
     }
-    shown(&format!("{typed} --check-drains --details"))
-        .has("--resource=pods,poddisruptionbudgets.policy --context prod &&");
-    shown(&format!("{typed} --check-drains -o json"))
-        .has("--resource=nodes &&")
-        .lacks("--user=USER --");
-    shown("").has("--resource=nodes &&");
+    shown(&format!("{typed} --check-drains --details")).has("--resource=pods,poddisruptionbudgets.policy &&");
+}
+
+/// The lines of a runbook's blocks that begin with these words, without their line breaks.
+fn commands_of(runbook: &str, beginning: &str) -> Vec<String> {
+    let lines = runbook.replace("\\\n", "");
+    let lines = lines
+        .lines()
+        .map(|line| Vec::from_iter(line.split_whitespace()).join(" "));
+    let found: Vec<String> = lines.filter(|line| line.starts_with(beginning)).collect();
+    assert!(!found.is_empty(), "no {beginning} in {runbook}");
+    found
+}
+
+#[test]
+fn every_command_of_a_runbook_connects_as_its_run_did() {
+    let proxy = AccessProxy::start();
+    let file = kubeconfig("prod", "k", &proxy.cluster, &json!({}));
+    let for_all = "--as ann --as-user-extra team=a --insecure-skip-tls-verify=false --disable-compression";
+    let for_ours = "--request-timeout 2m --chunk-size 7 --max-memory 900";
+    let words = format!("--target 1.35 -o runbook --token {BLOCKED} {for_all} {for_ours}");
+    let runbook = proxy.skew(&[&file], &words).stdout;
+    let page = Page(runbook.clone());
+    page.lacks(BLOCKED)
+        .has("`KUBE_TOKEN`: the value of `--token`, which is secret");
+    for command in commands_of(&runbook, "kubectl ") {
+        assert!(
+            (command.replace('\'', ""))
+                .contains(&format!(r#" --token "$KUBE_TOKEN" {for_all} --context prod"#)),
+            "{command}"
+        );
+        for flag in ["--request-timeout 2m", "--chunk-size 7", "--max-memory 900"] {
+            assert_eq!(
+                command.contains(flag),
+                command.starts_with("kubectl skew "),
+                "{command}"
+            );
+        }
+    }
+    for block in runbook.split("```sh").skip(1) {
+        let block = block.split("```").next().unwrap();
+        assert_eq!(
+            block.contains("$KUBE_TOKEN"),
+            block.contains("${KUBE_TOKEN:?}"),
+            "{block}"
+        );
+    }
+}
+
+#[test]
+fn a_password_in_the_address_becomes_a_variable() {
+    let server = Server::start(|target| cluster(target, Encoding::Protobuf));
+    let address = server.address().replace("://", "://ann:s3cret@");
+    let runbook = skew(["--server", &address, "--target", "next", "-o", "runbook"]).stdout;
+    assert!(
+        !runbook.contains("s3cret") && runbook.contains("`KUBE_SERVER`"),
+        "{runbook}"
+    );
+    for command in commands_of(&runbook, "kubectl ") {
+        assert!(command.contains(r#" --server "$KUBE_SERVER""#), "{command}");
+    }
 }
 
 #[test]

@@ -14,6 +14,7 @@ fn kubespray_gets_its_plays_and_nothing_of_kubeadm_by_hand() {
     for page in World::stock("kubespray").pages_when_saved("-t 1.35") {
         page.has_in_order(&[
             "`INVENTORY`",
+            "`KUBESPRAY_1_35`",
             "`checksums.yml`",
             "Skip no minor release",
             "## Step 1",
@@ -21,8 +22,9 @@ fn kubespray_gets_its_plays_and_nothing_of_kubeadm_by_hand() {
             "--force --delete-emptydir-data",
             "so the API is briefly down",
             "--fail-on-skip",
+            r#"( cd "$KUBESPRAY_1_35" &&"#,
             r#"ansible-playbook playbooks/facts.yml -b -i "$INVENTORY""#,
-            r#"-e "kube_version=1.35.$PATCH_1_35" --limit kube_control_plane:etcd"#,
+            r#"-e "kube_version=1.35.$PATCH_1_35" --limit kube_control_plane:etcd ) &&"#,
             "## Step 2",
             "serial",
             "--limit 'kube_node:!kube_control_plane:!etcd'",
@@ -111,7 +113,7 @@ fn a_worker_goes_to_the_control_planes_version_and_a_newer_one_is_in_no_play() {
             .has("-e kube_version=1.34.3");
     }
     (with("node5", (34, 12, 0)).page("-t 1.34.9").step(2))
-        .has("-e kube_version=1.34.9 --limit node4 &&")
+        .has("-e kube_version=1.34.9 --limit node4 ) &&")
         .lacks(GROUP);
 }
 
@@ -127,7 +129,7 @@ fn the_limit_names_the_nodes_if_one_is_excluded_or_missing() {
     ] {
         world
             .page(&format!("-t 1.35 {flags}"))
-            .has("--limit node4 &&")
+            .has("--limit node4 ) &&")
             .lacks(GROUP);
     }
 }

@@ -1,7 +1,8 @@
 //! The commands of each manager, and the notes where a platform does something else than the plan says.
 
 use kubectl_skew::inventory::observed::Observed;
-use kubectl_skew::report::{Mode, Source};
+use kubectl_skew::report::Source;
+use kubectl_skew::run_flags::{Flag, RunFlags};
 use kubectl_skew::{Format, Options, Snapshot, judge};
 
 use super::clusters::{EKS, KARPENTER, NODE_GROUP, Page, cluster, node, of, pool};
@@ -274,7 +275,7 @@ fn a_pool_whose_image_ends_gets_the_remedy_in_place_of_the_command() {
 }
 
 /// The runbook of the cluster for a live read with this context.
-fn live(context: &str, flags: &str) -> Page {
+fn live(context: &str, typed: Option<(Flag, &str)>) -> Page {
     let dump = format!(
         r#"{{"kind": "List", "items": [{{"kind": "Node", "apiVersion": "v1", "status": {{"nodeInfo": {{"kubeletVersion": "{EKS}"}}}},
         "metadata": {{"name": "a-1"}}}}, {{"kind": "Pod", "apiVersion": "v1", "metadata": {{"name": "kube-proxy-a", "namespace": "kube-system"}},
@@ -285,8 +286,12 @@ fn live(context: &str, flags: &str) -> Page {
         told_version: Some(EKS.to_owned()),
         ..crate::support::fixtures::observed(dump)
     };
-    let mut source = Source::of(Mode::Live);
-    (source.context, source.kubectl_flags) = (Some(context.to_owned()), flags.to_owned());
+    let mut connection = RunFlags::default();
+    if let Some((flag, value)) = typed {
+        connection.add(flag, [value]);
+    }
+    let mut source = Source::connected_with(connection);
+    source.context = Some(context.to_owned());
     let report = judge(Snapshot::from_observed(observed, source, &options), &options).unwrap();
     let mut out = Vec::new();
     report.write(Format::Runbook, &mut out).unwrap();
@@ -296,12 +301,12 @@ fn live(context: &str, flags: &str) -> Page {
 #[test]
 fn what_a_live_context_shows_is_filled_in() {
     let arn = "arn:aws:eks:eu-west-1:111122223333:cluster/prod";
-    live(arn, "")
+    live(arn, None)
         .has("update-cluster-version --name prod --kubernetes-version 1.35 --region eu-west-1")
         .has(&format!("wait control-plane=1.35 --context {arn} &&"))
         .lacks("$");
-    live("my prod", " --as ann")
+    live("my prod", Some((Flag::As, "ann")))
         .has("wait control-plane=1.35 --as ann --context 'my prod'")
         .has("$CLUSTER");
-    live("prod", " --context prod").has("wait control-plane=1.35 --context prod &&");
+    live("prod", Some((Flag::Context, "prod"))).has("wait control-plane=1.35 --context prod &&");
 }

@@ -1,16 +1,23 @@
 //! The commands that verify a gap by hand and grant missing access.
 
-use crate::advice::Access;
 use crate::inventory::component::{COMPONENT_NAMESPACE, Component, OPENSHIFT_PROXY_NAMESPACE};
 use crate::inventory::gap::{GapReason, Grant, UnreadKind, UnreadPod};
 use crate::inventory::read_gap::{ReadGap, Resource};
+use crate::report::Source;
 use crate::typed_words::shell_word;
 
 pub(crate) const GRANTED_VERBS: &[&str] = &["list"];
 
-/// The line above a grant, whose flags are those of the user who was refused.
-pub(crate) const WHO_GRANTS: &str =
-    "An administrator must run these commands, with their own kubeconfig and context for this cluster:";
+/// The sentence above a grant. It names the cluster, because the commands do not: the flags of the user who was refused
+/// would fail with an administrator's kubeconfig, or would make the request as that user.
+pub(crate) fn who_grants(source: &Source) -> String {
+    let cluster = match (source.cluster(), source.api_server.as_deref()) {
+        (_, None) => "this cluster".to_owned(),
+        (name, Some(server)) if name == server => format!("the cluster at {server}"),
+        (name, Some(server)) => format!("the cluster {name} at {server}"),
+    };
+    format!("An administrator must run these commands, with their own kubeconfig and context for {cluster}:")
+}
 
 /// The namespaces of all components, given that of kube-apiserver. OpenShift has one for each.
 pub(super) fn component_namespaces(of_apiserver: &str) -> Vec<&str> {
@@ -130,12 +137,6 @@ fn verify_pod(component: Component, kind: UnreadKind, pod: &UnreadPod, flags: &s
 /// Commands that grant access. The names of the role and its binding contain the user, so that the commands for two
 /// users do not conflict.
 pub(crate) fn grant(grant: &Grant) -> String {
-    grant_on(grant, "")
-}
-
-/// The same for the cluster that these flags of kubectl name.
-pub(in crate::render) fn grant_on(grant: &Grant, flags: &str) -> String {
-    let flags = Access::of_any_user(flags);
     let Grant {
         group,
         resource,
@@ -156,13 +157,13 @@ pub(in crate::render) fn grant_on(grant: &Grant, flags: &str) -> String {
         Some(namespace) => {
             let namespace = shell_word(namespace);
             format!(
-                "kubectl create role {name} -n {namespace} {rule}{flags} && \
-                 kubectl create rolebinding {name} -n {namespace} --role={name} {subject}{flags}"
+                "kubectl create role {name} -n {namespace} {rule} && \
+                 kubectl create rolebinding {name} -n {namespace} --role={name} {subject}"
             )
         }
         None => format!(
-            "kubectl create clusterrole {name} {rule}{flags} && \
-             kubectl create clusterrolebinding {name} --clusterrole={name} {subject}{flags}"
+            "kubectl create clusterrole {name} {rule} && \
+             kubectl create clusterrolebinding {name} --clusterrole={name} {subject}"
         ),
     }
 }

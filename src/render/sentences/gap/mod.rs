@@ -10,9 +10,7 @@ mod summary;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use commands::WHO_GRANTS;
-pub(super) use commands::grant_on;
-pub(crate) use commands::{GRANTED_VERBS, grant};
+pub(crate) use commands::{GRANTED_VERBS, grant, who_grants};
 pub(crate) use reason::{GapText, gap_brief};
 pub use reason::{gap, gap_reason};
 pub(crate) use summary::gap_in;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::commands::{component_namespaces, grant_on, verify};
+use super::commands::{component_namespaces, grant, verify};
 use super::read::{NAMED, of_resource, read_gap};
 use crate::inventory::component::Component;
 use crate::inventory::gap::{
@@ -50,7 +50,7 @@ pub fn gap(gap: &Gap, flags: &str) -> GapText {
         objects: gap.objects(),
         more_objects,
         verify: verify(&gap.reason, flags),
-        grant: gap.grant().map(|it| grant_on(&it, flags)),
+        grant: gap.grant().as_ref().map(grant),
     }
 }
 
