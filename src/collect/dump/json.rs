@@ -129,7 +129,9 @@ impl Documents<'_, '_, '_, '_> {
                 Some(Ok(value)) if end < rest.len() || matches!(rest[end - 1], b'}' | b']' | b'"') => {
                     return Ok((value, end));
                 }
-                Some(Err(error)) if !error.is_eof() => return Err(self.refused(at, &error)),
+                Some(Err(error)) if !ends_too_early(&rest[at..], &error) => {
+                    return Err(self.refused(at, &error));
+                }
                 Some(_) | None => self.more(inside)?,
             }
         }
@@ -371,6 +373,14 @@ fn is_beside(key: &str) -> bool {
     [SERVER_VERSION, BUNDLE_VERSION, KUBERNETES_VERSION]
         .iter()
         .any(|known| key.eq_ignore_ascii_case(known))
+}
+
+/// Whether the decoder failed only because the text ends inside a value. It calls a number invalid that ends after its
+/// sign, its point or its `e`.
+pub(super) fn ends_too_early(text: &[u8], error: &serde_json::Error) -> bool {
+    error.is_eof()
+        || matches!(text[offset(text, error)..], [b'-' | b'+' | b'.' | b'e' | b'E'])
+            && bare(error) == "invalid number"
 }
 
 /// The offset at which the decoder stopped.

@@ -2,6 +2,7 @@
 //! and what to do.
 
 mod api_resources;
+mod borders;
 mod broken;
 mod bundles;
 mod bystanders;

@@ -12,7 +12,7 @@ use super::lines::{blank, is_mark, is_stub, is_unended, line, pass_line, read_li
 use super::node_table::Table;
 use super::yaml::{self, End};
 use crate::collect::dump::error::{At, DumpError};
-use crate::collect::dump::json::{Documents, unexpected};
+use crate::collect::dump::json::{Documents, ends_too_early, unexpected};
 use crate::collect::dump::objects::{ObjectCollector, Unread};
 use crate::collect::dump::signs::{Sign, Signs};
 use crate::collect::dump::stray_bytes::{self, without_colours};
@@ -112,7 +112,7 @@ impl Stream<'_, '_, '_> {
         while let Some(indent) = blank(self.buffer)? {
             self.held.any = true;
             let behind_separator = std::mem::take(&mut self.behind_separator);
-            if self.buffer.rest()[0] == b'{' && !is_jira_fence(self.buffer.rest()) {
+            if self.buffer.rest()[0] == b'{' && !starts_with_jira_fence(self.buffer)? {
                 self.document(|stream| stream.brackets(indent, behind_separator))?;
             } else {
                 self.line(indent, behind_separator)?;
@@ -256,7 +256,7 @@ impl Stream<'_, '_, '_> {
         let start = &buffer.rest()[..buffer.rest().len().min(LOOK)];
         let is_no_json = || {
             let mut values = serde_json::Deserializer::from_slice(start).into_iter::<IgnoredAny>();
-            matches!(values.next(), Some(Err(error)) if !error.is_eof())
+            matches!(values.next(), Some(Err(error)) if !ends_too_early(start, &error))
         };
         if is_flow_yaml(start) || (behind_separator && is_no_json()) {
             return self.yaml(Root::Flow, indent);
@@ -277,6 +277,14 @@ impl Stream<'_, '_, '_> {
         }
         Ok(())
     }
+}
+
+/// Whether the remaining text starts with a code fence of Jira, also if the last read ended inside that fence.
+fn starts_with_jira_fence(buffer: &mut TextBuffer<'_>) -> Result<bool, DumpError> {
+    buffer
+        .byte("{noformat".len())
+        .map_err(|error| failed(buffer, error))?;
+    Ok(is_jira_fence(buffer.rest()))
 }
 
 /// After a JSON document, the line may contain only white space, a comment or another JSON document.
