@@ -16,6 +16,7 @@ use serde_saphyr::options::DuplicateKeyPolicy;
 
 use super::masking::SecretString;
 use super::small_file;
+use crate::yaml::Limit;
 
 /// The kubeconfig files of a run, merged.
 #[derive(Clone, Debug, Default)]
@@ -241,17 +242,21 @@ struct NamedUser {
 fn parse(path: &Path, text: &str) -> Result<KubeconfigFile, KubeconfigError> {
     let read = |duplicates: DuplicateKeyPolicy| -> Result<Option<KubeconfigFile>, _> {
         let options = crate::yaml::options(duplicates);
-        serde_saphyr::from_str_with_options(first_document(text), options).map_err(|error| error.location())
+        serde_saphyr::from_str_with_options(first_document(text), options).map_err(|error| {
+            let (path, location) = (path.to_owned(), error.location());
+            match Limit::of(&error) {
+                Some(limit) => KubeconfigError::OverLimit { path, limit },
+                None => KubeconfigError::Parse {
+                    path,
+                    line: location.map_or(0, |at| at.line()),
+                    column: location.map_or(0, |at| at.column()),
+                },
+            }
+        })
     };
     // In Go's YAML the last of two equal keys counts. That needs a copy of every mapping, so it is only the second try.
     let file = read(DuplicateKeyPolicy::Error).or_else(|_| read(DuplicateKeyPolicy::LastWins));
-    let file = file
-        .map(Option::unwrap_or_default)
-        .map_err(|location| KubeconfigError::Parse {
-            path: path.to_owned(),
-            line: location.map_or(0, |at| at.line()),
-            column: location.map_or(0, |at| at.column()),
-        })?;
+    let file = file?.unwrap_or_default();
     let kind = file.kind.as_deref().unwrap_or("Config");
     let version = file.api_version.as_deref().unwrap_or("v1");
     if (kind, version) == ("Config", "v1") {
@@ -430,6 +435,8 @@ pub enum KubeconfigError {
     Read { path: PathBuf, source: io::Error },
     #[error("the kubeconfig file {} is not a valid kubeconfig{}", .path.display(), place(*.line, *.column))]
     Parse { path: PathBuf, line: u64, column: u64 },
+    #[error("the kubeconfig file {} {limit}", .path.display())]
+    OverLimit { path: PathBuf, limit: Limit },
     #[error("the kubeconfig file {} holds a {} of version {}, not a Config of v1", .path.display(), .kind.escape_debug(), .version.escape_debug())]
     Kind {
         path: PathBuf,
@@ -516,7 +523,15 @@ mod tests {
         assert_eq!(merged(&[&text]).users.len(), 2_001);
         let level = |it: usize| format!("a{0}: &a{0} [{1}]\n", it + 1, format!("*a{it},").repeat(9));
         let multiplied = format!("a0: &a0 x\n{}", String::from_iter((0..12).map(level)));
-        assert!(Kubeconfig::default().add(Path::new("/k"), &multiplied).is_err());
+        let error = Kubeconfig::default()
+            .add(Path::new("/k"), &multiplied)
+            .unwrap_err()
+            .to_string();
+        assert!(
+            error.starts_with("the kubeconfig file /k is too large: ")
+                && error.contains("about a million keys"),
+            "{error}"
+        );
     }
 
     #[test]

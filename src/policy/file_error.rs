@@ -6,6 +6,7 @@ use serde_saphyr::Error;
 use serde_saphyr::options::DuplicateKeyPolicy;
 
 use crate::typed_words::nearest;
+use crate::yaml::Limit;
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FileError {
@@ -72,6 +73,9 @@ impl InputFile<'_> {
             Some(field) => format!("{field} takes {what}"),
             None => format!("the file takes {}", self.takes),
         };
+        if let Some(limit) = Limit::of(error) {
+            return format!("it {limit}");
+        }
         if let Some(cause) = spot.stray() {
             return cause.to_owned();
         }
@@ -103,7 +107,6 @@ impl InputFile<'_> {
                 "{} is given twice; if another entry starts here, a \"- \" or a line \"---\" is missing before it",
                 key.as_deref().unwrap_or("a field").escape_debug()
             ),
-            Error::Budget { .. } => "it is too large or nested too deeply".to_owned(),
             _ => "it is not valid YAML or JSON; check indentation, quotes and brackets here and above, and quote a \
                   text that has \": \" in it"
                 .to_owned(),

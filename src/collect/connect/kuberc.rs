@@ -10,6 +10,7 @@ use serde_saphyr::options::DuplicateKeyPolicy;
 
 use crate::collect::kubeconfig::{first_document, home, text};
 use crate::collect::{program, small_file};
+use crate::yaml::Limit;
 
 /// Why no plugin may run, or not this one.
 #[derive(Debug, thiserror::Error)]
@@ -29,9 +30,12 @@ pub(super) fn allowed(command: &str) -> Result<PathBuf, Forbidden> {
         return Ok(command.into());
     };
     let read = small_file::read_text(&file).map_err(|error| format!("cannot be read: {error}"));
-    let outcome = match read.and_then(|text| Preference::first_in(&text)) {
-        Ok(preference) => preference.allowed(command),
-        Err(_) if named.is_none() => Ok(command.into()),
+    let outcome = match read.map(|text| Preference::first_in(&text)) {
+        Ok(Ok(Some(preference))) => preference.allowed(command),
+        // kubectl has other limits, and may find a policy in this file.
+        Ok(Err(limit)) => Err(limit.to_string()),
+        _ if named.is_none() => Ok(command.into()),
+        Ok(Ok(None)) => Err("has no valid Preference of kubectl.config.k8s.io".to_owned()),
         Err(why) => Err(why),
     };
     outcome.map_err(|why| Forbidden { file, why })
@@ -71,31 +75,34 @@ struct Unused {
 }
 
 impl Preference {
-    /// The first document that decodes.
-    fn first_in(mut text: &str) -> Result<Self, String> {
+    /// The first document that is a valid Preference, if there is one.
+    fn first_in(mut text: &str) -> Result<Option<Self>, Limit> {
         if text.lines().all(|line| matches!(line.trim(), "" | "---")) {
-            return Ok(Self::default());
+            return Ok(Some(Self::default()));
         }
         while !text.is_empty() {
             let document = first_document(text);
-            if let Some(preference) = Self::decode(document) {
+            let options = crate::yaml::options(DuplicateKeyPolicy::LastWins);
+            // By way of JSON, as in kubectl, a number or a boolean is no text.
+            let preference = match serde_saphyr::from_str_with_options(document, options) {
+                Ok(json) => Self::decode(&json),
+                Err(error) => Limit::of(&error).map_or(Ok(None), Err)?,
+            };
+            if preference.is_some() {
                 return Ok(preference);
             }
             text = &text[document.len()..];
         }
-        Err("has no valid Preference of kubectl.config.k8s.io".to_owned())
+        Ok(None)
     }
 
-    fn decode(document: &str) -> Option<Self> {
-        let options = crate::yaml::options(DuplicateKeyPolicy::LastWins);
-        // By way of JSON, as in kubectl, a number or a boolean is no text.
-        let json: serde_json::Value = serde_saphyr::from_str_with_options(document, options).ok()?;
+    fn decode(json: &serde_json::Value) -> Option<Self> {
         let version = json["apiVersion"]
             .as_str()?
             .strip_prefix("kubectl.config.k8s.io/")?;
         let own = match (json["kind"].as_str()?, version) {
             ("Preference", "v1alpha1") => Self::default(),
-            ("Preference", "v1beta1" | "v1") => Self::deserialize(&json).ok()?,
+            ("Preference", "v1beta1" | "v1") => Self::deserialize(json).ok()?,
             _ => return None,
         };
         let is_clear = |it: &Entry| it.name.is_none() || it.command.is_none() || it.name == it.command;
@@ -153,4 +160,24 @@ fn shortest(path: &Path) -> PathBuf {
         }
     }
     parts.into_iter().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_document_over_a_limit_is_not_skipped_as_a_broken_one_is() {
+        let policy = |first: &str| {
+            let text = format!(
+                "{first}\n---\napiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ncredentialPluginPolicy: DenyAll\n"
+            );
+            Preference::first_in(&text).map(|found| found?.policy)
+        };
+        assert_eq!(policy("a: ["), Ok(Some("DenyAll".to_owned())));
+        assert_eq!(
+            policy(&("[".repeat(1_000) + &"]".repeat(1_000))),
+            Err(Limit::Nesting)
+        );
+    }
 }

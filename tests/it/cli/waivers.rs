@@ -176,6 +176,14 @@ fn an_anchor_may_be_used_often_unless_aliases_multiply() {
 }
 
 #[test]
+fn a_valid_file_over_a_limit_is_refused_with_that_limit() {
+    let waiver =
+        |nodes: &str| format!("- {{key: node/not-ready, until: 2999-12-31, reason: r, nodes: {nodes}}}\n");
+    let text = waiver(&format!("&n [{}]", "n1,".repeat(2_000))) + &waiver("*n").repeat(510);
+    accepting(&text, &[]).fails("its aliases expand beyond the limit of about a million keys and values");
+}
+
+#[test]
 fn one_line_names_a_key_once_and_says_once_that_the_gate_fails() {
     let twice = |until| all(until).repeat(2);
     let line = accepting(&twice("2999-12-31"), &["-q"]).stdout;
