@@ -164,9 +164,12 @@ impl HandshakeError {
             }
             Self::Server(error) | Self::Authority(error) => certificate_hint(error),
             Self::OldProtocol => "enable TLS 1.2 or 1.3 on the server",
+            // A key of P-521 is not advised: with TLS 1.2, a server may use a key only if the client offers its curve for the
+            // key exchange, and rustls does not offer that one.
             Self::NothingInCommon => {
                 "where kubectl works, run \"kubectl proxy{flags}\" beside it and give --server http://127.0.0.1:8001; else give the server a \
-                 key of ECDSA P-256, P-384 or P-521, Ed25519 or RSA, and TLS 1.2 with ECDHE or 1.3"
+                 key of ECDSA P-256 or P-384, Ed25519 or RSA, a key exchange by ECDHE with X25519, P-256 or P-384, and a cipher of \
+                 AES-GCM or ChaCha20"
             }
             Self::ClientRefused(_) => {
                 "log in again, or use a client certificate of this cluster: --client-certificate FILE --client-key FILE"

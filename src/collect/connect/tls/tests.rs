@@ -83,3 +83,24 @@ fn the_time_of_a_certificate_is_told_whatever_it_is_for() {
     assert_eq!(checked(&from_2040), Err(CertificateError::NotYetValid));
     assert_eq!(checked(&made(|_| {})), Ok(()));
 }
+
+#[test]
+fn the_hint_for_a_server_with_nothing_in_common_advises_only_the_curves_that_are_offered() {
+    use rustls::NamedGroup;
+    let (hint, offered) = (
+        HandshakeError::NothingInCommon.hint(),
+        crypto_provider().kx_groups,
+    );
+    for (name, curve) in [
+        ("X25519", NamedGroup::X25519),
+        ("P-256", NamedGroup::secp256r1),
+        ("P-384", NamedGroup::secp384r1),
+        ("P-521", NamedGroup::secp521r1),
+    ] {
+        assert_eq!(
+            hint.contains(name),
+            offered.iter().any(|it| it.name() == curve),
+            "{name}"
+        );
+    }
+}
