@@ -1,5 +1,9 @@
-//! Reads the members of a zip archive from front to back. The zip libraries need to seek, which standard input, the body
-//! of a request and an archive inside another do not allow.
+//! Reads the members of a zip archive from front to back, because standard input, the body of a request and an archive
+//! inside another do not allow seeking.
+//!
+//! The crate `zip` (9.10) reads streams too, but refuses a member whose size follows its data in a data descriptor,
+//! unless the caller already knows that size. Go's `archive/zip` writes files that way, and so does any writer that
+//! cannot seek. The crate's other reader must seek, so it would need the whole stream in memory or on disk.
 
 use std::io::{self, BufRead, Read};
 
