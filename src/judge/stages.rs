@@ -73,6 +73,7 @@ impl Seen {
         let assessment = policy::evaluate_by(policy::rules::ALL, &inventory, &policy, &question, staged);
         let mut flags = options.plan.clone();
         flags.rollout.clone_from(&question.rollout);
+        flags.verifies = options.verify;
         let rest = Goal::of(&options.question, &inventory, reached.is_some())
             .map(|goal| Rest::of(goal, options.question.rollback, (&inventory, &policy), &flags));
         if let Some((names, rest)) = question.rollout.as_ref().zip(rest.as_ref()) {

@@ -22,6 +22,8 @@ pub struct PlanOptions {
     pub rollout: Option<Vec<String>>,
     /// Every hop is followed by all nodes and kube-proxies. It implies `finish_nodes`.
     pub lockstep: Option<bool>,
+    /// Whether the question is `--verify`.
+    pub verifies: bool,
     pub unfinished: Unfinished,
 }
 
