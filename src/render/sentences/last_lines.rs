@@ -6,11 +6,12 @@ use super::gate_causes::{expired_waivers, one_line};
 use super::headline::{is_next_blocked, next_minor};
 use super::numbers::{and, count};
 use super::pools::Pools;
+use super::progress::is_refused_as_reached;
 use super::under_way::is_about_today;
 use super::waivers::in_force;
 use crate::inventory::Workload;
 use crate::inventory::component::Component;
-use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, TargetKind, Verdict};
+use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, Verdict};
 
 /// For each list that a dump lacks: a sentence, a command that writes the list, and the flag that reads it.
 pub(in crate::render) fn dump_advice(report: &Judgement) -> Vec<[String; 3]> {
@@ -193,12 +194,12 @@ fn stay(report: &Judgement) -> Option<String> {
 pub(in crate::render) fn next(report: &Judgement, is_brief: bool) -> Vec<String> {
     let has_steps = report.whole_plan().is_some_and(|plan| !plan.steps.is_empty());
     let typed = match (&report.target, report.in_policy, next_minor(report)) {
+        _ if has_steps && is_refused_as_reached(report) => {
+            Some("Commands: --allow-reached -o runbook".to_owned())
+        }
         _ if has_steps => Some("Commands: -o runbook".to_owned()),
         _ if report.reached().is_some() => None,
-        (Some(target), ..)
-            if target.kind == TargetKind::Refused
-                && report.rest.as_ref().is_some_and(|rest| rest.has_arrived) =>
-        {
+        _ if is_refused_as_reached(report) => {
             Some("After an upgrade: --verify · In a pipeline: --allow-reached".to_owned())
         }
         // The first line has the command already.

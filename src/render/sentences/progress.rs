@@ -12,7 +12,7 @@ use super::rest::{left, nodes_below_goal, outside_goal, range, share, unknown_pa
 use super::risk;
 use crate::inventory::component::Component;
 use crate::plan::rest::Rest;
-use crate::report::{GateCause, Judgement, Outcome, Verdict, Verified};
+use crate::report::{GateCause, Judgement, Outcome, TargetKind, Verdict, Verified};
 use crate::risks::Risk;
 
 /// `None` if the line is that of a target that is still ahead, or of today.
@@ -50,6 +50,7 @@ pub(super) fn line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
         .filter(|_| report.verdict != Verdict::Blocked)?;
     let head = head(&report.verdict.name().to_uppercase(), report);
     Some(match report.outcome {
+        Outcome::Unfinished if is_refused_as_reached(report) => half_way(&head, report, rest, pools),
         Outcome::Unfinished if rest.has_arrived => {
             unfinished(format!("{head}, which is not finished: "), report, pools)
         }
@@ -146,6 +147,27 @@ fn unfinished(head: String, report: &Judgement, pools: &Pools<'_>) -> Line {
         .with(out_today(report, pools))
         .with(cordoned(report))
         .with(leaving(report))
+}
+
+/// Whether the target is refused because the kube-apiservers run it already.
+pub(super) fn is_refused_as_reached(report: &Judgement) -> bool {
+    report
+        .target
+        .as_ref()
+        .is_some_and(|it| it.kind == TargetKind::Refused)
+        && report.rest.as_ref().is_some_and(|rest| rest.has_arrived)
+}
+
+/// The line for the command that began an upgrade or a rollback, typed again after the kube-apiservers have arrived.
+fn half_way(head: &str, report: &Judgement, rest: &Rest, pools: &Pools<'_>) -> Line {
+    let who = if rest.left.keys().any(|lag| lag.component.is_manager()) {
+        Component::KubeApiserver.name()
+    } else {
+        "the control plane"
+    };
+    let already = if rest.is_rollback { "" } else { "already " };
+    let head = format!("{head}: {who} {already}{}, but ", runs(report));
+    unfinished(head, report, pools).ending(". To go on: --allow-reached")
 }
 
 /// If nothing is left and all runs, the line names the finding or the risk that fails the gate.

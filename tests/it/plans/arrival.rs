@@ -14,17 +14,38 @@ fn cluster(managers: &str, nodes: &str) -> Cluster {
 fn lagging_managers_are_named_and_the_gate_is_as_before() {
     let interrupted = cluster("1.31.4", "1.31.4");
     for (flags, code, head) in [
-        ("--target 1.32 --allow-reached", 0, "READY for 1.32"),
-        ("--target 1.32.3 --allow-reached", 0, "READY for 1.32.3"),
-        ("--target 1.32 --finish-nodes", 0, "READY for 1.32"),
-        ("--target 1.32", 2, "UNKNOWN for 1.32"),
+        (
+            "--target 1.32 --allow-reached",
+            0,
+            "READY for 1.32, which is not finished:",
+        ),
+        (
+            "--target 1.32.3 --allow-reached",
+            0,
+            "READY for 1.32.3, which is not finished:",
+        ),
+        (
+            "--target 1.32 --finish-nodes",
+            0,
+            "READY for 1.32, which is not finished:",
+        ),
+        (
+            "--target 1.32",
+            2,
+            "UNKNOWN for 1.32: kube-apiserver already runs 1.32, but",
+        ),
     ] {
-        let line = interrupted.first_line(flags);
-        let expected = format!(
-            "{head}, which is not finished: kube-controller-manager, kube-scheduler and kube-proxy run 1.31"
+        let (line, screen) = (interrupted.first_line(flags), interrupted.text(flags));
+        assert!(
+            line.starts_with(&format!("{head} kube-controller-manager")),
+            "{line}"
         );
-        assert!(line.starts_with(&expected), "{line}");
-        assert!(!line.contains("--allow-reached"), "{line}");
+        let (above, _) = screen.split_once(" NODE ").unwrap();
+        assert!(
+            above.contains("kube-controller-manager, kube-scheduler and kube-proxy run 1.31"),
+            "{screen}"
+        );
+        assert_eq!(line.contains("--allow-reached"), code == 2, "{line}");
         assert_eq!(interrupted.complaint(flags).0, Some(code));
         let runbook = interrupted.text(&format!("{flags} -o runbook"));
         assert!(

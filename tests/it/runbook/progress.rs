@@ -31,7 +31,7 @@ fn a_late_interruption_of_apply_is_finished_by_apply_before_any_node() {
     let cluster = with_kubelet(of("kubeadm"), "w-1", "v1.33.4").proxied("registry.k8s.io/kube-proxy:v1.33.4");
     assert_eq!(
         cluster.first_line("--target 1.34"),
-        "UNKNOWN for 1.34, which is not finished: kube-proxy runs 1.33"
+        "UNKNOWN for 1.34: the control plane already runs 1.34, but kube-proxy runs 1.33. To go on: --allow-reached"
     );
     let left = json!({"component": "kube-proxy", "nodes": ["cp-1", "cp-2", "cp-3", "w-1", "w-2"], "version": "v1.33.4"});
     assert_eq!(

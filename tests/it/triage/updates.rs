@@ -89,7 +89,8 @@ fn next_keeps_its_meaning_when_the_control_plane_moves() {
     }
     changed(&mut app, inventory);
     let screen = seen(&mut app, SIZE);
-    assert!(screen.contains("for 1.35, which is not finished"), "{screen}");
+    let line = "for 1.35: the control plane already runs 1.35, but";
+    assert!(screen.contains(line), "{screen}");
 }
 
 #[test]
