@@ -40,8 +40,10 @@ pub(super) fn verdict(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
     let (width, most) = (usize::from(area.width), usize::from(area.height / 5).max(1));
     let mut wrapped = theme.wrapped(&text, width);
     if !below.is_empty() && !view.state.is_imagined() {
+        // Without a line of their own, these clauses continue the answer.
+        let separator = if wrapped.lines().count() < most { "" } else { ";" };
         wrapped = format!(
-            "{wrapped}\n  {}",
+            "{wrapped}{separator}\n  {}",
             theme.clip(&theme.plain(&below.join("; ")), width.saturating_sub(2))
         );
     }
