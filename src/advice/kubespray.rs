@@ -12,13 +12,22 @@ use crate::plan::steps::Step;
 use crate::platforms::kubespray;
 use crate::run_flags::Flag;
 
-/// Limits the play to these workers. Their group stands for them only if it is known to hold no other.
+/// Limits the play to these workers, and names those that it takes over more than one minor. Their group stands for them
+/// only if it is known to hold no other.
 pub(super) fn limit(
     draft: &mut Draft,
     (cluster, script): (&Cluster<'_>, &mut Script),
     nodes: &[usize],
     has_rollout: bool,
 ) {
+    let mut skipping = nodes.to_vec();
+    skipping.retain(|&node| cluster.runs(node).is_some_and(|own| own.next() < draft.to));
+    if !skipping.is_empty() {
+        draft.note(
+            kubespray::SKIPS_RELEASE,
+            [("skipping", script.names(cluster, &skipping))],
+        );
+    }
     let workers = cluster.real().filter(|&node| !cluster.node(node).is_server());
     let may_lack_node =
         |gap: &Gap| matches!(&gap.reason, GapReason::Read(it) if it.may_lack(Resource::Nodes));

@@ -166,6 +166,10 @@ pub(crate) static LIMITED: Row = command(Shell, UPGRADES, play!("", "{limit}")).
 
 pub(crate) const ALL_WORKERS: &str = "'kube_node:!kube_control_plane:!etcd'";
 
+/// Each minor release of Kubespray adds one minor of Kubernetes, and [`UPGRADES`] forbids to skip one.
+pub(crate) const SKIPS_RELEASE: &str = "# **This play skips a minor release of Kubespray, which is unsupported**, unless the last play for {skipping} ran with this release or the one before.
+# Instead, you can [replace each such worker](https://github.com/kubernetes-sigs/kubespray/blob/master/docs/operations/nodes.md) with `scale.yml` and `remove-node.yml`, and then print the runbook again.";
+
 pub(crate) const NAMES: &str = "#! If the inventory has other names for these nodes, put those in the limit.";
 
 /// Whether a row is a play, for the control plane or for workers.

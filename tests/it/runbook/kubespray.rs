@@ -118,6 +118,20 @@ fn a_worker_goes_to_the_control_planes_version_and_a_newer_one_is_in_no_play() {
 }
 
 #[test]
+fn a_play_that_takes_workers_over_two_minors_says_that_it_skips_a_release() {
+    let skips = "This play skips a minor release of Kubespray";
+    let with = |minor| World::stock("kubespray").changed(kubelet("node4"), |it| it.set((minor, 1, 0)));
+    let page = with(32).page("-t 1.35");
+    page.step(1)
+        .has_in_order(&[skips, "`node4` ran", "`remove-node.yml`", "ansible-playbook"]);
+    page.step(3).has("ansible-playbook").lacks(skips);
+    with(33).page("-t 1.36").lacks(skips);
+    let stock = World::stock("kubespray");
+    stock.page("-t 1.34.9").lacks(skips);
+    (stock.page("-t 1.36 --lockstep=false").step(3)).has_in_order(&[skips, "`node4`, `node5`"]);
+}
+
+#[test]
 fn the_limit_names_the_nodes_if_one_is_excluded_or_missing() {
     let whole = World::stock("kubespray");
     let mut lacking = whole.clone();
