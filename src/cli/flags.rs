@@ -139,11 +139,12 @@ pub(super) struct TargetFlags {
     /// How far a node upgrade may go: one minor version, or the policy's limit [default: one on k0s and Talos, else max]
     #[arg(long, global = true, value_name = "STEP", value_parser = values::node_step())]
     pub(super) node_step: Option<values::NodeStep>,
-    /// Plan until every node and kube-proxy runs the target [default: on k0s, ACK, Cluster API and Kubespray]
+    /// Plan until every node and kube-proxy runs the target [default: on k0s, ACK, Cluster API and Kubespray, and
+    /// without --verify on kubeadm and Talos]
     #[arg(long, global = true, optional_switch())]
     pub(super) finish_nodes: Option<bool>,
-    /// Upgrade all nodes after each control plane upgrade; implies --finish-nodes [default: with --finish-nodes on
-    /// kubeadm, and on Kubespray and Cluster API with Canonical Kubernetes]
+    /// Upgrade all nodes after each control plane upgrade; implies --finish-nodes [default: on kubeadm, Kubespray,
+    /// Talos and Cluster API with Canonical Kubernetes]
     #[arg(long, global = true, optional_switch())]
     pub(super) lockstep: Option<bool>,
     /// Upgrade a whole pool if one of its nodes needs it [default: for node groups of EKS, GKE, AKS, ACK and LKE]

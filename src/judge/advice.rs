@@ -26,7 +26,8 @@ impl Known<'_> {
             lacks_data: self.is_incomplete && !options.question.allow_incomplete,
             without_kube_proxy: self.without_kube_proxy(plans),
         };
-        let mut access = source.access(options.flags(source.mode == Mode::Live));
+        let finish_nodes = options.plan.finish_nodes_to_repeat(rest, self.inventory);
+        let mut access = source.access(options.flags(source.mode == Mode::Live, finish_nodes));
         access.cluster_entry = entry;
         let stopping = self.replacing_commands(plans);
         let ending_images: Vec<_> = stopping

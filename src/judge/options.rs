@@ -244,7 +244,7 @@ impl Options {
     }
 
     /// The flags that ask this question again, without the target, the assumptions and the connection.
-    pub(super) fn flags(&self, is_live: bool) -> RunFlags {
+    pub(super) fn flags(&self, is_live: bool, finish_nodes: Option<bool>) -> RunFlags {
         let (plan, question, scope) = (&self.plan, &self.question, &self.scope);
         let policy = match self.policy {
             PolicyChoice::Auto | PolicyChoice::File(_) => None,
@@ -253,7 +253,7 @@ impl Options {
         };
         let mut flags = RunFlags::default();
         flags.add_switch(Flag::Rollback, question.rollback.then_some(true));
-        flags.add_switch(Flag::FinishNodes, plan.finish_nodes);
+        flags.add_switch(Flag::FinishNodes, finish_nodes);
         flags.add_switch(Flag::Lockstep, plan.lockstep);
         flags.add_switch(Flag::WholePools, plan.whole_pools);
         flags.add_switch(Flag::KeepRollback, plan.keep_rollback.then_some(true));

@@ -1,9 +1,11 @@
 //! What the screens say about a plan besides its steps: whether it is in lockstep, and which nodes follow or fall behind.
 
+use std::collections::BTreeSet;
+
 use foldhash::{HashMap, HashSet};
 
 use super::options::PlanOptions;
-use super::steps::{Plan, StepKind};
+use super::steps::{Plan, Step, StepKind};
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Inventory, Node};
 pub(crate) use crate::platforms::Loss;
@@ -16,6 +18,8 @@ pub struct PlanFacts {
     pub(crate) lockstep: bool,
     pub(crate) followers: Option<Followers>,
     pub(crate) outrun: Option<Outrun>,
+    /// The nodes with which the platform's default plan begins, although the policy needs no upgrade of them; sorted.
+    pub(crate) may_stay: Vec<String>,
 }
 
 impl PlanFacts {
@@ -23,6 +27,25 @@ impl PlanFacts {
     pub(crate) fn costly_outrun(&self) -> Option<&Outrun> {
         self.outrun.as_ref().filter(|it| it.loses != Loss::SingleMinors)
     }
+}
+
+/// The nodes that `plan` upgrades before its first hop, and the plan with the `fewest` rolls never does.
+pub(super) fn may_stay(plan: &Plan, fewest: impl FnOnce() -> Option<Plan>) -> Vec<String> {
+    let first_hop = plan.steps.iter().position(|step| step.kind.moves_apiservers());
+    let mut early: BTreeSet<&String> = rolled(&plan.steps[..first_hop.unwrap_or(0)]).collect();
+    let fewest = (!early.is_empty()).then(fewest).flatten();
+    let Some(fewest) = fewest.filter(|it| it.obstacle.is_none()) else {
+        return Vec::new();
+    };
+    for node in rolled(&fewest.steps) {
+        early.remove(node);
+    }
+    early.into_iter().cloned().collect()
+}
+
+fn rolled(steps: &[Step]) -> impl Iterator<Item = &String> {
+    let rolls = steps.iter().filter(|step| step.kind == StepKind::Kubelets);
+    rolls.flat_map(|step| &step.nodes)
 }
 
 /// The nodes that the platform upgrades by itself in the hops. These upgrades are not rolls.
@@ -66,13 +89,14 @@ impl Outrun {
     pub(super) fn of(inventory: &Inventory, plan: &Plan, today: Minor, flags: &PlanOptions) -> Option<Self> {
         let platform = Spec::advised(inventory);
         let loses = platform.habits.lagging_workers?;
-        let allows_lockstep = !flags.keep_rollback && flags.finish_nodes != Some(false);
         // talosctl upgrades all kubelets or none.
         let stops_talosctl = |node: &Node| node.excluded || platform.is_foreign(node);
         let is_worth_saying = match loses {
             Loss::InPlaceUpgrade | Loss::Scaling => true,
-            Loss::Talosctl => allows_lockstep && !inventory.nodes.iter().any(stops_talosctl),
-            Loss::SingleMinors => allows_lockstep && flags.node_step_one != Some(true),
+            Loss::Talosctl => !flags.keep_rollback && !inventory.nodes.iter().any(stops_talosctl),
+            Loss::SingleMinors => {
+                !flags.keep_rollback && flags.finish_nodes != Some(false) && flags.node_step_one != Some(true)
+            }
         };
         if !is_worth_saying {
             return None;

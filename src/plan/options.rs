@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashSet};
 use super::rest::Rest;
 use crate::inventory::pool::PoolSource;
 use crate::inventory::{Inventory, Node};
-use crate::platforms::{self, Habits, KubeProxy, Loss, Spec};
+use crate::platforms::{self, Habits, KubeProxy, Lockstep, Loss, Spec};
 
 /// The options from the command line; `None` means the default of the platform.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub struct PlanOptions {
     pub rollout: Option<Vec<String>>,
     /// Every hop is followed by all nodes and kube-proxies. It implies `finish_nodes`.
     pub lockstep: Option<bool>,
-    /// Whether the question is `--verify`.
+    /// Whether the question is `--verify`, which switches `Lockstep::ByDefault` off.
     pub verifies: bool,
     pub unfinished: Unfinished,
 }
@@ -48,12 +48,21 @@ pub(super) struct Settings {
     pub(super) keep_rollback: bool,
     /// Every hop is followed by all nodes and kube-proxies.
     pub(super) lockstep: bool,
-    /// An upgrade that is under way is finished before any roll that it does not need.
-    pub(super) finishes_first: bool,
+    /// One command sets the version of the whole cluster.
+    pub(super) sets_one_version: bool,
+    /// Lockstep is the platform's own procedure.
+    pub(super) is_lockstep_usual: bool,
     /// The update of a kube-proxy also replaces the nodes of its pool, as on Gardener.
     pub(super) updates_replace_nodes: bool,
     /// The nodes of one owner, such as a MachineSet, go no lower than the newest of them. A rollback takes them lower.
     pub(super) groups_by_owner: bool,
+}
+
+impl Settings {
+    /// Whether an upgrade that is under way is finished before any roll that it does not need.
+    pub(super) const fn finishes_first(self) -> bool {
+        self.sets_one_version || self.lockstep && self.is_lockstep_usual
+    }
 }
 
 /// Which pools are rolled as a whole.
@@ -81,7 +90,7 @@ impl PlanOptions {
     pub(super) fn settle(&self, inventory: &Inventory) -> Settings {
         let habits = platforms::habits(inventory);
         let finish_nodes =
-            (self.finish_nodes).unwrap_or(habits.lag_only_under_way || self.prefers_lockstep(&habits));
+            (self.finish_nodes).unwrap_or(habits.lag_only_under_way || self.finishes_by_default(&habits));
         let lockstep = self.lockstep == Some(true) || finish_nodes && self.finishes_in_lockstep(inventory);
         Settings {
             node_step_one: self.node_step_one.unwrap_or(habits.one_minor_a_roll),
@@ -93,7 +102,8 @@ impl PlanOptions {
             },
             keep_rollback: self.keep_rollback,
             lockstep,
-            finishes_first: Spec::of(inventory).habits.sets_one_version,
+            sets_one_version: habits.sets_one_version,
+            is_lockstep_usual: habits.lockstep != Lockstep::OnRequest,
             updates_replace_nodes: matches!(Spec::of(inventory).kube_proxy, KubeProxy::WithPool),
             groups_by_owner: true,
         }
@@ -120,7 +130,30 @@ impl PlanOptions {
 
     /// Whether the platform's preference holds. A rollout list and `--keep-rollback` ask to leave nodes behind.
     fn prefers_lockstep(&self, habits: &Habits) -> bool {
-        habits.prefers_lockstep && self.rollout.is_none() && !self.keep_rollback
+        habits.lockstep != Lockstep::OnRequest && self.rollout.is_none() && !self.keep_rollback
+    }
+
+    /// Whether that preference also takes all nodes to the target without `--finish-nodes`.
+    fn finishes_by_default(&self, habits: &Habits) -> bool {
+        self.prefers_lockstep(habits)
+            && (habits.lockstep == Lockstep::Needed || !self.verifies && self.lockstep != Some(false))
+    }
+
+    /// Whether the plan is in lockstep because of the platform's preference, and no flag asks for that.
+    pub(super) fn is_lockstep_unasked(&self, inventory: &Inventory) -> bool {
+        self.finish_nodes.or(self.lockstep).is_none()
+            && self.finishes_by_default(&platforms::habits(inventory))
+    }
+
+    /// The value of `--finish-nodes` for the commands that ask this question again. Some of them have `--verify`, so a
+    /// default that depends on that flag is written out.
+    pub(crate) fn finish_nodes_to_repeat(&self, rest: &Rest, inventory: &Inventory) -> Option<bool> {
+        let habits = platforms::habits(inventory);
+        let depends_on_verify = habits.lockstep == Lockstep::ByDefault
+            && self.prefers_lockstep(&habits)
+            && self.lockstep.is_none()
+            && !rest.is_rollback;
+        (self.finish_nodes).or(depends_on_verify.then(|| rest.includes_all()))
     }
 
     /// The names in the rollout list.

@@ -1,7 +1,7 @@
 //! Makes the plan for an inventory and a target: the stages in their order. Every plan is replayed by the check before
 //! it is returned.
 
-use super::facts::{Followers, Outrun, PlanFacts};
+use super::facts::{Followers, Outrun, PlanFacts, may_stay};
 use super::options::{PlanOptions, Settings, WholePools};
 use super::problem::build::Problem;
 use super::problem::hops::Hops;
@@ -90,7 +90,11 @@ pub(super) fn upgrade_within(
             _ => continue,
         };
     }
-    let today = if settings.finishes_first {
+    let in_lockstep = Settings {
+        lockstep: true,
+        ..settings
+    };
+    let today = if in_lockstep.finishes_first() {
         problem.today.hi
     } else {
         problem.today.lo
@@ -100,6 +104,18 @@ pub(super) fn upgrade_within(
         lockstep: settings.lockstep,
         followers: Followers::of(inventory, &plan),
         outrun: (!settings.lockstep).then(outrun).flatten(),
+        may_stay: may_stay(&plan, || {
+            let fewest = PlanOptions {
+                finish_nodes: Some(false),
+                ..options.clone()
+            };
+            let plan_fewest = || {
+                upgrade_within(budget, inventory, policy, target, &fewest)
+                    .0
+                    .plan()
+            };
+            options.is_lockstep_unasked(inventory).then(plan_fewest)?
+        }),
     };
     (Planned::Plan(Box::new(plan)), facts)
 }

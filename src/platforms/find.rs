@@ -1,6 +1,6 @@
 //! Finds the platform that upgrades a cluster, and the upgrader of each of its nodes.
 
-use super::spec::{ChosenManager, Habits, Offered, SELF_MANAGED, Spec, Variant, WayBack};
+use super::spec::{ChosenManager, Habits, Lockstep, Offered, SELF_MANAGED, Spec, Variant, WayBack};
 use super::upgrader::Upgrader;
 use super::{ALL, cluster_api, eks, general, local};
 use crate::inventory::apiservers::Apiservers;
@@ -136,6 +136,10 @@ impl Upgraders {
 pub(crate) fn habits(inventory: &Inventory) -> Habits {
     let spec = Spec::of(inventory);
     let mut habits = spec.habits;
+    // One command replaces or upgrades all nodes of a local cluster.
+    if Spec::local(inventory).is_some() {
+        habits.lockstep = Lockstep::OnRequest;
+    }
     let is_of_kubeadm = |node: &Node| {
         node.binding
             .is_some_and(|it| it.kind == BindingKind::ClusterApiMachine)

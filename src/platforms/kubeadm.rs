@@ -5,7 +5,8 @@ use super::limits::{Limits, kubelet};
 use super::row::Tested::{Rehearsal, Shell};
 use super::row::{NO_PRECAUTIONS, Precautions, Purpose, Reach, Row, command, instruction};
 use super::spec::{
-    Habits, KubeProxy, Loss, Offered, SELF_MANAGED, Sign, Spec, Variant, WayBack, updates_kube_proxy,
+    Habits, KubeProxy, Lockstep, Loss, Offered, SELF_MANAGED, Sign, Spec, Variant, WayBack,
+    updates_kube_proxy,
 };
 use super::upgrader::{BY_HAND, Back, Is, LINUX, Upgrader};
 use super::{general, kubespray};
@@ -24,6 +25,7 @@ pub(super) const PLAIN: Spec = Spec {
     )],
     only_upgrades: true,
     habits: Habits {
+        lockstep: Lockstep::ByDefault,
         lagging_workers: Some(Loss::InPlaceUpgrade),
         is_finished_by_repeating: true,
         ..updates_kube_proxy(UPGRADES)

@@ -6,7 +6,7 @@ use super::hazards::{ETCD_3_6, EtcdUpgrade, Hint, Source};
 use super::kubeadm;
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Reach, Row, Topic, command};
-use super::spec::{Asked, Habits, Spec, undocumented};
+use super::spec::{Asked, Habits, Lockstep, Spec, undocumented};
 use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
 
 /// On a kube-apiserver of kubeadm. Clusters that were built without kubeadm use that folder too.
@@ -30,7 +30,7 @@ pub(crate) static SPEC: Spec = Spec {
     ],
     habits: Habits {
         // Workers must skip no release of Kubespray, and only their play repairs [`KUBE_PROXY_LEFT`].
-        prefers_lockstep: true,
+        lockstep: Lockstep::Needed,
         lagging_workers: None,
         sets_one_version: true,
         source: UPGRADES,

@@ -54,7 +54,7 @@ pub(crate) use room::{Room, Takers};
 pub use row::Tested;
 pub(crate) use row::{Check, Precautions, Purpose, Reach, Row, Topic};
 pub(crate) use spec::{
-    Asked, ChosenManager, Habits, KubeProxy, Loss, Offered, PoolLabel, Sign, Spec, Variant, WayBack,
+    Asked, ChosenManager, Habits, KubeProxy, Lockstep, Loss, Offered, PoolLabel, Sign, Spec, Variant, WayBack,
 };
 pub(crate) use upgrader::{Back, Follows, Group, Keeps, Owner, Upgrader};
 

@@ -284,8 +284,7 @@ pub(crate) struct Habits {
     pub(crate) one_minor_a_roll: bool,
     /// Whether older nodes are allowed only while an upgrade is running.
     pub(crate) lag_only_under_way: bool,
-    /// Whether all nodes follow each such step, unless the operator asks for another plan.
-    pub(crate) prefers_lockstep: bool,
+    pub(crate) lockstep: Lockstep,
     /// What workers lose while they are behind the control plane.
     pub(crate) lagging_workers: Option<Loss>,
     /// Whether managers that lag are mended by repeating the upgrade, which also moves kube-proxy.
@@ -293,6 +292,18 @@ pub(crate) struct Habits {
     /// Whether one command sets the version of the whole cluster, and so would take a newer component back.
     pub(crate) sets_one_version: bool,
     pub(crate) source: &'static str,
+}
+
+/// When a plan lets all nodes follow each control plane upgrade.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Lockstep {
+    OnRequest,
+    /// Unless the operator asks for another plan, because the platform's guide does so. The nodes may stay behind, so
+    /// `--verify` needs them only with `--finish-nodes`.
+    ByDefault,
+    /// The same, but the upgrade is not finished without the nodes: they are also in the goal of `--verify`, and of
+    /// `--lockstep=false`.
+    Needed,
 }
 
 /// What a worker loses if it lags.
@@ -313,7 +324,7 @@ pub(super) const NO_HABITS: Habits = Habits {
     moves_nodes: false,
     one_minor_a_roll: false,
     lag_only_under_way: false,
-    prefers_lockstep: false,
+    lockstep: Lockstep::OnRequest,
     lagging_workers: None,
     is_finished_by_repeating: false,
     sets_one_version: false,

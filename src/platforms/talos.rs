@@ -5,7 +5,7 @@ use super::hazards::{Hint, Source, SystemSupport};
 use super::row::Tested::Shell;
 use super::row::{AFTER_BACKUP, Precautions, Reach, Row, Topic, command};
 use super::spec::{
-    Asked, Habits, KubeProxy, Loss, Offered, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
+    Asked, Habits, KubeProxy, Lockstep, Loss, Offered, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
 };
 use super::upgrader::{BY_HAND, Keeps, LINUX, Upgrader};
 
@@ -17,6 +17,7 @@ pub(crate) static SPEC: Spec = Spec {
     control_plane: &UPGRADE,
     habits: Habits {
         one_minor_a_roll: true,
+        lockstep: Lockstep::ByDefault,
         lagging_workers: Some(Loss::Talosctl),
         is_finished_by_repeating: true,
         sets_one_version: true,

@@ -14,7 +14,7 @@ use crate::inventory::{self, Inventory, KubeProxy, Node, Unread};
 use crate::lists::sort_distinct;
 use crate::plan::node_groups::NewestInGroup;
 use crate::plan::options::PlanOptions;
-use crate::platforms::{self, Carried, Habits, Spec};
+use crate::platforms::{self, Carried, Habits, Lockstep, Spec};
 use crate::policy::skew_policy::Policy;
 
 /// A manager in the replay.
@@ -281,7 +281,12 @@ impl<'a> Replay<'a> {
         let asked = self.options.lockstep.filter(|&is_on| is_on);
         let asked = asked.or(self.options.finish_nodes);
         let leaves_nodes = self.options.rollout.is_some() || self.options.keep_rollback;
-        asked.unwrap_or(self.upgrade.lag_only_under_way || self.upgrade.prefers_lockstep && !leaves_nodes)
+        let is_usual = match self.upgrade.lockstep {
+            Lockstep::OnRequest => false,
+            Lockstep::ByDefault => !self.options.verifies && self.options.lockstep.is_none(),
+            Lockstep::Needed => true,
+        };
+        asked.unwrap_or(self.upgrade.lag_only_under_way || is_usual && !leaves_nodes)
     }
 
     fn whole_pool(&self, node: &'a Node) -> Option<&'a str> {

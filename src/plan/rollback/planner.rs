@@ -30,7 +30,8 @@ pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor) -> Planned {
         whole_pools: WholePools::None,
         keep_rollback: false,
         lockstep: false,
-        finishes_first: false,
+        sets_one_version: false,
+        is_lockstep_usual: false,
         updates_replace_nodes: false,
         groups_by_owner: false,
     };

@@ -259,7 +259,7 @@ impl Model<'_> {
 
     /// Whether the hop after `slot` finishes an upgrade that is under way, and goes before all that it does not need.
     pub(crate) fn finishes_first(&self, slot: usize) -> bool {
-        self.settings.finishes_first && self.hop(slot).is_some_and(|hop| !hop.raises_newest())
+        self.settings.finishes_first() && self.hop(slot).is_some_and(|hop| !hop.raises_newest())
     }
 
     /// Whether the roll of a class cannot wait for a later slot: it is out of policy, it must end at the target, or

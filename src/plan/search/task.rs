@@ -58,7 +58,7 @@ impl<'a> Task<'a> {
                 self.problem,
                 slots,
                 minors,
-                self.settings.keep_rollback || self.settings.finishes_first,
+                self.settings.keep_rollback || self.settings.finishes_first(),
             ),
         }
     }

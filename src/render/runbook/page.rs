@@ -48,6 +48,9 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
         let outrun = sentences::outrun(outrun, &Pools::new(&judgement.nodes));
         paragraph(&format!("**{}**", text(&outrun)), out)?;
     }
+    if let Some(line) = sentences::may_stay(&judgement.plan_facts, &Pools::new(&judgement.nodes)) {
+        paragraph(&text(&line), out)?;
+    }
     let plan = plan.filter(|plan| !plan.steps.is_empty());
     let offer = advice
         .offer()

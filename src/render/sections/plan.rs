@@ -300,6 +300,7 @@ impl<'a> Context<'a, '_> {
         notes.extend(remaining.map(|text| bad(format!("Still out of policy afterwards: {text}"))));
         let outrun = self.report.plan_facts.costly_outrun();
         notes.extend(outrun.map(|it| Note::from(sentences::outrun(it, &self.pools))));
+        notes.extend(sentences::may_stay(&self.report.plan_facts, &self.pools).map(Note::from));
         notes.extend(sentences::postponed(self.report).map(Note::from));
         let unplanned = self.shown.covered(&plan.unplanned);
         if !unplanned.is_empty() {

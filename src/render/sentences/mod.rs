@@ -71,7 +71,7 @@ pub(super) use last_lines::{
 pub(super) use limit::stricter_limit;
 pub(crate) use numbers::named;
 pub(super) use plan::{afterwards, followers, other_plans, why_no_plan};
-pub(crate) use plan::{outrun, plan_heading, possible_moves};
+pub(crate) use plan::{may_stay, outrun, plan_heading, possible_moves};
 pub(super) use progress::is_plainly_done;
 pub(super) use rest::{outside_goal, postponed};
 pub(super) use step_lines::{hop_warnings, lines_of, runs, step_reasons};

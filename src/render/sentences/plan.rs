@@ -217,6 +217,16 @@ pub(crate) fn outrun(outrun: &Outrun, pools: &Pools<'_>) -> String {
     }
 }
 
+/// The nodes with which the default plan begins although it need not, and the flag that leaves them alone.
+pub(crate) fn may_stay(facts: &PlanFacts, pools: &Pools<'_>) -> Option<String> {
+    (!facts.may_stay.is_empty()).then(|| {
+        format!(
+            "The policy lets {} stay behind. For the fewest node upgrades: --finish-nodes=false",
+            pools.phrase(&facts.may_stay)
+        )
+    })
+}
+
 fn in_windows(work: String, windows: usize) -> String {
     match windows {
         0 => work,

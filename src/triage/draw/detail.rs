@@ -150,6 +150,7 @@ fn step(view: &View<'_>, plan: &Plan, row: usize, page: &mut Writer) {
         let outrun = (report.plan_facts.costly_outrun()).map(|it| sentences::outrun(it, &pools));
         for line in sentences::possible_moves(report, plan)
             .chain(outrun)
+            .chain(sentences::may_stay(&report.plan_facts, &pools))
             .chain(sentences::plan_rest(plan, &pools, NAMES))
         {
             page.text(&line, None);

@@ -125,17 +125,17 @@ fn aks() {
 
 #[test]
 fn kubeadm_with_three_control_plane_nodes_in_place() {
-    kubeadm().upgrade("1.35");
+    kubeadm().upgrade_with("1.35", "");
 }
 
 #[test]
 fn kubeadm_over_two_minors_in_lockstep() {
-    kubeadm().upgrade("1.36");
+    kubeadm().upgrade_with("1.36", "");
 }
 
 #[test]
 fn kubeadm_over_two_minors_with_new_workers() {
-    kubeadm().upgrade_with("1.36", " --lockstep=false");
+    kubeadm().upgrade_with("1.36", " --finish-nodes --lockstep=false");
 }
 
 #[test]

@@ -187,11 +187,12 @@ impl Operator {
 
     /// Follows the whole runbook, after which everything runs the target.
     pub(super) fn upgrade(&mut self, target: &str) {
-        self.upgrade_with(target, "");
+        self.upgrade_with(target, " --finish-nodes");
     }
 
+    /// The same with these flags, each after a blank, in place of `--finish-nodes`.
     pub(super) fn upgrade_with(&mut self, target: &str, flags: &str) {
-        let checkboxes = self.plan(&format!("--target {target} --finish-nodes{flags}"));
+        let checkboxes = self.plan(&format!("--target {target}{flags}"));
         assert!(
             self.follow(&checkboxes),
             "a block failed after {:?}",

@@ -16,6 +16,7 @@ use crate::support::plans::world::summary;
 fn planned(inventory: &Inventory, target: u16, whole_pools: bool) -> Plan {
     let options = PlanOptions {
         whole_pools: Some(whole_pools),
+        lockstep: Some(false),
         ..PlanOptions::default()
     };
     let planned = plan(inventory, &Policy::upstream(), m(target), &options);

@@ -36,8 +36,13 @@ pub(crate) fn planned_by(policy: &Policy, inventory: &Inventory, target: u16, op
     made
 }
 
+/// The plan that the search finds, also where lockstep is the default.
 pub(crate) fn upstream(inventory: &Inventory, target: u16) -> Plan {
-    planned(inventory, target, &PlanOptions::default())
+    let options = PlanOptions {
+        lockstep: Some(false),
+        ..PlanOptions::default()
+    };
+    planned(inventory, target, &options)
 }
 
 pub(crate) fn remaining(object: &str, rule: &'static Rule) -> Remaining {

@@ -56,12 +56,13 @@ fn lagging_managers_are_named_and_the_gate_is_as_before() {
 }
 
 #[test]
-fn done_needs_the_managers_and_with_finish_nodes_the_nodes() {
+fn done_needs_the_managers_and_unless_they_may_stay_the_nodes() {
     for (managers, nodes, flags, is_done) in [
-        ("1.32.3", "1.31.4", "--target 1.32", true),
-        ("1.32.1", "1.31.4", "--target 1.32", true),
+        ("1.32.3", "1.31.4", "--target 1.32 --finish-nodes=false", true),
+        ("1.32.1", "1.31.4", "--target 1.32 --finish-nodes=false", true),
+        ("1.32.3", "1.31.4", "--target 1.32", false),
         ("1.32.1", "1.32.3", "--target 1.32.3", false),
-        ("1.32.3", "1.32.1", "--target 1.32.3", true),
+        ("1.32.3", "1.32.1", "--target 1.32.3 --finish-nodes=false", true),
         ("1.32.3", "1.31.4", "--target 1.32 --finish-nodes", false),
         ("1.32.3", "1.31.4", "--target 1.32 --lockstep", false),
         ("1.32.3", "1.32.1", "--target 1.32 --finish-nodes", true),
@@ -110,10 +111,10 @@ fn in_a_list_of_clusters_it_is_not_done_either() {
     for (managers, is_done) in [("1.31.4", false), ("1.32.3", true)] {
         let cluster = cluster(managers, "1.31.4");
         assert_eq!(
-            cluster.json("--each --target 1.32")["clusters"][0]["done"],
+            cluster.json("--each --target 1.32 --finish-nodes=false")["clusters"][0]["done"],
             is_done
         );
-        let text = cluster.text("--each --target 1.32");
+        let text = cluster.text("--each --target 1.32 --finish-nodes=false");
         assert_eq!(text.contains("not finished, in policy"), !is_done, "{text}");
     }
 }

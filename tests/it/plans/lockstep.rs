@@ -1,7 +1,10 @@
 //! `--lockstep` beyond its steps: its default, the flags that it excludes, and the sentences that name it.
 
+use kubectl_skew::inventory::platform::Platform;
+use kubectl_skew::plan::PlanOptions;
+
 use super::cluster::Cluster;
-use crate::support::plans::case::Dice;
+use crate::support::plans::case::{Case, Dice, planned};
 
 fn kubeadm(worker: &str) -> Cluster {
     let worker = format!("w-1 {worker} kube-proxy=1.31");
@@ -9,10 +12,12 @@ fn kubeadm(worker: &str) -> Cluster {
 }
 
 #[test]
-fn it_is_the_default_only_for_finish_nodes_on_kubeadm() {
+fn it_is_the_default_on_kubeadm_also_with_finish_nodes() {
     let (kubeadm, other) = (kubeadm("1.31"), Cluster::new("1.31", &["a 1.31"]));
     for (cluster, flags, is_lockstep) in [
-        (&kubeadm, "", false),
+        (&kubeadm, "", true),
+        (&kubeadm, " --finish-nodes=false", false),
+        (&kubeadm, " --lockstep=false", false),
         (&kubeadm, " --finish-nodes", true),
         (&kubeadm, " --finish-nodes --node-step one", true),
         (&kubeadm, " --finish-nodes --lockstep=false", false),
@@ -31,7 +36,7 @@ fn it_is_the_default_only_for_finish_nodes_on_kubeadm() {
 fn the_price_of_finish_nodes_is_that_of_the_plan_which_the_flag_gives() {
     let cluster = kubeadm("1.30");
     let finished = &cluster.json("--target 1.34 --finish-nodes")["plan"];
-    let priced = &cluster.json("--target 1.34")["plan"]["alternatives"][2];
+    let priced = &cluster.json("--target 1.34 --finish-nodes=false")["plan"]["alternatives"][2];
     assert_eq!(priced["way"], "finishNodes");
     for key in ["windows", "nodeRolls"] {
         assert_eq!(priced[key], finished[key]);
@@ -86,16 +91,39 @@ fn on_random_clusters_it_gets_as_far_as_the_search() {
     }
 }
 
+/// A plan that stops is a blocker, so this keeps the verdict independent of the default.
+#[test]
+fn on_random_clusters_of_kubeadm_the_default_stops_only_where_the_fewest_upgrades_do() {
+    let mut compared = 0;
+    for seed in 0..4_000 {
+        let mut case = Case::new(&mut Dice::new(seed, 0), &[0, 1, 2, 3]);
+        if case.inventory.platform.as_ref().map(|it| it.platform) != Some(Platform::Kubeadm) {
+            continue;
+        }
+        let [default, fewest] = [None, Some(false)].map(|finish_nodes| {
+            case.options = PlanOptions {
+                finish_nodes,
+                ..PlanOptions::default()
+            };
+            planned(&case, false).obstacle().map(|it| it.hop)
+        });
+        assert_eq!(default, fewest, "seed {seed}");
+        compared += 1;
+    }
+    assert!(compared > 400, "{compared}");
+}
+
 #[test]
 fn a_plan_that_outruns_workers_of_kubeadm_names_the_flag() {
     for (worker, flags, is_named) in [
-        ("1.31", "--target 1.32", false),
-        ("1.31", "--target 1.33", true),
-        ("1.30", "--target 1.32", true),
+        ("1.31", "--target 1.32 --finish-nodes=false", false),
+        ("1.31", "--target 1.33 --finish-nodes=false", true),
+        ("1.30", "--target 1.32 --lockstep=false", true),
+        ("1.31", "--target 1.33", false),
         ("1.31", "--target 1.33 --finish-nodes --lockstep=false", true),
         ("1.31", "--target 1.33 --finish-nodes", false),
         // The flag would not save this one.
-        ("1.29", "--target 1.32", false),
+        ("1.29", "--target 1.32 --finish-nodes=false", false),
     ] {
         for format in ["table", "runbook"] {
             let text = kubeadm(worker).text(&format!("{flags} -o {format}"));
@@ -115,7 +143,7 @@ fn one_plan_has_one_hint() {
         ("1.32", "To upgrade them: --finish-nodes", "--lockstep"),
         ("1.33", "To upgrade in place: --lockstep", ": --finish-nodes"),
     ] {
-        let text = kubeadm("1.31").text(&format!("--target {target} --details"));
+        let text = kubeadm("1.31").text(&format!("--target {target} --finish-nodes=false --details"));
         assert!(text.contains(hint) && !text.contains(other), "{text}");
     }
 }
@@ -150,6 +178,6 @@ fn a_flag_of_the_plan_without_a_target_says_what_to_type() {
         let typed = kubeadm("1.30").complaint(&format!("{flag} --target {target}"));
         assert_eq!(typed, (Some(0), String::new()));
     }
-    let runbook = kubeadm("1.31").text("--target 1.32 -o runbook");
+    let runbook = kubeadm("1.31").text("--target 1.32 --finish-nodes=false -o runbook");
     assert!(runbook.contains("`--target 1.32 --finish-nodes`"), "{runbook}");
 }

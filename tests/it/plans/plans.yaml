@@ -239,10 +239,10 @@
     window 1: kubelets 1.29 → 1.34 [a], mendToday kubelet-current
     window 1: kubeProxy 1.32 → 1.34 [a], finishNodes 1.34
 
-- why: On kubeadm --finish-nodes is lockstep. Its kube-proxy lags, and is left to the first hop.
+- why: On kubeadm the default is lockstep. Its kube-proxy lags, and is left to the first hop.
   server: "1.31"
   nodes: [cp 1.31 kubeadm=1.31 kube-proxy=1.30, w 1.31 kube-proxy=1.30]
-  flags: --target 1.33 --finish-nodes
+  flags: --target 1.33
   plan: |
     hop 1.31 → 1.32 with kube-proxy, target 1.33, back 2 nodes 1 updates
     window 1: kubelets 1.31 → 1.32 [cp w], finishNodes 1.33
@@ -252,14 +252,14 @@
 - why: kubeadm moves its kube-proxy wherever it stood, and a rollback must undo that.
   server: "1.33"
   nodes: [cp 1.33 kubeadm=1.33 kube-proxy=1.31]
-  flags: --target 1.34
+  flags: --target 1.34 --finish-nodes=false
   plan: |
     hop 1.33 → 1.34 with kube-proxy, target 1.34, back 0 nodes 1 updates
 
 - why: A kube-proxy that would be four behind in the middle of the hop is updated before it, although the hop moves it.
   server: "1.33"
   nodes: [cp 1.33 kubeadm=1.33 kube-proxy=1.30]
-  flags: --target 1.34
+  flags: --target 1.34 --finish-nodes=false
   plan: |
     kubeProxy 1.30 → 1.33 [cp], beforeHop 1.34 kube-proxy-post-upgrade
     hop 1.33 → 1.34 with kube-proxy, target 1.34, back 0 nodes 1 updates
@@ -267,7 +267,7 @@
 - why: The hop that finishes an upgrade would take kube-proxy four minors from a kubelet, so that node goes first.
   server: "1.35"
   nodes: [cp-1 1.34 kubeadm=1.34 kube-proxy=1.33, cp-2 1.34 kubeadm=1.35 kube-proxy=1.33, old 1.31 kube-proxy=1.33]
-  flags: --target 1.35
+  flags: --target 1.35 --finish-nodes=false
   plan: |
     window 1: kubelets 1.31 → 1.34 [old], mendToday kubelet-current
     hop 1.34 → 1.35 with kube-proxy, finishHop, back 0 nodes 1 updates
@@ -275,7 +275,7 @@
 - why: An interrupted upgrade of kubeadm is finished for the same target, and takes kube-proxy along.
   server: "1.32"
   nodes: [cp 1.31 kubeadm=1.32 managers=1.31 kube-proxy=1.31]
-  flags: --target 1.32 --allow-reached
+  flags: --target 1.32 --allow-reached --finish-nodes=false
   plan: |
     controlPlane 1.31 → 1.32 with kube-proxy, finishHop
     controlPlane 1.31 → 1.32, finishHop
@@ -292,7 +292,7 @@
 - why: It is finished before the hop to a later target too.
   server: "1.32"
   nodes: [cp 1.31 kubeadm=1.32 managers=1.31 kube-proxy=1.31]
-  flags: --target 1.33
+  flags: --target 1.33 --finish-nodes=false
   plan: |
     controlPlane 1.31 → 1.32 with kube-proxy, beforeHop 1.33 kube-controller-manager-behind
     controlPlane 1.31 → 1.32, beforeHop 1.33 kube-scheduler-behind

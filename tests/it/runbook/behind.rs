@@ -62,13 +62,18 @@ fn only_a_kubelet_of_an_older_minor_gets_the_reason_to_upgrade_it() {
     let (why, hint) = ("An older kubelet may not start pods", "To upgrade the nodes too");
     for page in [
         of("eks").runbook("-t 1.35"),
-        of("kubeadm").with([node("old", "v1.33.3")]).runbook("-t 1.34.9"),
+        of("kubeadm")
+            .with([node("old", "v1.33.3")])
+            .runbook("-t 1.34.9 --finish-nodes=false"),
     ] {
         page.has_in_order(&[why, hint, "## Before you start"]);
     }
     let only_kube_proxy = of("eks-auto").proxied("registry.example/eks/kube-proxy:v1.34.0");
     only_kube_proxy.runbook("-t 1.35").has(hint).lacks(why);
-    of("kubeadm").runbook("-t 1.34.9").has(hint).lacks(why);
+    of("kubeadm")
+        .runbook("-t 1.34.9 --finish-nodes=false")
+        .has(hint)
+        .lacks(why);
     for words in ["-t 1.35 --finish-nodes", "--rollback"] {
         of("eks").runbook(words).has("## Step 1").lacks(why);
     }
@@ -82,17 +87,19 @@ fn talos_names_lockstep_before_the_first_step_and_under_the_plan() {
         "manually",
         FLAG,
     ];
-    for words in ["-t 1.36", "-t 1.37 --finish-nodes"] {
+    for (target, flags) in [
+        ("1.36", "--finish-nodes=false"),
+        ("1.37", "--finish-nodes --lockstep=false"),
+    ] {
+        let words = &format!("-t {target} {flags}");
         let page = talos.runbook(words);
         page.has_in_order(&line)
             .has_in_order(&[FLAG, "## Before you start"]);
-        assert_eq!(page.0.matches("--lockstep").count(), 1, "{}", page.0);
+        assert_eq!(page.0.matches(FLAG).count(), 1, "{}", page.0);
         for format in ["table", "markdown", "html"] {
             Page(talos.printed(words, format)).has_in_order(&line);
         }
-        talos
-            .runbook(&format!("{words} --lockstep"))
-            .lacks("edit machineconfig");
+        talos.runbook(&format!("-t {target}")).lacks("edit machineconfig");
     }
 }
 
@@ -123,10 +130,13 @@ fn lockstep_is_not_named_where_it_is_refused_or_would_not_help() {
         cluster.runbook(words).has("## Step 1").lacks(FLAG);
     };
     for cluster in ["talos", "k3s", "rke2"].map(of) {
-        is_quiet(&cluster, "-t 1.35");
-        for flag in ["--keep-rollback", "--finish-nodes=false", "--lockstep"] {
+        is_quiet(&cluster, "-t 1.35 --lockstep=false");
+        for flag in ["--keep-rollback", "--lockstep"] {
             is_quiet(&cluster, &format!("-t 1.36 {flag}"));
         }
+    }
+    for cluster in ["k3s", "rke2"].map(of) {
+        is_quiet(&cluster, "-t 1.36 --finish-nodes=false");
     }
     let now = "v1.34.3+k3s1";
     let with_server = |other| cluster(now, [node("cp-1", now).control_plane(), other]);
@@ -137,14 +147,14 @@ fn lockstep_is_not_named_where_it_is_refused_or_would_not_help() {
         with_server(node("w-1", "v1.32.3+k3s1")),
         of("talos").with([node("ubuntu", "v1.34.3")]),
     ] {
-        is_quiet(&cluster, "-t 1.36");
+        is_quiet(&cluster, "-t 1.36 --lockstep=false");
     }
     is_quiet(&of("k3s"), "-t 1.36 --node-step one");
-    is_quiet(&of("talos"), "-t 1.36 --exclude node/w-1");
+    is_quiet(&of("talos"), "-t 1.36 --exclude node/w-1 --finish-nodes=false");
     let mut under_way = at("talos", "1.33").with_static_pods();
     under_way.server = "v1.34.3".to_owned();
     under_way.differing = vec![["kube-apiserver", "cp-1", "v1.35.3"]];
-    is_quiet(&under_way, "-t 1.35");
+    is_quiet(&under_way, "-t 1.35 --finish-nodes=false");
 }
 
 #[test]

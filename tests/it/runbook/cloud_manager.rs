@@ -29,7 +29,7 @@ fn each_step_for_a_minor_ends_with_its_checkbox_and_only_the_last_has_no_wait() 
         "**cloud-controller-manager**: to 1.35",
         "wait cloud-controller-manager=1.35",
     ]);
-    (runbook.step(2))
+    (runbook.step(3))
         .has("**cloud-controller-manager**: to 1.36")
         .has("it may stay at 1.35 until the next upgrade")
         .lacks("cloud-controller-manager=");

@@ -77,7 +77,9 @@ fn a_host_without_a_version_gets_no_wait_that_cannot_end() {
 
 #[test]
 fn many_cordoned_hosts_share_one_checkbox() {
-    let page = of("kubeadm").with(held("x", 21)).runbook("--target 1.35");
+    let page = of("kubeadm")
+        .with(held("x", 21))
+        .runbook("--target 1.35 --finish-nodes=false");
     assert_eq!(page.0.matches("spec.unschedulable=true").count(), 1, "{}", page.0);
     page.lacks("uncordon x-");
 }

@@ -58,7 +58,7 @@ fn the_checkbox_is_only_for_a_kubelet_that_gets_a_minor_which_its_cri_o_lacks() 
     let workers = |runtime| running(of("kubeadm"), "w-", runtime);
     let level = workers("cri-o://1.34.2");
     assert!(asks(&level, UP));
-    assert!(!asks(&level, "-t 1.35"));
+    assert!(!asks(&level, "-t 1.35 --finish-nodes=false"));
     assert!(!asks(
         &level,
         &format!("{UP} --exclude node/w-1 --exclude node/w-2")

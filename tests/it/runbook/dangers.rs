@@ -76,7 +76,7 @@ fn talos_chooses_the_kubelet_image_itself() {
         .lacks("/kubelet:");
     // The command would take the kubelets two minors up at once.
     of("talos")
-        .runbook("--target 1.36 --finish-nodes")
+        .runbook("--target 1.36 --finish-nodes --lockstep=false")
         .step(3)
         .lacks("upgrade-k8s")
         .has("KubeletConfig");
@@ -236,7 +236,7 @@ fn each_minor_has_variables_of_its_own() {
     page.step(1)
         .has(r#"apply "v1.35.$PATCH_1_35""#)
         .lacks("PATCH_1_36");
-    page.step(2)
+    page.step(3)
         .has(r#"apply "v1.36.$PATCH_1_36""#)
         .lacks("kubeadm='1.35");
     of("hypershift")

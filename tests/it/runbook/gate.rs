@@ -65,7 +65,7 @@ fn it_is_left_out_where_only_the_step_itself_could_make_it_pass() {
     for component in ["kube-apiserver", "kube-scheduler"] {
         let mut cluster = of("kubeadm");
         cluster.differing.push([component, "cp-2", "v1.35.1"]);
-        let steps = cluster.runbook("-t 1.36").steps();
+        let steps = cluster.runbook("-t 1.36 --finish-nodes=false").steps();
         let counts: Vec<usize> = steps.iter().map(|it| gates(it).len()).collect();
         assert_eq!(counts, [0, 1], "{component}");
     }

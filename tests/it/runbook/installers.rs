@@ -56,7 +56,7 @@ fn the_patch_of_etcd_has_one_checkbox_with_the_minor_that_runs_by_then() {
     let world = World::stock("kubeadm-3-hosts-132");
     let remedy = world.report("-t 1.35")["risks"][0]["remediation"].to_string();
     assert!(remedy.contains("running patch of 1.33"), "{remedy}");
-    let step = world.page("-t 1.35").step(2);
+    let step = world.page("-t 1.35").step(3);
     let advising: Vec<&str> = step
         .0
         .split("\n- [ ] ")

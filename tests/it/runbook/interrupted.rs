@@ -23,8 +23,19 @@ fn interrupt(case: &Case) -> bool {
     let world = case.interrupted(&first);
 
     // Without `--finish-nodes`, a new plan may take a node to another minor that is as legal.
-    let finishes =
-        words.contains("finish-nodes") || words.contains("lockstep") || first["plan"]["finishNodes"] == true;
+    let is_guided = ["kubeadm", "talos"]
+        .map(Value::from)
+        .contains(&first["platform"]["name"])
+        && !["kind", "minikube"].contains(&platform);
+    let is_typed = words.contains("finish-nodes") || words.contains("lockstep");
+    let finishes = is_typed || is_guided || first["plan"]["finishNodes"] == true;
+    // As the runbook's last check has it.
+    let flag = if is_guided && !is_typed {
+        " --finish-nodes"
+    } else {
+        ""
+    };
+    let is_verified = |world: &World| is_verified(world, &format!("{words}{flag}"));
     // A pool of Gardener shows that it follows only when its first node has.
     let followers = names(&first["plan"]["platformNodes"]);
     let is_hop_workload = all
@@ -51,10 +62,7 @@ fn interrupt(case: &Case) -> bool {
     };
     let (mut before, mut skipping) = (start.clone(), start.clone());
     for (place, step) in all.iter().enumerate() {
-        assert!(
-            !shows_rest(&before) || !is_verified(&before, words),
-            "before {step}"
-        );
+        assert!(!shows_rest(&before) || !is_verified(&before), "before {step}");
         before.take(step, &first, 1.0);
         if place != case.step.index(all.len()) {
             skipping.take(step, &first, 1.0);
@@ -62,7 +70,7 @@ fn interrupt(case: &Case) -> bool {
     }
     assert!(shows_rest(start) && !shows_rest(&end), "{first}");
     assert!(
-        !shows_rest(&skipping) || !is_verified(&skipping, words),
+        !shows_rest(&skipping) || !is_verified(&skipping),
         "a step was skipped: {first}"
     );
     let second = world.report(words);
@@ -73,10 +81,7 @@ fn interrupt(case: &Case) -> bool {
             "{second}"
         );
         let screen = world.ask(&format!("{words} --allow-reached"));
-        assert!(
-            !screen.contains("DONE") && !is_verified(&world, words),
-            "{screen}"
-        );
+        assert!(!screen.contains("DONE") && !is_verified(&world), "{screen}");
     }
     let world = finished(world, &second, words);
     assert_eq!(world.versions(is_included), end.versions(is_included), "{second}");
@@ -86,13 +91,13 @@ fn interrupt(case: &Case) -> bool {
         .iter()
         .any(|it| it.component == "kubelet" && it.release < goal);
     let line = screen.lines().next().unwrap();
-    assert!(line.starts_with("DONE") && is_verified(&world, words), "{screen}");
+    assert!(line.starts_with("DONE") && is_verified(&world), "{screen}");
     assert_eq!(
         line.contains("--finish-nodes") && !line.contains("kube-proxy"),
         has_older,
         "{screen}"
     );
-    assert!(!is_verified(&world.with_one_down(case.step), words), "{screen}");
+    assert!(!is_verified(&world.with_one_down(case.step)), "{screen}");
     is_left
 }
 
@@ -123,7 +128,7 @@ fn the_rest_of_a_control_plane_step_comes_after_a_node_that_is_four_minors_behin
                     _ => {}
                 }
             }
-            let words = format!("--target {target} --node-step max");
+            let words = format!("--target {target} --node-step max --finish-nodes=false");
             let report = world.report(&words);
             let all = steps(&report);
             let kinds: Vec<&Value> = all.iter().take(3).map(|step| &step["kind"]).collect();

@@ -315,7 +315,7 @@ fn no_worker_is_too_new_for_a_kube_apiserver_that_was_not_read() {
 fn the_checkbox_for_many_hosts_leaves_it_out_while_it_is_too_new() {
     let many = |version| pool("pool", "held", 21, version).into_iter().map(Node::cordoned);
     let cluster = stopped("kubeadm", "1.35.1").with(many("v1.34.3"));
-    let page = cluster.runbook("--target 1.35");
+    let page = cluster.runbook("--target 1.35 --finish-nodes=false");
     page.has_in_order(&[KEEP, "Many nodes", &format!("{LEAVE_OUT} 1.34"), "## Step 1"]);
     page.step(1).has("Many nodes").lacks(LEAVE_OUT);
     cluster
@@ -324,7 +324,9 @@ fn the_checkbox_for_many_hosts_leaves_it_out_while_it_is_too_new() {
         .has_in_order(&["kubectl drain", "Many nodes", LEAVE_OUT]);
     let all = of("kubeadm").with(many("v1.35.1")).runbook("--target 1.34");
     all.has("and 11 more").has(KEEP).lacks("Many nodes");
-    let none = of("kubeadm").with(many("v1.34.3")).runbook("--target 1.35");
+    let none = of("kubeadm")
+        .with(many("v1.34.3"))
+        .runbook("--target 1.35 --finish-nodes=false");
     none.has("Many nodes").lacks(LEAVE_OUT).lacks(KEEP);
 }
 

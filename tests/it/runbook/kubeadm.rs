@@ -56,13 +56,13 @@ fn an_interrupted_apply_is_repeated_for_the_same_target_and_for_a_later_one() {
     for pods in [1, 2] {
         let cluster = interrupted(pods);
         for words in ["--target 1.34", "--target 1.34 --allow-reached"] {
-            let page = cluster.runbook(words);
+            let page = cluster.runbook(&format!("{words} --finish-nodes=false"));
             assert_eq!(upgrades(&page), [again], "{}", page.0);
             page.step(1)
                 .has("kube-scheduler=1.34")
                 .has("daemonset/kube-proxy=1.34");
         }
-        let later = cluster.runbook("--target 1.35");
+        let later = cluster.runbook("--target 1.35 --finish-nodes=false");
         assert_eq!(
             upgrades(&later),
             [again, r#"ssh cp-1 apply "v1.35.$PATCH_1_35" --yes"#]
@@ -86,7 +86,7 @@ fn upgrade_node_comes_only_after_an_apply_of_the_same_runbook() {
         let page = hosts(3, &differing).runbook("--target 1.34");
         let mut wanted = vec![format!("ssh {first} apply v1.34.3 --yes")];
         wanted.extend(others.iter().map(|host| format!("ssh {host} node")));
-        assert_eq!(upgrades(&page), wanted, "{}", page.0);
+        assert_eq!(upgrades(&page.step(1)), wanted, "{}", page.0);
     }
 }
 
@@ -95,7 +95,11 @@ fn the_only_kube_apiserver_restarts_only_after_the_missing_one_is_back() {
     let mut dump = hosts(2, &[]).dump();
     let items = dump["items"].as_array_mut().unwrap();
     items.retain(|it| it["metadata"]["name"] != "kube-apiserver-cp-1");
-    let ran = run(&dump, OLD, ["--target", "1.34.3", "-o", "runbook"]);
+    let ran = run(
+        &dump,
+        OLD,
+        ["--target", "1.34.3", "--finish-nodes=false", "-o", "runbook"],
+    );
     let page = Page(String::from_utf8(ran.stdout).unwrap());
     assert_eq!(
         upgrades(&page),
@@ -114,7 +118,7 @@ fn no_command_lowers_a_version() {
         ["kube-apiserver", "cp-2", NEW],
     ];
     hosts(3, &patches)
-        .runbook("--target 1.34")
+        .runbook("--target 1.34 --finish-nodes=false")
         .has("kubeadm='1.34.10-*'")
         .has("apply v1.34.10")
         .lacks("'1.34.3");
@@ -172,7 +176,7 @@ fn no_format_promises_a_rollback() {
             .lacks("offers a rollback");
     }
     let back = &of("kubeadm").plan("--target 1.35")["steps"][0]["goingBack"];
-    assert_eq!((&back["isFinal"], &back["nodeRolls"]), (&false.into(), &0.into()));
+    assert_eq!((&back["isFinal"], &back["nodeRolls"]), (&false.into(), &5.into()));
 }
 
 #[test]
@@ -240,8 +244,8 @@ fn the_step_to_etcd_3_6_asks_for_the_patch_of_etcd() {
 #[test]
 fn the_step_to_etcd_3_7_has_the_same_preview_and_way_out() {
     let page = of("kubeadm").runbook("--target 1.37");
-    page.step(2).lacks("IMAGE:").lacks("3.6.11");
-    page.step(3)
+    page.step(3).lacks("IMAGE:").lacks("3.6.11");
+    page.step(5)
         .has_in_order(&["3.6.11", "--etcd-upgrade=false", "IMAGE:", "**Node cp-1**"]);
 }
 
@@ -414,7 +418,7 @@ fn a_refused_kubelet_has_one_note_if_it_is_excluded_or_kubeadm_is_strict() {
         .kubeadm()
     };
     strict("v1.27.3", "v1.26.3")
-        .runbook("--target 1.28")
+        .runbook("--target 1.28 --finish-nodes=false")
         .has("kubeadm 1.28 refuses kubelets older than 1.27")
         .lacks(REFUSES);
     let patch = |worker| strict("v1.28.3", worker).runbook("--target 1.28.9");

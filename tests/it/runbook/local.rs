@@ -72,11 +72,21 @@ fn verdict_and_plan(cluster: &Cluster, words: &str) -> (Vec<[Value; 3]>, [Value;
     )
 }
 
+/// The same question without kubeadm's default of lockstep, which a local cluster does not have.
+fn without_default(words: &str) -> String {
+    let flag = if words.contains("--finish-nodes") {
+        ""
+    } else {
+        " --finish-nodes=false"
+    };
+    format!("{words}{flag}")
+}
+
 #[test]
 fn their_verdict_plan_and_platform_are_those_of_kubeadm() {
     for words in QUESTIONS {
-        let [kubeadm, minikube, kind] =
-            ["kubeadm", "minikube", "kind"].map(|it| verdict_and_plan(&of(it), words));
+        let kubeadm = verdict_and_plan(&of("kubeadm"), &without_default(words));
+        let [minikube, kind] = ["minikube", "kind"].map(|it| verdict_and_plan(&of(it), words));
         assert_eq!([&minikube, &kind], [&kubeadm; 2], "{words}");
     }
 }
@@ -166,7 +176,7 @@ fn desktops_and_k3d_get_an_instruction_and_the_wait_also_when_saved() {
             assert_eq!(String::from_utf8(again.stdout).unwrap(), page.0);
             assert_eq!(
                 verdict_and_plan(&cluster, words),
-                verdict_and_plan(&single(name, "Linux"), words)
+                verdict_and_plan(&single(name, "Linux"), &without_default(words))
             );
         }
     }

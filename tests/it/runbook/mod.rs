@@ -12,6 +12,7 @@ mod cordoned;
 mod cri_o;
 mod dangers;
 mod deadlines;
+mod default_plan;
 mod distributions;
 mod drained;
 mod ends;

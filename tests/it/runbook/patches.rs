@@ -46,7 +46,7 @@ fn on_every_platform_each_step_waits_for_the_typed_patch_or_says_why_not() {
 #[test]
 fn kubeadm_gets_a_patch_host_by_host_and_keeps_its_repository() {
     let cluster = of("kubeadm");
-    let page = cluster.runbook("--target 1.34.9 --finish-nodes");
+    let page = cluster.runbook("--target 1.34.9");
     page.lacks("repository")
         .lacks("pluto")
         .lacks("--target next")
@@ -65,7 +65,7 @@ fn kubeadm_gets_a_patch_host_by_host_and_keeps_its_repository() {
         "for node in w-1 w-2",
         "node/$node=1.34.9",
     ]);
-    let alone = cluster.runbook("--target 1.34.9");
+    let alone = cluster.runbook("--target 1.34.9 --finish-nodes=false");
     assert_eq!(alone.steps().len(), 1);
     alone.has("`--target 1.34.9 --finish-nodes`");
 }
@@ -107,6 +107,7 @@ fn the_first_line_counts_what_is_below_and_half_way_names_the_hosts() {
         "READY for 1.34.9: cp-1 is done, cp-2 and cp-3 remain"
     );
     half.runbook("--target 1.34.9")
+        .step(1)
         .lacks("Node cp-1")
         .has("ssh cp-2 sudo kubeadm upgrade apply v1.34.9");
     assert!(

@@ -30,12 +30,12 @@ fn kinds(cluster: &Cluster, words: &str) -> Vec<String> {
 fn a_late_interruption_of_apply_is_finished_by_apply_before_any_node() {
     let cluster = with_kubelet(of("kubeadm"), "w-1", "v1.33.4").proxied("registry.k8s.io/kube-proxy:v1.33.4");
     assert_eq!(
-        cluster.first_line("--target 1.34"),
+        cluster.first_line("--target 1.34 --finish-nodes=false"),
         "UNKNOWN for 1.34: the control plane already runs 1.34, but kube-proxy runs 1.33. To go on: --allow-reached"
     );
     let left = json!({"component": "kube-proxy", "nodes": ["cp-1", "cp-2", "cp-3", "w-1", "w-2"], "version": "v1.33.4"});
     assert_eq!(
-        cluster.report("--target 1.34")["progress"],
+        cluster.report("--target 1.34 --finish-nodes=false")["progress"],
         json!({"goal": "1.34", "done": false, "left": [left]})
     );
     for words in [
@@ -73,7 +73,7 @@ fn apply_is_repeated_after_the_nodes_that_it_needs() {
     cluster.differing.push(["kube-scheduler", "cp-3", "v1.33.4"]);
     assert_eq!(
         kinds(&cluster, "--target 1.35"),
-        ["kubelets 1.34", "controlPlane 1.34", "hop 1.35"]
+        ["kubelets 1.34", "controlPlane 1.34", "hop 1.35", "kubelets 1.35"]
     );
 }
 
@@ -226,7 +226,7 @@ fn both_commands_have_the_fixed_target_and_the_flags_of_the_plan() {
         &format!("{question} --verify {CONTEXT}"),
     ]);
     of("kubeadm")
-        .runbook("--target 1.35")
+        .runbook("--target 1.35 --finish-nodes=false")
         .has("Verify")
         .has("wait control-plane=1.35 daemonset/kube-proxy=1.35 --context");
 }

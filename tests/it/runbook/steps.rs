@@ -212,7 +212,7 @@ fn limits_of_the_tools_are_said_in_the_step() {
     let old = "v1.26.9";
     let kubeadm = cluster(old, [node("cp", old).control_plane(), node("w", old)])
         .kubeadm()
-        .runbook("--target 1.28");
+        .runbook("--target 1.28 --finish-nodes=false");
     kubeadm.step(1).lacks("--policy kubeadm");
     kubeadm.step(2).has("--policy kubeadm");
     let talos = of("talos")

@@ -167,12 +167,12 @@ fn done_names_what_runs_and_counts_the_older_nodes_for_people_and_fleets() {
         "markdown --each",
         "html --each",
     ] {
-        let words = format!("-t 1.34.2 --allow-reached -o {format}");
+        let words = format!("-t 1.34.2 --allow-reached --lockstep=false -o {format}");
         said(&half_patched(), &words, 0)
             .has("which runs 1.34.3; 1 of 6 nodes is older. Its plan: --finish-nodes");
         said(&of("kubeadm"), &words, 0).lacks("--finish-nodes");
     }
-    said(&half_patched(), "-t 1.34.2 --each -o csv", 0).has("done, in policy");
+    said(&half_patched(), "-t 1.34.2 --lockstep=false --each -o csv", 0).has("done, in policy");
 }
 
 #[test]
@@ -216,7 +216,7 @@ fn a_patch_report_shows_what_is_left_and_what_it_leaves_for_later() {
     said(&half_patched(), "-t 1.34.3 --finish-nodes --only problems", 0).has("1 of 6 nodes shown");
     said(&half_patched(), "-t 1.34.3 --finish-nodes -o markdown", 0).has("1.34.1");
     let old = of("kubeadm").with([node("w-3", "v1.30.1")]);
-    said(&old, "-t 1.34.9", 0)
+    said(&old, "-t 1.34.9 --finish-nodes=false", 0)
         .has("Not in this plan: 1 node")
         .has("5 nodes stay older");
     said(&half_patched(), "-t 1.34.9 --finish-nodes", 0).lacks("Not in this plan");

@@ -17,7 +17,7 @@ fn the_checks_for_kubeadm_stand_above_the_first_checkbox_that_names_its_upgrade(
     for node in &mut vendors.nodes {
         node.version = "v1.34.3+vmware.1".to_owned();
     }
-    let with_remedy = World::stock("kubeadm-3-hosts-132").page("-t 1.34").step(2);
+    let with_remedy = World::stock("kubeadm-3-hosts-132").page("-t 1.34").step(3);
     with_remedy.has_in_order(&["**Risk**", "choose one of these", "for the running patch"]);
     for step in [
         with_remedy,
@@ -42,7 +42,10 @@ fn the_checks_for_kubeadm_stand_above_the_first_checkbox_that_names_its_upgrade(
 
 #[test]
 fn a_checkbox_that_a_later_step_repeats_says_what_to_do_about_a_bad_result() {
-    for step in World::stock("kubeadm-1-host").page("-t 1.37").steps() {
+    for step in World::stock("kubeadm-1-host")
+        .page("-t 1.37 --finish-nodes=false")
+        .steps()
+    {
         step.has_in_order(&[
             SECRETS,
             "or it is lost",

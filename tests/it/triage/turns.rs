@@ -203,7 +203,14 @@ fn a_row_without_a_command_keeps_its_message() {
         (&["3"], "there is nothing to copy in this row"),
     ] {
         for place in [keys, &[keys, &["i"]].concat()] {
-            let mut app = open(kubeadm(&[node("w-1", "v1.31.4").cordoned()]), Some("1.35"), SIZE);
+            let mut engine = Engine::on(kubeadm(&[node("w-1", "v1.31.4").cordoned()]));
+            engine.options = engine.options.finish_nodes(false);
+            let start = Start {
+                target: "1.35".parse().ok(),
+                size: SIZE,
+                ..Start::default()
+            };
+            let mut app = App::new(engine, start).unwrap();
             assert_eq!(
                 press(&mut app, &[&["w", "Enter"], place, &["y"]].concat()),
                 Effect::None

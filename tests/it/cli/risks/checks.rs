@@ -130,7 +130,7 @@ fn any_talos_node_stops_the_control_plane_upgrade() {
             node("old", "v1.34.2", "Talos (v1.11.6)", &[]),
         ],
     );
-    let report = dump.report("--target 1.35");
+    let report = dump.report("--target 1.35 --finish-nodes=false");
     assert_eq!(
         texts(&report["risks"], "title"),
         ["Talos 1.11 supports Kubernetes only up to 1.34: node old"]
@@ -543,7 +543,7 @@ fn kubeadm_refuses_the_control_plane_step_on_cgroup_v1() {
         )
     };
     let refused = kubeadm("v1.34.2", "v1.34.2", "Rocky Linux 8.10");
-    let risks = &refused.report("--target 1.35")["risks"];
+    let risks = &refused.report("--target 1.35 --finish-nodes=false")["risks"];
     assert_eq!(
         (&risks[0]["nodes"], &risks[0]["steps"]),
         (&json!(["cp"]), &json!([1]))
@@ -575,12 +575,16 @@ fn kubeadm_refuses_the_control_plane_step_on_cgroup_v1() {
             "only a worker, which stays",
         ),
     ] {
-        assert_eq!(quiet.risks(&format!("--target {target}")), NONE, "{why}");
+        assert_eq!(
+            quiet.risks(&format!("--target {target} --finish-nodes=false")),
+            NONE,
+            "{why}"
+        );
     }
     // No system shows its cgroup version for certain, so the runbook asks in any case.
     let runbook = |kubelet| {
         kubeadm("v1.34.2", kubelet, "Acme OS")
-            .run("--target 1.35 -o runbook")
+            .run("--target 1.35 -o runbook --finish-nodes=false")
             .stdout
     };
     assert!(runbook("v1.34.2").contains("cgroup2fs") && !runbook("v1.33.2").contains("cgroup2fs"));
@@ -634,10 +638,17 @@ fn a_node_that_is_not_talos_keeps_talosctl_from_the_kubelets() {
         );
         assert_eq!(mixed.saved("--redact").risks(FINISH).len(), 1);
         assert!(!upgrades_all(&mixed));
-        assert_eq!(mixed.risks("--target 1.34"), NONE, "that command calls no worker");
+        assert_eq!(
+            mixed.risks("--target 1.34 --finish-nodes=false"),
+            NONE,
+            "that command calls no worker"
+        );
     }
     let server = talos(of("nas", "Acme OS", &SERVER[..1]));
-    assert_eq!(server.report("--target 1.34")["risks"][0]["steps"], json!([1]));
+    assert_eq!(
+        server.report("--target 1.34 --finish-nodes=false")["risks"][0]["steps"],
+        json!([1])
+    );
     let trimmed = with_info(of("x", "", &[]), "kernelVersion", "");
     for own in [talos(of("x", "Talos (v1.11.3)", &[])), talos(trimmed)] {
         assert_eq!(own.risks(FINISH), NONE);

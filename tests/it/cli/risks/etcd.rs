@@ -124,7 +124,7 @@ fn kubeadm(hosts: &[(u16, &str)]) -> Dump {
 fn on_kubeadm_the_first_upgrade_with_the_next_etcd_needs_the_patch() {
     for (minor, tags, flags, expected) in [
         (33, &["3.5.21-0"; 3][..], "-t 1.34", Some((1, "3.5.26"))),
-        (32, &["3.5.16-0"; 3], "-t 1.35", Some((2, "3.5.26"))),
+        (32, &["3.5.16-0"; 3], "-t 1.35", Some((3, "3.5.26"))),
         (34, &["3.5.21-0"; 3], "-t 1.34.9", Some((1, "3.5.26"))),
         (36, &["3.6.8-0"; 3], "-t 1.37", Some((1, "3.6.11"))),
         (

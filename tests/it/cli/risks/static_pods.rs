@@ -183,7 +183,7 @@ const THREE: [&str; 3] = ["cp-1", "cp-2", "cp-3"];
 
 /// The hosts in the order of their blocks, each with the hosts that its block first waits for.
 fn blocks(dump: &Dump) -> Vec<(String, Vec<&'static str>)> {
-    let runbook = dump.run("-t 1.35 -o runbook").stdout;
+    let runbook = dump.run("-t 1.35 -o runbook --finish-nodes=false").stdout;
     let blocks = runbook.split("**Node ").skip(1).map(|block| {
         let host = block.split_once("**").unwrap().0;
         let check = block

@@ -97,7 +97,7 @@ fn every_worker_is_cordoned_also_if_no_step_drains() {
 #[test]
 fn a_waiver_needs_to_cover_only_the_nodes_that_a_plan_of_talos_drains() {
     let dump = cluster(&hosts(TALOS, "v1.32.4", 0), &["w-1", "w-2"]);
-    let flags = "-t 1.35 --finish-nodes";
+    let flags = "-t 1.35 --finish-nodes --lockstep=false";
     let runbook = dump.run(&format!("{flags} -o runbook")).stdout;
     let (by_hand, at_once) = runbook.split_once("## Step 4").unwrap();
     assert!(

@@ -1,0 +1,206 @@
+//! The default plan of kubeadm and Talos, which is that of their own guides, and the answer half-way through it.
+
+use serde_json::Value;
+
+use super::clusters::{Page, of};
+use super::installers::kubelet;
+use super::waits::waits;
+use super::world::{World, finished, steps};
+
+const GUIDED: [&str; 2] = ["kubeadm", "talos"];
+const MAY_STAY: &str = "stay behind. For the fewest node upgrades: --finish-nodes=false";
+
+/// A cluster at 1.34.3 whose two workers are so many minor versions behind.
+fn behind(platform: &str, workers: [u64; 2]) -> World {
+    World::of(platform, &workers.map(|minors| (minors, 0)))
+}
+
+/// "hop 1.35, kubelets 1.35"
+fn outline(report: &Value) -> String {
+    let line = |step: &Value| format!("{} {}", step["kind"], step["to"]).replace('"', "");
+    let lines: Vec<String> = steps(report).into_iter().map(line).collect();
+    lines.join(", ")
+}
+
+/// The cluster after the control plane upgrade to 1.35, with all kubelets as before.
+fn half_way(platform: &str) -> World {
+    let (world, words) = (behind(platform, [0, 0]), "-t 1.35 --finish-nodes=false");
+    finished(world.clone(), &world.report(words), words)
+}
+
+/// The arguments with which a runbook prints itself again, without `-o runbook`, and those of its last check.
+fn own_commands(page: &Page) -> [String; 2] {
+    let blocks = page.blocks();
+    let last_of = |block: &String| {
+        let [_, mut commands] = waits(&Page(format!("```\n{block}```")));
+        commands.pop().unwrap().join(" ")
+    };
+    let again = last_of(&blocks[0]);
+    [
+        again.strip_suffix(" -o runbook").unwrap().to_owned(),
+        last_of(blocks.last().unwrap()),
+    ]
+}
+
+#[test]
+fn all_nodes_follow_each_control_plane_upgrade_unless_a_flag_asks_for_another_plan() {
+    let (lockstep, fewest) = (
+        "hop 1.35, kubelets 1.35, hop 1.36, kubelets 1.36",
+        "hop 1.35, hop 1.36",
+    );
+    for platform in GUIDED {
+        for (words, expected) in [
+            ("-t 1.36", lockstep),
+            ("-t 1.36 --finish-nodes", lockstep),
+            ("-t 1.36 --finish-nodes --verify", lockstep),
+            ("-t 1.36 --finish-nodes=false", fewest),
+            ("-t 1.36 --lockstep=false", fewest),
+            ("-t 1.36 --keep-rollback", fewest),
+            ("-t 1.36 --verify", fewest),
+            ("-t 1.35 --rollout w-1", "hop 1.35, kubelets 1.35"),
+            ("-t 1.34.9", "controlPlane 1.34.9, kubelets 1.34.9"),
+            ("-t 1.34.9 --finish-nodes=false", "controlPlane 1.34.9"),
+            ("-t 1.34.9 --lockstep=false", "controlPlane 1.34.9"),
+        ] {
+            let report = behind(platform, [0, 0]).report(words);
+            assert_eq!(outline(&report), expected, "{platform} {words}");
+        }
+        let listed = behind(platform, [0, 0]).report("-t 1.35 --rollout w-1");
+        assert_eq!(listed["plan"]["nodeRolls"], 1, "{platform}");
+    }
+}
+
+#[test]
+fn only_a_plan_without_lockstep_says_what_that_costs() {
+    for platform in GUIDED {
+        for format in ["table", "runbook"] {
+            let text = |flags| Page(behind(platform, [0, 0]).ask(&format!("-t 1.36 -o {format} {flags}")));
+            text("").lacks("This plan leaves").lacks("--lockstep");
+            for flags in ["--finish-nodes=false", "--lockstep=false"] {
+                text(flags).has_in_order(&["two or more minor versions behind", "--lockstep"]);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_local_cluster_keeps_its_one_step() {
+    for name in ["kind", "minikube"] {
+        let report = World::stock(name).report("-t next");
+        assert_eq!(steps(&report).len(), 1, "{name}");
+        assert_eq!(report["plan"]["lockstep"], false, "{name}");
+    }
+}
+
+#[test]
+fn a_runbooks_own_commands_give_the_plan_that_it_has() {
+    for platform in GUIDED {
+        let world = behind(platform, [1, 0]);
+        for words in [
+            "-t 1.36",
+            "-t 1.34.9",
+            "-t 1.36 --verify",
+            "-t 1.36 --lockstep",
+            "-t 1.36 --lockstep=false",
+            "-t 1.36 --finish-nodes=false",
+            "-t 1.36 --keep-rollback",
+            "-t 1.36 --rollout w-1",
+        ] {
+            let planned = world.report(words);
+            for command in own_commands(&world.page(words)) {
+                let again = world.report(&command);
+                assert_eq!(
+                    outline(&again),
+                    outline(&planned),
+                    "{platform} {words}: {command}"
+                );
+                assert_eq!(
+                    again["plan"]["nodeRolls"], planned["plan"]["nodeRolls"],
+                    "{command}"
+                );
+            }
+        }
+    }
+    of("kubeadm").runbook("--rollback").lacks("--finish-nodes");
+}
+
+#[test]
+fn the_last_check_needs_the_kubelets_and_a_bare_verify_does_not() {
+    for platform in GUIDED {
+        let [again, check] = own_commands(&behind(platform, [0, 0]).page("-t 1.35"));
+        assert!(again.contains("--finish-nodes "), "{again}");
+        let world = half_way(platform);
+        assert!(world.ask(&check).starts_with("NOT DONE for 1.35"), "{check}");
+        assert!(!world.passes(&check) && world.passes("-t 1.35 --verify"));
+        Page(world.ask("-t 1.35 --verify")).has("DONE for the control plane");
+        assert!(finished(world.clone(), &world.report(&again), &again).passes(&check));
+    }
+}
+
+#[test]
+fn the_risks_of_nodes_count_by_default() {
+    let world = behind("kubeadm", [0, 0]).changed(kubelet("w-1"), |it| {
+        it.json["status"]["nodeInfo"]["osImage"] = "Rocky Linux 8.10".into();
+    });
+    assert!(world.passes("-t 1.35") && !world.passes("-t 1.35 --fail-on-risk"));
+    assert!(world.passes("-t 1.35 --fail-on-risk --finish-nodes=false"));
+}
+
+#[test]
+fn an_upgrade_that_is_under_way_goes_before_all_nodes_that_it_leaves_within_policy() {
+    let under_way = |workers| {
+        behind("kubeadm", workers).changed(
+            |it| it.node == "cp-1" && it.component.starts_with("kube-") && it.component != "kube-proxy",
+            |it| it.set((35, 1, 0)),
+        )
+    };
+    for words in ["-t 1.35", "-t 1.35 --finish-nodes", "-t 1.35 --lockstep"] {
+        let report = under_way([1, 0]).report(words);
+        assert_eq!(outline(&report), "hop 1.35, kubelets 1.35", "{words}");
+    }
+    // The end of the upgrade takes kube-proxy to 1.35, which is too new for a kubelet of 1.31.
+    let report = under_way([3, 1]).report("-t 1.35");
+    assert_eq!(outline(&report), "kubelets 1.34, hop 1.35, kubelets 1.35");
+    assert_eq!(steps(&report)[0]["nodes"], serde_json::json!(["w-1"]));
+}
+
+#[test]
+fn a_plan_that_begins_with_nodes_that_may_stay_says_so() {
+    for platform in ["kubeadm", "talos", "kubespray"] {
+        for format in ["table", "runbook", "markdown", "html"] {
+            let text = Page(behind(platform, [1, 0]).ask(&format!("-t 1.35 -o {format}")));
+            text.has("The policy lets node w-1 stay behind.")
+                .has("--finish-nodes=false");
+        }
+        let table = |workers, words| Page(behind(platform, workers).ask(words));
+        table([3, 1], "-t 1.35").has(&format!("lets node w-2 {MAY_STAY}"));
+        for (workers, words) in [
+            ([0, 0], "-t 1.36"),
+            ([3, 0], "-t 1.35"),
+            ([2, 0], "-t 1.36"),
+            ([1, 0], "-t 1.35 --finish-nodes"),
+            ([1, 0], "-t 1.35 --finish-nodes=false"),
+            ([1, 0], "-t 1.34 --allow-reached"),
+        ] {
+            table(workers, words).lacks(MAY_STAY);
+        }
+    }
+}
+
+#[test]
+fn half_way_the_same_command_says_that_the_control_plane_has_the_target_and_how_to_go_on() {
+    for platform in ["kubeadm", "talos", "kubespray"] {
+        let world = half_way(platform);
+        Page(world.ask("-t 1.35")).has_in_order(&[
+            "UNKNOWN for 1.35: the control plane already runs 1.35, but ",
+            " 1.34. To go on: --allow-reached",
+            "Commands: --allow-reached -o runbook",
+        ]);
+        assert_eq!(world.run(["-t", "1.35"]).status.code(), Some(2));
+        assert!(world.passes("-t 1.35 --allow-reached"));
+        Page(world.ask("-t 1.35 --allow-reached"))
+            .has("READY for 1.35, which is not finished")
+            .lacks("--allow-reached");
+        world.page("-t 1.35 --allow-reached").has("## Step 1");
+    }
+}
