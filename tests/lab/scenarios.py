@@ -13,6 +13,8 @@ from cluster import HERE, Cluster, Failure, attempt, expect, on, run, say, until
 from processes import MANAGERS, Processes, report
 from runbook import Block, Operator
 
+WITHOUT_NODES = "--finish-nodes=false"
+
 
 def deploy_and_watch() -> list[int]:
     """Starts a Deployment with a budget. The list gets its number of ready pods every two seconds."""
@@ -34,23 +36,25 @@ def deploy_and_watch() -> list[int]:
 
 
 def two_minors(cluster: Cluster, processes: Processes, operator: Operator) -> None:
-    """Everything goes up by two minor versions, while a Deployment with a budget keeps a ready pod."""
+    """The default plan takes everything up two minor versions, while a Deployment with a budget keeps a ready pod."""
     cluster.start("1.32", control_planes=1, workers=2)
     ready = deploy_and_watch()
     processes.expect_all_at("1.32")
-    blocks = operator.runbook("--target", "1.34", "--finish-nodes")
+    blocks = operator.runbook("--target", "1.34")
     gates = [line for block in blocks for line in block.commands.splitlines() if "--fail-on-skip" in line]
     expect(len(gates) == 2, f"each minor version needs a gate: {gates}")
     early = attempt("bash", "-c", gates[1].removesuffix(" &&"))
     expect(early.returncode == 2, f"the second gate passes before the first step:\n{early.stdout}{early.stderr}")
     for block in blocks:
+        if any(it.program == "kubelet" and it.release != cluster.releases["1.34"] for it in processes.now()):
+            expect_not_done(last_check(blocks))
         operator.do(block)
         expect(all(ready), f"the Deployment had no ready pod in {block.heading}")
         processes.expect_true_report()
     expect(ready, "the Deployment could never be read")
     processes.expect_all_at("1.34")
     expect(all("v1.34." in on(host, "kubectl version --client") for host in cluster.numbers), "a kubectl is old")
-    expect_done("--target", "1.34", "--finish-nodes")
+    expect_done(last_check(blocks))
 
 
 def three_control_planes(cluster: Cluster, processes: Processes, operator: Operator) -> None:
@@ -80,7 +84,7 @@ def three_control_planes(cluster: Cluster, processes: Processes, operator: Opera
         expect(not restarted, f"in the block of another host, these restarted: {restarted}")
     expect(tried, "no block was tried while another host was down")
     processes.expect_all_at("1.34")
-    expect_done("--target", "1.34", "--finish-nodes")
+    expect_done("kubectl skew --target 1.34 --finish-nodes --verify")
 
 
 def do_while_cp_3_is_down(block: Block, processes: Processes, operator: Operator) -> None:
@@ -123,7 +127,8 @@ def interrupted_apply(cluster: Cluster, processes: Processes, operator: Operator
 
     def follow_and_interrupt(target: str) -> None:
         release = cluster.releases[target]
-        block = operator.follow_until(operator.runbook("--target", target), rf"kubeadm upgrade apply .*v{target}\.")
+        blocks = operator.runbook("--target", target, WITHOUT_NODES)
+        block = operator.follow_until(blocks, rf"kubeadm upgrade apply .*v{target}\.")
         upgraded = ("cp-1", "kube-apiserver", release)
         operator.interrupt(block, lambda: upgraded in processes.versions(), "kube-apiserver is upgraded")
         until(lambda: cluster.is_serving("cp-1"), "cp-1 serves")
@@ -134,12 +139,12 @@ def interrupted_apply(cluster: Cluster, processes: Processes, operator: Operator
 
     follow_and_interrupt("1.33")
     follow_and_interrupt("1.34")
-    for block in operator.runbook("--target", "1.34"):
+    for block in operator.runbook("--target", "1.34", WITHOUT_NODES):
         operator.do(block)
     processes.expect_all_at("1.34", ("kube-apiserver", *MANAGERS, "kube-proxy"))
     config = run("kubectl", "--namespace", "kube-system", "get", "configmap", "kubeadm-config", "--output", "yaml")
     expect("kubernetesVersion: v1.34." in config, "kubeadm has not recorded the upgrade")
-    expect_done("--target", "1.34")
+    expect_done("kubectl skew --target 1.34 --verify", "DONE for the control plane")
 
 
 def resumed(cluster: Cluster, processes: Processes, operator: Operator) -> None:
@@ -152,12 +157,14 @@ def resumed(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     operator.interrupt(block, lambda: upgraded in processes.versions(), "kube-scheduler is upgraded")
     processes.expect_true_report()
     expect(("cp-1", "kube-proxy", release) not in processes.versions(), "the interruption came too late for kube-proxy")
-    expect_left(("--target", "1.33"), "kube-proxy")
+    expect_not_done("kubectl skew --target 1.33 --verify")
+    expect_left(("--target", "1.33", WITHOUT_NODES), "kube-proxy")
 
     block = operator.follow_until(operator.runbook(*flags), r"(?s)w-1.*kubectl drain")
     processes.expect_all_at("1.33", ("kube-apiserver", *MANAGERS, "kube-proxy"))
     operator.interrupt(block, lambda: "node/w-1 drained" in operator.output(), "w-1 is drained")
     expect("SchedulingDisabled" in run("kubectl", "get", "node", "w-1"), "w-1 is not cordoned")
+    expect_not_done("kubectl skew --target 1.33 --finish-nodes --verify")
     expect_left(flags, "w-1")
 
     finish(operator, flags)
@@ -168,17 +175,21 @@ def resumed(cluster: Cluster, processes: Processes, operator: Operator) -> None:
 
 
 def patch(cluster: Cluster, processes: Processes, operator: Operator) -> None:
-    """A patch upgrade, with the runbook printed again when the control plane is done."""
+    """The default plan of a patch, with the runbook printed again when the control plane is done."""
     cluster.start("1.34", control_planes=1, workers=1, release="1.34.0")
-    flags = ("--target", cluster.releases["1.34"], "--finish-nodes")
+    flags = ("--target", cluster.releases["1.34"])
+    blocks = operator.runbook(*flags)
+    expect_not_done(last_check(blocks))
     expect_left(flags, "the control plane and all 2 nodes need it")
-    operator.do(operator.follow_until(operator.runbook(*flags), "etcd-data"))
+    operator.do(operator.follow_until(blocks, "etcd-data"))
     expect("/var/lib/etcd" in operator.output(), f"the preview lacks the directory of etcd:\n{operator.output()}")
     operator.do(operator.follow_until(operator.runbook(*flags), "kubeadm upgrade apply"))
     processes.expect_all_at("1.34", ("kube-apiserver", *MANAGERS, "kube-proxy"))
+    expect_not_done(last_check(blocks))
     expect_left(flags, "1.34.0")
     finish(operator, flags)
     processes.expect_all_at("1.34")
+    expect_done(last_check(blocks))
 
 
 def unwell(cluster: Cluster, processes: Processes, operator: Operator) -> None:
@@ -187,7 +198,8 @@ def unwell(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     processes.expect_all_at("1.33")
     # The last wait of the upgrade that would have led to this cluster.
     earlier = [f"--assume={name}=1.32" for name in ("kubelet", "kube-proxy", "kube-apiserver", *MANAGERS)]
-    last = [it for it in operator.runbook("--target", "1.33", *earlier) if it.heading.startswith("Step")][-1]
+    blocks = operator.runbook("--target", "1.33", WITHOUT_NODES, *earlier)
+    last = [it for it in blocks if it.heading.startswith("Step")][-1]
     wait = re.findall(r"^kubectl skew wait .*?(?= &&$|\Z)", last.commands, re.S | re.M)[-1]
 
     def expect_wait(code: int, *names: str) -> None:
@@ -236,9 +248,20 @@ def unwell(cluster: Cluster, processes: Processes, operator: Operator) -> None:
     expect_risk("cp-3")
 
 
+def last_check(blocks: list[Block]) -> str:
+    """The command with which a runbook ends, without the wait before it."""
+    check = blocks[-1].commands.replace("\\\n", " ").splitlines()[-1]
+    expect("--verify" in check, f"the runbook does not end with the check of the cluster: {check}")
+    return check
+
+
+def expect_not_done(check: str) -> None:
+    done = attempt("bash", "-c", check)
+    expect(done.returncode == 2 and done.stdout.startswith("NOT DONE"), f"{check} says:\n{done.stdout}{done.stderr}")
+    say(done.stdout.splitlines()[0])
+
+
 def expect_left(flags: tuple[str, ...], named: str) -> None:
-    verified = attempt("kubectl", "skew", *flags, "--verify")
-    expect(verified.returncode == 2 and verified.stdout.startswith("NOT DONE"), f"--verify says:\n{verified.stdout}")
     # With what the first line only counts.
     line = run("kubectl", "skew", *flags, "--allow-reached").partition("\n\n")[0]
     say(line)
@@ -248,17 +271,16 @@ def expect_left(flags: tuple[str, ...], named: str) -> None:
 def finish(operator: Operator, flags: tuple[str, ...]) -> None:
     """Follows a new runbook to its closing check."""
     blocks = operator.runbook(*flags)
-    expect("--verify" in blocks[-1].commands, "the runbook does not end with the check of the cluster")
+    check = last_check(blocks)
     for block in blocks:
         operator.do(block)
     expect("\nDONE: " in operator.output(), f"the closing check does not say DONE:\n{operator.output()}")
-    expect_done(*flags)
+    expect_done(check)
 
 
-def expect_done(*flags: str) -> None:
-    screen = run("kubectl", "skew", *flags, "--verify")
+def expect_done(check: str, start: str = "DONE: ") -> None:
+    screen = run("bash", "-c", check)
     say(screen.splitlines()[0])
-    start = "DONE: " if "--finish-nodes" in flags else "DONE for the control plane"
     expect(screen.startswith(start), f"the report does not say DONE:\n{screen}")
     expect("SchedulingDisabled" not in run("kubectl", "get", "nodes"), "a node is still cordoned")
 
