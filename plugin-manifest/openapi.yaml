@@ -76,7 +76,7 @@ components:
       schema:
         type: boolean
     finish-nodes:
-      description: "Plan until every node and kube-proxy runs the target [default: on k0s, ACK, Cluster API and Kubespray]"
+      description: "Plan until every node and kube-proxy runs the target [default: on k0s, ACK, Cluster API and Kubespray, and without --verify on kubeadm and Talos]"
       in: query
       name: finish-nodes
       schema:
@@ -110,7 +110,7 @@ components:
       schema:
         type: string
     lockstep:
-      description: "Upgrade all nodes after each control plane upgrade; implies --finish-nodes [default: with --finish-nodes on kubeadm, and on Kubespray and Cluster API with Canonical Kubernetes]"
+      description: "Upgrade all nodes after each control plane upgrade; implies --finish-nodes [default: on kubeadm, Kubespray, Talos and Cluster API with Canonical Kubernetes]"
       in: query
       name: lockstep
       schema:
