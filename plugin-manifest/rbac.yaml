@@ -1,6 +1,6 @@
-# The minimal permissions that `kubectl skew` needs to judge everything: it lists Nodes, and in kube-system the component Pods
-# and the apiservers' identity Leases. The report names the same rules if one is missing. Every authenticated user can
-# read `/version` (https://kubernetes.io/docs/reference/access-authn-authz/rbac/#discovery-roles). It never reads
+# The minimal permissions that `kubectl skew` needs: it lists Nodes and DaemonSets, and in kube-system the
+# component Pods and the apiservers' identity Leases. The report names the same rules if one is missing. Every authenticated
+# user can read `/version` (https://kubernetes.io/docs/reference/access-authn-authz/rbac/#discovery-roles). It never reads
 # Secrets and never writes. The last two objects are used only on OpenShift.
 apiVersion: v1
 kind: Namespace
@@ -20,6 +20,10 @@ metadata:
 rules:
 - apiGroups: [""]
   resources: [nodes]
+  verbs: [list]
+# For a kube-proxy or cloud-controller-manager outside kube-system.
+- apiGroups: [apps]
+  resources: [daemonsets]
   verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -20,6 +20,10 @@ rules:
 - apiGroups: [""]
   resources: [nodes]
   verbs: [list]
+# For a kube-proxy or cloud-controller-manager outside kube-system.
+- apiGroups: [apps]
+  resources: [daemonsets]
+  verbs: [list]
 # Used only on OpenShift, and without effect elsewhere.
 - apiGroups: [config.openshift.io]
   resources: [clusteroperators]

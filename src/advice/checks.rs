@@ -44,7 +44,7 @@ pub(super) const RELEASE_NOTES: &str = "# Read the release notes of Kubernetes {
 
 pub(super) const ADD_ONS: &str = "# Check admission webhooks, the CNI, CoreDNS and other add-ons.";
 
-/// Only `kube-system` is read.
+/// Outside `kube-system` it is read only as a DaemonSet, and only from a live cluster or a dump of all namespaces.
 pub(super) const CLOUD_MANAGER: &str =
     "# {unless:cloud-manager}Include any cloud-controller-manager outside `kube-system`.";
 

@@ -7,7 +7,7 @@ use super::draft::Draft;
 use super::model::{Subject, Task};
 use super::script::Script;
 use super::wait::Wait;
-use crate::inventory::{KubeProxy, ProxyUnit};
+use crate::inventory::KubeProxy;
 use crate::plan::rest::Rest;
 use crate::plan::steps::{Plan, StepKind};
 use crate::platforms::{self, Row, general};
@@ -161,8 +161,7 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, rest: &Rest) -> Wait {
         .chain(&inventory.stray_proxies);
     // No step installs a patch of an add-on.
     let is_by_minor = cluster.awaited(to).has_patch() && proxies.any(|it| is_add_on(it, carried));
-    let is_read_live = |it: &KubeProxy| !matches!(it.unit, ProxyUnit::Outside(_));
-    let is_for_all = rest.includes_all() && are_seen(&is_read_live) && have_arrived;
+    let is_for_all = rest.includes_all() && are_seen(&|_| true) && have_arrived;
     if is_for_all {
         wait.add(
             "kube-proxy",

@@ -4,7 +4,6 @@
 use super::draft::Draft;
 use super::model::{StepAdvice, Subject};
 use super::script::Script;
-use super::wait::Wait;
 use crate::inventory::component::Component;
 use crate::inventory::{Instance, Inventory};
 use crate::plan::steps::{Direction, Plan, Step};
@@ -45,13 +44,7 @@ pub(super) fn add_tasks(
         draft.is_by_minor = true;
         draft.notes.extend(inventory.cloud_manager.if_pinned());
         draft.words.push(("awaited", awaited.to_string()));
-        let mut wait = Wait::default();
-        wait.add_component(inventory, MANAGER, awaited.into());
-        draft.wait_for(if awaited == runs {
-            wait.only_listing()
-        } else {
-            wait
-        });
+        draft.wait.add(MANAGER.name(), awaited);
         advice.tasks.push(script.task(draft));
         runs = awaited;
     }

@@ -8,7 +8,7 @@ use crate::inventory::KubeProxy;
 use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Minor;
-use crate::plan::steps::{Direction, Plan};
+use crate::plan::steps::Plan;
 use crate::platforms::{eks, kops, kubeadm_etcd};
 
 /// The step at this point changes only the patch.
@@ -44,7 +44,6 @@ impl Conditions {
             (GATE, false),
             ("control-plane", of_control_plane.clone().next().is_some()),
             (KEEPS_MINOR, of_control_plane.all(|step| step.from == step.to)),
-            ("rollback", plan.direction == Direction::Down),
             ("several-hops", hops.count() > 1),
             ("excluded", nodes().any(|node| node.excluded)),
             (AUTO_MODE, cluster.upgraders.contains(&&eks::AUTO_MODE)),
@@ -101,6 +100,7 @@ fn minor(name: &str) -> Option<Minor> {
 mod tests {
     use super::*;
     use crate::inventory::tests::build::{cluster, inventory};
+    use crate::plan::steps::Direction;
 
     #[test]
     fn each_template_names_only_conditions_that_exist() {

@@ -348,10 +348,7 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
         } else {
             step.to.into()
         };
-        match step.component {
-            Some(component) => wait.add_component(cluster.inventory, component, release),
-            None => wait.add("control-plane", release),
-        }
+        wait.add(name.unwrap_or("control-plane"), release);
     }
     if is_kubeadm && !repairs {
         wait.settle();

@@ -92,9 +92,6 @@ impl Draft {
         } else if let Some(release) = wait.of_others {
             self.note(general::WAIT_OF_OTHERS, [("awaited", release.to_string())]);
         }
-        if let Some(release) = wait.listed.values().next() {
-            self.note(general::NOT_READ_LIVE, [("listed", release.to_string())]);
-        }
         self.wait = wait;
     }
 

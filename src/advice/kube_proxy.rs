@@ -7,9 +7,9 @@ use super::model::{Subject, Task};
 use super::release;
 use super::script::Script;
 use super::wait::Wait;
-use crate::inventory::Workload;
 use crate::inventory::component::Outside;
 use crate::inventory::image::Reference;
+use crate::inventory::{ProxyUnit, Workload};
 use crate::plan::steps::{Direction, Step};
 use crate::platforms::{KubeProxy, Reach, Row, general, talos};
 
@@ -57,16 +57,42 @@ pub(super) fn task(
     }
     cluster.advance_workloads(&step.workloads, to);
     let mut wait = Wait::default();
-    match daemon_set(step) {
-        _ if let Some(own) = outside(step) => wait.listed.extend([(own.clone(), to.into())]),
-        // The DaemonSet of a pool has the version in its name.
-        Some(name) if !matches!(cluster.platform.kube_proxy, KubeProxy::WithPool) => {
-            wait.add(&format!("daemonset/{}", script.name(name)), to);
+    // The DaemonSet of a pool has the version in its name.
+    let is_of_pools = matches!(cluster.platform.kube_proxy, KubeProxy::WithPool);
+    let name = outside(step).map(|it| it.name.as_str());
+    match name.or_else(|| daemon_set(step).filter(|_| !is_of_pools)) {
+        Some(name) => {
+            let others = lagging_namesakes(cluster, step, name);
+            let others = others.map(|node| format!("node/{}", script.name(node))).collect();
+            wait.add_without(&format!("daemonset/{}", script.name(name)), others, to.into());
         }
-        _ => wait.add_kube_proxies((cluster, script), nodes, to),
+        None => wait.add_kube_proxies((cluster, script), nodes, to),
     }
     draft.wait_for(wait);
     (script.task(draft), replaced)
+}
+
+/// The nodes that a wait for the DaemonSet `name` must leave out. It names no namespace, so it would also wait for one of
+/// the same name that this step leaves behind.
+fn lagging_namesakes<'a>(
+    cluster: &'a Cluster<'_>,
+    step: &'a Step,
+    name: &'a str,
+) -> impl Iterator<Item = &'a str> {
+    let is_namesake = move |unit: &ProxyUnit| match (unit, outside(step)) {
+        (ProxyUnit::Outside(other), own) => other.name == name && own != Some(other),
+        (ProxyUnit::Workload(other), Some(_)) => other.name == name,
+        _ => false,
+    };
+    let lags = |node| {
+        cluster
+            .proxies_run(node)
+            .is_some_and(|own| !cluster.has_reached(own, step.to))
+    };
+    let nodes = cluster
+        .judged()
+        .filter(move |&node| cluster.node(node).proxies.iter().any(|it| is_namesake(&it.unit)) && lags(node));
+    nodes.map(|node| cluster.node(node).name.as_str())
 }
 
 fn daemon_set(step: &Step) -> Option<&str> {

@@ -11,7 +11,6 @@ use super::model::{Part, Subject, Task, Variable};
 use super::release::Releases;
 use super::shell;
 use super::wait::Wait;
-use crate::inventory::component::Outside;
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan};
@@ -273,8 +272,7 @@ impl Script {
                     .collect();
                 (!lines.is_empty()).then_some(Part::Instruction(lines))
             } else {
-                let block = self.block(lines, draft);
-                (!block.is_empty()).then_some(Part::Block(block))
+                Some(Part::Block(self.block(lines, draft)))
             }
         });
         parts.collect()
@@ -377,10 +375,7 @@ impl Script {
         let mut commands = Vec::new();
         for &line in lines {
             match line.strip_prefix("{wait}") {
-                Some(own) => {
-                    commands.extend(self.waits(wait, own));
-                    commands.extend(wait.listed.keys().map(|it| self.listing(it)));
-                }
+                Some(own) => commands.extend(self.waits(wait, own)),
                 None if line == OTHERS_RUN => commands.extend(self.waits(&draft.others_run, "")),
                 None => commands.extend(self.command(line, draft, node)),
             }
@@ -412,16 +407,6 @@ impl Script {
         }
         command += &self.fill(pipe, draft, node)?;
         Some(shell::quoted(&command))
-    }
-
-    /// The command that lists the pods of a DaemonSet with their images. The blanks keep out a longer name.
-    fn listing(&mut self, Outside { namespace, name }: &Outside) -> String {
-        let (namespace, name) = (shell::quoted(&self.name(namespace)), self.name(name));
-        let connection = self.connection();
-        format!(
-            "kubectl -n {namespace} get pods -o 'custom-columns=POD:.metadata.name,OWNER:.metadata.ownerReferences[0].name,\
-             READY:.status.containerStatuses[*].ready,IMAGE:.spec.containers[*].image'{connection} | grep -F -e IMAGE -e \" {name} \""
-        )
     }
 
     /// `own` are the flags that the row gives this wait, each after a blank.

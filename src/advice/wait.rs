@@ -2,8 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::inventory::Inventory;
-use crate::inventory::component::{Component, Outside};
 use crate::inventory::release::Release;
 
 /// A new kubelet recreates the pods of its control plane some seconds after it is Ready. If it reports to its own
@@ -14,8 +12,6 @@ const SETTLE: &str = "--settle 1m";
 pub(super) struct Wait {
     /// The conditions by the selectors that they leave out. `--exclude` holds for a whole call, so each entry is one.
     conditions: BTreeMap<BTreeSet<String>, Vec<(String, Release)>>,
-    /// The DaemonSets that no wait can see, each with the release that its pods must show. Commands list them instead.
-    pub(super) listed: BTreeMap<Outside, Release>,
     /// Whether it is for control-plane hosts, of which the operator's `--exclude` would hide one.
     pub(super) names_excluded_host: bool,
     /// How many nodes move meanwhile.
@@ -44,29 +40,6 @@ impl Wait {
         }
     }
 
-    /// Waits for a component of the control plane, as far as a live run reads it.
-    pub(super) fn add_component(&mut self, inventory: &Inventory, component: Component, to: Release) {
-        let own = || {
-            inventory
-                .instances
-                .iter()
-                .filter(|it| it.component == component && it.judged)
-        };
-        let outside = own().filter_map(|it| inventory.details.outside(it));
-        self.listed.extend(outside.map(|it| (it.clone(), to)));
-        if self.listed.is_empty() || own().any(|it| inventory.details.outside(it).is_none()) {
-            self.add(component.name(), to);
-        }
-    }
-
-    /// The same without its conditions.
-    pub(super) fn only_listing(self) -> Self {
-        Self {
-            listed: self.listed,
-            ..Self::default()
-        }
-    }
-
     pub(super) fn has_patch(&self) -> bool {
         self.conditions.values().flatten().any(|(_, to)| to.has_patch())
     }
@@ -79,7 +52,6 @@ impl Wait {
         for (excluded, conditions) in other.conditions {
             self.conditions.entry(excluded).or_default().extend(conditions);
         }
-        self.listed.extend(other.listed);
         self.nodes += other.nodes;
         self.hours = self.hours.max(other.hours);
         self.settles |= other.settles;

@@ -14,6 +14,7 @@ use crate::ci_commands::{CommandFree, Escapes};
 use crate::collect::save;
 use crate::collect::save::is_saved;
 use crate::inventory::component_pod::is_only_for_risks;
+use crate::inventory::daemon_set::reported_gaps;
 use crate::inventory::gap::GapReason;
 use crate::render::{escape, sentences};
 
@@ -50,7 +51,7 @@ pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_
         }
         Err(unread) => return sources::end(unread),
     };
-    for gap in observed.unread() {
+    for gap in reported_gaps(&observed) {
         let reason = sentences::gap_reason(&GapReason::Read(gap));
         message::warn(&format!("the snapshot is incomplete: {reason}"));
     }

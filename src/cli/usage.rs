@@ -13,11 +13,11 @@ use crate::typed_words::misspelt;
 const OF_OTHER_TOOLS: &[(&str, &str)] = &[
     (
         "-A",
-        "the namespaces of the components are always read; leave it out",
+        "the DaemonSets of all namespaces are searched for components anyway; leave it out",
     ),
     (
         "--all-namespaces",
-        "the namespaces of the components are always read; leave it out",
+        "the DaemonSets of all namespaces are searched for components anyway; leave it out",
     ),
     ("-L", "use --pool-label KEY, or --group-by pool|version|zone"),
     (

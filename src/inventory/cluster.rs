@@ -33,6 +33,8 @@ pub struct Inventory {
     pub stray_proxies: Vec<KubeProxy>,
     /// What was not assessed.
     pub gaps: Vec<Gap>,
+    /// The failed reads of DaemonSets and their pods that hide nothing from a report. A wait may still need them.
+    pub harmless_gaps: Vec<Gap>,
     /// Component pods that do not count, with the reason, so that no object is lost.
     pub set_aside: Vec<SetAside>,
     /// Component pods with an unread version, sorted. The gaps that name them are derived from this list.
@@ -127,6 +129,12 @@ impl Inventory {
         instances.any(|it| it.component == Component::KubeApiserver && it.node.is_some())
     }
 
+    /// Whether a provider runs the control plane.
+    pub(crate) fn is_managed(&self) -> bool {
+        let platform = Spec::of(self);
+        platform.is_managed || platform.may_be_managed && !self.nodes.iter().any(Node::is_server)
+    }
+
     /// Whether some objects of that resource may not have been read. If so, a missing object proves nothing.
     pub(crate) fn leaves_out(&self, resource: Resource) -> bool {
         self.gaps.iter().any(|gap| gap.reason.leaves_out(resource))
@@ -156,4 +164,6 @@ pub enum WhySetAside {
     OperatorReports,
     /// It is being deleted, and its replacement already runs on the node.
     Replaced,
+    /// It is a kube-proxy outside kube-system, and its node has one in kube-system.
+    SecondProxy,
 }

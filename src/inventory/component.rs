@@ -39,6 +39,9 @@ impl Component {
         Self::CloudControllerManager,
     ];
 
+    /// The components that a DaemonSet may run in any namespace.
+    pub(crate) const ADD_ONS: [Self; 2] = [Self::CloudControllerManager, Self::KubeProxy];
+
     /// The components that run as pods.
     pub(crate) const PODS: [Self; 5] = [
         Self::KubeApiserver,
@@ -174,7 +177,7 @@ const OPENSHIFT: [(&str, Component); 4] = [
     (OPENSHIFT_PROXY_NAMESPACE, Component::KubeProxy),
 ];
 
-/// A DaemonSet of a component outside the component namespaces. Only a dump shows its pods: a live run does not read them.
+/// A DaemonSet of a component outside the component namespaces.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Outside {
     pub namespace: CompactString,

@@ -1,6 +1,7 @@
 //! Finds the pods of components by their labels and images, and the container that runs the component.
 //! [`image`](super::image) reads the version from the image; `reading` decides whether the pod counts.
 
+use super::command::runs_something_else;
 use super::component::{Component, Namespace, Outside};
 use super::image::{Reference, Runs, autoscaler};
 use super::observed::{Meta, ObservedContainer, ObservedPod};
@@ -32,6 +33,16 @@ fn add_on(image: &Reference<'_>) -> Option<Component> {
         return None;
     };
     (image.version().is_some() && image.is_numbered_as_kubernetes(own)).then_some(own)
+}
+
+/// The add-on that a container outside the component namespaces runs.
+pub(crate) fn add_on_of(container: &ObservedContainer) -> Option<Component> {
+    add_on(&reference(container)).filter(|it| !runs_something_else(&container.arguments, *it))
+}
+
+/// Whether a container has the image of an add-on, and runs something else.
+pub(crate) fn borrows_image(container: &ObservedContainer) -> bool {
+    add_on(&reference(container)).is_some_and(|it| runs_something_else(&container.arguments, it))
 }
 
 /// Whether a pod is a member of the cluster's etcd. A pod of a workload with that label, such as a backup, is none.
@@ -70,8 +81,15 @@ pub(crate) fn claims<'a>(pod: &'a ObservedPod, hosted: Option<&str>) -> Vec<Clai
     let meta = &pod.meta;
     match Namespace::of(meta.namespace.as_deref(), hosted) {
         Namespace::Outside if Outside::of(meta, hosted).is_some() => {
-            let mut containers = pod.containers.iter();
-            Vec::from_iter(containers.find_map(|it| Some(claim(add_on(&reference(it))?, Some(it)))))
+            let claim_of = |component: Component| {
+                let own = pod
+                    .containers
+                    .iter()
+                    .filter(|it| add_on_of(it) == Some(component));
+                let container = own.min_by_key(|it| it.name != component.name())?;
+                Some(claim(component, Some(container)))
+            };
+            Component::ADD_ONS.into_iter().filter_map(claim_of).collect()
         }
         Namespace::Outside | Namespace::Elsewhere => Vec::new(),
         Namespace::OpenShift(_) if is_errand(&meta.name) => Vec::new(),

@@ -1,6 +1,8 @@
 //! What the pods and operators show besides versions: above all, what does not run. No assumption changes it, so all copies
 //! of an inventory share it. Where the input does not show something, nothing is claimed.
 
+use std::collections::BTreeMap;
+
 use compact_str::CompactString;
 use foldhash::{HashMap, HashSet};
 
@@ -8,7 +10,7 @@ use super::component::{Component, Instance, Outside};
 use super::component_pod::Claim;
 use super::health::{OperatorState, Unwell, UnwellOperator};
 use super::image;
-use super::observed::{Observed, ObservedContainer, ObservedOperator, ObservedPod, non_empty};
+use super::observed::{Observed, ObservedContainer, ObservedOperator, ObservedPod, lease_hosts, non_empty};
 use super::static_pods::StaticPods;
 use super::version::Minor;
 use crate::platforms::kept_argument;
@@ -21,11 +23,13 @@ pub struct Details {
     terminating: HashSet<CompactString>,
     /// The name of the kube-proxy container, by the name of its DaemonSet.
     proxy_containers: HashMap<String, String>,
-    /// The DaemonSet of each cloud-controller-manager that a live run does not read, by the name of its pod.
+    /// The DaemonSet of each cloud-controller-manager outside kube-system, by the name of its pod.
     outside: HashMap<CompactString, Outside>,
     /// Those arguments of the kube-apiserver pods that show a variant of a platform.
     pub(crate) apiserver_arguments: HashSet<&'static str>,
     pub(crate) static_pods: StaticPods,
+    /// The hosts that the Leases of the kube-apiservers name, and whether each has a live one.
+    pub(super) lease_hosts: BTreeMap<String, bool>,
     /// Sorted.
     pub(crate) operators: Vec<UnwellOperator>,
     /// The minor of each cluster-autoscaler that runs.
@@ -58,6 +62,7 @@ impl Details {
             terminating: terminating.map(|pod| pod.meta.name.as_str().into()).collect(),
             proxy_containers: proxy_containers(pods),
             static_pods: StaticPods::of(pods, claimed, hosted),
+            lease_hosts: lease_hosts(observed.leases.items()),
             operators,
             autoscalers: pods.iter().filter_map(autoscaler).collect(),
         }
@@ -77,7 +82,7 @@ impl Details {
             .map_or("kube-proxy", String::as_str)
     }
 
-    /// The DaemonSet of an instance that only a dump shows.
+    /// The DaemonSet of an instance outside kube-system.
     pub(crate) fn outside(&self, instance: &Instance) -> Option<&Outside> {
         self.outside.get(instance.name.as_str())
     }

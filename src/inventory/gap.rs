@@ -206,20 +206,7 @@ impl Gap {
 
     /// The RBAC rule that would allow the refused read; `None` for a user who is not logged in.
     pub fn grant(&self) -> Option<Grant> {
-        match &self.reason {
-            GapReason::Read(ReadGap::Failed {
-                resource,
-                namespace,
-                fault: fault @ ReadFault::Status { code: 403, user, .. },
-                ..
-            }) if *resource != Resource::Version && !fault.is_anonymous() => Some(Grant {
-                group: resource.group(),
-                resource: resource.name(),
-                namespace: namespace.clone(),
-                user: user.clone(),
-            }),
-            _ => None,
-        }
+        self.reason.grant()
     }
 }
 
@@ -227,7 +214,8 @@ impl Gap {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Counted {
     Pods,
-    /// Pods, and there are too few control plane Nodes too. So a kube-apiserver runs that nothing will ever show.
+    /// Pods or the servers of k3s, and there are too few control plane Nodes too. So a kube-apiserver runs that nothing
+    /// will ever show.
     PodsAndNodes,
     /// The answers of `/version`.
     Answers,
@@ -236,6 +224,31 @@ pub enum Counted {
 }
 
 impl GapReason {
+    /// [`Gap::grant`] for a gap with this reason.
+    pub(crate) fn grant(&self) -> Option<Grant> {
+        let (resource, namespace, fault) = match self {
+            Self::Read(ReadGap::Failed {
+                resource,
+                namespace,
+                fault,
+                ..
+            }) => (*resource, namespace.as_ref(), fault),
+            Self::Read(ReadGap::DaemonSetPods { daemon_set, fault }) => {
+                (Resource::Pods, Some(&daemon_set.namespace), fault)
+            }
+            _ => return None,
+        };
+        let ReadFault::Status { code: 403, user, .. } = fault else {
+            return None;
+        };
+        (resource != Resource::Version && !fault.is_anonymous()).then(|| Grant {
+            group: resource.group(),
+            resource: resource.name(),
+            namespace: namespace.cloned(),
+            user: user.clone(),
+        })
+    }
+
     /// Whether it is shown after those that concern an input as a whole.
     fn is_late(&self) -> bool {
         match self {

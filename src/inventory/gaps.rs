@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cluster::Inventory;
 use super::component::{COMPONENT_NAMESPACE, Component, Instance, InstanceSource};
 use super::gap::{Counted, Gap, GapReason, UnreadKind, UnreadPod, WhyUnread};
+use super::labels::HOSTNAME;
 use super::node::Node;
 use super::observed::Origin;
 use super::read_gap::Resource;
@@ -94,7 +95,7 @@ fn unread_pods(inventory: &Inventory) -> impl Iterator<Item = GapReason> {
     })
 }
 
-fn apiservers(inventory: &Inventory) -> impl Iterator<Item = &Instance> {
+fn apiservers(inventory: &Inventory) -> impl Iterator<Item = &Instance> + Clone {
     inventory
         .instances
         .iter()
@@ -135,14 +136,15 @@ fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
     let never_ran = inventory
         .unread
         .iter()
-        .filter(|pod| pod.component == Component::KubeApiserver && pod.why == WhyUnread::NeverRan)
-        .count();
-    let pods = apiservers(inventory)
-        .filter(|instance| instance.is_pod())
-        .count()
-        .saturating_sub(never_ran);
-    let seen = if pods > 0 {
-        pods + server_nodes
+        .filter(|pod| pod.component == Component::KubeApiserver && pod.why == WhyUnread::NeverRan);
+    let all_pods = apiservers(inventory).filter(|instance| instance.is_pod());
+    let has_pods = all_pods.clone().count() > never_ran.clone().count();
+    let dead = dead_hosts(inventory);
+    let may_run = |node: &Option<String>| node.as_deref().is_none_or(|node| !dead.contains(node));
+    let pods = all_pods.filter(|it| may_run(&it.node)).count();
+    let never_ran = never_ran.filter(|it| may_run(&it.node)).count();
+    let seen = if has_pods {
+        pods.saturating_sub(never_ran) + server_nodes
     } else {
         let answered = match inventory.connections {
             Some(connections) => connections.answered,
@@ -153,12 +155,21 @@ fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
         answered.max(server_nodes)
     };
     let was_asked = inventory.origin == Origin::Live || inventory.connections.is_some();
-    let hosts = inventory.nodes.iter().filter(|node| node.has_apiserver).count();
+    let mut hosts = inventory.nodes.iter().filter(|node| node.has_apiserver);
     let lacks_nodes = |gap: &Gap| gap.reason.lacks_list_of(Resource::Nodes);
-    let lacks_a_node = live > hosts.max(pods + never_ran) && !inventory.gaps.iter().any(lacks_nodes);
-    let counted = if pods > 0 && lacks_a_node {
+    let lacks_a_node =
+        live > pods.max(hosts.clone().count() - dead.len()) && !inventory.gaps.iter().any(lacks_nodes);
+    // Each answer of `/version` may come from a server that has a Node, so their number proves nothing.
+    if lacks_a_node && !has_pods && hosts.any(runs_k3s) {
+        return Some(GapReason::FewerApiservers {
+            live,
+            seen: server_nodes,
+            counted: Counted::PodsAndNodes,
+        });
+    }
+    let counted = if has_pods && lacks_a_node {
         Counted::PodsAndNodes
-    } else if pods > 0 {
+    } else if has_pods {
         Counted::Pods
     } else if was_asked || server_nodes > 0 {
         Counted::Answers
@@ -166,6 +177,27 @@ fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
         Counted::Input
     };
     (seen < live).then_some(GapReason::FewerApiservers { live, seen, counted })
+}
+
+/// The NotReady control plane nodes that have no live Lease. There are none if no Lease names any control plane node,
+/// because the hosts may have other names than their Nodes.
+fn dead_hosts(inventory: &Inventory) -> BTreeSet<&str> {
+    let is_live = |node: &Node| {
+        let names = [Some(node.name.as_str()), node.label(HOSTNAME)]
+            .into_iter()
+            .flatten();
+        names
+            .filter_map(|it| inventory.details.lease_hosts.get(it).copied())
+            .max()
+    };
+    let hosts = inventory.nodes.iter().filter(|node| node.has_apiserver);
+    let are_named = hosts.clone().any(|node| is_live(node).is_some());
+    let dead = hosts.filter(|node| are_named && node.is_not_ready() && is_live(node) != Some(true));
+    dead.map(|node| node.name.as_str()).collect()
+}
+
+fn runs_k3s(node: &Node) -> bool {
+    node.kubelet.raw.as_deref().is_some_and(|it| it.contains("+k3s"))
 }
 
 /// If no kubelet of the control plane has the minor that was answered, they are upgraded apart from it, and show nothing.

@@ -9,8 +9,10 @@
 pub(crate) mod apiservers;
 pub mod assumption;
 mod cluster;
+pub(crate) mod command;
 pub mod component;
 pub(crate) mod component_pod;
+pub mod daemon_set;
 pub(crate) mod details;
 pub mod extras;
 pub mod gap;

@@ -2,6 +2,8 @@
 //! the product uses. Live lists in either encoding, dumps and the demo all produce these values, and [`super::read`]
 //! takes them.
 
+use std::collections::BTreeMap;
+
 use compact_str::CompactString;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -9,9 +11,11 @@ use serde::{Deserialize, Serialize};
 use super::component::COMPONENT_NAMESPACE;
 use super::extras::Extras;
 use super::health::{NotRunning, OperatorState, Trouble};
+use super::labels::HOSTNAME;
 use super::os_image::{OsImage, Release};
 use super::read_gap::{FilePlace, ReadFault, ReadGap, Resource, Sample, UnreadableObject};
 use super::taint::Taint;
+use crate::platforms::kept_argument;
 
 /// The text, or `None` if it is empty.
 pub(crate) fn non_empty(text: Option<&str>) -> Option<&str> {
@@ -40,7 +44,8 @@ pub struct Observed {
     pub operators: Listing<ObservedOperator>,
     /// The version of the local kubectl as text, if it answered.
     pub kubectl: Option<String>,
-    /// Failed reads that belong to no list: a refused `/version`, or a file that may have been cut.
+    /// Failed reads that belong to none of these lists: a refused `/version`, the DaemonSets of other namespaces, or
+    /// a file that may have been cut.
     pub gaps: Vec<ReadGap>,
     pub extras: Extras,
 }
@@ -294,7 +299,7 @@ impl ObservedPod {
     }
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct ObservedContainer {
     pub name: String,
     pub image: Option<String>,
@@ -306,6 +311,25 @@ impl ObservedContainer {
     /// Its arguments, and each word of a shell command among them.
     pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
         self.arguments.iter().flat_map(|it| it.split_whitespace())
+    }
+
+    /// Only the arguments that are read, because others may contain secrets. Whether there were any is kept too.
+    pub(crate) fn kept_arguments(&self) -> Vec<String> {
+        const FLAG: &str = "--emulated-version";
+        let mut words = self.words();
+        let mut kept = Vec::new();
+        if !self.arguments.is_empty() {
+            kept.push("component".to_owned());
+        }
+        while let Some(word) = words.next() {
+            if word.starts_with(FLAG) || kept_argument(word).is_some() {
+                kept.push(word.to_owned());
+                if word == FLAG {
+                    kept.extend(words.next().map(str::to_owned));
+                }
+            }
+        }
+        kept
     }
 }
 
@@ -351,15 +375,31 @@ pub struct ObservedOperator {
 /// crash it remains for an hour.
 const LEASE_LIFE_SECONDS: i64 = 60;
 
-/// The number of live Leases: those renewed within a minute of the newest renewal. The local clock is not used. `None`
-/// if no Lease has a renewal time.
+/// Each Lease that has a renewal time, and whether it is live: renewed within a minute of the newest renewal. The local
+/// clock is not used.
+fn liveness(leases: &[ObservedLease]) -> impl Iterator<Item = (&ObservedLease, bool)> {
+    let newest = leases.iter().filter_map(|lease| lease.renewed).max();
+    leases.iter().filter_map(move |lease| {
+        let age = newest?.duration_since(lease.renewed?);
+        Some((lease, age.as_secs() <= LEASE_LIFE_SECONDS))
+    })
+}
+
+/// The number of live Leases; `None` if no Lease has a renewal time.
 pub(crate) fn live_leases(leases: &[ObservedLease]) -> Option<usize> {
-    let renewals = || leases.iter().filter_map(|lease| lease.renewed);
-    let newest = renewals().max()?;
-    let live = renewals()
-        .filter(|renewed| newest.duration_since(*renewed).as_secs() <= LEASE_LIFE_SECONDS)
-        .count();
-    Some(live)
+    let live = liveness(leases).filter(|(_, is_live)| *is_live).count();
+    (live > 0).then_some(live)
+}
+
+/// The hosts that the Leases name, and whether each has a live one.
+pub(crate) fn lease_hosts(leases: &[ObservedLease]) -> BTreeMap<String, bool> {
+    let mut hosts = BTreeMap::new();
+    for (lease, is_live) in liveness(leases) {
+        if let Some(host) = non_empty(lease.meta.label(HOSTNAME)) {
+            *hosts.entry(host.to_owned()).or_default() |= is_live;
+        }
+    }
+    hosts
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::component::{Component, OPENSHIFT_PROXY_NAMESPACE};
+use super::daemon_set::DaemonSet;
 use crate::text::{EXCERPT, truncated};
 
 /// A resource that is requested from a cluster.
@@ -19,15 +20,18 @@ pub enum Resource {
     Leases,
     Version,
     ClusterOperators,
+    /// Those outside kube-system.
+    DaemonSets,
 }
 
 impl Resource {
-    pub const ALL: [Self; 5] = [
+    pub const ALL: [Self; 6] = [
         Self::Nodes,
         Self::Pods,
         Self::Leases,
         Self::Version,
         Self::ClusterOperators,
+        Self::DaemonSets,
     ];
 
     /// Its name in the output and in RBAC.
@@ -38,6 +42,7 @@ impl Resource {
             Self::Leases => "leases",
             Self::Version => "version",
             Self::ClusterOperators => "clusteroperators",
+            Self::DaemonSets => "daemonsets",
         }
     }
 
@@ -49,6 +54,7 @@ impl Resource {
             Self::Leases => "lease",
             Self::Version => "version",
             Self::ClusterOperators => "clusteroperator",
+            Self::DaemonSets => "daemonset",
         }
     }
 
@@ -58,6 +64,7 @@ impl Resource {
             Self::Nodes | Self::Pods | Self::Version => "",
             Self::Leases => "coordination.k8s.io",
             Self::ClusterOperators => "config.openshift.io",
+            Self::DaemonSets => "apps",
         }
     }
 }
@@ -74,6 +81,8 @@ pub enum ReadGap {
         read: usize,
         fault: ReadFault,
     },
+    /// The request for the pods of a DaemonSet outside kube-system was refused or failed.
+    DaemonSetPods { daemon_set: DaemonSet, fault: ReadFault },
     /// A file contains only one page of a longer list.
     OnePage {
         resource: Resource,
@@ -150,6 +159,19 @@ pub enum CutSign {
 }
 
 impl ReadGap {
+    /// The DaemonSet whose pods were not read.
+    pub(crate) const fn daemon_set(&self) -> Option<&DaemonSet> {
+        match self {
+            Self::DaemonSetPods { daemon_set, .. } => Some(daemon_set),
+            _ => None,
+        }
+    }
+
+    /// Whether it is about the list of DaemonSets, or the pods of one.
+    pub(crate) fn is_about_daemon_sets(&self) -> bool {
+        self.may_lack(Resource::DaemonSets) || self.daemon_set().is_some()
+    }
+
     /// The component whose versions are unread, if it is a single one.
     pub(super) fn component(&self) -> Option<Component> {
         let (Self::Failed {
@@ -159,13 +181,13 @@ impl ReadGap {
             resource, namespace, ..
         }) = self
         else {
-            return None;
+            return self.daemon_set()?.component();
         };
         match resource {
             Resource::Nodes => Some(Component::Kubelet),
             Resource::Leases | Resource::Version => Some(Component::KubeApiserver),
             Resource::Pods if is_openshift_proxy(namespace.as_deref()) => Some(Component::KubeProxy),
-            Resource::Pods | Resource::ClusterOperators => None,
+            Resource::Pods | Resource::ClusterOperators | Resource::DaemonSets => None,
         }
     }
 
@@ -202,20 +224,27 @@ impl ReadGap {
             Self::TableLines { .. } | Self::SavedNodesLost { .. } | Self::UnlistedNodes { .. } => {
                 wanted == Resource::Nodes
             }
-            Self::SeveralServerVersions { .. } => false,
+            // Neither hides an object that kube-system must have.
+            Self::SeveralServerVersions { .. } | Self::DaemonSetPods { .. } => false,
         }
     }
 
     /// Whether the verdict is unknown because of it.
     pub(crate) fn is_required(&self) -> bool {
         match self {
+            // Few clusters have such a DaemonSet, so a role without that permission still gets a verdict.
+            Self::Failed {
+                resource: Resource::DaemonSets,
+                fault: ReadFault::Status { code: 403, .. },
+                ..
+            } => false,
             Self::Failed {
                 resource, namespace, ..
             }
             | Self::Unreadable {
                 resource, namespace, ..
             } => match resource {
-                Resource::Nodes => true,
+                Resource::Nodes | Resource::DaemonSets => true,
                 Resource::Pods => !is_openshift_proxy(namespace.as_deref()),
                 Resource::Leases | Resource::Version | Resource::ClusterOperators => false,
             },
@@ -235,6 +264,9 @@ impl ReadGap {
                 .filter_map(|object| object.full_name(*resource))
                 .collect(),
             Self::UnlistedNodes { nodes, .. } => nodes.iter().map(|name| format!("node/{name}")).collect(),
+            Self::DaemonSetPods { daemon_set, .. } => {
+                vec![format!("daemonset/{}/{}", daemon_set.namespace, daemon_set.name)]
+            }
             _ => Vec::new(),
         }
     }

@@ -85,8 +85,7 @@ pub(crate) static CLOUD_MANAGER: Row = instruction(
 /// After the last such step.
 pub(crate) static CLOUD_MANAGER_LAST: Row = instruction(
     CLUSTER_UPGRADE,
-    "# Unless this step has done so, upgrade cloud-controller-manager to its release for {minor} with the tool that installed it. If its vendor has none yet, it may stay at {awaited} until the next upgrade.
-{wait}",
+    "# Unless this step has done so, upgrade cloud-controller-manager to its release for {minor} with the tool that installed it. If its vendor has none yet, it may stay at {awaited} until the next upgrade.",
 );
 
 /// The same, if it would be out of policy where it is.
@@ -234,8 +233,6 @@ pub(crate) const WAIT_MAY_END_EARLY: &str = "# Before you go on, check with `kub
 
 pub(crate) const WAIT_OF_OTHERS: &str =
     "# The wait asks only for {awaited}, because it also selects nodes that stay at that version.";
-
-pub(crate) const NOT_READ_LIVE: &str = "# Go on only when each pod below shows {listed}{unless:rollback| or newer} in its image, and runs. They are outside `kube-system`, so neither the gate nor a wait can see them.";
 
 pub(crate) const STAYS_CORDONED: &str =
     "# The commands do not uncordon a node that is cordoned today: a checkbox below does.";

@@ -8,7 +8,7 @@ use super::sentences::health::{
 use super::sentences::{asking_for_json, count, gap_reason, list, names, risk, thousands};
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
-use crate::inventory::gap::GapReason;
+use crate::inventory::gap::{GapReason, Grant};
 use crate::inventory::runs::Down;
 use crate::inventory::selector::{MOST_POOLS, NodeSelector, pool_names};
 use crate::platforms::Spec;
@@ -218,6 +218,9 @@ pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String 
     let pending: Vec<String> = pending.collect();
     let why = match &progress.doubt {
         _ if !pending.is_empty() => names(&pending, NAMED),
+        Some(Doubt::Unread(reason)) if let Some(grant) = reason.grant() => {
+            format!("something that could match was not read; {}", permission(&grant))
+        }
         Some(Doubt::Unread(_) | Doubt::Controllers(_)) => {
             "something that could match was not read".to_owned()
         }
@@ -226,6 +229,16 @@ pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String 
         None => no_match(&progress.condition, inventory),
     };
     format!("{} is not reached: {why}", progress.condition)
+}
+
+/// `that needs the permission to list daemonsets.apps`
+fn permission(grant: &Grant) -> String {
+    let dot = if grant.group.is_empty() { "" } else { "." };
+    let within = (grant.namespace.as_ref()).map_or_default(|it| format!(" in namespace {it}"));
+    format!(
+        "that needs the permission to list {}{dot}{}{within}",
+        grant.resource, grant.group
+    )
 }
 
 /// Why `--fail-on-newer` ends the wait, and what to do; empty if no awaited kubelet is too new.

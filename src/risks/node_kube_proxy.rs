@@ -36,6 +36,22 @@ fn find(context: &Context<'_>, found: &mut Found) {
             found.add(Evidence::NoKubeProxy, SOURCE, Some(node), None);
         }
     }
+    // The template of a DaemonSet stands for its unread pods, and has no node.
+    let nodeless = context
+        .inventory
+        .stray_proxies
+        .iter()
+        .filter(|it| it.node.is_none() && context.verifies);
+    for down in nodeless.filter_map(|it| runs.kube_proxy(it)) {
+        if let Down::Container(first) = down {
+            let evidence = Evidence::KubeProxy {
+                first,
+                reasons: Vec::new(),
+                of: 0,
+            };
+            found.add(evidence, SOURCE, None, None);
+        }
+    }
     let has_one = |node: &Node| !node.proxies.is_empty() || runs.ended_kube_proxy(node).is_some();
     let nodes = context
         .inventory

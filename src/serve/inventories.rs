@@ -18,7 +18,8 @@ use super::probes::Metrics;
 use super::question::{Program, Question, Refusal};
 use super::unseen::failed_lists;
 use crate::collect::update::Update;
-use crate::inventory::observed::{Meta, Observed, live_leases};
+use crate::inventory::observed::{Meta, Observed, lease_hosts, live_leases};
+use crate::inventory::read_gap::ReadGap;
 use crate::judge::{Snapshot, Updates};
 
 /// A request can ask for other labels or another namespace, which needs a read of its own. This is how many
@@ -291,7 +292,11 @@ fn is_same(one: &Observed, other: &Observed) -> bool {
     }
     let nodes = |read: &Observed| comparable(read.nodes.items(), |node| &mut node.meta);
     let pods = |read: &Observed| comparable(read.pods.items(), |pod| &mut pod.meta);
+    let templates =
+        |read: &Observed| Vec::from_iter(read.gaps.iter().filter_map(ReadGap::daemon_set).cloned());
     one.versions == other.versions
+        && templates(one) == templates(other)
+        && lease_hosts(one.leases.items()) == lease_hosts(other.leases.items())
         && live_leases(one.leases.items()) == live_leases(other.leases.items())
         && nodes(one) == nodes(other)
         && pods(one) == pods(other)

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use super::condition::{Condition, Subject};
+use super::condition::{Condition, Subject, is_named};
 use super::matches::{Match, Matcher, State, runs_apiserver};
-use crate::inventory::component::Component;
+use crate::inventory::component::{Component, Outside};
 use crate::inventory::gap::{Counted, Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::inventory::runs::Runs;
 use crate::inventory::selector::{NodeSelector, unpooled, whole_name};
-use crate::inventory::{Instance, Inventory, Node, unlisted};
+use crate::inventory::{Instance, Inventory, Node, ProxyUnit, unlisted};
 use crate::risks::Unchecked;
 
 /// One state of the cluster.
@@ -105,7 +105,10 @@ impl Wait {
     /// The progress of each condition. The first state without a failed read counts as the start.
     pub(crate) fn check(&mut self, cluster: Cluster<'_>) -> Vec<Progress> {
         let now = cluster.inventory;
-        let is_failed_read = |gap: &Gap| gap.required && matches!(gap.reason, GapReason::Read(_));
+        // Unread DaemonSets can last through a whole rollout, and hide nothing of the nodes and the control plane.
+        let is_failed_read = |gap: &Gap| {
+            gap.required && matches!(&gap.reason, GapReason::Read(read) if !read.is_about_daemon_sets())
+        };
         if self
             .start
             .as_ref()
@@ -152,7 +155,13 @@ impl Wait {
             let gaps = now
                 .gaps
                 .iter()
-                .filter(|gap| could_hide_match(gap, condition, now));
+                .chain(&now.harmless_gaps)
+                .filter(|gap| match &gap.reason {
+                    GapReason::Read(read) if read.is_about_daemon_sets() => {
+                        could_hide_daemon_set(gap, read, &matcher, &matches)
+                    }
+                    _ => could_hide_match(gap, condition, now),
+                });
             let unread = gaps
                 .cloned()
                 .find_map(|gap| unlisted::without(gap, &self.exclude));
@@ -210,6 +219,50 @@ fn could_hide_match(gap: &Gap, condition: &Condition, now: &Inventory) -> bool {
             lacks_pods || lacks_named_nodes || could_hide_instance(&gap.reason, condition, now)
         }
     }
+}
+
+/// For a gap of the DaemonSets outside kube-system. One that leaves the verdict alone keeps a wait from ending only if
+/// something suggests that such a DaemonSet is awaited.
+fn could_hide_daemon_set(gap: &Gap, read: &ReadGap, matcher: &Matcher<'_>, matches: &[Match]) -> bool {
+    let Matcher {
+        condition,
+        start,
+        now,
+        ..
+    } = *matcher;
+    let unread = read.daemon_set();
+    let may_run = |component| unread.is_none_or(|it| it.runs(component));
+    let is_about = match &condition.subject {
+        Subject::Component(Component::KubeProxy) => may_run(Component::KubeProxy),
+        Subject::DaemonSet(pattern) => {
+            may_run(Component::KubeProxy) && unread.is_none_or(|it| is_named(&it.name, pattern))
+        }
+        _ => {
+            condition.covers(Component::CloudControllerManager) && may_run(Component::CloudControllerManager)
+        }
+    };
+    if !is_about || now.hosted.is_some() {
+        return false;
+    }
+    let is_harmless = now.harmless_gaps.contains(gap);
+    gap.required && !is_harmless
+        || matches.is_empty()
+        || match unread {
+            // A template that counts does not show on which nodes its pods run.
+            Some(own) => !condition.nodes.is_empty() && has_outside(now, |it| it.name == own.name),
+            None => has_outside(start, |_| true),
+        }
+}
+
+/// Whether a component that counts belongs to such a DaemonSet outside kube-system.
+fn has_outside(inventory: &Inventory, is_such: impl Fn(&Outside) -> bool) -> bool {
+    let proxies = inventory.nodes.iter().flat_map(|node| &node.proxies);
+    let mut proxies = proxies.chain(&inventory.stray_proxies);
+    let mut managers = inventory
+        .instances
+        .iter()
+        .filter_map(|it| inventory.details.outside(it));
+    managers.any(&is_such) || proxies.any(|it| matches!(&it.unit, ProxyUnit::Outside(own) if is_such(own)))
 }
 
 fn could_hide_instance(reason: &GapReason, condition: &Condition, now: &Inventory) -> bool {

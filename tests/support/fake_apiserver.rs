@@ -226,7 +226,9 @@ fn serve(stream: TcpStream, handler: &dyn Fn(&str) -> Reply) {
     }
 }
 
-/// The small cluster: three nodes and four pods in the requested pages, and one Lease.
+pub(crate) const DAEMON_SETS: &str = "/apis/apps/v1/daemonsets";
+
+/// The small cluster: three nodes and four pods in the requested pages, one Lease, and no `DaemonSet`.
 pub(crate) fn cluster(target: &str, encoding: Encoding) -> Reply {
     match Place::of(target) {
         Some(Place::Version) => Reply::json(200, r#"{"major":"1","minor":"37","gitVersion":"v1.37.1"}"#),
@@ -242,6 +244,7 @@ pub(crate) fn cluster(target: &str, encoding: Encoding) -> Reply {
             ],
         ),
         Some(Place::Leases) => page(target, encoding, "LeaseList", &[lease()]),
+        None if target.starts_with(DAEMON_SETS) => page(target, encoding, "DaemonSetList", &[]),
         None => Reply::of(404, "text/plain", "404 page not found\n"),
     }
 }

@@ -15,7 +15,7 @@ const KINDS: [(&str, &str, bool); 14] = [
     ("ClusterRoleBinding", "clusterrolebindings", false),
     ("ControlNode", "controlnodes", true),
     ("CustomResourceDefinition", "customresourcedefinitions", false),
-    ("DaemonSet", "daemonsets", false),
+    ("DaemonSet", "daemonsets", true),
     ("Lease", "leases", false),
     ("Namespace", "namespaces", false),
     // A new Node keeps its status, because kubelets register in this way.
@@ -299,6 +299,32 @@ pub(crate) fn kube_proxy_image(node: &str, image: &str) -> Object {
     pod(&format!("kube-proxy-{node}"), node, "kube-proxy", image)
         .label("k8s-app", "kube-proxy")
         .of_daemon_set("kube-proxy")
+}
+
+/// A `DaemonSet` with a ready pod on each of these nodes, and then those pods. `command` may be empty.
+pub(crate) fn daemon_set(
+    (namespace, name): (&str, &str),
+    nodes: &[&str],
+    image: &str,
+    command: &[&str],
+) -> Vec<Object> {
+    let labels = json!({"app": name});
+    let containers = json!([{"name": "main", "image": image, "command": command}]);
+    let mut owner = Object::new("apps/v1", "DaemonSet", Some(namespace), name);
+    owner.json["spec"] = json!({
+        "selector": {"matchLabels": labels},
+        "template": {"metadata": {"labels": labels}, "spec": {"containers": containers}},
+    });
+    let all = nodes.len();
+    owner.json["status"] = json!({
+        "observedGeneration": 1, "desiredNumberScheduled": all, "currentNumberScheduled": all,
+        "updatedNumberScheduled": all, "numberReady": all, "numberMisscheduled": 0,
+    });
+    let pods = nodes.iter().map(|node| {
+        let pod = pod(&format!("{name}-{node}"), node, "main", image).command(command);
+        pod.namespaced(namespace).label("app", name).of_daemon_set(name)
+    });
+    [owner].into_iter().chain(pods).collect()
 }
 
 /// GKE's kube-proxy: a static pod whose image name contains the architecture.

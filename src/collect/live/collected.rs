@@ -51,7 +51,7 @@ impl<T> Collected<T> {
     }
 }
 
-/// Converts a collected list whose objects are in that namespace.
+/// Converts a collected list whose objects are in that namespace, if it is of one.
 pub(super) fn listing<T>(collected: Collected<T>, namespace: Option<&str>) -> Listing<T> {
     let Collected {
         items,
@@ -60,7 +60,7 @@ pub(super) fn listing<T>(collected: Collected<T>, namespace: Option<&str>) -> Li
         fault,
         ..
     } = collected;
-    for object in broken.first_mut() {
+    for object in broken.first_mut().iter_mut().filter(|_| namespace.is_some()) {
         object.namespace = namespace.map(str::to_owned);
     }
     match fault {

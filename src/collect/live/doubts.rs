@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::inventory::daemon_set::reported_gaps;
 use crate::inventory::observed::Observed;
 use crate::inventory::read_gap::{ReadFault, ReadGap};
 
@@ -37,7 +38,7 @@ impl Doubts {
     /// Why a result is not passed on yet. The first one is held back once, and only for a refusal: there is no earlier
     /// one to show in its place.
     pub(super) fn of(&mut self, observed: &Observed) -> Option<Doubt> {
-        let lists = observed.unread().into_iter().filter_map(|gap| match gap {
+        let lists = reported_gaps(observed).into_iter().filter_map(|gap| match gap {
             ReadGap::Failed {
                 resource,
                 namespace,

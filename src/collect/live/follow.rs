@@ -212,7 +212,9 @@ impl Follower {
         let is_refused = match error {
             WatchError::Request(error) => matches!(error.code(), Some(400 | 403..=406 | 501)),
             WatchError::Invalid => true,
-            WatchError::Ended(_) | WatchError::Closed | WatchError::Unreadable => false,
+            WatchError::Ended(_) | WatchError::Closed | WatchError::Unreadable | WatchError::DaemonSets => {
+                false
+            }
         };
         if is_first_round && is_refused || self.failed_watches > WATCH_TRIES {
             self.watch_from = Instant::now() + WATCH_AGAIN;

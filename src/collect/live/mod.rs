@@ -1,13 +1,16 @@
 //! Reads a live cluster: requests, pages and retries, down to the few fields that are used.
 //!
 //! [`reader`] requests everything at once: `/version`, Nodes and Leases ([`resources`]), Pods ([`pods`]; in a large
-//! namespace only a [`selection`]), on request the disruption budgets ([`drains`]), and the version of the local
-//! [`kubectl`]. [`request`] makes one request, [`answer`] reads its response, and [`list`] reads a list to its end into
+//! namespace only a [`selection`]), the [`daemon_sets`] of other namespaces, on request the disruption budgets
+//! ([`drains`]), and the version of the local [`kubectl`].
+//!
+//! [`request`] makes one request, [`answer`] reads its response, and [`list`] reads a list to its end into
 //! [`collected`]. [`follow`] keeps the result up to date: [`watch`] applies events to a [`store`]. The connection is made
 //! in [`super::connect`].
 
 mod answer;
 mod collected;
+mod daemon_sets;
 mod doubts;
 mod drains;
 mod encoding;

@@ -7,6 +7,7 @@ use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};
 
 use super::collected::{Collected, listing};
+use super::daemon_sets::OutsidePods;
 use super::kubectl;
 use super::list::Pages;
 use super::other_pods::OtherPods;
@@ -151,8 +152,13 @@ impl<'a> ClusterReader<'a> {
 
     pub(super) async fn read(&self) -> Result<Read, ConnectError> {
         let kubectl = self.ask_kubectl();
-        let (version, nodes, pods, leases) =
-            tokio::join!(self.version(), self.nodes(), self.component_pods(), self.leases(),);
+        let (version, nodes, pods, leases, outside) = tokio::join!(
+            self.version(),
+            self.nodes(),
+            self.component_pods(),
+            self.leases(),
+            self.outside_pods(),
+        );
         self.anything_read(version.as_ref(), nodes.as_ref(), &pods, leases.as_ref())?;
         let nodes_out_of_reach = nodes.as_ref().is_some_and(|nodes| {
             nodes.listed == 0 && nodes.fault.as_ref().is_some_and(RequestError::is_out_of_reach)
@@ -175,7 +181,7 @@ impl<'a> ClusterReader<'a> {
         if let Some(leases) = leases {
             observed.leases = listing(leases, Some(COMPONENT_NAMESPACE));
         }
-        self.add_unwatched(version, &mut observed).await;
+        self.add_unwatched(version, outside, &mut observed).await;
         observed.kubectl = kubectl.join_all().await.pop().flatten();
         let other_pods = self.other_pods.take();
         observed.gaps.extend(other_pods.unlisted_nodes(&observed));
@@ -188,13 +194,15 @@ impl<'a> ClusterReader<'a> {
         })
     }
 
-    /// Adds what depends on the lists and has no watch: the answers of `/version`, the objects of OpenShift, the
-    /// controllers of k0s, and the disruption budgets.
+    /// Adds what has no watch: the answers of `/version`, the pods of other namespaces, the
+    /// objects of OpenShift, the controllers of k0s, and the disruption budgets.
     pub(super) async fn add_unwatched(
         &self,
         version: Option<Result<VersionAnswer, RequestError>>,
+        outside: OutsidePods,
         observed: &mut Observed,
     ) {
+        outside.add_to(observed);
         if let Some(version) = version {
             self.add_versions(version, observed).await;
         }

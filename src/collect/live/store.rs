@@ -8,14 +8,14 @@ use super::reader::List;
 use crate::collect::cap::Cap;
 use crate::collect::wire::event::{Change, Object};
 use crate::collect::wire::{SeenPod, json, proto};
-use crate::inventory::component::OPENSHIFT_PROXY_NAMESPACE;
+use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::extras::Extras;
 use crate::inventory::has_no_pods;
 use crate::inventory::labels::Wanted;
 use crate::inventory::observed::{
-    Listing, Meta, Observed, ObservedLease, ObservedNode, ObservedPod, live_leases,
+    Listing, Meta, Observed, ObservedLease, ObservedNode, ObservedPod, lease_hosts, live_leases,
 };
-use crate::inventory::read_gap::ReadGap;
+use crate::inventory::read_gap::{ReadGap, Resource};
 
 pub(super) struct Store {
     /// Each list is sorted by [`key`], and its objects have no resource version. The gap for unlisted nodes is left out,
@@ -56,6 +56,12 @@ impl Store {
         self.observed.hosted.as_deref()
     }
 
+    /// Whether the list of DaemonSets is missing or incomplete in `now`, and was whole before.
+    pub(super) fn loses_daemon_sets(&self, now: &Observed) -> bool {
+        let lacks = |read: &Observed| read.gaps.iter().any(|it| it.may_lack(Resource::DaemonSets));
+        lacks(now) && !lacks(&self.observed)
+    }
+
     /// If the lists seem to be filtered, whether that is a required gap.
     pub(super) fn filtered(&self) -> Option<bool> {
         let unlisted = || Some(self.other_pods.unlisted_nodes(&self.observed)?.is_required());
@@ -84,7 +90,7 @@ impl Store {
                     Some(Object::Json(text)) => Some(json::node(&text, wanted).ok()?),
                     None => None,
                 };
-                set(nodes, cap, (false, &name), node)
+                set(nodes, cap, (COMPONENT_NAMESPACE, &name), node)
             }
             List::Pods => {
                 let hosted = hosted.as_deref();
@@ -100,7 +106,7 @@ impl Store {
                 let is_changed = set(
                     pods,
                     cap,
-                    (hosted == Some(OPENSHIFT_PROXY_NAMESPACE), &name),
+                    (hosted.unwrap_or(COMPONENT_NAMESPACE), &name),
                     pod.kept(),
                 )?;
                 if let (Listing::Read { listed, .. }, None) = (pods, hosted) {
@@ -123,9 +129,10 @@ impl Store {
                     Some(Object::Json(text)) => json::lease(&text).ok()?,
                     None => None,
                 };
-                let before = live_leases(leases.items());
-                set(leases, cap, (false, &name), lease)?;
-                Some(live_leases(leases.items()) != before)
+                let shown = |leases: &[ObservedLease]| (live_leases(leases), lease_hosts(leases));
+                let before = shown(leases.items());
+                set(leases, cap, (COMPONENT_NAMESPACE, &name), lease)?;
+                Some(shown(leases.items()) != before)
             }
         }
     }
@@ -141,7 +148,9 @@ impl Store {
             ..self.observed.clone()
         };
         if let (Listing::Read { items, listed, .. }, None) = (&mut observed.pods, &observed.hosted) {
-            let unwatched = items.extract_if(.., |pod| key(&pod.meta).0).count();
+            let unwatched = items
+                .extract_if(.., |pod| key(&pod.meta).0 != COMPONENT_NAMESPACE)
+                .count();
             *listed = listed.saturating_sub(unwatched);
         }
         observed
@@ -168,10 +177,10 @@ macro_rules! stored {
 }
 stored!(ObservedNode, ObservedPod, ObservedLease);
 
-/// Identifies an object in its list. Only OpenShift's kube-proxies are in a second namespace.
-fn key(meta: &Meta) -> (bool, &str) {
+/// Identifies an object in its list, by namespace and name. One without a namespace counts as one of kube-system.
+fn key(meta: &Meta) -> (&str, &str) {
     (
-        meta.namespace.as_deref() == Some(OPENSHIFT_PROXY_NAMESPACE),
+        meta.namespace.as_deref().unwrap_or(COMPONENT_NAMESPACE),
         &meta.name,
     )
 }
@@ -184,7 +193,7 @@ fn normalize<T: Stored>(listing: &mut Listing<T>) {
 }
 
 /// Adds, replaces or removes an object, and returns whether the list is different now.
-fn set<T: Stored>(listing: &mut Listing<T>, cap: Cap, of: (bool, &str), mut new: Option<T>) -> Option<bool> {
+fn set<T: Stored>(listing: &mut Listing<T>, cap: Cap, of: (&str, &str), mut new: Option<T>) -> Option<bool> {
     let Listing::Read { items, listed, .. } = listing else {
         return None;
     };

@@ -43,6 +43,9 @@ pub(super) enum WatchError {
     Invalid,
     #[error("a changed object cannot be read")]
     Unreadable,
+    /// A new list decides whether that is the state of the cluster, or only a bad moment.
+    #[error("the DaemonSets can no longer be read")]
+    DaemonSets,
 }
 
 enum WatchMessage {
@@ -160,10 +163,17 @@ impl Watches {
             List::Leases
         };
         let path = format!("{}limit=1", self.path(list));
-        let (listed, version) = tokio::join!(reader.requests.text(&path), reader.version());
+        let (listed, version, outside) = tokio::join!(
+            reader.requests.text(&path),
+            reader.version(),
+            reader.outside_pods()
+        );
         listed?;
         let mut observed = self.store.watched();
-        reader.add_unwatched(version, &mut observed).await;
+        reader.add_unwatched(version, outside, &mut observed).await;
+        if self.store.loses_daemon_sets(&observed) {
+            return Err(WatchError::DaemonSets);
+        }
         Ok(self.store.replace(observed))
     }
 

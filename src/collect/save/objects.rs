@@ -14,7 +14,6 @@ use crate::collect::wire::values::Entry;
 use crate::inventory::observed::{
     self, Meta, ObservedContainer, ObservedLease, ObservedNode, ObservedOperator, ObservedPod,
 };
-use crate::platforms::kept_argument;
 use crate::platforms::local::KIND_PROVIDER;
 
 /// An object of a List.
@@ -177,28 +176,9 @@ fn container(container: &ObservedContainer) -> Container {
     Container {
         name: bytes(&container.name),
         image: filled(container.image.as_ref()),
-        command: arguments(container).into_iter().map(Bytes::from).collect(),
+        command: container.kept_arguments().into_iter().map(Bytes::from).collect(),
         args: Vec::new(),
     }
-}
-
-/// Only the arguments that are read, because others may contain secrets. Whether there were any is kept too.
-pub(super) fn arguments(container: &ObservedContainer) -> Vec<String> {
-    const FLAG: &str = "--emulated-version";
-    let mut words = container.words();
-    let mut kept = Vec::new();
-    if !container.arguments.is_empty() {
-        kept.push("component".to_owned());
-    }
-    while let Some(word) = words.next() {
-        if word.starts_with(FLAG) || kept_argument(word).is_some() {
-            kept.push(word.to_owned());
-            if word == FLAG {
-                kept.extend(words.next().map(str::to_owned));
-            }
-        }
-    }
-    kept
 }
 
 fn container_status(status: &observed::ContainerStatus) -> ContainerStatus {

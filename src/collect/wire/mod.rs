@@ -10,8 +10,11 @@
 //!
 //! [`objects`] defines each field once, for both encodings, and [`values`] the types of fields. [`proto`] and [`parts`]
 //! split an object into its members without decoding them; [`read`] decodes the members that are needed.
-//! [`event`] splits a watch, and [`table`] reads the names of pods. `live` and `dump` provide the bytes.
+//! [`event`] splits a watch, [`table`] reads the names of pods, and `daemon_set` what only a live run lists. `live` and
+//! `dump` provide the bytes.
 
+#[cfg(feature = "live")]
+pub(crate) mod daemon_set;
 pub mod event;
 pub mod json;
 pub(crate) mod objects;

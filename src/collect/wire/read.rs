@@ -13,8 +13,9 @@ use super::objects::{
     NodeSpec, NodeStatus, ObjectMeta, OperatorStatus, OwnerReference, PodPhase, PodSpec, PodStatus,
 };
 use super::values::{Entry, Time};
-use crate::inventory::component::is_component_namespace;
-use crate::inventory::component_pod::{is_etcd, may_be_component};
+use crate::inventory::command::names;
+use crate::inventory::component::{Component, is_component_namespace};
+use crate::inventory::component_pod::{add_on_of, borrows_image, is_etcd, may_be_component};
 use crate::inventory::extras::Controller;
 use crate::inventory::health::{NotRunning, OperatorState, Trouble};
 use crate::inventory::image::{Reference, may_name_component, names_component};
@@ -31,7 +32,7 @@ use crate::inventory::unlisted;
 use crate::platforms::local::{KIND_PROVIDER, known_image};
 
 /// A member of an object that is not decoded yet.
-pub(crate) trait Encoded: Sized {
+pub(crate) trait Encoded: Clone + AsRef<[u8]> {
     fn decode<M: Message + Default + DeserializeOwned>(self) -> Result<M, String>;
 
     fn is_empty(&self) -> bool;
@@ -99,7 +100,7 @@ const IDENTITY: (&str, &str) = ("apiserver.kubernetes.io/identity", "kube-apiser
 const LONGEST_NAME: usize = 1024;
 
 /// An object whose metadata is decoded, so that errors can name it.
-struct NamedObject<E> {
+pub(super) struct NamedObject<E> {
     metadata: ObjectMeta,
     spec: Option<E>,
     status: Option<E>,
@@ -156,13 +157,13 @@ impl<E: Encoded> Members<E> {
 
     /// Reads a Pod, if it may belong to a component; `hosted` is the namespace of `-n`.
     pub(crate) fn pod(self, wanted: &Wanted, hosted: Option<&str>) -> Result<SeenPod, Box<UnreadableObject>> {
-        let mut object = self.begin()?;
+        let mut object = self.clone().begin()?;
         let is_outside = !is_component_namespace(Some(&borrowed(&object.metadata.namespace)), hosted);
         if is_outside && object.owner().is_none_or(|it| it.kind != "DaemonSet") {
             return Ok(SeenPod::Elsewhere);
         }
         let (meta, spec) = match (object.meta(wanted), object.spec()) {
-            (Err(_), _) | (_, Err(_)) if is_outside => return Ok(SeenPod::Elsewhere),
+            (Err(_), _) | (_, Err(_)) if is_outside && !self.names_add_on() => return Ok(SeenPod::Elsewhere),
             (meta, spec) => (meta?, spec?),
         };
         let PodSpec {
@@ -175,12 +176,12 @@ impl<E: Encoded> Members<E> {
         let namespace = meta.namespace.as_deref();
         let is_component = may_be_component(namespace, &meta.name, &meta.labels, images.clone(), hosted);
         if !is_component {
+            // Without containers it is unknown what the Pod runs: its object was cut or trimmed.
+            if containers.is_empty() && (!is_outside || self.names_add_on()) {
+                return Err(object.error(Malformed::NoContainers));
+            }
             if is_outside {
                 return Ok(SeenPod::Elsewhere);
-            }
-            // Without containers it is unknown what the Pod runs: its object was cut or trimmed.
-            if containers.is_empty() {
-                return Err(object.error(Malformed::NoContainers));
             }
             if !is_etcd(&meta, hosted) && !images.map(Reference::parse).any(|it| it.is_autoscaler()) {
                 let mut phase = || object.status::<PodPhase>().ok().and_then(|it| text(&it.phase));
@@ -189,6 +190,14 @@ impl<E: Encoded> Members<E> {
                 .then(|| text(&node_name))
                 .flatten();
                 return Ok(SeenPod::PassedOver { meta, shown_node });
+            }
+        }
+        let mut containers: Vec<_> = containers.iter().map(container).collect();
+        if is_outside {
+            // A saved file has no commands, so it must not have these containers.
+            containers.retain(|it| !borrows_image(it));
+            if !containers.iter().any(|it| add_on_of(it).is_some()) {
+                return Ok(SeenPod::Elsewhere);
             }
         }
         let status: PodStatus = match object.status() {
@@ -207,7 +216,7 @@ impl<E: Encoded> Members<E> {
             // Manifests are often stored with `status: {}`, which counts as no status.
             has_status: status != PodStatus::default(),
             phase: text(&status.phase),
-            containers: containers.iter().map(container).collect(),
+            containers,
             statuses: (!statuses.is_empty()).then_some(statuses),
         };
         pod.shrink();
@@ -302,7 +311,18 @@ impl<E: Encoded> Members<E> {
         Some((lossy(&metadata.name), text(&metadata.resource_version)?))
     }
 
-    fn begin(self) -> Result<NamedObject<E>, Box<UnreadableObject>> {
+    /// Whether kube-proxy or a cloud-controller-manager is named anywhere in it. Outside the component namespaces, an
+    /// object that cannot be read is a gap only then.
+    pub(super) fn names_add_on(&self) -> bool {
+        let mut members = [&self.metadata, &self.spec, &self.status].into_iter().flatten();
+        members.any(|member| {
+            Component::ADD_ONS
+                .into_iter()
+                .any(|it| names(member.as_ref(), it))
+        })
+    }
+
+    pub(super) fn begin(self) -> Result<NamedObject<E>, Box<UnreadableObject>> {
         let mut object = NamedObject {
             metadata: ObjectMeta::default(),
             spec: self.spec,
@@ -326,7 +346,11 @@ impl<E: Encoded> NamedObject<E> {
         })
     }
 
-    fn decode<M>(&self, member: &'static str, encoded: Option<E>) -> Result<M, Box<UnreadableObject>>
+    pub(super) fn decode<M>(
+        &self,
+        member: &'static str,
+        encoded: Option<E>,
+    ) -> Result<M, Box<UnreadableObject>>
     where
         M: Message + Default + DeserializeOwned,
     {
@@ -340,12 +364,16 @@ impl<E: Encoded> NamedObject<E> {
             })
     }
 
-    fn spec<M: Message + Default + DeserializeOwned>(&mut self) -> Result<M, Box<UnreadableObject>> {
+    pub(super) fn spec<M: Message + Default + DeserializeOwned>(
+        &mut self,
+    ) -> Result<M, Box<UnreadableObject>> {
         let spec = self.spec.take();
         self.decode("spec", spec)
     }
 
-    fn status<M: Message + Default + DeserializeOwned>(&mut self) -> Result<M, Box<UnreadableObject>> {
+    pub(super) fn status<M: Message + Default + DeserializeOwned>(
+        &mut self,
+    ) -> Result<M, Box<UnreadableObject>> {
         let status = self.status.take();
         self.decode("status", status)
     }
@@ -356,7 +384,7 @@ impl<E: Encoded> NamedObject<E> {
         owners.iter().find(|owner| owner.controller).or(owners.first())
     }
 
-    fn meta(&self, wanted: &Wanted) -> Result<Meta, Box<UnreadableObject>> {
+    pub(super) fn meta(&self, wanted: &Wanted) -> Result<Meta, Box<UnreadableObject>> {
         let (metadata, owner) = (&self.metadata, self.owner());
         Ok(Meta {
             name: text(&metadata.name).ok_or_else(|| self.error(Malformed::Nameless))?,
@@ -401,7 +429,7 @@ fn entries(entries: &[Entry], wanted: impl Fn(&str) -> bool) -> Vec<(String, Str
     kept
 }
 
-fn container(container: &Container) -> ObservedContainer {
+pub(super) fn container(container: &Container) -> ObservedContainer {
     ObservedContainer {
         name: lossy(&container.name),
         image: text(&container.image),

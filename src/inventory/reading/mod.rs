@@ -6,13 +6,16 @@
 mod control_plane;
 mod emulation;
 mod nodes;
+mod own_proxies;
 mod pods;
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use control_plane::{DistinctAnswer, OperatorVersion, Sources};
 use foldhash::{HashMap, HashSet};
+use own_proxies::OwnProxies;
 use pods::{Counting, Digests, Pods};
 
 use super::cluster::Inventory;
@@ -23,7 +26,8 @@ use super::gap::{Gap, GapReason, UnreadPod};
 use super::labels::{COMPUTE_TYPE, OPENSHIFT};
 use super::node::{self, KubeProxy, Node};
 use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, live_leases, non_empty};
-use super::{gaps, platform};
+use super::read_gap::ReadGap;
+use super::{daemon_set, gaps, platform};
 use crate::inventory::apiservers::Apiservers;
 use crate::platforms::{CloudManager, Product, Spec, kubespray};
 
@@ -37,7 +41,13 @@ pub struct ReadOptions {
 pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     let extras = Arc::new(std::mem::take(&mut observed.extras));
     let hosted = non_empty(observed.hosted.as_deref());
-    let claimed = claims_of(observed.pods.items(), hosted);
+    let templates = daemon_set::stand_ins(&observed.gaps);
+    let mut claimed = claims_of(observed.pods.items(), hosted);
+    claimed.extend(
+        claims_of(&templates, None)
+            .into_iter()
+            .filter(|_| hosted.is_none()),
+    );
     let details = Arc::new(Details::of(&observed, &claimed));
     // With a hosted control plane, the listed nodes belong to the hosting cluster.
     let listed = observed.nodes.items().iter().filter(|_| hosted.is_none());
@@ -52,7 +62,13 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         .iter()
         .filter(|(_, operator)| operator.version.is_some());
     let reported = reported.map(|(component, _)| *component).collect();
-    let pods = pods::pods(claimed, &digests, &virtual_nodes, &reported);
+    // Few clusters have a kube-proxy in another namespace.
+    let own_proxies = LazyCell::new(|| OwnProxies::of(&claimed, &own));
+    let pods = pods::pods(&claimed, &digests, &virtual_nodes, &reported, &own_proxies);
+    let has_proxies_everywhere =
+        observed.gaps.iter().any(ReadGap::is_about_daemon_sets) && own_proxies.are_on_all_nodes;
+    drop(own_proxies);
+    drop(claimed);
     let given = non_empty(observed.told_version.as_deref());
     // With a hosted control plane, `/version` is that of the hosting cluster.
     let versions = match (hosted, given) {
@@ -107,6 +123,7 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         nodes,
         stray_proxies,
         gaps,
+        harmless_gaps: Vec::new(),
         set_aside,
         unread,
         lacks_operators: operators.is_empty() && has_openshift_control_plane(&observed, hosted),
@@ -129,6 +146,7 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     }
     node::settle(&mut inventory.nodes, &inventory.instances, answered);
     forget_needless_starts(&mut inventory);
+    daemon_set::set_aside_harmless_gaps(&mut inventory, has_proxies_everywhere);
     gaps::add_derived(&mut inventory);
     inventory
 }

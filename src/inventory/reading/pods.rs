@@ -1,12 +1,14 @@
 //! Finds the component pods, decides for each whether it counts, and reads the version from its image. The tag for a
 //! digest comes from the nodes' lists of images.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use foldhash::HashSet;
 
 use super::emulation::{self, EmulationFlag};
+use super::own_proxies::{OwnProxies, is_outside};
 use crate::inventory::cluster::{SetAside, WhySetAside};
 use crate::inventory::component::{Component, Outside};
 use crate::inventory::component_pod::Claim;
@@ -106,18 +108,21 @@ pub(super) struct Pods<'a> {
 
 /// Decides for every component pod whether it counts.
 pub(super) fn pods<'a>(
-    claimed: Vec<(&'a ObservedPod, Claim<'a>)>,
+    claimed: &[(&'a ObservedPod, Claim<'a>)],
     digests: &Digests<'_>,
     virtual_nodes: &BTreeSet<&str>,
     operators: &BTreeSet<Component>,
+    own_proxies: &LazyCell<OwnProxies<'a>, impl FnOnce() -> OwnProxies<'a>>,
 ) -> Pods<'a> {
     let mut pods = Pods::default();
     let mut alive = Vec::with_capacity(claimed.len());
-    for (pod, claim) in claimed {
+    for &(pod, claim) in claimed {
         let state = RunState::of(pod, claim.container);
         let is_virtual = non_empty(pod.node.as_deref()).is_some_and(|node| virtual_nodes.contains(node));
         let why = if is_virtual {
             Some(WhySetAside::OnVirtualNode)
+        } else if claim.component == Component::KubeProxy && is_outside(pod) && own_proxies.are_beside(pod) {
+            Some(WhySetAside::SecondProxy)
         } else if state == RunState::Ended {
             if claim.component == Component::KubeProxy {
                 pods.ended_proxies.push(unread(pod, &claim, WhyUnread::Ended));

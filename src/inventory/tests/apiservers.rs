@@ -3,7 +3,8 @@
 use super::build::*;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Counted, Gap, GapReason};
-use crate::inventory::observed::{Connections, Listing, Observed, Origin};
+use crate::inventory::labels::HOSTNAME;
+use crate::inventory::observed::{Connections, Listing, Observed, ObservedNode, Origin};
 use crate::inventory::read_gap::{Resource, Sample};
 
 const APISERVER: Component = Component::KubeApiserver;
@@ -124,6 +125,68 @@ fn an_apiserver_with_neither_pod_nor_node_is_a_required_gap() {
         ..fewer(3, 2, Counted::PodsAndNodes)
     };
     assert_eq!(inventory.gaps, [gap]);
+}
+
+#[test]
+fn a_not_ready_host_without_a_live_lease_accounts_for_none() {
+    const LIVE: &str = "2026-01-01T01:00:00Z";
+    const STALE: &str = "2026-01-01T00:20:00Z";
+    let is_unknown = |first: ObservedNode, leases: &[(&str, &str)]| {
+        let mut observed = kubeadm(&["v1.36.2"; 3]);
+        let hosts = [first, node("b", "v1.36.2"), node("c", "v1.36.2")];
+        observed.nodes = Listing::whole(hosts.map(|it| it.role("control-plane")).into());
+        let leases = leases.iter().map(|(host, renewed)| {
+            let mut lease = lease(host, renewed);
+            lease.meta.labels.push((HOSTNAME.to_owned(), (*host).to_owned()));
+            lease
+        });
+        observed.leases = Listing::whole(leases.collect());
+        !required(&inventory(observed)).is_empty()
+    };
+    let dead = || ObservedNode {
+        ready: Some("Unknown".to_owned()),
+        ..node("a", "v1.36.2")
+    };
+    let replaced = [("b", LIVE), ("c", LIVE), ("d", LIVE), ("a", STALE)];
+    assert!(is_unknown(dead(), &replaced));
+    assert!(is_unknown(dead(), &replaced[..3]), "its Lease was collected");
+
+    assert!(
+        !is_unknown(dead(), &[("a", STALE), ("b", LIVE), ("c", LIVE)]),
+        "it has no replacement"
+    );
+    assert!(
+        !is_unknown(dead(), &["a", "b", "c"].map(|it| (it, LIVE))),
+        "only its kubelet is down"
+    );
+    assert!(
+        !is_unknown(dead().labelled(HOSTNAME, "d"), &replaced[..3]),
+        "its host is d"
+    );
+    assert!(
+        !is_unknown(dead(), &["x", "y", "z"].map(|it| (it, LIVE))),
+        "no host matches"
+    );
+    assert!(!is_unknown(node("a", "v1.36.2"), &replaced[..3]), "it is Ready");
+}
+
+#[test]
+fn on_k3s_more_leases_than_server_nodes_are_a_required_gap_whatever_answered() {
+    const K3S: &str = "v1.36.2+k3s1";
+    for (servers, is_required) in [(0, false), (1, true), (2, true), (3, false)] {
+        let servers = (0..servers).map(|it| node(&format!("s{it}"), K3S).role("control-plane"));
+        let mut observed = cluster(K3S, servers.chain([node("agent", K3S)]).collect(), Vec::new());
+        observed.leases = leases(3);
+        observed.connections = Some(Connections {
+            tried: 3,
+            answered: 3,
+        });
+        let gaps = inventory(observed).gaps;
+        assert_eq!(
+            Vec::from_iter(gaps.iter().map(|it| it.required)),
+            Vec::from_iter(is_required.then_some(true))
+        );
+    }
 }
 
 #[test]

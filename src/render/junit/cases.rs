@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::inventory::daemon_set::object_of_pod;
 use crate::inventory::gap::{Capability, Gap};
 use crate::render::node_rows;
 use crate::render::sentences::{self, Pools};
@@ -181,7 +182,7 @@ fn instance(report: &Report, row: &InstanceRow, findings: &[&FindingRow]) -> Cas
             Outcome::Skipped { message }
         },
         output,
-        object: Some(format!("pod/{}", row.name)),
+        object: Some(object_of_pod(&row.name)),
     }
 }
 

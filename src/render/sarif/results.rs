@@ -10,6 +10,7 @@ use super::locate::Locator;
 use super::model::{Fingerprints, NAMES, SarifResult, level, sentence, text};
 use super::waivers;
 use crate::inventory::component::Component;
+use crate::inventory::daemon_set::object_of_pod;
 use crate::policy::evidence::{Evidence, Subject};
 use crate::policy::rules;
 use crate::render::escape::visible;
@@ -241,7 +242,7 @@ fn objects(findings: &[&FindingRow], nodes: &BTreeSet<&String>) -> Vec<String> {
         _ => Vec::new(),
     });
     let pods = subjects.filter_map(|subject| match subject {
-        Subject::Instance { name, .. } => Some(format!("pod/{name}")),
+        Subject::Instance { name, .. } => Some(object_of_pod(name)),
         Subject::Node(_) => None,
     });
     pods.chain(nodes.iter().map(|node| format!("node/{node}")))

@@ -2,6 +2,7 @@
 
 use super::numbers::{and, count};
 use crate::inventory::component::COMPONENT_NAMESPACE;
+use crate::inventory::daemon_set::object_of_pod;
 use crate::inventory::health::Unwell;
 use crate::inventory::static_pods::Missing;
 use crate::typed_words::shell_word;
@@ -40,7 +41,7 @@ pub(in crate::render) fn missing(missing: &Missing) -> String {
 
 /// The command for its log, which in a crash loop is that of the last run; for its events if it never started.
 pub(in crate::render) fn log_command(container: &Unwell, flags: &str) -> String {
-    let pod = shell_word(&format!("pod/{}", container.pod));
+    let pod = shell_word(&object_of_pod(&container.pod));
     let namespace = shell_word(container.namespace.as_deref().unwrap_or(COMPONENT_NAMESPACE));
     if container.has_log {
         format!(

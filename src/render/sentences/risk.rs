@@ -5,6 +5,7 @@ use super::line::Clause;
 use super::numbers::{count, names, numbers, of};
 use crate::advice::EtcdPatchBy;
 use crate::inventory::component::COMPONENT_NAMESPACE;
+use crate::inventory::daemon_set::object_of_pod;
 use crate::inventory::extras::{BudgetOperator, ExtraList};
 use crate::inventory::gap::Grant;
 use crate::inventory::health::{OperatorState, UnwellOperator};
@@ -73,6 +74,9 @@ fn workers(risk: &Risk) -> Option<String> {
             )),
             NotReady::AfterUpgrade => are("NotReady"),
         },
+        Evidence::KubeProxy { first, .. } if nodes.is_empty() => {
+            format!("kube-proxy in {} {}", object_of_pod(&first.pod), unwell(first))
+        }
         Evidence::KubeProxy { first, .. } if nodes.len() == 1 => {
             format!("kube-proxy on {named} {}", unwell(first))
         }

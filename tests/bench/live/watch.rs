@@ -42,6 +42,7 @@ pub(crate) fn replay() {
         let kinds = [
             ("/nodes", "NodeList", NODES),
             ("/pods", "PodList", 0),
+            ("/daemonsets", "DaemonSetList", 0),
             ("", "LeaseList", 0),
         ];
         let (_, kind, count) = kinds.into_iter().find(|(path, ..)| head.contains(path)).unwrap();

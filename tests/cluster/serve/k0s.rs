@@ -76,7 +76,7 @@ fn answer_status_and_logs_name_the_lists_that_are_refused() {
     assert!(!(gate.log() + &agent.log()).contains(NOT_SEEN));
 
     for (role, index, resource) in [
-        ("clusterrole/kubectl-skew-reader", 2, "controlnodes"),
+        ("clusterrole/kubectl-skew-reader", 3, "controlnodes"),
         ("role/kubectl-skew-controllers", 0, "leases"),
     ] {
         let patch = json!([{"op": "remove", "path": format!("/rules/{index}")}]).to_string();

@@ -171,6 +171,7 @@ fn granted(account: &str) -> BTreeSet<String> {
 fn each_rule_that_is_removed_is_named() {
     for (role, index, resource) in [
         ("clusterrole/kubectl-skew-reader", 0, "nodes"),
+        ("clusterrole/kubectl-skew-reader", 1, "daemonsets"),
         ("role/kubectl-skew-components", 0, "pods"),
         ("role/kubectl-skew-components", 1, "leases"),
         ("clusterrole/kubectl-skew-watcher", 0, "nodes"),

@@ -31,7 +31,12 @@ fn cluster(nodes: usize) -> Vec<Object> {
         kube_proxy("n-001", "v1.37.0"),
         account(),
     ]);
-    for (group, resource) in [("", "nodes"), ("", "pods"), ("coordination.k8s.io", "leases")] {
+    for (group, resource) in [
+        ("", "nodes"),
+        ("", "pods"),
+        ("coordination.k8s.io", "leases"),
+        ("apps", "daemonsets"),
+    ] {
         objects.extend(grant(USER, None, group, resource));
     }
     objects

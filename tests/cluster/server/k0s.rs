@@ -116,6 +116,7 @@ fn refused_or_absent_controllers_are_disclosed_and_change_no_exit_code() {
     let user = "controller-blind";
     let rights = [
         grant(user, None, "", "nodes"),
+        grant(user, None, "apps", "daemonsets"),
         grant(user, Some("kube-system"), "", "pods"),
         grant(user, Some("kube-system"), "coordination.k8s.io", "leases"),
     ];

@@ -31,7 +31,12 @@ fn plugin(mode: &str, script: &str) -> Value {
 fn two_hundred_contexts_with_every_kind_of_failure() {
     let mut scenario = SINGLE.scenario([node("a", "v1.37.0"), kube_proxy("a", "v1.37.0")]);
     scenario.add([Object::new("v1", "ServiceAccount", Some("default"), "fleet")]);
-    for (group, resource) in [("", "nodes"), ("", "pods"), ("coordination.k8s.io", "leases")] {
+    for (group, resource) in [
+        ("", "nodes"),
+        ("", "pods"),
+        ("coordination.k8s.io", "leases"),
+        ("apps", "daemonsets"),
+    ] {
         scenario.add(grant(
             "system:serviceaccount:default:fleet",
             None,

@@ -12,6 +12,7 @@ mod large_fleet;
 mod manual;
 mod mixed;
 mod openshift;
+mod other_namespaces;
 mod permissions;
 mod plugin;
 mod risks;

@@ -92,9 +92,14 @@ fn an_operator_at_work_is_a_gap() {
 fn refused_operators_are_a_gap_with_a_grant_and_missing_ones_are_none() {
     let user = "operator-blind";
     let rights = || {
-        [("", "nodes"), ("", "pods"), ("coordination.k8s.io", "leases")]
-            .into_iter()
-            .flat_map(|(group, resource)| grant(user, None, group, resource))
+        [
+            ("", "nodes"),
+            ("", "pods"),
+            ("coordination.k8s.io", "leases"),
+            ("apps", "daemonsets"),
+        ]
+        .into_iter()
+        .flat_map(|(group, resource)| grant(user, None, group, resource))
     };
     let cluster = SINGLE.scenario(
         nodes()

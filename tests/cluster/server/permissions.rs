@@ -71,7 +71,12 @@ fn without_rights_everything_is_a_gap_and_the_printed_grants_mend_it() {
 
     let report = skew().report();
     assert_eq!(report.verdict(), ("unknown", Some(2)));
-    let expected = [("leases", false), ("nodes", true), ("pods", true)];
+    let expected = [
+        ("daemonsets", false),
+        ("leases", false),
+        ("nodes", true),
+        ("pods", true),
+    ];
     assert_eq!(
         skipped(&report),
         expected.map(|(kind, required)| (kind.to_owned(), required))
@@ -86,7 +91,7 @@ fn without_rights_everything_is_a_gap_and_the_printed_grants_mend_it() {
         assert_ne!(Program::shell(verify, &user).run().code, Some(0), "{verify}");
         Program::shell(verify, &cluster.admin()).run().success();
     }
-    for kind in ["nodes", "pods", "leases"] {
+    for kind in ["nodes", "pods", "leases", "daemonsets"] {
         let gap = gap_of(&report, kind);
         let line = command(gap, "/grant/command");
         Program::shell(line, &cluster.admin()).run().success();
@@ -121,7 +126,8 @@ fn with_rights_on_nodes_alone_kubelets_are_judged() {
     );
     assert_eq!(
         skipped(&report),
-        [("leases".to_owned(), false), ("pods".to_owned(), true)]
+        [("daemonsets", false), ("leases", false), ("pods", true)]
+            .map(|(kind, required)| (kind.to_owned(), required))
     );
     assert_eq!(report.verdict(), ("blocked", Some(2)));
     assert_eq!(report.node("old")["kubelet"]["minor"], "1.34");
@@ -174,7 +180,12 @@ fn the_shipped_rules_are_enough_and_none_is_too_many() {
 
     let report = skew();
     assert_eq!((report.gaps(), report.verdict()), (vec![], ("ready", Some(0))));
-    for (resource, required) in [("nodes", true), ("pods", true), ("leases", false)] {
+    for (resource, required) in [
+        ("nodes", true),
+        ("pods", true),
+        ("leases", false),
+        ("daemonsets", false),
+    ] {
         let tells = |rule: &Value| rule["resources"] == json!([resource]);
         let role = roles
             .iter()

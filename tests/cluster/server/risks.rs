@@ -439,6 +439,7 @@ fn a_refused_list_names_the_right_and_fails_the_gate_that_asked_for_it() {
     let user = "drain-blind";
     let rights = [
         grant(user, None, "", "nodes"),
+        grant(user, None, "apps", "daemonsets"),
         grant(user, Some("kube-system"), "", "pods"),
         grant(user, Some("kube-system"), "coordination.k8s.io", "leases"),
     ];

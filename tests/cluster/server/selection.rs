@@ -209,7 +209,12 @@ fn random_namespaces_are_judged_as_by_their_whole_list() {
 #[test]
 fn the_right_to_list_is_enough() {
     let user = "lists-only";
-    let rights = [("", "nodes"), ("", "pods"), ("coordination.k8s.io", "leases")];
+    let rights = [
+        ("", "nodes"),
+        ("", "pods"),
+        ("coordination.k8s.io", "leases"),
+        ("apps", "daemonsets"),
+    ];
     let objects = nodes()
         .chain((0..NODES).map(|index| kube_proxy(&node_name(index), "v1.36.1")))
         .chain((0..3).map(|index| {

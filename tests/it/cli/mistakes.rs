@@ -252,7 +252,7 @@ fn what_a_kubectl_user_types_is_answered_with_what_serves_instead() {
     for (words, line) in [
         (
             "-A",
-            "kubectl skew has no flag -A: the namespaces of the components are always read",
+            "kubectl skew has no flag -A: the DaemonSets of all namespaces are searched for components",
         ),
         ("--all-namespaces", "kubectl skew has no flag --all-namespaces: "),
         (

@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use kubectl_skew::collect::save::save;
+use kubectl_skew::inventory::daemon_set::{DaemonSet, Rollout};
 use kubectl_skew::inventory::observed::*;
 use kubectl_skew::inventory::read_gap::*;
 use kubectl_skew::inventory::taint::Taint;
@@ -205,6 +206,15 @@ fn marked() -> Observed {
         })
         .collect();
     gaps.extend([
+        ReadGap::DaemonSetPods {
+            daemon_set: DaemonSet {
+                namespace: MARK.to_owned(),
+                name: MARK.to_owned(),
+                containers: pod.containers.clone(),
+                rollout: Rollout::Ready,
+            },
+            fault: faults().remove(0),
+        },
         ReadGap::OnePage {
             resource: Resource::Nodes,
             at: at(),

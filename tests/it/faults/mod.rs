@@ -4,6 +4,7 @@
 
 mod best_effort;
 mod cases;
+mod daemon_sets;
 mod following;
 mod lasting;
 mod openshift;
@@ -149,10 +150,13 @@ fn read_of(gap: &Gap) -> Option<usize> {
     }
 }
 
-/// The gap of a read that is not a list.
+/// The first gap that belongs to no listing, except that of the DaemonSets.
 fn other_gap(observed: &Observed) -> Option<Gap> {
-    let first = observed.gaps.first().cloned();
-    first.map(|gap| Gap::of(GapReason::Read(gap)))
+    let mut gaps = observed
+        .gaps
+        .iter()
+        .map(|gap| Gap::of(GapReason::Read(gap.clone())));
+    gaps.find(|gap| gap.skipped() != Some(Resource::DaemonSets))
 }
 
 /// The gap of the failed read.

@@ -254,5 +254,5 @@ fn a_redirect_is_told_and_not_followed() {
     let error = read(&server).unwrap_err();
     let source = std::error::Error::source(&error).unwrap().to_string();
     assert!(source.contains("302"), "{source}");
-    assert_eq!(asked.load(Ordering::SeqCst), 4, "four reads");
+    assert_eq!(asked.load(Ordering::SeqCst), 5, "five reads");
 }

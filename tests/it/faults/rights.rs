@@ -47,7 +47,7 @@ fn the_rights_are_those_that_a_report_asks_for() {
         .filter_map(|gap| gap["grant"]["command"].as_str())
         .map(asked_for)
         .collect();
-    assert_eq!(asked.len(), 3, "{asked:?}");
+    assert_eq!(asked.len(), 4, "{asked:?}");
 
     let mut given = BTreeSet::new();
     let mut for_openshift = BTreeSet::new();

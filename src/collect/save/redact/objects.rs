@@ -5,12 +5,13 @@ use super::names::{RedactedNames, one_of};
 use super::stand_ins::StandIns;
 use super::versions::{emulated, number, runtime};
 use crate::inventory::component::Component;
+use crate::inventory::daemon_set::DaemonSet;
 use crate::inventory::extras::{Budget, Controller, Extras};
 use crate::inventory::health::{NotRunning, Trouble};
 use crate::inventory::labels::is_known_taint;
 use crate::inventory::observed::{
     ContainerStatus, Cut, Listing, Observed, ObservedContainer, ObservedLease, ObservedNode,
-    ObservedOperator, ObservedPod, VersionAnswer,
+    ObservedOperator, ObservedPod, Owner, VersionAnswer,
 };
 use crate::inventory::read_gap::{Malformed, ReadFault, ReadGap, UnreadableObject};
 use crate::inventory::taint::Taint;
@@ -221,13 +222,28 @@ impl RedactedNames {
         }
     }
 
+    fn daemon_set(&self, daemon_set: &DaemonSet) -> DaemonSet {
+        let DaemonSet {
+            namespace,
+            name,
+            containers,
+            rollout,
+        } = daemon_set;
+        DaemonSet {
+            namespace: self.namespace(namespace),
+            name: self.owner(&Owner::new("DaemonSet", name)).name.into(),
+            containers: containers.iter().map(|it| self.container(it)).collect(),
+            rollout: *rollout,
+        }
+    }
+
     fn container(&self, container: &ObservedContainer) -> ObservedContainer {
         let ObservedContainer {
             name,
             image,
             arguments: _,
         } = container;
-        let kept = super::super::objects::arguments(container);
+        let kept = container.kept_arguments();
         ObservedContainer {
             name: self.container_name(name),
             image: image.as_deref().map(|image| self.image(image)),
@@ -367,6 +383,10 @@ impl RedactedNames {
                 resource: *resource,
                 namespace: namespace(within),
                 read: *read,
+                fault: bare_fault(fault),
+            },
+            ReadGap::DaemonSetPods { daemon_set, fault } => ReadGap::DaemonSetPods {
+                daemon_set: self.daemon_set(daemon_set),
                 fault: bare_fault(fault),
             },
             ReadGap::OnePage { resource, at: _ } => ReadGap::OnePage {

@@ -1,6 +1,7 @@
 //! The commands that verify a gap by hand and grant missing access.
 
 use crate::inventory::component::{COMPONENT_NAMESPACE, Component, OPENSHIFT_PROXY_NAMESPACE};
+use crate::inventory::daemon_set::object_of_pod;
 use crate::inventory::gap::{GapReason, Grant, UnreadKind, UnreadPod};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::report::Source;
@@ -88,6 +89,7 @@ fn verify_list(resource: Resource, namespace: Option<&str>) -> String {
         ),
         Resource::Version => "kubectl get --raw /version".to_owned(),
         Resource::ClusterOperators => "kubectl get clusteroperators".to_owned(),
+        Resource::DaemonSets => "kubectl get daemonsets -A -o wide".to_owned(),
     }
 }
 
@@ -96,6 +98,7 @@ fn verify_read(gap: &ReadGap) -> String {
         ReadGap::Failed {
             resource, namespace, ..
         } => verify_list(*resource, namespace.as_deref()),
+        ReadGap::DaemonSetPods { daemon_set, .. } => verify_list(Resource::Pods, Some(&daemon_set.namespace)),
         ReadGap::OnePage { resource, .. } => format!("{} -o json", verify_list(*resource, None)),
         ReadGap::TableLines { .. } | ReadGap::SavedNodesLost { .. } | ReadGap::UnlistedNodes { .. } => {
             verify_list(Resource::Nodes, None)
@@ -123,7 +126,7 @@ fn verify_read(gap: &ReadGap) -> String {
 
 fn verify_pod(component: Component, kind: UnreadKind, pod: &UnreadPod, flags: &str) -> String {
     let namespace = shell_word(pod.namespace.as_deref().unwrap_or(COMPONENT_NAMESPACE));
-    let name = shell_word(&format!("pod/{}", pod.pod));
+    let name = shell_word(&object_of_pod(&pod.pod));
     match (kind, pod.container.as_deref()) {
         (UnreadKind::Image, Some(container)) => {
             let container = shell_word(container);

@@ -25,6 +25,10 @@ pub(super) fn of_resource(resource: Resource, namespace: Option<&str>) -> (Strin
             "ClusterOperators".to_owned(),
             "OpenShift's control plane was not assessed by them",
         ),
+        Resource::DaemonSets => (
+            "DaemonSets outside kube-system".to_owned(),
+            "no kube-proxy or cloud-controller-manager there was assessed",
+        ),
     }
 }
 
@@ -45,6 +49,17 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
                     thousands(read)
                 ),
             }
+        }
+        ReadGap::DaemonSetPods { daemon_set, fault } => {
+            let status = if daemon_set.is_updated() {
+                ""
+            } else {
+                ", and its status does not show that all are updated"
+            };
+            format!(
+                "the pods of DaemonSet {}/{} were not read{status}: {fault}",
+                daemon_set.namespace, daemon_set.name
+            )
         }
         ReadGap::OnePage { resource, at } => {
             let (what, _) = of_resource(*resource, None);

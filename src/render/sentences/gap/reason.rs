@@ -101,6 +101,18 @@ pub(crate) fn gap_brief(reason: &GapReason) -> String {
             let reason = reason.as_deref().map_or_default(|reason| format!(" {reason}"));
             format!("{what}: the server answered {code}{reason}{}", fault.remedy())
         }
+        GapReason::Read(ReadGap::DaemonSetPods {
+            daemon_set,
+            fault: fault @ ReadFault::Status { code, reason, .. },
+        }) => {
+            let reason = reason.as_deref().map_or_default(|reason| format!(" {reason}"));
+            format!(
+                "pods of DaemonSet {}/{}, which may not all be updated: the server answered {code}{reason}{}",
+                daemon_set.namespace,
+                daemon_set.name,
+                fault.remedy()
+            )
+        }
         whole => gap_reason(whole),
     }
 }
@@ -149,8 +161,8 @@ pub fn gap_reason(reason: &GapReason) -> String {
                 (Counted::Answers, _) => format!("only {seen} answered when asked for its version"),
                 (Counted::Pods, 1) => "only 1 was seen".to_owned(),
                 (Counted::Pods, _) => format!("only {seen} were seen"),
-                (Counted::PodsAndNodes, _) => "there are fewer pods and control plane Nodes: register or stop the \
-                    kube-apiserver that has no Node, or retry in a minute if a machine is being replaced"
+                (Counted::PodsAndNodes, _) => "not all of them have a Node: register or stop the \
+                    kube-apiserver that has none, or retry in a minute if a machine is being replaced"
                     .to_owned(),
             };
             format!("{live} kube-apiservers hold a live Lease, but {but}")

@@ -107,6 +107,9 @@ pub(in crate::render) fn gap_headline(gap: &Gap, report: &Report) -> String {
             "the kube-apiserver version is not known for certain".to_owned()
         }
         (_, Some(resource), _) => format!("{} could not be read", resource.name()),
+        (GapReason::Read(ReadGap::DaemonSetPods { .. }), _, Some(component)) => {
+            format!("the pods of {component} could not be read")
+        }
         (GapReason::Read(_), None, _) => "the cluster was read only in part".to_owned(),
         (_, None, Some(component)) => format!("not every {component} version is known"),
         (reason, None, None) => gap_brief(reason),

@@ -1,0 +1,256 @@
+//! Decodes a DaemonSet, if its template runs a component. The numbers of the fields are those of `generated.proto` in
+//! `k8s.io/api/apps/v1`; [`objects`](super::objects) has the conventions.
+
+use bytes::Bytes;
+use prost::Message;
+use serde::Deserialize;
+
+use super::objects::PodSpec;
+use super::read::{Encoded, Members, container, lossy};
+use super::values::{Entry, list, map, or_default, text, texts};
+use crate::inventory::component::is_component_namespace;
+use crate::inventory::component_pod::add_on_of;
+use crate::inventory::daemon_set::{DaemonSet, Rollout};
+use crate::inventory::labels::Wanted;
+use crate::inventory::observed::ObservedContainer;
+use crate::inventory::read_gap::UnreadableObject;
+
+/// A DaemonSet, and how to find its pods.
+pub(crate) struct SeenDaemonSet {
+    pub(crate) daemon_set: DaemonSet,
+    /// Its label selector, as a request takes it.
+    pub(crate) selector: String,
+}
+
+impl<E: Encoded> Members<E> {
+    /// Reads a DaemonSet; `None` if it runs no component, or is in a namespace whose pods are read anyway.
+    pub(crate) fn daemon_set(self) -> Result<Option<SeenDaemonSet>, Box<UnreadableObject>> {
+        if !self.names_add_on() {
+            return Ok(None);
+        }
+        let mut object = self.clone().begin()?;
+        let meta = object.meta(&Wanted::default())?;
+        let Some(namespace) = meta
+            .namespace
+            .filter(|it| !is_component_namespace(Some(it), None))
+        else {
+            return Ok(None);
+        };
+        let Spec { selector, template } = object.spec()?;
+        let containers = template.spec.containers.iter().map(container);
+        let containers = containers.filter(|it| add_on_of(it).is_some());
+        let containers: Vec<_> = containers
+            .map(|it| ObservedContainer {
+                arguments: it.kept_arguments(),
+                ..it
+            })
+            .collect();
+        if containers.is_empty() {
+            return Ok(None);
+        }
+        let Generation { generation } = object.decode("metadata", self.metadata)?;
+        let daemon_set = DaemonSet {
+            namespace,
+            name: meta.name,
+            containers,
+            rollout: object.status::<Status>()?.rollout(generation),
+        };
+        Ok(Some(SeenDaemonSet {
+            daemon_set,
+            selector: selector.text(),
+        }))
+    }
+}
+
+/// The field of the metadata that no other object needs.
+#[derive(Clone, Copy, PartialEq, Message, Deserialize)]
+#[serde(default)]
+struct Generation {
+    #[prost(int64, tag = "7")]
+    #[serde(deserialize_with = "or_default")]
+    generation: i64,
+}
+
+#[derive(Clone, PartialEq, Message, Deserialize)]
+#[serde(default)]
+struct Spec {
+    #[prost(message, required, tag = "1")]
+    #[serde(deserialize_with = "or_default")]
+    selector: LabelSelector,
+    #[prost(message, required, tag = "2")]
+    #[serde(deserialize_with = "or_default")]
+    template: Template,
+}
+
+#[derive(Clone, PartialEq, Message, Deserialize)]
+#[serde(default)]
+struct Template {
+    #[prost(message, required, tag = "2")]
+    #[serde(deserialize_with = "or_default")]
+    spec: PodSpec,
+}
+
+#[derive(Clone, PartialEq, Message, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct LabelSelector {
+    #[prost(message, repeated, tag = "1")]
+    #[serde(with = "map")]
+    match_labels: Vec<Entry>,
+    #[prost(message, repeated, tag = "2")]
+    #[serde(deserialize_with = "list")]
+    match_expressions: Vec<Requirement>,
+}
+
+#[derive(Clone, PartialEq, Message, Deserialize)]
+#[serde(default)]
+struct Requirement {
+    #[prost(bytes = "bytes", tag = "1")]
+    #[serde(with = "text")]
+    key: Bytes,
+    #[prost(bytes = "bytes", tag = "2")]
+    #[serde(with = "text")]
+    operator: Bytes,
+    #[prost(bytes = "bytes", repeated, tag = "3")]
+    #[serde(with = "texts")]
+    values: Vec<Bytes>,
+}
+
+impl LabelSelector {
+    /// A requirement with an unknown operator is left out, which only selects more pods.
+    fn text(&self) -> String {
+        let labels = self.match_labels.iter();
+        let labels = labels.map(|it| format!("{}={}", lossy(&it.key), lossy(&it.value)));
+        let expressions = self.match_expressions.iter().filter_map(|it| {
+            let key = lossy(&it.key);
+            let values = it.values.iter().map(lossy).collect::<Vec<_>>().join(",");
+            match &*it.operator {
+                b"In" => Some(format!("{key} in ({values})")),
+                b"NotIn" => Some(format!("{key} notin ({values})")),
+                b"Exists" => Some(key),
+                b"DoesNotExist" => Some(format!("!{key}")),
+                _ => None,
+            }
+        });
+        labels.chain(expressions).collect::<Vec<_>>().join(",")
+    }
+}
+
+/// All but the generation count nodes.
+#[derive(Clone, Copy, PartialEq, Message, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct Status {
+    #[prost(int32, tag = "1")]
+    #[serde(deserialize_with = "or_default")]
+    current_number_scheduled: i32,
+    #[prost(int32, tag = "2")]
+    #[serde(deserialize_with = "or_default")]
+    number_misscheduled: i32,
+    #[prost(int32, tag = "3")]
+    #[serde(deserialize_with = "or_default")]
+    desired_number_scheduled: i32,
+    #[prost(int32, tag = "4")]
+    #[serde(deserialize_with = "or_default")]
+    number_ready: i32,
+    #[prost(int64, tag = "5")]
+    #[serde(deserialize_with = "or_default")]
+    observed_generation: i64,
+    #[prost(int32, tag = "6")]
+    #[serde(deserialize_with = "or_default")]
+    updated_number_scheduled: i32,
+}
+
+impl Status {
+    /// A status of an earlier generation counts the pods of an earlier template as updated. A misscheduled pod is in no
+    /// other count, so it may have any template.
+    const fn rollout(self, generation: i64) -> Rollout {
+        let desired = self.desired_number_scheduled;
+        if self.number_misscheduled > 0 || self.current_number_scheduled != desired {
+            Rollout::Unfinished
+        } else if desired == 0 {
+            Rollout::Empty
+        } else if self.observed_generation < generation || self.updated_number_scheduled != desired {
+            Rollout::Unfinished
+        } else if self.number_ready < desired {
+            Rollout::Updated
+        } else {
+            Rollout::Ready
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+    use crate::collect::wire::json::members;
+
+    fn object() -> Value {
+        let container =
+            json!({"name": "main", "image": "r.io/kube-proxy:v1.35.0", "args": ["--token=secret"]});
+        json!({
+            "metadata": {"name": "proxy", "namespace": "net", "generation": 2},
+            "spec": {"selector": {"matchLabels": {"app": "proxy"}}, "template": {"spec": {"containers": [container]}}},
+            "status": {"desiredNumberScheduled": 3, "currentNumberScheduled": 3, "updatedNumberScheduled": 3,
+                       "numberReady": 3, "numberMisscheduled": 0, "observedGeneration": 2},
+        })
+    }
+
+    fn read_with(pointer: &str, value: Value) -> Result<Option<SeenDaemonSet>, Box<UnreadableObject>> {
+        let mut object = object();
+        *object.pointer_mut(pointer).unwrap() = value;
+        members(&object.to_string())?.daemon_set()
+    }
+
+    #[test]
+    fn the_template_counts_only_if_the_status_is_about_it_and_about_all_pods() {
+        for (pointer, value, rollout) in [
+            ("/status/numberReady", json!(3), Rollout::Ready),
+            ("/status/numberReady", json!(2), Rollout::Updated),
+            ("/status/observedGeneration", json!(1), Rollout::Unfinished),
+            ("/status/updatedNumberScheduled", json!(2), Rollout::Unfinished),
+            ("/status/desiredNumberScheduled", json!(4), Rollout::Unfinished),
+            ("/status/numberMisscheduled", json!(1), Rollout::Unfinished),
+            ("/status", json!({"numberMisscheduled": 1}), Rollout::Unfinished),
+            ("/status", json!({"observedGeneration": 2}), Rollout::Empty),
+        ] {
+            let seen = read_with(pointer, value.clone()).unwrap().unwrap();
+            assert_eq!(seen.daemon_set.rollout, rollout, "{pointer} {value}");
+            assert_eq!(seen.daemon_set.containers[0].arguments, ["component"]);
+        }
+    }
+
+    #[test]
+    fn only_a_component_outside_the_component_namespaces_is_kept() {
+        const CONTAINER: &str = "/spec/template/spec/containers/0";
+        for (pointer, value) in [
+            ("/metadata/namespace", json!("kube-system")),
+            ("/metadata/namespace", json!("openshift-kube-proxy")),
+            (CONTAINER, json!({"image": "r.io/kube-proxy:latest"})),
+            (
+                CONTAINER,
+                json!({"image": "r.io/kube-proxy:v1.35.0", "command": ["sleep"]}),
+            ),
+            (CONTAINER, json!({"image": "r.io/exporter:v1.35.0", "args": [7]})),
+        ] {
+            assert!(read_with(pointer, value.clone()).unwrap().is_none(), "{value}");
+        }
+        let broken = read_with(
+            CONTAINER,
+            json!({"image": "r.io/kube-proxy:v1.35.0", "args": [7]}),
+        );
+        assert_eq!(broken.err().unwrap().name.as_deref(), Some("proxy"));
+    }
+
+    #[test]
+    fn the_selector_has_every_requirement() {
+        let selector = json!({"matchLabels": {"a": "1"}, "matchExpressions": [
+            {"key": "b", "operator": "In", "values": ["2", "3"]},
+            {"key": "c", "operator": "NotIn", "values": ["4"]},
+            {"key": "d", "operator": "Exists"},
+            {"key": "e", "operator": "DoesNotExist"},
+        ]});
+        let seen = read_with("/spec/selector", selector).unwrap().unwrap();
+        assert_eq!(seen.selector, "a=1,b in (2,3),c notin (4),d,!e");
+    }
+}

@@ -1,0 +1,155 @@
+//! Whether the command of a container shows that it only borrows the image of a component: for the tools in it, or to have
+//! it pulled. In doubt the container runs the component.
+
+use super::component::Component;
+
+/// Programs that only keep a container alive, or end it.
+const IDLE: [&str; 3] = ["sleep", "pause", "true"];
+
+const SHELLS: [&str; 6] = ["sh", "ash", "bash", "dash", "ksh", "zsh"];
+
+/// The words of a script that can stand before the program of a command.
+const BEFORE_PROGRAM: [&str; 13] = [
+    "!", "{", "do", "elif", "else", "env", "exec", "if", "nohup", "sudo", "then", "until", "while",
+];
+
+/// The commands of a shell that run a file or a text.
+const RUN_OTHERS: [&str; 3] = [".", "eval", "source"];
+
+/// The directories of an image's ordinary tools.
+const TOOL_DIRECTORIES: [&str; 4] = ["/bin", "/sbin", "/usr/bin", "/usr/sbin"];
+
+/// Whether a text names kube-proxy or a cloud-controller-manager. The program of a manager has a prefix for its cloud,
+/// and its flags begin with `--cloud-provider`.
+pub(crate) fn names(text: &[u8], component: Component) -> bool {
+    let words: &[&str] = match component {
+        Component::CloudControllerManager => &["cloud-controller", "cloud-provider"],
+        other => &[other.name()],
+    };
+    (words.iter()).any(|word| memchr::memmem::find(text, word.as_bytes()).is_some())
+}
+
+/// Whether these arguments, `command` followed by `args`, clearly run something else than the component.
+pub(super) fn runs_something_else(arguments: &[String], component: Component) -> bool {
+    let Some((program, rest)) = arguments.split_first() else {
+        return false;
+    };
+    let program = file_name(program);
+    IDLE.contains(&program)
+        || SHELLS.contains(&program)
+            && inline_script(rest).is_some_and(|script| !may_start_anything(script))
+            && !rest.iter().any(|it| names(it.as_bytes(), component))
+}
+
+fn file_name(path: &str) -> &str {
+    path.rsplit_once('/').map_or(path, |(_, name)| name)
+}
+
+/// The script among the arguments of a shell; `None` if the shell runs a file.
+fn inline_script(arguments: &[String]) -> Option<&str> {
+    let mut has_script = false;
+    let mut arguments = arguments.iter();
+    while let Some(argument) = arguments.next() {
+        match argument.strip_prefix('-') {
+            None => return has_script.then_some(argument),
+            Some(long) if long.starts_with('-') => {}
+            Some(letters) => {
+                has_script |= letters.contains('c');
+                // It takes a value, as in `-o pipefail`.
+                if letters.contains('o') {
+                    arguments.next();
+                }
+            }
+        }
+    }
+    None
+}
+
+/// Whether a script has a command that does not show what it starts: a variable, a script file, or a wrapper.
+fn may_start_anything(script: &str) -> bool {
+    let is_program = |word: &&str| {
+        !BEFORE_PROGRAM.contains(word) && !word.contains('=') && !word.starts_with(['-', '<', '>'])
+    };
+    let commands = script.lines().filter(|line| !line.trim_start().starts_with('#'));
+    let mut programs = commands
+        .flat_map(|line| line.split([';', '&', '|', '(', '`']))
+        .filter_map(|command| command.split_whitespace().find(is_program))
+        .map(|program| program.trim_matches(['"', '\'', ')']));
+    programs.any(|program| {
+        let name = file_name(program);
+        let is_own_file = program
+            .rsplit_once('/')
+            .is_some_and(|(directory, _)| !TOOL_DIRECTORIES.contains(&directory));
+        program.starts_with('$')
+            || is_own_file && !IDLE.contains(&name)
+            || name.rsplit_once('.').is_some_and(|(_, ending)| ending == "sh")
+            || SHELLS.contains(&name)
+            || RUN_OTHERS.contains(&name)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn is_other(arguments: &[&str], component: Component) -> bool {
+        let arguments: Vec<String> = arguments.iter().map(|it| (*it).to_owned()).collect();
+        runs_something_else(&arguments, component)
+    }
+
+    #[test]
+    fn an_idle_program_or_a_script_of_ordinary_tools_is_something_else() {
+        for arguments in [
+            &["sleep", "infinity"][..],
+            &["/pause"],
+            &["/bin/true"],
+            &["/bin/sh", "-c", "while :; do conntrack -D -p udp; sleep 60; done"],
+            &[
+                "bash",
+                "-euo",
+                "pipefail",
+                "-c",
+                "/usr/sbin/iptables-save &>/dev/null",
+            ],
+            &["sh", "-ec", "#!/bin/sh\necho \"$(date) a/b\"\nexec /tools/pause"],
+            &["sh", "-c", "--", "X=/a/b sleep $TIME"],
+        ] {
+            for component in [Component::KubeProxy, Component::CloudControllerManager] {
+                assert!(is_other(arguments, component), "{arguments:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn in_doubt_it_is_the_component() {
+        for arguments in [
+            &[][..],
+            &["--v=2"],
+            // What `save` writes in place of a command.
+            &["component"],
+            &["/go-runner", "sleep"],
+            &["/usr/local/bin/kube-proxy"],
+            &["sh"],
+            &["sh", "-c"],
+            &["sh", "/scripts/start", "-c", "config"],
+            &["sh", "-c", "sleep 5; exec kube-proxy --v=2"],
+            &["sh", "-c", "nice \"$@\"", "--", "kube-proxy"],
+            &["sh", "-c", "/scripts/start"],
+            &["sh", "-c", "sleep 5 && entrypoint.sh"],
+            &["sh", "-c", "bash start"],
+            &["sh", "-c", ". start"],
+            &["sh", "-c", "exec \"$PROGRAM\""],
+            &["sh", "-c", "$(PROGRAM) --v=2"],
+            &["sh", "-c", "exec env A=1 /go-runner"],
+        ] {
+            assert!(!is_other(arguments, Component::KubeProxy), "{arguments:?}");
+        }
+    }
+
+    #[test]
+    fn a_script_counts_only_for_the_component_that_it_names() {
+        let script = ["sh", "-c", "exec /bin/openstack-cloud-controller-manager"];
+        assert!(!is_other(&script, Component::CloudControllerManager));
+        assert!(is_other(&script, Component::KubeProxy));
+    }
+}

@@ -1,0 +1,124 @@
+//! The DaemonSets of kube-proxy and cloud-controller-managers outside kube-system, as far as a live run could not read
+//! them. If the pods of one are unread and its status shows that all are updated, its template is judged in their place.
+
+use serde::{Deserialize, Serialize};
+
+use super::component::Component;
+use super::component_pod::add_on_of;
+use super::gap::{Gap, GapReason};
+use super::health::NotRunning;
+use super::observed::{ContainerStatus, Meta, Observed, ObservedContainer, ObservedPod, Owner};
+use super::read_gap::{ReadGap, Resource};
+use super::{Inventory, ReadOptions};
+
+/// The start of the name of a [stand-in](stand_ins). The name of a pod has no slash.
+const STAND_IN: &str = "daemonset/";
+
+/// A DaemonSet whose template runs a component. `save` stores it unchanged.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct DaemonSet {
+    pub namespace: String,
+    pub name: String,
+    /// The containers of its template that run a component, with only the arguments that are read.
+    pub containers: Vec<ObservedContainer>,
+    pub rollout: Rollout,
+}
+
+/// What the status of a DaemonSet shows of its pods.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Rollout {
+    /// It has no pod, and no node should have one.
+    Empty,
+    /// Some may be missing, or have an earlier template.
+    Unfinished,
+    /// All have the template, and some are not ready.
+    Updated,
+    /// All have the template, and are ready.
+    Ready,
+}
+
+impl DaemonSet {
+    pub(crate) fn runs(&self, component: Component) -> bool {
+        self.containers.iter().any(|it| add_on_of(it) == Some(component))
+    }
+
+    /// Its component, unless it runs several.
+    pub(crate) fn component(&self) -> Option<Component> {
+        let mut own = Component::ADD_ONS.into_iter().filter(|it| self.runs(*it));
+        own.next().filter(|_| own.next().is_none())
+    }
+
+    /// Whether its template shows what all its pods run.
+    pub(crate) const fn is_updated(&self) -> bool {
+        matches!(self.rollout, Rollout::Updated | Rollout::Ready)
+    }
+
+    fn stand_in(&self) -> ObservedPod {
+        let status = |container: &ObservedContainer| ContainerStatus {
+            name: container.name.clone(),
+            not_running: (self.rollout != Rollout::Ready).then(|| NotRunning::new("")),
+            ..ContainerStatus::default()
+        };
+        ObservedPod {
+            meta: Meta {
+                name: format!("{STAND_IN}{}", self.name),
+                namespace: Some(self.namespace.clone()),
+                owner: Some(Owner::new("DaemonSet", &self.name)),
+                ..Meta::default()
+            },
+            containers: self.containers.clone(),
+            statuses: Some(self.containers.iter().map(status).collect()),
+            ..ObservedPod::default()
+        }
+    }
+}
+
+/// One pod without a node for each updated DaemonSet whose pods were not read. Its name is `daemonset/NAME`.
+pub(super) fn stand_ins(gaps: &[ReadGap]) -> Vec<ObservedPod> {
+    let unread = gaps.iter().filter_map(ReadGap::daemon_set);
+    unread
+        .filter(|it| it.is_updated())
+        .map(DaemonSet::stand_in)
+        .collect()
+}
+
+/// The `KIND/NAME` by which kubectl finds a pod, or the DaemonSet of a [stand-in](stand_ins).
+pub(crate) fn object_of_pod(name: &str) -> String {
+    if name.starts_with(STAND_IN) {
+        name.to_owned()
+    } else {
+        format!("pod/{name}")
+    }
+}
+
+/// Moves the gaps that hide nothing from a report to [`Inventory::harmless_gaps`]. `has_proxies_everywhere` if each
+/// node has a kube-proxy in kube-system, so that no other would count.
+pub(super) fn set_aside_harmless_gaps(inventory: &mut Inventory, has_proxies_everywhere: bool) {
+    let (is_hosted, is_managed) = (inventory.hosted.is_some(), inventory.is_managed());
+    let is_harmless = |gap: &mut Gap| match &gap.reason {
+        GapReason::Read(ReadGap::DaemonSetPods { daemon_set, .. }) => {
+            is_hosted
+                || daemon_set.is_updated()
+                || has_proxies_everywhere && daemon_set.component() == Some(Component::KubeProxy)
+        }
+        // A provider runs the cloud-controller-manager itself, and its kube-proxy in kube-system.
+        GapReason::Read(gap) => gap.may_lack(Resource::DaemonSets) && (is_hosted || is_managed),
+        _ => false,
+    };
+    inventory.harmless_gaps = inventory.gaps.extract_if(.., is_harmless).collect();
+}
+
+/// The gaps of all reads, without those that hide nothing from a report.
+pub(crate) fn reported_gaps(observed: &Observed) -> Vec<ReadGap> {
+    let mut gaps = observed.unread();
+    if gaps.iter().any(ReadGap::is_about_daemon_sets) {
+        let harmless = super::read(observed.clone(), &ReadOptions::default()).harmless_gaps;
+        gaps.retain(|gap| {
+            !harmless
+                .iter()
+                .any(|it| matches!(&it.reason, GapReason::Read(own) if own == gap))
+        });
+    }
+    gaps
+}
