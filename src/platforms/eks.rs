@@ -191,7 +191,7 @@ pub(crate) static AUTO_MODE: Upgrader = Upgrader {
     back: Back::WithControlPlane,
     before_back: &[(
         Topic::Own,
-        "# **Let Auto Mode replace its nodes**: [the rollback begins with that](https://docs.aws.amazon.com/eks/latest/userguide/rollback-automode.html). A NodePool's budget of 0 for drift blocks it, and so does `karpenter.sh/do-not-disrupt` on a node.",
+        "# **Keep Auto Mode running**: it [replaces its nodes](https://docs.aws.amazon.com/eks/latest/userguide/rollback-automode.html) in the rollback. A NodePool's budget of 0 for drift blocks that, and so does `karpenter.sh/do-not-disrupt` on a node.",
     )],
     ..AUTOMATIC
 };

@@ -153,7 +153,7 @@ fn kops_prunes_after_the_last_roll_also_in_a_runbook_that_is_printed_again() {
 fn auto_mode_is_not_paused_for_a_rollback_and_gets_its_12_hours() {
     let page = of("eks-auto").runbook("--rollback");
     page.has_in_order(&[
-        "Let Auto Mode replace its nodes",
+        "Keep Auto Mode running",
         "budget of 0 for drift",
         "except Auto Mode",
         "aws eks update-cluster-version",
@@ -163,7 +163,7 @@ fn auto_mode_is_not_paused_for_a_rollback_and_gets_its_12_hours() {
     of("eks")
         .runbook("--rollback")
         .lacks("--timeout")
-        .lacks("Auto Mode replace")
+        .lacks("Keep Auto Mode")
         .lacks("except Auto Mode");
     of("eks-auto").runbook("--target 1.35").lacks("--timeout");
 }
