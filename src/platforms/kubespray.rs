@@ -76,7 +76,7 @@ pub(crate) const STOPS_ETCD: &str =
 
 /// The control plane's play runs `kubeadm init phase addon kube-proxy`, and only roles/kubernetes/kubeadm/tasks/main.yml
 /// sets the address back.
-pub(crate) const KUBE_PROXY_LEFT: &str = "# **Run the play for a worker soon**, unless the cluster has an external load balancer (`loadbalancer_apiserver`).
+pub(crate) const KUBE_PROXY_LEFT: &str = "# **Run the play for a worker soon**, unless the cluster has an external load balancer.
 # The play for the control plane points kube-proxy at the first control plane node alone, so it gets no updates while that node is down. Only a play with a worker repairs that.";
 
 /// A play with a lower version would take the control plane on them back.
