@@ -9,7 +9,7 @@
 //! Starts a real kube-apiserver, fills it, and runs the programs in turn, so that what slows one slows the others.
 //! First on three nodes, then on many, then over slow lines, then without the server's cache.
 //! 5,000 nodes and 40,000 pods take many minutes to make, and 14 GiB of memory.
-//! `--beside` names another build, whose time after the server's last answer is measured too.
+//! `--beside` names another build, whose whole run and time after the server's last answer are measured too.
 //! `--more` also measures fleets, watches and, with the feature `server`, the gate and the agent. `--hold` keeps the
 //! cluster running with its cache, for a profiler.
 
@@ -57,6 +57,7 @@ fn main() {
         number("--runs", 9),
     );
     let more = position("--more").is_some();
+    let other = position("--beside").map(|at| Path::new(&words[at + 1]));
 
     let size = bytes_in_mib(fs::metadata(plugin()).unwrap().len());
     let server = Server {
@@ -71,6 +72,7 @@ fn main() {
     {
         let _three = plane.scenario(cluster::objects(&plane, 3, 12));
         compare("three nodes", &plane.admin(), 3 * runs);
+        compare_builds(other, &plane.admin(), 9 * runs);
     }
     if more {
         fleet::measure(&plane, runs);
@@ -78,7 +80,7 @@ fn main() {
     }
     let _full = plane.scenario(cluster::objects(&plane, nodes, pods));
     compare(&format!("{nodes} nodes and {pods} pods"), &plane.admin(), runs);
-    let other = position("--beside").map(|at| Path::new(&words[at + 1]));
+    compare_builds(other, &plane.admin(), 3 * runs);
     measure_end(other, &plane.admin(), runs);
     for (millis, megabits) in [(100, 100), (20, 10)] {
         let speed = Speed {
@@ -133,6 +135,19 @@ fn compare(title: &str, admin: &Kubeconfig, runs: usize) {
         );
         println!("{name:29}{peer}  ratio {time:.2} of the time, {memory:.2} of the memory");
     }
+}
+
+/// The whole run beside that of another build, if there is one.
+fn compare_builds(other: Option<&Path>, admin: &Kubeconfig, runs: usize) {
+    let Some(other) = other else { return };
+    let [own, other] = contest(
+        runs,
+        [&mut || run(&mut skew(admin)), &mut || {
+            run(&mut skew_of(other, admin))
+        }],
+    );
+    let (ratio, [own, other]) = (ratio(&own, &other), [own, other].map(|it| it.walls()[1]));
+    println!("the whole run                {own:.1?}, beside {other:.1?}  ratio {ratio:.2}");
 }
 
 /// The time from the server's last answer to the end of the run, perhaps beside that of another build.
