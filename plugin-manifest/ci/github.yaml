@@ -1,5 +1,5 @@
-# A GitHub workflow that checks a cluster on every pull request that would upgrade its control plane. A failed gate
-# stops the job, the job's summary shows the report, and code scanning lists the findings.
+# A GitHub workflow that checks a cluster on every pull request that would upgrade its control plane. STOP
+# ends the job, the job's summary shows the report, and code scanning lists the findings.
 #
 # If something required was not assessed, code scanning refuses the upload: that step fails too, and earlier alerts stay
 # open. The summary still has the report.
@@ -35,7 +35,7 @@ jobs:
         run: |
           umask 077
           printf '%s' "${CLUSTER_KUBECONFIG:?the secret is missing or empty}" >"$RUNNER_TEMP/kubeconfig"
-          ./kubectl-skew --kubeconfig "$RUNNER_TEMP/kubeconfig" --target "$SKEW_TARGET" --allow-reached --fail-on-skip \
+          ./kubectl-skew --kubeconfig "$RUNNER_TEMP/kubeconfig" --target "$SKEW_TARGET" --preflight \
             --output-file "markdown=$GITHUB_STEP_SUMMARY" --output-file sarif=skew.sarif
       - name: List the findings
         if: ${{ !cancelled() && hashFiles('skew.sarif') != '' }}

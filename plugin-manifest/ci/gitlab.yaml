@@ -20,7 +20,7 @@ version-skew:
     - tar --extract --gzip --file "${archive}" kubectl-skew
   script:
     - ./kubectl-skew --context "${SKEW_CONTEXT:?set it to the context of the cluster}"
-      --target "$SKEW_TARGET" --allow-reached --fail-on-skip --output-file junit=skew.xml --output-file html=skew.html
+      --target "$SKEW_TARGET" --preflight --output-file junit=skew.xml --output-file html=skew.html
   artifacts:
     when: always
     paths: [skew.xml, skew.html]

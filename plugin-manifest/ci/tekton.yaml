@@ -1,4 +1,4 @@
-# A Tekton task that fails when the gate fails. With a fixed target it passes again after the upgrade; the default,
+# A Tekton task that fails when the preflight check says STOP. With a fixed target it passes again after the upgrade; the default,
 # `next`, then asks about the following minor. Its service account needs rbac.yaml.
 # Set `fsGroup: 65532` in the run's `podTemplate.securityContext`: the task cannot write to a workspace that belongs to root.
 #
@@ -23,8 +23,7 @@ spec:
     image: ghcr.io/kubectl-skew/kubectl-skew:v0.1.0
     args:
     - --target=$(params.target)
-    - --allow-reached
-    - --fail-on-skip
+    - --preflight
     - --output=wide
     - --color=never
     - --output-file=junit=$(workspaces.reports.path)/skew.xml

@@ -73,8 +73,9 @@ pub(super) const EXCLUDED_OLD: &str = "# **Upgrade or remove the excluded nodes 
 
 pub(super) const EXCLUDED_DEAD: &str = "# **Repair or remove the excluded nodes that are NotReady**: {nodes}. `--exclude` hides them only from this plan. They can stall the kube-proxy update and the control plane commands.";
 
-pub(super) const NO_DATA: &str = "# **Fix the missing data.** Required data is missing from this report, or only `--assume` fills it in.
-# The gate before a control plane upgrade stops until it can read that data, or you add `--allow-incomplete` to it.";
+pub(super) const NO_DATA: &str =
+    "# **Fix the missing data.** Required data is missing from this report, or only `--assume` fills it in.
+# The preflight check stops until it can read that data, or you add `--allow-incomplete` to it.";
 
 pub(super) const NO_KUBE_PROXY: &str = "# **Find out why these nodes have no kube-proxy**, unlike most of their pool: {nodes}. Look for a taint, for example.
 # The last check fails until they have one. If they need none, accept `node/kube-proxy` with a waiver.";

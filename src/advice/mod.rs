@@ -9,7 +9,7 @@
 //! loop. The result is a `draft`, whose text `access`, `conditions`, `script` and `shell` write.
 //!
 //! `checklist` has the lists before and after the steps, `checks` their sentences, `cordoned` and `cloud_manager` the checkboxes for cordoned hosts
-//! and for that add-on, `gate` the check before a control plane upgrade, `closing` the last check, `quorum` the check of the
+//! and for that add-on, `preflight` the check before a control plane upgrade, `closing` the last check, `quorum` the check of the
 //! other control-plane hosts, and `release` the patch that commands name. `stage` puts everything together.
 
 mod access;
@@ -26,7 +26,6 @@ mod deadline;
 mod draft;
 mod etcd;
 mod fargate;
-mod gate;
 mod hosts;
 mod k0s;
 mod kube_proxy;
@@ -35,6 +34,7 @@ mod kubespray;
 mod loops;
 mod model;
 mod nodes;
+mod preflight;
 mod quorum;
 mod release;
 mod script;

@@ -32,6 +32,8 @@ pub struct Advice {
     pub(crate) postponed: usize,
     /// Whether a host is cordoned today that the runbook has a checkbox for.
     pub(crate) has_cordoned_host: bool,
+    /// Whether a step begins with the preflight check.
+    pub(crate) has_preflight_check: bool,
     pub(super) way_back: Option<&'static WayBack>,
     pub(super) is_refused: bool,
 }

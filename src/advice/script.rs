@@ -8,6 +8,7 @@ use super::conditions::{self, Conditions};
 use super::draft::{Draft, Uncordons};
 use super::hosts::Hosts;
 use super::model::{Part, Subject, Task, Variable};
+use super::preflight::Preflight;
 use super::release::Releases;
 use super::shell;
 use super::wait::Wait;
@@ -31,8 +32,8 @@ const OTHERS_RUN: &str = "{others-run}";
 #[derive(Default)]
 pub(super) struct OfStep {
     said: BTreeSet<String>,
-    /// The minor version that its gate checks, until a task has that gate.
-    pub(super) gate: Option<Minor>,
+    /// The preflight check of the step, or why it has none, until a task has that.
+    pub(super) preflight: Option<Preflight>,
     /// The checkboxes for its end.
     pub(super) follow_ups: Vec<Task>,
 }
@@ -195,12 +196,29 @@ impl Script {
         self.needs_backup |= precautions.needs_backup;
         let mut previews = self.previews(&draft);
         previews.extend(draft.preparation.map(|row| self.write("", draft.beside(row))));
-        if draft.row.purpose == Purpose::Change && self.of_step.gate.is_some() {
-            self.conditions.set(conditions::GATE, true);
-            draft.notes.push(general::GATE_FAILS);
-            if !draft.row.text.contains(GATE) {
-                previews.push(self.write("", draft.beside(&general::GATE)));
+        match self
+            .of_step
+            .preflight
+            .take_if(|_| draft.row.purpose == Purpose::Change)
+        {
+            Some(Preflight::Check(minor)) => {
+                self.conditions.set(conditions::GATE, true);
+                draft.notes.push(general::GATE_FAILS);
+                let flags = self.own_flags(Use::Preflight);
+                let command = (
+                    "gate",
+                    format!("kubectl skew --target {minor} --preflight{flags}"),
+                );
+                if draft.row.text.contains(GATE) {
+                    draft.words.push(command);
+                } else {
+                    let mut check = draft.beside(&general::GATE);
+                    check.words.push(command);
+                    previews.push(self.write("", check));
+                }
             }
+            Some(Preflight::Omitted(why)) => draft.note(general::NO_PREFLIGHT, [("why", why)]),
+            None => {}
         }
         self.note_other_patch(&mut draft);
         if let Some(row) = precautions.follow_up {
@@ -492,11 +510,8 @@ impl Script {
         }
         Some(match word {
             "node" => node.to_owned(),
-            "gate" => {
-                let minor = self.of_step.gate.take()?;
-                let flags = self.own_flags(Use::Preflight);
-                format!("kubectl skew --target {minor} --allow-reached --fail-on-skip -q{flags}")
-            }
+            // Only the first change of a step has a value for it.
+            "gate" => return None,
             "to" if self.typed(draft).is_none() => to.to_string(),
             "a-release" | "a-version" => {
                 let is_exact = |goal: &Goal| self.platform.build.is_none() || goal.release.has_build();

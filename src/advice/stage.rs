@@ -7,9 +7,10 @@ use super::closing::Request;
 use super::cluster::Cluster;
 use super::deadline::Deadlines;
 use super::model::{Advice, MovedNode, Part, PoolMove, Replaced, StepAdvice, Subject, Task};
+use super::preflight::Preflight;
 use super::script::Script;
 use super::{
-    checklist, closing, cloud_manager, conditions, control_plane, cordoned, fargate, gate, kube_proxy, nodes,
+    checklist, closing, cloud_manager, conditions, control_plane, cordoned, fargate, kube_proxy, nodes,
     quorum, talos,
 };
 use crate::inventory::component::Component;
@@ -70,7 +71,7 @@ pub(crate) fn advise(
         };
         cluster.is_patching = place >= planned;
         script.conditions.set(conditions::PATCH_STEP, cluster.is_patching);
-        script.of_step.gate = gate::is_needed(&cluster, step).then_some(step.to);
+        script.of_step.preflight = Preflight::of(&cluster, step);
         let mut advice = step_advice(&mut cluster, &mut script, &deadlines, hop);
         if step.raises_minor() {
             newest = newest.max(step.to);
@@ -142,11 +143,12 @@ pub(crate) fn advise(
             .collect(),
         way_back,
         is_refused: refusal.is_some(),
+        has_preflight_check: script.conditions.is(conditions::GATE),
         ..Advice::default()
     };
     if refusal.is_none() {
         advice.before = checklist::before(&cluster, &mut script, policy, (plan, planned), &steps);
-        if script.conditions.is(conditions::GATE) && request.lacks_data {
+        if advice.has_preflight_check && request.lacks_data {
             advice
                 .before
                 .insert(0, checklist::without_data(&cluster, &mut script));

@@ -46,8 +46,10 @@ pub(super) fn without_foreign_flags(mut command: clap::Command) -> clap::Command
 fn refuses(command: &str, long: &str) -> bool {
     matches!(
         (command, long),
-        ("serve" | "agent", "verify" | "best-effort" | "rollout-file")
-            | ("serve", "output-file" | "interactive")
+        (
+            "serve" | "agent",
+            "preflight" | "verify" | "best-effort" | "rollout-file"
+        ) | ("serve", "output-file" | "interactive")
             | ("serve" | "demo", "watch" | "until")
             | ("agent", "target")
     )

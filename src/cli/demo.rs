@@ -16,11 +16,13 @@ pub(super) fn input() -> Input {
     }
 }
 
-/// The flags with the example's own defaults: a target that shows a path, and a gate that never fails.
+/// The flags with the example's own defaults: a target that shows a path, and a gate that fails only with `--preflight`.
 pub(super) fn with_defaults(mut flags: CommandLine) -> CommandLine {
     if !flags.target.rollback {
         flags.target.target = flags.target.target.or(Some(Target::Minor(TARGET)));
     }
-    flags.gate.fail_on = flags.gate.fail_on.or(Some(FailOn::Never));
+    if !flags.gate.preflight {
+        flags.gate.fail_on.get_or_insert(FailOn::Never);
+    }
     flags
 }

@@ -12,8 +12,8 @@ Examples:
   # Is anything out of policy today?
   kubectl skew
 
-  # In a pipeline: exit code 2 if 1.37 is blocked or skips a minor; also write a JUnit file
-  kubectl skew --target 1.37 --allow-reached --fail-on-skip --output-file junit=skew.xml
+  # May the upgrade start now? GO, or STOP with exit code 2; also write a JUnit file
+  kubectl skew --target 1.37 --preflight --output-file junit=skew.xml
 
   # After the upgrade: is it finished, and do all nodes, the control plane and kube-proxy run?
   kubectl skew --target 1.37 --verify --finish-nodes
@@ -46,7 +46,7 @@ Exit codes:
   2  the gate fails: a finding at or above --fail-on, required data is missing,
      a target that is refused, a risk with --fail-on-risk, a skipped minor version with
      --fail-on-skip, a step left or an unhealthy node or component with --verify,
-     or one of many clusters not read";
+     STOP with --preflight, or one of many clusters not read";
 
 pub(super) const DEMO: &str = "\
 Examples:

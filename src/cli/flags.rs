@@ -250,6 +250,9 @@ pub(super) struct GateFlags {
     /// If the control plane already runs the target, report that as done and check today's state
     #[arg(long, global = true, switch())]
     pub(super) allow_reached: bool,
+    /// Just before an upgrade: answer GO or STOP, and exit 2 also if the control plane is unhealthy; implies --allow-reached and --fail-on-skip
+    #[arg(long, global = true, switch())]
+    pub(super) preflight: bool,
     /// After an upgrade: exit 0 only if it is finished, and the nodes, control plane and kube-proxy run; implies --allow-reached and --fail-on-risk
     #[arg(long, global = true, switch())]
     pub(super) verify: bool,

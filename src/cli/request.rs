@@ -210,6 +210,26 @@ fn check_verify(flags: &CommandLine) -> Result<(), Failure> {
     Err(usage(why.to_owned()))
 }
 
+/// Rejects what would let `--preflight` say GO beside a blocker, or without an answer.
+fn check_preflight(flags: &CommandLine) -> Result<(), Failure> {
+    let (gate, target) = (&flags.gate, &flags.target);
+    let other = match () {
+        () if !gate.preflight => return Ok(()),
+        () if gate.verify => "--verify, which is for the end of an upgrade; leave one of them out",
+        () if target.rollback => "--rollback; check a rollback without --preflight",
+        () if gate.fail_on == Some(FailOn::Never) => {
+            "--fail-on never, which passes a blocked target; accept a finding with --accept FILE instead"
+        }
+        () if gate.best_effort => "--best-effort, which passes without an answer; leave one of them out",
+        () if target.target.is_none() => {
+            let why = "--preflight needs the version to upgrade to, such as --target 1.37";
+            return Err(usage(why.to_owned()));
+        }
+        () => return Ok(()),
+    };
+    Err(usage(format!("--preflight cannot be used with {other}")))
+}
+
 /// Warns of a flag that shapes a plan where there is no target. `running` is the control plane's minor, if it is known.
 pub(super) fn warn_without_target(flags: &TargetFlags, running: Option<Minor>) {
     let running = running.map_or_else(|| "1.NN".to_owned(), |minor| minor.to_string());
@@ -234,6 +254,7 @@ pub(super) fn warn_without_target(flags: &TargetFlags, running: Option<Minor>) {
 
 /// What the flags ask to judge.
 pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
+    check_preflight(flags)?;
     check_rollback(&flags.target)?;
     check_lockstep(&flags.target)?;
     check_verify(flags)?;
@@ -266,10 +287,11 @@ pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
             ..PlanOptions::default()
         },
         scope: scope(flags),
-        allow_reached: flags.gate.allow_reached || flags.gate.verify,
+        allow_reached: flags.gate.allow_reached || flags.gate.verify || flags.gate.preflight,
         fail_on_risk: flags.gate.fail_on_risk || flags.gate.verify,
         verify: flags.gate.verify,
-        fail_on_skip: flags.gate.fail_on_skip,
+        fail_on_skip: flags.gate.fail_on_skip || flags.gate.preflight,
+        preflight: flags.gate.preflight,
         check_drains: flags.reading.check_drains == Some(true),
         is_one_of_many: flags.fleet.is_asked_for(),
     })

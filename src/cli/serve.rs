@@ -77,6 +77,7 @@ pub(super) fn program(
 ) -> Result<Program, Failure> {
     let local = [
         ("--best-effort", flags.gate.best_effort),
+        ("--preflight", flags.gate.preflight),
         ("--verify", flags.gate.verify),
         ("--output-file", !flags.output.output_file.is_empty()),
         ("-i", flags.output.interactive),

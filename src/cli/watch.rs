@@ -90,7 +90,9 @@ impl Printer<'_> {
             return Ok(None);
         }
         let mut ends = match self.until {
-            Some(Until::Ready) if report.verified().is_some() => report.gate.passed,
+            Some(Until::Ready) if report.verified().is_some() || report.preflight().is_some() => {
+                report.gate.passed
+            }
             Some(Until::Ready) => {
                 report.verdict == Verdict::Ready
                     && (report.target.is_some()

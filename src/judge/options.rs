@@ -17,6 +17,7 @@ use crate::policy::question::{FailOn, Question, Target};
 use crate::policy::waivers::{Acceptance, Accepted};
 use crate::policy::{target, waiver_file};
 use crate::report::Expects;
+use crate::risks::Risk;
 use crate::run_flags::{Flag, RunFlags};
 
 /// What to ask about a cluster. Each method is the flag of the same name; without any, today's state is checked.
@@ -35,6 +36,8 @@ pub struct Options {
     /// `--verify`, which also sets the two before.
     pub(crate) verify: bool,
     pub(crate) fail_on_skip: bool,
+    /// `--preflight`, which also sets `allow_reached` and `fail_on_skip`.
+    pub(crate) preflight: bool,
     /// Whether the user asked for the check, and must be told if it was not made.
     pub(crate) check_drains: bool,
     /// Of many clusters, one that runs the target or is past it is always done.
@@ -237,10 +240,25 @@ impl Options {
         }
     }
 
+    /// Whether the question is if an upgrade may start now. The full screen can take its target away, or reverse it.
+    pub(super) const fn asks_preflight(&self) -> bool {
+        self.preflight && self.question.target.is_some() && !self.question.rollback
+    }
+
+    /// Whether this risk fails the gate, unless a waiver covers it.
+    pub(super) fn fails_on(&self, risk: &Risk) -> bool {
+        self.fail_on_risk || self.asks_preflight() && risk.stops_preflight()
+    }
+
     /// The result of each waiver in a cluster where it matches nothing.
     pub(crate) fn unmatched_waivers(&self) -> Vec<Accepted> {
         let waivers = &self.question.waivers;
-        crate::risks::accept(&mut [], &Acceptance::new(waivers, &[], &[]), waivers.today, false)
+        crate::risks::accept(
+            &mut [],
+            &Acceptance::new(waivers, &[], &[]),
+            waivers.today,
+            |_| false,
+        )
     }
 
     /// The flags that ask this question again, without the target, the assumptions and the connection.

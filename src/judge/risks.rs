@@ -103,7 +103,9 @@ impl Known<'_> {
         };
         let mut found = risks::find(checks, &context);
         let today = options.question.waivers.today;
-        let waivers = risks::accept(&mut found, &self.assessment.accepted, today, options.fail_on_risk);
+        let waivers = risks::accept(&mut found, &self.assessment.accepted, today, |risk| {
+            options.fails_on(risk)
+        });
         (found, waivers)
     }
 }

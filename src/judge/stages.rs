@@ -136,6 +136,7 @@ impl Seen {
             behind: progress.behind,
             outcome: progress.outcome,
             asks_for_drains: options.check_drains,
+            asks_preflight: options.asks_preflight(),
             unmatched_excludes: self.unmatched_excludes,
             cordoned_hosts: progress.cordoned_hosts,
             leaving: progress.leaving,

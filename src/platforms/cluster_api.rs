@@ -28,7 +28,7 @@ pub(crate) static SPEC: Spec = Spec {
     may_be_managed: true,
     // https://github.com/aws/eks-anywhere/blob/main/designs/isolate-cluster-upgrades.md
     before: &[
-        (Topic::Owners, "# If a product such as EKS Anywhere creates the Cluster API objects, it may overwrite your edits. Set each version in that product instead, and run only the {if:gate|gates and }waits.
+        (Topic::Owners, "# If a product such as EKS Anywhere creates the Cluster API objects, it may overwrite your edits. Set each version in that product instead, and run only the {if:gate|preflight checks and }waits.
 # On EKS Anywhere, that is `kubernetesVersion` in the cluster's spec."),
         (Topic::Compatibility, "# {unless:keeps-minor}Your release of Cluster API must support {if:several-hops|each version up to }{minor}."),
     ],

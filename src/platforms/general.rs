@@ -62,12 +62,14 @@ pub(crate) static GATE: Row = command(
     Shell,
     SKEW_POLICY,
     "# **Check that the control plane may move to {minor}.**
-# Go on only if this gate passes, with exit code 0.
+# Go on only if this preflight check says GO.
 {gate}",
 )
 .preview();
 
-pub(crate) const GATE_FAILS: &str = "#? **The gate, `kubectl skew --target`, fails.** Do not start the upgrade. Print the runbook again, and follow that.";
+pub(crate) const GATE_FAILS: &str = "#? **The preflight check says STOP.** Do not start the upgrade. Follow its last lines, or print the runbook again.";
+
+pub(crate) const NO_PREFLIGHT: &str = "# This step has no preflight check, because {why}.";
 
 pub(crate) static COMPONENT: Row = instruction(
     CLUSTER_UPGRADE,

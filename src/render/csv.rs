@@ -38,7 +38,7 @@ pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> i
     sheet.record(
         "gate",
         if report.gate.passed { "passed" } else { "failed" },
-        &sentences::gate(report, report.fails_on_risk()),
+        &sentences::gate(report),
     )?;
     for assumed in &report.assumed {
         sheet.record(

@@ -80,7 +80,13 @@ pub(crate) fn ignored_selection(formats: impl Iterator<Item = Format>, style: &S
 /// gate fails. Empty for formats that include them.
 pub fn notes(report: &Judgement, format: Format, style: &Style) -> Vec<String> {
     let summary = (format == Format::Name).then(|| sentences::summary_lines(report));
-    let causes = lacks_gate_causes(format, style).then(|| sentences::gate_causes(report));
+    let causes = lacks_gate_causes(format, style).then(|| {
+        [
+            sentences::gate_causes(report),
+            sentences::preflight::what_to_do(report),
+        ]
+        .concat()
+    });
     summary.into_iter().chain(causes).flatten().collect()
 }
 

@@ -7,7 +7,7 @@
 use owo_colors::{OwoColorize, Style as Ink, XtermColors};
 
 use crate::render::{Style, escape, node_rows, sign_of};
-use crate::report::{CellState, Judgement, Severity, Verdict, Verified};
+use crate::report::{CellState, Judgement, Preflight, Severity, Verdict, Verified};
 
 /// The meaning of a text, which decides its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,6 +66,18 @@ impl Paint {
 
     /// The colour of the first line. Without a target it is about today.
     pub(crate) fn of_headline(report: &Judgement) -> Self {
+        match report.preflight() {
+            Some(Preflight::Stop) => return Self::Bad,
+            Some(Preflight::Go)
+                if report.verdict == Verdict::Ready
+                    && report.in_policy == Some(true)
+                    && report.control_plane_down().is_none() =>
+            {
+                return Self::Good;
+            }
+            Some(Preflight::Go) => return Self::Limit,
+            None => {}
+        }
         match report.verified() {
             Some(Verified::NotDone) => return Self::Bad,
             Some(Verified::Unknown) => return Self::Newer,

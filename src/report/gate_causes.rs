@@ -32,6 +32,13 @@ pub(crate) enum Verified {
     Done,
 }
 
+/// The answer of `--preflight`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Preflight {
+    Go,
+    Stop,
+}
+
 impl<'a> GateCause<'a> {
     /// The key of the finding or risk. A gap has none, and is `not-assessed`.
     pub(crate) fn key(self) -> &'a str {
@@ -115,6 +122,16 @@ impl Judgement {
         })
     }
 
+    /// The answer of `--preflight`, which is the result of the gate; `None` if that was not asked.
+    pub(crate) fn preflight(&self) -> Option<Preflight> {
+        let answer = if self.gate.passed {
+            Preflight::Go
+        } else {
+            Preflight::Stop
+        };
+        self.asks_preflight.then_some(answer)
+    }
+
     /// Whether the answer is DONE.
     pub(crate) fn is_done(&self) -> bool {
         let is_expected = self.expects != Expects::Move || self.reached.is_some();
@@ -126,8 +143,10 @@ impl Judgement {
 
     /// Whether `--fail-on-risk` is among the reasons.
     pub(crate) fn fails_on_risk(&self) -> bool {
-        self.gate_causes()
-            .any(|it| matches!(it, GateCause::Risk(_) | GateCause::Drains(_)))
+        self.gate_causes().any(|cause| match cause {
+            GateCause::Risk(risk) => !(self.asks_preflight && risk.stops_preflight()),
+            _ => matches!(cause, GateCause::Drains(_)),
+        })
     }
 
     /// The last stage: the gate passes exactly if there is no cause.

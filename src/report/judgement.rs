@@ -74,6 +74,8 @@ pub struct Judgement {
     pub(crate) requires_drain_check: bool,
     /// Whether `--check-drains` was typed.
     pub(crate) asks_for_drains: bool,
+    /// Whether the question is that of `--preflight`.
+    pub(crate) asks_preflight: bool,
     /// Whether a row of a table counts as a node.
     pub(crate) has_table_rows: bool,
     /// Whether a dump has the pods of OpenShift's control plane, and not the ClusterOperators with their versions.

@@ -11,6 +11,7 @@ pub(crate) mod good_until;
 mod judgement;
 mod model;
 mod narrow;
+mod objections;
 mod rows;
 mod waivers;
 
@@ -27,10 +28,11 @@ pub use crate::policy::waivers::{Accepted, WaiverState};
 pub use as_read::AsRead;
 #[doc(hidden)]
 pub use assemble::{ReportParts, assemble};
-pub(crate) use gate_causes::{GateCause, Verified};
+pub(crate) use gate_causes::{GateCause, Preflight, Verified};
 pub use judgement::Judgement;
 pub(crate) use judgement::{Expects, Outcome, ReadAt};
 pub use model::{
     ControlPlane, FindingRow, InstanceRow, Mode, NodeRow, OutToday, PolicyInForce, PoolRow, ProxyRow,
     ReadVersion, Report, Source, StrayProxy, Summary,
 };
+pub(crate) use objections::Objection;

@@ -253,9 +253,25 @@ impl Risk {
         self.is_accepted
     }
 
-    /// Whether it fails the gate, which needs `--fail-on-risk`.
+    /// Whether it fails the gate, which needs `--fail-on-risk` or, for an unhealthy control plane, `--preflight`.
     pub fn fails_gate(&self) -> bool {
         self.fails_gate
+    }
+
+    /// Whether this is the risk `control-plane/not-ready`.
+    pub(crate) fn is_control_plane_down(&self) -> bool {
+        self.key == super::control_plane_not_ready::CHECK.key
+    }
+
+    /// Whether this is the risk `node/kube-proxy`.
+    pub(crate) fn is_kube_proxy_down(&self) -> bool {
+        self.key == super::node_kube_proxy::CHECK.key
+    }
+
+    /// Whether `--preflight` fails on this risk. A reader who follows the remedy of any other risk can still have that
+    /// risk when the upgrade starts.
+    pub(crate) fn stops_preflight(&self) -> bool {
+        self.is_control_plane_down() || self.key == super::operator::CHECK.key
     }
 
     /// Whether it is ordinary for a moment, and so counts only with `--verify`.

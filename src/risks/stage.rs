@@ -50,7 +50,7 @@ pub(crate) fn accept(
     risks: &mut [Risk],
     of_findings: &Acceptance,
     today: jiff::civil::Date,
-    fail_on_risk: bool,
+    fails_on: impl Fn(&Risk) -> bool,
 ) -> Vec<Accepted> {
     let mut waivers = of_findings.waivers.clone();
     for accepted in waivers
@@ -69,7 +69,7 @@ pub(crate) fn accept(
             .filter(|node| !is_whole && !nodes.contains(*node));
         risk.open_nodes = open.cloned().collect();
         let is_accepted = is_whole || !risk.nodes.is_empty() && risk.open_nodes.is_empty();
-        (risk.is_accepted, risk.fails_gate) = (is_accepted, fail_on_risk && !is_accepted);
+        (risk.is_accepted, risk.fails_gate) = (is_accepted, fails_on(risk) && !is_accepted);
     }
     matching.settle();
     waivers

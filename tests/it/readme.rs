@@ -280,7 +280,7 @@ fn the_job_of_the_manual_is_that_of_the_help_and_stops_at_an_old_scheduler() {
         .find(|line| line.starts_with("kubectl skew"))
         .unwrap();
     assert!(skew(["--help"]).stdout.contains(job), "{job}");
-    let words = "-f tests/screens/talos -t 1.34 --allow-reached --fail-on-skip".split(' ');
+    let words = "-f tests/screens/talos -t 1.34 --preflight".split(' ');
     let failed = skew(words);
     failed.ends(2);
     assert!(failed.stdout.contains("kube-scheduler-post-upgrade"));

@@ -41,7 +41,7 @@ def two_minors(cluster: Cluster, processes: Processes, operator: Operator) -> No
     ready = deploy_and_watch()
     processes.expect_all_at("1.32")
     blocks = operator.runbook("--target", "1.34")
-    gates = [line for block in blocks for line in block.commands.splitlines() if "--fail-on-skip" in line]
+    gates = [line for block in blocks for line in block.commands.splitlines() if "--preflight" in line]
     expect(len(gates) == 2, f"each minor version needs a gate: {gates}")
     early = attempt("bash", "-c", gates[1].removesuffix(" &&"))
     expect(early.returncode == 2, f"the second gate passes before the first step:\n{early.stdout}{early.stderr}")

@@ -2,7 +2,7 @@
 
 use crate::render::sentences::{self, Blockers};
 use crate::report::fleet::{Fleet, FleetRow};
-use crate::report::{GateCause, Judgement, Outcome, Verdict, Verified};
+use crate::report::{GateCause, Judgement, Outcome, Preflight, Verdict, Verified};
 
 /// The verdict in a word or two. Without a target it is about today.
 pub(super) fn verdict(row: &FleetRow) -> String {
@@ -54,7 +54,12 @@ pub(super) fn cause(row: &FleetRow) -> Option<String> {
 
 /// The [`cause`] of a row that would pass for healthy without it.
 pub(super) fn objection(row: &FleetRow) -> Option<String> {
-    cause(row).filter(|_| weight(row) == Verdict::Ready && sentences::has_objection(&row.report))
+    cause(row).filter(|_| weight(row) == Verdict::Ready && has_objection(&row.report))
+}
+
+/// Whether a cluster has an objection to its verdict, or fails the preflight check.
+fn has_objection(report: &Judgement) -> bool {
+    !report.objections().is_empty() || report.preflight() == Some(Preflight::Stop)
 }
 
 fn has_cause(row: &FleetRow) -> bool {
@@ -71,9 +76,7 @@ fn has_cause(row: &FleetRow) -> bool {
 
 /// Whether something is wrong with a cluster, even if it is ready.
 pub(crate) fn is_problem(row: &FleetRow) -> bool {
-    weight(row) != Verdict::Ready
-        || row.report.in_policy != Some(true)
-        || sentences::has_objection(&row.report)
+    weight(row) != Verdict::Ready || row.report.in_policy != Some(true) || has_objection(&row.report)
 }
 
 /// The indexes of the rows for people: the worst first, and then by name.

@@ -229,7 +229,7 @@ impl<'a> From<&'a Judgement> for Document<'a> {
             ready: *verdict == Verdict::Ready,
             in_policy: *in_policy,
             gate: gate.into(),
-            summary: Summary::of(report),
+            summary: Summary::of(judgement),
             pools: LazyList::owning(report.pools(), |pool| Pool::new(pool, columns)),
             control_plane: control_plane.into(),
             kubectl: kubectl

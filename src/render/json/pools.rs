@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::text::{Text, ToText, output, text};
 use crate::inventory::version::Minor;
 use crate::render::sentences;
-use crate::report::{self, PoolRow, Report};
+use crate::report::{self, Judgement, PoolRow};
 
 output! {
     /// The report in numbers.
@@ -75,7 +75,7 @@ output! {
 }
 
 impl Summary {
-    pub(super) fn of(report: &Report) -> Self {
+    pub(super) fn of(report: &Judgement) -> Self {
         let report::Summary {
             nodes,
             judged,
@@ -85,7 +85,7 @@ impl Summary {
             not_assessed,
         } = report.summary();
         Self {
-            text: sentences::verdict(report).to_text(),
+            text: sentences::json_summary(report).to_text(),
             nodes,
             judged,
             out_today,

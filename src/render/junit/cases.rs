@@ -108,11 +108,7 @@ fn verdict(report: &Judgement) -> Case {
     Case {
         name: "gate".to_owned(),
         outcome,
-        output: vec![
-            line,
-            sentences::gate(report, report.fails_on_risk()),
-            sentences::SCOPE.to_owned(),
-        ],
+        output: vec![line, sentences::gate(report), sentences::SCOPE.to_owned()],
         object: None,
     }
 }

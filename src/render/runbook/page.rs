@@ -89,7 +89,7 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
 fn standing(judgement: &Judgement) -> Vec<String> {
     // The verdict line counts the nodes that must go first, and does not say how far an upgrade is.
     let is_begun = judgement.rest.is_some() && judgement.path.is_empty() || judgement.verified().is_some();
-    let mut lines = if is_begun {
+    let mut lines = if is_begun || judgement.preflight().is_some() {
         let (headline, below) = sentences::first_lines(judgement);
         [vec![headline], below].concat()
     } else {
@@ -279,7 +279,7 @@ fn before(judgement: &Judgement, access: &Access, out: &mut dyn Write) -> io::Re
     }
     left_behind(judgement, out)?;
     for risk in risks {
-        steps::risk(risk, access, out)?;
+        steps::risk(risk, advice, access, out)?;
     }
     for own in unchecked {
         checkbox(&text(&capitalized(&sentences::risk::unchecked(own))), out)?;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 use super::lines::{self, NAMES, capitalized, checkbox, linked, paragraph, text};
-use crate::advice::{Access, Part, PoolMove, StepAdvice, Subject, Task};
+use crate::advice::{Access, Advice, Part, PoolMove, StepAdvice, Subject, Task};
 use crate::inventory::component::Component;
 use crate::plan::steps::{Direction, GoingBack, Plan, Reason, Step, StepKind, StepNote};
 use crate::platforms::Purpose;
@@ -46,7 +46,7 @@ pub(super) fn write(
         effects(step, advice, out)?;
         let risks = || judgement.risks_at(step.number);
         let mut apart = risks().filter(|own| !advice.tasks().iter().any(|task| is_remedy(task, own)));
-        apart.try_for_each(|own| risk(own, access, out))?;
+        apart.try_for_each(|own| risk(own, all, access, out))?;
         let mut linked_last = "";
         for task in advice.tasks() {
             let remedied: Vec<String> = risks()
@@ -110,13 +110,16 @@ fn risk_title(risk: &Risk) -> String {
 }
 
 /// A checkbox for a risk.
-pub(super) fn risk(risk: &Risk, access: &Access, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn risk(risk: &Risk, advice: &Advice, access: &Access, out: &mut dyn Write) -> io::Result<()> {
     let source = risk
         .citations()
         .first()
         .map(|source| format!(" ({})", linked("source", source)));
     checkbox(&(risk_title(risk) + &source.unwrap_or_default()), out)?;
     lines::wrapped("\n  ", "  ", &text(&sentences::risk::remediation(risk)), out)?;
+    if let Some(stop) = sentences::preflight::stops_check(risk).filter(|_| advice.has_preflight_check) {
+        lines::wrapped("  ", "  ", &text(&stop), out)?;
+    }
     let verify = sentences::risk::verify(risk, &access.kubectl_flags());
     verify
         .iter()

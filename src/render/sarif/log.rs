@@ -65,7 +65,7 @@ fn properties(report: &Judgement) -> serde_json::Value {
         "policy": report.policy.name,
         "serverVersion": report.server_version,
         "summary": visible(&sentences::verdict_line(report)),
-        "gate": visible(&sentences::gate(report, report.fails_on_risk())),
+        "gate": visible(&sentences::gate(report)),
         "gateCauses": report.gate_causes().map(|it| visible(it.key())).collect::<std::collections::BTreeSet<_>>(),
         "scope": sentences::SCOPE,
         "assumed": report.assumed.iter().map(|assumed| visible(&sentences::assumed(assumed)).into_owned()).collect::<Vec<_>>(),

@@ -186,7 +186,7 @@ pub(crate) fn sign(report: &Judgement) -> &'static str {
 }
 
 /// What a document says below its first line: that the cluster is not the real one, which drains were not checked,
-/// and what decided the gate.
+/// what decided the gate, and what to do after STOP.
 pub(super) fn notices(report: &Judgement) -> Vec<String> {
     let mut notices = sentences::first_lines(report).1;
     notices.extend(sentences::impossible_assumptions(report));
@@ -194,6 +194,8 @@ pub(super) fn notices(report: &Judgement) -> Vec<String> {
     notices.extend(report.excluded.iter().map(sentences::excluded));
     notices.extend(sentences::drains_outside_plan(report).map(str::to_owned));
     notices.extend(sentences::gate_outcome(report));
+    let what_to_do = sentences::preflight::what_to_do(report);
+    notices.extend((!what_to_do.is_empty()).then(|| what_to_do.join(" ")));
     notices
 }
 
@@ -236,7 +238,7 @@ pub(super) fn source(report: &Judgement) -> Vec<Fact<'_>> {
         text("kubectl", kubectl.map(|raw| sentences::version(raw).to_owned())),
         text("policy", Some(format!("{}{detected}", report.policy.name))),
         Some(Fact::Link("source", &report.policy.source)),
-        text("gate", Some(sentences::exit_code(report, report.fails_on_risk()))),
+        text("gate", Some(sentences::exit_code(report))),
     ];
     facts.into_iter().flatten().collect()
 }

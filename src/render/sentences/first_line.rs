@@ -1,11 +1,12 @@
-//! Chooses the first line: that of `progress` once there is progress to tell, else that of `headline`.
+//! Chooses the first line: that of `preflight` if it was asked, that of `progress` once there is progress to tell, else
+//! that of `headline`.
 
 use super::cluster::cluster;
-use super::headline::{for_target, for_today, unwell};
+use super::headline::{for_target, for_today};
 use super::line::Line;
 use super::numbers::count;
 use super::pools::Pools;
-use super::{progress, risk, verdict};
+use super::{preflight, progress, risk, verdict};
 use crate::render::escape::visible;
 use crate::report::Judgement;
 
@@ -24,14 +25,10 @@ pub(in crate::render) fn whole_headline(report: &Judgement) -> String {
     line(report).whole()
 }
 
-/// Whether the first line goes on with ", but", or names a control plane that does not run.
-pub(in crate::render) fn has_objection(report: &Judgement) -> bool {
-    line(report).has_but || unwell(report).is_some()
-}
-
 fn line(report: &Judgement) -> Line {
     let pools = Pools::new(&report.nodes);
-    let line = progress::line(report, &pools).unwrap_or_else(|| match &report.target {
+    let line = preflight::line(report, &pools).or_else(|| progress::line(report, &pools));
+    let line = line.unwrap_or_else(|| match &report.target {
         Some(target) => for_target(report, target, &pools),
         None => for_today(report, &pools),
     });
@@ -43,10 +40,19 @@ fn line(report: &Judgement) -> Line {
     }
 }
 
-/// The line of `-q`. With `--verify` it answers that question.
+/// The line of `-q`. With `--preflight` or `--verify` it answers that question.
 pub(crate) fn verdict_line(report: &Judgement) -> String {
-    match report.verified() {
-        Some(_) => format!("{} · {}", whole_headline(report), cluster(&report.source)),
+    if report.preflight().is_some() || report.verified().is_some() {
+        format!("{} · {}", whole_headline(report), cluster(&report.source))
+    } else {
+        verdict::verdict(report)
+    }
+}
+
+/// The text of `summary.text` in JSON. With `--verify` it stays the line of the verdict, and `progress` has that answer.
+pub(in crate::render) fn json_summary(report: &Judgement) -> String {
+    match report.preflight() {
+        Some(_) => verdict_line(report),
         None => verdict::verdict(report),
     }
 }

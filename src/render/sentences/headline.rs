@@ -7,6 +7,7 @@ use super::finding::title;
 use super::gap::gap_headline;
 use super::line::{Clause, Line};
 use super::numbers::{and, count, thousands};
+use super::objections;
 use super::plan::platform_moves;
 use super::pools::{Pools, few};
 use super::rest::{before_patch, nodes_below_goal};
@@ -17,20 +18,15 @@ use crate::inventory::gap::{Capability, Gap, GapReason, WhyUnread};
 use crate::inventory::version::Minor;
 use crate::lists::grouped;
 use crate::plan::steps::{Reason, Step, StepKind};
-use crate::platforms::Offered;
 use crate::policy::rules::About;
 use crate::report::{
-    AsRead, Assumed, Evidence, FindingRow, Judgement, Mode, Report, Severity, TargetAsked, TargetKind,
-    Verdict,
+    AsRead, Assumed, Evidence, FindingRow, Judgement, Mode, Objection, Report, Severity, TargetAsked,
+    TargetKind, Verdict,
 };
 
 /// What is wrong with the control plane. The verdict is only about versions, and must not hide it.
 pub(super) fn unwell(report: &Judgement) -> Option<Clause> {
-    let first = report.risks().iter().find_map(super::risk::control_plane)?;
-    Some(Clause::or_counted(
-        first,
-        "a part of the control plane does not run".to_owned(),
-    ))
+    report.control_plane_down().map(objections::control_plane_down)
 }
 
 pub(super) fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> Line {
@@ -51,22 +47,20 @@ pub(super) fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools
     }
     let buts: Vec<Clause> = out_today(report, pools)
         .into_iter()
-        .chain(not_offered(report).map(Clause::from))
+        .chain(report.refused_rollback().map(|offer| offer_title(offer).into()))
         .collect();
     let plain = || Line::new(format!("{head}: "));
     let (line, answer) = match report.verdict {
-        Verdict::Ready if unwell(report).is_some() => {
-            (Line::but(&format!("{head} by version skew")), Vec::new())
-        }
-        Verdict::Ready if !buts.is_empty() => (Line::but(&head), Vec::new()),
-        Verdict::Ready => (
-            plain(),
-            vec![
-                difference(report, pools)
-                    .unwrap_or_else(|| ready(report, target, pools))
-                    .into(),
-            ],
-        ),
+        Verdict::Ready => match report.objections().first() {
+            Some(Objection::ControlPlaneDown(_)) => {
+                (Line::but(&format!("{head} by version skew")), Vec::new())
+            }
+            Some(_) => (Line::but(&head), Vec::new()),
+            None => {
+                let answer = difference(report, pools).unwrap_or_else(|| ready(report, target, pools));
+                (plain(), vec![answer.into()])
+            }
+        },
         Verdict::Blocked => (
             plain(),
             difference(report, pools).map_or_else(|| blocked(report, pools), |it| vec![it.into()]),
@@ -287,7 +281,7 @@ fn steps(report: &Report) -> &[Step] {
     report.plan.as_ref().map_or(&[], |plan| &plan.steps)
 }
 
-fn ready(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> String {
+pub(super) fn ready(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> String {
     let steps = steps(report);
     let last_hop = steps.iter().rposition(|step| step.kind.moves_apiservers());
     // A step can be needed although no rule forbids the target, for example to keep a pair together.
@@ -309,7 +303,7 @@ fn ready(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> String 
     }
 }
 
-fn blocked(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
+pub(super) fn blocked(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
     let mut blockers = Blockers::of(report, None, |_| true);
     let is_described = !blockers.is_empty();
     let (nodes, workloads) = blockers.without_followers(report);
@@ -480,12 +474,4 @@ pub(super) fn are(nodes: usize) -> String {
         count(nodes, "node"),
         if nodes == 1 { "is" } else { "are" }
     )
-}
-
-/// That the platform has no rollback, although the skew policy would allow one.
-fn not_offered(report: &Report) -> Option<String> {
-    report.findings.iter().find_map(|finding| match finding.evidence {
-        Evidence::PlatformOffer(offer) if offer.offered == Offered::No => Some(offer_title(offer)),
-        _ => None,
-    })
 }

@@ -57,6 +57,7 @@ pub(in crate::render) fn drains_outside_plan(report: &Judgement) -> Option<&'sta
 pub(crate) fn gate_outcome(report: &Judgement) -> Option<String> {
     let skip = report
         .failing_skip()
+        .filter(|_| !report.asks_preflight)
         .and_then(|path| path.minors.first())
         .map(|first| {
             format!("Gate fails: a skipped minor version with --fail-on-skip; {first} must come first")
@@ -95,10 +96,8 @@ fn outcome_beside_skip(report: &Judgement) -> Option<String> {
     }
     let risks = report.risks().iter().filter(|risk| risk.fails_gate()).count();
     if failing.is_empty() && risks > 0 {
-        return Some(format!(
-            "Gate fails: {} with --fail-on-risk",
-            count(risks, "risk")
-        ));
+        let line = format!("Gate fails: {} with --fail-on-risk", count(risks, "risk"));
+        return (!report.asks_preflight).then_some(line);
     }
     if failing.is_empty() {
         let is_incomplete = report

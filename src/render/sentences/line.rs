@@ -52,8 +52,6 @@ pub(super) struct Line {
     clauses: Vec<Clause>,
     /// What always follows them.
     tail: String,
-    /// Whether its clauses are objections to a good answer.
-    pub(super) has_but: bool,
 }
 
 impl Line {
@@ -62,16 +60,12 @@ impl Line {
             head,
             clauses: Vec::new(),
             tail: String::new(),
-            has_but: false,
         }
     }
 
     /// A good `answer` that goes on with ", but".
     pub(super) fn but(answer: &str) -> Self {
-        Self {
-            has_but: true,
-            ..Self::new(format!("{answer}, but "))
-        }
+        Self::new(format!("{answer}, but "))
     }
 
     pub(super) fn with<C: Into<Clause>>(mut self, clauses: impl IntoIterator<Item = C>) -> Self {

@@ -1,19 +1,17 @@
 //! The first line once the control plane has met its goal, and that of `--verify`: whether it is done, or what is left.
 
-use std::collections::BTreeSet;
-
 use super::cluster::span;
 use super::finding::title;
-use super::headline::{are, conditions, for_today, out_today, unknown, unknown_because, unwell};
+use super::headline::{conditions, for_today, out_today, unknown, unknown_because};
 use super::health::LEFT_AND_LEAVING;
 use super::line::{Clause, Line};
-use super::pools::{Pools, few};
+use super::objections::{self, in_state};
+use super::pools::Pools;
 use super::rest::{left, nodes_below_goal, outside_goal, range, share, unknown_patch, unseen_build};
 use super::risk;
 use crate::inventory::component::Component;
 use crate::plan::rest::Rest;
 use crate::report::{GateCause, Judgement, Outcome, TargetKind, Verdict, Verified};
-use crate::risks::Risk;
 
 /// `None` if the line is that of a target that is still ahead, or of today.
 pub(super) fn line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
@@ -50,7 +48,7 @@ pub(super) fn line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
         .filter(|_| report.verdict != Verdict::Blocked)?;
     let head = head(&report.verdict.name().to_uppercase(), report);
     Some(match report.outcome {
-        Outcome::Unfinished if is_refused_as_reached(report) => half_way(&head, report, rest, pools),
+        Outcome::Unfinished if is_refused_as_reached(report) => half_way(&head, report, pools),
         Outcome::Unfinished if rest.has_arrived => {
             unfinished(format!("{head}, which is not finished: "), report, pools)
         }
@@ -63,7 +61,7 @@ pub(super) fn line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
                 None => format!("not an upgrade, {}", all_run(report, rest)),
             };
             let line = Line::new(format!("{head}: "))
-                .with(not_running(report))
+                .with(not_running(report, pools))
                 .with([state]);
             line.with(out_today(report, pools))
                 .with(cordoned(report))
@@ -119,15 +117,14 @@ fn left_out(report: &Judgement) -> String {
 /// If nothing is left: whether there is nothing else to say.
 pub(in crate::render) fn is_plainly_done(report: &Judgement) -> bool {
     left_out(report).is_empty()
-        && not_running(report).is_empty()
+        && report.not_running().is_empty()
         && report.cordoned_hosts.is_empty()
         && report.leaving.is_empty()
 }
 
 fn done(report: &Judgement, pools: &Pools<'_>) -> Line {
     let (conditions, runs) = (conditions(report, ""), runs(report));
-    let mut buts = not_running(report);
-    buts.extend(out_today(report, pools).into_iter().chain(cordoned(report)));
+    let buts = objections::clauses(report.objections(), report, pools);
     let line = match (&report.rest, outside_goal(report)) {
         _ if !buts.is_empty() => Line::but(&format!("DONE{conditions} by version"))
             .with(buts)
@@ -141,7 +138,7 @@ fn done(report: &Judgement, pools: &Pools<'_>) -> Line {
 
 fn unfinished(head: String, report: &Judgement, pools: &Pools<'_>) -> Line {
     Line::new(head)
-        .with(not_running(report))
+        .with(not_running(report, pools))
         .with(report.rest.iter().flat_map(|rest| left(rest, pools)))
         .with(unread(report))
         .with(out_today(report, pools))
@@ -158,21 +155,31 @@ pub(super) fn is_refused_as_reached(report: &Judgement) -> bool {
         && report.rest.as_ref().is_some_and(|rest| rest.has_arrived)
 }
 
-/// The line for the command that began an upgrade or a rollback, typed again after the kube-apiservers have arrived.
-fn half_way(head: &str, report: &Judgement, rest: &Rest, pools: &Pools<'_>) -> Line {
-    let who = if rest.left.keys().any(|lag| lag.component.is_manager()) {
+/// "the control plane already runs 1.36", or only kube-apiserver while a manager is older.
+pub(super) fn already_runs(report: &Judgement) -> String {
+    let rest = report.rest.as_ref();
+    let who = if rest.is_some_and(|rest| rest.left.keys().any(|lag| lag.component.is_manager())) {
         Component::KubeApiserver.name()
     } else {
         "the control plane"
     };
-    let already = if rest.is_rollback { "" } else { "already " };
-    let head = format!("{head}: {who} {already}{}, but ", runs(report));
+    let already = if rest.is_some_and(|rest| rest.is_rollback) {
+        ""
+    } else {
+        "already "
+    };
+    format!("{who} {already}{}", runs(report))
+}
+
+/// The line for the command that began an upgrade or a rollback, typed again after the kube-apiservers have arrived.
+fn half_way(head: &str, report: &Judgement, pools: &Pools<'_>) -> Line {
+    let head = format!("{head}: {}, but ", already_runs(report));
     unfinished(head, report, pools).ending(". To go on: --allow-reached")
 }
 
 /// If nothing is left and all runs, the line names the finding or the risk that fails the gate.
 fn not_done(report: &Judgement, pools: &Pools<'_>) -> Line {
-    let is_explained = report.outcome == Outcome::Unfinished || !not_running(report).is_empty();
+    let is_explained = report.outcome == Outcome::Unfinished || !report.not_running().is_empty();
     let cause = report
         .gate_causes()
         .filter(|_| !is_explained)
@@ -192,7 +199,7 @@ fn not_done(report: &Judgement, pools: &Pools<'_>) -> Line {
 fn unconfirmed(head: &str, report: &Judgement, pools: &Pools<'_>) -> Line {
     let arrived = report.rest.as_ref().filter(|rest| rest.has_arrived);
     Line::new(format!("{head}: "))
-        .with(not_running(report))
+        .with(not_running(report, pools))
         .with(arrived.map(|_| format!("the control plane {}", runs(report))))
         .with(nodes_below_goal(report))
         .with(unread(report))
@@ -214,21 +221,9 @@ fn unread(report: &Judgement) -> Vec<String> {
         .collect()
 }
 
-/// What a version does not show: components that do not run, and NotReady nodes.
-fn not_running(report: &Judgement) -> Vec<Clause> {
-    let first = |key| report.risks().iter().find(|risk| risk.key() == key);
-    let risks = ["control-plane/not-ready", "node/kube-proxy"].map(first);
-    let named: BTreeSet<&String> = risks
-        .into_iter()
-        .flatten()
-        .flat_map(Risk::nodes)
-        .chain(&report.leaving)
-        .collect();
-    let judged = report.nodes.iter().filter(|row| row.is_judged());
-    let down = judged.filter(|row| row.ready == Some(false) && !named.contains(&row.name));
-    let kube_proxy = risks[1].map(|it| Clause::or_counted(risk::title(it), risk::seen(it)));
-    let down = in_state(down.map(|row| &row.name), "NotReady");
-    [unwell(report), kube_proxy, down].into_iter().flatten().collect()
+/// The clauses for components that do not run, and for NotReady nodes.
+fn not_running(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
+    objections::clauses(report.not_running(), report, pools)
 }
 
 fn cordoned(report: &Judgement) -> Option<Clause> {
@@ -241,16 +236,4 @@ fn leaving(report: &Judgement) -> impl Iterator<Item = Clause> {
     in_state(left.into_iter(), LEFT_AND_LEAVING)
         .into_iter()
         .chain(in_state(others.into_iter(), "leaving"))
-}
-
-fn in_state<'a>(nodes: impl Iterator<Item = &'a String>, state: &str) -> Option<Clause> {
-    let mut nodes: Vec<&String> = nodes.collect();
-    nodes.sort_unstable();
-    let is = if nodes.len() == 1 { "is" } else { "are" };
-    (!nodes.is_empty()).then(|| {
-        Clause::or_counted(
-            format!("{} {is} {state}", few(&nodes)),
-            format!("{} {state}", are(nodes.len())),
-        )
-    })
 }

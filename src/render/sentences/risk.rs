@@ -30,7 +30,7 @@ pub(crate) fn title(risk: &Risk) -> String {
 }
 
 /// The title of a risk `control-plane/not-ready`, which also fits into the first line of a report.
-pub(in crate::render) fn control_plane(risk: &Risk) -> Option<String> {
+fn control_plane(risk: &Risk) -> Option<String> {
     Some(match (&risk.evidence, risk.nodes()) {
         (Evidence::ControlPlaneNodeNotReady, [node]) => format!("control plane node {node} is NotReady"),
         (Evidence::ControlPlaneNodeNotReady, nodes) => {

@@ -8,14 +8,14 @@ use super::waivers::{acceptances, in_force};
 use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::render::escape::visible;
-use crate::report::{Assumed, Excluded, OutToday, Report, Severity, Summary};
+use crate::report::{Assumed, Excluded, Judgement, OutToday, Report, Severity, Summary};
 
 pub(crate) const SCOPE: &str =
     "only version skew is checked; removed APIs, webhooks and add-ons are not checked";
 
 /// The verdict line of `-q` and `summary.text`, which programs read, so that its words must not change: the cluster, what must be upgraded first, what is out of policy today, what was not assessed, and
-/// what is hypothetical. Without a target it is only about today.
-pub fn verdict(report: &Report) -> String {
+/// what is hypothetical. Its last field has the objections. Without a target it is only about today.
+pub fn verdict(report: &Judgement) -> String {
     let now = || Some(today(report));
     let (head, today) = match (target(report), report.in_policy) {
         (Some(target), _) => {
@@ -44,6 +44,7 @@ pub fn verdict(report: &Report) -> String {
         ),
         listed("excluded", report.excluded.iter().map(|it| it.selector.clone())),
         listed("accepted", keys.into_iter().map(|(key, _)| key.clone())),
+        super::objections::field(report),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
@@ -155,21 +156,25 @@ pub(super) fn seen_today(report: &Report) -> Option<String> {
 }
 
 /// The exit code, and the flags that decided it.
-pub(crate) fn exit_code(report: &Report, fails_on_risk: bool) -> String {
+pub(crate) fn exit_code(report: &Judgement) -> String {
     let gate = report.gate;
     let threshold = gate.fail_on.map_or("never", Severity::name);
     let switches = [
         (gate.allow_incomplete, " --allow-incomplete"),
-        (fails_on_risk, " --fail-on-risk"),
-        (report.failing_skip().is_some(), " --fail-on-skip"),
+        (report.fails_on_risk(), " --fail-on-risk"),
+        (
+            report.failing_skip().is_some() && !report.asks_preflight,
+            " --fail-on-skip",
+        ),
+        (report.asks_preflight, " --preflight"),
     ];
     let switches: String = switches.iter().filter(|it| it.0).map(|it| it.1).collect();
     format!("exit code {} (--fail-on {threshold}{switches})", gate.exit_code)
 }
 
-pub(crate) fn gate(report: &Report, fails_on_risk: bool) -> String {
+pub(crate) fn gate(report: &Judgement) -> String {
     let outcome = if report.gate.passed { "passes" } else { "fails" };
-    format!("gate {outcome}, {}", exit_code(report, fails_on_risk))
+    format!("gate {outcome}, {}", exit_code(report))
 }
 
 pub fn assumed(assumed: &Assumed) -> String {
@@ -196,7 +201,7 @@ fn on_nodes(nodes: &[String]) -> String {
 }
 
 /// The verdict, the assumptions and all gaps, one on each line and escaped.
-pub fn summary(report: &Report) -> Vec<String> {
+pub fn summary(report: &Judgement) -> Vec<String> {
     let gaps = report
         .not_assessed
         .iter()

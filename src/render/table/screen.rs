@@ -9,7 +9,7 @@ use crate::render::node_rows::Shown;
 use crate::render::sections::{self, Depth};
 use crate::render::terminal_style::Paint;
 use crate::render::{Style, sentences};
-use crate::report::{InstanceRow, Judgement, Mode, Report};
+use crate::report::{InstanceRow, Judgement, Mode, Preflight, Report};
 
 pub(in crate::render) fn write(
     report: &Judgement,
@@ -27,6 +27,11 @@ pub(in crate::render) fn write(
             ))?;
         }
         return page.painted(0, &sentences::verdict_line(report), paint);
+    }
+    if report.preflight() == Some(Preflight::Go) && !style.details {
+        page.painted(0, &sentences::verdict_line(report), paint)?;
+        let below = sentences::preflight::below_go(report);
+        return below.iter().try_for_each(|line| page.line(2, 2, line));
     }
     let depth = if style.details {
         Depth::Details
@@ -93,10 +98,14 @@ pub(in crate::render) fn write(
     let mut last = sentences::next(report, depth.is_brief());
     last.push(sentences::not_checked(report.lacks_drain_check));
     parts(&mut page, &last)?;
+    let what_to_do = sentences::preflight::what_to_do(report);
+    if !what_to_do.is_empty() {
+        page.blank()?;
+    }
     if page.has_scrolled() {
         page.painted(0, &headline, paint)?;
     }
-    Ok(())
+    what_to_do.iter().try_for_each(|line| page.line(0, 2, line))
 }
 
 fn parts(page: &mut Page<'_>, parts: &[String]) -> io::Result<()> {

@@ -9,6 +9,7 @@ mod inputs;
 mod mistakes;
 mod partial;
 mod pasted;
+mod preflight;
 mod reached;
 mod risks;
 mod rollback;

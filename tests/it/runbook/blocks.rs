@@ -8,8 +8,10 @@ use super::clusters::{NODE_GROUP, Node, PROGRAMS, all_runbooks, cluster, node, o
 /// `failing`, from 1, fails.
 fn run(block: &str, variables: &[(String, String)], failing: usize) -> (Vec<String>, bool) {
     let folder = tempfile::tempdir().unwrap();
+    // Each variable is 7, also that for the folder of Kubespray.
+    std::fs::create_dir(folder.path().join("7")).unwrap();
     let record = format!(
-        "call() {{ printf '[%s]' \"$@\" >>calls; echo >>calls; n=0; while read -r _; do n=$((n + 1)); done <calls; [ $n != {failing} ] && echo output; }}\n"
+        "calls=$PWD/calls; call() {{ printf '[%s]' \"$@\" >>$calls; echo >>$calls; n=0; while read -r _; do n=$((n + 1)); done <$calls; [ $n != {failing} ] && echo output; }}\n"
     );
     let programs = PROGRAMS
         .iter()

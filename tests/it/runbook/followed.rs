@@ -186,7 +186,30 @@ impl Change {
                 world.0[*at] = before.clone();
             }
         }
-        world.0 == followed.0 || !world.run(gate.iter().map(String::as_str)).status.success()
+        world.0 == followed.0 || says(&world, gate, "STOP")
+    }
+}
+
+/// Whether the answer of this preflight check begins with `word`. The exit code must agree with the answer.
+fn says(world: &World, check: &[String], word: &str) -> bool {
+    let ran = world.run(check.iter().map(String::as_str));
+    let answer = String::from_utf8(ran.stdout).unwrap();
+    assert_eq!(answer.starts_with("GO for "), ran.status.success(), "{answer}");
+    answer.starts_with(&format!("{word} for {}", check[1]))
+}
+
+/// The check says GO to a reader who has done each earlier step, and STOP if a control plane node is down by then.
+fn check_preflight(world: &World, check: &[String], page: &Page) {
+    assert!(
+        says(world, check, "GO"),
+        "{}\n{}",
+        world.ask(&check.join(" ")),
+        page.0
+    );
+    let mut broken = world.clone();
+    if let Some(server) = broken.0.iter_mut().find(|it| it.is_server()) {
+        server.json["status"]["conditions"] = serde_json::json!([{"type": "Ready", "status": "False"}]);
+        assert!(says(&broken, check, "STOP"), "{}", page.0);
     }
 }
 
@@ -234,8 +257,8 @@ pub(super) fn follow(mut world: World, words: &str, stop: Option<Index>) -> usiz
             .filter(|_| json["kind"] != "kubelets");
         for (place, checkbox) in boxes.iter().enumerate() {
             let [checks, own] = waits(checkbox);
-            run(&world, &gates(checkbox), &page);
             for gate in gates(checkbox) {
+                check_preflight(&world, &gate, &page);
                 assert!(before.0 == world.0, "a change comes before the gate:\n{}", page.0);
                 unguarded.retain(|(_, change)| !change.is_missed(&world, &gate));
             }

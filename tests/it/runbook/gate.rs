@@ -1,12 +1,12 @@
-//! The gate before a control plane upgrade: its place, its flags, and the steps that have none. `followed` runs it.
+//! The preflight check before a control plane upgrade: its place, its flags, and the steps that have none. `followed` runs it.
 
 use super::clusters::{MANAGED, Page, SELF_MANAGED, all_runbooks, of, run};
 use super::waits::gates;
 use super::world::World;
 use crate::support::objects::{Object, apiserver_lease, control_plane_node, list};
 
-const GATE: &str = "kubectl skew --target 1.35 --allow-reached --fail-on-skip -q";
-const IF_IT_FAILS: &str = "The gate, `kubectl skew --target`, fails.";
+const GATE: &str = "kubectl skew --target 1.35 --preflight";
+const IF_IT_FAILS: &str = "The preflight check says STOP.";
 const NO_DATA: &str = "Fix the missing data";
 
 #[test]
@@ -68,6 +68,10 @@ fn it_is_left_out_where_only_the_step_itself_could_make_it_pass() {
         let steps = cluster.runbook("-t 1.36 --finish-nodes=false").steps();
         let counts: Vec<usize> = steps.iter().map(|it| gates(it).len()).collect();
         assert_eq!(counts, [0, 1], "{component}");
+        steps[0].has(&format!(
+            "This step has no preflight check, because a {component} already runs 1.35"
+        ));
+        steps[1].lacks("no preflight check");
     }
 }
 

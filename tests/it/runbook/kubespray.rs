@@ -21,7 +21,7 @@ fn kubespray_gets_its_plays_and_nothing_of_kubeadm_by_hand() {
             "--encryption-provider-config",
             "--force --delete-emptydir-data",
             "so the API is briefly down",
-            "--fail-on-skip",
+            "--preflight",
             r#"( cd "$KUBESPRAY_1_35" &&"#,
             r#"ansible-playbook playbooks/facts.yml -b -i "$INVENTORY""#,
             r#"-e "kube_version=1.35.$PATCH_1_35" --limit kube_control_plane:etcd ) &&"#,

@@ -351,7 +351,7 @@ fn every_runbook_names_its_shell_and_the_tools_that_may_own_the_versions() {
         page.has_in_order(&[
             "bash or zsh",
             "(Terraform, ",
-            if page.0.contains("--fail-on-skip") {
+            if page.0.contains("--preflight") {
                 "run only the `kubectl skew` lines before and after each change"
             } else {
                 "run only the `kubectl skew wait` lines"

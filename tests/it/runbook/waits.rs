@@ -13,7 +13,7 @@ fn blocks(page: &Page) -> impl Iterator<Item = String> {
 }
 
 fn is_gate(line: &str) -> bool {
-    line.contains(" --fail-on-skip -q")
+    line.contains(" --preflight")
 }
 
 fn arguments(line: &str) -> Vec<String> {

@@ -21,6 +21,7 @@ exec 3>&1 >/dev/null
 words() { printf '[%s]' "$@" >&3; echo node-1 node-2; }
 for name in PROGRAMS sudo; do eval "$name() { words $name \"\$@\"; }"; done
 kubeadm() { words kubeadm "$@" >/dev/null; echo v1.34.3; }
+cd() { words cd "$@"; }
 grep() { while read -r _; do :; done; words grep "$@"; }
 ssh() { words ssh "$1"; shift; eval "$*"; }
 "#;

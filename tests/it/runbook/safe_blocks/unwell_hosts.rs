@@ -94,8 +94,19 @@ fn follow(faults: &[Option<Fault>], suffix: &str, flags: &str) {
     let [gate] = &gates(&Page(page.clone()))[..] else {
         panic!("{page}");
     };
+    // The preflight check stops for an unwell host, and the waiver that the runbook names lets the upgrade repair it.
+    let waivers = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&waivers, "- {key: control-plane/not-ready, until: 2999-01-01}").unwrap();
+    let waived = [
+        gate.clone(),
+        vec![format!("--accept={}", waivers.path().display())],
+    ]
+    .concat();
+    if page.contains("The preflight check stops for this risk") {
+        assert!(!holds(hosts, gate), "{page}");
+    }
     assert_eq!(
-        holds(hosts, gate),
+        holds(hosts, &waived),
         !page.contains("Fix the missing data"),
         "{page}"
     );
