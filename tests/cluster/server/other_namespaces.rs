@@ -255,3 +255,25 @@ fn a_watch_and_a_wait_follow_such_a_daemon_set() {
         Some(&skew(&cluster.admin()).report().json)
     );
 }
+
+#[test]
+fn a_wait_does_not_end_because_the_daemon_sets_are_suddenly_refused() {
+    let own = daemon_set((OUTSIDE, "add-on"), &["w-1"], &format!("{PROXY}:v1.33.2"), &[]);
+    let mut reader = kube_system_reader("revoked");
+    for role in reader.iter_mut().filter(|it| it.kind().ends_with("Role")) {
+        role.json["rules"][0]["verbs"] = json!(["list", "watch"]);
+    }
+    let revoked = grant("revoked", None, "apps", "daemonsets");
+    let cluster = SINGLE.scenario([cluster(&["cp-1"], own), reader, revoked.to_vec()].concat());
+    let mut wait = Program::skew(&cluster.user("revoked"))
+        .args(["wait", "kube-proxy=1.37"])
+        .start();
+    wait.until(|it| it.stdout().contains("1 of 2 kube-proxies run 1.37"));
+    cluster.api().delete(&revoked);
+    wait.until_stderr("the DaemonSets can no longer be read");
+    wait.until(|it| {
+        it.stdout()
+            .contains("the DaemonSets outside kube-system were not read")
+    });
+    assert_eq!(wait.interrupt(), Some(130));
+}
