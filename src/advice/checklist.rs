@@ -13,7 +13,7 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::lists::grouped;
 use crate::plan::steps::{Direction, Plan};
-use crate::platforms::{self, Check, Spec, Topic, cluster_api, general, others};
+use crate::platforms::{self, Check, Spec, Topic, general};
 use crate::policy::skew_policy::Policy;
 
 /// From this minor on a kubelet does not start on cgroup v1 by default.
@@ -139,11 +139,11 @@ fn of_this_cluster(
     let (is_up, has_hop) = (cluster.direction == Direction::Up, !hops.is_empty());
     let mut tasks = Vec::new();
     if is_up && has_hop {
-        let unfinished = kubeadm::maybe_unfinished(cluster);
-        tasks.extend(unfinished.map(|today| item(script, platforms::kubeadm::MAYBE_UNFINISHED, today)));
-    } else if has_hop && cluster.is_on(&platforms::kubeadm::SPEC) {
-        tasks.push(try_back(cluster, script));
-    } else if has_hop && *cluster.platform.control_plane_back == general::CONTROL_PLANE_BACK {
+        let unfinished = kubeadm::unfinished_check(cluster);
+        tasks.extend(unfinished.map(|(text, today)| item(script, text, today)));
+    } else if has_hop && kubeadm::manages_control_plane(cluster) {
+        tasks.push(kubeadm::rollback_dry_run(cluster, script));
+    } else if has_hop && cluster.platform.control_plane_back.is_none() {
         tasks.push(item(script, checks::TRY_ON_COPY, cluster.control_plane));
     }
     tasks.extend(cordoned::before_steps(cluster, script));
@@ -161,10 +161,7 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
         texts.extend(cluster.platform.before);
         let inventory = cluster.inventory;
         texts.extend(platforms::chosen_manager(inventory).map(|it| (Topic::Compatibility, it.before)));
-        if platforms::joins_only_if_level(inventory) && !hops.is_empty() {
-            texts.push((Topic::Own, cluster_api::JOINS_ONLY_IF_LEVEL));
-        }
-        texts.extend(others::is_tke(inventory).then_some((Topic::Own, others::TKE_EVEN_MINORS)));
+        texts.extend(platforms::product_checks(inventory, !hops.is_empty()));
         let is_hop = |minor| hops.contains(&Minor::new(minor)) && !script.conditions.is(KEEPS_MINOR);
         let is_new = |minor| {
             is_hop(minor)
@@ -173,9 +170,9 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
                     .any(|node| cluster.has_crossed(node, Minor::new(minor)))
         };
         let own = cluster.distribution();
-        let of_servers = own.before_minor.iter().filter(|(minor, _)| is_hop(*minor));
-        let of_hosts = own.before_any_host.iter().filter(|(minor, _)| is_new(*minor));
-        texts.extend(of_servers.chain(of_hosts).map(|&(_, text)| (Topic::Own, text)));
+        let of_servers = own.before_minor.iter().filter(|it| is_hop(it.minor));
+        let of_hosts = own.before_any_host.iter().filter(|it| is_new(it.minor));
+        texts.extend(of_servers.chain(of_hosts).map(|it| (Topic::Own, it.text)));
         texts.extend(upgraders.flat_map(|upgrader| upgrader.before));
     } else {
         texts.extend(cluster.platform.before_back);
@@ -222,10 +219,8 @@ fn of_versions(
         .map(|draft| (Topic::Compatibility, script.task(draft)))
         .collect();
     let has_flags = is_minor && is_up && !is_managed;
-    let (minor, of_etcd) = platforms::kubeadm_etcd::EXPERIMENTAL_FLAGS;
-    let meets_etcd = cluster.is_on(&platforms::kubeadm::SPEC)
-        && !script.conditions.is(KEEPS_MINOR)
-        && hops.last() >= Some(&Minor::new(minor));
+    let last_hop = hops.last().filter(|_| !script.conditions.is(KEEPS_MINOR));
+    let of_etcd = last_hop.and_then(|&to| etcd::flags_check(cluster, to));
     let others = [
         (
             !script.conditions.is(KEEPS_MINOR) && is_up,
@@ -233,7 +228,10 @@ fn of_versions(
         ),
         (!is_up, (Topic::Compatibility, checks::NEWER_APIS)),
         (has_flags, (Topic::Compatibility, checks::REMOVED_FLAGS)),
-        (has_flags && meets_etcd, (Topic::Compatibility, of_etcd)),
+        (
+            has_flags && of_etcd.is_some(),
+            (Topic::Compatibility, of_etcd.unwrap_or_default()),
+        ),
         (
             script.needs_backup || has_hop && !is_managed,
             (Topic::Backup, checks::BACKUP),
@@ -311,7 +309,7 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
     // Karpenter's item for a new minor points to the budgets, also if no step moves a node.
     let may_raise_pin = cluster.direction == Direction::Up
         && !script.conditions.is(KEEPS_MINOR)
-        && cluster.upgraders.contains(&&platforms::karpenter::NODES);
+        && cluster.upgraders.iter().any(|it| it.checks_replace_nodes);
     let texts = [
         (uses_ssh, (Topic::Nodes, checks::SSH)),
         (meets_cgroups, (Topic::Nodes, checks::CGROUPS)),
@@ -339,10 +337,9 @@ fn leaves_cri_o(cluster: &Cluster<'_>) -> bool {
             && !cluster.is_replaced(node)
             && !cluster.upgrader(node).replaces_nodes()
     };
-    // The play of Kubespray installs the CRI-O for its version.
     cluster.judged().any(is_left)
         && !platforms::picks_image(cluster.inventory)
-        && !cluster.is_on(&platforms::kubespray::SPEC)
+        && !cluster.platform.upgrades_runtime
 }
 
 pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {
@@ -369,20 +366,6 @@ pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan
         tasks.extend(rows.map(|row| script.task(Draft::new(row, Subject::Cluster, to))));
     }
     tasks
-}
-
-/// The dry run of a rollback with kubeadm. A vendor's build has other version strings, so it gets no command.
-fn try_back(cluster: &Cluster<'_>, script: &mut Script) -> Task {
-    let to = cluster.control_plane;
-    let mut draft = Draft::new(&platforms::kubeadm::TRY_BACK, Subject::Cluster, to);
-    let (minor, note) = platforms::kubeadm::CRI_SOCKET;
-    draft.notes.extend((to.number() == minor).then_some(note));
-    let is_host = |&node: &usize| cluster.node(node).has_apiserver && kubeadm::manages(cluster, node);
-    if let Some(node) = cluster.judged().find(is_host) {
-        draft.words.push(("host", script.name(&cluster.node(node).name)));
-        draft.ending = platforms::kubeadm::TRY_BACK_ON_HOST;
-    }
-    script.task(draft)
 }
 
 /// Names the excluded nodes that would stop the upgrade.

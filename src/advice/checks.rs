@@ -22,7 +22,7 @@ pub(super) const OWNER_SHOWN: &str = "# Node labels show that {owner} manages th
 /// In its usual module for EKS, a group without a version of its own follows the cluster's, and a self-managed one is
 /// refreshed undrained. A pinned image is no cure: setting it can replace the nodes too.
 /// <https://github.com/terraform-aws-modules/terraform-aws-eks/blob/master/node_groups.tf>
-pub(super) const OWNER: &str = "# If a tool owns the versions ({tools}), {upgrade} with it, and run only the {if:gate|`kubectl skew` lines before and after each change}{unless:gate|`kubectl skew wait` lines}.
+pub(super) const OWNER: &str = "# If a tool owns the versions ({tools}), {upgrade} with it, and run only the {if:preflight|`kubectl skew` lines before and after each change}{unless:preflight|`kubectl skew wait` lines}.
 # Preview its changes: it may also upgrade or replace nodes, even without a drain.
 # It may undo manual changes; Terraform may then replace the whole cluster.";
 

@@ -19,7 +19,7 @@ use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, Node, ProxyUnit, Workload};
 use crate::lists::grouped;
 use crate::plan::steps::{Direction, StepPool};
-use crate::platforms::{self, Keeps, KubeProxy, Room, Spec, Takers, Upgrader, eks};
+use crate::platforms::{self, Keeps, KubeProxy, Room, Row, Spec, Takers, Upgrader};
 use crate::policy::goal::{Goal, Running};
 
 pub(super) struct Cluster<'a> {
@@ -202,15 +202,10 @@ impl<'a> Cluster<'a> {
         (self.room).get_or_init(|| Room::of(self.inventory, |it| self.takers.takes_pods(it)))
     }
 
-    pub(super) fn is_on(&self, platform: &Spec) -> bool {
-        self.platform == platform
-    }
-
-    /// Whether it is OpenShift with one control-plane host. The machine config daemon then drains no node:
-    /// <https://github.com/openshift/machine-config-operator/blob/main/docs/SingleNodeOpenShift.md>
-    pub(super) fn is_single_openshift(&self) -> bool {
+    /// Whether the platform restarts nodes without a drain, because the control plane has only one host.
+    pub(super) fn skips_drains(&self) -> bool {
         let hosts = self.real().filter(|&node| self.is_server(node));
-        self.is_on(&platforms::openshift::SPEC)
+        self.platform.single_host_skips_drains
             && hosts.count() == 1
             && !self.inventory.leaves_out(Resource::Nodes)
     }
@@ -220,7 +215,12 @@ impl<'a> Cluster<'a> {
         let own = self.inventory.distribution.as_ref();
         let own = own.filter(|_| self.platform.only_upgrades);
         match own.map(|it| it.platform.spec()) {
-            Some(own) if *own == eks::SPEC && self.inventory.hosts_its_apiservers() => &eks::ANYWHERE,
+            Some(own)
+                if let Some(variant) = own.self_hosted_variant()
+                    && self.inventory.hosts_its_apiservers() =>
+            {
+                variant
+            }
             own => own.unwrap_or(self.platform),
         }
     }
@@ -476,6 +476,11 @@ impl<'a> Cluster<'a> {
         let instances = self.inventory.instances.iter();
         let mut own = instances.filter(|it| it.component != Component::CloudControllerManager);
         self.platform.habits.sets_one_version && own.any(|it| it.binary() > Some(to))
+    }
+
+    /// The row with which the operator takes this node to `to` by hand, if its upgrader installs only a later version.
+    pub(super) fn stranded_row(&self, node: usize, to: Minor) -> Option<&'static Row> {
+        self.upgrader(node).stranded.filter(|_| self.would_go_back(to))
     }
 
     /// The minor that has come furthest.

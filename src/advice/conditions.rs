@@ -4,21 +4,20 @@
 use std::collections::BTreeMap;
 
 use super::cluster::Cluster;
+use super::{etcd, kops};
 use crate::inventory::KubeProxy;
 use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Plan;
-use crate::platforms::{eks, kops, kubeadm_etcd};
+use crate::platforms;
 
 /// The step at this point changes only the patch.
 pub(super) const PATCH_STEP: &str = "patch";
 /// No step takes the control plane to another minor. Nodes may still change theirs.
 pub(super) const KEEPS_MINOR: &str = "keeps-minor";
 /// A step so far has a gate.
-pub(super) const GATE: &str = "gate";
-/// The cluster has nodes of EKS Auto Mode.
-pub(super) const AUTO_MODE: &str = "auto-mode";
+pub(super) const PREFLIGHT: &str = "preflight";
 
 pub(super) struct Conditions(BTreeMap<&'static str, bool>);
 
@@ -28,41 +27,16 @@ impl Conditions {
         let nodes = || cluster.real().map(|node| cluster.node(node));
         let linux = || nodes().filter(|node| !node.is_windows());
         let is_standard = |it: &KubeProxy| it.workload().is_some_and(|own| own.is_one_of(&["kube-proxy"]));
-        let pods = &inventory.details.static_pods;
-        let has_etcd_pods = pods.shows_all_members(inventory) && !pods.etcd.is_empty();
-        let oldest_etcd = pods.oldest_etcd().filter(|_| pods.shows_all_etcd(inventory));
-        let [for_3_6, for_3_7] =
-            (kubeadm_etcd::STEPS.each_ref()).map(|step| oldest_etcd >= Some(&step.upgrade.needs));
-        let hosts = nodes().filter(|node| node.is_server()).count();
         let hops = plan.steps.iter().filter(|step| step.raises_minor());
         let mut of_control_plane = plan.steps.iter().filter(|step| step.kind.moves_apiservers());
         let mut instances = inventory.instances.iter();
-        let dropped = || nodes().filter_map(kops::dropped_system);
-        let systems = kops::DROPPED_SYSTEMS.map(|(name, ..)| (name, dropped().any(|it| it == name)));
         let mut all = BTreeMap::from([
             (PATCH_STEP, false),
-            (GATE, false),
+            (PREFLIGHT, false),
             ("control-plane", of_control_plane.clone().next().is_some()),
             (KEEPS_MINOR, of_control_plane.all(|step| step.from == step.to)),
             ("several-hops", hops.count() > 1),
             ("excluded", nodes().any(|node| node.excluded)),
-            (AUTO_MODE, cluster.upgraders.contains(&&eks::AUTO_MODE)),
-            // A node runs a system that kOps has dropped. The name of each such system is a condition too.
-            ("dropped-system", dropped().next().is_some()),
-            // Every control plane node has an etcd pod.
-            ("etcd-pods", has_etcd_pods),
-            // That is a fact only with `etcd-pods`.
-            (
-                "two-members",
-                !pods.etcd.is_empty() && pods.etcd.len().max(hosts) == 2,
-            ),
-            (
-                "past-etcd-3.5",
-                oldest_etcd.is_some_and(|it| (it.major, it.minor) > (3, 5)),
-            ),
-            ("over-three-members", pods.etcd.len() > 3),
-            ("ready-for-etcd-3.6", for_3_6),
-            ("ready-for-etcd-3.7", for_3_7),
             (
                 "kube-proxy-everywhere",
                 !inventory.leaves_out(Resource::Nodes)
@@ -74,7 +48,15 @@ impl Conditions {
                 instances.any(|it| it.component == Component::CloudControllerManager),
             ),
         ]);
-        all.extend(systems);
+        all.extend(etcd::conditions(cluster));
+        all.extend(kops::conditions(cluster));
+        all.extend(platforms::upgraders().filter_map(|it| Some((it.condition?, false))));
+        all.extend(
+            cluster
+                .upgraders
+                .iter()
+                .filter_map(|it| Some((it.condition?, true))),
+        );
         Self(all)
     }
 

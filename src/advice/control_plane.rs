@@ -8,15 +8,13 @@ use super::hosts::Hosts;
 use super::model::{Subject, Task};
 use super::script::Script;
 use super::wait::Wait;
-use super::{conditions, etcd, k0s, kubeadm, kubespray, nodes, quorum, release, talos};
+use super::{etcd, k0s, kubeadm, procedure, quorum, release};
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
 use crate::inventory::selector;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
-use crate::platforms::{
-    self, Back, Carried, Follows, Reach, Row, Spec, Upgrader, ack, cluster_api, eks, general,
-};
+use crate::platforms::{Back, Carried, Follows, Reach, Row, Spec, Upgrader, general};
 
 /// The most pools that a note names.
 const POOLS: usize = 5;
@@ -35,19 +33,22 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
             (_, Some((minor, row))) if number < minor => row,
             _ => cluster.platform.control_plane,
         },
-        Direction::Down => cluster.platform.control_plane_back,
+        Direction::Down => cluster
+            .platform
+            .control_plane_back
+            .unwrap_or(&general::CONTROL_PLANE_BACK),
     };
     let mut draft = Draft::new(row, Subject::ControlPlane, to);
     draft.is_vendors_choice = cluster.is_vendors_choice(None);
     draft.words.push(("from", step.from.to_string()));
-    if to > step.from.next() {
-        draft.note(ack::EVEN_MINORS, [("skipped", step.from.next().to_string())]);
+    if let Some(note) = cluster.platform.if_skipping.filter(|_| to > step.from.next()) {
+        draft.note(note, [("skipped", step.from.next().to_string())]);
     }
     let planned = cluster.find_all(&step.nodes);
     let moved = moved_nodes(cluster, step, &planned);
     let is_own_row = is_up && !cluster.would_go_back(step.to);
     draft.newest = newest(cluster, row, to).filter(|_| is_up);
-    let is_kubeadm = cluster.is_on(&platforms::kubeadm::SPEC);
+    let is_kubeadm = kubeadm::manages_control_plane(cluster);
     let servers = match cluster.direction {
         Direction::Up if is_kubeadm => kubeadm::servers(cluster, step),
         Direction::Up => servers(cluster, &moved),
@@ -56,15 +57,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     if is_kubeadm && is_up {
         kubeadm::note_by_hand(&mut draft, cluster, step.to);
     }
-    if is_own_row && cluster.is_on(&platforms::talos::SPEC) {
-        talos::prepare_call(&mut draft, cluster, script, step.from);
-    }
-    if is_own_row && cluster.is_on(&platforms::kubespray::SPEC) {
-        kubespray::check_etcd(&mut draft, cluster, step);
-        nodes::note_only_workers(&mut draft, cluster, script, &moved);
-    }
-    k0s::name_left_out(&mut draft, cluster, script);
-    k0s::name_too_new(&mut draft, (cluster, script), step, &moved);
+    procedure::complete_hop(&mut draft, cluster, script, step, &moved);
     cluster.advance(&planned, step.to);
     cluster.carry(&moved, step.to);
     cluster.advance_workloads(&step.workloads, step.to);
@@ -83,8 +76,9 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     if !is_up && !cluster.platform.is_managed {
         wait.settle();
     }
-    if !is_up && script.conditions.is(conditions::AUTO_MODE) {
-        wait.hours = wait.hours.max(eks::AUTO_MODE_ROLLBACK_HOURS);
+    if !is_up {
+        let hours = cluster.upgraders.iter().map(|it| it.rollback_hours);
+        wait.hours = hours.fold(wait.hours, usize::max);
     }
     let tasks = if servers.is_empty() {
         draft.wait_for(wait);
@@ -137,7 +131,7 @@ fn moved_nodes(cluster: &Cluster<'_>, step: &Step, planned: &[usize]) -> Vec<usi
         let upgrader = cluster.upgrader(node);
         match (upgrader.follows, cluster.direction) {
             (follows, Direction::Down) => {
-                follows == Follows::Always && upgrader.back == Back::WithControlPlane
+                follows == Follows::Always && matches!(upgrader.back, Back::WithControlPlane { .. })
             }
             (Follows::Always, _) => true,
             (Follows::IfLevel, _) => carried.moves_node(cluster.node(node)),
@@ -152,7 +146,7 @@ fn moved_nodes(cluster: &Cluster<'_>, step: &Step, planned: &[usize]) -> Vec<usi
 }
 
 /// The row with which the operator upgrades the servers one by one, as on k3s.
-fn server_row(cluster: &Cluster<'_>) -> Option<&'static platforms::Row> {
+fn server_row(cluster: &Cluster<'_>) -> Option<&'static Row> {
     let mut rows = cluster
         .platform
         .upgraders
@@ -233,10 +227,7 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &S
     let own = cluster.platform.notes.iter();
     let own = own.filter(|(minors, _)| minors.contains(&step.to.number()) && !cluster.is_patching);
     draft.notes.extend(own.map(|(_, note)| note));
-    if cluster.is_on(&cluster_api::SPEC) {
-        let object = control_plane_object(cluster, script);
-        draft.words.push(("control-plane-object", object));
-    }
+
     for upgrader in &cluster.upgraders {
         upgrader_note(draft, cluster, script, upgrader, moved);
     }
@@ -281,35 +272,19 @@ fn upgrader_note(
     draft.words.push((upgrader.name, names.join(", ") + more));
 }
 
-/// The object of Cluster API with the version of the control plane.
-fn control_plane_object(cluster: &Cluster<'_>, script: &mut Script) -> String {
-    let machines = cluster
-        .real()
-        .filter(|&node| *cluster.upgrader(node) == cluster_api::CONTROL_PLANE_MACHINES);
-    let named = machines
-        .map(|node| &cluster.node(node).machine)
-        .find_map(|machine| {
-            let kind = machine.owner.kind.as_deref()?;
-            Some(format!(
-                "`{}/{}`",
-                script.name(kind),
-                script.name(machine.owner.name.as_deref()?)
-            ))
-        });
-    named.unwrap_or_else(|| "the object that the Cluster's `spec.controlPlaneRef` names".to_owned())
-}
-
 /// The tasks of a step that moves a single component or the emulated version, or finishes an interrupted step.
 pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Vec<Task> {
     let is_own =
         step.kind != StepKind::Emulation && step.component != Some(Component::CloudControllerManager);
-    let is_kubeadm = is_own && cluster.is_on(&platforms::kubeadm::SPEC);
+    let is_kubeadm = is_own && kubeadm::manages_control_plane(cluster);
     let repairs = is_own && cluster.direction == Direction::Up;
     let is_repaired = repairs && cluster.repaired >= Some(step.to);
-    let would_skip = repairs && k0s::would_skip_a_minor(cluster, step.to);
+    let instead_of_repeating = repairs
+        .then(|| k0s::row_if_repeating_skips(cluster, step.to))
+        .flatten();
     if repairs
         && !is_repaired
-        && !would_skip
+        && instead_of_repeating.is_none()
         && let Some(tasks) = repeat(cluster, script, step)
     {
         return tasks;
@@ -317,9 +292,9 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
     let row = match step.kind {
         StepKind::Emulation => cluster.platform.emulation,
         _ if is_repaired => &general::ONLY_WAIT,
-        StepKind::KubeProxy if would_skip => &platforms::k0s::UNPIN,
+        StepKind::KubeProxy if let Some(row) = instead_of_repeating => row,
         StepKind::KubeProxy if !is_kubeadm => &general::GOES_ON,
-        _ if is_kubeadm && !repairs => &platforms::kubeadm::COMPONENT_BACK,
+        _ if is_own && !repairs => cluster.platform.component_back,
         _ => &general::COMPONENT,
     };
     let name = step.component.map(Component::name);
@@ -373,7 +348,7 @@ fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option
         wait.add(instance.component.name(), cluster.awaited(step.to));
     }
     wait.add_workloads((cluster, script), step);
-    let tasks = if cluster.is_on(&platforms::kubeadm::SPEC) {
+    let tasks = if kubeadm::manages_control_plane(cluster) {
         let servers = Some(kubeadm::servers(cluster, step)).filter(|it| !it.is_empty())?;
         let drafts = kubeadm::on_servers(cluster, script, step, &servers, wait);
         etcd::around(
@@ -387,10 +362,7 @@ fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option
         let row = cluster.platform.control_plane;
         let mut draft = Draft::new(row, Subject::ControlPlane, step.to);
         draft.newest = newest(cluster, row, step.to);
-        if cluster.is_on(&platforms::talos::SPEC) {
-            talos::prepare_call(&mut draft, cluster, script, step.to);
-        }
-        k0s::name_left_out(&mut draft, cluster, script);
+        procedure::complete_repetition(&mut draft, cluster, script);
         cluster.carry(&moved_nodes(cluster, step, &[]), step.to);
         draft.wait_for(wait);
         vec![script.task(draft)]

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use super::cluster::Cluster;
 use super::draft::Draft;
+use super::kubeadm;
 use super::model::{Subject, Task};
 use super::script::Script;
 use crate::inventory::apiservers::Apiservers;
@@ -12,9 +13,9 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Node};
 use crate::platforms::kubeadm_etcd::{
-    CHOICE, MEMBERS, PATCH_BEFORE, PATCH_BY_TAG, PATCH_FIRST, REMOVE_TAG, STEPS, Step,
+    CHOICE, EXPERIMENTAL_FLAGS, MEMBERS, PATCH_BEFORE, PATCH_BY_TAG, PATCH_FIRST, REMOVE_TAG, STEPS, Step,
 };
-use crate::platforms::{EtcdUpgrade, Row, kubeadm};
+use crate::platforms::{EtcdUpgrade, Row};
 
 /// How the members of etcd can get the patch that a step needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -90,8 +91,41 @@ pub(super) fn left_over(cluster: &Cluster<'_>, script: &mut Script) -> Option<Ta
     let step = STEPS.iter().rfind(|it| it.comes_with(running(cluster)))?;
     let is_in_step =
         cluster.keeps_etcd_tag || cluster.last_kubeadm.is_some() && may_lack_patch(cluster, step);
-    (cluster.is_on(&kubeadm::SPEC) && is_behind(cluster, step) && !is_in_step)
+    (kubeadm::manages_control_plane(cluster) && is_behind(cluster, step) && !is_in_step)
         .then(|| script.task(draft(&REMOVE_TAG, step, cluster.control_plane)))
+}
+
+/// The check for etcd's experimental flags, if kubeadm takes the control plane `to` a minor whose etcd refuses them.
+pub(super) fn flags_check(cluster: &Cluster<'_>, to: Minor) -> Option<&'static str> {
+    (kubeadm::manages_control_plane(cluster) && to.number() >= EXPERIMENTAL_FLAGS.minor)
+        .then_some(EXPERIMENTAL_FLAGS.text)
+}
+
+/// The conditions about etcd that templates may name, on any platform, each with whether it holds.
+pub(super) fn conditions(cluster: &Cluster<'_>) -> [(&'static str, bool); 6] {
+    let (inventory, pods) = (cluster.inventory, &cluster.inventory.details.static_pods);
+    let oldest = pods.oldest_etcd().filter(|_| pods.shows_all_etcd(inventory));
+    let [for_3_6, for_3_7] = STEPS.each_ref().map(|step| oldest >= Some(&step.upgrade.needs));
+    let hosts = cluster.real().filter(|&node| cluster.is_server(node)).count();
+    [
+        // Every control plane node has an etcd pod.
+        (
+            "etcd-pods",
+            pods.shows_all_members(inventory) && !pods.etcd.is_empty(),
+        ),
+        // The number of members is certain only with `etcd-pods`.
+        (
+            "two-members",
+            !pods.etcd.is_empty() && pods.etcd.len().max(hosts) == 2,
+        ),
+        (
+            "past-etcd-3.5",
+            oldest.is_some_and(|it| (it.major, it.minor) > (3, 5)),
+        ),
+        ("over-three-members", pods.etcd.len() > 3),
+        ("ready-for-etcd-3.6", for_3_6),
+        ("ready-for-etcd-3.7", for_3_7),
+    ]
 }
 
 /// The minor of kubeadm that has run on every host.

@@ -10,7 +10,7 @@ use super::script::Script;
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Step;
-use crate::platforms::k0s;
+use crate::platforms::{Procedure, Row, k0s};
 use crate::policy::goal::Running;
 
 const NAMES: usize = 5;
@@ -22,7 +22,7 @@ const KUBELET_CONFIG: Minor = Minor::new(25);
 pub(super) fn name_left_out(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script) {
     let inventory = cluster.inventory;
     let newest = Running::apiservers(inventory).map(|it| it.release).max();
-    let Some(newest) = newest.filter(|_| *draft.row == k0s::APPLY) else {
+    let Some(newest) = newest else {
         return;
     };
     let controllers = inventory.instances.iter().filter(|it| {
@@ -66,9 +66,6 @@ pub(super) fn name_too_new(
     step: &Step,
     moved: &[usize],
 ) {
-    if *draft.row != k0s::APPLY {
-        return;
-    }
     let too_new = cordoned::too_new_until(cluster, step);
     let is_other_worker = |node: &usize| !cluster.is_server(*node) && !too_new.contains(node);
     if !too_new.is_empty() && moved.iter().any(is_other_worker) {
@@ -79,8 +76,19 @@ pub(super) fn name_too_new(
     }
 }
 
+/// Warns that a worker which the operator upgrades by hand, to a minor below the controllers', needs that minor's ConfigMap.
+pub(super) fn warn_of_worker_config(draft: &mut Draft, cluster: &Cluster<'_>) {
+    if cluster.platform.procedure == Procedure::K0s
+        && draft.row.is_by_host()
+        && cluster.would_go_back(draft.to)
+    {
+        draft.warning = k0s::WORKER_CONFIG;
+        draft.words.push(("config-maps", config_map(draft.to)));
+    }
+}
+
 /// The ConfigMap without which a worker of this minor and of the default profile does not start, as code.
-pub(super) fn config_map(minor: Minor) -> String {
+fn config_map(minor: Minor) -> String {
     let stem = if minor <= KUBELET_CONFIG {
         "kubelet"
     } else {
@@ -97,7 +105,9 @@ fn skipping(cluster: &Cluster<'_>, to: Minor) -> impl Iterator<Item = usize> {
     own.filter(move |&node| cluster.is_short_of(node, to.older_by(1)))
 }
 
-/// Whether there is such a worker for which the plan may have steps. It has none in a patch, or for an excluded one.
-pub(super) fn would_skip_a_minor(cluster: &Cluster<'_>, to: Minor) -> bool {
-    !cluster.is_patching && skipping(cluster, to).any(|node| !cluster.node(node).excluded)
+/// The row that mends kube-proxy, if repeating `k0sctl apply` would make a worker skip a minor for which the plan may have
+/// steps. The plan has none in a patch, or for an excluded worker.
+pub(super) fn row_if_repeating_skips(cluster: &Cluster<'_>, to: Minor) -> Option<&'static Row> {
+    (!cluster.is_patching && skipping(cluster, to).any(|node| !cluster.node(node).excluded))
+        .then_some(&k0s::UNPIN)
 }

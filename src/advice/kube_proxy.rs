@@ -4,14 +4,14 @@ use super::cluster::Cluster;
 use super::deadline::Deadlines;
 use super::draft::Draft;
 use super::model::{Subject, Task};
-use super::release;
 use super::script::Script;
 use super::wait::Wait;
+use super::{procedure, release};
 use crate::inventory::component::Outside;
 use crate::inventory::image::Reference;
 use crate::inventory::{ProxyUnit, Workload};
 use crate::plan::steps::{Direction, Step};
-use crate::platforms::{KubeProxy, Reach, Row, general, talos};
+use crate::platforms::{KubeProxy, Reach, Row, general};
 
 /// The task for the workload with pods on `nodes`, which then counts as updated, and the nodes that it also replaces.
 pub(super) fn task(
@@ -31,12 +31,7 @@ pub(super) fn task(
     draft
         .words
         .push(("control-plane", cluster.control_plane.to_string()));
-    if *draft.row == talos::UPDATE_KUBE_PROXY {
-        draft.words.push((
-            "talos-from",
-            format!(" --from {}", script.version(to, draft.newest)),
-        ));
-    }
+    procedure::complete_kube_proxy(&mut draft, script);
     let mut replaced = Vec::new();
     let is_up = cluster.direction == Direction::Up;
     if is_up && draft.row.reach != Reach::Nothing && outside(step).is_none() && is_of_pool(cluster, nodes) {

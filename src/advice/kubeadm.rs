@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cluster::Cluster;
 use super::draft::Draft;
 use super::hosts::Hosts;
-use super::model::Subject;
+use super::model::{Subject, Task};
 use super::script::Script;
 use super::wait::Wait;
 use super::{quorum, release};
@@ -14,13 +14,17 @@ use crate::inventory::component::Component;
 
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
-use crate::platforms::{Row, general, kubeadm};
+use crate::platforms::{MinorNote, Procedure, Row, general, kubeadm};
 
 /// Up to this minor kubeadm allows kubelets only one minor behind.
 const STRICT: Minor = Minor::new(28);
 
 pub(super) fn manages(cluster: &Cluster<'_>, node: usize) -> bool {
-    *cluster.upgrader(node) == kubeadm::HOSTS
+    cluster.upgrader(node).procedure == Procedure::Kubeadm
+}
+
+pub(super) fn manages_control_plane(cluster: &Cluster<'_>) -> bool {
+    cluster.platform.procedure == Procedure::Kubeadm
 }
 
 /// The pods that kubeadm writes the manifests of.
@@ -29,24 +33,35 @@ fn instances<'a>(cluster: &Cluster<'a>) -> impl Iterator<Item = &'a Instance> + 
     instances.filter(|it| it.component != Component::CloudControllerManager)
 }
 
-/// The reason why kubeadm's commands are not printed for a step of the control plane to `to`.
-fn why_by_hand(cluster: &Cluster<'_>, to: Minor) -> Option<&'static str> {
+/// A reason why the operator gets an instruction in place of kubeadm's commands.
+enum ByHand {
+    /// A part of the control plane is newer than the step, and kubeadm could downgrade it.
+    WouldGoBack,
+    /// A control-plane host runs a vendor's build, whose packages and versions are not known.
+    VendorsBuild,
+}
+
+/// Why kubeadm's commands are not printed for a step of the control plane to `to`, or `None` if they are.
+fn why_by_hand(cluster: &Cluster<'_>, to: Minor) -> Option<ByHand> {
     let mut versions = instances(cluster).filter_map(|it| it.version.as_ref());
     if versions.any(|version| version.minor() > to) {
-        return Some(kubeadm::WOULD_GO_BACK);
+        return Some(ByHand::WouldGoBack);
     }
     let is_vendors = apiservers(cluster)
         .into_keys()
         .any(|node| !manages(cluster, node));
-    is_vendors.then_some(kubeadm::VENDORS_BUILD)
+    is_vendors.then_some(ByHand::VendorsBuild)
 }
 
 /// Gives the instruction for such a step that reason, and the precautions of the commands that it names.
 pub(super) fn note_by_hand(draft: &mut Draft, cluster: &Cluster<'_>, to: Minor) {
-    let why = why_by_hand(cluster, to);
-    draft.notes.extend(why);
-    if why == Some(kubeadm::VENDORS_BUILD) {
-        draft.precautions = &kubeadm::REWRITES_MANIFESTS;
+    match why_by_hand(cluster, to) {
+        Some(ByHand::WouldGoBack) => draft.notes.push(kubeadm::WOULD_GO_BACK),
+        Some(ByHand::VendorsBuild) => {
+            draft.notes.push(kubeadm::VENDORS_BUILD);
+            draft.precautions = &kubeadm::REWRITES_MANIFESTS;
+        }
+        None => {}
     }
 }
 
@@ -194,21 +209,23 @@ fn compare_manifests(
     draft
         .words
         .extend([("from", from.to_string()), ("running", script.running(from))]);
-    let (complete, left_out) = kubeadm::LEFT_OUT_OF_DIFF;
-    let left_out = if from.number() < complete { left_out } else { "" };
+    let MinorNote { minor, text } = kubeadm::LEFT_OUT_OF_DIFF;
+    let left_out = if from.number() < minor { text } else { "" };
     draft.words.push(("left-out", left_out.to_owned()));
     let names = servers.iter().map(|&node| script.name(&cluster.node(node).name));
     draft.previewed = Some(Hosts::Listed(names.collect()));
 }
 
-/// The control plane's minor of today, if only kube-proxy shows that `apply` may have stopped before its end.
-pub(super) fn maybe_unfinished(cluster: &Cluster<'_>) -> Option<Minor> {
+/// The check that the last upgrade has finished, with the control plane's minor of today. `None` unless kube-proxy alone
+/// shows that `apply` may have stopped before its end.
+pub(super) fn unfinished_check(cluster: &Cluster<'_>) -> Option<(&'static str, Minor)> {
     let minors: BTreeSet<Minor> = instances(cluster).filter_map(Instance::effective).collect();
     let today = minors.first().copied().filter(|_| minors.len() == 1)?;
     let proxies = cluster.judged().flat_map(|node| &cluster.node(node).proxies);
     let mut own = proxies.filter(|proxy| proxy.workload().is_some_and(|it| it.is_one_of(&["kube-proxy"])));
     let lags = own.any(|proxy| proxy.coming().is_some_and(|it| it.minor() < today));
-    (lags && cluster.is_on(&kubeadm::SPEC) && cluster.repaired.is_none()).then_some(today)
+    (lags && manages_control_plane(cluster) && cluster.repaired.is_none())
+        .then_some((kubeadm::MAYBE_UNFINISHED, today))
 }
 
 /// The row that upgrades the kubelet of a host.
@@ -229,20 +246,37 @@ pub(super) fn kubelet_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'st
     }
 }
 
-/// Adds the notes for the row of these nodes, and records what it does to them.
-pub(super) fn node_notes(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
-    let is_up = cluster.direction == Direction::Up;
-    if is_up && cluster.is_server(nodes[0]) && cluster.last_kubeadm != Some(draft.to) {
+/// Adds the notes for the task that moves the kubelets of these hosts.
+pub(super) fn node_notes(draft: &mut Draft, cluster: &Cluster<'_>, nodes: &[usize]) {
+    let (first, is_up) = (nodes[0], cluster.direction == Direction::Up);
+    if is_up && cluster.is_server(first) && cluster.last_kubeadm != Some(draft.to) {
         draft.notes.push(kubeadm::INTERRUPTED);
+        let installs_packages = draft.row.is_by_host()
+            && cluster.packages(first).is_some()
+            && cluster.statics(first).next().is_none();
         draft
             .notes
-            .extend((*draft.row == kubeadm::KUBELET).then_some(kubeadm::NEEDS_REPOSITORY));
+            .extend(installs_packages.then_some(kubeadm::NEEDS_REPOSITORY));
     }
-    if *draft.row == kubeadm::JOIN {
-        // `--lockstep` helps only nodes at the minor of the control plane.
-        if cluster.is_level_today(nodes) && !nodes.iter().any(|&node| cluster.is_replaced(node)) {
-            draft.note(kubeadm::IN_PLACE, []);
-        }
-        cluster.replace(nodes);
+    // `--lockstep` helps only nodes at the minor of the control plane.
+    if draft.row.renames_nodes
+        && cluster.is_level_today(nodes)
+        && !nodes.iter().any(|&node| cluster.is_replaced(node))
+    {
+        draft.note(kubeadm::IN_PLACE, []);
     }
+}
+
+/// The dry run of a rollback with kubeadm. A vendor's build has other version strings, so it gets no command.
+pub(super) fn rollback_dry_run(cluster: &Cluster<'_>, script: &mut Script) -> Task {
+    let to = cluster.control_plane;
+    let mut draft = Draft::new(&kubeadm::TRY_BACK, Subject::Cluster, to);
+    let MinorNote { minor, text } = kubeadm::CRI_SOCKET;
+    draft.notes.extend((to.number() == minor).then_some(text));
+    let is_host = |&node: &usize| cluster.node(node).has_apiserver && manages(cluster, node);
+    if let Some(node) = cluster.judged().find(is_host) {
+        draft.words.push(("host", script.name(&cluster.node(node).name)));
+        draft.ending = kubeadm::TRY_BACK_ON_HOST;
+    }
+    script.task(draft)
 }

@@ -9,7 +9,7 @@ use super::shell;
 use crate::inventory::gap::{Gap, GapReason};
 use crate::inventory::read_gap::Resource;
 use crate::plan::steps::Step;
-use crate::platforms::kubespray;
+use crate::platforms::{Procedure, kubespray};
 use crate::run_flags::Flag;
 
 /// Limits the play to these workers, and names those that it takes over more than one minor. Their group stands for them
@@ -44,8 +44,9 @@ pub(super) fn limit(
 
 /// The item for the end of a runbook whose last play is for the control plane.
 pub(super) fn left_over(script: &Script) -> Option<&'static str> {
-    let last = script.rows.iter().rfind(|row| kubespray::is_play(row))?;
-    (**last != kubespray::LIMITED).then_some(kubespray::KUBE_PROXY_LEFT)
+    let mut procedures = script.rows.iter().map(|row| row.procedure);
+    let last = procedures.rfind(|it| matches!(it, Procedure::ControlPlanePlay | Procedure::WorkerPlay))?;
+    (last == Procedure::ControlPlanePlay).then_some(kubespray::KUBE_PROXY_LEFT)
 }
 
 /// In the hop that brings the next minor of etcd, the pods of its members show a risk. Other members need a note.

@@ -3,14 +3,15 @@
 //! values, and the program never runs a command that it writes.
 //!
 //! `cluster` follows the versions through the steps. `control_plane`, `nodes` and `kube_proxy` choose among the rows of
-//! `platforms` for a step; `kubeadm`, `kubespray`, `etcd`, `k0s`, `talos` and `fargate` have the procedures that need more than a row.
-//! `deadline` gives each pool its own deadline, `batch` has the nodes that one command replaces,
-//! `selection` names the nodes for a `wait`, and `loops` the `hosts` of a
-//! loop. The result is a `draft`, whose text `access`, `conditions`, `script` and `shell` write.
+//! `platforms` for a step. `cluster_api`, `etcd`, `fargate`, `k0s`, `kops`, `kubeadm`, `kubespray` and `talos` have the code
+//! that a platform needs besides its rows, and `procedure` calls the code that a row names. `deadline` gives each pool its
+//! own deadline, `batch` has the nodes that one command replaces, `selection` names the nodes for a `wait`, and `loops` the
+//! `hosts` of a loop. The result is a `draft`, whose text `access`, `conditions`, `words`, `script` and `shell` write.
 //!
-//! `checklist` has the lists before and after the steps, `checks` their sentences, `cordoned` and `cloud_manager` the checkboxes for cordoned hosts
-//! and for that add-on, `preflight` the check before a control plane upgrade, `closing` the last check, `quorum` the check of the
-//! other control-plane hosts, and `release` the patch that commands name. `stage` puts everything together.
+//! `checklist` has the lists before and after the steps, `checks` their sentences, `cordoned` and `cloud_manager` the
+//! checkboxes for cordoned hosts and for that add-on, `preflight` the check before a control plane upgrade, `closing` the
+//! last check, `quorum` the check of the other control-plane hosts, and `release` the patch that commands name. `stage` puts
+//! everything together.
 
 mod access;
 mod batch;
@@ -19,6 +20,7 @@ mod checks;
 mod closing;
 mod cloud_manager;
 mod cluster;
+mod cluster_api;
 mod conditions;
 mod control_plane;
 mod cordoned;
@@ -28,6 +30,7 @@ mod etcd;
 mod fargate;
 mod hosts;
 mod k0s;
+mod kops;
 mod kube_proxy;
 mod kubeadm;
 mod kubespray;
@@ -35,6 +38,7 @@ mod loops;
 mod model;
 mod nodes;
 mod preflight;
+mod procedure;
 mod quorum;
 mod release;
 mod script;
@@ -43,6 +47,7 @@ mod shell;
 mod stage;
 mod talos;
 mod wait;
+mod words;
 
 pub use crate::platforms::Tested;
 pub(crate) use access::Access;

@@ -11,11 +11,11 @@ use super::model::{Subject, Task};
 use super::script::Script;
 use super::selection;
 use super::wait::Wait;
-use super::{cordoned, fargate, k0s, kubeadm, kubespray, loops, quorum, release, talos};
+use super::{cordoned, k0s, kubeadm, loops, procedure, quorum, release, talos};
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
-use crate::platforms::{self, Back, Follows, Reach, Row, general};
+use crate::platforms::{Back, Follows, Procedure, Reach, Row, general};
 
 /// The tasks for `nodes`, which then count as moved, and the other nodes that their commands also replace.
 pub(super) fn tasks(
@@ -25,10 +25,14 @@ pub(super) fn tasks(
     nodes: &[usize],
 ) -> (Vec<Task>, Vec<usize>) {
     let to = deadlines.step.to;
-    let is_all_of_talos = talos::can_upgrade_all(cluster, nodes, to);
+    let for_all = talos::row_for_all_kubelets(cluster, nodes, to);
     let row_of = |cluster: &Cluster<'_>, node| match cluster.direction {
         _ if cluster.is_carried_to(node, to) => &general::ONLY_WAIT,
-        _ if is_all_of_talos && talos::manages(cluster, node) => &platforms::talos::ALL_KUBELETS,
+        _ if let Some(row) = for_all
+            && talos::manages(cluster, node) =>
+        {
+            row
+        }
         Direction::Down => row_back(cluster, node),
         Direction::Up => row(cluster, node, to),
     };
@@ -131,7 +135,7 @@ fn row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
     let upgrader = cluster.upgrader(node);
     if let Some(row) = upgrader.new_pool.filter(|_| cluster.needs_new_pool(node)) {
         row
-    } else if let Some(row) = upgrader.stranded.filter(|_| cluster.would_go_back(to)) {
+    } else if let Some(row) = cluster.stranded_row(node, to) {
         row
     } else if upgrader.upgrade.reach == Reach::AllNodes && cluster.would_go_back(cluster.control_plane) {
         &general::HOST
@@ -175,7 +179,7 @@ fn row_back(cluster: &Cluster<'_>, node: usize) -> &'static Row {
     match cluster.upgrader(node).back {
         _ if cluster.is_server(node) => &general::CONTROL_PLANE_NODE_BACK,
         Back::By(row) => row,
-        Back::WithControlPlane => &general::NODES_BACK,
+        Back::WithControlPlane { .. } => &general::NODES_BACK,
     }
 }
 
@@ -192,7 +196,8 @@ fn task(
     let (own, upgrader) = (cluster.node(first), cluster.upgrader(first));
     let is_up = cluster.direction == Direction::Up;
     let is_only_wait = row.reach == Reach::Nothing;
-    let takes_latest = is_up && !is_only_wait && upgrader.takes_latest && upgrader.stranded != Some(row);
+    let takes_latest =
+        is_up && !is_only_wait && upgrader.takes_latest && cluster.stranded_row(first, planned).is_none();
     let to = if takes_latest {
         cluster.control_plane.max(planned)
     } else {
@@ -221,46 +226,44 @@ fn task(
     draft.words.extend(group.map(|name| ("group", script.name(name))));
     if is_up && cluster.is_server(first) {
         draft.warning = cluster.distribution().server_warning;
-    } else if is_up && row.is_by_host() && cluster.is_on(&platforms::k0s::SPEC) && cluster.would_go_back(to) {
-        draft.warning = platforms::k0s::WORKER_CONFIG;
-        draft.words.push(("config-maps", k0s::config_map(to)));
+    } else if is_up {
+        k0s::warn_of_worker_config(&mut draft, cluster);
     }
     if to != planned {
         draft.note(general::ALWAYS_LATEST, [("planned", planned.to_string())]);
     }
-    let (minor, note) = general::WINDOWS_FLAG;
-    if *row == general::WINDOWS && moves.lowest.number() < minor && minor <= to.number() {
-        draft.note(note, []);
+    if let Some(note) = row.if_crossing
+        && moves.lowest.number() < note.minor
+        && note.minor <= to.number()
+    {
+        draft.note(note.text, []);
     }
+    let has_rollout = deadlines.rest.has_rollout;
     if row.is_by_host() {
         on_hosts(&mut draft, cluster, script, nodes, many_are_cordoned);
         if cluster.is_server(first) {
             let of_step = cluster.find_all(&deadlines.step.nodes);
             quorum::protect(&mut draft, (cluster, script), first, &of_step);
+        } else if upgrader.is_unknown {
+            draft.ending = if has_rollout {
+                general::OR_REPLACED_IN_ROLLOUT
+            } else {
+                general::OR_REPLACED
+            };
         }
-    } else if *row == platforms::kubespray::LIMITED {
-        kubespray::limit(&mut draft, (cluster, script), nodes, deadlines.rest.has_rollout);
-    } else if !is_only_wait && !cluster.needs_new_pool(first) {
+    } else if !is_only_wait && row.procedure != Procedure::WorkerPlay && !cluster.needs_new_pool(first) {
         notes(&mut draft, cluster, script, nodes, skips_minors);
     }
-    if *row == platforms::eks::RESTART_ON_FARGATE {
-        fargate::list_pods(&mut draft, cluster, script, nodes);
-    }
-    if platforms::kubespray::is_play(row) {
-        note_only_workers(&mut draft, cluster, script, nodes);
-    }
+    procedure::complete_nodes(&mut draft, cluster, script, nodes, has_rollout);
     if kubeadm::manages(cluster, first) {
         kubeadm::node_notes(&mut draft, cluster, nodes);
     }
-    if deadlines.rest.has_rollout && *row == platforms::kubeadm::JOIN {
-        draft.notes.push(general::RENAMED_IN_ROLLOUT);
-    } else if deadlines.rest.has_rollout && draft.ending == general::OR_REPLACED {
-        draft.ending = general::OR_REPLACED_IN_ROLLOUT;
-    }
-    if *row == general::NODES_BACK {
+    if row.renames_nodes {
+        draft
+            .notes
+            .extend((is_up && has_rollout).then_some(general::RENAMED_IN_ROLLOUT));
         cluster.replace(nodes);
     }
-    k0s::name_left_out(&mut draft, cluster, script);
     cluster.advance(nodes, planned);
     let others = if is_only_wait {
         Vec::new()
@@ -345,9 +348,6 @@ fn on_hosts(
 
     if first.ready == Some(false) {
         draft.note(general::NOT_READY, []);
-    }
-    if *cluster.upgrader(nodes[0]) == general::HOSTS && !cluster.is_server(nodes[0]) {
-        draft.ending = general::OR_REPLACED;
     }
 }
 

@@ -12,6 +12,7 @@ use super::preflight::Preflight;
 use super::release::Releases;
 use super::shell;
 use super::wait::Wait;
+use super::words::{self, CommonWord};
 use crate::inventory::release::Release;
 use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Plan};
@@ -25,7 +26,7 @@ const NAMES: usize = 10;
 /// The nodes of a query, as words. zsh does not split `$nodes`, but it splits the output of a command.
 const ANSWER: &str = "$(echo \"$nodes\")";
 
-const GATE: &str = "{gate}";
+const PREFLIGHT: &str = "{preflight}";
 const OTHERS_RUN: &str = "{others-run}";
 
 /// What the tasks of one step have so far.
@@ -71,7 +72,7 @@ impl Script {
             releases: Releases::new(inventory, goal),
             conditions: Conditions::of(cluster, plan),
             is_rollback,
-            is_single_host: cluster.is_single_openshift(),
+            is_single_host: cluster.skips_drains(),
             variables: BTreeMap::new(),
             unsafe_names: BTreeMap::new(),
             said: BTreeSet::new(),
@@ -179,7 +180,7 @@ impl Script {
             general::NO_PRE_RELEASE
         } else if installed != Some(typed.release)
             && !has_tag
-            && *draft.row != general::ABOVE_CONTROL_PLANE
+            && !draft.row.asks_to_replan
             && self.platform.patches_itself.is_none()
         {
             general::HIGHER_PATCH
@@ -202,17 +203,17 @@ impl Script {
             .take_if(|_| draft.row.purpose == Purpose::Change)
         {
             Some(Preflight::Check(minor)) => {
-                self.conditions.set(conditions::GATE, true);
-                draft.notes.push(general::GATE_FAILS);
+                self.conditions.set(conditions::PREFLIGHT, true);
+                draft.notes.push(general::PREFLIGHT_STOPS);
                 let flags = self.own_flags(Use::Preflight);
                 let command = (
-                    "gate",
+                    "preflight",
                     format!("kubectl skew --target {minor} --preflight{flags}"),
                 );
-                if draft.row.text.contains(GATE) {
+                if draft.row.text.contains(PREFLIGHT) {
                     draft.words.push(command);
                 } else {
-                    let mut check = draft.beside(&general::GATE);
+                    let mut check = draft.beside(&general::PREFLIGHT);
                     check.words.push(command);
                     previews.push(self.write("", check));
                 }
@@ -317,7 +318,7 @@ impl Script {
         let is_per_node = lines.iter().any(|line| line.contains("{node}"));
         let check = (is_per_node && !draft.others_run.is_empty()).then_some(OTHERS_RUN);
         let mut lines: Vec<&str> = check.into_iter().chain(lines.iter().copied()).collect();
-        lines.sort_by_key(|line| *line != GATE);
+        lines.sort_by_key(|line| *line != PREFLIGHT);
         let typed = self.typed(draft).filter(|_| !self.is_rollback);
         let release = typed.map_or(draft.to.into(), |goal| goal.release);
         let on = |node: &str| {
@@ -479,14 +480,20 @@ impl Script {
         self.variables.extend(variables.map(|it| (it.name.clone(), it)));
     }
 
-    /// The line with its words replaced; `None` if the cluster does not show the value of one. Values are not searched
-    /// for more words.
+    /// The line with its words replaced, or `None` if a word leaves it out. Values are not searched for more words.
+    ///
+    /// An unknown word is a fault of the template. It stays in its braces, so that no command is lost unseen.
     fn fill(&mut self, line: &str, draft: &Draft, node: &str) -> Option<String> {
         let (mut text, mut rest) = (String::new(), line);
-        while let Some((before, after)) = rest.split_once('{') {
-            let (word, after) = after.split_once('}')?;
+        while let Some((before, word, after)) = words::split_at_first(rest) {
             text.push_str(before);
-            text.push_str(&self.value(word, draft, node)?);
+            let value = self.value(word, draft, node);
+            debug_assert!(value != Value::Unknown, "the word {word} is unknown in: {line}");
+            match value {
+                Value::Text(value) => text.push_str(&value),
+                Value::OmitsLine => return None,
+                Value::Unknown => text.extend(["{", word, "}"]),
+            }
             rest = after;
         }
         text.push_str(rest);
@@ -494,58 +501,74 @@ impl Script {
         Some(text)
     }
 
-    fn value(&mut self, word: &str, draft: &Draft, node: &str) -> Option<String> {
+    fn value(&mut self, word: &str, draft: &Draft, node: &str) -> Value {
         let own = draft.words.iter().find(|(own, _)| *own == word);
         if let Some(value) = own.map(|(_, value)| value).or(self.shown.get(word)) {
-            return Some(value.clone());
+            return Value::Text(value.clone());
         }
-        let to = draft.to;
-        if let Some((test, rest)) = word.split_once(':') {
+        let text = if let Some((wanted, rest)) = words::condition(word) {
             let (name, text) = rest
                 .split_once('|')
                 .map_or((rest, None), |(name, text)| (name, Some(text)));
-            let is_printed = self.conditions.holds(name, to) == (test == "if");
-            return (is_printed || text.is_some())
-                .then(|| text.filter(|_| is_printed).unwrap_or_default().to_owned());
-        }
+            let is_printed = self.conditions.holds(name, draft.to) == wanted;
+            (is_printed || text.is_some()).then(|| text.filter(|_| is_printed).unwrap_or_default().to_owned())
+        } else if let Some(common) = CommonWord::named(word) {
+            self.common_value(common, draft, node)
+        } else if let Some(Asked {
+            variable, meaning, ..
+        }) = self.platform.asks.iter().find(|asked| asked.word == word)
+        {
+            let variable = variable.replace("{minor}", &format!("1_{}", draft.to.number()));
+            self.fill(meaning, draft, node)
+                .map(|meaning| self.variable(variable, meaning))
+        } else {
+            return Value::Unknown;
+        };
+        text.map_or(Value::OmitsLine, Value::Text)
+    }
+
+    /// The text of a word that any template may have, or `None` if the task has no use for the word's line.
+    fn common_value(&mut self, word: CommonWord, draft: &Draft, node: &str) -> Option<String> {
+        let to = draft.to;
         Some(match word {
-            "node" => node.to_owned(),
-            // Only the first change of a step has a value for it.
-            "gate" => return None,
-            "to" if self.typed(draft).is_none() => to.to_string(),
-            "a-release" | "a-version" => {
+            CommonWord::Node => node.to_owned(),
+            // Only the first change of a step has the check, as a word of its draft.
+            CommonWord::Preflight => return None,
+            CommonWord::To if self.typed(draft).is_none() => to.to_string(),
+            CommonWord::AnyOf(noun) => {
                 let is_exact = |goal: &Goal| self.platform.build.is_none() || goal.release.has_build();
-                let any = (!self.typed(draft).is_some_and(is_exact)).then(|| format!("a {} of ", &word[2..]));
-                any.unwrap_or_default() + &self.value("to", draft, node)?
+                let any = (!self.typed(draft).is_some_and(is_exact)).then(|| format!("a {noun} of "));
+                any.unwrap_or_default() + &self.common_value(CommonWord::To, draft, node)?
             }
-            "to" | "version" => self.version(to, draft.newest),
-            "minor" => to.to_string(),
-            "upgrade" if self.is_rollback => "downgrade".to_owned(),
-            "upgrade" => "upgrade".to_owned(),
-            "tag" => match self.releases.to_install(to, None) {
+            CommonWord::To | CommonWord::Version => self.version(to, draft.newest),
+            CommonWord::Minor => to.to_string(),
+            CommonWord::Upgrade if self.is_rollback => "downgrade".to_owned(),
+            CommonWord::Upgrade => "upgrade".to_owned(),
+            CommonWord::Tag => match self.releases.to_install(to, None) {
                 Some(release) => release.without_build().released().to_string(),
                 None => self.version(to, None),
             },
-            "restarts" if self.is_single_host => "restarts".to_owned(),
-            "restarts" => "drains and restarts".to_owned(),
-            "platform" => self.platform.title.to_owned(),
-            "region" | "talos-from" => String::new(),
-            "install-kubeadm" => (draft.packages?).install(&["kubeadm"], &self.value("version", draft, node)?),
-            "install-kubelet" => (draft.packages?).install(&["kubelet", "kubectl"], &self.version(to, None)),
-            "add-on" => self.variable(
-                format!("KUBE_PROXY_1_{}", to.number()),
-                format!(
-                    "a version from `aws eks describe-addon-versions --addon-name kube-proxy --kubernetes-version {}` \
-                     that begins with `v{to}.`", draft.words.iter().find(|(own, _)| *own == "control-plane")?.1
-                ),
-            ),
-            _ => {
-                let asked = self.platform.asks.iter().find(|asked| asked.word == word);
-                debug_assert!(asked.is_some(), "the word {word} has no value");
-                let Asked { variable, meaning, .. } = asked?;
-                let variable = variable.replace("{minor}", &format!("1_{}", to.number()));
-                self.variable(variable, meaning.replace("{minor}", &to.to_string()))
+            CommonWord::Restarts if self.is_single_host => "restarts".to_owned(),
+            CommonWord::Restarts => "drains and restarts".to_owned(),
+            CommonWord::Platform => self.platform.title.to_owned(),
+            CommonWord::OptionalFlag => String::new(),
+            // Without a known package manager, a note tells the operator what to install.
+            CommonWord::InstallKubeadm => {
+                (draft.packages?).install(&["kubeadm"], &self.version(to, draft.newest))
+            }
+            CommonWord::InstallKubelet => {
+                (draft.packages?).install(&["kubelet", "kubectl"], &self.version(to, None))
             }
         })
     }
+}
+
+/// What a word of a template stands for in one task.
+#[derive(PartialEq, Eq)]
+enum Value {
+    Text(String),
+    /// The word is known, and its line is not for this task, as with a condition that does not hold.
+    OmitsLine,
+    /// Nothing gives the word a value.
+    Unknown,
 }

@@ -15,7 +15,7 @@ use crate::inventory::runs::Down;
 use crate::inventory::version::Minor;
 use crate::inventory::{Node, Workload};
 use crate::plan::steps::Step;
-use crate::platforms::{self, KubeProxy, cluster_api};
+use crate::platforms::{self, KubeProxy};
 
 /// The most nodes that a command names one by one.
 pub(super) const MOST_NAMES: usize = 20;
@@ -41,9 +41,9 @@ impl<'a> Selector<'a> {
             _ if cluster.may_be_in_new_pool(node) => Self::All,
             (Some((key, value)), _) => Self::Label(key, value),
             (_, None) if own.fargate => Self::of_compute_type(own),
-            // The next MachineSet has the name of the MachineDeployment and another ending.
+            // The pool is named after an owner whose name gets another ending.
             (_, Some(pool))
-                if *upgrader == cluster_api::MACHINE_DEPLOYMENTS
+                if upgrader.renames_owner
                     && cluster.node(node).machine.owner.name.as_deref() == Some(pool) =>
             {
                 let is_labelled = own.labels.iter().any(|(_, value)| value == pool);

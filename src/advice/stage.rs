@@ -17,7 +17,7 @@ use crate::inventory::component::Component;
 use crate::inventory::{BindingKind, Instance, Inventory, selector};
 use crate::lists::sort_distinct;
 use crate::plan::steps::{Direction, Plan, Reason, Step, StepKind};
-use crate::platforms::{self, Back, Follows, Keeps, Offered, Purpose, Reach, Spec, Tested, eks, general};
+use crate::platforms::{self, Back, Follows, Keeps, Offered, Purpose, Reach, Spec, Tested};
 use crate::policy::goal::Running;
 use crate::policy::skew_policy::Policy;
 
@@ -143,7 +143,7 @@ pub(crate) fn advise(
             .collect(),
         way_back,
         is_refused: refusal.is_some(),
-        has_preflight_check: script.conditions.is(conditions::GATE),
+        has_preflight_check: script.conditions.is(conditions::PREFLIGHT),
         ..Advice::default()
     };
     if refusal.is_none() {
@@ -212,7 +212,8 @@ fn step_advice(
         ..StepAdvice::default()
     };
     cluster.hosts = quorum::hosts(cluster);
-    let is_all_of_talos = step.kind == StepKind::Kubelets && talos::can_upgrade_all(cluster, &own, step.to);
+    let is_all_of_talos =
+        step.kind == StepKind::Kubelets && talos::row_for_all_kubelets(cluster, &own, step.to).is_some();
     let mut replaced = Vec::new();
     // An earlier command may have taken a node along, and then this step only waits for it.
     let mut moved = own.clone();
@@ -220,18 +221,22 @@ fn step_advice(
     match step.kind {
         StepKind::Kubelets => {
             let with_hop = hop.filter(|_| cluster.direction == Direction::Down);
-            let is_later =
-                |node: usize| with_hop.is_some() && cluster.upgrader(node).back == Back::WithControlPlane;
+            let shared_source = |node: usize| match cluster.upgrader(node).back {
+                Back::WithControlPlane { source } => with_hop.and(Some(source)),
+                Back::By(_) => None,
+            };
+            let is_later = |node: usize| shared_source(node).is_some();
+            let source = own.iter().find_map(|&node| shared_source(node));
             let now: Vec<usize> = own.iter().copied().filter(|&node| !is_later(node)).collect();
             moved.retain(|&node| !is_later(node));
             (advice.tasks, replaced) = nodes::tasks(cluster, script, deadlines, &now);
-            if let Some(hop) = with_hop.filter(|_| now.is_empty()) {
+            if let Some((hop, source)) = with_hop.zip(source).filter(|_| now.is_empty()) {
                 advice.part_of = Some(hop.number);
                 let text = format!(
                     "These nodes go back in step {}, with the control plane.",
                     hop.number
                 );
-                advice.tasks.push(remark(text, eks::ROLL_BACK.source));
+                advice.tasks.push(remark(text, source));
             }
         }
         StepKind::KubeProxy if step.reason == Reason::FinishHop => {
@@ -263,10 +268,9 @@ fn step_advice(
     advice.by_platform = cluster.count_once(&replaced, step.to);
     moved.extend(&replaced);
     sort_distinct(&mut moved);
-    let is_single_openshift = cluster.is_single_openshift();
+    let skips_drains = cluster.skips_drains();
     let is_spared = |node| {
-        is_all_of_talos && talos::manages(cluster, node)
-            || is_single_openshift && !cluster.node(node).is_windows()
+        is_all_of_talos && talos::manages(cluster, node) || skips_drains && !cluster.node(node).is_windows()
     };
     let moved = moved.into_iter().map(|node| MovedNode {
         node,
@@ -275,7 +279,7 @@ fn step_advice(
     advice.moved = moved.collect();
     let keeps = replaced.iter().map(|&node| {
         // A snap is refreshed in place, unless a platform such as Cluster API replaces its machine.
-        let is_snap = cluster.is_on(&general::UNKNOWN)
+        let is_snap = !cluster.platform.is_recognised()
             && cluster
                 .node(node)
                 .binding

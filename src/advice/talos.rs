@@ -5,25 +5,30 @@ use super::draft::Draft;
 use super::script::Script;
 use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
-use crate::platforms::talos;
+use crate::platforms::{Procedure, Row, talos};
 
 pub(super) fn manages(cluster: &Cluster<'_>, node: usize) -> bool {
-    *cluster.upgrader(node) == talos::NODES
+    cluster.upgrader(node).procedure == Procedure::Talos
 }
 
-/// Whether the command, which takes every kubelet to the control plane's version, does just the step of these nodes.
-pub(super) fn can_upgrade_all(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> bool {
+/// The row that takes every kubelet to the control plane's version, if that is exactly the step of these nodes.
+pub(super) fn row_for_all_kubelets(
+    cluster: &Cluster<'_>,
+    nodes: &[usize],
+    to: Minor,
+) -> Option<&'static Row> {
     let own = nodes.iter().copied().filter(|&node| manages(cluster, node));
     let short = cluster
         .real()
         .filter(|&node| manages(cluster, node) && cluster.is_short_of(node, to));
-    cluster.direction == Direction::Up
+    let fits = cluster.direction == Direction::Up
         && to == cluster.control_plane
         && !cluster.would_go_back(to)
         && !cluster.has_foreign_node()
         && cluster.real().all(|node| cluster.kubelet(node) <= Some(to))
         && own.clone().all(|node| cluster.is_one_step_from(node, to))
-        && own.count() == short.count()
+        && own.count() == short.count();
+    fits.then_some(&talos::ALL_KUBELETS)
 }
 
 /// Prepares a call on a control plane at `from`. The call also updates kube-proxy, and refuses
@@ -35,4 +40,10 @@ pub(super) fn prepare_call(draft: &mut Draft, cluster: &mut Cluster<'_>, script:
         draft.note(talos::FROM, [("talos-from", flag)]);
     }
     cluster.carry_kube_proxy(draft.to);
+}
+
+/// Makes a call that updates only kube-proxy start from the version that it installs.
+pub(super) fn start_from_target(draft: &mut Draft, script: &mut Script) {
+    let flag = format!(" --from {}", script.version(draft.to, draft.newest));
+    draft.words.push(("talos-from", flag));
 }

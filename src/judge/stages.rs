@@ -17,7 +17,7 @@ use crate::policy::goal::Goal;
 use crate::policy::rules::rollout;
 use crate::policy::{self, platforms};
 use crate::report::good_until::GoodUntil;
-use crate::report::{self, AsRead, Expects, Judgement, Report, ReportParts, Source};
+use crate::report::{self, AsRead, Expects, Judgement, ReportParts, Source};
 use crate::risks;
 
 /// Checks a cluster against the version skew policy, and plans the way to the target.
@@ -113,6 +113,7 @@ impl Seen {
             is_left: &|node| progress.rest.as_ref().is_some_and(|rest| rest.is_left(node)),
             failing_today: failing_today.unwrap_or_default(),
             fail_on_skip: options.fail_on_skip,
+            expects,
             accepted,
             source: self.source,
             assumed,
@@ -120,7 +121,7 @@ impl Seen {
         });
         let judgement = Judgement {
             good_until: GoodUntil::of(&report, &policy),
-            report: Report { expects, ..report },
+            report,
             plan_facts: plans.facts,
             patched: plans.patched,
             advice,

@@ -20,6 +20,7 @@ pub(crate) static SPEC: Spec = Spec {
     signs: &[Sign::Version("-aliyun."), Sign::Labels(&[POOL[0]])],
     pools: &[PoolLabel::Group(POOL[0]), PoolLabel::Group(POOL[1])],
     every_minor_from: EVERY_MINOR_FROM,
+    if_skipping: Some(EVEN_MINORS),
     control_plane: &UPGRADE,
     habits: Habits {
         lag_only_under_way: true,
@@ -66,7 +67,7 @@ pub(crate) static UPGRADE: Row = instruction(
 {wait}",
 );
 
-pub(crate) const EVEN_MINORS: &str =
+const EVEN_MINORS: &str =
     "# Before 1.31 ACK has only even minor versions, so this step goes to {to}, not to {skipped}.";
 
 pub(crate) static UPGRADE_POOL: Row = instruction(

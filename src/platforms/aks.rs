@@ -213,7 +213,7 @@ const POOL_UPGRADES: &str = "https://learn.microsoft.com/azure/aks/upgrade-node-
 pub(crate) static UPGRADE: Row = command(
     Rehearsal,
     "https://learn.microsoft.com/azure/aks/upgrade-aks-control-plane",
-    "{gate}
+    "{preflight}
 az aks upgrade --resource-group {resource-group} --name {cluster} --kubernetes-version {to} --control-plane-only
 {wait}",
 );

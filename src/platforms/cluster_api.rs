@@ -1,6 +1,6 @@
 //! Cluster API, which upgrades clusters of other distributions from a management cluster.
 
-use super::row::{Row, Topic, instruction};
+use super::row::{Procedure, Row, Topic, instruction};
 use super::spec::{
     Habits, KubeProxy, Loss, Offered, PoolLabel, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
 };
@@ -28,7 +28,7 @@ pub(crate) static SPEC: Spec = Spec {
     may_be_managed: true,
     // https://github.com/aws/eks-anywhere/blob/main/designs/isolate-cluster-upgrades.md
     before: &[
-        (Topic::Owners, "# If a product such as EKS Anywhere creates the Cluster API objects, it may overwrite your edits. Set each version in that product instead, and run only the {if:gate|preflight checks and }waits.
+        (Topic::Owners, "# If a product such as EKS Anywhere creates the Cluster API objects, it may overwrite your edits. Set each version in that product instead, and run only the {if:preflight|preflight checks and }waits.
 # On EKS Anywhere, that is `kubernetesVersion` in the cluster's spec."),
         (Topic::Compatibility, "# {unless:keeps-minor}Your release of Cluster API must support {if:several-hops|each version up to }{minor}."),
     ],
@@ -57,6 +57,7 @@ pub(crate) static CONTROL_PLANE_MACHINES: Upgrader = Upgrader {
     name: "control-plane machine",
     nodes: &[Is::OwnedBy(&["ControlPlane"])],
     upgrade: &general::UNFINISHED,
+    procedure: Procedure::ClusterApi,
     ..AUTOMATIC
 };
 
@@ -75,6 +76,8 @@ pub(crate) static MACHINE_DEPLOYMENTS: Upgrader = Upgrader {
     // A MachineSet with kubeadm bootstrap creates no machine of another minor.
     takes_latest: true,
     upgrade: &UPGRADE_DEPLOYMENT,
+    // The next MachineSet has the name of the MachineDeployment and another ending.
+    renames_owner: true,
     with_control_plane: Some(NO_SCALE_UP),
     ..BY_HAND
 };
@@ -87,7 +90,7 @@ pub(crate) static UPGRADE: Row = instruction(
 # If its machine template names an image, switch to a template with an image of that version in the same edit.
 # With a ClusterClass, set the Cluster's `spec.topology.version` instead. That also replaces every worker after the control plane. Let them finish, or the next edit is refused.
 {wait}",
-);
+).completed_by(Procedure::ClusterApi);
 
 pub(crate) const NO_SCALE_UP: &str = "# Until the workers run {to} too, a MachineSet with kubeadm bootstrap creates no machine: no scale-up, and no remediation.
 #! `--lockstep` upgrades them after every step.";

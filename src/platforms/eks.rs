@@ -4,7 +4,9 @@ use super::general;
 use super::hazards::{Hint, Image, ImageEnd, Source};
 use super::limits::Limits;
 use super::row::Tested::{Rehearsal, Shell};
-use super::row::{Check, NO_PRECAUTIONS, Precautions, Purpose, Reach, Row, Topic, command, instruction};
+use super::row::{
+    Check, NO_PRECAUTIONS, Precautions, Procedure, Purpose, Reach, Row, Topic, command, instruction,
+};
 use super::spec::{
     Asked, KubeProxy, MANAGED, Offered, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack,
     undocumented,
@@ -59,7 +61,15 @@ const PLAIN: Spec = Spec {
     control_plane: &UPGRADE,
     patches_itself: Some(&PATCH),
     kube_proxy: KubeProxy::AddOn(&UPDATE_ADD_ON),
-    asks: &[Asked { word: "cluster", variable: "CLUSTER", meaning: "the name of the EKS cluster" }],
+    asks: &[
+        Asked { word: "cluster", variable: "CLUSTER", meaning: "the name of the EKS cluster" },
+        Asked {
+            word: "add-on",
+            variable: "KUBE_PROXY_{minor}",
+            meaning: "a version from `aws eks describe-addon-versions --addon-name kube-proxy --kubernetes-version \
+                      {control-plane}` that begins with `v{minor}.`",
+        },
+    ],
     upgraders: &[&NODE_GROUPS, &OWN_NODES],
     before: &[
         SAME_CLUSTER,
@@ -95,7 +105,7 @@ const PLAIN: Spec = Spec {
 # - No insight below may have the status ERROR or UNKNOWN, except kubelet and kube-proxy skew, which the steps fix.
 aws eks list-insights --cluster-name {cluster} --filter categories=ROLLBACK_READINESS{region}"),
     ],
-    control_plane_back: &ROLL_BACK,
+    control_plane_back: Some(&ROLL_BACK),
     ..MANAGED
 };
 
@@ -188,7 +198,9 @@ pub(crate) static AUTO_MODE: Upgrader = Upgrader {
     nodes: &[Is::LabelledAs(COMPUTE_TYPE, "auto")],
     has_own_patches: true,
     upgrade: &AWAIT_AUTO_MODE,
-    back: Back::WithControlPlane,
+    condition: Some("auto-mode"),
+    rollback_hours: AUTO_MODE_ROLLBACK_HOURS,
+    back: Back::WithControlPlane { source: ROLLBACK },
     before_back: &[(
         Topic::Own,
         "# **Keep Auto Mode running**: it [replaces its nodes](https://docs.aws.amazon.com/eks/latest/userguide/rollback-automode.html) in the rollback. A NodePool's budget of 0 for drift blocks that, and so does `karpenter.sh/do-not-disrupt` on a node.",
@@ -197,7 +209,7 @@ pub(crate) static AUTO_MODE: Upgrader = Upgrader {
 };
 
 /// How long EKS lets Auto Mode take its nodes back, by default. The rollback then fails.
-pub(crate) const AUTO_MODE_ROLLBACK_HOURS: usize = 12;
+const AUTO_MODE_ROLLBACK_HOURS: usize = 12;
 
 pub(crate) static FARGATE: Upgrader = Upgrader {
     name: "Fargate",
@@ -205,7 +217,7 @@ pub(crate) static FARGATE: Upgrader = Upgrader {
     takes_latest: true,
     has_own_patches: true,
     upgrade: &RESTART_ON_FARGATE,
-    back: Back::WithControlPlane,
+    back: Back::WithControlPlane { source: ROLLBACK },
     ..BY_HAND
 };
 
@@ -221,7 +233,7 @@ const ROLLBACK: &str = "https://docs.aws.amazon.com/eks/latest/userguide/rollbac
 pub(crate) static UPGRADE: Row = command(
     Rehearsal,
     CLUSTER_UPDATES,
-    "{gate}
+    "{preflight}
 aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{region}
 {wait}
 aws eks wait cluster-active --name {cluster}{region}",
@@ -276,7 +288,7 @@ pub(crate) static RESTART_ON_FARGATE: Row = command(
 kubectl get pods --all-namespaces -o 'custom-columns=NAMESPACE:.metadata.namespace,POD:.metadata.name,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName' | grep -Fw -e NAMESPACE {node-patterns}
 # Restart each workload on these nodes with `kubectl rollout restart`, one at a time, and let its rollout finish. A new Fargate pod gets a new node.
 {wait}",
-);
+).completed_by(Procedure::Fargate);
 
 pub(crate) static AWAIT_AUTO_MODE: Row = instruction(
     "https://docs.aws.amazon.com/eks/latest/userguide/auto-upgrade.html",

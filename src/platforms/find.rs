@@ -1,8 +1,9 @@
 //! Finds the platform that upgrades a cluster, and the upgrader of each of its nodes.
 
+use super::row::{Check, Topic};
 use super::spec::{ChosenManager, Habits, Lockstep, Offered, SELF_MANAGED, Spec, Variant, WayBack};
 use super::upgrader::Upgrader;
-use super::{ALL, cluster_api, eks, general, local};
+use super::{ALL, cluster_api, eks, general, local, others};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::image::Reference;
@@ -79,9 +80,20 @@ impl Spec {
         newer.filter(|it| self.has_release(*it))
     }
 
-    /// Its title, unless it is not recognised.
+    /// Whether this is a platform that the cluster shows, and not [`general::UNKNOWN`].
+    pub(crate) fn is_recognised(&self) -> bool {
+        *self != general::UNKNOWN
+    }
+
+    /// The platform's title, or `None` if the platform is not recognised.
     pub(crate) fn known_title(&self) -> Option<&'static str> {
-        (*self != general::UNKNOWN).then_some(self.title)
+        self.is_recognised().then_some(self.title)
+    }
+
+    /// The variant of this platform for a cluster that runs its kube-apiservers as pods, if there is one.
+    pub(crate) fn self_hosted_variant(&self) -> Option<&'static Self> {
+        let mut variants = self.variants.iter();
+        variants.find_map(|&(variant, spec)| matches!(variant, Variant::OwnApiservers).then_some(spec))
     }
 
     /// The upgraders that its nodes may have, in the order in which they are tried. Fargate, Auto Mode and Karpenter are
@@ -214,6 +226,17 @@ pub(crate) fn joins_only_if_level(inventory: &Inventory) -> bool {
             .nodes
             .iter()
             .any(|node| node.label(CANONICAL_ROLE).is_some())
+}
+
+/// The checks before an upgrade for products that the cluster shows, and that have no [`Spec`] of their own.
+pub(crate) fn product_checks(
+    inventory: &Inventory,
+    moves_control_plane: bool,
+) -> impl Iterator<Item = Check> {
+    let canonical =
+        (moves_control_plane && joins_only_if_level(inventory)).then_some(cluster_api::JOINS_ONLY_IF_LEVEL);
+    let tke = others::is_tke(inventory).then_some(others::TKE_EVEN_MINORS);
+    canonical.into_iter().chain(tke).map(|text| (Topic::Own, text))
 }
 
 /// Whether the control plane of this cluster can go back; `None` if its platform is not recognised.

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::row::Tested::Shell;
-use super::row::{Purpose, Reach, Row, command, instruction};
+use super::row::{MinorNote, Purpose, Reach, Row, command, instruction};
 use super::spec::{EVERY_MINOR, KubeProxy, SELF_MANAGED, Spec};
 use super::upgrader::{BY_HAND, Is, Upgrader};
 
@@ -21,7 +21,10 @@ pub(crate) static UNKNOWN: Spec = Spec {
     ..SELF_MANAGED
 };
 
-pub(crate) static HOSTS: Upgrader = BY_HAND;
+pub(crate) static HOSTS: Upgrader = Upgrader {
+    is_unknown: true,
+    ..BY_HAND
+};
 
 /// Its row is kubeadm's, so it is only for a cluster that may be of kubeadm.
 pub(super) static WINDOWS_HOSTS: Upgrader = Upgrader {
@@ -32,7 +35,7 @@ pub(super) static WINDOWS_HOSTS: Upgrader = Upgrader {
 };
 
 /// For platforms whose procedure upgrades some kubelets without a drain.
-pub(super) const RESTARTS_CONTAINERS: (u16, &str) = (
+pub(super) const RESTARTS_CONTAINERS: MinorNote = MinorNote::new(
     31,
     "# **Plan for a short outage of pods** wherever a step upgrades a kubelet from 1.30 or older to 1.31 or newer without a drain.
 # The kubelet then [restarts all containers](https://github.com/kubernetes/kubernetes/issues/129385) on its node, whatever their PodDisruptionBudgets allow.",
@@ -57,17 +60,17 @@ pub(crate) static CONTROL_PLANE: Row = instruction(
 {wait}",
 );
 
-/// Above an instruction that begins a control plane upgrade. A row with a command for that has `{gate}` itself.
-pub(crate) static GATE: Row = command(
+/// Above an instruction that begins a control plane upgrade. A row with a command for that has `{preflight}` itself.
+pub(crate) static PREFLIGHT: Row = command(
     Shell,
     SKEW_POLICY,
     "# **Check that the control plane may move to {minor}.**
 # Go on only if this preflight check says GO.
-{gate}",
+{preflight}",
 )
 .preview();
 
-pub(crate) const GATE_FAILS: &str = "#? **The preflight check says STOP.** Do not start the upgrade. Follow its last lines, or print the runbook again.";
+pub(crate) const PREFLIGHT_STOPS: &str = "#? **The preflight check says STOP.** Do not start the upgrade. Follow its last lines, or print the runbook again.";
 
 pub(crate) const NO_PREFLIGHT: &str = "# This step has no preflight check, because {why}.";
 
@@ -127,7 +130,12 @@ pub(crate) const OR_REPLACED_IN_ROLLOUT: &str = "# If your tool or provider repl
 pub(crate) const RENAMED_IN_ROLLOUT: &str =
     "#! Put the name of each new node in the rollout list, also for the last check.";
 
-pub(crate) static WINDOWS: Row = command(
+pub(crate) static WINDOWS: Row = Row {
+    if_crossing: Some(WINDOWS_FLAG),
+    ..DRAIN_AND_UPGRADE_WINDOWS
+};
+
+const DRAIN_AND_UPGRADE_WINDOWS: Row = command(
     Shell,
     "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-windows-nodes/",
     "# Only when the commands have drained a node and print `Upgrade NODE now`, upgrade it to {to} from a second terminal, in PowerShell.
@@ -140,7 +148,7 @@ kubectl uncordon {node}",
 .on(Reach::DrainedHosts);
 
 /// For a step of [`WINDOWS`] that reaches this minor. <https://github.com/kubernetes/kubernetes/pull/133779>
-pub(crate) const WINDOWS_FLAG: (u16, &str) = (
+const WINDOWS_FLAG: MinorNote = MinorNote::new(
     35,
     "# Before you start the kubelet, remove `--pod-infra-container-image`: 1.35 and later do not start with it. With kubeadm, it is in `kubeadm-flags.env` and `StartKubelet.ps1`.",
 );
@@ -299,7 +307,8 @@ pub(crate) static NODES_BACK: Row = instruction(
     SKEW_POLICY,
     "# Downgrade these nodes one at a time: drain a node, then replace it with one that has kubelet {to}.
 {wait}",
-);
+)
+.renaming_nodes();
 
 pub(crate) static CONTROL_PLANE_NODE_BACK: Row = instruction(
     SKEW_POLICY,
@@ -342,11 +351,11 @@ pub(crate) const WAITS_FOR_PATCH: &str = "# The wait asks for that patch on the 
 pub(crate) const NO_PRE_RELEASE: &str = "# This installs the release {tag}, and not the pre-release {typed}.";
 
 /// In place of a command that would lower the build of one node, or take the others above the control plane's.
-pub(crate) static ABOVE_CONTROL_PLANE: Row = instruction(
+pub(crate) static ABOVE_CONTROL_PLANE: Row = Row { asks_to_replan: true, ..instruction(
     SKEW_POLICY,
     "# Plan again with `--target {version}`, which upgrades the control plane first. A node of this pool is newer than the control plane, and a pool has only one version.
 {wait}",
-);
+) };
 
 pub(crate) const HIGHER_PATCH: &str =
     "# This installs {version}, because {typed} would downgrade what runs {version} already.";

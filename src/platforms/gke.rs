@@ -61,7 +61,7 @@ gcloud container get-server-config --project {project} --location {location}"),
         source: UPGRADES,
         date: "2026-12-27",
     }),
-    control_plane_back: &ROLL_BACK,
+    control_plane_back: Some(&ROLL_BACK),
     ..MANAGED
 };
 
@@ -123,7 +123,7 @@ const UPGRADES: &str = "https://cloud.google.com/kubernetes-engine/docs/how-to/u
 pub(crate) static UPGRADE: Row = command(
     Rehearsal,
     UPGRADES,
-    "{gate}
+    "{preflight}
 gcloud container clusters upgrade {cluster} --project {project} --location {location} --master --cluster-version {to} --timeout 86400
 {wait}",
 );

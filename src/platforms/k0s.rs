@@ -4,7 +4,7 @@ use super::general;
 use super::hazards::{ETCD_3_6, EmbeddedEtcd, Hint, Source};
 use super::limits::{Limits, kubelet};
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, Precautions, Reach, Row, command, instruction};
+use super::row::{AFTER_BACKUP, MinorNote, Precautions, Procedure, Reach, Row, command, instruction};
 use super::spec::{
     Asked, Habits, KubeProxy, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Sign, Spec, WayBack,
 };
@@ -15,6 +15,7 @@ pub(crate) static SPEC: Spec = Spec {
     title: "k0s",
     build: Some("+k0s."),
     signs: &[Sign::Version("+k0s"), Sign::Version("-k0s")],
+    procedure: Procedure::K0s,
     control_plane: &APPLY,
     notes: &[general::ETCD_3_6],
     habits: Habits {
@@ -32,7 +33,11 @@ pub(crate) static SPEC: Spec = Spec {
     }],
     kube_proxy: KubeProxy::All(&UNPIN),
     upgraders: &[&NODES],
-    before_any_host: &[general::RESTARTS_CONTAINERS, (36, CONTAINERD_2), (36, DUAL_STACK)],
+    before_any_host: &[
+        general::RESTARTS_CONTAINERS,
+        MinorNote::new(36, CONTAINERD_2),
+        MinorNote::new(36, DUAL_STACK),
+    ],
     has_control_nodes: true,
     embedded_etcd: &ETCD,
     held_drain: Some(Hint {
@@ -124,13 +129,13 @@ pub(crate) static APPLY: Row = command(
 #! - A drain deletes `emptyDir` data and pods without a controller. To prevent that, set `deleteEmptyDirData` and `force` to `false` in `spec.options.drain` (k0sctl 0.27.1 or newer). A drain then fails at such pods, including k0s's metrics-server.
 #! - By default a drain fails after five minutes. After any failed drain, k0sctl stops with an error. Before 0.34, it first upgrades that worker undrained.
 #? **kube-proxy stays behind, and the wait does not end.** Check whether `spec.images.kubeproxy` in the k0s configuration [pins an image](https://docs.k0sproject.io/stable/configuration/#specimages).
-#! Without k0sctl, upgrade manually, one controller at a time and then the workers: drain, `k0s stop`, replace the binary, `k0s start`, uncordon. {if:gate|Run only the `kubectl skew` lines before and after that}{unless:gate|Then run only the wait}. Autopilot also works, but always deletes `emptyDir` data and pods without a controller.
-{gate}
+#! Without k0sctl, upgrade manually, one controller at a time and then the workers: drain, `k0s stop`, replace the binary, `k0s start`, uncordon. {if:preflight|Run only the `kubectl skew` lines before and after that}{unless:preflight|Then run only the wait}. Autopilot also works, but always deletes `emptyDir` data and pods without a controller.
+{preflight}
 k0sctl apply --config {k0sctl-config}
 {wait}",
 )
 .on(Reach::AllNodes)
-.with(&APPLIES_CONFIGURATION);
+.with(&APPLIES_CONFIGURATION).completed_by(Procedure::K0s);
 
 static STRANDED: Row = command(
     Shell,

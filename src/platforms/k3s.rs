@@ -3,7 +3,7 @@
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, Reach, Row, command};
+use super::row::{AFTER_BACKUP, MinorNote, Reach, Row, command};
 use super::spec::{
     Habits, Loss, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack,
 };
@@ -64,14 +64,14 @@ pub(super) const PLAIN: Spec = Spec {
     ..SELF_MANAGED
 };
 
-pub(super) const TRAEFIK: (u16, &str) = (
+pub(super) const TRAEFIK: MinorNote = MinorNote::new(
     32,
     "# **Prepare for Traefik v3**, unless the packaged Traefik is disabled. k3s 1.32 [upgrades it from v2](https://docs.k3s.io/upgrades).
 # Routes in the API group `traefik.containo.us`, or with rules in v2 syntax, can then stop working.",
 );
 
 /// An agent chooses the identity of its Flannel only when it starts: <https://github.com/k3s-io/k3s/pull/11569>.
-const FLANNEL: (u16, &str) = (
+const FLANNEL: MinorNote = MinorNote::new(
     32,
     "# **With k3s's Flannel, upgrade the agents as soon as all servers run 1.32.** Until then, even an agent with the latest patch can miss the routes to new nodes.
 # If the steps below leave agents behind at that point, first plan with `--target 1.32 --finish-nodes`.",

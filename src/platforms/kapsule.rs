@@ -54,7 +54,7 @@ const UPGRADES: &str =
 static UPGRADE: Row = command(
     Shell,
     UPGRADES,
-    "{gate}
+    "{preflight}
 scw k8s cluster upgrade {cluster-id} version={version} upgrade-pools=false region={location}
 {wait}
 scw k8s cluster wait {cluster-id} region={location}",

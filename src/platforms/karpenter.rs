@@ -22,6 +22,7 @@ pub(crate) static NODES: Upgrader = Upgrader {
     name: "Karpenter",
     nodes: MADE_BY_KARPENTER,
     has_one_image: true,
+    checks_replace_nodes: true,
     follows: Follows::Maybe,
     upgrade: &DRIFT,
     back: Back::By(&DRIFT_BACK),

@@ -191,7 +191,7 @@ pub(crate) static UPGRADE: Row = command(
 #! On Hetzner, cluster-autoscaler scales nothing between the two `kops update` commands, with any kOps.
 #? **The commands stop between the two `kops update` lines.** cluster-autoscaler may be stalled. Repair the control plane, and rerun them.
 # After the second update, new nodes of every instance group start at {to}.
-{gate}
+{preflight}
 kops edit cluster {cluster} --set spec.kubernetesVersion={version}
 kops update cluster {cluster} --instance-group-roles=control-plane,apiserver --yes
 kops rolling-update cluster {cluster} --instance-group-roles=control-plane,apiserver --yes

@@ -3,7 +3,9 @@
 use super::hazards::{Hint, Source};
 use super::limits::{Limits, kubelet};
 use super::row::Tested::{Rehearsal, Shell};
-use super::row::{NO_PRECAUTIONS, Precautions, Purpose, Reach, Row, command, instruction};
+use super::row::{
+    MinorNote, NO_PRECAUTIONS, Precautions, Procedure, Purpose, Reach, Row, command, instruction,
+};
 use super::spec::{
     Habits, KubeProxy, Lockstep, Loss, Offered, SELF_MANAGED, Sign, Spec, Variant, WayBack,
     updates_kube_proxy,
@@ -13,6 +15,9 @@ use super::{general, kubespray};
 
 pub(crate) static SPEC: Spec = Spec {
     variants: &[(Variant::ApiserverArgument(kubespray::ARGUMENT), &kubespray::SPEC)],
+    procedure: Procedure::Kubeadm,
+    control_plane_back: Some(&APPLY_BACK),
+    component_back: &COMPONENT_BACK,
     ..PLAIN
 };
 
@@ -56,7 +61,6 @@ pub(super) const PLAIN: Spec = Spec {
         date: "2026-11-29",
     }),
     supports_downgrade: false,
-    control_plane_back: &APPLY_BACK,
     ..SELF_MANAGED
 };
 
@@ -79,6 +83,7 @@ pub(crate) static HOSTS: Upgrader = Upgrader {
     // A vendor's build of the kubelet does not come from the packages of Kubernetes.
     nodes: &[LINUX, Is::Upstream],
     upgrade: &WORKER,
+    procedure: Procedure::Kubeadm,
     back: Back::By(&WORKERS_BACK),
     ..BY_HAND
 };
@@ -92,7 +97,7 @@ const NODE_UPGRADES: &str =
     "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-linux-nodes/";
 
 /// The diff of kubeadm before this minor lacks a manifest.
-pub(crate) const LEFT_OUT_OF_DIFF: (u16, &str) = (38, ", except etcd's");
+pub(crate) const LEFT_OUT_OF_DIFF: MinorNote = MinorNote::new(38, ", except etcd's");
 
 /// With the version that runs, kubeadm shows only what is not in its configuration. A newer kubeadm, which an interrupted
 /// block leaves behind, would show its own defaults as if they were edits.
@@ -171,7 +176,7 @@ pub(crate) static APPLY: Row = command(
     Rehearsal,
     UPGRADES,
     "#? **`[ERROR CreateJob]`.** Nothing changed: kubeadm's test pod timed out, as just after a kube-apiserver restart. Retry in a minute. If it fails again, read the events of pod `upgrade-health-check-…` in `kube-system`. It needs a schedulable node and the `pause` image.
-{gate}
+{preflight}
 ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade apply v{version} --yes
 {wait}",
@@ -262,7 +267,7 @@ pub(crate) static JOIN: Row = instruction(
     "#! kubeadm upgrades a worker in place only by one minor version, and only to that of the control plane.
 # Replace these nodes, one at a time: join a new node with kubeadm {control-plane} and kubelet {to}, then drain and remove an old one.
 {wait}",
-);
+).renaming_nodes();
 
 pub(crate) const IN_PLACE: &str = "#! To upgrade them in place, plan with `--lockstep`.";
 
@@ -287,7 +292,7 @@ pub(crate) static TRY_BACK: Row = command(
 pub(crate) const TRY_BACK_ON_HOST: &str = "ssh {host} sudo kubeadm upgrade apply v{version} --dry-run";
 
 /// For a rollback to this minor.
-pub(crate) const CRI_SOCKET: (u16, &str) = (
+pub(crate) const CRI_SOCKET: MinorNote = MinorNote::new(
     33,
     "# - It refuses a node without the annotation `kubeadm.alpha.kubernetes.io/cri-socket`, which kubeadm 1.34 removes. Set it again, to the `containerRuntimeEndpoint` in that node's `/var/lib/kubelet/instance-config.yaml`.",
 );

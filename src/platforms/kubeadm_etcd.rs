@@ -6,7 +6,7 @@
 use super::hazards::{ETCD_3_6, ETCD_3_7, EtcdUpgrade};
 use super::kubeadm::RECONFIGURING;
 use super::row::Tested::Rehearsal;
-use super::row::{Purpose, Row, command};
+use super::row::{MinorNote, Purpose, Row, command};
 use crate::inventory::version::Minor;
 
 /// The step from one minor of etcd to the next.
@@ -85,7 +85,7 @@ pub(crate) const MEMBERS: &str = "#! {unless:etcd-pods}An external etcd is not l
 kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image'";
 
 /// For a step to this minor or a later one. <https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/>
-pub(crate) const EXPERIMENTAL_FLAGS: (u16, &str) = (
+pub(crate) const EXPERIMENTAL_FLAGS: MinorNote = MinorNote::new(
     37,
     "# Replace each `--experimental-` flag that you have set in `etcd.local.extraArgs` of the `kubeadm-config` ConfigMap: etcd 3.7, which comes with kubeadm 1.37, does not start with one.
 # {unless:past-etcd-3.5|Do that once etcd runs 3.6, because 3.5 does not know the new names. }kubeadm replaces its own two, `--experimental-initial-corrupt-check` and `--experimental-watch-progress-notify-interval`.

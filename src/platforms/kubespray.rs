@@ -5,7 +5,7 @@ use super::general;
 use super::hazards::{ETCD_3_6, EtcdUpgrade, Hint, Source};
 use super::kubeadm;
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Reach, Row, Topic, command};
+use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Procedure, Reach, Row, Topic, command};
 use super::spec::{Asked, Habits, Lockstep, Spec, undocumented};
 use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
 
@@ -59,7 +59,7 @@ pub(crate) static SPEC: Spec = Spec {
     }),
     way_back: Some(undocumented("Kubespray", UPGRADES)),
     supports_downgrade: true,
-    control_plane_back: &general::CONTROL_PLANE_BACK,
+    upgrades_runtime: true,
     ..kubeadm::PLAIN
 };
 
@@ -140,7 +140,7 @@ macro_rules! play {
         concat!(
             $lead,
             "#! {unless:1.32}Before Kubespray 2.28, begin `kube_version` with a `v`, also in the command.
-{gate}
+{preflight}
 ( cd {kubespray}
 ansible-playbook playbooks/facts.yml -b -i {inventory}
 ansible-playbook upgrade-cluster.yml -b -i {inventory} -e kube_version={version} --limit ",
@@ -158,11 +158,15 @@ const PLAY_FOR_SERVERS: &str = play!(
     "kube_control_plane:etcd"
 );
 
-static CONTROL_PLANE: Row = command(Shell, UPGRADES, PLAY_FOR_SERVERS).with(&REWRITES_MANIFESTS);
+static CONTROL_PLANE: Row = command(Shell, UPGRADES, PLAY_FOR_SERVERS)
+    .with(&REWRITES_MANIFESTS)
+    .completed_by(Procedure::ControlPlanePlay);
 
 static SERVERS_AGAIN: Row = CONTROL_PLANE.on(Reach::AllNodes);
 
-pub(crate) static LIMITED: Row = command(Shell, UPGRADES, play!("", "{limit}")).with(&REWRITES_KUBELET);
+static LIMITED: Row = command(Shell, UPGRADES, play!("", "{limit}"))
+    .with(&REWRITES_KUBELET)
+    .completed_by(Procedure::WorkerPlay);
 
 pub(crate) const ALL_WORKERS: &str = "'kube_node:!kube_control_plane:!etcd'";
 
@@ -171,8 +175,3 @@ pub(crate) const SKIPS_RELEASE: &str = "# **This play skips a minor release of K
 # Instead, you can [replace each such worker](https://github.com/kubernetes-sigs/kubespray/blob/master/docs/operations/nodes.md) with `scale.yml` and `remove-node.yml`, and then print the runbook again.";
 
 pub(crate) const NAMES: &str = "#! If the inventory has other names for these nodes, put those in the limit.";
-
-/// Whether a row is a play, for the control plane or for workers.
-pub(crate) fn is_play(row: &Row) -> bool {
-    row.source == UPGRADES
-}

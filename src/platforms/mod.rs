@@ -44,7 +44,7 @@ pub(crate) mod talos;
 
 pub(crate) use carried::Carried;
 pub(crate) use find::{CloudManager, Product, Upgraders};
-pub(crate) use find::{chooser_of, chosen_manager, habits, joins_only_if_level, picks_image};
+pub(crate) use find::{chooser_of, chosen_manager, habits, joins_only_if_level, picks_image, product_checks};
 pub(crate) use find::{supports_downgrade, way_back};
 pub(crate) use hazards::{EmbeddedEtcd, EtcdUpgrade, Hint, Image, ImageEnd, Source};
 pub(crate) use kept::{is_kept_value, is_kept_workload, kept_argument, kept_name_prefix, kept_owner_kind};
@@ -52,7 +52,7 @@ pub use limits::Limits;
 pub(crate) use limits::{Row as LimitRow, ServerMinors};
 pub(crate) use room::{Room, Takers};
 pub use row::Tested;
-pub(crate) use row::{Check, Precautions, Purpose, Reach, Row, Topic};
+pub(crate) use row::{Check, MinorNote, Precautions, Procedure, Purpose, Reach, Row, Topic};
 pub(crate) use spec::{
     Asked, ChosenManager, Habits, KubeProxy, Lockstep, Loss, Offered, PoolLabel, Sign, Spec, Variant, WayBack,
 };

@@ -26,6 +26,8 @@ pub(crate) static SPEC: Spec = Spec {
 # {unless:keeps-minor}For a Control Plane Only update between two even releases, keep the worker pools paused until the second release instead. Until then skip their steps, and wait only for `control-plane`."),
     ],
     picks_image: true,
+    // https://github.com/openshift/machine-config-operator/blob/main/docs/SingleNodeOpenShift.md
+    single_host_skips_drains: true,
     way_back: Some(WayBack {
         name: "OpenShift",
         offered: Offered::No,

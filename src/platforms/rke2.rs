@@ -3,7 +3,7 @@
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Hint, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::row::Tested::Rehearsal;
-use super::row::{AFTER_BACKUP, Reach, Row, command};
+use super::row::{AFTER_BACKUP, MinorNote, Reach, Row, command};
 use super::spec::{
     Habits, Loss, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack,
 };
@@ -47,7 +47,7 @@ const PLAIN: Spec = Spec {
     },
     upgraders: &[&NODES],
     server_warning: "#! An upgraded server also upgrades the packaged charts. If one fails, RKE2 may uninstall it, even the CNI, depending on its [`failurePolicy`](https://docs.rke2.io/add-ons/helm).",
-    before_minor: &[(
+    before_minor: &[MinorNote::new(
         37,
         "# **Check the ingress controller.** From 1.37, a server does not start with `ingress-controller: ingress-nginx` as the only value, even if the chart is disabled.
 # Set `traefik`, `none`, or both controllers while you [migrate](https://docs.rke2.io/reference/ingress_migration).",

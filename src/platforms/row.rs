@@ -21,9 +21,12 @@
 //! | `{upgrade}` | "upgrade", or "downgrade" in a rollback |
 //! | `{node}` | a host; a block with this word is repeated for each |
 //! | `{group}` | the name that the upgrader has for the pool |
-//! | `{gate}` | the gate, if this is the first change of a step that has one; a row without it gets a checkbox above it |
+//! | `{preflight}` | the preflight check, if this is the first change of a step that has one, and else the line is left out; a row without this word gets a checkbox above it |
 //! | `{others-run}` | the check of the other control-plane hosts, with which every block for one of several begins anyway |
 //! | `{wait}` | `kubectl skew wait` for the node, or else for all that the row moves |
+//!
+//! `advice::words` lists all words. A platform adds its own in [`Spec::asks`](super::Spec::asks), and a test fails for any
+//! other word.
 //!
 //! Where the operator installs a version by hand on `{node}`, its wait is `{wait} --fail-on-newer`. Otherwise the block
 //! would uncordon a node that got too new a version, and go on to the next.
@@ -40,6 +43,48 @@ pub(crate) struct Row {
     pub(crate) reach: Reach,
     pub(crate) purpose: Purpose,
     pub(crate) precautions: &'static Precautions,
+    pub(crate) procedure: Procedure,
+    /// Whether the operator replaces each node by one with another name.
+    pub(crate) renames_nodes: bool,
+    /// Whether the row installs nothing, and tells the operator to plan again.
+    pub(crate) asks_to_replan: bool,
+    /// An instruction for a step that takes nodes from below its minor to that minor or beyond.
+    pub(crate) if_crossing: Option<MinorNote>,
+}
+
+/// The code in `advice` that a row, an upgrader or a platform needs besides its templates.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Procedure {
+    /// The templates are enough.
+    TemplatesOnly,
+    /// `advice::cluster_api` names the object that owns the control plane's machines.
+    ClusterApi,
+    /// `advice::fargate` lists the pods to restart.
+    Fargate,
+    /// `advice::k0s` names the hosts that k0sctl would miss or take too far.
+    K0s,
+    /// `advice::kubeadm` orders the hosts, and chooses the row of each.
+    Kubeadm,
+    /// The play of Kubespray for the control plane, which `advice::kubespray` completes.
+    ControlPlanePlay,
+    /// The play of Kubespray for workers, which `advice::kubespray` limits to those of the step.
+    WorkerPlay,
+    /// `advice::talos` tells talosctl from which version to start, and whether it may upgrade all kubelets.
+    Talos,
+}
+
+/// Lines of a template that concern one minor version.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct MinorNote {
+    /// 35 for 1.35.
+    pub(crate) minor: u16,
+    pub(crate) text: &'static str,
+}
+
+impl MinorNote {
+    pub(super) const fn new(minor: u16, text: &'static str) -> Self {
+        Self { minor, text }
+    }
 }
 
 /// What belongs to a command wherever it is printed. The writer of a task adds it, and a runbook has each part once.
@@ -134,6 +179,10 @@ pub(super) const fn command(tested: Tested, source: &'static str, text: &'static
         reach: Reach::Subject,
         purpose: Purpose::Change,
         precautions: &NO_PRECAUTIONS,
+        procedure: Procedure::TemplatesOnly,
+        renames_nodes: false,
+        asks_to_replan: false,
+        if_crossing: None,
     }
 }
 
@@ -148,6 +197,17 @@ impl Row {
 
     pub(super) const fn with(self, precautions: &'static Precautions) -> Self {
         Self { precautions, ..self }
+    }
+
+    pub(super) const fn completed_by(self, procedure: Procedure) -> Self {
+        Self { procedure, ..self }
+    }
+
+    pub(super) const fn renaming_nodes(self) -> Self {
+        Self {
+            renames_nodes: true,
+            ..self
+        }
     }
 
     pub(super) const fn preview(self) -> Self {

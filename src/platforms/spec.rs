@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::hazards::{EmbeddedEtcd, Hint, ImageEnd, Source};
-use super::row::{Check, Row};
+use super::row::{Check, MinorNote, Procedure, Row};
 use super::upgrader::Upgrader;
 use super::{general, karpenter};
 
@@ -44,6 +44,10 @@ pub(crate) struct Spec {
     /// Whether its commands take the suffix of a typed version.
     pub(crate) takes_suffix: bool,
 
+    /// The code that the steps of this platform need, whichever rows they have.
+    pub(crate) procedure: Procedure,
+    /// The note for a step that passes over a minor which the platform does not offer, `{skipped}`.
+    pub(crate) if_skipping: Option<&'static str>,
     /// How the control plane goes up by one minor.
     pub(crate) control_plane: &'static Row,
     /// The step for a patch, if only the provider can install one on the control plane.
@@ -70,9 +74,9 @@ pub(crate) struct Spec {
     /// What the operator makes sure of before an upgrade.
     pub(crate) before: &'static [Check],
     /// A checkbox of its own, if the control plane goes to this minor. It is only for what stops a step or does harm.
-    pub(crate) before_minor: &'static [(u16, &'static str)],
+    pub(crate) before_minor: &'static [MinorNote],
     /// The same, if the control plane or any node goes to this minor.
-    pub(crate) before_any_host: &'static [(u16, &'static str)],
+    pub(crate) before_any_host: &'static [MinorNote],
     /// They are linked beside those of Kubernetes.
     pub(crate) release_notes: Option<ReleaseNotes>,
     /// What remains to do after an upgrade.
@@ -82,6 +86,10 @@ pub(crate) struct Spec {
     /// Whether it chooses the image of an upgraded node itself, so that today's says nothing about it, and the
     /// operator does not choose the runtime's version.
     pub(crate) picks_image: bool,
+    /// Whether its commands also give each host the container runtime for its new version.
+    pub(crate) upgrades_runtime: bool,
+    /// Whether it restarts nodes without a drain if the control plane has only one host.
+    pub(crate) single_host_skips_drains: bool,
     pub(crate) image_ends: &'static [ImageEnd],
     pub(crate) embedded_etcd: &'static [EmbeddedEtcd],
     /// Whether each of its own releases has one release of the distribution, so that the operator chooses no patch.
@@ -105,8 +113,10 @@ pub(crate) struct Spec {
     pub(crate) supports_downgrade: bool,
     /// What the operator makes sure of before anything goes back.
     pub(crate) before_back: &'static [Check],
-    /// How it goes back, if it can.
-    pub(crate) control_plane_back: &'static Row,
+    /// The platform's own row that takes the control plane back, or `None` if only the general instruction is known.
+    pub(crate) control_plane_back: Option<&'static Row>,
+    /// The row that takes a single component of the control plane back.
+    pub(crate) component_back: &'static Row,
 }
 
 impl PartialEq for Spec {
@@ -133,6 +143,8 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     every_minor_from: 0,
     build: None,
     takes_suffix: true,
+    procedure: Procedure::TemplatesOnly,
+    if_skipping: None,
     control_plane: &general::CONTROL_PLANE,
     patches_itself: None,
     control_plane_below: None,
@@ -152,6 +164,8 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     afterwards: &[],
     ending: None,
     picks_image: false,
+    upgrades_runtime: false,
+    single_host_skips_drains: false,
     image_ends: &[],
     embedded_etcd: &[],
     picks_release: false,
@@ -164,7 +178,8 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     way_back: None,
     supports_downgrade: true,
     before_back: &[],
-    control_plane_back: &general::CONTROL_PLANE_BACK,
+    control_plane_back: None,
+    component_back: &general::COMPONENT,
 };
 
 /// For a note that holds in every control plane step.
@@ -218,9 +233,9 @@ pub(crate) struct ChosenManager {
 pub(crate) struct Asked {
     /// A command refers to the value as `{word}`.
     pub(crate) word: &'static str,
-    /// The shell variable that takes its place. With `{minor}` here and in `meaning`, each minor version has its own.
+    /// The shell variable that takes its place. With `{minor}` in this name, each minor version has its own.
     pub(crate) variable: &'static str,
-    /// What to set the variable to.
+    /// What to set the variable to, as a template.
     pub(crate) meaning: &'static str,
 }
 

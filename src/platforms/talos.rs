@@ -3,7 +3,7 @@
 use super::general;
 use super::hazards::{Hint, Source, SystemSupport};
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, Precautions, Reach, Row, Topic, command};
+use super::row::{AFTER_BACKUP, Precautions, Procedure, Reach, Row, Topic, command};
 use super::spec::{
     Asked, Habits, KubeProxy, Lockstep, Loss, Offered, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
 };
@@ -84,6 +84,7 @@ pub(crate) static NODES: Upgrader = Upgrader {
     nodes: &[LINUX],
     keeps: Keeps::Node,
     upgrade: &EACH_KUBELET,
+    procedure: Procedure::Talos,
     ..BY_HAND
 };
 
@@ -108,11 +109,12 @@ talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kube
 pub(crate) static UPGRADE: Row = command(
     Shell,
     UPGRADES,
-    "{gate}
+    "{preflight}
 talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false
 {wait}",
 )
-.with(&APPLIES_MANIFESTS);
+.with(&APPLIES_MANIFESTS)
+.completed_by(Procedure::Talos);
 
 pub(crate) const FROM: &str = "# kube-proxy is behind, and talosctl would start from its version. `--from` prevents that; kube-proxy then goes to {to} too.";
 
@@ -125,7 +127,7 @@ talosctl --nodes {address} upgrade-k8s{talos-from} --to {version}
 {wait}",
 )
 .on(Reach::AllNodes)
-.with(&APPLIES_MANIFESTS);
+.with(&APPLIES_MANIFESTS).completed_by(Procedure::Talos);
 
 pub(crate) static EACH_KUBELET: Row = command(
     Shell,
@@ -145,4 +147,5 @@ pub(crate) static UPDATE_KUBE_PROXY: Row = command(
     "talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false
 {wait}",
 )
-.with(&APPLIES_MANIFESTS);
+.with(&APPLIES_MANIFESTS)
+.completed_by(Procedure::Talos);

@@ -3,7 +3,7 @@
 use std::hash::{Hash, Hasher};
 
 use super::general;
-use super::row::{Check, Reach, Row};
+use super::row::{Check, Procedure, Reach, Row};
 use crate::inventory::Node;
 use crate::inventory::release::vendors_suffix;
 
@@ -34,6 +34,15 @@ pub(crate) struct Upgrader {
     pub(crate) makes_pools: bool,
     /// Whether it neither drains nor uncordons a node that is cordoned already, as after an interruption.
     pub(crate) leaves_cordons: bool,
+    /// Whether nothing is known of the tool, so that it may replace the nodes as well as upgrade them in place.
+    pub(crate) is_unknown: bool,
+    /// Whether each upgrade gives the machines a new [`Owner`], whose name differs from the old one's after the last dash.
+    pub(crate) renames_owner: bool,
+    /// Whether a check in [`Self::before`] can already replace nodes, if the control plane goes to a new minor.
+    pub(crate) checks_replace_nodes: bool,
+    /// The name of a condition for templates, which holds if the cluster has nodes of this upgrader.
+    pub(crate) condition: Option<&'static str>,
+    pub(crate) procedure: Procedure,
     pub(crate) upgrade: &'static Row,
     /// Another row for a step to the control plane's minor.
     pub(crate) to_control_plane: Option<&'static Row>,
@@ -46,6 +55,8 @@ pub(crate) struct Upgrader {
     pub(crate) back: Back,
     /// How long a wait for its nodes lasts at least, if the default is too short.
     pub(crate) hours: usize,
+    /// How many hours a rollback of the control plane may take for the nodes of this upgrader, if the default is too short.
+    pub(crate) rollback_hours: usize,
     /// An instruction for a step that skips a minor.
     pub(crate) if_skipping: Option<&'static str>,
     /// An instruction for a step to a minor below the control plane's.
@@ -93,6 +104,11 @@ pub(super) const BY_HAND: Upgrader = Upgrader {
     patches_in_place: false,
     makes_pools: false,
     leaves_cordons: false,
+    is_unknown: false,
+    renames_owner: false,
+    checks_replace_nodes: false,
+    condition: None,
+    procedure: Procedure::TemplatesOnly,
     upgrade: &general::HOST,
     to_control_plane: None,
     stranded: None,
@@ -100,6 +116,7 @@ pub(super) const BY_HAND: Upgrader = Upgrader {
     server: None,
     back: Back::By(&general::NODES_BACK),
     hours: 0,
+    rollback_hours: 0,
     if_skipping: None,
     if_below: None,
     if_patch: None,
@@ -187,8 +204,10 @@ pub(crate) enum Keeps {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Back {
     By(&'static Row),
-    /// Only in the step that takes the control plane back.
-    WithControlPlane,
+    /// Only in the step that takes the control plane back, as the page at this address describes.
+    WithControlPlane {
+        source: &'static str,
+    },
 }
 
 /// The object that a node's annotations name as the owner of its machine.

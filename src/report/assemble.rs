@@ -8,7 +8,8 @@ use super::controllers::with_controllers;
 use super::good_until::rounded_down;
 use super::rows::{rows, stray};
 use super::{
-    ControlPlane, FindingRow, InstanceRow, OutToday, PolicyInForce, ReadVersion, Report, Severity, Source,
+    ControlPlane, Expects, FindingRow, InstanceRow, OutToday, PolicyInForce, ReadVersion, Report, Severity,
+    Source,
 };
 use crate::inventory::assumption::{Assumed, Excluded};
 use crate::inventory::component::Component;
@@ -40,6 +41,7 @@ pub struct ReportParts<'a> {
     pub failing_today: BTreeSet<String>,
     /// Whether a path over several minors fails the gate.
     pub fail_on_skip: bool,
+    pub expects: Expects,
     pub accepted: Vec<Accepted>,
     pub source: Source,
     pub assumed: Vec<Assumed>,
@@ -92,7 +94,7 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         accepted: parts.accepted,
         waiver_index: assessment.accepted.index,
         shared_waivers: None,
-        expects: super::Expects::Move,
+        expects: parts.expects,
     })
 }
 

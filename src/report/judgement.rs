@@ -35,7 +35,7 @@ impl Outcome {
 
 /// Where the question takes the cluster to be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Expects {
+pub enum Expects {
     /// Before the target.
     Move,
     /// Before it or at it: `--allow-reached`.

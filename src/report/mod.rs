@@ -29,8 +29,10 @@ pub use as_read::AsRead;
 #[doc(hidden)]
 pub use assemble::{ReportParts, assemble};
 pub(crate) use gate_causes::{GateCause, Preflight, Verified};
+#[doc(hidden)]
+pub use judgement::Expects;
 pub use judgement::Judgement;
-pub(crate) use judgement::{Expects, Outcome, ReadAt};
+pub(crate) use judgement::{Outcome, ReadAt};
 pub use model::{
     ControlPlane, FindingRow, InstanceRow, Mode, NodeRow, OutToday, PolicyInForce, PoolRow, ProxyRow,
     ReadVersion, Report, Source, StrayProxy, Summary,

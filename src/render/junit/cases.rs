@@ -86,8 +86,7 @@ pub(super) fn of<'a>(report: &'a Judgement, class: &'a str) -> Box<dyn Iterator<
 /// The gate. The test report has a failure exactly if the pipeline stops.
 fn verdict(report: &Judgement) -> Case {
     let line = sentences::verdict_line(report);
-    let causes = sentences::gate_causes_beside_verdict(report);
-    let message = sentences::one_line([line.clone()].into_iter().chain(causes), "; ");
+    let message = sentences::with_causes_beside_verdict(report, line.clone());
     let outcome = match report.gate_causes().next() {
         None => Outcome::Passed,
         Some(GateCause::Gap(_) | GateCause::UnknownPatch(_) | GateCause::Drains(_)) => {

@@ -35,28 +35,46 @@ fn gate_cause(cause: GateCause<'_>, report: &Judgement) -> String {
 
 /// A line for each cause; none if the gate passes.
 pub(in crate::render) fn gate_causes(report: &Judgement) -> Vec<String> {
-    lines(report, report.gate_causes(), |cause| gate_cause(cause, report))
+    as_lines(all_reasons(report))
+}
+
+fn all_reasons(report: &Judgement) -> Vec<String> {
+    reasons(report, report.gate_causes(), |cause| gate_cause(cause, report))
 }
 
 /// The same without the causes that the first words of the verdict stand for: BLOCKED, UNKNOWN, OUT OF POLICY or NOT DONE.
 pub(in crate::render) fn gate_causes_beside_verdict(report: &Judgement) -> Vec<String> {
-    lines(report, causes_beside_verdict(report), |cause| {
+    as_lines(reasons_beside_verdict(report))
+}
+
+fn reasons_beside_verdict(report: &Judgement) -> Vec<String> {
+    reasons(report, causes_beside_verdict(report), |cause| {
         gate_cause(cause, report)
     })
 }
 
+/// `verdict_line`, followed in the same line by the causes that its first words do not stand for.
+pub(in crate::render) fn with_causes_beside_verdict(report: &Judgement, verdict_line: String) -> String {
+    let reasons = reasons_beside_verdict(report).into_iter().map(Clause::GateFails);
+    one_line([Clause::Plain(verdict_line)].into_iter().chain(reasons), "; ")
+}
+
 /// The same below the whole first line of a finished upgrade or of `--verify`. A risk that it names has only its key.
 pub(in crate::render) fn gate_causes_below(report: &Judgement, first_line: &str) -> Vec<String> {
-    lines(report, causes_beside_verdict(report), |cause| match cause {
-        // The line has the NotReady nodes in its own words.
-        GateCause::Risk(own)
-            if first_line.contains(&risk::mention(own))
-                || own.key() == "node/not-ready" && first_line.contains("NotReady") =>
-        {
-            own.key().to_owned()
-        }
-        _ => gate_cause(cause, report),
-    })
+    as_lines(reasons(
+        report,
+        causes_beside_verdict(report),
+        |cause| match cause {
+            // The line has the NotReady nodes in its own words.
+            GateCause::Risk(own)
+                if first_line.contains(&risk::mention(own))
+                    || own.key() == "node/not-ready" && first_line.contains("NotReady") =>
+            {
+                own.key().to_owned()
+            }
+            _ => gate_cause(cause, report),
+        },
+    ))
 }
 
 pub(in crate::render) fn causes_beside_verdict(report: &Judgement) -> impl Iterator<Item = GateCause<'_>> {
@@ -74,24 +92,43 @@ pub(in crate::render) fn causes_beside_verdict(report: &Judgement) -> impl Itera
 /// The verdict and why the gate fails, for a caller that shows one line and no report.
 #[cfg(feature = "server")]
 pub(crate) fn verdict_with_causes(report: &Judgement) -> String {
-    let causes = gate_causes(report)
+    let reasons = all_reasons(report)
         .into_iter()
-        .map(|cause| report.masker.mask(&cause));
-    one_line([super::verdict(report)].into_iter().chain(causes), " · ")
+        .map(|reason| Clause::GateFails(report.masker.mask(&reason)));
+    one_line(
+        [Clause::Plain(super::verdict(report))].into_iter().chain(reasons),
+        " · ",
+    )
 }
 
-/// Joins sentences, of which only the first about the gate keeps its "Gate fails".
-pub(in crate::render) fn one_line(sentences: impl IntoIterator<Item = String>, separator: &str) -> String {
-    let mut is_said = false;
-    let parts = sentences.into_iter().map(|it| match it.strip_prefix(FAILS) {
-        Some(cause) if std::mem::replace(&mut is_said, true) => cause.to_owned(),
-        _ => it,
+/// A part of a line about the gate.
+pub(super) enum Clause {
+    /// Text that is shown as it is.
+    Plain(String),
+    /// A reason why the gate fails, without the words "Gate fails".
+    GateFails(String),
+}
+
+/// Joins the clauses, with "Gate fails" before the first reason only.
+pub(super) fn one_line(clauses: impl IntoIterator<Item = Clause>, separator: &str) -> String {
+    let mut prefix = FAILS;
+    let parts = clauses.into_iter().map(|clause| match clause {
+        Clause::Plain(text) => text,
+        Clause::GateFails(reason) => format!("{}{reason}", std::mem::take(&mut prefix)),
     });
     Vec::from_iter(parts).join(separator)
 }
 
-/// The lines of these causes, and those of the waivers that have run out.
-fn lines<'a>(
+/// Each reason as a line that begins with "Gate fails".
+fn as_lines(reasons: Vec<String>) -> Vec<String> {
+    reasons
+        .into_iter()
+        .map(|reason| format!("{FAILS}{reason}"))
+        .collect()
+}
+
+/// Why the gate fails: the `text` of the first causes, the number of the others, and the waivers that have run out.
+fn reasons<'a>(
     report: &Judgement,
     mut causes: impl Iterator<Item = GateCause<'a>>,
     text: impl Fn(GateCause<'a>) -> String,
@@ -99,13 +136,6 @@ fn lines<'a>(
     let mut lines: Vec<String> = causes.by_ref().take(LINES).map(text).collect();
     let rest = causes.count();
     lines.extend((rest > 0).then(|| more(rest, "cause")));
-    let lines = lines.into_iter().map(|line| format!("{FAILS}{line}"));
-    lines.chain(expired_waivers(report)).collect()
-}
-
-/// The lines of the waivers whose end fails the gate.
-pub(super) fn expired_waivers(report: &Judgement) -> impl Iterator<Item = String> {
-    run_out(report, report.gate_causes())
-        .into_iter()
-        .map(|line| format!("{FAILS}{line}"))
+    lines.extend(run_out(report, report.gate_causes()));
+    lines
 }

@@ -2,13 +2,13 @@
 
 use super::finding::title;
 use super::gap::dump_command;
-use super::gate_causes::{expired_waivers, one_line};
+use super::gate_causes::{Clause, one_line};
 use super::headline::{is_next_blocked, next_minor};
 use super::numbers::{and, count};
 use super::pools::Pools;
 use super::progress::is_refused_as_reached;
 use super::under_way::is_about_today;
-use super::waivers::in_force;
+use super::waivers::{in_force, run_out};
 use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, Verdict};
@@ -59,20 +59,19 @@ pub(crate) fn gate_outcome(report: &Judgement) -> Option<String> {
         .failing_skip()
         .filter(|_| !report.asks_preflight)
         .and_then(|path| path.minors.first())
-        .map(|first| {
-            format!("Gate fails: a skipped minor version with --fail-on-skip; {first} must come first")
-        });
+        .map(|first| format!("a skipped minor version with --fail-on-skip; {first} must come first"));
     let drains = (report.required_unchecked().next())
-        .map(|_| "Gate fails: drains not checked, with --check-drains and --fail-on-risk".to_owned());
-    let parts: Vec<String> = [skip, outcome_beside_skip(report), drains]
-        .into_iter()
-        .flatten()
-        .chain(expired_waivers(report))
+        .map(|_| "drains not checked, with --check-drains and --fail-on-risk".to_owned());
+    let last_reasons = drains.into_iter().chain(run_out(report, report.gate_causes()));
+    let parts: Vec<Clause> = (skip.map(Clause::GateFails).into_iter())
+        .chain(outcome_beside_skip(report))
+        .chain(last_reasons.map(Clause::GateFails))
         .collect();
     (!parts.is_empty()).then(|| one_line(parts, " · "))
 }
 
-fn outcome_beside_skip(report: &Judgement) -> Option<String> {
+/// How waivers, `--fail-on` or `--fail-on-risk` decided the gate, or `None` if the first line shows that.
+fn outcome_beside_skip(report: &Judgement) -> Option<Clause> {
     let has_waivers = in_force(report).next().is_some();
     let counts = |finding: &&FindingRow| report.gate.fails_on(finding.severity);
     let (failing, accepted): (Vec<_>, Vec<_>) = report
@@ -86,17 +85,17 @@ fn outcome_beside_skip(report: &Judgement) -> Option<String> {
             .filter_map(|accepted| accepted.waiver.until.as_deref())
             .min()?;
         let are = if accepted.len() == 1 { "is" } else { "are" };
-        return Some(format!(
+        return Some(Clause::Plain(format!(
             "Gate passes: {} {are} accepted until {until}",
             by_severity(&accepted)
-        ));
+        )));
     }
     if report.verified().is_some() {
         return None;
     }
     let risks = report.risks().iter().filter(|risk| risk.fails_gate()).count();
     if failing.is_empty() && risks > 0 {
-        let line = format!("Gate fails: {} with --fail-on-risk", count(risks, "risk"));
+        let line = Clause::GateFails(format!("{} with --fail-on-risk", count(risks, "risk")));
         return (!report.asks_preflight).then_some(line);
     }
     if failing.is_empty() {
@@ -105,14 +104,14 @@ fn outcome_beside_skip(report: &Judgement) -> Option<String> {
             .iter()
             .any(|gap| report.gate.fails_on_gap(gap));
         return (has_waivers && is_incomplete)
-            .then(|| "Gate fails: what was not assessed cannot be accepted".to_owned());
+            .then(|| Clause::GateFails("what was not assessed cannot be accepted".to_owned()));
     }
     if has_waivers {
-        return Some(format!("Gate fails: {}", not_accepted(report, &failing)));
+        return Some(Clause::GateFails(not_accepted(report, &failing)));
     }
     let threshold = report.gate.fail_on?.name();
     let looks_fine = report.verdict == Verdict::Ready && report.target.is_some();
-    looks_fine.then(|| format!("Gate fails: {} with --fail-on {threshold}", by_severity(&failing)))
+    looks_fine.then(|| Clause::GateFails(format!("{} with --fail-on {threshold}", by_severity(&failing))))
 }
 
 /// "1 blocker and 2 warnings"

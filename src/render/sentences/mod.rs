@@ -63,7 +63,8 @@ pub(crate) use gap::{gap_in, who_grants};
 #[cfg(feature = "server")]
 pub(crate) use gate_causes::verdict_with_causes;
 pub(super) use gate_causes::{
-    causes_beside_verdict, gate_causes, gate_causes_below, gate_causes_beside_verdict, one_line,
+    causes_beside_verdict, gate_causes, gate_causes_below, gate_causes_beside_verdict,
+    with_causes_beside_verdict,
 };
 pub(super) use headline::{headline_gap, is_in_headline, is_next_blocked};
 pub(crate) use last_lines::repair_flags;

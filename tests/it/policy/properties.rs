@@ -12,7 +12,7 @@ use kubectl_skew::policy::platforms::{self, PolicyChoice};
 use kubectl_skew::policy::question::{Question, Target};
 use kubectl_skew::policy::skew_policy::Policy;
 use kubectl_skew::policy::verdict::Verdict;
-use kubectl_skew::report::{Report, ReportParts, assemble};
+use kubectl_skew::report::{Expects, Report, ReportParts, assemble};
 use proptest::prelude::*;
 
 use crate::support::fixtures::{
@@ -170,6 +170,7 @@ fn report(inventory: &Inventory, policy: &Policy, question: &Question) -> Report
         is_left: &|_| false,
         failing_today: BTreeSet::new(),
         fail_on_skip: false,
+        expects: Expects::Move,
         accepted: Vec::new(),
         source: source(),
         assumed: Vec::new(),

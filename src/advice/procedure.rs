@@ -1,0 +1,68 @@
+//! Completes a task with the code of the [`Procedure`] that its row names.
+
+use super::cluster::Cluster;
+use super::draft::Draft;
+use super::script::Script;
+use super::{cluster_api, fargate, k0s, kubespray, nodes, talos};
+use crate::plan::steps::Step;
+use crate::platforms::Procedure;
+
+/// Completes the task that takes the control plane and the `moved` nodes through `step`. `cluster` shows the state before it.
+pub(super) fn complete_hop(
+    draft: &mut Draft,
+    cluster: &mut Cluster<'_>,
+    script: &mut Script,
+    step: &Step,
+    moved: &[usize],
+) {
+    match draft.row.procedure {
+        Procedure::ClusterApi => cluster_api::name_control_plane_object(draft, cluster, script),
+        Procedure::K0s => {
+            k0s::name_left_out(draft, cluster, script);
+            k0s::name_too_new(draft, (cluster, script), step, moved);
+        }
+        Procedure::ControlPlanePlay => {
+            kubespray::check_etcd(draft, cluster, step);
+            nodes::note_only_workers(draft, cluster, script, moved);
+        }
+        Procedure::Talos => talos::prepare_call(draft, cluster, script, step.from),
+        _ => {}
+    }
+}
+
+/// Completes the task that repeats the command of an interrupted control plane step.
+pub(super) fn complete_repetition(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script) {
+    let to = draft.to;
+    match draft.row.procedure {
+        Procedure::K0s => k0s::name_left_out(draft, cluster, script),
+        Procedure::Talos => talos::prepare_call(draft, cluster, script, to),
+        _ => {}
+    }
+}
+
+/// Completes the task that upgrades `moving` nodes. `has_rollout` is whether a rollout list chose them.
+pub(super) fn complete_nodes(
+    draft: &mut Draft,
+    cluster: &Cluster<'_>,
+    script: &mut Script,
+    moving: &[usize],
+    has_rollout: bool,
+) {
+    match draft.row.procedure {
+        Procedure::Fargate => fargate::list_pods(draft, cluster, script, moving),
+        Procedure::K0s => k0s::name_left_out(draft, cluster, script),
+        Procedure::ControlPlanePlay => nodes::note_only_workers(draft, cluster, script, moving),
+        Procedure::WorkerPlay => {
+            kubespray::limit(draft, (cluster, script), moving, has_rollout);
+            nodes::note_only_workers(draft, cluster, script, moving);
+        }
+        _ => {}
+    }
+}
+
+/// Completes the task that updates only kube-proxy.
+pub(super) fn complete_kube_proxy(draft: &mut Draft, script: &mut Script) {
+    if draft.row.procedure == Procedure::Talos {
+        talos::start_from_target(draft, script);
+    }
+}
