@@ -5,7 +5,7 @@
 use std::borrow::Cow;
 use std::io::{self, Write};
 
-/// How a format escapes a character.
+/// The escapes that an output format uses for the `#` or `:` that begins a command of a CI runner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Escapes {
     hash: &'static str,
@@ -17,25 +17,25 @@ impl Escapes {
         hash: "\\u{23}",
         colon: "\\u{3a}",
     };
-    /// Inside a JSON string. No line of one starts with a colon.
+    /// The escapes inside a JSON string. No line of JSON starts with a colon, so a colon needs none.
     pub(crate) const JSON: Self = Self {
         hash: "\\u0023",
         colon: ":",
     };
-    /// Inside a YAML string in double quotes.
+    /// The escapes inside a YAML string in double quotes.
     pub(crate) const YAML: Self = Self {
         hash: "\\x23",
         colon: ":",
     };
-    /// In the text and the attributes of HTML and XML.
+    /// The escapes in the text and the attributes of HTML and XML.
     pub(crate) const MARKUP: Self = Self {
         hash: "&#35;",
         colon: "&#58;",
     };
 }
 
-/// What follows the first `#`.
-const BEHIND_HASH: [&str; 3] = ["#[", "#vso[", "#teamcity["];
+/// The starts of the commands of CI runners, without their first `#`.
+const COMMANDS_AFTER_HASH: [&str; 3] = ["#[", "#vso[", "#teamcity["];
 
 /// Whether text contains a command of a CI runner.
 pub(crate) fn has_command(text: &str) -> bool {
@@ -48,7 +48,7 @@ pub(crate) fn without_commands(text: &str, escapes: Escapes) -> Cow<'_, str> {
         return Cow::Borrowed(text);
     }
     let is_command = |rest: &str| {
-        BEHIND_HASH.iter().any(|command| {
+        COMMANDS_AFTER_HASH.iter().any(|command| {
             rest.get(..command.len())
                 .is_some_and(|start| start.eq_ignore_ascii_case(command))
         })
@@ -95,10 +95,10 @@ impl<'a> CommandFree<'a> {
 
     /// Writes the rest of the last line.
     pub(crate) fn finish(mut self) -> io::Result<()> {
-        self.end_line()
+        self.write_buffered_lines()
     }
 
-    fn end_line(&mut self) -> io::Result<()> {
+    fn write_buffered_lines(&mut self) -> io::Result<()> {
         match std::str::from_utf8(&self.line) {
             Ok(line) => {
                 let line = without_commands(line, self.escapes);
@@ -116,7 +116,7 @@ impl Write for CommandFree<'_> {
         let (lines, rest) = bytes.split_at(memchr::memrchr(b'\n', bytes).map_or(0, |end| end + 1));
         if !lines.is_empty() {
             self.line.extend_from_slice(lines);
-            self.end_line()?;
+            self.write_buffered_lines()?;
         }
         self.line.extend_from_slice(rest);
         Ok(bytes.len())

@@ -4,7 +4,7 @@ use std::hash::Hash;
 
 use foldhash::HashMap;
 
-/// Sorts and removes duplicates. Names from an inventory are in order already, which one look at each shows.
+/// Sorts a list and removes its duplicates. Names from an inventory are already sorted, so that is checked first.
 pub(crate) fn sort_distinct<T: Ord>(items: &mut Vec<T>) {
     if !items.is_sorted_by(|one, next| one < next) {
         items.sort();
@@ -12,7 +12,7 @@ pub(crate) fn sort_distinct<T: Ord>(items: &mut Vec<T>) {
     }
 }
 
-/// The values with equal keys together, in the order in which the keys first occur.
+/// Groups the values by their keys. The groups are in the order in which the keys first occur.
 pub(crate) fn grouped<K: Hash + Eq + Clone, V>(items: impl Iterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
     let mut places = HashMap::default();
     let mut groups: Vec<(K, Vec<V>)> = Vec::new();

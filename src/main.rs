@@ -1,4 +1,4 @@
-//! The binary: it passes its arguments to the command line, and returns the exit code.
+//! The binary passes its arguments to the command line, and returns the exit code.
 
 use std::process::ExitCode;
 

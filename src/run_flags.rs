@@ -6,7 +6,7 @@ use std::path::Path;
 
 use crate::typed_words::shell_word;
 
-/// A longer value does not fit into a line of a runbook.
+/// The greatest length of a flag's quoted value that a runbook prints. A longer one does not fit into a line.
 const LONGEST_VALUE: usize = 160;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,7 +54,8 @@ pub enum Flag {
 pub(crate) enum Use {
     /// `kubectl config`, which only selects a file and a context.
     KubectlConfig,
-    /// Any other command of `kubectl`. It gets no `--request-timeout`, which would cut off a long drain.
+    /// A command of `kubectl` other than `kubectl config`. It gets no `--request-timeout`, which would cut off a long
+    /// drain.
     Kubectl,
     /// A `kubectl skew wait` that must also see the excluded nodes.
     WaitForAnyNode,
@@ -62,13 +63,13 @@ pub(crate) enum Use {
     Wait,
     /// The preflight check. `--fail-on` could let it pass anything, and `--server-version` goes stale.
     Preflight,
-    /// The last check, and the command that prints the runbook again.
+    /// The last check of a runbook, and the command that prints the runbook again. Both repeat all flags of the run.
     SameQuestion,
 }
 
 impl Flag {
     /// The flag's name, and the first kind of command that takes it.
-    const fn name_and_use(self) -> (&'static str, Use) {
+    const fn name_and_first_use(self) -> (&'static str, Use) {
         match self {
             Self::Kubeconfig => ("kubeconfig", Use::KubectlConfig),
             Self::Context => ("context", Use::KubectlConfig),
@@ -110,16 +111,16 @@ impl Flag {
     }
 
     const fn name(self) -> &'static str {
-        self.name_and_use().0
+        self.name_and_first_use().0
     }
 
     /// The shell variable that takes the place of a value which a runbook cannot print.
-    fn variable(self) -> String {
+    fn variable_name(self) -> String {
         match self {
             Self::Context => "CONTEXT".to_owned(),
             Self::Accept => "WAIVER_FILE".to_owned(),
             Self::PolicyFile => "POLICY_FILE".to_owned(),
-            // The prefix keeps clear of a `TOKEN` or `USER` that the shell has for another purpose.
+            // The prefix avoids a conflict with a `TOKEN` or `USER` that the shell has for another purpose.
             _ => format!("KUBE_{}", self.name().to_uppercase().replace('-', "_")),
         }
     }
@@ -129,10 +130,10 @@ impl Flag {
 enum Value {
     Switch(bool),
     Text(String),
-    /// The reader of a runbook sets a variable for it.
+    /// A value that a runbook cannot print, so that its reader sets a shell variable instead.
     Asked {
         variable: AskedVariable,
-        /// What a hint outside a runbook shows in its place. With `None`, the hint lacks the flag.
+        /// The value that a hint outside a runbook shows instead of the variable. `None` leaves the flag out of the hint.
         in_hints: Option<String>,
     },
 }
@@ -141,7 +142,7 @@ enum Value {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct AskedVariable {
     pub(crate) name: String,
-    /// What to set it to, in Markdown.
+    /// A description of the value that the variable needs, in Markdown.
     pub(crate) meaning: String,
 }
 
@@ -158,7 +159,7 @@ impl RunFlags {
                     "the value of `--{}`, which does not fit into a command",
                     flag.name()
                 );
-                self.ask(flag, meaning, Some(text));
+                self.add_as_variable(flag, meaning, Some(text));
             } else if !text.is_empty() {
                 self.0.push((flag, Value::Text(text)));
             }
@@ -175,7 +176,7 @@ impl RunFlags {
         let text = path.to_string_lossy().into_owned();
         if is_pipe {
             let meaning = format!("a file with what `--{}` has read from a pipe", flag.name());
-            self.ask(flag, meaning, Some(text));
+            self.add_as_variable(flag, meaning, Some(text));
         } else {
             self.add(flag, [text]);
         }
@@ -184,23 +185,23 @@ impl RunFlags {
     /// Adds a flag whose value is, or contains, a secret. `public_part` is the value without that secret.
     pub(crate) fn add_secret(&mut self, flag: Flag, public_part: Option<String>) {
         let meaning = format!("the value of `--{}`, which is secret", flag.name());
-        self.ask(flag, meaning, public_part);
+        self.add_as_variable(flag, meaning, public_part);
     }
 
     /// Adds `--context` for a cluster whose context is not known.
     pub(crate) fn ask_for_context(&mut self) {
-        self.ask(
+        self.add_as_variable(
             Flag::Context,
             "this cluster's kubeconfig context".to_owned(),
             None,
         );
     }
 
-    fn ask(&mut self, flag: Flag, meaning: String, in_hints: Option<String>) {
+    fn add_as_variable(&mut self, flag: Flag, meaning: String, in_hints: Option<String>) {
         let is_asked = |(own, value): &&(Flag, Value)| *own == flag && matches!(value, Value::Asked { .. });
         let name = match self.0.iter().filter(is_asked).count() {
-            0 => flag.variable(),
-            earlier => format!("{}_{}", flag.variable(), earlier + 1),
+            0 => flag.variable_name(),
+            earlier => format!("{}_{}", flag.variable_name(), earlier + 1),
         };
         let variable = AskedVariable { name, meaning };
         self.0.push((flag, Value::Asked { variable, in_hints }));
@@ -215,13 +216,16 @@ impl RunFlags {
     }
 
     /// The flags that this kind of command does not take.
-    pub(crate) fn without_those_of(&self, command: Use) -> Self {
-        let others = self.0.iter().filter(|(flag, _)| flag.name_and_use().1 > command);
+    pub(crate) fn not_taken_by(&self, command: Use) -> Self {
+        let others = self
+            .0
+            .iter()
+            .filter(|(flag, _)| flag.name_and_first_use().1 > command);
         Self(others.cloned().collect())
     }
 
     fn taken_by(&self, command: Use) -> impl Iterator<Item = &(Flag, Value)> {
-        (self.0.iter()).filter(move |(flag, _)| flag.name_and_use().1 <= command)
+        (self.0.iter()).filter(move |(flag, _)| flag.name_and_first_use().1 <= command)
     }
 
     /// The variables that this kind of command needs in a runbook.

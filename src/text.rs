@@ -4,7 +4,7 @@
 
 use std::borrow::Cow;
 
-/// The length of an excerpt, so that a proxy's error page does not fill the screen.
+/// The greatest length of an excerpt in characters, so that a proxy's error page does not fill the screen.
 pub(crate) const EXCERPT: usize = 300;
 
 /// Whether `c` has an effect instead of an appearance: control characters, direction marks, and characters without
@@ -35,7 +35,7 @@ fn is_noncharacter(c: char) -> bool {
 
 /// Replaces every unsafe character by an escape: `\n`, `\t`, `\r` or `\u{1b}`.
 pub fn visible(text: &str) -> Cow<'_, str> {
-    rewritten(text, is_hostile, |c, out| match c {
+    escape_chars_where(text, is_hostile, |c, out| match c {
         '\n' => out.push_str("\\n"),
         '\r' => out.push_str("\\r"),
         '\t' => out.push_str("\\t"),
@@ -45,7 +45,7 @@ pub fn visible(text: &str) -> Cow<'_, str> {
 }
 
 /// Replaces each character for which `which` is true by the output of `escape`.
-pub(crate) fn rewritten(
+pub(crate) fn escape_chars_where(
     text: &str,
     which: impl Fn(char) -> bool,
     escape: impl Fn(char, &mut String),

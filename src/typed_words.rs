@@ -2,7 +2,7 @@
 //! mistyped one.
 
 /// The least similarity for a suggestion, on the scale of Jaro and Winkler.
-const NEAR: f64 = 0.75;
+const MIN_SIMILARITY: f64 = 0.75;
 
 /// The known word that is most similar to `typed`, ignoring case; `None` if none is similar enough.
 pub(crate) fn nearest<'a>(typed: &str, words: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
@@ -10,14 +10,17 @@ pub(crate) fn nearest<'a>(typed: &str, words: impl IntoIterator<Item = &'a str>)
     words
         .into_iter()
         .map(|word| (strsim::jaro_winkler(&typed, &word.to_lowercase()), word))
-        .filter(|(likeness, _)| *likeness >= NEAR)
+        .filter(|(likeness, _)| *likeness >= MIN_SIMILARITY)
         .max_by(|(a, _), (b, _)| a.total_cmp(b))
         .map(|(_, word)| word)
 }
 
 /// The known word of which `typed` is a misspelling or the beginning. It is stricter than [`nearest`]: among a few
 /// short words, something is always similar.
-pub(crate) fn misspelt<'a>(typed: &str, words: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub(crate) fn correction_for_typo<'a>(
+    typed: &str,
+    words: impl IntoIterator<Item = &'a str>,
+) -> Option<&'a str> {
     let typed = typed.to_lowercase();
     let most = (typed.len() / 4).max(1);
     let is_close = |word: &&str| {
@@ -26,13 +29,13 @@ pub(crate) fn misspelt<'a>(typed: &str, words: impl IntoIterator<Item = &'a str>
     nearest(&typed, words.into_iter().filter(is_close))
 }
 
-/// `text` as one word for a POSIX shell. Names in Kubernetes never contain NUL, which a command could not contain
+/// Quotes `text` as one word for a POSIX shell. Names in Kubernetes never contain NUL, which a command could not contain
 /// either.
 pub(crate) fn shell_word(text: &str) -> String {
     shlex::try_quote(&text.replace('\0', "")).map_or_else(|_| "''".to_owned(), std::borrow::Cow::into_owned)
 }
 
-/// A duration such as 1m30s, of at most a year, so that it can be added to any time.
+/// Parses a duration such as 1m30s, of at most a year, so that it can be added to any time.
 pub(crate) fn duration(text: &str) -> Result<std::time::Duration, String> {
     let parsed = text.parse::<jiff::SignedDuration>().ok();
     parsed

@@ -6,25 +6,25 @@ use serde_saphyr::options::DuplicateKeyPolicy;
 use serde_saphyr::{Error, ExternalMessageSource, Options};
 
 /// The most keys and values in a file. A context with its cluster and a credential plugin has about fifty.
-const NODES: usize = 2_500_000;
+const MAX_VALUES: usize = 2_500_000;
 /// The most events of the parser that all aliases expand to, and that all anchors hold. A list or a map is two events.
 const EXPANDED_EVENTS: usize = 1_000_000;
 const EXPANDED_MIB: usize = 64;
 const LEVELS: usize = 64;
 
-/// The parser's options. Any use of an anchor is ordinary: aliases that multiply are stopped by what they expand to.
+/// The parser's options. An anchor may be used any number of times; the limit is on the size that the aliases expand to.
 pub(crate) fn options(duplicate_keys: DuplicateKeyPolicy) -> Options {
     serde_saphyr::options! {
         duplicate_keys: duplicate_keys,
         // The parser limits the comments that it keeps, and none is needed.
         emit_comments: false,
         budget: serde_saphyr::budget! {
-            max_nodes: NODES,
-            max_events: 2 * NODES,
-            max_aliases: NODES,
-            max_anchors: NODES,
-            max_merge_keys: NODES,
-            max_documents: NODES,
+            max_nodes: MAX_VALUES,
+            max_events: 2 * MAX_VALUES,
+            max_aliases: MAX_VALUES,
+            max_anchors: MAX_VALUES,
+            max_merge_keys: MAX_VALUES,
+            max_documents: MAX_VALUES,
             max_depth: LEVELS,
             max_total_scalar_bytes: EXPANDED_MIB << 20,
             max_recorded_anchor_bytes: EXPANDED_MIB << 20,
@@ -38,7 +38,8 @@ pub(crate) fn options(duplicate_keys: DuplicateKeyPolicy) -> Options {
     }
 }
 
-/// A limit that a file is over, although it may be valid. The text follows words that name the file, and never quotes it.
+/// A limit that a YAML file exceeds, although the file may be valid. Each message continues a sentence that begins with
+/// the name of the file, and never quotes its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Limit {
     #[error(

@@ -13,15 +13,15 @@ use crate::run_flags::{Flag, RunFlags, Use};
 pub(crate) struct Access {
     /// The context of a live cluster.
     context: Option<String>,
-    /// The name of that context's cluster in the kubeconfig.
+    /// The name of the context's cluster in the kubeconfig.
     pub(crate) cluster_entry: Option<String>,
-    /// The flags of the question, and then those of the connection.
+    /// The flags that the commands repeat: first those of the user's question, and then those of the connection.
     pub(crate) flags: RunFlags,
 }
 
 impl Access {
-    /// The commands name the context of a live cluster even if it was the current one, because that can change. They ask
-    /// for one if nothing names the cluster, as for a dump or a pod's own cluster.
+    /// Combines the flags. The commands name the context of a live cluster even if it was the current one, because that can
+    /// change. They ask for one if nothing names the cluster, as for a dump or a pod's own cluster.
     pub(crate) fn new(question: RunFlags, connection: &RunFlags, context: Option<String>) -> Self {
         let mut access = Self {
             context,
@@ -32,7 +32,7 @@ impl Access {
         match &access.context {
             _ if access.flags.has(Flag::Context) => {}
             Some(context) => access.flags.add(Flag::Context, [context]),
-            None if access.is_redirected() => {}
+            None if access.has_cluster_flag() => {}
             None => access.flags.ask_for_context(),
         }
         access
@@ -43,7 +43,7 @@ impl Access {
         self.flags.in_runbook(Use::Kubectl).to_string()
     }
 
-    /// The variables in the flags of this kind of command.
+    /// The variables that the operator must set for the flags of this kind of command.
     pub(crate) fn variables(&self, command: Use) -> impl Iterator<Item = Variable> {
         self.flags.variables(command).map(|asked| Variable {
             name: asked.name.clone(),
@@ -55,24 +55,26 @@ impl Access {
     /// A command of `kubectl` as a block, which stops if a variable of its flags is not set.
     pub(crate) fn block(&self, command: &str) -> String {
         let is_variable = |name: &str| self.flags.variables(Use::Kubectl).any(|it| it.name == name);
-        shell::block(&[shell::wrapped(command, 0)], is_variable)
+        shell::guarded_block(&[shell::wrapped(command, 0)], is_variable)
     }
 
-    /// Whether a flag names the cluster. The context may then belong to another one.
-    fn is_redirected(&self) -> bool {
+    /// Whether `--cluster` or `--server` names the cluster. The context may then belong to another cluster.
+    fn has_cluster_flag(&self) -> bool {
         self.flags.has(Flag::Cluster) || self.flags.has(Flag::Server)
     }
 
     /// The provider's names for the cluster: from the kubeconfig, or from eksctl's label. People rename contexts, so the
     /// cluster entry comes first.
-    pub(super) fn names(&self, inventory: &Inventory) -> BTreeMap<&'static str, String> {
+    pub(super) fn provider_names(&self, inventory: &Inventory) -> BTreeMap<&'static str, String> {
         let entries = self.cluster_entry.iter().chain(&self.context);
-        let mut entries = entries.filter(|_| !self.is_redirected());
-        let words = entries.find_map(|entry| names_in(entry)).unwrap_or_else(|| {
-            let named = inventory.nodes.iter().find_map(|node| node.label(CLUSTER_NAME));
-            named.map(|name| ("cluster", name)).into_iter().collect()
-        });
-        let plain = words.into_iter().filter(|(_, value)| shell::is_plain(value));
+        let mut entries = entries.filter(|_| !self.has_cluster_flag());
+        let words = entries
+            .find_map(|entry| provider_names_in(entry))
+            .unwrap_or_else(|| {
+                let named = inventory.nodes.iter().find_map(|node| node.label(CLUSTER_NAME));
+                named.map(|name| ("cluster", name)).into_iter().collect()
+            });
+        let plain = words.into_iter().filter(|(_, value)| shell::is_plain_word(value));
         let words = plain.map(|(word, value)| match word {
             "region" => (word, format!(" --region {value}")),
             _ => (word, value.to_owned()),
@@ -82,7 +84,7 @@ impl Access {
 }
 
 /// The parts of a name that eksctl, `aws` or `gcloud` has written into a kubeconfig.
-fn names_in(entry: &str) -> Option<Vec<(&'static str, &str)>> {
+fn provider_names_in(entry: &str) -> Option<Vec<(&'static str, &str)>> {
     if let Some(name) = entry.strip_suffix(".eksctl.io") {
         // A context begins with `USER@`.
         let (cluster, region) = name.rsplit('@').next()?.split_once('.')?;

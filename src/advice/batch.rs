@@ -6,11 +6,11 @@ use crate::platforms::{Follows, Group, Reach, Row, general};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Batch {
-    /// A group of its upgrader, such as a node group.
+    /// A group that the upgrader names, such as a node group.
     Group,
     /// The nodes with one of these role labels, in any group. A new node keeps its role, and may get another pool.
     Role(&'static [&'static str]),
-    /// All nodes of its upgrader.
+    /// All nodes that have the same upgrader.
     AllNodes,
     /// Only the nodes that the task names.
     Hosts,
@@ -26,7 +26,7 @@ impl Batch {
         }
     }
 
-    /// The same for the command of this row.
+    /// What the command of this row replaces together with this node.
     pub(super) fn of_row(cluster: &Cluster<'_>, row: &Row, node: usize) -> Self {
         match row.reach {
             Reach::AllNodes => Self::AllNodes,
@@ -34,15 +34,15 @@ impl Batch {
         }
     }
 
-    /// All that the command for this node replaces, excluded nodes too. [`Self::Hosts`] has none of its own.
+    /// The nodes that the command for this node replaces, excluded nodes too. Empty for [`Self::Hosts`].
     pub(super) fn members(self, cluster: &Cluster<'_>, node: usize) -> Vec<usize> {
-        let all = cluster.real();
+        let all = cluster.real_nodes();
         match self {
             Self::Group => cluster.group(node).to_vec(),
             // kOps takes the nodes of Karpenter to be up to date.
             Self::Role(_) => all
                 .filter(|&it| {
-                    self.label(cluster, it).is_some() && cluster.upgrader(it).follows == Follows::Never
+                    self.wait_label(cluster, it).is_some() && cluster.upgrader(it).follows == Follows::Never
                 })
                 .collect(),
             Self::AllNodes => all
@@ -53,7 +53,11 @@ impl Batch {
     }
 
     /// The label of this node by which a wait finds the members, also after they are replaced.
-    pub(super) fn label<'a>(self, cluster: &Cluster<'a>, node: usize) -> Option<(&'static str, &'a str)> {
+    pub(super) fn wait_label<'a>(
+        self,
+        cluster: &Cluster<'a>,
+        node: usize,
+    ) -> Option<(&'static str, &'a str)> {
         let own = cluster.node(node);
         match self {
             Self::Group => {
@@ -65,13 +69,14 @@ impl Batch {
         }
     }
 
-    /// The note for members of an older version that the plan does not ask for. The row of a role or of all nodes says that.
-    pub(super) fn takes_along(self) -> Option<&'static str> {
+    /// The note for members of an older version that the plan does not ask for. Only a group needs one: the row for a role
+    /// or for all nodes says so itself.
+    pub(super) fn note_for_older_members(self) -> Option<&'static str> {
         (self == Self::Group).then_some(general::WHOLE_GROUP)
     }
 
     /// The note for the members that need no upgrade.
-    pub(super) fn may_move_rest(self) -> &'static str {
+    pub(super) fn note_for_current_members(self) -> &'static str {
         match self {
             Self::Role(_) => general::REST_OF_ROLE_MAY_MOVE,
             _ => general::REST_MAY_MOVE,

@@ -19,12 +19,12 @@ use crate::policy::skew_policy::Policy;
 /// From this minor on a kubelet does not start on cgroup v1 by default.
 const NO_CGROUP_V1: Minor = Minor::new(35);
 
-/// The checks before the steps, until those of a topic are joined to one checkbox.
+/// The checks before the steps, each with its topic. Those of one topic are later joined to one checkbox.
 type Checks = Vec<(Topic, Task)>;
 
-/// The list before the steps, whose tasks are already written. `cluster` shows the end of the plan, and `planned` of its
-/// steps are between minors.
-pub(super) fn before(
+/// The checkboxes of "Before you start", for the `steps` that are already written. `cluster` shows the end of the plan, and
+/// `planned` of its steps are between minors.
+pub(super) fn before_steps(
     cluster: &Cluster<'_>,
     script: &mut Script,
     policy: &Policy,
@@ -32,9 +32,9 @@ pub(super) fn before(
     steps: &[StepAdvice],
 ) -> Vec<Task> {
     let is_up = cluster.direction == Direction::Up;
-    let tag = is_up.then(|| etcd::left_over(cluster, script)).flatten();
+    let tag = is_up.then(|| etcd::leftover_tag_task(cluster, script)).flatten();
     if steps.is_empty() {
-        return cordoned::before_steps(cluster, script)
+        return cordoned::tasks_before_steps(cluster, script)
             .into_iter()
             .chain(tag)
             .collect();
@@ -43,28 +43,33 @@ pub(super) fn before(
     // A step that passes over a minor has its changes too.
     let hops = hops.flat_map(|step| [step.from.next().min(step.to), step.to]);
     let hops: BTreeSet<Minor> = hops.collect();
-    let own = of_this_cluster(cluster, script, policy, &hops)
+    let own = cluster_state_checks(cluster, script, policy, &hops)
         .into_iter()
         .chain(tag);
     let mut all: Checks = own.map(|task| (Topic::Own, task)).collect();
     // A local cluster has no provider and no pools.
     if Spec::local(cluster.inventory).is_none() {
-        all.extend(of_owners(cluster, script));
+        all.extend(owner_checks(cluster, script));
     }
-    let entered = entered(cluster, &hops, script.conditions.is(KEEPS_MINOR));
-    all.extend(of_platform(cluster, script, &hops));
-    all.extend(of_versions(cluster, script, (&hops, &entered), planned > 0));
-    all.extend(of_nodes(cluster, script, steps, &all));
+    let entered = entered_minors(cluster, &hops, script.conditions.is(KEEPS_MINOR));
+    all.extend(platform_checks(cluster, script, &hops));
+    all.extend(compatibility_checks(
+        cluster,
+        script,
+        (&hops, &entered),
+        planned > 0,
+    ));
+    all.extend(node_and_drain_checks(cluster, script, steps, &all));
     // A check whose condition does not hold has no text.
     all.retain(|(_, task)| !task.parts.is_empty());
     all.sort_by_key(|(topic, _)| *topic);
-    let minors = named(cluster, script, &entered);
+    let minors = minors_for_title(cluster, script, &entered);
     let topics = grouped(all.into_iter()).into_iter();
     let checkboxes = topics.flat_map(|(topic, tasks)| match checks::title(topic) {
         Some(title) => {
-            let mut draft = check(cluster);
+            let mut draft = empty_check(cluster);
             draft.note(title, [("minors", minors.clone())]);
-            vec![with_bullets(script.task(draft), tasks)]
+            vec![join_as_bullets(script.task(draft), tasks)]
         }
         None => tasks,
     });
@@ -72,7 +77,7 @@ pub(super) fn before(
 }
 
 /// The task with a title, and each instruction of the `checks` as a bullet. A single one follows the title.
-fn with_bullets(mut title: Task, checks: Vec<Task>) -> Task {
+fn join_as_bullets(mut title: Task, checks: Vec<Task>) -> Task {
     let parts: Vec<Part> = checks.into_iter().flat_map(|task| task.parts).collect();
     let instructions = parts.iter().filter(|part| matches!(part, Part::Instruction(_)));
     let dash = if instructions.count() > 1 { "- " } else { "" };
@@ -90,32 +95,37 @@ fn with_bullets(mut title: Task, checks: Vec<Task>) -> Task {
     title
 }
 
-/// The minors that the control plane or a node goes up to. `keeps_minor` is about the control plane.
-fn entered(cluster: &Cluster<'_>, hops: &BTreeSet<Minor>, keeps_minor: bool) -> BTreeSet<Minor> {
-    let moves = cluster
-        .real()
-        .filter_map(|node| cluster.node(node).kubelet_minor().zip(cluster.runs(node)));
+/// The minors that the control plane or a node goes up to. `keeps_minor` is whether the control plane keeps its minor.
+fn entered_minors(cluster: &Cluster<'_>, hops: &BTreeSet<Minor>, keeps_minor: bool) -> BTreeSet<Minor> {
+    let moves = cluster.real_nodes().filter_map(|node| {
+        cluster
+            .node(node)
+            .kubelet_minor()
+            .zip(cluster.minor_of_node(node))
+    });
     let of_nodes = moves.flat_map(|(from, to)| (from.next().number()..=to.number()).map(Minor::new));
     of_nodes
         .chain(hops.iter().copied().filter(|_| !keeps_minor))
         .collect()
 }
 
-/// The `entered` minors in a title; without any, the version at the end.
-fn named(cluster: &Cluster<'_>, script: &mut Script, entered: &BTreeSet<Minor>) -> String {
+/// The `entered` minors as words for a title, or the version at the end of the plan if there are none.
+fn minors_for_title(cluster: &Cluster<'_>, script: &mut Script, entered: &BTreeSet<Minor>) -> String {
     let end = cluster.control_plane;
     match Vec::from_iter(entered)[..] {
-        [] => (cluster.typed(end)).map_or_else(|| end.to_string(), |goal| script.as_typed(goal)),
+        [] => {
+            (cluster.typed_patch_goal(end)).map_or_else(|| end.to_string(), |goal| script.goal_as_word(goal))
+        }
         [only] => only.to_string(),
         [first, last] => format!("{first} and {last}"),
         [first, .., last] => format!("each version from {first} to {last}"),
     }
 }
 
-/// What else may change versions or replace nodes. It comes early, because a later check can already replace nodes, as
-/// Karpenter's pin does.
-fn of_owners(cluster: &Cluster<'_>, script: &mut Script) -> Checks {
-    let mut owner = check(cluster);
+/// The checks for other tools that may change versions or replace nodes. They come early, because a later check can already
+/// replace nodes, as Karpenter's pin does.
+fn owner_checks(cluster: &Cluster<'_>, script: &mut Script) -> Checks {
+    let mut owner = empty_check(cluster);
     if let Some(name) = cluster.platform.owner {
         owner.note(checks::OWNER_SHOWN, [("owner", name.to_owned())]);
     }
@@ -125,12 +135,12 @@ fn of_owners(cluster: &Cluster<'_>, script: &mut Script) -> Checks {
     owner.note(checks::OWNER, [("tools", Vec::from_iter(tools).join(", "))]);
     let mut tasks = vec![script.task(owner)];
     let texts = [checks::LOCAL_DISKS, checks::EMPTY_POOLS];
-    tasks.extend(texts.map(|text| item(script, text, cluster.control_plane)));
+    tasks.extend(texts.map(|text| check_from_text(script, text, cluster.control_plane)));
     tasks.into_iter().map(|task| (Topic::Owners, task)).collect()
 }
 
-/// What the state of the cluster calls for. `hops` are the minors that the control plane goes to.
-fn of_this_cluster(
+/// The checks that today's state of the cluster calls for. `hops` are the minors that the control plane goes to.
+fn cluster_state_checks(
     cluster: &Cluster<'_>,
     script: &mut Script,
     policy: &Policy,
@@ -140,21 +150,25 @@ fn of_this_cluster(
     let mut tasks = Vec::new();
     if is_up && has_hop {
         let unfinished = kubeadm::unfinished_check(cluster);
-        tasks.extend(unfinished.map(|(text, today)| item(script, text, today)));
+        tasks.extend(unfinished.map(|(text, today)| check_from_text(script, text, today)));
     } else if has_hop && kubeadm::manages_control_plane(cluster) {
         tasks.push(kubeadm::rollback_dry_run(cluster, script));
     } else if has_hop && cluster.platform.control_plane_back.is_none() {
-        tasks.push(item(script, checks::TRY_ON_COPY, cluster.control_plane));
+        tasks.push(check_from_text(
+            script,
+            checks::TRY_ON_COPY,
+            cluster.control_plane,
+        ));
     }
-    tasks.extend(cordoned::before_steps(cluster, script));
+    tasks.extend(cordoned::tasks_before_steps(cluster, script));
     if is_up && (has_hop || cluster.last_kubeadm.is_some()) {
-        tasks.extend(excluded(cluster, script, policy));
+        tasks.extend(excluded_node_checks(cluster, script, policy));
     }
     tasks
 }
 
-/// What the platform and the upgraders of its nodes ask for.
-fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor>) -> Checks {
+/// The checks that the platform and the upgraders of its nodes ask for.
+fn platform_checks(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor>) -> Checks {
     let upgraders = cluster.upgraders.iter();
     let mut texts: Vec<Check> = Vec::new();
     if cluster.direction == Direction::Up {
@@ -166,7 +180,7 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
         let is_new = |minor| {
             is_hop(minor)
                 || cluster
-                    .real()
+                    .real_nodes()
                     .any(|node| cluster.has_crossed(node, Minor::new(minor)))
         };
         let own = cluster.distribution();
@@ -182,28 +196,29 @@ fn of_platform(cluster: &Cluster<'_>, script: &mut Script, hops: &BTreeSet<Minor
     let to = cluster.control_plane;
     let checks = texts
         .into_iter()
-        .map(|(topic, text)| (topic, item(script, text, to)));
+        .map(|(topic, text)| (topic, check_from_text(script, text, to)));
     checks.collect()
 }
 
-/// What changes between the minors: data, add-ons, APIs and flags. `is_minor` is whether anything gets another minor.
-fn of_versions(
+/// The checks for what changes between the minors: data, add-ons, APIs and flags. `is_minor` is whether anything gets
+/// another minor.
+fn compatibility_checks(
     cluster: &Cluster<'_>,
     script: &mut Script,
     (hops, entered): (&BTreeSet<Minor>, &BTreeSet<Minor>),
     is_minor: bool,
 ) -> Checks {
     let (is_up, has_hop) = (cluster.direction == Direction::Up, !hops.is_empty());
-    let has_servers = cluster.real().any(|node| cluster.is_server(node));
+    let has_servers = cluster.real_nodes().any(|node| cluster.is_server(node));
     let is_managed = cluster.platform.is_managed || cluster.platform.may_be_managed && !has_servers;
     let mut drafts = Vec::new();
-    if is_up && let Some(links) = release_notes(cluster, entered) {
-        let mut notes = check(cluster);
+    if is_up && let Some(links) = release_note_links(cluster, entered) {
+        let mut notes = empty_check(cluster);
         notes.note(checks::RELEASE_NOTES, [("release-notes", links)]);
         drafts.push(notes);
     }
     if is_minor {
-        let mut add_ons = check(cluster);
+        let mut add_ons = empty_check(cluster);
         let may_have_manager = !is_managed && Spec::local(cluster.inventory).is_none();
         let upgraders = cluster.upgraders.iter().filter(|_| is_up);
         add_ons.notes.push(checks::ADD_ONS);
@@ -237,25 +252,25 @@ fn of_versions(
             (Topic::Backup, checks::BACKUP),
         ),
     ];
-    all.extend(those_that_apply(cluster, script, &others));
+    all.extend(applicable_checks(cluster, script, &others));
     all
 }
 
-fn those_that_apply(cluster: &Cluster<'_>, script: &mut Script, checks: &[(bool, Check)]) -> Checks {
+fn applicable_checks(cluster: &Cluster<'_>, script: &mut Script, checks: &[(bool, Check)]) -> Checks {
     let own = checks.iter().filter(|(applies, _)| *applies);
-    own.map(|&(_, (topic, text))| (topic, item(script, text, cluster.control_plane)))
+    own.map(|&(_, (topic, text))| (topic, check_from_text(script, text, cluster.control_plane)))
         .collect()
 }
 
 /// The links to the notes of Kubernetes, and to those of the distribution, which need not repeat them: for each minor
 /// that is `entered`, and for one that gets a patch.
-fn release_notes(cluster: &Cluster<'_>, entered: &BTreeSet<Minor>) -> Option<String> {
+fn release_note_links(cluster: &Cluster<'_>, entered: &BTreeSet<Minor>) -> Option<String> {
     let patched = cluster.is_patching.then_some(cluster.control_plane);
     let minors: BTreeSet<Minor> = entered.iter().copied().chain(patched).collect();
     if minors.is_empty() {
         return None;
     }
-    let upstream = links(&minors, |minor| {
+    let upstream = links_per_minor(&minors, |minor| {
         let file = general::RELEASE_NOTES;
         if !entered.contains(&minor) {
             return file.to_owned();
@@ -266,12 +281,12 @@ fn release_notes(cluster: &Cluster<'_>, entered: &BTreeSet<Minor>) -> Option<Str
     let Some(own) = cluster.distribution().release_notes else {
         return Some(upstream);
     };
-    let links = links(&minors, |_| own.url.to_owned());
+    let links = links_per_minor(&minors, |_| own.url.to_owned());
     Some(format!("{upstream} and {} {links}", own.of))
 }
 
-/// A link for each of the minors. Those that share a page share the link.
-fn links(minors: &BTreeSet<Minor>, url: impl Fn(Minor) -> String) -> String {
+/// A link for each of the minors. Minors that share a page share the link.
+fn links_per_minor(minors: &BTreeSet<Minor>, url: impl Fn(Minor) -> String) -> String {
     let pages = minors.iter().map(|&minor| {
         let name = minor.to_string();
         (url(minor).replace("{to}", &name), name)
@@ -285,11 +300,19 @@ fn links(minors: &BTreeSet<Minor>, url: impl Fn(Minor) -> String) -> String {
 }
 
 /// The checks of the nodes themselves, and of their drains. `earlier` are the checks before these.
-fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], earlier: &Checks) -> Checks {
+fn node_and_drain_checks(
+    cluster: &Cluster<'_>,
+    script: &mut Script,
+    steps: &[StepAdvice],
+    earlier: &Checks,
+) -> Checks {
     let earlier = earlier.iter().map(|(_, task)| task);
     let mut blocks = (steps.iter().flat_map(StepAdvice::tasks).chain(earlier)).flat_map(Task::blocks);
     let uses_ssh = blocks.any(|block| block.lines().any(|line| line.trim_start().starts_with("ssh ")));
-    let moved: Vec<usize> = cluster.real().filter(|&node| cluster.has_moved(node)).collect();
+    let moved: Vec<usize> = cluster
+        .real_nodes()
+        .filter(|&node| cluster.has_moved(node))
+        .collect();
     let meets_cgroups = moved.iter().any(|&node| {
         let own = cluster.node(node);
         let chooses_system = !cluster.upgrader(node).is_automatic() || !cluster.platform.is_managed;
@@ -298,14 +321,16 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
     });
     let is_refused = |node: usize| {
         let today = cluster.node(node).kubelet_minor();
-        let is_judged_newer = cluster.runs(node).is_some_and(|own| own.next() >= NO_CGROUP_V1);
+        let is_judged_newer = cluster
+            .minor_of_node(node)
+            .is_some_and(|own| own.next() >= NO_CGROUP_V1);
         cluster.is_server(node) && today < Some(NO_CGROUP_V1) && is_judged_newer
     };
     let meets_cgroups = meets_cgroups
         || cluster.platform.refuses_cgroup_v1.is_some()
             && cluster.direction == Direction::Up
             && cluster.control_plane >= NO_CGROUP_V1
-            && cluster.real().any(is_refused);
+            && cluster.real_nodes().any(is_refused);
     // Karpenter's item for a new minor points to the budgets, also if no step moves a node.
     let may_raise_pin = cluster.direction == Direction::Up
         && !script.conditions.is(KEEPS_MINOR)
@@ -313,51 +338,55 @@ fn of_nodes(cluster: &Cluster<'_>, script: &mut Script, steps: &[StepAdvice], ea
     let texts = [
         (uses_ssh, (Topic::Nodes, checks::SSH)),
         (meets_cgroups, (Topic::Nodes, checks::CGROUPS)),
-        (leaves_cri_o(cluster), (Topic::Own, checks::CRI_O)),
+        (leaves_cri_o_behind(cluster), (Topic::Own, checks::CRI_O)),
         (
             !moved.is_empty() || may_raise_pin,
             (Topic::Drains, checks::BUDGETS),
         ),
     ];
-    let mut all = those_that_apply(cluster, script, &texts);
+    let mut all = applicable_checks(cluster, script, &texts);
     if !cluster.drained.is_empty() {
-        let mut task = item(script, checks::DRAINS, cluster.control_plane);
-        task.parts.push(Part::Block(script.dry_run(&cluster.drained)));
+        let mut task = check_from_text(script, checks::DRAINS, cluster.control_plane);
+        task.parts
+            .push(Part::Block(script.drain_dry_run_block(&cluster.drained)));
         all.push((Topic::Drains, task));
     }
     all
 }
 
 /// Whether the steps give a kubelet a minor that the CRI-O on its host does not have. A new machine brings its own.
-fn leaves_cri_o(cluster: &Cluster<'_>) -> bool {
+fn leaves_cri_o_behind(cluster: &Cluster<'_>) -> bool {
     let is_left = |node: usize| {
         let own = cluster.node(node);
-        let minors = own.kubelet_minor().zip(cluster.runs(node)).zip(own.cri_o_minor());
+        let minors = own
+            .kubelet_minor()
+            .zip(cluster.minor_of_node(node))
+            .zip(own.cri_o_minor());
         minors.is_some_and(|((from, to), cri_o)| !cluster.has_reached(from, to) && cri_o != to)
             && !cluster.is_replaced(node)
             && !cluster.upgrader(node).replaces_nodes()
     };
-    cluster.judged().any(is_left)
+    cluster.judged_nodes().any(is_left)
         && !platforms::picks_image(cluster.inventory)
         && !cluster.platform.upgrades_runtime
 }
 
-pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {
+pub(super) fn after_steps(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan) -> Vec<Task> {
     let to = cluster.control_plane;
     let upgraders = cluster.upgraders.iter();
     if cluster.direction == Direction::Down {
         let texts = upgraders
             .flat_map(|upgrader| upgrader.afterwards_back)
             .chain([&checks::RESUME_CREATORS]);
-        return texts.map(|text| item(script, text, to)).collect();
+        return texts.map(|text| check_from_text(script, text, to)).collect();
     }
     let texts =
         (cluster.platform.afterwards.iter()).chain(upgraders.flat_map(|upgrader| upgrader.afterwards));
-    let texts = texts.copied().chain(kubespray::left_over(script));
-    let mut tasks: Vec<Task> = texts.map(|text| item(script, text, to)).collect();
+    let texts = texts.copied().chain(kubespray::last_play_reminder(script));
+    let mut tasks: Vec<Task> = texts.map(|text| check_from_text(script, text, to)).collect();
     if let Some(ending) = cluster.platform.ending {
         let reached = plan.steps.is_empty().then_some(ending.reached);
-        let last = if cluster.real().any(|node| cluster.is_short_of(node, to)) {
+        let last = if cluster.real_nodes().any(|node| cluster.is_short_of(node, to)) {
             Some(ending.unfinished)
         } else {
             (to.number() >= ending.finished_from).then_some(ending.finished)
@@ -368,48 +397,52 @@ pub(super) fn afterwards(cluster: &Cluster<'_>, script: &mut Script, plan: &Plan
     tasks
 }
 
-/// Names the excluded nodes that would stop the upgrade.
-fn excluded(cluster: &Cluster<'_>, script: &mut Script, policy: &Policy) -> Vec<Task> {
+/// The checks that name the excluded nodes that would stop the upgrade, because they are too old or NotReady.
+fn excluded_node_checks(cluster: &Cluster<'_>, script: &mut Script, policy: &Policy) -> Vec<Task> {
     let to = cluster.control_plane;
-    let is_old =
-        |node: usize| (cluster.runs(node)).is_some_and(|own| policy.is_behind(Component::Kubelet, own, to));
+    let is_old = |node: usize| {
+        (cluster.minor_of_node(node)).is_some_and(|own| policy.is_behind(Component::Kubelet, own, to))
+    };
     let is_dead =
         |node: usize| cluster.node(node).ready == Some(false) && !cluster.upgrader(node).replaces_nodes();
     let kinds: [(_, &dyn Fn(usize) -> bool); 2] =
         [(checks::EXCLUDED_OLD, &is_old), (checks::EXCLUDED_DEAD, &is_dead)];
     let tasks = kinds.into_iter().filter_map(|(text, is_such)| {
-        let nodes: Vec<usize> = (cluster.real())
+        let nodes: Vec<usize> = (cluster.real_nodes())
             .filter(|&node| cluster.node(node).excluded && is_such(node))
             .collect();
-        let mut draft = check(cluster);
-        draft.note(text, [("nodes", script.names(cluster, &nodes))]);
+        let mut draft = empty_check(cluster);
+        draft.note(text, [("nodes", script.name_list(cluster, &nodes))]);
         (!nodes.is_empty()).then(|| script.task(draft))
     });
     tasks.collect()
 }
 
-pub(super) fn without_data(cluster: &Cluster<'_>, script: &mut Script) -> Task {
-    item(script, checks::NO_DATA, cluster.control_plane)
+pub(super) fn missing_data_check(cluster: &Cluster<'_>, script: &mut Script) -> Task {
+    check_from_text(script, checks::NO_DATA, cluster.control_plane)
 }
 
-pub(super) fn without_kube_proxy(
+pub(super) fn missing_kube_proxy_check(
     cluster: &Cluster<'_>,
     script: &mut Script,
     nodes: &[usize],
 ) -> Option<Task> {
     (!nodes.is_empty()).then(|| {
-        let mut draft = check(cluster);
-        draft.note(checks::NO_KUBE_PROXY, [("nodes", script.names(cluster, nodes))]);
+        let mut draft = empty_check(cluster);
+        draft.note(
+            checks::NO_KUBE_PROXY,
+            [("nodes", script.name_list(cluster, nodes))],
+        );
         script.task(draft)
     })
 }
 
-/// An item that gets its text from notes.
-fn check(cluster: &Cluster<'_>) -> Draft {
+/// The draft of a check without text. The caller adds the text as notes.
+fn empty_check(cluster: &Cluster<'_>) -> Draft {
     Draft::new(&general::CHECK, Subject::Cluster, cluster.control_plane)
 }
 
-fn item(script: &mut Script, text: &'static str, to: Minor) -> Task {
+fn check_from_text(script: &mut Script, text: &'static str, to: Minor) -> Task {
     let mut draft = Draft::new(&general::CHECK, Subject::Cluster, to);
     draft.ending = text;
     script.task(draft)

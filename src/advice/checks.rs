@@ -18,18 +18,20 @@ pub(super) const fn title(topic: Topic) -> Option<&'static str> {
 
 pub(super) const OWNER_SHOWN: &str = "# Node labels show that {owner} manages this cluster.";
 
-/// After a manual upgrade, Terraform's version is the lower one, and its provider for DOKS then plans a new cluster.
-/// In its usual module for EKS, a group without a version of its own follows the cluster's, and a self-managed one is
-/// refreshed undrained. A pinned image is no cure: setting it can replace the nodes too.
+/// The warning about tools that own the versions. After a manual upgrade, Terraform's version is the lower one, and its
+/// provider for DOKS then plans a new cluster. In its usual module for EKS, a group without a version of its own follows
+/// the cluster's, and a self-managed one is refreshed undrained. A pinned image is no cure: setting it can replace the
+/// nodes too.
 /// <https://github.com/terraform-aws-modules/terraform-aws-eks/blob/master/node_groups.tf>
 pub(super) const OWNER: &str = "# If a tool owns the versions ({tools}), {upgrade} with it, and run only the {if:preflight|`kubectl skew` lines before and after each change}{unless:preflight|`kubectl skew wait` lines}.
 # Preview its changes: it may also upgrade or replace nodes, even without a drain.
 # It may undo manual changes; Terraform may then replace the whole cluster.";
 
-/// Examples for [`OWNER`]. The platform itself is left out.
+/// The tools that [`OWNER`] names as examples. The cluster's own platform is left out of the sentence.
 pub(super) const TOOLS: [&str; 5] = ["Terraform", "eksctl", "Kubespray", "Rancher", "GitOps"];
 
-/// Also where nodes are upgraded in place: a cluster does not show who will replace its nodes.
+/// The warning about data on the nodes' disks. It is also printed where nodes are upgraded in place, because a cluster does
+/// not show who will replace its nodes.
 /// <https://github.com/longhorn/longhorn/issues/3873>
 pub(super) const LOCAL_DISKS: &str = "# Unless your nodes keep their disks, move or back up `hostPath` data, local volumes and storage replicas (Longhorn).
 # Most providers replace or reimage nodes, some automatically, which erases that data.";
@@ -44,7 +46,8 @@ pub(super) const RELEASE_NOTES: &str = "# Read the release notes of Kubernetes {
 
 pub(super) const ADD_ONS: &str = "# Check admission webhooks, the CNI, CoreDNS and other add-ons.";
 
-/// Outside `kube-system` it is read only as a DaemonSet, and only from a live cluster or a dump of all namespaces.
+/// The reminder of a cloud-controller-manager that was not seen. Outside `kube-system`, one is read only as a DaemonSet,
+/// and only from a live cluster or a dump of all namespaces.
 pub(super) const CLOUD_MANAGER: &str =
     "# {unless:cloud-manager}Include any cloud-controller-manager outside `kube-system`.";
 
@@ -80,8 +83,9 @@ pub(super) const NO_DATA: &str =
 pub(super) const NO_KUBE_PROXY: &str = "# **Find out why these nodes have no kube-proxy**, unlike most of their pool: {nodes}. Look for a taint, for example.
 # The last check fails until they have one. If they need none, accept `node/kube-proxy` with a waiver.";
 
-/// There is no command, because a cluster does not show how CRI-O was installed. When CRI-O starts with another minor, it
-/// removes all pods: `wipeIfAppropriate` in <https://github.com/cri-o/cri-o/blob/main/server/server.go>.
+/// The check for hosts with CRI-O. It has no command, because a cluster does not show how CRI-O was installed. When CRI-O
+/// starts with another minor, it removes all pods: `wipeIfAppropriate` in
+/// <https://github.com/cri-o/cri-o/blob/main/server/server.go>.
 pub(super) const CRI_O: &str = "# **Prepare to {upgrade} CRI-O yourself.** No command here changes it. Each node with CRI-O needs that of its kubelet's new minor version, or the last check fails.
 # - The change restarts all pods of the node, so make it on one drained node at a time.
 # - Where the commands drain a node and then change its kubelet, add the change between the two, only for nodes with CRI-O.

@@ -12,8 +12,8 @@ use crate::policy::skew_policy::Policy;
 
 const MANAGER: Component = Component::CloudControllerManager;
 
-/// Ends each step that takes the control plane to a minor which the manager lacks with a checkbox for it.
-pub(super) fn add_tasks(
+/// Adds a checkbox for the cloud-controller-manager to each step that takes the control plane to a newer minor than it runs.
+pub(super) fn add_upgrade_checkboxes(
     (inventory, policy): (&Inventory, &Policy),
     script: &mut Script,
     plan: &Plan,

@@ -14,28 +14,28 @@ use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::read_gap::Resource;
 use crate::inventory::release::Release;
-use crate::inventory::runs::Runs;
+use crate::inventory::runs::RunningState;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Instance, Inventory, Node, ProxyUnit, Workload};
 use crate::lists::grouped;
 use crate::plan::steps::{Direction, StepPool};
-use crate::platforms::{self, Keeps, KubeProxy, Room, Row, Spec, Takers, Upgrader};
+use crate::platforms::{self, Keeps, KubeProxy, PodHosts, Room, Row, Spec, Upgrader};
 use crate::policy::goal::{Goal, Running};
 
 pub(super) struct Cluster<'a> {
     pub(super) inventory: &'a Inventory,
-    /// What runs today.
-    pub(super) health: Runs<'a>,
+    /// Which nodes and components run today, and which are down.
+    pub(super) health: RunningState<'a>,
     /// What upgrades the control plane.
     pub(super) platform: &'static Spec,
-    pub(super) takers: Takers,
+    pub(super) pod_hosts: PodHosts,
     room: OnceCell<Room<'a>>,
     pub(super) direction: Direction,
-    /// The oldest kube-apiserver at this point.
+    /// The minor of the oldest kube-apiserver after the steps so far.
     pub(super) control_plane: Minor,
     /// The goal of an upgrade, if it has a patch.
     patched: Option<&'a Goal>,
-    /// What every component has, at the least, once the commands for that patch have run.
+    /// The lowest release that a component has once the commands for the goal's patch have run.
     installed: Option<Release>,
     /// Whether the step at this point changes only the patch.
     pub(super) is_patching: bool,
@@ -47,13 +47,13 @@ pub(super) struct Cluster<'a> {
     pub(super) drained: Vec<Hosts>,
     /// How many steps for nodes have begun.
     pub(super) node_steps: usize,
-    /// The control-plane hosts that have had a block.
+    /// The control-plane hosts that an earlier block of commands has restarted.
     pub(super) restarted: BTreeSet<usize>,
     /// The control-plane hosts at the beginning of this step.
     pub(super) hosts: Vec<Host>,
-    /// The minor of the last step that runs `kubeadm upgrade` on them.
+    /// The minor of the last step that runs `kubeadm upgrade` on the control-plane hosts.
     pub(super) last_kubeadm: Option<Minor>,
-    /// Whether the image tag that an earlier upgrade gave etcd stays until the end of the first such step.
+    /// Whether the image tag that an earlier upgrade gave etcd stays until the first step with `kubeadm upgrade` ends.
     pub(super) keeps_etcd_tag: bool,
     /// What the step at this point needs of etcd.
     pub(super) etcd_patches: EtcdPatches,
@@ -61,9 +61,9 @@ pub(super) struct Cluster<'a> {
     counted: HashSet<(usize, Minor)>,
     /// How many other nodes the tasks of this step may replace, because they act on whole pools.
     pub(super) rest_of_pools: usize,
-    /// The same for whole roles.
+    /// How many other nodes the tasks of this step may replace, because they act on whole roles.
     pub(super) rest_of_roles: usize,
-    /// The upgraders of its nodes, in the order of their first nodes.
+    /// The upgraders of the cluster's nodes, in the order of their first nodes.
     pub(super) upgraders: Vec<&'static Upgrader>,
     members: Vec<Member>,
     by_name: HashMap<&'a str, usize>,
@@ -77,20 +77,20 @@ pub(super) struct Cluster<'a> {
 /// A control-plane host, with the minors that the earlier steps leave on it.
 pub(super) struct Host {
     pub(super) node: usize,
-    /// `None` if a version is not shown: no condition would hold.
+    /// The lowest minor of the host's control-plane pods. `None` if a version is not shown, because no wait could end.
     pub(super) control_plane: Option<Minor>,
     pub(super) kubelet: Option<Minor>,
 }
 
 struct Member {
-    /// Its kube-proxies with today's minor, each with the index of its workload unless it is a static pod.
+    /// The node's kube-proxies with today's minor, each with the index of its workload unless it is a static pod.
     proxies: Vec<(Option<usize>, Minor)>,
     moved: Moved,
-    /// Whether its pool must be replaced by one with another image.
+    /// Whether the node's pool must be replaced by one with another image.
     needs_new_pool: bool,
-    /// Whether a step has told the operator to remove it, after a new node has joined.
+    /// Whether a step has told the operator to remove the node, after a new node has joined.
     is_replaced: bool,
-    /// Which of the steps for nodes drains it first, from 1.
+    /// Which of the steps for nodes drains the node first, counted from 1.
     drained_in: Option<usize>,
 }
 
@@ -98,18 +98,20 @@ struct Member {
 #[derive(Clone, Copy, Default)]
 struct Moved {
     planned: Option<Minor>,
-    /// By a command that does more than the plan asks for.
+    /// The minor that a command has installed beyond what the plan asks for.
     carried: Option<Minor>,
 }
 
-/// A package command takes no suffix, and so installs the release of a typed pre-release. But it leaves alone what
-/// meets the goal already.
-fn installed(goal: &Goal, inventory: &Inventory) -> Release {
+/// The lowest release that components have after the commands for the goal. A package command takes no suffix, and so
+/// installs the release of a typed pre-release. But it leaves alone what meets the goal already.
+fn installed_release(goal: &Goal, inventory: &Inventory) -> Release {
     let (typed, released) = (goal.release, goal.release.released());
     let instances = inventory.instances.iter().map(|it| it.version.as_ref());
     let proxies = inventory.nodes.iter().flat_map(|it| &it.proxies);
     let kubelets = inventory.nodes.iter().map(|it| it.kubelet.version.as_ref());
-    let versions = instances.chain(kubelets).chain(proxies.map(|it| it.coming()));
+    let versions = instances
+        .chain(kubelets)
+        .chain(proxies.map(|it| it.running_or_starting_version()));
     let stays = |it: Release| !it.is_below(typed) && it.is_below(released);
     if Spec::advised(inventory).takes_suffix || versions.flatten().map(Release::of).any(stays) {
         typed
@@ -126,14 +128,14 @@ impl<'a> Cluster<'a> {
         let oldest = apiservers.filter_map(Instance::effective).min();
         let mut cluster = Self {
             inventory,
-            health: Runs::of(inventory),
+            health: RunningState::of(inventory),
             platform: Spec::advised(inventory),
-            takers: Takers::of(inventory, Spec::advised(inventory)),
+            pod_hosts: PodHosts::of(inventory, Spec::advised(inventory)),
             room: OnceCell::new(),
             direction,
             control_plane: oldest.unwrap_or(Minor::new(0)),
             patched,
-            installed: patched.map(|goal| installed(goal, inventory)),
+            installed: patched.map(|goal| installed_release(goal, inventory)),
             is_patching: false,
             control_plane_lacks_patch: false,
             repaired: None,
@@ -177,7 +179,7 @@ impl<'a> Cluster<'a> {
                         cluster.workloads.len() - 1
                     })
                 });
-                Some((workload, proxy.coming()?.minor()))
+                Some((workload, proxy.running_or_starting_version()?.minor()))
             });
             let proxies = proxies.collect();
             cluster.members.push(Member {
@@ -193,18 +195,20 @@ impl<'a> Cluster<'a> {
 
     /// Whether a node keeps the platform's command from upgrading all kubelets.
     pub(super) fn has_foreign_node(&self) -> bool {
-        self.platform.foreign_nodes.is_some()
-            && self.real().any(|node| self.platform.is_foreign(self.node(node)))
+        self.platform.foreign_node_hint.is_some()
+            && self
+                .real_nodes()
+                .any(|node| self.platform.is_foreign(self.node(node)))
     }
 
-    /// The nodes that are room while they are Ready and not cordoned.
-    pub(super) fn room(&self) -> &Room<'a> {
-        (self.room).get_or_init(|| Room::of(self.inventory, |it| self.takers.takes_pods(it)))
+    /// The nodes that can take the pods of a drained node while they are Ready and not cordoned.
+    pub(super) fn room_for_pods(&self) -> &Room<'a> {
+        (self.room).get_or_init(|| Room::of(self.inventory, |it| self.pod_hosts.takes_pods(it)))
     }
 
     /// Whether the platform restarts nodes without a drain, because the control plane has only one host.
-    pub(super) fn skips_drains(&self) -> bool {
-        let hosts = self.real().filter(|&node| self.is_server(node));
+    pub(super) fn restarts_without_drain(&self) -> bool {
+        let hosts = self.real_nodes().filter(|&node| self.is_server(node));
         self.platform.single_host_skips_drains
             && hosts.count() == 1
             && !self.inventory.leaves_out(Resource::Nodes)
@@ -217,7 +221,7 @@ impl<'a> Cluster<'a> {
         match own.map(|it| it.platform.spec()) {
             Some(own)
                 if let Some(variant) = own.self_hosted_variant()
-                    && self.inventory.hosts_its_apiservers() =>
+                    && self.inventory.has_apiserver_on_node() =>
             {
                 variant
             }
@@ -237,21 +241,21 @@ impl<'a> Cluster<'a> {
         self.node(node).upgraders.advised
     }
 
-    pub(super) fn find(&self, name: &str) -> Option<usize> {
+    pub(super) fn index_of(&self, name: &str) -> Option<usize> {
         self.by_name.get(name).copied()
     }
 
-    pub(super) fn find_all(&self, names: &[String]) -> Vec<usize> {
-        names.iter().filter_map(|name| self.find(name)).collect()
+    pub(super) fn indices_of(&self, names: &[String]) -> Vec<usize> {
+        names.iter().filter_map(|name| self.index_of(name)).collect()
     }
 
     /// All nodes but virtual ones: a platform does not know of `--exclude`.
-    pub(super) fn real(&self) -> impl Iterator<Item = usize> {
+    pub(super) fn real_nodes(&self) -> impl Iterator<Item = usize> {
         (0..self.members.len()).filter(|&node| self.node(node).virtual_node.is_none())
     }
 
-    pub(super) fn judged(&self) -> impl Iterator<Item = usize> {
-        self.real().filter(|&node| !self.node(node).excluded)
+    pub(super) fn judged_nodes(&self) -> impl Iterator<Item = usize> {
+        self.real_nodes().filter(|&node| !self.node(node).excluded)
     }
 
     pub(super) fn pool(&self, name: Option<&'a str>) -> &[usize] {
@@ -263,7 +267,7 @@ impl<'a> Cluster<'a> {
             .group_name(self.node(node), &self.node(node).machine.owner)
     }
 
-    /// The nodes of the group with its [`name`](Self::group_name); empty if it has none.
+    /// All nodes of this node's group. Empty if the node has no [`group_name`](Self::group_name).
     pub(super) fn group(&self, node: usize) -> &[usize] {
         let name = self.group_name(node);
         let group = name.and_then(|name| self.groups.get(&(self.upgrader(node), name)));
@@ -271,12 +275,12 @@ impl<'a> Cluster<'a> {
     }
 
     /// The nodes by pool, in the order of their first nodes.
-    pub(super) fn by_pool(&self, nodes: &[usize]) -> Vec<Vec<usize>> {
-        split(nodes, |node| &self.node(node).pool)
+    pub(super) fn split_by_pool(&self, nodes: &[usize]) -> Vec<Vec<usize>> {
+        split_by_key(nodes, |node| &self.node(node).pool)
     }
 
-    /// The pool of these nodes, which is the same for all.
-    pub(super) fn counted(&self, nodes: &[usize]) -> StepPool {
+    /// The pool that these nodes share, with their number and the pool's size.
+    pub(super) fn step_pool(&self, nodes: &[usize]) -> StepPool {
         let name = nodes.first().and_then(|&node| self.node(node).pool.as_deref());
         StepPool {
             name: name.map(str::to_owned),
@@ -290,8 +294,8 @@ impl<'a> Cluster<'a> {
         self.node(node).is_server()
     }
 
-    /// The kubelet, as far as the plan has moved it.
-    pub(super) fn kubelet(&self, node: usize) -> Option<Minor> {
+    /// The minor of the node's kubelet, as far as the plan has moved it.
+    pub(super) fn planned_kubelet(&self, node: usize) -> Option<Minor> {
         let today = self.node(node).kubelet.version.as_ref().map(Version::minor)?;
         Some(match (self.members[node].moved.planned, self.direction) {
             (None, _) => today,
@@ -310,16 +314,20 @@ impl<'a> Cluster<'a> {
         })
     }
 
-    pub(super) fn statics(&self, node: usize) -> impl Iterator<Item = Minor> {
+    pub(super) fn static_proxy_minors(&self, node: usize) -> impl Iterator<Item = Minor> {
         let proxies = self.proxies(node);
         proxies.filter_map(|(workload, minor)| workload.is_none().then_some(minor))
     }
 
-    /// What the node really runs: of its kubelet and its static kube-proxies, the one that is furthest from the target.
-    pub(super) fn runs(&self, node: usize) -> Option<Minor> {
-        let planned = self.last(self.statics(node).chain([self.kubelet(node)?]));
+    /// The minor that the node runs after the commands so far: of its kubelet and its static kube-proxies, the one that is
+    /// furthest from the target.
+    pub(super) fn minor_of_node(&self, node: usize) -> Option<Minor> {
+        let planned = self.least_advanced(
+            self.static_proxy_minors(node)
+                .chain([self.planned_kubelet(node)?]),
+        );
         self.members[node].moved.carried.map_or(planned, |carried| {
-            self.first(planned.into_iter().chain([carried]))
+            self.most_advanced(planned.into_iter().chain([carried]))
         })
     }
 
@@ -328,12 +336,12 @@ impl<'a> Cluster<'a> {
         matches!(self.platform.kube_proxy, KubeProxy::WithPool) && self.group_name(node).is_some()
     }
 
-    /// What the node's kube-proxies really run, by the one that is furthest from the target.
-    pub(super) fn proxies_run(&self, node: usize) -> Option<Minor> {
+    /// The minor of the node's kube-proxy after the commands so far. Of several, the one furthest from the target counts.
+    pub(super) fn minor_of_proxies(&self, node: usize) -> Option<Minor> {
         let member = &self.members[node];
         let is_with_node = self.has_proxy_of_pool(node);
         let proxies = member.proxies.iter().zip(self.proxies(node));
-        self.last(proxies.map(|(&(workload, _), (_, planned))| {
+        self.least_advanced(proxies.map(|(&(workload, _), (_, planned))| {
             let carried = match workload {
                 Some(index) if !is_with_node => self.workloads[index].1.carried,
                 _ => member
@@ -354,20 +362,22 @@ impl<'a> Cluster<'a> {
     }
 
     pub(super) fn is_short_of(&self, node: usize, to: Minor) -> bool {
-        self.runs(node).is_some_and(|minor| !self.has_reached(minor, to)) || self.is_below_patch(node, to)
+        self.minor_of_node(node)
+            .is_some_and(|minor| !self.has_reached(minor, to))
+            || self.is_below_patch(node, to)
     }
 
     /// The goal, if it is a patch of this minor.
-    pub(super) fn typed(&self, minor: Minor) -> Option<&'a Goal> {
+    pub(super) fn typed_patch_goal(&self, minor: Minor) -> Option<&'a Goal> {
         self.patched.filter(|goal| goal.minor() == minor)
     }
 
     pub(super) fn has_typed_patch(&self, minor: Minor) -> bool {
-        self.typed(minor).is_some()
+        self.typed_patch_goal(minor).is_some()
     }
 
     /// Whether only the vendor can choose the patch of this node; without a node, that of the control plane.
-    pub(super) fn is_vendors_choice(&self, node: Option<usize>) -> bool {
+    pub(super) fn vendor_chooses_patch(&self, node: Option<usize>) -> bool {
         let has_patch =
             |goal: &Goal| Running::apiservers(self.inventory).all(|it| !it.release.is_below(goal.release));
         self.platform.patches_itself.is_some()
@@ -377,33 +387,40 @@ impl<'a> Cluster<'a> {
     }
 
     /// What a wait asks of the control plane, and of all that moves with it, after a step to this minor.
-    pub(super) fn awaited(&self, to: Minor) -> Release {
-        let typed = self.typed(to).filter(|_| !self.is_vendors_choice(None));
+    pub(super) fn awaited_release(&self, to: Minor) -> Release {
+        let typed = self
+            .typed_patch_goal(to)
+            .filter(|_| !self.vendor_chooses_patch(None));
         typed.and(self.installed).unwrap_or(to.into())
     }
 
-    /// [`Self::awaited`] for a node.
-    pub(super) fn awaited_on(&self, node: usize, to: Minor) -> Release {
-        let typed = self.typed(to).filter(|_| !self.is_vendors_choice(Some(node)));
+    /// The release that a wait asks of this node after a step to this minor.
+    pub(super) fn awaited_release_on(&self, node: usize, to: Minor) -> Release {
+        let typed = self
+            .typed_patch_goal(to)
+            .filter(|_| !self.vendor_chooses_patch(Some(node)));
         typed.and(self.installed).unwrap_or(to.into())
     }
 
     /// The lowest release of the kube-apiservers once they have met the goal, if that is a patch of their minor.
     pub(super) fn patched_control_plane(&self, to: Minor) -> Option<Release> {
         let today = Running::apiservers(self.inventory).map(|it| it.release).min()?;
-        Some(today.max(self.typed(to)?.release))
+        Some(today.max(self.typed_patch_goal(to)?.release))
     }
 
-    /// Whether this is a lower patch or build of the goal's minor.
+    /// Whether `release` has the goal's minor, and a lower patch or build than the goal.
     pub(super) fn is_below_goal(&self, release: Release) -> bool {
-        self.typed(release.minor)
+        self.typed_patch_goal(release.minor)
             .is_some_and(|goal| release.is_below(goal.release))
     }
 
-    /// What the node [`runs`](Self::runs), with its patch while that is below the goal.
-    pub(super) fn release(&self, node: usize) -> Option<Release> {
-        let minor = self.runs(node)?;
-        let below = self.releases(node).filter(|it| self.is_below_goal(*it)).min();
+    /// The minor that the node runs after the commands so far, with its patch while that is below the goal.
+    pub(super) fn release_of_node(&self, node: usize) -> Option<Release> {
+        let minor = self.minor_of_node(node)?;
+        let below = self
+            .releases_today(node)
+            .filter(|it| self.is_below_goal(*it))
+            .min();
         Some(
             below
                 .filter(|_| self.is_below_patch(node, minor))
@@ -416,12 +433,12 @@ impl<'a> Cluster<'a> {
         let Moved { planned, carried } = self.members[node].moved;
         self.has_typed_patch(to)
             && planned.max(carried) < Some(to)
-            && self.releases(node).any(|it| self.is_below_goal(it))
+            && self.releases_today(node).any(|it| self.is_below_goal(it))
     }
 
     /// Whether the kubelet reaches `to` by one minor, or by a patch.
     pub(super) fn is_one_step_from(&self, node: usize, to: Minor) -> bool {
-        self.kubelet(node).map(Minor::next) == Some(to) || self.is_below_patch(node, to)
+        self.planned_kubelet(node).map(Minor::next) == Some(to) || self.is_below_patch(node, to)
     }
 
     /// Whether a step to `to` changes only the node's patch, for which its upgrader only restarts the kubelet.
@@ -436,13 +453,13 @@ impl<'a> Cluster<'a> {
     }
 
     /// Today's versions of the node's kubelet and static kube-proxies.
-    pub(super) fn releases(&self, node: usize) -> impl Iterator<Item = Release> + use<'a> {
+    pub(super) fn releases_today(&self, node: usize) -> impl Iterator<Item = Release> + use<'a> {
         let own = self.node(node);
         let statics = own.proxies.iter().filter(|proxy| proxy.unit == ProxyUnit::Static);
         Running::kubelet(own)
             .into_iter()
             .map(|it| it.release)
-            .chain(statics.filter_map(|proxy| proxy.coming().map(Release::of_image)))
+            .chain(statics.filter_map(|proxy| proxy.running_or_starting_version().map(Release::of_image)))
     }
 
     /// Today's versions of all that a command for the control plane sets, apart from nodes.
@@ -455,11 +472,11 @@ impl<'a> Cluster<'a> {
         let proxies = nodes.flat_map(|node| &node.proxies);
         let proxies = proxies.filter(move |proxy| proxy.workload().is_some_and(|it| it.is_one_of(carried)));
         let own = own.filter_map(|it| Some(Running::instance(it, inventory)?.release));
-        own.chain(proxies.filter_map(|it| it.coming().map(Release::of_image)))
+        own.chain(proxies.filter_map(|it| it.running_or_starting_version().map(Release::of_image)))
     }
 
-    /// In a step that changes only the patch: the range of those of these releases that lack it.
-    pub(super) fn patch(&self, releases: impl Iterator<Item = Release>) -> Option<Patch> {
+    /// The lowest and highest of the `releases` that lack the goal's patch. `None` unless the step changes only the patch.
+    pub(super) fn patch_range(&self, releases: impl Iterator<Item = Release>) -> Option<Patch> {
         let goal = self.patched.filter(|_| self.is_patching)?;
         let below = releases.filter(|it| self.is_below_goal(*it));
         let below: BTreeSet<Release> = below.map(|it| it.up_to_difference(goal.release)).collect();
@@ -472,7 +489,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Whether one command sets the version of the whole cluster, and at `to` would take a part of its control plane back.
-    pub(super) fn would_go_back(&self, to: Minor) -> bool {
+    pub(super) fn would_downgrade_control_plane(&self, to: Minor) -> bool {
         let instances = self.inventory.instances.iter();
         let mut own = instances.filter(|it| it.component != Component::CloudControllerManager);
         self.platform.habits.sets_one_version && own.any(|it| it.binary() > Some(to))
@@ -480,11 +497,13 @@ impl<'a> Cluster<'a> {
 
     /// The row with which the operator takes this node to `to` by hand, if its upgrader installs only a later version.
     pub(super) fn stranded_row(&self, node: usize, to: Minor) -> Option<&'static Row> {
-        self.upgrader(node).stranded.filter(|_| self.would_go_back(to))
+        self.upgrader(node)
+            .stranded
+            .filter(|_| self.would_downgrade_control_plane(to))
     }
 
-    /// The minor that has come furthest.
-    pub(super) fn first(&self, minors: impl Iterator<Item = Minor>) -> Option<Minor> {
+    /// The one of these minors that has come furthest in the direction of the plan.
+    pub(super) fn most_advanced(&self, minors: impl Iterator<Item = Minor>) -> Option<Minor> {
         match self.direction {
             Direction::Up => minors.max(),
             Direction::Down => minors.min(),
@@ -492,7 +511,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// The minor or release that has the longest way to go.
-    pub(super) fn last<V: Ord>(&self, minors: impl Iterator<Item = V>) -> Option<V> {
+    pub(super) fn least_advanced<V: Ord>(&self, minors: impl Iterator<Item = V>) -> Option<V> {
         match self.direction {
             Direction::Up => minors.min(),
             Direction::Down => minors.max(),
@@ -503,7 +522,7 @@ impl<'a> Cluster<'a> {
     pub(super) fn is_level_today(&self, nodes: &[usize]) -> bool {
         let instances = self.inventory.instances.iter();
         let today = instances.filter_map(Instance::effective).max();
-        nodes.iter().all(|&node| self.kubelet(node) >= today)
+        nodes.iter().all(|&node| self.planned_kubelet(node) >= today)
     }
 
     /// Whether an earlier command has already taken the node to `to`, ahead of the plan.
@@ -529,12 +548,12 @@ impl<'a> Cluster<'a> {
 
     /// Whether the steps so far have taken the node from below this minor to it, or beyond it.
     pub(super) fn has_crossed(&self, node: usize, minor: Minor) -> bool {
-        self.node(node).kubelet_minor() < Some(minor) && self.runs(node) >= Some(minor)
+        self.node(node).kubelet_minor() < Some(minor) && self.minor_of_node(node) >= Some(minor)
     }
 
     /// Records that no newer image is built for these nodes. A managed pool cannot change its kind of image.
-    pub(super) fn end_image(&mut self, names: &[String]) {
-        for node in self.find_all(names) {
+    pub(super) fn record_image_end(&mut self, names: &[String]) {
+        for node in self.indices_of(names) {
             self.members[node].needs_new_pool = self.upgrader(node).new_pool.is_some();
         }
     }
@@ -553,14 +572,14 @@ impl<'a> Cluster<'a> {
     }
 
     /// Records that nodes of other names have taken the place of these.
-    pub(super) fn replace(&mut self, nodes: &[usize]) {
+    pub(super) fn record_replacement(&mut self, nodes: &[usize]) {
         for &node in nodes {
             self.members[node].is_replaced = true;
         }
     }
 
     /// Records that a command drains these nodes, and returns those that no earlier one drains.
-    pub(super) fn drain(&mut self, nodes: &[usize]) -> Vec<usize> {
+    pub(super) fn record_drain(&mut self, nodes: &[usize]) -> Vec<usize> {
         let is_new = |node: &usize| {
             let drained_in = &mut self.members[*node].drained_in;
             let is_new = drained_in.is_none();
@@ -570,32 +589,33 @@ impl<'a> Cluster<'a> {
         nodes.iter().copied().filter(is_new).collect()
     }
 
-    /// Whether the first step that moves nodes drains this one.
+    /// Whether the first step that moves nodes drains this node.
     pub(super) fn is_drained_first(&self, node: usize) -> bool {
         self.members[node].drained_in == Some(1)
     }
 
-    /// Of the pods of the control plane on this node, the minor with the longest way to go; `None` if none was seen.
-    pub(super) fn control_plane_on(&self, node: usize) -> Option<Minor> {
+    /// The minor of the control-plane pod on this node that is furthest from the target. `None` if no pod was seen, or
+    /// while the control plane lacks the goal's patch.
+    pub(super) fn control_plane_minor_on(&self, node: usize) -> Option<Minor> {
         let instances = self.inventory.instances.iter();
         let instances = instances.filter(|it| it.component != Component::CloudControllerManager);
         let own = instances.filter(|it| it.node.as_ref() == Some(&self.node(node).name));
         // No wait for the patch can hold there before a later step.
         let today = self
-            .last(own.filter_map(Instance::effective))
+            .least_advanced(own.filter_map(Instance::effective))
             .filter(|_| !self.control_plane_lacks_patch)?;
-        Some(self.raised(today))
+        Some(self.minor_after_steps(today))
     }
 
     /// Where the steps so far have taken a pod of the control plane that runs this minor today.
-    pub(super) fn raised(&self, today: Minor) -> Minor {
+    pub(super) fn minor_after_steps(&self, today: Minor) -> Minor {
         let is_raised = Apiservers::of(self.inventory).is_none_or(|it| it.lo < self.control_plane);
         let steps = self.repaired.max(is_raised.then_some(self.control_plane));
         steps.map_or(today, |minor| minor.max(today))
     }
 
     /// Counts the upgrade of these nodes to `to`, and returns how many of them were not counted before.
-    pub(super) fn count_once(&mut self, nodes: &[usize], to: Minor) -> usize {
+    pub(super) fn count_new_upgrades(&mut self, nodes: &[usize], to: Minor) -> usize {
         nodes
             .iter()
             .filter(|&&node| self.counted.insert((node, to)))
@@ -603,14 +623,14 @@ impl<'a> Cluster<'a> {
     }
 
     /// Records that the plan has moved these nodes.
-    pub(super) fn advance(&mut self, nodes: &[usize], to: Minor) {
+    pub(super) fn record_planned_move(&mut self, nodes: &[usize], to: Minor) {
         for &node in nodes {
             self.members[node].moved.planned = Some(to);
         }
     }
 
     /// Records that a command has moved these nodes, whatever the plan says.
-    pub(super) fn carry(&mut self, nodes: &[usize], to: Minor) {
+    pub(super) fn record_unplanned_move(&mut self, nodes: &[usize], to: Minor) {
         for &node in nodes {
             if !self.is_carried_to(node, to) {
                 self.members[node].moved.carried = Some(to);
@@ -618,7 +638,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    pub(super) fn advance_workloads(&mut self, workloads: &[Workload], to: Minor) {
+    pub(super) fn record_workload_move(&mut self, workloads: &[Workload], to: Minor) {
         let own = self.workloads.iter_mut();
         for (_, moved) in own.filter(|(workload, _)| workloads.contains(workload)) {
             moved.planned = Some(to);
@@ -626,7 +646,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Records that a command has moved the DaemonSet `kube-proxy`.
-    pub(super) fn carry_kube_proxy(&mut self, to: Minor) {
+    pub(super) fn record_unplanned_kube_proxy_move(&mut self, to: Minor) {
         let own = self.workloads.iter_mut();
         for (_, moved) in own.filter(|(workload, _)| workload.is_one_of(&["kube-proxy"])) {
             moved.carried = Some(to);
@@ -635,7 +655,10 @@ impl<'a> Cluster<'a> {
 }
 
 /// The nodes by their key, in the order of the first node with each key.
-pub(super) fn split<K: Eq + Hash + Clone>(nodes: &[usize], key: impl Fn(usize) -> K) -> Vec<Vec<usize>> {
+pub(super) fn split_by_key<K: Eq + Hash + Clone>(
+    nodes: &[usize],
+    key: impl Fn(usize) -> K,
+) -> Vec<Vec<usize>> {
     let parts = grouped(nodes.iter().map(|&node| (key(node), node)));
     parts.into_iter().map(|(_, part)| part).collect()
 }

@@ -8,13 +8,13 @@ use crate::platforms::Procedure;
 /// Gives `{control-plane-object}` its value: the owner of the control plane's machines, or where to look it up.
 pub(super) fn name_control_plane_object(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script) {
     let machines = cluster
-        .real()
+        .real_nodes()
         .filter(|&node| cluster.upgrader(node).procedure == Procedure::ClusterApi);
     let named = machines
         .map(|node| &cluster.node(node).machine.owner)
         .find_map(|owner| {
-            let kind = script.name(owner.kind.as_deref()?);
-            Some(format!("`{kind}/{}`", script.name(owner.name.as_deref()?)))
+            let kind = script.safe_name(owner.kind.as_deref()?);
+            Some(format!("`{kind}/{}`", script.safe_name(owner.name.as_deref()?)))
         });
     let object =
         named.unwrap_or_else(|| "the object that the Cluster's `spec.controlPlaneRef` names".to_owned());

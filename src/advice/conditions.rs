@@ -12,11 +12,11 @@ use crate::inventory::version::Minor;
 use crate::plan::steps::Plan;
 use crate::platforms;
 
-/// The step at this point changes only the patch.
+/// The condition that the current step changes only the patch.
 pub(super) const PATCH_STEP: &str = "patch";
-/// No step takes the control plane to another minor. Nodes may still change theirs.
+/// The condition that no step takes the control plane to another minor. Nodes may still change theirs.
 pub(super) const KEEPS_MINOR: &str = "keeps-minor";
-/// A step so far has a gate.
+/// The condition that a step so far begins with the preflight check.
 pub(super) const PREFLIGHT: &str = "preflight";
 
 pub(super) struct Conditions(BTreeMap<&'static str, bool>);
@@ -24,7 +24,7 @@ pub(super) struct Conditions(BTreeMap<&'static str, bool>);
 impl Conditions {
     pub(super) fn of(cluster: &Cluster<'_>, plan: &Plan) -> Self {
         let inventory = cluster.inventory;
-        let nodes = || cluster.real().map(|node| cluster.node(node));
+        let nodes = || cluster.real_nodes().map(|node| cluster.node(node));
         let linux = || nodes().filter(|node| !node.is_windows());
         let is_standard = |it: &KubeProxy| it.workload().is_some_and(|own| own.is_one_of(&["kube-proxy"]));
         let hops = plan.steps.iter().filter(|step| step.raises_minor());
@@ -68,13 +68,13 @@ impl Conditions {
         self.0.get(name) == Some(&true)
     }
 
-    /// A name such as `1.31` holds for a task that goes `to` that minor or a later one.
+    /// Whether the condition `name` holds. A name such as `1.31` holds for a task that goes `to` that minor or a later one.
     pub(super) fn holds(&self, name: &str, to: Minor) -> bool {
-        minor(name).map_or_else(|| self.is(name), |minor| to >= minor)
+        parse_minor(name).map_or_else(|| self.is(name), |minor| to >= minor)
     }
 }
 
-fn minor(name: &str) -> Option<Minor> {
+fn parse_minor(name: &str) -> Option<Minor> {
     name.strip_prefix("1.")?.parse().ok().map(Minor::new)
 }
 
@@ -98,7 +98,7 @@ mod tests {
                 .flat_map(|line| word.captures_iter(line))
                 .map(|it| it.extract())
             {
-                let is_known = known.0.contains_key(name) || minor(name).is_some();
+                let is_known = known.0.contains_key(name) || parse_minor(name).is_some();
                 assert!(matches!(test, "if" | "unless") && is_known, "{whole}");
                 used += 1;
             }

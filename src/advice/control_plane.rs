@@ -17,14 +17,19 @@ use crate::plan::steps::{Direction, Step, StepKind};
 use crate::platforms::{Back, Carried, Follows, Reach, Row, Spec, Upgrader, general};
 
 /// The most pools that a note names.
-const POOLS: usize = 5;
+const MOST_POOL_NAMES: usize = 5;
 
-/// The tasks of a hop, which then counts as done, and the nodes that it also replaces.
-pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> (Vec<Task>, Vec<usize>) {
+/// The tasks of a step that takes the control plane to another version (a hop), and the nodes that the step also replaces.
+/// The step is recorded in `cluster` as done.
+pub(super) fn hop_tasks(
+    cluster: &mut Cluster<'_>,
+    script: &mut Script,
+    step: &Step,
+) -> (Vec<Task>, Vec<usize>) {
     let is_up = cluster.direction == Direction::Up;
     let (to, number) = (step.to, step.to.number());
     let row = match cluster.direction {
-        Direction::Up if cluster.would_go_back(step.to) => &general::OLDER_SERVERS,
+        Direction::Up if cluster.would_downgrade_control_plane(step.to) => &general::OLDER_SERVERS,
         Direction::Up => match (
             cluster.platform.patches_itself,
             cluster.platform.control_plane_below,
@@ -39,40 +44,40 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
             .unwrap_or(&general::CONTROL_PLANE_BACK),
     };
     let mut draft = Draft::new(row, Subject::ControlPlane, to);
-    draft.is_vendors_choice = cluster.is_vendors_choice(None);
+    draft.is_vendors_choice = cluster.vendor_chooses_patch(None);
     draft.words.push(("from", step.from.to_string()));
     if let Some(note) = cluster.platform.if_skipping.filter(|_| to > step.from.next()) {
         draft.note(note, [("skipped", step.from.next().to_string())]);
     }
-    let planned = cluster.find_all(&step.nodes);
+    let planned = cluster.indices_of(&step.nodes);
     let moved = moved_nodes(cluster, step, &planned);
-    let is_own_row = is_up && !cluster.would_go_back(step.to);
-    draft.newest = newest(cluster, row, to).filter(|_| is_up);
+    let is_own_row = is_up && !cluster.would_downgrade_control_plane(step.to);
+    draft.newest = newest_release_set_by(cluster, row, to).filter(|_| is_up);
     let is_kubeadm = kubeadm::manages_control_plane(cluster);
     let servers = match cluster.direction {
-        Direction::Up if is_kubeadm => kubeadm::servers(cluster, step),
-        Direction::Up => servers(cluster, &moved),
+        Direction::Up if is_kubeadm => kubeadm::servers_in_order(cluster, step),
+        Direction::Up => servers_in_order(cluster, &moved),
         Direction::Down => Vec::new(),
     };
     if is_kubeadm && is_up {
         kubeadm::note_by_hand(&mut draft, cluster, step.to);
     }
     procedure::complete_hop(&mut draft, cluster, script, step, &moved);
-    cluster.advance(&planned, step.to);
-    cluster.carry(&moved, step.to);
-    cluster.advance_workloads(&step.workloads, step.to);
+    cluster.record_planned_move(&planned, step.to);
+    cluster.record_unplanned_move(&moved, step.to);
+    cluster.record_workload_move(&step.workloads, step.to);
     if is_own_row && Spec::local(cluster.inventory).is_some() {
-        cluster.carry_kube_proxy(step.to);
+        cluster.record_unplanned_kube_proxy_move(step.to);
     }
     cluster.control_plane = to;
     cluster.control_plane_lacks_patch &= !cluster.has_typed_patch(to);
     if is_up {
-        notes(&mut draft, cluster, script, step, &moved);
+        add_platform_notes(&mut draft, cluster, script, step, &moved);
     }
     // The tasks of servers name their nodes, and wait for each.
     let is_awaited = |node: &usize| !cluster.node(*node).excluded && !servers.contains(node);
     let awaited: Vec<usize> = moved.iter().copied().filter(is_awaited).collect();
-    let mut wait = wait(cluster, script, step, &awaited);
+    let mut wait = wait_for_hop(cluster, script, step, &awaited);
     if !is_up && !cluster.platform.is_managed {
         wait.settle();
     }
@@ -85,9 +90,9 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
         vec![script.task(draft)]
     } else {
         let mut drafts = if is_kubeadm {
-            kubeadm::on_servers(cluster, script, step, &servers, wait)
+            kubeadm::server_drafts(cluster, script, step, &servers, wait)
         } else {
-            on_servers(cluster, script, step, &servers, wait)
+            server_drafts(cluster, script, step, &servers, wait)
         };
         // What is said of the whole step is said once, before its first command.
         if let Some(first) = drafts.first_mut() {
@@ -96,7 +101,7 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
             first.words.extend(draft.words);
         }
         if is_kubeadm {
-            etcd::around(
+            etcd::tasks_with_etcd_checks(
                 drafts,
                 kubeadm::skips_a_host(cluster, &servers),
                 cluster,
@@ -113,15 +118,15 @@ pub(super) fn hop(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -
     (tasks, moved.into_iter().filter(is_announced).collect())
 }
 
-/// The highest version of `to` among all that the row for the control plane sets.
-fn newest(cluster: &Cluster<'_>, row: &Row, to: Minor) -> Option<Release> {
+/// The highest release of the minor `to` that runs today on anything whose version this row sets.
+fn newest_release_set_by(cluster: &Cluster<'_>, row: &Row, to: Minor) -> Option<Release> {
     let follows =
         |&node: &usize| row.reach == Reach::AllNodes || cluster.upgrader(node).follows == Follows::Always;
     let nodes = cluster
-        .real()
+        .real_nodes()
         .filter(follows)
-        .flat_map(|node| cluster.releases(node));
-    release::newest(cluster.control_plane_releases().chain(nodes), to)
+        .flat_map(|node| cluster.releases_today(node));
+    release::newest_of_minor(cluster.control_plane_releases().chain(nodes), to)
 }
 
 /// The nodes that move in the hop: those of the plan, and those that the platform takes along.
@@ -139,7 +144,7 @@ fn moved_nodes(cluster: &Cluster<'_>, step: &Step, planned: &[usize]) -> Vec<usi
         }
     };
     let own: BTreeSet<usize> = planned.iter().copied().collect();
-    let others = cluster.real();
+    let others = cluster.real_nodes();
     let others =
         others.filter(|&node| follows(node) && cluster.is_short_of(node, step.to) && !own.contains(&node));
     planned.iter().copied().chain(others).collect()
@@ -155,8 +160,8 @@ fn server_row(cluster: &Cluster<'_>) -> Option<&'static Row> {
     rows.find(|row| row.is_by_host())
 }
 
-/// Those of the `moved` nodes that are upgraded by [`server_row`], in order; empty if one command does it all.
-fn servers(cluster: &Cluster<'_>, moved: &[usize]) -> Vec<usize> {
+/// The `moved` nodes that [`server_row`] upgrades one by one, in order; empty if one command does it all.
+fn servers_in_order(cluster: &Cluster<'_>, moved: &[usize]) -> Vec<usize> {
     let has_apiserver = moved.iter().any(|&node| cluster.node(node).has_apiserver);
     if server_row(cluster).is_none() || !has_apiserver {
         return Vec::new();
@@ -166,7 +171,7 @@ fn servers(cluster: &Cluster<'_>, moved: &[usize]) -> Vec<usize> {
     servers.sort_by_key(|&node| {
         (
             !cluster.node(node).has_apiserver,
-            quorum::state(cluster, node),
+            quorum::host_state(cluster, node),
             node,
         )
     });
@@ -174,7 +179,7 @@ fn servers(cluster: &Cluster<'_>, moved: &[usize]) -> Vec<usize> {
 }
 
 /// One task for each server. The last one also waits for the `whole` step.
-fn on_servers(
+fn server_drafts(
     cluster: &mut Cluster<'_>,
     script: &mut Script,
     step: &Step,
@@ -185,36 +190,40 @@ fn on_servers(
     let mut whole = Some(whole);
     let drafts = servers.iter().enumerate().map(|(place, &node)| {
         let own = cluster.node(node);
-        let name = script.name(&own.name);
+        let name = script.safe_name(&own.name);
         let mut draft = Draft::new(row, Subject::Node(own.name.clone()), step.to);
         let mut wait = Wait::default();
-        wait.add(&format!("node/{name}"), cluster.awaited(step.to));
+        wait.add(&format!("node/{name}"), cluster.awaited_release(step.to));
         wait.names_excluded_host = own.excluded;
         match whole.take_if(|_| place + 1 == servers.len()) {
             Some(whole) => wait.join(whole),
             None if own.has_apiserver => {
-                wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to));
+                wait.add(
+                    &format!("control-plane,node/{name}"),
+                    cluster.awaited_release(step.to),
+                );
             }
             None => {}
         }
         wait.settle();
         draft.wait_for(wait);
         draft.hosts = Some(Hosts::One(name));
-        quorum::protect(&mut draft, (cluster, script), node, servers);
+        quorum::wait_for_other_hosts(&mut draft, (cluster, script), node, servers);
         draft
     });
     drafts.collect()
 }
 
 /// The wait for all that a hop moves.
-fn wait(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: &[usize]) -> Wait {
+fn wait_for_hop(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: &[usize]) -> Wait {
     let mut wait = Wait::default();
-    wait.add("control-plane", cluster.awaited(step.to));
+    wait.add("control-plane", cluster.awaited_release(step.to));
     wait.add_workloads((cluster, script), step);
-    let has_reached = |node: usize| cluster.runs(node).is_some() && !cluster.is_short_of(node, step.to);
-    if !nodes.is_empty() && cluster.judged().all(has_reached) {
+    let has_reached =
+        |node: usize| cluster.minor_of_node(node).is_some() && !cluster.is_short_of(node, step.to);
+    if !nodes.is_empty() && cluster.judged_nodes().all(has_reached) {
         wait.nodes += nodes.len();
-        wait.add("nodes", cluster.awaited(step.to));
+        wait.add("nodes", cluster.awaited_release(step.to));
     } else {
         wait.add_nodes((cluster, script), nodes, (step.from, step.to));
     }
@@ -222,19 +231,25 @@ fn wait(cluster: &Cluster<'_>, script: &mut Script, step: &Step, nodes: &[usize]
 }
 
 /// Adds what the platform and the upgraders say of this upgrade. `cluster` already shows its result.
-fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &Step, moved: &[usize]) {
+fn add_platform_notes(
+    draft: &mut Draft,
+    cluster: &Cluster<'_>,
+    script: &mut Script,
+    step: &Step,
+    moved: &[usize],
+) {
     draft.warning = cluster.distribution().server_warning;
     let own = cluster.platform.notes.iter();
     let own = own.filter(|(minors, _)| minors.contains(&step.to.number()) && !cluster.is_patching);
     draft.notes.extend(own.map(|(_, note)| note));
 
     for upgrader in &cluster.upgraders {
-        upgrader_note(draft, cluster, script, upgrader, moved);
+        add_upgrader_note(draft, cluster, script, upgrader, moved);
     }
 }
 
 /// Adds the upgrader's note if the step has moved its nodes, or has left them behind.
-fn upgrader_note(
+fn add_upgrader_note(
     draft: &mut Draft,
     cluster: &Cluster<'_>,
     script: &mut Script,
@@ -248,21 +263,23 @@ fn upgrader_note(
         Follows::Always | Follows::IfLevel => moved.to_vec(),
         Follows::Never if cluster.is_patching => return,
         Follows::Maybe | Follows::Never => cluster
-            .real()
+            .real_nodes()
             .filter(|&node| cluster.is_short_of(node, draft.to))
             .collect(),
     };
     nodes.retain(|&node| cluster.upgrader(node) == upgrader);
     let unpooled = selector::unpooled(&cluster.inventory.nodes);
-    let pools: BTreeSet<&str> = (cluster.by_pool(&nodes).iter())
+    let pools: BTreeSet<&str> = (cluster.split_by_pool(&nodes).iter())
         .map(|own| cluster.node(own[0]).pool.as_deref().unwrap_or(unpooled))
         .collect();
     if pools.is_empty() {
         return;
     }
-    let names = pools.iter().take(POOLS);
-    let names: Vec<String> = names.map(|pool| format!("`{}`", script.name(pool))).collect();
-    let more = if pools.len() > POOLS {
+    let names = pools.iter().take(MOST_POOL_NAMES);
+    let names: Vec<String> = names
+        .map(|pool| format!("`{}`", script.safe_name(pool)))
+        .collect();
+    let more = if pools.len() > MOST_POOL_NAMES {
         " and its other pools"
     } else {
         ""
@@ -273,7 +290,7 @@ fn upgrader_note(
 }
 
 /// The tasks of a step that moves a single component or the emulated version, or finishes an interrupted step.
-pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Vec<Task> {
+pub(super) fn component_tasks(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Vec<Task> {
     let is_own =
         step.kind != StepKind::Emulation && step.component != Some(Component::CloudControllerManager);
     let is_kubeadm = is_own && kubeadm::manages_control_plane(cluster);
@@ -285,7 +302,7 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
     if repairs
         && !is_repaired
         && instead_of_repeating.is_none()
-        && let Some(tasks) = repeat(cluster, script, step)
+        && let Some(tasks) = repeat_interrupted_upgrade(cluster, script, step)
     {
         return tasks;
     }
@@ -307,19 +324,19 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
     if step.component == Some(Component::CloudControllerManager) {
         draft.notes.extend(cluster.inventory.cloud_manager.if_pinned());
     }
-    draft.is_vendors_choice = cluster.is_vendors_choice(None);
+    draft.is_vendors_choice = cluster.vendor_chooses_patch(None);
     let component = name.unwrap_or("kube-controller-manager and kube-scheduler");
     draft.words.push(("component", component.to_owned()));
     let mut wait = Wait::default();
-    cluster.advance_workloads(&step.workloads, step.to);
+    cluster.record_workload_move(&step.workloads, step.to);
     if step.kind == StepKind::KubeProxy {
         wait.add_workloads((cluster, script), step);
         if wait.is_empty() {
-            wait.add_kube_proxies((cluster, script), &cluster.find_all(&step.nodes), step.to);
+            wait.add_kube_proxies((cluster, script), &cluster.indices_of(&step.nodes), step.to);
         }
     } else {
         let release = if is_own {
-            cluster.awaited(step.to)
+            cluster.awaited_release(step.to)
         } else {
             step.to.into()
         };
@@ -340,36 +357,40 @@ pub(super) fn component(cluster: &mut Cluster<'_>, script: &mut Script, step: &S
 
 /// The tasks that finish a control plane step by the command that began it, which moves both managers and kube-proxy;
 /// `None` if the platform has no such command, or it would take something back.
-fn repeat(cluster: &mut Cluster<'_>, script: &mut Script, step: &Step) -> Option<Vec<Task>> {
+fn repeat_interrupted_upgrade(
+    cluster: &mut Cluster<'_>,
+    script: &mut Script,
+    step: &Step,
+) -> Option<Vec<Task>> {
     let mut wait = Wait::default();
     // The command does not move a cloud-controller-manager.
     let instances = cluster.inventory.instances.iter();
     for instance in instances.filter(|it| it.judged && it.component != Component::CloudControllerManager) {
-        wait.add(instance.component.name(), cluster.awaited(step.to));
+        wait.add(instance.component.name(), cluster.awaited_release(step.to));
     }
     wait.add_workloads((cluster, script), step);
     let tasks = if kubeadm::manages_control_plane(cluster) {
-        let servers = Some(kubeadm::servers(cluster, step)).filter(|it| !it.is_empty())?;
-        let drafts = kubeadm::on_servers(cluster, script, step, &servers, wait);
-        etcd::around(
+        let servers = Some(kubeadm::servers_in_order(cluster, step)).filter(|it| !it.is_empty())?;
+        let drafts = kubeadm::server_drafts(cluster, script, step, &servers, wait);
+        etcd::tasks_with_etcd_checks(
             drafts,
             kubeadm::skips_a_host(cluster, &servers),
             cluster,
             script,
             (step.from, step.to),
         )
-    } else if cluster.platform.habits.sets_one_version && !cluster.would_go_back(step.to) {
+    } else if cluster.platform.habits.sets_one_version && !cluster.would_downgrade_control_plane(step.to) {
         let row = cluster.platform.control_plane;
         let mut draft = Draft::new(row, Subject::ControlPlane, step.to);
-        draft.newest = newest(cluster, row, step.to);
+        draft.newest = newest_release_set_by(cluster, row, step.to);
         procedure::complete_repetition(&mut draft, cluster, script);
-        cluster.carry(&moved_nodes(cluster, step, &[]), step.to);
+        cluster.record_unplanned_move(&moved_nodes(cluster, step, &[]), step.to);
         draft.wait_for(wait);
         vec![script.task(draft)]
     } else {
         return None;
     };
-    cluster.advance_workloads(&step.workloads, step.to);
+    cluster.record_workload_move(&step.workloads, step.to);
     cluster.repaired = Some(step.to);
     cluster.control_plane_lacks_patch &= !cluster.has_typed_patch(step.to);
     Some(tasks)

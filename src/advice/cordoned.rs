@@ -16,46 +16,50 @@ use crate::inventory::version::Minor;
 use crate::plan::steps::{Step, StepKind};
 use crate::platforms::general;
 
-/// The cordoned hosts. A provider also cordons nodes, and then removes or uncordons them by itself.
-pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<usize> {
+/// The cordoned hosts that get a checkbox. Other nodes do not: a provider also cordons nodes, and then removes or uncordons
+/// them by itself.
+pub(super) fn cordoned_hosts(cluster: &Cluster<'_>) -> Vec<usize> {
     // The pods of a stranded worker may need a host that its upgrader would uncordon only in a later step.
     let is_stranded = |node| cluster.upgrader(node).stranded.is_some() && cluster.is_drained_first(node);
-    let has_stranded = cluster.judged().any(is_stranded);
+    let has_stranded = cluster.judged_nodes().any(is_stranded);
     let is_such = |&node: &usize| {
         let upgrader = cluster.upgrader(node);
         cluster.node(node).cordoned
             && (upgrader.is_drained_by_hand() || upgrader.leaves_cordons || has_stranded)
             && !cluster.node(node).is_leaving()
     };
-    cluster.judged().filter(is_such).collect()
+    cluster.judged_nodes().filter(is_such).collect()
 }
 
 /// Whether this is a cordoned worker that is too new for the `oldest` kube-apiserver, so that no checkbox uncordons it.
-pub(super) fn stays(cluster: &Cluster<'_>, node: usize, oldest: Minor) -> bool {
+pub(super) fn stays_cordoned(cluster: &Cluster<'_>, node: usize, oldest: Minor) -> bool {
     let own = cluster.node(node);
     own.cordoned && own.is_too_new(oldest)
 }
 
 /// The workers that are too new for the `oldest` kube-apiserver and not leaving. The scheduler does not know of `--exclude`.
-fn too_new(cluster: &Cluster<'_>, oldest: Minor) -> BTreeSet<usize> {
+fn too_new_workers(cluster: &Cluster<'_>, oldest: Minor) -> BTreeSet<usize> {
     let is_such = |&node: &usize| {
         let own = cluster.node(node);
         own.is_too_new(oldest) && !own.is_leaving()
     };
-    cluster.real().filter(is_such).collect()
+    cluster.real_nodes().filter(is_such).collect()
 }
 
 /// The workers that are too new until this step of the kube-apiservers.
-pub(super) fn too_new_until(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
-    let (before, after) = (too_new(cluster, step.from), too_new(cluster, step.to));
+pub(super) fn workers_too_new_until(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
+    let (before, after) = (
+        too_new_workers(cluster, step.from),
+        too_new_workers(cluster, step.to),
+    );
     before.difference(&after).copied().collect()
 }
 
 /// The checkboxes that must come before the first drain: the pods that it evicts may need these hosts.
-pub(super) fn before_steps(cluster: &Cluster<'_>, script: &mut Script) -> Vec<Task> {
+pub(super) fn tasks_before_steps(cluster: &Cluster<'_>, script: &mut Script) -> Vec<Task> {
     let oldest = Apiservers::of(cluster.inventory).map(|it| it.lo);
-    let too_new = oldest.map_or_default(|it| too_new(cluster, it));
-    let others: Vec<usize> = not_drained_first(cluster)
+    let too_new = oldest.map_or_default(|it| too_new_workers(cluster, it));
+    let others: Vec<usize> = hosts_outside_first_drains(cluster)
         .filter(|it| !too_new.contains(it))
         .collect();
     let mut tasks = Vec::new();
@@ -63,22 +67,22 @@ pub(super) fn before_steps(cluster: &Cluster<'_>, script: &mut Script) -> Vec<Ta
         let mut draft = Draft::new(&general::CORDON_TOO_NEW, Subject::Cluster, cluster.control_plane);
         draft
             .words
-            .push(("nodes", script.names(cluster, &Vec::from_iter(too_new))));
+            .push(("nodes", script.name_list(cluster, &Vec::from_iter(too_new))));
         tasks.push(script.task(draft));
     }
-    tasks.extend(checkboxes(cluster, script, &others, oldest));
+    tasks.extend(uncordon_tasks(cluster, script, &others, oldest));
     tasks
 }
 
-/// What ends the cordon of the workers that are too new until this step. `cluster` shows the end of the plan.
-pub(super) fn after_step(cluster: &Cluster<'_>, script: &mut Script, step: &Step) -> Vec<Task> {
+/// The tasks that end the cordon of the workers that are too new until this step. `cluster` shows the end of the plan.
+pub(super) fn tasks_after_step(cluster: &Cluster<'_>, script: &mut Script, step: &Step) -> Vec<Task> {
     if !step.kind.moves_apiservers() {
         return Vec::new();
     }
-    let with_checkbox: BTreeSet<usize> = not_drained_first(cluster).collect();
-    let reached = too_new_until(cluster, step).into_iter();
+    let with_checkbox: BTreeSet<usize> = hosts_outside_first_drains(cluster).collect();
+    let reached = workers_too_new_until(cluster, step).into_iter();
     let (hosts, others): (Vec<usize>, Vec<usize>) = reached.partition(|it| with_checkbox.contains(it));
-    let mut tasks = checkboxes(cluster, script, &hosts, Some(step.to));
+    let mut tasks = uncordon_tasks(cluster, script, &hosts, Some(step.to));
     if !others.is_empty() {
         // During an emulation, the binaries already run that minor.
         let unemulated = match step.kind {
@@ -87,7 +91,7 @@ pub(super) fn after_step(cluster: &Cluster<'_>, script: &mut Script, step: &Step
         };
         let mut draft = Draft::new(&general::NO_LONGER_TOO_NEW, Subject::Cluster, step.to);
         draft.words = vec![
-            ("nodes", script.names(cluster, &others)),
+            ("nodes", script.name_list(cluster, &others)),
             ("unemulated", unemulated.to_owned()),
         ];
         tasks.push(script.task(draft));
@@ -95,14 +99,14 @@ pub(super) fn after_step(cluster: &Cluster<'_>, script: &mut Script, step: &Step
     tasks
 }
 
-/// The others have their checkbox in the first step for nodes.
-fn not_drained_first(cluster: &Cluster<'_>) -> impl Iterator<Item = usize> {
-    let hosts = hosts(cluster).into_iter();
+/// The cordoned hosts that the first step for nodes does not drain. The others have their checkbox in that step.
+fn hosts_outside_first_drains(cluster: &Cluster<'_>) -> impl Iterator<Item = usize> {
+    let hosts = cordoned_hosts(cluster).into_iter();
     hosts.filter(|&node| !cluster.is_drained_first(node))
 }
 
-/// The checkboxes for hosts that still run today's version.
-fn checkboxes(
+/// The checkboxes that uncordon hosts that still run today's version.
+fn uncordon_tasks(
     cluster: &Cluster<'_>,
     script: &mut Script,
     nodes: &[usize],
@@ -111,22 +115,25 @@ fn checkboxes(
     if nodes.is_empty() {
         return Vec::new();
     }
-    if hosts(cluster).len() > MOST_NAMES {
-        return vec![all(cluster, script, oldest)];
+    if cordoned_hosts(cluster).len() > MOST_NAMES {
+        return vec![uncordon_many_task(cluster, script, oldest)];
     }
     let today = Cluster::new(cluster.inventory, cluster.direction, None);
-    nodes.iter().map(|&node| one(&today, script, node)).collect()
+    nodes
+        .iter()
+        .map(|&node| uncordon_one_task(&today, script, node))
+        .collect()
 }
 
-/// The checkbox for a host, at the version that `cluster` shows.
-pub(super) fn one(cluster: &Cluster<'_>, script: &mut Script, node: usize) -> Task {
+/// The checkbox that uncordons one host, at the version that `cluster` shows.
+pub(super) fn uncordon_one_task(cluster: &Cluster<'_>, script: &mut Script, node: usize) -> Task {
     let own = cluster.node(node);
-    let (row, minor) = match cluster.runs(node) {
+    let (row, minor) = match cluster.minor_of_node(node) {
         Some(minor) => (&general::UNCORDON, minor),
         None => (&general::UNCORDON_UNREAD, cluster.control_plane),
     };
     let mut draft = Draft::new(row, Subject::Node(own.name.clone()), minor);
-    let name = script.name(&own.name);
+    let name = script.safe_name(&own.name);
     let mut wait = Wait::default();
     wait.add_host(cluster, (node, &name), minor);
     draft.wait_for(wait);
@@ -135,11 +142,14 @@ pub(super) fn one(cluster: &Cluster<'_>, script: &mut Script, node: usize) -> Ta
     script.task(draft)
 }
 
-/// One checkbox for more hosts than a runbook names. `oldest` is the oldest kube-apiserver at its place, if that was read.
-pub(super) fn all(cluster: &Cluster<'_>, script: &mut Script, oldest: Option<Minor>) -> Task {
+/// The single checkbox that uncordons hosts, if there are too many to name. `oldest` is the oldest kube-apiserver at its
+/// place, if that was read.
+pub(super) fn uncordon_many_task(cluster: &Cluster<'_>, script: &mut Script, oldest: Option<Minor>) -> Task {
     let mut draft = Draft::new(&general::UNCORDON_MANY, Subject::Cluster, cluster.control_plane);
     if let Some(oldest) = oldest
-        && cluster.real().any(|node| stays(cluster, node, oldest))
+        && cluster
+            .real_nodes()
+            .any(|node| stays_cordoned(cluster, node, oldest))
     {
         draft.note(general::BUT_NOT_TOO_NEW, [("oldest", oldest.to_string())]);
     }

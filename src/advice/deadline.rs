@@ -14,14 +14,14 @@ use crate::platforms::Carried;
 use crate::policy::rules::{self, Rule};
 use crate::policy::skew_policy::Policy;
 
-/// A step within its plan.
+/// A step with the rest of its plan, from which the deadlines of its pools follow.
 #[derive(Clone, Copy)]
 pub(super) struct Deadlines<'a> {
     pub(super) plan: &'a Plan,
     pub(super) rest: &'a Rest,
     pub(super) policy: &'a Policy,
     pub(super) step: &'a Step,
-    /// The steps after it.
+    /// The steps of the plan after `step`.
     pub(super) later: &'a [Step],
     /// The newest kube-apiserver at the time of the step.
     pub(super) newest: Minor,
@@ -30,17 +30,17 @@ pub(super) struct Deadlines<'a> {
 /// The distinct versions among some nodes.
 #[derive(Default)]
 struct Versions<'a> {
-    /// What the step moves.
+    /// The minor and the component of each kubelet or kube-proxy that the step moves.
     moving: BTreeSet<(Minor, Component)>,
-    /// Each kubelet with a kube-proxy beside it and the workload of that.
+    /// The minor of each kubelet, that of a kube-proxy on the same node, and that kube-proxy's workload.
     pairs: BTreeSet<(Minor, Minor, Option<&'a Workload>)>,
 }
 
 impl Deadlines<'_> {
-    /// The move of these nodes of one pool, which have not moved in this step yet.
-    pub(super) fn of(&self, cluster: &Cluster<'_>, nodes: &[usize]) -> PoolMove {
+    /// The versions, the reason and the deadline for these nodes of one pool. `cluster` shows them before their move.
+    pub(super) fn pool_move(&self, cluster: &Cluster<'_>, nodes: &[usize]) -> PoolMove {
         let step = self.step;
-        let versions = self.versions(cluster, nodes);
+        let versions = self.distinct_versions(cluster, nodes);
         let of = |component| {
             let own = versions.moving.iter().filter(move |(_, own)| *own == component);
             own.map(|&(minor, _)| minor).filter(|&minor| minor != step.to)
@@ -55,24 +55,24 @@ impl Deadlines<'_> {
         } else {
             step.to
         };
-        let (reason, needed_before) = self.need(cluster, nodes, &versions);
+        let (reason, needed_before) = self.reason_and_deadline(cluster, nodes, &versions);
         PoolMove {
-            pool: cluster.counted(nodes),
+            pool: cluster.step_pool(nodes),
             lowest: minors.first().copied().unwrap_or(unmoved),
             highest: minors.last().copied().unwrap_or(unmoved),
             to: step.to,
             reason,
             needed_before,
             has_servers: nodes.iter().any(|&node| cluster.is_server(node)),
-            patch: cluster.patch(nodes.iter().flat_map(|&node| cluster.releases(node))),
+            patch: cluster.patch_range(nodes.iter().flat_map(|&node| cluster.releases_today(node))),
         }
     }
 
-    fn versions<'c>(&self, cluster: &'c Cluster<'_>, nodes: &[usize]) -> Versions<'c> {
+    fn distinct_versions<'c>(&self, cluster: &'c Cluster<'_>, nodes: &[usize]) -> Versions<'c> {
         let is_update = self.step.kind == StepKind::KubeProxy;
         let mut versions = Versions::default();
         for &node in nodes {
-            let kubelet = cluster.kubelet(node);
+            let kubelet = cluster.planned_kubelet(node);
             if let Some(kubelet) = kubelet.filter(|_| !is_update) {
                 versions.moving.insert((kubelet, Component::Kubelet));
             }
@@ -89,7 +89,7 @@ impl Deadlines<'_> {
         versions
     }
 
-    fn need(
+    fn reason_and_deadline(
         &self,
         cluster: &Cluster<'_>,
         nodes: &[usize],
@@ -103,26 +103,34 @@ impl Deadlines<'_> {
             }
             _ => {}
         }
-        let blocked = self.later.iter().find_map(|later| self.blocked(later, versions));
+        let blocked = self
+            .later
+            .iter()
+            .find_map(|later| self.why_blocked(later, versions));
         // The pods of a workload move together, so each pool has the workload's deadline.
         let is_shared = step.kind == StepKind::KubeProxy;
-        let shared = is_shared.then(|| self.hop_of(&step.reason)).flatten();
-        let own = blocked.as_ref().and_then(|reason| self.hop_of(reason));
+        let shared = is_shared.then(|| self.hop_that_waits_for(&step.reason)).flatten();
+        let own = blocked
+            .as_ref()
+            .and_then(|reason| self.hop_that_waits_for(reason));
         let needed_before = shared.or(own);
         if nodes.len() == step.nodes.len() || shared.is_some() {
-            return (step.reason.clone(), self.hop_of(&step.reason).or(needed_before));
+            return (
+                step.reason.clone(),
+                self.hop_that_waits_for(&step.reason).or(needed_before),
+            );
         }
-        let mended = self.broken_today(cluster, versions);
+        let mended = self.rule_broken_today(cluster, versions);
         let reason = mended.map(|rule| Reason::MendToday { rule }).or(blocked);
         let reason = reason.or_else(|| is_shared.then(|| step.reason.clone()));
         (
-            reason.unwrap_or_else(|| self.unforced(cluster, nodes)),
+            reason.unwrap_or_else(|| self.reason_without_deadline(cluster, nodes)),
             needed_before,
         )
     }
 
     /// The first upgrade of the control plane that has to wait for something with this reason.
-    fn hop_of(&self, reason: &Reason) -> Option<Minor> {
+    fn hop_that_waits_for(&self, reason: &Reason) -> Option<Minor> {
         match *reason {
             Reason::BeforeHop { hop, .. } => Some(hop),
             Reason::MakesWay { step } => {
@@ -135,7 +143,7 @@ impl Deadlines<'_> {
         }
     }
 
-    fn broken_today(&self, cluster: &Cluster<'_>, versions: &Versions<'_>) -> Option<&'static Rule> {
+    fn rule_broken_today(&self, cluster: &Cluster<'_>, versions: &Versions<'_>) -> Option<&'static Rule> {
         if !matches!(self.step.reason, Reason::MendToday { .. }) {
             return None;
         }
@@ -155,7 +163,7 @@ impl Deadlines<'_> {
     }
 
     /// Why the `later` step could not be done if these versions stayed.
-    fn blocked(&self, later: &Step, versions: &Versions<'_>) -> Option<Reason> {
+    fn why_blocked(&self, later: &Step, versions: &Versions<'_>) -> Option<Reason> {
         let (policy, hop) = (self.policy, later.to);
         let is_raising = matches!(later.reason, Reason::Target { .. });
         let mut moving = versions.moving.iter().filter(|_| is_raising);
@@ -193,7 +201,7 @@ impl Deadlines<'_> {
     }
 
     /// The reason for nodes that no later step has to wait for.
-    fn unforced(&self, cluster: &Cluster<'_>, nodes: &[usize]) -> Reason {
+    fn reason_without_deadline(&self, cluster: &Cluster<'_>, nodes: &[usize]) -> Reason {
         let target = self.plan.steps.iter().map(|step| step.to).max();
         if let Some(target) = target.filter(|_| self.plan.finish_nodes) {
             return Reason::FinishNodes { target };

@@ -22,9 +22,9 @@ pub(super) struct Draft {
     pub(super) subject: Subject,
     pub(super) moves: Option<PoolMove>,
     pub(super) to: Minor,
-    /// Those of the row, unless its notes name another command.
+    /// The precautions of the row, or those of another command that the notes name.
     pub(super) precautions: &'static Precautions,
-    /// Caveats above the row, besides those of its command.
+    /// Warnings above the row's text, besides those in `precautions`.
     pub(super) warning: &'static str,
     /// More instructions, after those at the beginning of the row.
     pub(super) notes: Vec<&'static str>,
@@ -35,19 +35,19 @@ pub(super) struct Draft {
     pub(super) hosts: Option<Hosts>,
     pub(super) packages: Option<Packages>,
     pub(super) uncordons: Uncordons,
-    /// The highest version of the minor `to` among all that its command sets, which the command must not lower.
+    /// The highest version of the minor `to` among all that the task's command sets, which the command must not lower.
     pub(super) newest: Option<Release>,
     /// Whether a typed patch does not concern the task, as with an add-on.
     pub(super) is_by_minor: bool,
-    /// Whether only the vendor can choose the patch of its subject.
+    /// Whether only the vendor can choose the patch of the task's subject.
     pub(super) is_vendors_choice: bool,
-    /// For all that the task moves.
+    /// The wait for all that the task moves.
     pub(super) wait: Wait,
-    /// What must hold before a block touches its host.
+    /// The wait until the other control-plane hosts run, before a block touches its own host.
     pub(super) others_run: Wait,
-    /// A checkbox between its previews and the task.
+    /// The row of a checkbox that stands between the task's previews and the task.
     pub(super) preparation: Option<&'static Row>,
-    /// The hosts of a preview that goes by host; `None` if none of them can show it.
+    /// The hosts on which the task's previews run, or `None` if no host can show a preview.
     pub(super) previewed: Option<Hosts>,
 }
 
@@ -76,8 +76,8 @@ impl Draft {
         }
     }
 
-    /// A task with the same words, before or after this one.
-    pub(super) fn beside(&self, row: &'static Row) -> Self {
+    /// A draft of `row` with the words of this one, for a checkbox before or after it.
+    pub(super) fn companion(&self, row: &'static Row) -> Self {
         Self {
             words: self.words.clone(),
             newest: self.newest,

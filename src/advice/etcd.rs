@@ -1,5 +1,5 @@
 //! etcd on kubeadm: the patch that must come before its next minor, and the checkbox that takes the image tag back. The
-//! tag itself is not read, so a member below kubeadm's own minor of etcd is taken as its sign.
+//! tag itself is not read, so a member below kubeadm's own minor of etcd is taken as evidence of it.
 
 use std::collections::BTreeSet;
 
@@ -24,17 +24,19 @@ pub(crate) enum EtcdPatchBy {
     TagBefore(Minor),
     /// By the image tag, in the step itself.
     TagInStep,
-    /// As etcd describes it, because this kubeadm may not start the older etcd.
+    /// By hand, as etcd's manual describes it, because this kubeadm may not start the older etcd.
     Hand(Minor),
     /// By the play of Kubespray for this minor, which runs just before the step.
     Kubespray(Minor),
 }
 
-/// The [`EtcdPatchBy`] of each minor of etcd that a step is the first to bring, while a member may lack the patch.
+/// The upgrades of etcd that a step brings while a member may lack the patch that must come first, each with the way to get
+/// that patch.
 pub(crate) type EtcdPatches = Vec<(&'static EtcdUpgrade, EtcdPatchBy)>;
 
-/// The tasks of the `hosts` that run `kubeadm upgrade` from one minor to another, between those for etcd.
-pub(super) fn around(
+/// The tasks of the `hosts` that run `kubeadm upgrade` from one minor to another, with the checkboxes for etcd before and
+/// after them.
+pub(super) fn tasks_with_etcd_checks(
     hosts: Vec<Draft>,
     skips_a_host: bool,
     cluster: &mut Cluster<'_>,
@@ -45,13 +47,13 @@ pub(super) fn around(
     let (mut before, mut after) = (Vec::new(), None);
     for step in STEPS
         .iter()
-        .filter(|it| it.comes_with(Some(to)) && !it.comes_with(earlier))
+        .filter(|it| it.is_installed_by(Some(to)) && !it.is_installed_by(earlier))
     {
-        let takes_tag = step.takes_tag(to);
+        let takes_tag = step.can_keep_older_etcd(to);
         let may_have_tag = if may_lack_patch(cluster, step) {
-            let mut preview = draft(step.preview, step, to);
+            let mut preview = etcd_draft(step.preview, step, to);
             let by = match minor_of_all_hosts(cluster).map(|today| today.max(from)) {
-                Some(before) if step.takes_tag(before) => EtcdPatchBy::TagBefore(before),
+                Some(before) if step.can_keep_older_etcd(before) => EtcdPatchBy::TagBefore(before),
                 _ if takes_tag => EtcdPatchBy::TagInStep,
                 _ => EtcdPatchBy::Hand(to),
             };
@@ -70,29 +72,31 @@ pub(super) fn around(
             cluster.etcd_patches.push((step.upgrade, by));
             before.push(preview);
             takes_tag
-        } else if step.comes_with(running(cluster)) {
+        } else if step.is_installed_by(oldest_apiserver_minor(cluster)) {
             // Without the tag of the earlier upgrade, only the hosts of this step would get the next minor of etcd.
-            cluster.keeps_etcd_tag = is_behind(cluster, step) && skips_a_host && takes_tag;
+            cluster.keeps_etcd_tag = runs_older_etcd_minor(cluster, step) && skips_a_host && takes_tag;
             cluster.keeps_etcd_tag
         } else {
-            is_behind(cluster, step)
+            runs_older_etcd_minor(cluster, step)
         };
-        after = may_have_tag.then(|| draft(&REMOVE_TAG, step, to)).or(after);
+        after = may_have_tag.then(|| etcd_draft(&REMOVE_TAG, step, to)).or(after);
     }
     // A remedy for etcd runs `kubeadm upgrade` too, so what that command needs comes first.
-    let mut tasks = hosts.first().map_or_default(|first| script.previews(first));
+    let mut tasks = hosts.first().map_or_default(|first| script.new_previews(first));
     let all = before.into_iter().chain(hosts).chain(after);
     tasks.extend(all.map(|draft| script.task(draft)));
     tasks
 }
 
 /// The checkbox for the tag of an earlier upgrade, unless a step still needs that tag. `cluster` shows the end of the plan.
-pub(super) fn left_over(cluster: &Cluster<'_>, script: &mut Script) -> Option<Task> {
-    let step = STEPS.iter().rfind(|it| it.comes_with(running(cluster)))?;
+pub(super) fn leftover_tag_task(cluster: &Cluster<'_>, script: &mut Script) -> Option<Task> {
+    let step = STEPS
+        .iter()
+        .rfind(|it| it.is_installed_by(oldest_apiserver_minor(cluster)))?;
     let is_in_step =
         cluster.keeps_etcd_tag || cluster.last_kubeadm.is_some() && may_lack_patch(cluster, step);
-    (kubeadm::manages_control_plane(cluster) && is_behind(cluster, step) && !is_in_step)
-        .then(|| script.task(draft(&REMOVE_TAG, step, cluster.control_plane)))
+    (kubeadm::manages_control_plane(cluster) && runs_older_etcd_minor(cluster, step) && !is_in_step)
+        .then(|| script.task(etcd_draft(&REMOVE_TAG, step, cluster.control_plane)))
 }
 
 /// The check for etcd's experimental flags, if kubeadm takes the control plane `to` a minor whose etcd refuses them.
@@ -104,14 +108,19 @@ pub(super) fn flags_check(cluster: &Cluster<'_>, to: Minor) -> Option<&'static s
 /// The conditions about etcd that templates may name, on any platform, each with whether it holds.
 pub(super) fn conditions(cluster: &Cluster<'_>) -> [(&'static str, bool); 6] {
     let (inventory, pods) = (cluster.inventory, &cluster.inventory.details.static_pods);
-    let oldest = pods.oldest_etcd().filter(|_| pods.shows_all_etcd(inventory));
+    let oldest = pods
+        .oldest_etcd()
+        .filter(|_| pods.shows_all_etcd_versions(inventory));
     let [for_3_6, for_3_7] = STEPS.each_ref().map(|step| oldest >= Some(&step.upgrade.needs));
-    let hosts = cluster.real().filter(|&node| cluster.is_server(node)).count();
+    let hosts = cluster
+        .real_nodes()
+        .filter(|&node| cluster.is_server(node))
+        .count();
     [
         // Every control plane node has an etcd pod.
         (
             "etcd-pods",
-            pods.shows_all_members(inventory) && !pods.etcd.is_empty(),
+            pods.shows_all_etcd_members(inventory) && !pods.etcd.is_empty(),
         ),
         // The number of members is certain only with `etcd-pods`.
         (
@@ -128,8 +137,8 @@ pub(super) fn conditions(cluster: &Cluster<'_>) -> [(&'static str, bool); 6] {
     ]
 }
 
-/// The minor of kubeadm that has run on every host.
-fn running(cluster: &Cluster<'_>) -> Option<Minor> {
+/// The minor of the oldest kube-apiserver today, which is the minor of kubeadm that has run on every host.
+fn oldest_apiserver_minor(cluster: &Cluster<'_>) -> Option<Minor> {
     Apiservers::of(cluster.inventory).map(|it| it.lo)
 }
 
@@ -154,11 +163,11 @@ fn is_seen_to_lack_patch(cluster: &Cluster<'_>, step: &Step) -> bool {
 
 fn may_lack_patch(cluster: &Cluster<'_>, step: &Step) -> bool {
     let pods = &cluster.inventory.details.static_pods;
-    !pods.shows_all_etcd(cluster.inventory) || pods.oldest_etcd() < Some(&step.upgrade.needs)
+    !pods.shows_all_etcd_versions(cluster.inventory) || pods.oldest_etcd() < Some(&step.upgrade.needs)
 }
 
 /// Whether a member is seen to run an earlier minor of etcd.
-fn is_behind(cluster: &Cluster<'_>, step: &Step) -> bool {
+fn runs_older_etcd_minor(cluster: &Cluster<'_>, step: &Step) -> bool {
     let (oldest, needs) = (
         cluster.inventory.details.static_pods.oldest_etcd(),
         &step.upgrade.needs,
@@ -166,7 +175,7 @@ fn is_behind(cluster: &Cluster<'_>, step: &Step) -> bool {
     oldest.is_some_and(|it| (it.major, it.minor) <= (needs.major, needs.minor))
 }
 
-fn draft(row: &'static Row, step: &Step, to: Minor) -> Draft {
+fn etcd_draft(row: &'static Row, step: &Step, to: Minor) -> Draft {
     Draft {
         words: vec![("etcd", step.upgrade.needs.to_string())],
         ending: MEMBERS,

@@ -2,13 +2,13 @@
 
 use crate::inventory::os_image::{OsImage, System};
 
-/// The values of `{node}`.
+/// The hosts for which a block is repeated, as the values of `{node}`.
 #[derive(Clone)]
 pub(super) enum Hosts {
-    /// One host, which the wait of the whole task follows.
+    /// A single host. Its block ends with the wait of the whole task.
     One(String),
     Listed(Vec<String>),
-    /// The arguments of `kubectl get nodes` that print their names.
+    /// The arguments of `kubectl get nodes` that print the names of the hosts.
     Query(String),
 }
 
@@ -20,7 +20,8 @@ pub(super) enum Packages {
 }
 
 impl Packages {
-    /// Fedora has none, because its releases differ in the option for excluded packages.
+    /// The package manager of this operating system. `None` for Fedora, because its releases differ in the option for
+    /// excluded packages.
     pub(super) fn of(image: OsImage) -> Option<Self> {
         match image.system {
             System::Ubuntu | System::Debian => Some(Self::Apt),
@@ -30,7 +31,7 @@ impl Packages {
     }
 
     /// The command that installs packages of Kubernetes and keeps them held, also if it fails. It is one word for `ssh`.
-    pub(super) fn install(self, packages: &[&str], version: &str) -> String {
+    pub(super) fn install_command(self, packages: &[&str], version: &str) -> String {
         let wanted = |sign: char| {
             let each = packages.iter().map(|name| format!("{name}{sign}'{version}-*'"));
             each.collect::<Vec<_>>().join(" ")

@@ -13,13 +13,13 @@ use crate::plan::steps::Step;
 use crate::platforms::{Procedure, Row, k0s};
 use crate::policy::goal::Running;
 
-const NAMES: usize = 5;
+const MOST_HOST_NAMES: usize = 5;
 
 /// The last minor whose workers read a ConfigMap `kubelet-config-…`: <https://github.com/k0sproject/k0s/commit/9d0a317b>
 const KUBELET_CONFIG: Minor = Minor::new(25);
 
 /// Names the controllers and workers that are behind the newest controller today, and those that would skip a minor.
-pub(super) fn name_left_out(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script) {
+pub(super) fn note_left_out_hosts(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script) {
     let inventory = cluster.inventory;
     let newest = Running::apiservers(inventory).map(|it| it.release).max();
     let Some(newest) = newest else {
@@ -30,48 +30,56 @@ pub(super) fn name_left_out(draft: &mut Draft, cluster: &Cluster<'_>, script: &m
             && Running::instance(it, inventory).is_some_and(|own| own.release.is_below(newest))
     });
     let workers = cluster
-        .judged()
-        .filter(|&node| cluster.releases(node).any(|it| it.is_below(newest)));
+        .judged_nodes()
+        .filter(|&node| cluster.releases_today(node).any(|it| it.is_below(newest)));
     let hosts: BTreeSet<&String> = (controllers.filter_map(|it| it.node.as_ref()))
         .chain(workers.map(|node| &cluster.node(node).name))
         .collect();
-    let behind = skipping(cluster, draft.to).map(|node| &cluster.node(node).name);
+    let behind = workers_that_would_skip(cluster, draft.to).map(|node| &cluster.node(node).name);
     for (note, word, hosts) in [
         (k0s::LEFT_OUT, "hosts", hosts),
         (k0s::SKIPS, "skipping", behind.collect()),
     ] {
-        let names = hosts.iter().take(NAMES);
-        let names: Vec<String> = names.map(|host| format!("`{}`", script.name(host))).collect();
-        let others = if hosts.len() > NAMES { " and others" } else { "" };
+        let names = hosts.iter().take(MOST_HOST_NAMES);
+        let names: Vec<String> = names
+            .map(|host| format!("`{}`", script.safe_name(host)))
+            .collect();
+        let others = if hosts.len() > MOST_HOST_NAMES {
+            " and others"
+        } else {
+            ""
+        };
         if !names.is_empty() {
             draft.note(note, [(word, names.join(", ") + others)]);
         }
     }
     let previous = draft.to.older_by(1);
-    let needs_old_name = skipping(cluster, draft.to).any(|node| cluster.is_short_of(node, KUBELET_CONFIG));
-    let old_name = (needs_old_name && previous > KUBELET_CONFIG).then(|| config_map(KUBELET_CONFIG) + " or ");
+    let needs_old_name =
+        workers_that_would_skip(cluster, draft.to).any(|node| cluster.is_short_of(node, KUBELET_CONFIG));
+    let old_name =
+        (needs_old_name && previous > KUBELET_CONFIG).then(|| worker_config_map(KUBELET_CONFIG) + " or ");
     draft.words.extend([
         ("previous", previous.to_string()),
         (
             "config-maps",
-            old_name.unwrap_or_default() + &config_map(previous),
+            old_name.unwrap_or_default() + &worker_config_map(previous),
         ),
     ]);
 }
 
 /// Names the workers that are too new until this hop, if its command drains others before they could be uncordoned.
-pub(super) fn name_too_new(
+pub(super) fn note_too_new_workers(
     draft: &mut Draft,
     (cluster, script): (&Cluster<'_>, &mut Script),
     step: &Step,
     moved: &[usize],
 ) {
-    let too_new = cordoned::too_new_until(cluster, step);
+    let too_new = cordoned::workers_too_new_until(cluster, step);
     let is_other_worker = |node: &usize| !cluster.is_server(*node) && !too_new.contains(node);
     if !too_new.is_empty() && moved.iter().any(is_other_worker) {
         draft.note(
             k0s::DRAINS_AT_ONCE,
-            [("too-new", script.names(cluster, &too_new))],
+            [("too-new", script.name_list(cluster, &too_new))],
         );
     }
 }
@@ -80,15 +88,15 @@ pub(super) fn name_too_new(
 pub(super) fn warn_of_worker_config(draft: &mut Draft, cluster: &Cluster<'_>) {
     if cluster.platform.procedure == Procedure::K0s
         && draft.row.is_by_host()
-        && cluster.would_go_back(draft.to)
+        && cluster.would_downgrade_control_plane(draft.to)
     {
         draft.warning = k0s::WORKER_CONFIG;
-        draft.words.push(("config-maps", config_map(draft.to)));
+        draft.words.push(("config-maps", worker_config_map(draft.to)));
     }
 }
 
-/// The ConfigMap without which a worker of this minor and of the default profile does not start, as code.
-fn config_map(minor: Minor) -> String {
+/// The ConfigMap without which a worker of this minor and of the default profile does not start, as a Markdown code span.
+fn worker_config_map(minor: Minor) -> String {
     let stem = if minor <= KUBELET_CONFIG {
         "kubelet"
     } else {
@@ -97,10 +105,10 @@ fn config_map(minor: Minor) -> String {
     format!("`{stem}-config-default-{minor}`")
 }
 
-/// The workers that it would take to `to` by more than one minor, excluded ones too.
-fn skipping(cluster: &Cluster<'_>, to: Minor) -> impl Iterator<Item = usize> {
+/// The workers that `k0sctl apply` would take to `to` by more than one minor, excluded ones too.
+fn workers_that_would_skip(cluster: &Cluster<'_>, to: Minor) -> impl Iterator<Item = usize> {
     let own = cluster
-        .real()
+        .real_nodes()
         .filter(|&node| cluster.upgrader(node).stranded.is_some());
     own.filter(move |&node| cluster.is_short_of(node, to.older_by(1)))
 }
@@ -108,6 +116,6 @@ fn skipping(cluster: &Cluster<'_>, to: Minor) -> impl Iterator<Item = usize> {
 /// The row that mends kube-proxy, if repeating `k0sctl apply` would make a worker skip a minor for which the plan may have
 /// steps. The plan has none in a patch, or for an excluded worker.
 pub(super) fn row_if_repeating_skips(cluster: &Cluster<'_>, to: Minor) -> Option<&'static Row> {
-    (!cluster.is_patching && skipping(cluster, to).any(|node| !cluster.node(node).excluded))
+    (!cluster.is_patching && workers_that_would_skip(cluster, to).any(|node| !cluster.node(node).excluded))
         .then_some(&k0s::UNPIN)
 }

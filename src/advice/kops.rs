@@ -7,10 +7,10 @@ use crate::platforms::kops;
 pub(super) fn conditions(cluster: &Cluster<'_>) -> impl Iterator<Item = (&'static str, bool)> {
     let dropped = || {
         cluster
-            .real()
+            .real_nodes()
             .filter_map(|node| kops::dropped_system(cluster.node(node)))
     };
-    let systems = kops::DROPPED_SYSTEMS.map(|(name, ..)| (name, dropped().any(|it| it == name)));
+    let systems = kops::DROPPED_SYSTEMS.map(|system| (system.name, dropped().any(|it| it == system.name)));
     systems
         .into_iter()
         .chain([("dropped-system", dropped().next().is_some())])

@@ -13,8 +13,9 @@ use crate::inventory::{ProxyUnit, Workload};
 use crate::plan::steps::{Direction, Step};
 use crate::platforms::{KubeProxy, Reach, Row, general};
 
-/// The task for the workload with pods on `nodes`, which then counts as updated, and the nodes that it also replaces.
-pub(super) fn task(
+/// The task that updates the kube-proxy workload with pods on `nodes`, and the nodes that the task also replaces. The
+/// update is recorded in `cluster`.
+pub(super) fn update_task(
     cluster: &mut Cluster<'_>,
     script: &mut Script,
     deadlines: &Deadlines<'_>,
@@ -24,42 +25,52 @@ pub(super) fn task(
     let name = step
         .workload()
         .map_or_else(|| "kube-proxy".to_owned(), ToString::to_string);
-    let mut draft = Draft::new(row(cluster, step, nodes), Subject::Workload(name), to);
+    let mut draft = Draft::new(update_row(cluster, step, nodes), Subject::Workload(name), to);
     draft.is_by_minor = true;
-    draft.newest = release::newest(cluster.control_plane_releases(), to);
-    draft.moves = Some(deadlines.of(cluster, nodes));
+    draft.newest = release::newest_of_minor(cluster.control_plane_releases(), to);
+    draft.moves = Some(deadlines.pool_move(cluster, nodes));
     draft
         .words
         .push(("control-plane", cluster.control_plane.to_string()));
     procedure::complete_kube_proxy(&mut draft, script);
     let mut replaced = Vec::new();
     let is_up = cluster.direction == Direction::Up;
-    if is_up && draft.row.reach != Reach::Nothing && outside(step).is_none() && is_of_pool(cluster, nodes) {
+    if is_up
+        && draft.row.reach != Reach::Nothing
+        && workload_outside_kube_system(step).is_none()
+        && moves_with_pool(cluster, nodes)
+    {
         let group = cluster.group_name(nodes[0]).unwrap_or_default();
-        draft.words.push(("group", script.name(group)));
+        draft.words.push(("group", script.safe_name(group)));
         replaced.extend(nodes.iter().filter(|&&node| cluster.is_short_of(node, to)));
-        cluster.carry(&replaced, to);
+        cluster.record_unplanned_move(&replaced, to);
     }
-    if let (Some(name), Some(repository)) = (daemon_set(step), repository(cluster, step, nodes)) {
+    if let (Some(name), Some(repository)) = (daemon_set_name(step), image_repository(cluster, step, nodes)) {
         draft.words.extend([
-            ("workload", format!("daemonset/{}", script.name(name))),
+            ("workload", format!("daemonset/{}", script.safe_name(name))),
             (
                 "container",
-                script.name(cluster.inventory.details.proxy_container(name)),
+                script.safe_name(cluster.inventory.details.proxy_container(name)),
             ),
-            ("repository", script.name(repository)),
+            ("repository", script.safe_name(repository)),
         ]);
     }
-    cluster.advance_workloads(&step.workloads, to);
+    cluster.record_workload_move(&step.workloads, to);
     let mut wait = Wait::default();
     // The DaemonSet of a pool has the version in its name.
     let is_of_pools = matches!(cluster.platform.kube_proxy, KubeProxy::WithPool);
-    let name = outside(step).map(|it| it.name.as_str());
-    match name.or_else(|| daemon_set(step).filter(|_| !is_of_pools)) {
+    let name = workload_outside_kube_system(step).map(|it| it.name.as_str());
+    match name.or_else(|| daemon_set_name(step).filter(|_| !is_of_pools)) {
         Some(name) => {
-            let others = lagging_namesakes(cluster, step, name);
-            let others = others.map(|node| format!("node/{}", script.name(node))).collect();
-            wait.add_without(&format!("daemonset/{}", script.name(name)), others, to.into());
+            let others = nodes_with_lagging_namesake(cluster, step, name);
+            let others = others
+                .map(|node| format!("node/{}", script.safe_name(node)))
+                .collect();
+            wait.add_excluding(
+                &format!("daemonset/{}", script.safe_name(name)),
+                others,
+                to.into(),
+            );
         }
         None => wait.add_kube_proxies((cluster, script), nodes, to),
     }
@@ -69,71 +80,73 @@ pub(super) fn task(
 
 /// The nodes that a wait for the DaemonSet `name` must leave out. It names no namespace, so it would also wait for one of
 /// the same name that this step leaves behind.
-fn lagging_namesakes<'a>(
+fn nodes_with_lagging_namesake<'a>(
     cluster: &'a Cluster<'_>,
     step: &'a Step,
     name: &'a str,
 ) -> impl Iterator<Item = &'a str> {
-    let is_namesake = move |unit: &ProxyUnit| match (unit, outside(step)) {
+    let is_namesake = move |unit: &ProxyUnit| match (unit, workload_outside_kube_system(step)) {
         (ProxyUnit::Outside(other), own) => other.name == name && own != Some(other),
         (ProxyUnit::Workload(other), Some(_)) => other.name == name,
         _ => false,
     };
     let lags = |node| {
         cluster
-            .proxies_run(node)
+            .minor_of_proxies(node)
             .is_some_and(|own| !cluster.has_reached(own, step.to))
     };
     let nodes = cluster
-        .judged()
+        .judged_nodes()
         .filter(move |&node| cluster.node(node).proxies.iter().any(|it| is_namesake(&it.unit)) && lags(node));
     nodes.map(|node| cluster.node(node).name.as_str())
 }
 
-fn daemon_set(step: &Step) -> Option<&str> {
+fn daemon_set_name(step: &Step) -> Option<&str> {
     match step.workload()? {
         Workload::Owned(owner) if owner.kind == "DaemonSet" => Some(&owner.name),
         _ => None,
     }
 }
 
-fn outside(step: &Step) -> Option<&Outside> {
+fn workload_outside_kube_system(step: &Step) -> Option<&Outside> {
     match step.workload()? {
         Workload::Outside(own) => Some(own),
         _ => None,
     }
 }
 
-fn row(cluster: &Cluster<'_>, step: &Step, nodes: &[usize]) -> &'static Row {
-    if outside(step).is_some() {
+fn update_row(cluster: &Cluster<'_>, step: &Step, nodes: &[usize]) -> &'static Row {
+    if workload_outside_kube_system(step).is_some() {
         return &general::KUBE_PROXY_IMAGE;
     }
     let is_up = cluster.direction == Direction::Up;
-    let is_done = |&node: &usize| cluster.proxies_run(node) >= Some(step.to);
+    let is_done = |&node: &usize| cluster.minor_of_proxies(node) >= Some(step.to);
     let is_listed = !nodes.is_empty() && nodes.len() == step.nodes.len();
     let is_read = |&node: &usize| {
         cluster
             .node(node)
             .proxies
             .iter()
-            .all(|proxy| proxy.coming().is_some())
+            .all(|proxy| proxy.running_or_starting_version().is_some())
     };
     if is_up && is_listed && nodes.iter().all(|node| is_done(node) && is_read(node)) {
         return &general::ONLY_WAIT;
     }
-    let is_standard = daemon_set(step).is_none_or(|name| name == "kube-proxy");
+    let is_standard = daemon_set_name(step).is_none_or(|name| name == "kube-proxy");
     match cluster.platform.kube_proxy {
         KubeProxy::AddOn(row) if is_standard => row,
         _ if !is_up => &general::KUBE_PROXY_IMAGE,
         KubeProxy::All(row) => row,
-        KubeProxy::WithPool if is_of_pool(cluster, nodes) => cluster.upgrader(nodes[0]).upgrade,
+        KubeProxy::WithPool if moves_with_pool(cluster, nodes) => cluster.upgrader(nodes[0]).upgrade,
         KubeProxy::ToControlPlane(row)
-            if is_standard && step.to == cluster.control_plane && !cluster.would_go_back(step.to) =>
+            if is_standard
+                && step.to == cluster.control_plane
+                && !cluster.would_downgrade_control_plane(step.to) =>
         {
             row
         }
         KubeProxy::AddOn(_) | KubeProxy::Image => {
-            match (daemon_set(step), repository(cluster, step, nodes)) {
+            match (daemon_set_name(step), image_repository(cluster, step, nodes)) {
                 (Some(_), Some(_)) => &general::DAEMON_SET,
                 _ => &general::KUBE_PROXY_IMAGE,
             }
@@ -144,13 +157,13 @@ fn row(cluster: &Cluster<'_>, step: &Step, nodes: &[usize]) -> &'static Row {
     }
 }
 
-fn is_of_pool(cluster: &Cluster<'_>, nodes: &[usize]) -> bool {
+fn moves_with_pool(cluster: &Cluster<'_>, nodes: &[usize]) -> bool {
     nodes.first().is_some_and(|&node| cluster.has_proxy_of_pool(node))
 }
 
 /// The repository of the workload's image, if all pods have the same one and their tags are nothing but a release. The
 /// next tag of a vendor's build, and the next digest, cannot be known.
-fn repository<'a>(cluster: &Cluster<'a>, step: &Step, nodes: &[usize]) -> Option<&'a str> {
+fn image_repository<'a>(cluster: &Cluster<'a>, step: &Step, nodes: &[usize]) -> Option<&'a str> {
     let proxies = nodes.iter().flat_map(|&node| &cluster.node(node).proxies);
     let own = proxies.filter(|proxy| proxy.workload().as_ref() == step.workload());
     let mut repositories = own.map(|proxy| {

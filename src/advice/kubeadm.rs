@@ -16,10 +16,10 @@ use crate::inventory::version::Minor;
 use crate::plan::steps::{Direction, Step, StepKind};
 use crate::platforms::{MinorNote, Procedure, Row, general, kubeadm};
 
-/// Up to this minor kubeadm allows kubelets only one minor behind.
-const STRICT: Minor = Minor::new(28);
+/// The last minor in which kubeadm allows kubelets only one minor behind.
+const LAST_STRICT_MINOR: Minor = Minor::new(28);
 
-pub(super) fn manages(cluster: &Cluster<'_>, node: usize) -> bool {
+pub(super) fn manages_node(cluster: &Cluster<'_>, node: usize) -> bool {
     cluster.upgrader(node).procedure == Procedure::Kubeadm
 }
 
@@ -28,7 +28,9 @@ pub(super) fn manages_control_plane(cluster: &Cluster<'_>) -> bool {
 }
 
 /// The pods that kubeadm writes the manifests of.
-fn instances<'a>(cluster: &Cluster<'a>) -> impl Iterator<Item = &'a Instance> + Clone + use<'a> {
+fn control_plane_instances<'a>(
+    cluster: &Cluster<'a>,
+) -> impl Iterator<Item = &'a Instance> + Clone + use<'a> {
     let instances = cluster.inventory.instances.iter();
     instances.filter(|it| it.component != Component::CloudControllerManager)
 }
@@ -43,17 +45,18 @@ enum ByHand {
 
 /// Why kubeadm's commands are not printed for a step of the control plane to `to`, or `None` if they are.
 fn why_by_hand(cluster: &Cluster<'_>, to: Minor) -> Option<ByHand> {
-    let mut versions = instances(cluster).filter_map(|it| it.version.as_ref());
+    let mut versions = control_plane_instances(cluster).filter_map(|it| it.version.as_ref());
     if versions.any(|version| version.minor() > to) {
         return Some(ByHand::WouldGoBack);
     }
-    let is_vendors = apiservers(cluster)
+    let is_vendors = apiserver_minors_by_node(cluster)
         .into_keys()
-        .any(|node| !manages(cluster, node));
+        .any(|node| !manages_node(cluster, node));
     is_vendors.then_some(ByHand::VendorsBuild)
 }
 
-/// Gives the instruction for such a step that reason, and the precautions of the commands that it names.
+/// Adds to the instruction for a control plane step why it has no commands of kubeadm, if it has none, and the precautions
+/// of the commands that the note names.
 pub(super) fn note_by_hand(draft: &mut Draft, cluster: &Cluster<'_>, to: Minor) {
     match why_by_hand(cluster, to) {
         Some(ByHand::WouldGoBack) => draft.notes.push(kubeadm::WOULD_GO_BACK),
@@ -66,30 +69,30 @@ pub(super) fn note_by_hand(draft: &mut Draft, cluster: &Cluster<'_>, to: Minor) 
 }
 
 /// The hosts on which the operator upgrades the control plane, in order: those that are not well, then those on
-/// which that has begun.
-pub(super) fn servers(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
+/// which the upgrade has begun.
+pub(super) fn servers_in_order(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
     if why_by_hand(cluster, step.to).is_some() {
         return Vec::new();
     }
-    let apiservers = apiservers(cluster);
+    let apiservers = apiserver_minors_by_node(cluster);
     let is_behind = |it: &Instance| {
         it.effective() < Some(step.to) || cluster.has_typed_patch(step.to) && cluster.lacks_patch(it)
     };
-    let behind = instances(cluster).filter(|it| it.judged && is_behind(it));
+    let behind = control_plane_instances(cluster).filter(|it| it.judged && is_behind(it));
     let behind: BTreeSet<usize> = behind
-        .filter_map(|it| cluster.find(it.node.as_deref()?))
+        .filter_map(|it| cluster.index_of(it.node.as_deref()?))
         .collect();
     // A control-plane node whose pods were not seen has a control plane too.
     let unseen = |node: usize| cluster.node(node).has_apiserver && !apiservers.contains_key(&node);
     let is_server = |node: &usize| apiservers.contains_key(node) && behind.contains(node) || unseen(*node);
-    let mut servers: Vec<usize> = cluster.real().filter(is_server).collect();
+    let mut servers: Vec<usize> = cluster.real_nodes().filter(is_server).collect();
     // If only kube-proxy is left, `apply` on any host updates it.
     if servers.is_empty() && step.kind != StepKind::Hop {
         servers.extend(apiservers.keys().next());
     }
     servers.sort_by_key(|node| {
         (
-            quorum::state(cluster, *node),
+            quorum::host_state(cluster, *node),
             !apiservers.contains_key(node),
             apiservers.get(node) < Some(&Some(step.to)),
         )
@@ -97,21 +100,23 @@ pub(super) fn servers(cluster: &Cluster<'_>, step: &Step) -> Vec<usize> {
     servers
 }
 
-/// Whether a control-plane host is not among the [`servers`] of a step, as after an interruption.
+/// Whether a control-plane host is not among the [`servers_in_order`] of a step, as after an interruption.
 pub(super) fn skips_a_host(cluster: &Cluster<'_>, servers: &[usize]) -> bool {
-    apiservers(cluster).keys().any(|node| !servers.contains(node))
+    apiserver_minors_by_node(cluster)
+        .keys()
+        .any(|node| !servers.contains(node))
 }
 
 /// The nodes with a kube-apiserver, each with its minor of today.
-fn apiservers(cluster: &Cluster<'_>) -> BTreeMap<usize, Option<Minor>> {
+fn apiserver_minors_by_node(cluster: &Cluster<'_>) -> BTreeMap<usize, Option<Minor>> {
     let instances = cluster.inventory.instances.iter();
     let own = instances.filter(|instance| instance.component == Component::KubeApiserver);
-    own.filter_map(|it| Some((cluster.find(it.node.as_deref()?)?, it.effective())))
+    own.filter_map(|it| Some((cluster.index_of(it.node.as_deref()?)?, it.effective())))
         .collect()
 }
 
 /// One task for each server. The last one also waits for the `whole` step.
-pub(super) fn on_servers(
+pub(super) fn server_drafts(
     cluster: &mut Cluster<'_>,
     script: &mut Script,
     step: &Step,
@@ -119,9 +124,9 @@ pub(super) fn on_servers(
     whole: Wait,
 ) -> Vec<Draft> {
     // Any lower patch would take a pod back.
-    let newest = release::newest(cluster.control_plane_releases(), step.to);
+    let newest = release::newest_of_minor(cluster.control_plane_releases(), step.to);
     let has_arrived = |it: &Instance| it.binary() == Some(step.to) && !cluster.lacks_patch(it);
-    let has_begun = instances(cluster).any(has_arrived);
+    let has_begun = control_plane_instances(cluster).any(has_arrived);
     let mut drafts = Vec::new();
     let mut whole = Some(whole);
     for (place, &node) in servers.iter().enumerate() {
@@ -133,7 +138,7 @@ pub(super) fn on_servers(
             &kubeadm::FOLLOW
         };
         let own = cluster.node(node);
-        let name = script.name(&own.name);
+        let name = script.safe_name(&own.name);
         let mut draft = Draft::new(row, Subject::Node(own.name.clone()), step.to);
         draft.newest = newest;
         draft.packages = cluster.packages(node);
@@ -146,47 +151,53 @@ pub(super) fn on_servers(
         if applies {
             note_refusal(&mut draft, cluster, script, step);
             draft.preparation = (!cluster.is_patching).then_some(&kubeadm::SWITCH_REPOSITORY);
-            draft.words.push(("hosts", script.names(cluster, servers)));
+            draft.words.push(("hosts", script.name_list(cluster, servers)));
         }
         let mut wait = Wait::default();
         if let Some(whole) = whole.take_if(|_| place + 1 == servers.len()) {
             wait.join(whole);
         } else {
             wait.names_excluded_host = own.excluded;
-            wait.add(&format!("control-plane,node/{name}"), cluster.awaited(step.to));
+            wait.add(
+                &format!("control-plane,node/{name}"),
+                cluster.awaited_release(step.to),
+            );
         }
         wait.settle();
         draft.wait_for(wait);
         draft.hosts = Some(Hosts::One(name));
-        quorum::protect(&mut draft, (cluster, script), node, servers);
-        compare_manifests(&mut draft, cluster, script, step, servers);
+        quorum::wait_for_other_hosts(&mut draft, (cluster, script), node, servers);
+        prepare_manifest_diff(&mut draft, cluster, script, step, servers);
         drafts.push(draft);
     }
     drafts
 }
 
-/// Says so if `apply` would refuse a kubelet at this point, which it also does at the version that runs.
-/// See `detectTooOldKubelets` in cmd/kubeadm/app/phases/upgrade/policy.go of Kubernetes.
+/// Adds a note if `kubeadm upgrade apply` would refuse a kubelet that is too old at this point, which it also does at the
+/// version that runs. See `detectTooOldKubelets` in cmd/kubeadm/app/phases/upgrade/policy.go of Kubernetes.
 fn note_refusal(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, step: &Step) {
-    let is_strict = step.to <= STRICT;
+    let is_strict = step.to <= LAST_STRICT_MINOR;
     if is_strict && step.kind == StepKind::Hop && step.from < step.to {
-        if cluster.real().any(|node| cluster.is_short_of(node, step.from)) {
+        if cluster
+            .real_nodes()
+            .any(|node| cluster.is_short_of(node, step.from))
+        {
             draft.note(kubeadm::REFUSES_OLD_KUBELETS, [("from", step.from.to_string())]);
         }
         return;
     }
     let oldest = step.to.older_by(if is_strict { 1 } else { 3 });
-    let is_old = |&node: &usize| cluster.kubelet(node).is_some_and(|own| own < oldest);
+    let is_old = |&node: &usize| cluster.planned_kubelet(node).is_some_and(|own| own < oldest);
     // The checks before the steps name the excluded nodes that are too old by the policy, but not by the strict limit.
     let is_unnamed = |&node: &usize| is_strict || !cluster.node(node).excluded;
-    let old = cluster.real().filter(is_unnamed).filter(is_old);
+    let old = cluster.real_nodes().filter(is_unnamed).filter(is_old);
     let (servers, workers): (Vec<usize>, _) = old.partition(|&node| cluster.is_server(node));
     for (note, word, nodes) in [
         (kubeadm::REFUSES_WORKERS, "workers", workers),
         (kubeadm::REFUSES_SERVERS, "servers", servers),
     ] {
         if !nodes.is_empty() {
-            let names = script.names(cluster, &nodes);
+            let names = script.name_list(cluster, &nodes);
             draft.note(note, [("oldest", oldest.to_string()), (word, names)]);
         }
     }
@@ -194,7 +205,7 @@ fn note_refusal(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, s
 
 /// Gives `kubeadm upgrade diff` its hosts, and the version that they run. Where a manager of an older minor is left, the
 /// host has the new kubeadm, which would show its own defaults as if they were edits.
-fn compare_manifests(
+fn prepare_manifest_diff(
     draft: &mut Draft,
     cluster: &Cluster<'_>,
     script: &mut Script,
@@ -203,27 +214,38 @@ fn compare_manifests(
 ) {
     let from = match step.kind {
         StepKind::Hop => step.from,
-        _ if instances(cluster).all(|it| it.binary() == Some(step.to)) => step.to,
+        _ if control_plane_instances(cluster).all(|it| it.binary() == Some(step.to)) => step.to,
         _ => return,
     };
-    draft
-        .words
-        .extend([("from", from.to_string()), ("running", script.running(from))]);
+    draft.words.extend([
+        ("from", from.to_string()),
+        ("running", script.running_version(from)),
+    ]);
     let MinorNote { minor, text } = kubeadm::LEFT_OUT_OF_DIFF;
     let left_out = if from.number() < minor { text } else { "" };
     draft.words.push(("left-out", left_out.to_owned()));
-    let names = servers.iter().map(|&node| script.name(&cluster.node(node).name));
+    let names = servers
+        .iter()
+        .map(|&node| script.safe_name(&cluster.node(node).name));
     draft.previewed = Some(Hosts::Listed(names.collect()));
 }
 
 /// The check that the last upgrade has finished, with the control plane's minor of today. `None` unless kube-proxy alone
 /// shows that `apply` may have stopped before its end.
 pub(super) fn unfinished_check(cluster: &Cluster<'_>) -> Option<(&'static str, Minor)> {
-    let minors: BTreeSet<Minor> = instances(cluster).filter_map(Instance::effective).collect();
+    let minors: BTreeSet<Minor> = control_plane_instances(cluster)
+        .filter_map(Instance::effective)
+        .collect();
     let today = minors.first().copied().filter(|_| minors.len() == 1)?;
-    let proxies = cluster.judged().flat_map(|node| &cluster.node(node).proxies);
+    let proxies = cluster
+        .judged_nodes()
+        .flat_map(|node| &cluster.node(node).proxies);
     let mut own = proxies.filter(|proxy| proxy.workload().is_some_and(|it| it.is_one_of(&["kube-proxy"])));
-    let lags = own.any(|proxy| proxy.coming().is_some_and(|it| it.minor() < today));
+    let lags = own.any(|proxy| {
+        proxy
+            .running_or_starting_version()
+            .is_some_and(|it| it.minor() < today)
+    });
     (lags && manages_control_plane(cluster) && cluster.repaired.is_none())
         .then_some((kubeadm::MAYBE_UNFINISHED, today))
 }
@@ -231,7 +253,7 @@ pub(super) fn unfinished_check(cluster: &Cluster<'_>) -> Option<(&'static str, M
 /// The row that upgrades the kubelet of a host.
 pub(super) fn kubelet_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
     // kubeadm does not upgrade a static kube-proxy.
-    if cluster.statics(node).next().is_some() {
+    if cluster.static_proxy_minors(node).next().is_some() {
         return &general::HOST;
     }
     let has_packages = cluster.packages(node).is_some();
@@ -247,13 +269,13 @@ pub(super) fn kubelet_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'st
 }
 
 /// Adds the notes for the task that moves the kubelets of these hosts.
-pub(super) fn node_notes(draft: &mut Draft, cluster: &Cluster<'_>, nodes: &[usize]) {
+pub(super) fn add_node_notes(draft: &mut Draft, cluster: &Cluster<'_>, nodes: &[usize]) {
     let (first, is_up) = (nodes[0], cluster.direction == Direction::Up);
     if is_up && cluster.is_server(first) && cluster.last_kubeadm != Some(draft.to) {
         draft.notes.push(kubeadm::INTERRUPTED);
         let installs_packages = draft.row.is_by_host()
             && cluster.packages(first).is_some()
-            && cluster.statics(first).next().is_none();
+            && cluster.static_proxy_minors(first).next().is_none();
         draft
             .notes
             .extend(installs_packages.then_some(kubeadm::NEEDS_REPOSITORY));
@@ -273,9 +295,11 @@ pub(super) fn rollback_dry_run(cluster: &Cluster<'_>, script: &mut Script) -> Ta
     let mut draft = Draft::new(&kubeadm::TRY_BACK, Subject::Cluster, to);
     let MinorNote { minor, text } = kubeadm::CRI_SOCKET;
     draft.notes.extend((to.number() == minor).then_some(text));
-    let is_host = |&node: &usize| cluster.node(node).has_apiserver && manages(cluster, node);
-    if let Some(node) = cluster.judged().find(is_host) {
-        draft.words.push(("host", script.name(&cluster.node(node).name)));
+    let is_host = |&node: &usize| cluster.node(node).has_apiserver && manages_node(cluster, node);
+    if let Some(node) = cluster.judged_nodes().find(is_host) {
+        draft
+            .words
+            .push(("host", script.safe_name(&cluster.node(node).name)));
         draft.ending = kubeadm::TRY_BACK_ON_HOST;
     }
     script.task(draft)

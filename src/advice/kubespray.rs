@@ -14,21 +14,27 @@ use crate::run_flags::Flag;
 
 /// Limits the play to these workers, and names those that it takes over more than one minor. Their group stands for them
 /// only if it is known to hold no other.
-pub(super) fn limit(
+pub(super) fn limit_play(
     draft: &mut Draft,
     (cluster, script): (&Cluster<'_>, &mut Script),
     nodes: &[usize],
     has_rollout: bool,
 ) {
     let mut skipping = nodes.to_vec();
-    skipping.retain(|&node| cluster.runs(node).is_some_and(|own| own.next() < draft.to));
+    skipping.retain(|&node| {
+        cluster
+            .minor_of_node(node)
+            .is_some_and(|own| own.next() < draft.to)
+    });
     if !skipping.is_empty() {
         draft.note(
             kubespray::SKIPS_RELEASE,
-            [("skipping", script.names(cluster, &skipping))],
+            [("skipping", script.name_list(cluster, &skipping))],
         );
     }
-    let workers = cluster.real().filter(|&node| !cluster.node(node).is_server());
+    let workers = cluster
+        .real_nodes()
+        .filter(|&node| !cluster.node(node).is_server());
     let may_lack_node =
         |gap: &Gap| matches!(&gap.reason, GapReason::Read(it) if it.may_lack(Resource::Nodes));
     let may_have_others = has_rollout
@@ -37,27 +43,30 @@ pub(super) fn limit(
     if workers.count() == nodes.len() && !may_have_others {
         draft.words.push(("limit", kubespray::ALL_WORKERS.to_owned()));
     } else {
-        let names = nodes.iter().map(|&node| script.name(&cluster.node(node).name));
+        let names = nodes
+            .iter()
+            .map(|&node| script.safe_name(&cluster.node(node).name));
         draft.note(kubespray::NAMES, [("limit", shell::comma_list(names))]);
     }
 }
 
-/// The item for the end of a runbook whose last play is for the control plane.
-pub(super) fn left_over(script: &Script) -> Option<&'static str> {
+/// The reminder to run a play for a worker, for the end of a runbook whose last play is for the control plane.
+pub(super) fn last_play_reminder(script: &Script) -> Option<&'static str> {
     let mut procedures = script.rows.iter().map(|row| row.procedure);
     let last = procedures.rfind(|it| matches!(it, Procedure::ControlPlanePlay | Procedure::WorkerPlay))?;
     (last == Procedure::ControlPlanePlay).then_some(kubespray::KUBE_PROXY_LEFT)
 }
 
-/// In the hop that brings the next minor of etcd, the pods of its members show a risk. Other members need a note.
-pub(super) fn check_etcd(draft: &mut Draft, cluster: &mut Cluster<'_>, hop: &Step) {
+/// Records the upgrade of etcd if this hop brings its next minor. A risk covers the members that run as pods, and other
+/// members get a note.
+pub(super) fn note_etcd_upgrade(draft: &mut Draft, cluster: &mut Cluster<'_>, hop: &Step) {
     let (minor, upgrade) = kubespray::ETCD;
     if hop.from.number() < minor && minor <= hop.to.number() {
         cluster
             .etcd_patches
             .push((upgrade, EtcdPatchBy::Kubespray(hop.from)));
         let pods = &cluster.inventory.details.static_pods;
-        let is_unseen = !pods.shows_all_etcd(cluster.inventory);
+        let is_unseen = !pods.shows_all_etcd_versions(cluster.inventory);
         draft.notes.extend(is_unseen.then_some(kubespray::UNSEEN_ETCD));
         draft
             .notes

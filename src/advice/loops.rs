@@ -9,14 +9,14 @@ use crate::inventory::pool::PoolSource;
 use crate::inventory::version::Version;
 
 /// The hosts of a loop, which have not moved yet: by name, or many of them by a query.
-pub(super) fn hosts(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Hosts {
-    let query = (nodes.len() > MOST_NAMES).then(|| query(cluster, script, nodes));
+pub(super) fn loop_hosts(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Hosts {
+    let query = (nodes.len() > MOST_NAMES).then(|| node_query(cluster, script, nodes));
     query.flatten().map_or_else(
         || {
             Hosts::Listed(
                 nodes
                     .iter()
-                    .map(|&node| script.name(&cluster.node(node).name))
+                    .map(|&node| script.safe_name(&cluster.node(node).name))
                     .collect(),
             )
         },
@@ -26,7 +26,7 @@ pub(super) fn hosts(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize])
 
 /// The arguments of `kubectl get nodes` that print exactly these nodes of one pool; `None` if there are none. The query
 /// asks for the old version, so a block that stopped goes on with the remaining nodes when it is run again.
-fn query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<String> {
+fn node_query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<String> {
     let first = cluster.node(nodes[0]);
     let role = first.pool.as_ref().map(|pool| format!("{ROLE_PREFIX}{pool}"));
     let of_pool = first.labels.iter().find(|(key, value)| match first.pool_source {
@@ -42,18 +42,18 @@ fn query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<
         .collect();
     let below = nodes
         .iter()
-        .filter_map(|&node| cluster.kubelet(node))
+        .filter_map(|&node| cluster.planned_kubelet(node))
         .max()?
         .next();
     // JSONPath compares versions as text, which is right while the minors have two digits.
     let is_comparable = |node: usize| {
         cluster
-            .kubelet(node)
+            .planned_kubelet(node)
             .is_some_and(|it| (10..99).contains(&it.number()))
     };
     // The hosts of a patch all run this version.
     let old = first.kubelet.raw.as_deref().filter(|_| cluster.is_patching);
-    let is_unsafe = old.is_some_and(|it| !super::shell::is_plain(&it.replace('+', "-")));
+    let is_unsafe = old.is_some_and(|it| !super::shell::is_plain_word(&it.replace('+', "-")));
     if is_unsafe
         || old.is_none() && below > cluster.control_plane
         || !nodes.iter().all(|&node| is_comparable(node))
@@ -80,7 +80,7 @@ fn query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<
         }
         let today = cluster.node(node).kubelet.version.as_ref().map(Version::minor);
         let minor = if kind(node) == kind(nodes[0]) {
-            cluster.kubelet(node)
+            cluster.planned_kubelet(node)
         } else {
             today
         };
@@ -106,7 +106,7 @@ fn query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<
         requirements.push(format!("!{key}"));
         others.retain(|&other| lacks(other, key));
     }
-    let is_plain = |text: &String| super::shell::is_plain(&text.replace('=', "-").replace('!', "n"));
+    let is_plain = |text: &String| super::shell::is_plain_word(&text.replace('=', "-").replace('!', "n"));
     let labels = requirements.join(",");
     if others.len() > MOST_NAMES || labels.len() > 160 || !requirements.iter().all(is_plain) {
         return None;
@@ -116,7 +116,9 @@ fn query(cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize]) -> Option<
         words.push(format!("-l '{labels}'"));
     }
     if !others.is_empty() {
-        let names = others.iter().map(|&node| script.name(&cluster.node(node).name));
+        let names = others
+            .iter()
+            .map(|&node| script.safe_name(&cluster.node(node).name));
         let fields: Vec<String> = names.map(|name| format!("metadata.name!={name}")).collect();
         let fields = Some(fields.join(",")).filter(|fields| fields.len() <= 160 && !fields.contains('$'))?;
         words.push(format!("--field-selector '{fields}'"));

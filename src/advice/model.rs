@@ -14,17 +14,19 @@ pub struct Advice {
 
     pub(super) variables: Vec<Variable>,
     pub(super) before: Vec<Task>,
-    /// For the steps of the plan, of which there are `planned`, and then for those of a patch.
+    /// The advice for each step: first for the `planned` steps between minors, and then for those of a patch.
     pub(super) steps: Vec<StepAdvice>,
     pub(super) planned: usize,
-    pub(super) again: Option<Task>,
+    pub(super) reprint_task: Option<Task>,
     pub(super) afterwards: Vec<Task>,
     pub(super) left_behind: Vec<String>,
-    /// Whether some of them may reach the target all the same: by themselves, or with the rest of their pool.
+    /// Whether some of the nodes that are left behind may reach the target all the same: by themselves, or with the rest of
+    /// their pool.
     pub(crate) older_may_move: bool,
-    /// How many of them have a kubelet of an older minor, and not only an older patch or kube-proxy.
+    /// How many of the nodes that are left behind have a kubelet of an older minor, and not only an older patch or
+    /// kube-proxy.
     pub(crate) older_kubelets: usize,
-    /// Whether one of them is older only by a kube-proxy.
+    /// Whether a node that is left behind is older only by a kube-proxy.
     pub(crate) older_proxies: bool,
     /// Whether a kube-proxy stays older that no upgrade of its node would move.
     pub(crate) older_workload: bool,
@@ -59,7 +61,7 @@ impl Advice {
         &self.steps[..self.planned]
     }
 
-    /// The same, and then one for each step of a patch.
+    /// One entry for each step of the plan, and then one for each step of a patch.
     pub(crate) fn all_steps(&self) -> &[StepAdvice] {
         &self.steps
     }
@@ -73,8 +75,8 @@ impl Advice {
     }
 
     /// The command that prints the runbook again.
-    pub(crate) fn again(&self) -> Option<&Task> {
-        self.again.as_ref()
+    pub(crate) fn reprint_task(&self) -> Option<&Task> {
+        self.reprint_task.as_ref()
     }
 
     /// The advice for the step with this number, from 1.
@@ -119,7 +121,7 @@ impl Advice {
 pub struct StepAdvice {
     pub(super) pools: Vec<PoolMove>,
     pub(super) replaced: Option<Replaced>,
-    /// The nodes that it certainly moves, whether the plan lists them or its commands take them along.
+    /// The nodes that the step certainly moves, whether the plan lists them or its commands take them along.
     pub(crate) moved: Vec<MovedNode>,
     pub(super) is_final: bool,
     pub(super) without_downgrade: Option<&'static str>,
@@ -127,13 +129,14 @@ pub struct StepAdvice {
     pub(crate) lacks_terms: bool,
     /// Whether nodes may follow this upgrade of the control plane by themselves, as those of Karpenter do.
     pub(crate) may_be_followed: bool,
-    /// How many do, besides those whose upgrade to this minor is counted elsewhere.
+    /// How many nodes may follow the control plane by themselves, besides those whose upgrade to this minor is counted
+    /// elsewhere.
     pub(crate) may_follow: usize,
-    /// The same for the nodes that it also replaces.
-    pub(crate) by_platform: usize,
-    /// The same for those that its commands may replace, because they act on whole pools.
+    /// How many nodes the platform replaces in this step, besides those whose upgrade is counted elsewhere.
+    pub(crate) replaced_by_platform: usize,
+    /// How many more nodes the step's commands may replace, because they act on whole pools.
     pub(crate) rest_of_pools: usize,
-    /// The same for whole roles.
+    /// How many more nodes the step's commands may replace, because they act on whole roles.
     pub(crate) rest_of_roles: usize,
     pub(crate) etcd_patches: EtcdPatches,
     pub(super) part_of: Option<usize>,
@@ -146,7 +149,7 @@ pub struct StepAdvice {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct MovedNode {
-    /// Its index in the inventory.
+    /// The node's index in the inventory.
     pub(crate) node: usize,
     pub(crate) is_drained: bool,
 }
@@ -164,7 +167,7 @@ impl StepAdvice {
         self.release.as_deref()
     }
 
-    /// `None` for a step between minors.
+    /// The versions of a step that changes only the patch, or `None` for a step between minors.
     pub(crate) fn patch(&self) -> Option<&Patch> {
         self.patch.as_ref()
     }
@@ -179,7 +182,7 @@ impl StepAdvice {
         self.replaced.as_ref()
     }
 
-    /// Whether it upgrades the control plane and cannot be rolled back.
+    /// Whether the step upgrades the control plane and cannot be rolled back.
     pub fn is_final(&self) -> bool {
         self.is_final
     }
@@ -189,7 +192,7 @@ impl StepAdvice {
         self.without_downgrade
     }
 
-    /// The number of a later step, if the platform can do this one only as a part of that.
+    /// The number of a later step, if the platform can do this step only as a part of that one.
     pub fn part_of(&self) -> Option<usize> {
         self.part_of
     }
@@ -204,7 +207,7 @@ impl StepAdvice {
         &self.recovery
     }
 
-    /// The commands of all its tasks, and then its [`recovery`](Self::recovery) as an instruction.
+    /// The commands of all the step's tasks, and then its [`recovery`](Self::recovery) as an instruction.
     pub fn commands(&self) -> Vec<Command> {
         let change = self.tasks.iter().find(|task| task.purpose == Purpose::Change);
         let recovery = change.filter(|_| !self.recovery.is_empty()).map(|task| Command {
@@ -245,12 +248,12 @@ impl PoolMove {
         )
     }
 
-    /// `None` for a move between minors.
+    /// The versions of a move that changes only the patch, or `None` for a move between minors.
     pub(crate) fn patch(&self) -> Option<&Patch> {
         self.patch.as_ref()
     }
 
-    /// `None` for the nodes outside of pools.
+    /// The name of the pool, or `None` for the nodes outside of pools.
     pub fn name(&self) -> Option<&str> {
         self.pool.name.as_deref()
     }
@@ -331,14 +334,14 @@ pub struct Task {
     pub(super) subject: Subject,
     pub(super) moves: Option<PoolMove>,
     pub(super) parts: Vec<Part>,
-    /// Its warnings that `parts` lacks, because an earlier task has them.
+    /// The task's warnings that `parts` lacks, because an earlier task has them.
     pub(crate) said_earlier: Vec<String>,
-    /// Its part of [`StepAdvice::recovery`].
+    /// The task's part of [`StepAdvice::recovery`].
     pub(crate) recovery: Vec<String>,
     pub(super) source: &'static str,
     pub(super) tested: Tested,
     pub(super) purpose: Purpose,
-    /// The checkboxes that its command needs first, until its step lists them.
+    /// The checkboxes that must come before the task's command. They move into the step's list when that is put together.
     pub(super) previews: Vec<Task>,
 }
 
@@ -347,19 +350,19 @@ impl Task {
         &self.subject
     }
 
-    /// The versions and the deadline of its nodes or kube-proxies.
+    /// The versions and the deadline of the task's nodes or kube-proxies.
     pub fn moves(&self) -> Option<&PoolMove> {
         self.moves.as_ref()
     }
 
-    /// The pool of its nodes, if they are of one.
+    /// The pool of the task's nodes, if they are all in one pool.
     pub fn pool(&self) -> Option<&str> {
         let is_of_one = !matches!(self.subject, Subject::Pools(_));
         self.moves.as_ref().filter(|_| is_of_one)?.name()
     }
 
-    /// Whether it moves nodes of this pool; `None` if it moves no nodes.
-    pub(crate) fn is_for(&self, pool: Option<&str>) -> Option<bool> {
+    /// Whether the task moves nodes of this pool; `None` if it moves no nodes.
+    pub(crate) fn moves_pool(&self, pool: Option<&str>) -> Option<bool> {
         match &self.subject {
             Subject::Pools(pools) => Some(pools.iter().any(|it| it.as_deref() == pool)),
             _ => self.moves.as_ref().map(|moves| moves.name() == pool),
@@ -370,7 +373,7 @@ impl Task {
         &self.parts
     }
 
-    pub(super) fn after_previews(mut self) -> impl Iterator<Item = Self> {
+    pub(super) fn with_previews_first(mut self) -> impl Iterator<Item = Self> {
         std::mem::take(&mut self.previews).into_iter().chain([self])
     }
 
@@ -381,9 +384,9 @@ impl Task {
         })
     }
 
-    pub(crate) fn uses(&self, variable: &Variable) -> bool {
+    pub(crate) fn uses_variable(&self, variable: &Variable) -> bool {
         let mut commands = self.commands().into_iter();
-        commands.any(|it| shell::variables(&it.run).contains(variable.name()))
+        commands.any(|it| shell::variable_names(&it.run).contains(variable.name()))
     }
 
     /// The address of the vendor's procedure.
@@ -399,7 +402,7 @@ impl Task {
         self.purpose
     }
 
-    /// One command for each part. That of an instruction has only comment lines.
+    /// One command for each part of the task. The command of an instruction has only comment lines.
     pub fn commands(&self) -> Vec<Command> {
         let command = |part: &Part| Command {
             run: match part {
@@ -455,12 +458,12 @@ impl Variable {
         &self.name
     }
 
-    /// What to set it to, in Markdown.
+    /// What to set the variable to, in Markdown.
     pub fn meaning(&self) -> &str {
         &self.meaning
     }
 
-    /// The text from the cluster that it replaces, because that is not safe in a command.
+    /// The text from the cluster that the variable stands for, because that text is not safe in a command.
     pub fn unsafe_name(&self) -> Option<&str> {
         self.unsafe_name.as_deref()
     }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::batch::Batch;
-use super::cluster::{Cluster, split};
+use super::cluster::{Cluster, split_by_key};
 use super::deadline::Deadlines;
 use super::draft::{Draft, Uncordons};
 use super::hosts::Hosts;
@@ -17,8 +17,9 @@ use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
 use crate::platforms::{Back, Follows, Procedure, Reach, Row, general};
 
-/// The tasks for `nodes`, which then count as moved, and the other nodes that their commands also replace.
-pub(super) fn tasks(
+/// The tasks that move `nodes` in this step, and the other nodes that their commands also replace. The moves are recorded
+/// in `cluster`.
+pub(super) fn node_tasks(
     cluster: &mut Cluster<'_>,
     script: &mut Script,
     deadlines: &Deadlines<'_>,
@@ -29,22 +30,22 @@ pub(super) fn tasks(
     let row_of = |cluster: &Cluster<'_>, node| match cluster.direction {
         _ if cluster.is_carried_to(node, to) => &general::ONLY_WAIT,
         _ if let Some(row) = for_all
-            && talos::manages(cluster, node) =>
+            && talos::manages_node(cluster, node) =>
         {
             row
         }
-        Direction::Down => row_back(cluster, node),
-        Direction::Up => row(cluster, node, to),
+        Direction::Down => rollback_row(cluster, node),
+        Direction::Up => upgrade_row(cluster, node, to),
     };
     cluster.node_steps += 1;
-    let are_many = cordoned::hosts(cluster).len() > selection::MOST_NAMES;
+    let are_many = cordoned::cordoned_hosts(cluster).len() > selection::MOST_NAMES;
     let is_cordoned = |cluster: &Cluster<'_>, node| {
         cluster.node(node).cordoned
             && row_of(cluster, node).reach == Reach::DrainedHosts
             && !cluster.node(node).is_leaving()
     };
-    let leaders = leaders(cluster, nodes, to);
-    let mut parts = split(nodes, |node| {
+    let leaders = role_leaders(cluster, nodes, to);
+    let mut parts = split_by_key(nodes, |node| {
         let node = leaders.get(&node).copied().unwrap_or(node);
         let (own, row) = (cluster.node(node), row_of(cluster, node));
         let is_by_host = row.is_by_host();
@@ -52,7 +53,7 @@ pub(super) fn tasks(
         let is_server = (is_by_host || is_back) && cluster.is_server(node);
         let alone = (is_server || is_cordoned(cluster, node) && !are_many).then_some(node);
         let host = is_by_host.then(|| (own.cordoned, is_cordoned(cluster, node), own.ready == Some(false)));
-        let packages = (is_by_host && kubeadm::manages(cluster, node)).then(|| cluster.packages(node));
+        let packages = (is_by_host && kubeadm::manages_node(cluster, node)).then(|| cluster.packages(node));
         let upgrader = (cluster.upgrader(node), cluster.group_name(node));
         // A query finds the hosts of a patch by the version that they run.
         let patch = own
@@ -68,11 +69,11 @@ pub(super) fn tasks(
     }
     // Servers that are not well go first, and cordoned hosts, so that they can take the pods of the others. Pools have the
     // order of the plan, and the lowest patch of each goes first, so that its wait can tell it from the others.
-    let pools = cluster.by_pool(nodes).into_iter().enumerate();
+    let pools = cluster.split_by_pool(nodes).into_iter().enumerate();
     let pools = pools.map(|(place, own)| {
         (
             &cluster.node(own[0]).pool,
-            (deadlines.of(cluster, &own).urgency(), place),
+            (deadlines.pool_move(cluster, &own).urgency(), place),
         )
     });
     let pools: BTreeMap<_, _> = pools.collect();
@@ -81,10 +82,14 @@ pub(super) fn tasks(
         let worker = (!cluster.is_server(node)).then(|| {
             (
                 pools[&cluster.node(node).pool],
-                cluster.release(node).filter(|_| cluster.is_patching),
+                cluster.release_of_node(node).filter(|_| cluster.is_patching),
             )
         });
-        (quorum::state(cluster, node), !is_cordoned(cluster, node), worker)
+        (
+            quorum::host_state(cluster, node),
+            !is_cordoned(cluster, node),
+            worker,
+        )
     });
     let to_uncordon: Vec<usize> = (0..parts.len())
         .filter(|&place| is_cordoned(cluster, parts[place][0]))
@@ -92,17 +97,25 @@ pub(super) fn tasks(
     // An earlier task of this step may have carried the nodes along, so the row is chosen again.
     let (mut tasks, mut others) = (Vec::new(), Vec::new());
     for (place, part) in parts.iter().enumerate() {
-        let row = unless_above_control_plane(cluster, row_of(cluster, part[0]), part[0], to);
+        let row = row_or_replan(cluster, row_of(cluster, part[0]), part[0], to);
         if are_many && to_uncordon.first() == Some(&place) {
-            tasks.push(cordoned::all(cluster, script, Some(cluster.control_plane)));
+            tasks.push(cordoned::uncordon_many_task(
+                cluster,
+                script,
+                Some(cluster.control_plane),
+            ));
         }
-        let (task, carried) = task(cluster, script, deadlines, row, part, are_many);
+        let (task, carried) = task_for_row(cluster, script, deadlines, row, part, are_many);
         tasks.push(task);
         others.extend(carried);
         if to_uncordon.contains(&place) && !are_many {
-            tasks.push(cordoned::one(cluster, script, part[0]));
+            tasks.push(cordoned::uncordon_one_task(cluster, script, part[0]));
         } else if to_uncordon.last() == Some(&place) {
-            tasks.push(cordoned::all(cluster, script, Some(cluster.control_plane)));
+            tasks.push(cordoned::uncordon_many_task(
+                cluster,
+                script,
+                Some(cluster.control_plane),
+            ));
         }
     }
     if !others.is_empty() {
@@ -112,8 +125,8 @@ pub(super) fn tasks(
     (tasks, others)
 }
 
-/// For each node that a command for a whole role replaces in this step: the node whose command that is.
-fn leaders(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> BTreeMap<usize, usize> {
+/// Maps each node that a command for a whole role replaces in this step to the node whose task has that command.
+fn role_leaders(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> BTreeMap<usize, usize> {
     let mut leaders = BTreeMap::new();
     for &node in nodes {
         let batch = Batch::of(cluster, node);
@@ -131,20 +144,22 @@ fn leaders(cluster: &Cluster<'_>, nodes: &[usize], to: Minor) -> BTreeMap<usize,
 }
 
 /// The row that upgrades a node.
-fn row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
+fn upgrade_row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
     let upgrader = cluster.upgrader(node);
     if let Some(row) = upgrader.new_pool.filter(|_| cluster.needs_new_pool(node)) {
         row
     } else if let Some(row) = cluster.stranded_row(node, to) {
         row
-    } else if upgrader.upgrade.reach == Reach::AllNodes && cluster.would_go_back(cluster.control_plane) {
+    } else if upgrader.upgrade.reach == Reach::AllNodes
+        && cluster.would_downgrade_control_plane(cluster.control_plane)
+    {
         &general::HOST
-    } else if kubeadm::manages(cluster, node) {
+    } else if kubeadm::manages_node(cluster, node) {
         kubeadm::kubelet_row(cluster, node, to)
     } else {
         let server = upgrader.server.filter(|_| cluster.is_server(node));
         // The vendor completes a version with its highest patch or build, which may be above the control plane's.
-        let is_open = cluster.typed(to).is_none_or(|goal| {
+        let is_open = cluster.typed_patch_goal(to).is_none_or(|goal| {
             !goal.release.has_build()
                 && cluster
                     .patched_control_plane(to)
@@ -160,14 +175,11 @@ fn row(cluster: &Cluster<'_>, node: usize, to: Minor) -> &'static Row {
     }
 }
 
-/// `row`, unless it sets one version for a pool in which a build is above the control plane's.
-fn unless_above_control_plane(
-    cluster: &Cluster<'_>,
-    row: &'static Row,
-    node: usize,
-    to: Minor,
-) -> &'static Row {
-    let newest = newest(cluster, row, node, to).filter(|it| row.reach == Reach::Subject && it.has_build());
+/// Returns `row`, or the instruction to plan again if `row` sets one version for a pool in which a build is above the
+/// control plane's.
+fn row_or_replan(cluster: &Cluster<'_>, row: &'static Row, node: usize, to: Minor) -> &'static Row {
+    let newest = newest_release_set_by(cluster, row, node, to)
+        .filter(|it| row.reach == Reach::Subject && it.has_build());
     match newest.zip(cluster.patched_control_plane(to)) {
         Some((own, limit)) if own.is_above(limit) => &general::ABOVE_CONTROL_PLANE,
         _ => row,
@@ -175,7 +187,7 @@ fn unless_above_control_plane(
 }
 
 /// The row that takes a node back.
-fn row_back(cluster: &Cluster<'_>, node: usize) -> &'static Row {
+fn rollback_row(cluster: &Cluster<'_>, node: usize) -> &'static Row {
     match cluster.upgrader(node).back {
         _ if cluster.is_server(node) => &general::CONTROL_PLANE_NODE_BACK,
         Back::By(row) => row,
@@ -184,7 +196,7 @@ fn row_back(cluster: &Cluster<'_>, node: usize) -> &'static Row {
 }
 
 /// The task for nodes with one row, and the other nodes that its command takes along.
-fn task(
+fn task_for_row(
     cluster: &mut Cluster<'_>,
     script: &mut Script,
     deadlines: &Deadlines<'_>,
@@ -203,12 +215,12 @@ fn task(
     } else {
         planned
     };
-    let moves = deadlines.of(cluster, nodes);
+    let moves = deadlines.pool_move(cluster, nodes);
     let before = if is_up { moves.highest } else { moves.lowest };
     let skips_minors = is_up && moves.lowest.next() < to;
     let is_single = cluster.is_server(first) || (own.pool.is_none() || own.cordoned) && row.is_by_host();
     let is_alone = nodes.len() == 1 && is_single && (row.is_by_host() || !is_up);
-    let pools = cluster.by_pool(nodes);
+    let pools = cluster.split_by_pool(nodes);
     let subject = if is_alone {
         Subject::Node(own.name.clone())
     } else if upgrader.makes_pools || pools.len() > 1 {
@@ -217,13 +229,15 @@ fn task(
         Subject::Pool
     };
     let mut draft = Draft::new(row, subject, to);
-    draft.newest = newest(cluster, row, first, to);
-    draft.is_vendors_choice = cluster.is_vendors_choice(Some(first));
+    draft.newest = newest_release_set_by(cluster, row, first, to);
+    draft.is_vendors_choice = cluster.vendor_chooses_patch(Some(first));
     draft
         .words
         .push(("control-plane", cluster.control_plane.to_string()));
     let group = cluster.group_name(first).or(own.pool.as_deref());
-    draft.words.extend(group.map(|name| ("group", script.name(name))));
+    draft
+        .words
+        .extend(group.map(|name| ("group", script.safe_name(name))));
     if is_up && cluster.is_server(first) {
         draft.warning = cluster.distribution().server_warning;
     } else if is_up {
@@ -240,10 +254,10 @@ fn task(
     }
     let has_rollout = deadlines.rest.has_rollout;
     if row.is_by_host() {
-        on_hosts(&mut draft, cluster, script, nodes, many_are_cordoned);
+        prepare_host_loop(&mut draft, cluster, script, nodes, many_are_cordoned);
         if cluster.is_server(first) {
-            let of_step = cluster.find_all(&deadlines.step.nodes);
-            quorum::protect(&mut draft, (cluster, script), first, &of_step);
+            let of_step = cluster.indices_of(&deadlines.step.nodes);
+            quorum::wait_for_other_hosts(&mut draft, (cluster, script), first, &of_step);
         } else if upgrader.is_unknown {
             draft.ending = if has_rollout {
                 general::OR_REPLACED_IN_ROLLOUT
@@ -252,31 +266,31 @@ fn task(
             };
         }
     } else if !is_only_wait && row.procedure != Procedure::WorkerPlay && !cluster.needs_new_pool(first) {
-        notes(&mut draft, cluster, script, nodes, skips_minors);
+        add_upgrader_notes(&mut draft, cluster, script, nodes, skips_minors);
     }
     procedure::complete_nodes(&mut draft, cluster, script, nodes, has_rollout);
-    if kubeadm::manages(cluster, first) {
-        kubeadm::node_notes(&mut draft, cluster, nodes);
+    if kubeadm::manages_node(cluster, first) {
+        kubeadm::add_node_notes(&mut draft, cluster, nodes);
     }
     if row.renames_nodes {
         draft
             .notes
             .extend((is_up && has_rollout).then_some(general::RENAMED_IN_ROLLOUT));
-        cluster.replace(nodes);
+        cluster.record_replacement(nodes);
     }
-    cluster.advance(nodes, planned);
+    cluster.record_planned_move(nodes, planned);
     let others = if is_only_wait {
         Vec::new()
     } else {
-        carry_along(&mut draft, cluster, script, nodes)
+        move_rest_of_batch(&mut draft, cluster, script, nodes)
     };
     if !is_alone {
-        rest_of_pool(&mut draft, cluster, &[nodes, &others].concat());
+        note_rest_of_pool(&mut draft, cluster, &[nodes, &others].concat());
     }
     let mut wait = Wait::default();
     // A replacement has a new name, so the ending for a worker that may be replaced waits for the pool.
     if is_alone && draft.ending.is_empty() {
-        let name = script.name(&own.name);
+        let name = script.safe_name(&own.name);
         wait.add_host(cluster, (first, &name), to);
         draft.hosts = Some(Hosts::One(name));
     } else {
@@ -292,23 +306,23 @@ fn task(
     (script.task(draft), others)
 }
 
-/// The highest version of `to` among all that the row sets together with this node.
-fn newest(cluster: &Cluster<'_>, row: &Row, node: usize, to: Minor) -> Option<Release> {
-    let of = |nodes: Vec<usize>| nodes.into_iter().flat_map(|node| cluster.releases(node));
+/// The highest release of the minor `to` that runs today on anything whose version the row sets together with this node's.
+fn newest_release_set_by(cluster: &Cluster<'_>, row: &Row, node: usize, to: Minor) -> Option<Release> {
+    let of = |nodes: Vec<usize>| nodes.into_iter().flat_map(|node| cluster.releases_today(node));
     match row.reach {
-        Reach::AllNodes => release::newest(
-            of(cluster.real().collect()).chain(cluster.control_plane_releases()),
+        Reach::AllNodes => release::newest_of_minor(
+            of(cluster.real_nodes().collect()).chain(cluster.control_plane_releases()),
             to,
         ),
         Reach::Subject if cluster.upgrader(node).has_one_image => {
-            release::newest(of(cluster.pool(cluster.node(node).pool.as_deref()).to_vec()), to)
+            release::newest_of_minor(of(cluster.pool(cluster.node(node).pool.as_deref()).to_vec()), to)
         }
-        Reach::Subject => release::newest(of(Batch::of(cluster, node).members(cluster, node)), to),
+        Reach::Subject => release::newest_of_minor(of(Batch::of(cluster, node).members(cluster, node)), to),
         Reach::Hosts | Reach::DrainedHosts | Reach::Nothing => None,
     }
 }
 
-fn on_hosts(
+fn prepare_host_loop(
     draft: &mut Draft,
     cluster: &mut Cluster<'_>,
     script: &mut Script,
@@ -316,13 +330,13 @@ fn on_hosts(
     many_are_cordoned: bool,
 ) {
     let first = cluster.node(nodes[0]);
-    let hosts = loops::hosts(cluster, script, nodes);
+    let hosts = loops::loop_hosts(cluster, script, nodes);
     if draft.row.reach == Reach::DrainedHosts {
-        let new = cluster.drain(nodes);
+        let new = cluster.record_drain(nodes);
         if !new.is_empty() {
             let named = match hosts {
                 Hosts::Query(_) => hosts.clone(),
-                _ => loops::hosts(cluster, script, &new),
+                _ => loops::loop_hosts(cluster, script, &new),
             };
             cluster.drained.push(named);
         }
@@ -343,7 +357,7 @@ fn on_hosts(
     }
     if draft.row.reach == Reach::DrainedHosts {
         draft.note(general::DRAIN_MAY_HANG, []);
-        note_only_workers(draft, cluster, script, nodes);
+        note_workers_without_room(draft, cluster, script, nodes);
     }
 
     if first.ready == Some(false) {
@@ -351,8 +365,8 @@ fn on_hosts(
     }
 }
 
-/// Names those of the drained `nodes` whose pods have nowhere to go.
-pub(super) fn note_only_workers(
+/// Adds a warning that names the drained `nodes` whose pods have nowhere to go.
+pub(super) fn note_workers_without_room(
     draft: &mut Draft,
     cluster: &Cluster<'_>,
     script: &mut Script,
@@ -363,33 +377,39 @@ pub(super) fn note_only_workers(
     if !without_room.is_empty() {
         // A runbook has each caveat once, so the name also keeps that of another node.
         let this = if nodes.len() == 1 { "this one, " } else { "" };
-        let names = script.names(cluster, &without_room);
+        let names = script.name_list(cluster, &without_room);
         draft.note(general::ONLY_WORKER, [("workers", format!("{this}{names}"))]);
     }
 }
 
-/// Whether no other node takes the pods of this one. `is_alone` if its task drains no other.
+/// Whether no other node takes the pods of the `drained` one. `is_alone` is whether its task drains no other node.
 fn is_only_worker(cluster: &Cluster<'_>, drained: usize, is_alone: bool) -> bool {
     // The block that has upgraded a node has also waited until it is Ready.
     let is_open = |node: usize| {
         (!cluster.node(node).is_not_ready() || cluster.has_moved(node))
-            && !cordoned::stays(cluster, node, cluster.control_plane)
+            && !cordoned::stays_cordoned(cluster, node, cluster.control_plane)
     };
     let own = cluster.node(drained);
-    if cluster.takers.takes_pods(own) && (is_alone || is_open(drained)) {
-        return !cluster.room().for_pods_of(own).any(is_open);
+    if cluster.pod_hosts.takes_pods(own) && (is_alone || is_open(drained)) {
+        return !cluster.room_for_pods().indices_for_pods_of(own).any(is_open);
     }
     let is_alike = |&node: &usize| cluster.node(node).is_windows() == own.is_windows();
-    is_alone && cluster.real().filter(is_alike).eq([drained])
+    is_alone && cluster.real_nodes().filter(is_alike).eq([drained])
 }
 
-/// The notes for nodes that their upgrader upgrades.
-fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &[usize], skips_minors: bool) {
+/// Adds the notes for nodes that a tool or provider upgrades, and not a loop over hosts.
+fn add_upgrader_notes(
+    draft: &mut Draft,
+    cluster: &Cluster<'_>,
+    script: &mut Script,
+    nodes: &[usize],
+    skips_minors: bool,
+) {
     let (first, upgrader) = (cluster.node(nodes[0]), cluster.upgrader(nodes[0]));
     if let Some((key, note)) = upgrader.if_labelled
         && let Some(value) = nodes.iter().find_map(|&node| cluster.node(node).label(key))
     {
-        draft.note(note, [("label", script.name(value))]);
+        draft.note(note, [("label", script.safe_name(value))]);
     }
     if let Some(note) = upgrader.if_skipping.filter(|_| skips_minors) {
         draft.note(note, []);
@@ -403,12 +423,15 @@ fn notes(draft: &mut Draft, cluster: &Cluster<'_>, script: &mut Script, nodes: &
     let is_named = draft.subject != Subject::Pool || Batch::of(cluster, nodes[0]) != Batch::Hosts;
     let is_chosen = !upgrader.is_automatic() && draft.row.reach != Reach::AllNodes;
     if !is_whole && !is_named && is_chosen && !nodes.iter().any(|&node| cluster.may_be_renamed(node)) {
-        draft.note(general::THESE_NODES, [("nodes", script.names(cluster, nodes))]);
+        draft.note(
+            general::THESE_NODES,
+            [("nodes", script.name_list(cluster, nodes))],
+        );
     }
 }
 
 /// Says what the task does to the other nodes of its batch or pool, if it names only some.
-fn rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
+fn note_rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
     let (own, upgrader) = (cluster.node(nodes[0]), cluster.upgrader(nodes[0]));
     let batch = Batch::of_row(cluster, draft.row, nodes[0]);
     let mut rest = match batch {
@@ -422,12 +445,12 @@ fn rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
     let note = if batch == Batch::Hosts && upgrader.follows == Follows::Never {
         general::REST_STAYS
     } else {
-        let counted = cluster.count_once(&rest, draft.to);
+        let counted = cluster.count_new_upgrades(&rest, draft.to);
         match batch {
             Batch::Role(_) => cluster.rest_of_roles += counted,
             _ => cluster.rest_of_pools += counted,
         }
-        batch.may_move_rest()
+        batch.note_for_current_members()
     };
     let outside = rest
         .iter()
@@ -435,19 +458,20 @@ fn rest_of_pool(draft: &mut Draft, cluster: &mut Cluster<'_>, nodes: &[usize]) {
         .count();
     if matches!(batch, Batch::Role(_)) && draft.subject == Subject::Pool && outside > 0 {
         // The title of the task counts the nodes of its pool, so those of other pools are counted apart.
-        let inside = other_nodes(rest.len() - outside).map_or_default(|it| format!("the pool's {it}, and "));
+        let inside =
+            other_nodes_phrase(rest.len() - outside).map_or_default(|it| format!("the pool's {it}, and "));
         let noun = if outside == 1 { "node" } else { "nodes" };
         draft.note(
             general::ROLE_OUTSIDE_POOL_MAY_MOVE,
             [("rest", format!("{inside}{outside} {noun}"))],
         );
-    } else if let Some(rest) = other_nodes(rest.len()) {
+    } else if let Some(rest) = other_nodes_phrase(rest.len()) {
         draft.note(note, [("rest", rest)]);
     }
 }
 
 /// "other node" or "other 2 nodes", or `None` for no node.
-fn other_nodes(count: usize) -> Option<String> {
+fn other_nodes_phrase(count: usize) -> Option<String> {
     match count {
         0 => None,
         1 => Some("other node".to_owned()),
@@ -455,8 +479,8 @@ fn other_nodes(count: usize) -> Option<String> {
     }
 }
 
-/// Records what the task moves beyond the plan, and says so.
-fn carry_along(
+/// Records and returns the nodes that the task moves beyond the plan, and adds a note about them.
+fn move_rest_of_batch(
     draft: &mut Draft,
     cluster: &mut Cluster<'_>,
     script: &mut Script,
@@ -465,17 +489,17 @@ fn carry_along(
     let (upgrader, to) = (cluster.upgrader(nodes[0]), draft.to);
     let batch = Batch::of_row(cluster, draft.row, nodes[0]);
     if upgrader.takes_latest {
-        cluster.carry(nodes, to);
+        cluster.record_unplanned_move(nodes, to);
     }
     let mut others = batch.members(cluster, nodes[0]);
     others.retain(|&node| cluster.is_short_of(node, to));
-    if let Some(note) = batch.takes_along().filter(|_| !others.is_empty()) {
+    if let Some(note) = batch.note_for_older_members().filter(|_| !others.is_empty()) {
         let noun = if others.len() == 1 { "node" } else { "nodes" };
         draft.note(note, [("others", format!("{} more {noun}", others.len()))]);
     }
-    cluster.carry(&others, to);
-    if batch == Batch::AllNodes && talos::manages(cluster, nodes[0]) {
-        talos::prepare_call(draft, cluster, script, to);
+    cluster.record_unplanned_move(&others, to);
+    if batch == Batch::AllNodes && talos::manages_node(cluster, nodes[0]) {
+        talos::prepare_upgrade_k8s(draft, cluster, script, to);
     }
     others
 }

@@ -10,22 +10,22 @@ use crate::platforms::{self, others};
 
 /// How a control plane upgrade begins.
 pub(super) enum Preflight {
-    /// With the check for this minor version.
+    /// The step begins with the check for this minor version.
     Check(Minor),
-    /// Without a check, because that would stop a reader who has done each earlier step. The text says why.
+    /// The step has no check, because that would stop a reader who has done each earlier step. The text says why.
     Omitted(String),
 }
 
 impl Preflight {
-    /// The beginning of this step; `None` unless it takes the control plane to a new minor version. `cluster` shows the
-    /// state before the step.
+    /// The preflight check of this step, or why it has none. `None` unless the step takes the control plane to a new minor
+    /// version. `cluster` shows the state before the step.
     pub(super) fn of(cluster: &Cluster<'_>, step: &Step) -> Option<Self> {
         let own = || why_it_would_stop(cluster, step).map_or(Self::Check(step.to), Self::Omitted);
         step.raises_minor().then(own)
     }
 }
 
-/// Why the check could stop a reader who has done each earlier step, to follow "because".
+/// Why the check could stop a reader who has done each earlier step, as the words after "because".
 fn why_it_would_stop(cluster: &Cluster<'_>, step: &Step) -> Option<String> {
     let inventory = cluster.inventory;
     // Only this step or a later one ends an upgrade that is under way, or cures a manager that is too new.
@@ -49,9 +49,13 @@ fn why_it_would_stop(cluster: &Cluster<'_>, step: &Step) -> Option<String> {
 fn leaves_older_hosts(cluster: &Cluster<'_>, step: &Step) -> bool {
     let inventory = cluster.inventory;
     let is_so_today = |gap: &Gap| matches!(gap.reason, GapReason::OlderHosts { .. });
-    let hosts = || cluster.real().filter(|&node| cluster.node(node).has_apiserver);
-    gaps::only_kubelets_show_hosts(inventory)
+    let hosts = || {
+        cluster
+            .real_nodes()
+            .filter(|&node| cluster.node(node).has_apiserver)
+    };
+    gaps::only_kubelets_show_host_versions(inventory)
         && !inventory.gaps.iter().any(is_so_today)
-        && hosts().any(|node| cluster.has_moved(node) && cluster.runs(node) == Some(step.from))
+        && hosts().any(|node| cluster.has_moved(node) && cluster.minor_of_node(node) == Some(step.from))
         && hosts().any(|node| !cluster.node(node).excluded && cluster.is_short_of(node, step.from))
 }

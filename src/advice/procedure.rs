@@ -18,14 +18,14 @@ pub(super) fn complete_hop(
     match draft.row.procedure {
         Procedure::ClusterApi => cluster_api::name_control_plane_object(draft, cluster, script),
         Procedure::K0s => {
-            k0s::name_left_out(draft, cluster, script);
-            k0s::name_too_new(draft, (cluster, script), step, moved);
+            k0s::note_left_out_hosts(draft, cluster, script);
+            k0s::note_too_new_workers(draft, (cluster, script), step, moved);
         }
         Procedure::ControlPlanePlay => {
-            kubespray::check_etcd(draft, cluster, step);
-            nodes::note_only_workers(draft, cluster, script, moved);
+            kubespray::note_etcd_upgrade(draft, cluster, step);
+            nodes::note_workers_without_room(draft, cluster, script, moved);
         }
-        Procedure::Talos => talos::prepare_call(draft, cluster, script, step.from),
+        Procedure::Talos => talos::prepare_upgrade_k8s(draft, cluster, script, step.from),
         _ => {}
     }
 }
@@ -34,8 +34,8 @@ pub(super) fn complete_hop(
 pub(super) fn complete_repetition(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script) {
     let to = draft.to;
     match draft.row.procedure {
-        Procedure::K0s => k0s::name_left_out(draft, cluster, script),
-        Procedure::Talos => talos::prepare_call(draft, cluster, script, to),
+        Procedure::K0s => k0s::note_left_out_hosts(draft, cluster, script),
+        Procedure::Talos => talos::prepare_upgrade_k8s(draft, cluster, script, to),
         _ => {}
     }
 }
@@ -49,12 +49,12 @@ pub(super) fn complete_nodes(
     has_rollout: bool,
 ) {
     match draft.row.procedure {
-        Procedure::Fargate => fargate::list_pods(draft, cluster, script, moving),
-        Procedure::K0s => k0s::name_left_out(draft, cluster, script),
-        Procedure::ControlPlanePlay => nodes::note_only_workers(draft, cluster, script, moving),
+        Procedure::Fargate => fargate::add_node_patterns(draft, cluster, script, moving),
+        Procedure::K0s => k0s::note_left_out_hosts(draft, cluster, script),
+        Procedure::ControlPlanePlay => nodes::note_workers_without_room(draft, cluster, script, moving),
         Procedure::WorkerPlay => {
-            kubespray::limit(draft, (cluster, script), moving, has_rollout);
-            nodes::note_only_workers(draft, cluster, script, moving);
+            kubespray::limit_play(draft, (cluster, script), moving, has_rollout);
+            nodes::note_workers_without_room(draft, cluster, script, moving);
         }
         _ => {}
     }

@@ -9,21 +9,21 @@ use crate::inventory::component::Component;
 use crate::inventory::runs::Down;
 use crate::platforms::general;
 
-/// Hosts get their blocks in this order.
+/// The health of a control-plane host. Hosts get their blocks in the order of these variants.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum State {
-    /// It is Ready, and its member of etcd is down or missing. So its restart certainly costs no quorum.
+    /// The host is Ready, and its member of etcd is down or missing. So its restart certainly costs no quorum.
     WithoutEtcd,
     NotReady,
     WithoutApiserver,
     Unwell,
     Healthy,
-    /// It is NotReady, and no Ready host runs a kube-apiserver. So it may be the one that answers.
+    /// The host is NotReady, and no Ready host runs a kube-apiserver. So it may be the one that answers.
     MayServe,
 }
 
-/// The hosts at the beginning of a step.
-pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<Host> {
+/// The control-plane hosts, with their minors at the beginning of a step.
+pub(super) fn control_plane_hosts(cluster: &Cluster<'_>) -> Vec<Host> {
     let is_set_aside = |node| {
         cluster.platform.has_control_nodes
             && cluster.node(node).excluded
@@ -31,41 +31,41 @@ pub(super) fn hosts(cluster: &Cluster<'_>) -> Vec<Host> {
             && !cluster.restarted.contains(&node)
     };
     let nodes = cluster
-        .real()
+        .real_nodes()
         .filter(|&node| cluster.is_server(node) && !is_set_aside(node));
     let hosts = nodes.map(|node| {
-        let minors = instances(cluster, node).map(|it| it.version.as_ref().and(it.effective()));
+        let minors = instances_on(cluster, node).map(|it| it.version.as_ref().and(it.effective()));
         // Once its member is back, no control plane would match on a server with only etcd.
         let of_missing = || {
             let own = cluster.node(node);
             own.kubelet_minor()
-                .filter(|_| own.has_apiserver && cluster.health.missing_on(own).is_some())
+                .filter(|_| own.has_apiserver && cluster.health.pods_missing_on(own).is_some())
         };
         Host {
             node,
             control_plane: minors
                 .min()
                 .unwrap_or_else(of_missing)
-                .map(|today| cluster.raised(today)),
-            kubelet: cluster.runs(node),
+                .map(|today| cluster.minor_after_steps(today)),
+            kubelet: cluster.minor_of_node(node),
         }
     });
     hosts.collect()
 }
 
 /// Lets the block for `host` begin with a wait for the other hosts. `of_step` are the nodes with a block in this step.
-pub(super) fn protect(
+pub(super) fn wait_for_other_hosts(
     draft: &mut Draft,
     (cluster, script): (&mut Cluster<'_>, &mut Script),
     host: usize,
     of_step: &[usize],
 ) {
-    let before = state(cluster, host);
+    let before = host_state(cluster, host);
     cluster.restarted.insert(host);
     let is_needed = |other: usize| match before {
         State::WithoutEtcd => false,
         // Its own member may still run, and then be needed for the quorum while another is away.
-        State::NotReady => state(cluster, other) == State::WithoutEtcd && !of_step.contains(&other),
+        State::NotReady => host_state(cluster, other) == State::WithoutEtcd && !of_step.contains(&other),
         _ => true,
     };
     for other in cluster
@@ -74,9 +74,11 @@ pub(super) fn protect(
         .filter(|it| it.node != host && is_needed(it.node))
     {
         let own = cluster.node(other.node);
-        let name = script.name(&own.name);
+        let name = script.safe_name(&own.name);
         // Two unwell hosts would otherwise wait for each other.
-        let later = of_step.contains(&other.node).then(|| state(cluster, other.node));
+        let later = of_step
+            .contains(&other.node)
+            .then(|| host_state(cluster, other.node));
         if later == Some(State::MayServe) {
             continue;
         }
@@ -101,8 +103,8 @@ pub(super) fn protect(
     }
 }
 
-/// As it is today, unless a block has brought it back. A worker counts as healthy.
-pub(super) fn state(cluster: &Cluster<'_>, node: usize) -> State {
+/// The health of a host today, or healthy once a block has restarted it. A worker counts as healthy.
+pub(super) fn host_state(cluster: &Cluster<'_>, node: usize) -> State {
     let (own, health) = (cluster.node(node), &cluster.health);
     if !cluster.is_server(node) || cluster.restarted.contains(&node) {
         State::Healthy
@@ -111,17 +113,17 @@ pub(super) fn state(cluster: &Cluster<'_>, node: usize) -> State {
             let own = cluster.node(other);
             own.has_apiserver && !own.is_not_ready() && !lacks_apiserver(cluster, other)
         };
-        if !own.has_apiserver || cluster.real().any(serves) {
+        if !own.has_apiserver || cluster.real_nodes().any(serves) {
             State::NotReady
         } else {
             State::MayServe
         }
-    } else if health.etcd_on(own).is_some() {
+    } else if health.why_etcd_is_down_on(own).is_some() {
         State::WithoutEtcd
     } else if lacks_apiserver(cluster, node) {
         State::WithoutApiserver
-    } else if health.missing_on(own).is_some()
-        || instances(cluster, node).any(|it| health.instance(it).is_some())
+    } else if health.pods_missing_on(own).is_some()
+        || instances_on(cluster, node).any(|it| health.why_instance_is_down(it).is_some())
     {
         State::Unwell
     } else {
@@ -130,13 +132,13 @@ pub(super) fn state(cluster: &Cluster<'_>, node: usize) -> State {
 }
 
 fn lacks_apiserver(cluster: &Cluster<'_>, node: usize) -> bool {
-    let mut own = instances(cluster, node).filter(|it| it.component == Component::KubeApiserver);
-    let missing = cluster.health.missing_on(cluster.node(node));
-    own.any(|it| cluster.health.instance(it).is_some())
+    let mut own = instances_on(cluster, node).filter(|it| it.component == Component::KubeApiserver);
+    let missing = cluster.health.pods_missing_on(cluster.node(node));
+    own.any(|it| cluster.health.why_instance_is_down(it).is_some())
         || missing.is_some_and(|it| it.components.contains(&Component::KubeApiserver))
 }
 
-fn instances<'a>(cluster: &Cluster<'a>, node: usize) -> impl Iterator<Item = &'a Instance> + use<'a> {
+fn instances_on<'a>(cluster: &Cluster<'a>, node: usize) -> impl Iterator<Item = &'a Instance> + use<'a> {
     let (all, name) = (cluster.inventory.instances.iter(), &cluster.node(node).name);
     all.filter(move |it| it.node.as_ref() == Some(name) && it.component != Component::CloudControllerManager)
 }

@@ -26,12 +26,12 @@ impl Releases {
         }
     }
 
-    pub(super) fn typed(&self, minor: Minor) -> Option<&Goal> {
+    pub(super) fn typed_patch_goal(&self, minor: Minor) -> Option<&Goal> {
         self.typed.as_ref().filter(|goal| goal.minor() == minor)
     }
 
     /// The lowest patch of this minor that the control plane runs today.
-    pub(super) fn running(&self, minor: Minor) -> Option<Release> {
+    pub(super) fn lowest_running_patch(&self, minor: Minor) -> Option<Release> {
         self.running.iter().copied().filter(|it| it.minor == minor).min()
     }
 
@@ -39,9 +39,9 @@ impl Releases {
     /// that the command sets.
     pub(super) fn to_install(&self, minor: Minor, newest: Option<Release>) -> Option<Release> {
         let wanted = self
-            .typed(minor)
+            .typed_patch_goal(minor)
             .map(|goal| goal.release)
-            .or_else(|| self.running(minor));
+            .or_else(|| self.lowest_running_patch(minor));
         newest
             .filter(|it| wanted.is_none_or(|wanted| it.is_above(wanted)))
             .or(wanted)
@@ -49,6 +49,6 @@ impl Releases {
 }
 
 /// The highest of these releases that has this minor and shows a patch.
-pub(super) fn newest(releases: impl Iterator<Item = Release>, minor: Minor) -> Option<Release> {
+pub(super) fn newest_of_minor(releases: impl Iterator<Item = Release>, minor: Minor) -> Option<Release> {
     releases.filter(|it| it.minor == minor && it.has_patch()).max()
 }

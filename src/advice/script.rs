@@ -21,24 +21,25 @@ use crate::policy::goal::Goal;
 use crate::run_flags::Use;
 
 /// The most names in an instruction.
-const NAMES: usize = 10;
+const MOST_LISTED_NAMES: usize = 10;
 
 /// The nodes of a query, as words. zsh does not split `$nodes`, but it splits the output of a command.
-const ANSWER: &str = "$(echo \"$nodes\")";
+const QUERIED_NODES: &str = "$(echo \"$nodes\")";
 
 const PREFLIGHT: &str = "{preflight}";
 const OTHERS_RUN: &str = "{others-run}";
 
-/// What the tasks of one step have so far.
+/// What the writer remembers until the end of the current step.
 #[derive(Default)]
-pub(super) struct OfStep {
+pub(super) struct StepState {
     said: BTreeSet<String>,
     /// The preflight check of the step, or why it has none, until a task has that.
     pub(super) preflight: Option<Preflight>,
-    /// The checkboxes for its end.
+    /// The checkboxes for the end of the step.
     pub(super) follow_ups: Vec<Task>,
 }
 
+/// Writes the text of all tasks of one runbook, and remembers what the earlier ones have said and declared.
 pub(super) struct Script {
     platform: &'static Spec,
     pub(super) access: Access,
@@ -53,12 +54,12 @@ pub(super) struct Script {
     unsafe_names: BTreeMap<String, String>,
     /// The lines that earlier tasks have.
     said: BTreeSet<String>,
-    pub(super) of_step: OfStep,
-    /// The previews that they have, each with the minor that it is for.
+    pub(super) of_step: StepState,
+    /// The previews that earlier tasks have, each with the minor that it is for.
     previewed: BTreeSet<(&'static str, Minor)>,
-    /// Their rows, in order.
+    /// The rows of the tasks so far, in order.
     pub(super) rows: Vec<&'static Row>,
-    /// Whether one of their commands needs a backup of etcd.
+    /// Whether a command of the tasks so far needs a backup of etcd.
     pub(super) needs_backup: bool,
 }
 
@@ -68,15 +69,15 @@ impl Script {
         Self {
             platform: cluster.platform,
             access: access.clone(),
-            shown: access.names(inventory),
+            shown: access.provider_names(inventory),
             releases: Releases::new(inventory, goal),
             conditions: Conditions::of(cluster, plan),
             is_rollback,
-            is_single_host: cluster.skips_drains(),
+            is_single_host: cluster.restarts_without_drain(),
             variables: BTreeMap::new(),
             unsafe_names: BTreeMap::new(),
             said: BTreeSet::new(),
-            of_step: OfStep::default(),
+            of_step: StepState::default(),
             previewed: BTreeSet::new(),
             rows: Vec::new(),
             needs_backup: false,
@@ -88,20 +89,22 @@ impl Script {
     }
 
     /// A text from the cluster as a word of a command: itself if it is plain, else a variable of its own.
-    pub(super) fn name(&mut self, name: &str) -> String {
-        if shell::is_plain(name) {
+    pub(super) fn safe_name(&mut self, name: &str) -> String {
+        if shell::is_plain_word(name) {
             return name.to_owned();
         }
         let next = format!("NAME_{}", self.unsafe_names.len() + 1);
         format!("${}", self.unsafe_names.entry(name.to_owned()).or_insert(next))
     }
 
-    /// The first names of these nodes, for an instruction.
-    pub(super) fn names(&mut self, cluster: &Cluster<'_>, nodes: &[usize]) -> String {
+    /// The names of these nodes as a list for an instruction. A long list ends with the number of the others.
+    pub(super) fn name_list(&mut self, cluster: &Cluster<'_>, nodes: &[usize]) -> String {
         // "and 1 more" would take the place of a name.
-        let names = nodes.iter().take(NAMES + usize::from(nodes.len() == NAMES + 1));
+        let names = nodes
+            .iter()
+            .take(MOST_LISTED_NAMES + usize::from(nodes.len() == MOST_LISTED_NAMES + 1));
         let names: Vec<String> = names
-            .map(|&node| format!("`{}`", self.name(&cluster.node(node).name)))
+            .map(|&node| format!("`{}`", self.safe_name(&cluster.node(node).name)))
             .collect();
         let more = match nodes.len() - names.len() {
             0 => String::new(),
@@ -111,47 +114,47 @@ impl Script {
     }
 
     /// A goal as a word of a command. A suffix that is not safe there makes it a variable.
-    pub(super) fn as_typed(&mut self, goal: &Goal) -> String {
+    pub(super) fn goal_as_word(&mut self, goal: &Goal) -> String {
         let text = goal.to_string();
-        if shell::is_plain(&text.replace('+', "-")) {
+        if shell::is_plain_word(&text.replace('+', "-")) {
             text
         } else {
-            self.name(&text)
+            self.safe_name(&text)
         }
     }
 
     /// The typed patch, if the task installs it.
-    fn typed(&self, draft: &Draft) -> Option<&Goal> {
+    fn patch_to_install(&self, draft: &Draft) -> Option<&Goal> {
         self.releases
-            .typed(draft.to)
+            .typed_patch_goal(draft.to)
             .filter(|_| !draft.is_by_minor && !draft.is_vendors_choice)
     }
 
     /// The release of this minor that the control plane runs today, or else the one that an earlier step installs.
-    pub(super) fn running(&mut self, minor: Minor) -> String {
-        match self.releases.running(minor) {
+    pub(super) fn running_version(&mut self, minor: Minor) -> String {
+        match self.releases.lowest_running_patch(minor) {
             Some(release) => release.to_string(),
-            None => self.version(minor, None),
+            None => self.version_to_install(minor, None),
         }
     }
 
     /// A minor with the patch to install, which is a variable if neither the target nor the cluster shows it.
-    pub(super) fn version(&mut self, minor: Minor, newest: Option<Release>) -> String {
+    pub(super) fn version_to_install(&mut self, minor: Minor, newest: Option<Release>) -> String {
         if let Some(release) = self.releases.to_install(minor, newest) {
-            return match self.releases.typed(minor).cloned() {
+            return match self.releases.typed_patch_goal(minor).cloned() {
                 _ if !self.platform.takes_suffix => release.without_build().released().to_string(),
-                Some(goal) if goal.release == release && !release.has_build() => self.as_typed(&goal),
+                Some(goal) if goal.release == release && !release.has_build() => self.goal_as_word(&goal),
                 _ => release.to_string(),
             };
         }
         let meaning = format!("the patch to install (2 for {minor}.2)");
         format!(
             "{minor}.{}",
-            self.variable(format!("PATCH_1_{}", minor.number()), meaning)
+            self.declare_variable(format!("PATCH_1_{}", minor.number()), meaning)
         )
     }
 
-    pub(super) fn variable(&mut self, name: String, meaning: String) -> String {
+    pub(super) fn declare_variable(&mut self, name: String, meaning: String) -> String {
         let word = format!("${name}");
         self.variables.entry(name).or_insert_with_key(|name| Variable {
             name: name.clone(),
@@ -161,13 +164,13 @@ impl Script {
         word
     }
 
-    /// Says so if a task does not install the patch that was typed.
+    /// Adds a note if a task does not install the patch that was typed.
     fn note_other_patch(&mut self, draft: &mut Draft) {
         let is_change = draft.row.purpose == Purpose::Change && draft.subject != Subject::Cluster;
         let has_tag = draft.row.text.contains("{tag}");
         let Some(typed) = self
             .releases
-            .typed(draft.to)
+            .typed_patch_goal(draft.to)
             .filter(|_| is_change && (!draft.is_by_minor || has_tag))
             .cloned()
         else {
@@ -187,16 +190,20 @@ impl Script {
         } else {
             return;
         };
-        draft.note(note, [("typed", self.as_typed(&typed))]);
+        draft.note(note, [("typed", self.goal_as_word(&typed))]);
     }
 
-    /// The task with the precautions of its command. There is no other way to write one.
+    /// Writes the task of a draft, with the precautions of its command. There is no other way to write a task.
     pub(super) fn task(&mut self, mut draft: Draft) -> Task {
         let precautions = draft.precautions;
         self.rows.push(draft.row);
         self.needs_backup |= precautions.needs_backup;
-        let mut previews = self.previews(&draft);
-        previews.extend(draft.preparation.map(|row| self.write("", draft.beside(row))));
+        let mut previews = self.new_previews(&draft);
+        previews.extend(
+            draft
+                .preparation
+                .map(|row| self.write_task("", draft.companion(row))),
+        );
         match self
             .of_step
             .preflight
@@ -205,7 +212,7 @@ impl Script {
             Some(Preflight::Check(minor)) => {
                 self.conditions.set(conditions::PREFLIGHT, true);
                 draft.notes.push(general::PREFLIGHT_STOPS);
-                let flags = self.own_flags(Use::Preflight);
+                let flags = self.skew_flags(Use::Preflight);
                 let command = (
                     "preflight",
                     format!("kubectl skew --target {minor} --preflight{flags}"),
@@ -213,9 +220,9 @@ impl Script {
                 if draft.row.text.contains(PREFLIGHT) {
                     draft.words.push(command);
                 } else {
-                    let mut check = draft.beside(&general::PREFLIGHT);
+                    let mut check = draft.companion(&general::PREFLIGHT);
                     check.words.push(command);
-                    previews.push(self.write("", check));
+                    previews.push(self.write_task("", check));
                 }
             }
             Some(Preflight::Omitted(why)) => draft.note(general::NO_PREFLIGHT, [("why", why)]),
@@ -223,28 +230,28 @@ impl Script {
         }
         self.note_other_patch(&mut draft);
         if let Some(row) = precautions.follow_up {
-            let task = self.write("", draft.beside(row));
+            let task = self.write_task("", draft.companion(row));
             if !self.of_step.follow_ups.contains(&task) {
                 self.of_step.follow_ups.push(task);
             }
         }
         Task {
             previews,
-            ..self.write(precautions.warning, draft)
+            ..self.write_task(precautions.warning, draft)
         }
     }
 
-    /// Its previews, unless an earlier task has them.
-    pub(super) fn previews(&mut self, draft: &Draft) -> Vec<Task> {
+    /// The previews of the draft's command, unless an earlier task has them.
+    pub(super) fn new_previews(&mut self, draft: &Draft) -> Vec<Task> {
         let precautions = draft.precautions;
         let preview = |row: &&'static Row| {
             let is_new = self.previewed.insert((row.text, draft.to));
-            is_new.then(|| self.write(precautions.warning, draft.beside(row)))
+            is_new.then(|| self.write_task(precautions.warning, draft.companion(row)))
         };
         precautions.previews.iter().filter_map(preview).collect()
     }
 
-    fn write(&mut self, warning: &'static str, draft: Draft) -> Task {
+    fn write_task(&mut self, warning: &'static str, draft: Draft) -> Task {
         debug_assert_eq!(draft.row.is_by_host(), draft.row.text.contains("{node}"));
         let own = draft.row.text.lines();
         let mut own = own.filter(|line| *line != OTHERS_RUN || !draft.others_run.is_empty());
@@ -263,10 +270,10 @@ impl Script {
         let uses_ssh = lines.iter().any(|line| line.starts_with("ssh "));
         let recovery = uses_ssh.then_some(general::CTRL_C).into_iter().chain(recovery);
         let recovery = recovery
-            .filter_map(|line| self.fill(line.strip_prefix("#? ")?, &draft, ""))
+            .filter_map(|line| self.fill_words(line.strip_prefix("#? ")?, &draft, ""))
             .collect();
         let mut said_earlier = Vec::new();
-        let parts = self.parts(&lines, &draft, &mut said_earlier);
+        let parts = self.write_parts(&lines, &draft, &mut said_earlier);
         Task {
             subject: draft.subject,
             moves: draft.moves,
@@ -281,26 +288,32 @@ impl Script {
     }
 
     /// The instructions and blocks of these lines of a template.
-    fn parts(&mut self, lines: &[&str], draft: &Draft, said_earlier: &mut Vec<String>) -> Vec<Part> {
+    fn write_parts(&mut self, lines: &[&str], draft: &Draft, said_earlier: &mut Vec<String>) -> Vec<Part> {
         let sections = lines.chunk_by(|a, b| a.starts_with('#') == b.starts_with('#'));
         let parts = sections.filter_map(|lines| {
             if lines[0].starts_with('#') {
                 let lines: Vec<String> = lines
                     .iter()
-                    .filter_map(|line| self.sentence(line, draft, said_earlier))
+                    .filter_map(|line| self.write_sentence(line, draft, said_earlier))
                     .collect();
                 (!lines.is_empty()).then_some(Part::Instruction(lines))
             } else {
-                Some(Part::Block(self.block(lines, draft)))
+                Some(Part::Block(self.write_block(lines, draft)))
             }
         });
         parts.collect()
     }
 
-    /// A line of Markdown; `None` if its condition does not hold, or if its mark makes it one that was `said_earlier`.
-    fn sentence(&mut self, line: &str, draft: &Draft, said_earlier: &mut Vec<String>) -> Option<String> {
+    /// A line of a template as Markdown. `None` if its condition does not hold, or if it is a warning that was printed
+    /// already, which then goes into `said_earlier`.
+    fn write_sentence(
+        &mut self,
+        line: &str,
+        draft: &Draft,
+        said_earlier: &mut Vec<String>,
+    ) -> Option<String> {
         let (mark, text) = line.split_once(' ')?;
-        let text = self.fill(text, draft, "")?;
+        let text = self.fill_words(text, draft, "")?;
         let is_new = self.said.insert(text.clone());
         let is_printed = match mark {
             "#!" => is_new,
@@ -314,12 +327,12 @@ impl Script {
         None
     }
 
-    fn block(&mut self, lines: &[&str], draft: &Draft) -> String {
+    fn write_block(&mut self, lines: &[&str], draft: &Draft) -> String {
         let is_per_node = lines.iter().any(|line| line.contains("{node}"));
         let check = (is_per_node && !draft.others_run.is_empty()).then_some(OTHERS_RUN);
         let mut lines: Vec<&str> = check.into_iter().chain(lines.iter().copied()).collect();
         lines.sort_by_key(|line| *line != PREFLIGHT);
-        let typed = self.typed(draft).filter(|_| !self.is_rollback);
+        let typed = self.patch_to_install(draft).filter(|_| !self.is_rollback);
         let release = typed.map_or(draft.to.into(), |goal| goal.release);
         let on = |node: &str| {
             let mut wait = Wait::default();
@@ -327,29 +340,35 @@ impl Script {
             wait
         };
         let commands = match draft.hosts.as_ref().filter(|_| is_per_node) {
-            None => self.commands(&lines, draft, ("", &draft.wait), 0),
-            Some(Hosts::One(node)) => self.commands(&lines, draft, (node, &draft.wait), 0),
+            None => self.commands_for_node(&lines, draft, ("", &draft.wait), 0),
+            Some(Hosts::One(node)) => self.commands_for_node(&lines, draft, (node, &draft.wait), 0),
             Some(Hosts::Listed(nodes)) => {
                 if let [node] = nodes.as_slice() {
-                    self.commands(&lines, draft, (node, &on(node)), 0)
+                    self.commands_for_node(&lines, draft, (node, &on(node)), 0)
                 } else {
-                    let commands = self.commands(&lines, draft, ("$node", &on("$node")), 2);
-                    vec![shell::each_node(&shell::quoted(&nodes.join(" ")), &commands)]
+                    let commands = self.commands_for_node(&lines, draft, ("$node", &on("$node")), 2);
+                    vec![shell::loop_over_nodes(
+                        &shell::quoted(&nodes.join(" ")),
+                        &commands,
+                    )]
                 }
             }
             Some(Hosts::Query(query)) => {
-                let commands = self.commands(&lines, draft, ("$node", &on("$node")), 2);
-                let mut all = vec![self.ask(query), shell::each_node(ANSWER, &commands)];
+                let commands = self.commands_for_node(&lines, draft, ("$node", &on("$node")), 2);
+                let mut all = vec![
+                    self.query_nodes_command(query),
+                    shell::loop_over_nodes(QUERIED_NODES, &commands),
+                ];
                 // An empty answer would end the loop with success.
-                all.extend(self.commands(&["{wait}"], draft, ("", &draft.wait), 0));
+                all.extend(self.commands_for_node(&["{wait}"], draft, ("", &draft.wait), 0));
                 all
             }
         };
-        self.joined(&commands)
+        self.join_as_block(&commands)
     }
 
     /// A block that tries the drains of these hosts, and changes nothing.
-    pub(super) fn dry_run(&mut self, drained: &[Hosts]) -> String {
+    pub(super) fn drain_dry_run_block(&mut self, drained: &[Hosts]) -> String {
         let (mut names, mut queries) = (Vec::new(), Vec::new());
         for hosts in drained {
             match hosts {
@@ -358,33 +377,37 @@ impl Script {
                 Hosts::Query(query) => queries.push(query),
             }
         }
-        let flags = format!("--ignore-daemonsets --dry-run=client{}", self.connection());
+        let flags = format!("--ignore-daemonsets --dry-run=client{}", self.connection_flags());
         let drain = |nodes: &str| shell::wrapped(&format!("kubectl drain {nodes} {flags}"), 0);
         let mut commands = Vec::new();
         if !names.is_empty() {
             commands.push(drain(&shell::quoted(&names.join(" "))));
         }
         for query in queries {
-            commands.extend([self.ask(query), drain(ANSWER)]);
+            commands.extend([self.query_nodes_command(query), drain(QUERIED_NODES)]);
         }
-        self.joined(&commands)
+        self.join_as_block(&commands)
     }
 
-    /// The command that puts the names of nodes into [`ANSWER`].
-    fn ask(&mut self, query: &str) -> String {
-        let query = format!("kubectl get nodes {}{}", shell::quoted(query), self.connection());
+    /// The command that puts the names of nodes into [`QUERIED_NODES`].
+    fn query_nodes_command(&mut self, query: &str) -> String {
+        let query = format!(
+            "kubectl get nodes {}{}",
+            shell::quoted(query),
+            self.connection_flags()
+        );
         format!("nodes=$({})", shell::wrapped(&query, 0))
     }
 
-    fn joined(&mut self, commands: &[String]) -> String {
+    fn join_as_block(&mut self, commands: &[String]) -> String {
         for command in commands {
             self.declare_names(command);
         }
-        shell::block(commands, |name| self.variables.contains_key(name))
+        shell::guarded_block(commands, |name| self.variables.contains_key(name))
     }
 
     /// The finished commands for one node, with its wait.
-    fn commands(
+    fn commands_for_node(
         &mut self,
         lines: &[&str],
         draft: &Draft,
@@ -394,9 +417,9 @@ impl Script {
         let mut commands = Vec::new();
         for &line in lines {
             match line.strip_prefix("{wait}") {
-                Some(own) => commands.extend(self.waits(wait, own)),
-                None if line == OTHERS_RUN => commands.extend(self.waits(&draft.others_run, "")),
-                None => commands.extend(self.command(line, draft, node)),
+                Some(own) => commands.extend(self.wait_commands(wait, own)),
+                None if line == OTHERS_RUN => commands.extend(self.wait_commands(&draft.others_run, "")),
+                None => commands.extend(self.fill_command(line, draft, node)),
             }
         }
         let mut finished = Vec::new();
@@ -408,7 +431,7 @@ impl Script {
                 }
                 Uncordons::IfSchedulable if command.starts_with("kubectl drain ") => {
                     let query = format!("{} -o jsonpath='{{.spec.unschedulable}}'", shell::quoted(node));
-                    let ask = format!("cordoned=$(kubectl get node {query}{})", self.connection());
+                    let ask = format!("cordoned=$(kubectl get node {query}{})", self.connection_flags());
                     finished.extend([ask, command]);
                 }
                 _ => finished.push(command),
@@ -418,18 +441,18 @@ impl Script {
     }
 
     /// A line of a template as a command. `kubectl` gets the connection flags, before any pipe.
-    fn command(&mut self, line: &str, draft: &Draft, node: &str) -> Option<String> {
+    fn fill_command(&mut self, line: &str, draft: &Draft, node: &str) -> Option<String> {
         let (first, pipe) = line.split_at(line.find(" | ").unwrap_or(line.len()));
-        let mut command = self.fill(first, draft, node)?;
+        let mut command = self.fill_words(first, draft, node)?;
         if command.starts_with("kubectl ") {
-            command += &self.connection();
+            command += &self.connection_flags();
         }
-        command += &self.fill(pipe, draft, node)?;
+        command += &self.fill_words(pipe, draft, node)?;
         Some(shell::quoted(&command))
     }
 
-    /// `own` are the flags that the row gives this wait, each after a blank.
-    fn waits(&mut self, wait: &Wait, own: &str) -> Vec<String> {
+    /// The `kubectl skew wait` commands for `wait`. `own` are the flags that the row gives this wait, each after a blank.
+    fn wait_commands(&mut self, wait: &Wait, own: &str) -> Vec<String> {
         let back = if self.is_rollback { " --rollback" } else { "" };
         let kind = if wait.names_excluded_host {
             Use::WaitForAnyNode
@@ -437,18 +460,18 @@ impl Script {
             Use::Wait
         };
         let command = |words: String| {
-            let flags = self.own_flags(kind) + &self.connection();
+            let flags = self.skew_flags(kind) + &self.connection_flags();
             format!("kubectl skew wait {}{own}{back}{flags}", shell::quoted(&words))
         };
-        wait.calls().map(command).collect()
+        wait.arguments_of_calls().map(command).collect()
     }
 
-    /// Lists the variables for unsafe names that a text uses.
+    /// Declares the variables for unsafe names that a text uses.
     fn declare_names(&mut self, text: &str) {
         if !text.contains("$NAME_") {
             return;
         }
-        let used = shell::variables(text);
+        let used = shell::variable_names(text);
         for (unsafe_name, name) in &self.unsafe_names {
             if used.contains(name.as_str()) {
                 let variable = Variable {
@@ -462,19 +485,19 @@ impl Script {
     }
 
     /// The flags that make `kubectl` reach this cluster.
-    fn connection(&mut self) -> String {
+    fn connection_flags(&mut self) -> String {
         self.declare_flags(Use::Kubectl);
         self.access.kubectl_flags()
     }
 
-    /// The flags that this command of `kubectl skew` takes besides those of [`Self::connection`].
-    pub(super) fn own_flags(&mut self, command: Use) -> String {
+    /// The flags that this command of `kubectl skew` takes besides those of [`Self::connection_flags`].
+    pub(super) fn skew_flags(&mut self, command: Use) -> String {
         self.declare_flags(command);
-        let own = self.access.flags.without_those_of(Use::Kubectl);
+        let own = self.access.flags.not_taken_by(Use::Kubectl);
         own.in_runbook(command).to_string()
     }
 
-    /// Lists the variables in the flags of this kind of command.
+    /// Declares the variables in the flags of this kind of command.
     fn declare_flags(&mut self, command: Use) {
         let variables = self.access.variables(command);
         self.variables.extend(variables.map(|it| (it.name.clone(), it)));
@@ -483,11 +506,11 @@ impl Script {
     /// The line with its words replaced, or `None` if a word leaves it out. Values are not searched for more words.
     ///
     /// An unknown word is a fault of the template. It stays in its braces, so that no command is lost unseen.
-    fn fill(&mut self, line: &str, draft: &Draft, node: &str) -> Option<String> {
+    fn fill_words(&mut self, line: &str, draft: &Draft, node: &str) -> Option<String> {
         let (mut text, mut rest) = (String::new(), line);
         while let Some((before, word, after)) = words::split_at_first(rest) {
             text.push_str(before);
-            let value = self.value(word, draft, node);
+            let value = self.value_of_word(word, draft, node);
             debug_assert!(value != Value::Unknown, "the word {word} is unknown in: {line}");
             match value {
                 Value::Text(value) => text.push_str(&value),
@@ -501,7 +524,7 @@ impl Script {
         Some(text)
     }
 
-    fn value(&mut self, word: &str, draft: &Draft, node: &str) -> Value {
+    fn value_of_word(&mut self, word: &str, draft: &Draft, node: &str) -> Value {
         let own = draft.words.iter().find(|(own, _)| *own == word);
         if let Some(value) = own.map(|(_, value)| value).or(self.shown.get(word)) {
             return Value::Text(value.clone());
@@ -519,8 +542,8 @@ impl Script {
         }) = self.platform.asks.iter().find(|asked| asked.word == word)
         {
             let variable = variable.replace("{minor}", &format!("1_{}", draft.to.number()));
-            self.fill(meaning, draft, node)
-                .map(|meaning| self.variable(variable, meaning))
+            self.fill_words(meaning, draft, node)
+                .map(|meaning| self.declare_variable(variable, meaning))
         } else {
             return Value::Unknown;
         };
@@ -534,19 +557,20 @@ impl Script {
             CommonWord::Node => node.to_owned(),
             // Only the first change of a step has the check, as a word of its draft.
             CommonWord::Preflight => return None,
-            CommonWord::To if self.typed(draft).is_none() => to.to_string(),
+            CommonWord::To if self.patch_to_install(draft).is_none() => to.to_string(),
             CommonWord::AnyOf(noun) => {
                 let is_exact = |goal: &Goal| self.platform.build.is_none() || goal.release.has_build();
-                let any = (!self.typed(draft).is_some_and(is_exact)).then(|| format!("a {noun} of "));
+                let any =
+                    (!self.patch_to_install(draft).is_some_and(is_exact)).then(|| format!("a {noun} of "));
                 any.unwrap_or_default() + &self.common_value(CommonWord::To, draft, node)?
             }
-            CommonWord::To | CommonWord::Version => self.version(to, draft.newest),
+            CommonWord::To | CommonWord::Version => self.version_to_install(to, draft.newest),
             CommonWord::Minor => to.to_string(),
             CommonWord::Upgrade if self.is_rollback => "downgrade".to_owned(),
             CommonWord::Upgrade => "upgrade".to_owned(),
             CommonWord::Tag => match self.releases.to_install(to, None) {
                 Some(release) => release.without_build().released().to_string(),
-                None => self.version(to, None),
+                None => self.version_to_install(to, None),
             },
             CommonWord::Restarts if self.is_single_host => "restarts".to_owned(),
             CommonWord::Restarts => "drains and restarts".to_owned(),
@@ -554,10 +578,10 @@ impl Script {
             CommonWord::OptionalFlag => String::new(),
             // Without a known package manager, a note tells the operator what to install.
             CommonWord::InstallKubeadm => {
-                (draft.packages?).install(&["kubeadm"], &self.version(to, draft.newest))
+                (draft.packages?).install_command(&["kubeadm"], &self.version_to_install(to, draft.newest))
             }
             CommonWord::InstallKubelet => {
-                (draft.packages?).install(&["kubelet", "kubectl"], &self.version(to, None))
+                (draft.packages?).install_command(&["kubelet", "kubectl"], &self.version_to_install(to, None))
             }
         })
     }

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::batch::Batch;
-use super::cluster::{Cluster, split};
+use super::cluster::{Cluster, split_by_key};
 use super::script::Script;
 use super::wait::Wait;
 use crate::inventory::labels::COMPUTE_TYPE;
@@ -37,7 +37,7 @@ impl<'a> Selector<'a> {
     fn of(cluster: &Cluster<'a>, node: usize) -> Self {
         let (own, upgrader) = (cluster.node(node), cluster.upgrader(node));
         let pool = own.pool.as_deref();
-        match (Batch::of(cluster, node).label(cluster, node), pool) {
+        match (Batch::of(cluster, node).wait_label(cluster, node), pool) {
             _ if cluster.may_be_in_new_pool(node) => Self::All,
             (Some((key, value)), _) => Self::Label(key, value),
             (_, None) if own.fargate => Self::of_compute_type(own),
@@ -59,7 +59,7 @@ impl<'a> Selector<'a> {
         }
     }
 
-    /// For all nodes of Fargate, or of Auto Mode.
+    /// The selector for all nodes with this node's compute type: Fargate or Auto Mode.
     fn of_compute_type(node: &'a Node) -> Self {
         node.label(COMPUTE_TYPE)
             .map_or(Self::Names("fargate-ip"), |value| {
@@ -84,20 +84,20 @@ impl<'a> Selector<'a> {
         match *self {
             Self::Pool(pool) => cluster.pool(Some(pool)).to_vec(),
             _ => cluster
-                .judged()
+                .judged_nodes()
                 .filter(|&node| self.matches(cluster.node(node)))
                 .collect(),
         }
     }
 
-    fn text(&self, script: &mut Script) -> String {
+    fn as_argument(&self, script: &mut Script) -> String {
         match *self {
-            Self::Pool(pool) => format!("pool/{}", script.name(pool)),
-            Self::Pools(start) => format!("pool/{}-*", script.name(start)),
+            Self::Pool(pool) => format!("pool/{}", script.safe_name(pool)),
+            Self::Pools(start) => format!("pool/{}-*", script.safe_name(start)),
             Self::Label(key, "") => format!("{key}="),
-            Self::Label(key, value) => format!("{key}={}", script.name(value)),
+            Self::Label(key, value) => format!("{key}={}", script.safe_name(value)),
             Self::Names(start) => format!("node/{start}-*"),
-            Self::Node(name) => format!("node/{}", script.name(name)),
+            Self::Node(name) => format!("node/{}", script.safe_name(name)),
             Self::All => "nodes".to_owned(),
         }
     }
@@ -106,11 +106,14 @@ impl<'a> Selector<'a> {
 impl Wait {
     /// Waits for one host by its `name`, and for the control plane on it, which a new kubelet restarts.
     pub(super) fn add_host(&mut self, cluster: &Cluster<'_>, (node, name): (usize, &str), to: Minor) {
-        self.add(&format!("node/{name}"), cluster.awaited_on(node, to));
+        self.add(&format!("node/{name}"), cluster.awaited_release_on(node, to));
         if cluster.is_server(node) {
             let has_apiserver = cluster.node(node).has_apiserver;
-            if let Some(minor) = cluster.control_plane_on(node).filter(|_| has_apiserver) {
-                self.add(&format!("control-plane,node/{name}"), cluster.awaited(minor));
+            if let Some(minor) = cluster.control_plane_minor_on(node).filter(|_| has_apiserver) {
+                self.add(
+                    &format!("control-plane,node/{name}"),
+                    cluster.awaited_release(minor),
+                );
             }
             self.settle();
         }
@@ -124,9 +127,9 @@ impl Wait {
             if let Workload::Owned(owner) = workload {
                 let is_carried = workload.is_one_of(platforms::habits(cluster.inventory).kube_proxies);
                 self.add(
-                    &format!("daemonset/{}", script.name(&owner.name)),
+                    &format!("daemonset/{}", script.safe_name(&owner.name)),
                     if is_carried {
-                        cluster.awaited(step.to)
+                        cluster.awaited_release(step.to)
                     } else {
                         step.to.into()
                     },
@@ -143,19 +146,19 @@ impl Wait {
         to: Minor,
     ) {
         let lowest = |nodes: &[usize]| {
-            let minors = nodes.iter().filter_map(|&node| cluster.proxies_run(node));
-            cluster.last(minors.chain([to])).unwrap_or(to)
+            let minors = nodes.iter().filter_map(|&node| cluster.minor_of_proxies(node));
+            cluster.least_advanced(minors.chain([to])).unwrap_or(to)
         };
-        let pools = cluster.by_pool(nodes);
+        let pools = cluster.split_by_pool(nodes);
         let names: Option<Vec<&str>> = pools
             .iter()
             .map(|own| cluster.node(own[0]).pool.as_deref())
             .collect();
-        let everywhere = lowest(&cluster.judged().collect::<Vec<_>>());
+        let everywhere = lowest(&cluster.judged_nodes().collect::<Vec<_>>());
         match names.filter(|names| !names.is_empty() && everywhere != to) {
             Some(names) => {
                 for name in names {
-                    let selector = format!("kube-proxy,pool/{}", script.name(name));
+                    let selector = format!("kube-proxy,pool/{}", script.safe_name(name));
                     self.add(&selector, lowest(cluster.pool(Some(name))));
                 }
             }
@@ -171,23 +174,27 @@ impl Wait {
         (before, to): (Minor, Minor),
     ) {
         self.nodes += nodes.len();
-        for alike in split(nodes, |node| {
-            (Selector::of(cluster, node), cluster.awaited_on(node, to))
+        for alike in split_by_key(nodes, |node| {
+            (Selector::of(cluster, node), cluster.awaited_release_on(node, to))
         }) {
-            self.add_alike((cluster, script), &alike, (before, to));
+            self.add_nodes_of_one_selector((cluster, script), &alike, (before, to));
         }
     }
 
-    /// First the nodes of the condition are chosen, and then it gets the lowest release that those reach.
-    fn add_alike(
+    /// Waits for nodes that share a selector and a release. First the nodes of the condition are chosen, and then it gets
+    /// the lowest release that those reach.
+    fn add_nodes_of_one_selector(
         &mut self,
         (cluster, script): (&Cluster<'_>, &mut Script),
         nodes: &[usize],
         (before, to): (Minor, Minor),
     ) {
-        let (selector, release) = (Selector::of(cluster, nodes[0]), cluster.awaited_on(nodes[0], to));
+        let (selector, release) = (
+            Selector::of(cluster, nodes[0]),
+            cluster.awaited_release_on(nodes[0], to),
+        );
         self.hours = self.hours.max(cluster.upgrader(nodes[0]).hours);
-        let mut chosen = Chosen {
+        let mut chosen = SelectedNodes {
             cluster,
             to,
             nodes: selector.members(cluster),
@@ -196,70 +203,78 @@ impl Wait {
         let keeps_names = !nodes.iter().any(|&node| cluster.may_be_renamed(node));
         if keeps_names
             && nodes.len() <= MOST_NAMES
-            && (!chosen.short().is_empty() || selector == Selector::All)
+            && (!chosen.nodes_short_of_step().is_empty() || selector == Selector::All)
         {
             for &node in nodes {
-                self.add(&Selector::Node(&cluster.node(node).name).text(script), release);
+                self.add(
+                    &Selector::Node(&cluster.node(node).name).as_argument(script),
+                    release,
+                );
             }
             return;
         }
         if release.has_patch() {
-            chosen.exclude_own_patches();
+            chosen.exclude_vendor_patched();
         }
         chosen.exclude_not_ready(nodes);
         // The release from which the last of them to move may come.
         let today = nodes
             .iter()
-            .filter_map(|&node| cluster.releases(node).find(|it| cluster.is_below_goal(*it)));
+            .filter_map(|&node| cluster.releases_today(node).find(|it| cluster.is_below_goal(*it)));
         let before = today.max().filter(|_| before == to).unwrap_or(before.into());
         // A pool with nodes at 1.32 and 1.34, of which those at 1.32 go to 1.35, is done when all of it runs 1.34. If the
         // nodes that stay are as old as those that move, such a condition holds from the start, so they are excluded.
-        let is_read = chosen.nodes.iter().all(|&node| cluster.runs(node).is_some());
-        if !is_read || cluster.has_reached(before, chosen.lowest(release)) {
-            chosen.exclude_short(nodes);
+        let is_read = chosen
+            .nodes
+            .iter()
+            .all(|&node| cluster.minor_of_node(node).is_some());
+        if !is_read || cluster.has_reached(before, chosen.lowest_release(release)) {
+            chosen.exclude_nodes_that_stay(nodes);
         }
-        let lowest = chosen.lowest(release);
+        let lowest = chosen.lowest_release(release);
         if lowest != release {
             self.may_end_early |= cluster.has_reached(before, lowest);
             self.of_others.get_or_insert(lowest);
         }
-        let excluded = chosen.excluded.iter().map(|it| it.text(script)).collect();
-        self.add_without(&selector.text(script), excluded, lowest);
+        let excluded = chosen.excluded.iter().map(|it| it.as_argument(script)).collect();
+        self.add_excluding(&selector.as_argument(script), excluded, lowest);
     }
 }
 
 /// The nodes that a condition for a step to `to` selects.
-struct Chosen<'c, 'a> {
+struct SelectedNodes<'c, 'a> {
     cluster: &'c Cluster<'a>,
     to: Minor,
     nodes: Vec<usize>,
     excluded: Vec<Selector<'a>>,
 }
 
-impl<'a> Chosen<'_, 'a> {
-    fn is_short(&self, node: usize) -> bool {
-        self.cluster.runs(node).is_none() || self.cluster.is_short_of(node, self.to)
+impl<'a> SelectedNodes<'_, 'a> {
+    fn is_short_of_step(&self, node: usize) -> bool {
+        self.cluster.minor_of_node(node).is_none() || self.cluster.is_short_of(node, self.to)
     }
 
-    fn short(&self) -> Vec<usize> {
+    fn nodes_short_of_step(&self) -> Vec<usize> {
         self.nodes
             .iter()
             .copied()
-            .filter(|&node| self.is_short(node))
+            .filter(|&node| self.is_short_of_step(node))
             .collect()
     }
 
-    /// What all of them run after the task, which takes its own nodes to `release`.
-    fn lowest(&self, release: Release) -> Release {
+    /// The lowest release that the selected nodes run after the task, which takes its own nodes to `release`.
+    fn lowest_release(&self, release: Release) -> Release {
         let cluster = self.cluster;
         let all = self.nodes.iter().filter_map(|&node| {
-            if self.is_short(node) {
-                cluster.release(node)
+            if self.is_short_of_step(node) {
+                cluster.release_of_node(node)
             } else {
-                Some(cluster.awaited_on(node, self.to))
+                Some(cluster.awaited_release_on(node, self.to))
             }
         });
-        cluster.last(all).map_or(release, |it| it.as_precise_as(release))
+        cluster
+            .least_advanced(all)
+            .map_or(release, |it| it.as_precise_as(release))
     }
 
     fn exclude(&mut self, selector: Selector<'a>) {
@@ -269,12 +284,14 @@ impl<'a> Chosen<'_, 'a> {
     }
 
     /// Leaves out the nodes whose patch only the vendor chooses.
-    fn exclude_own_patches(&mut self) {
+    fn exclude_vendor_patched(&mut self) {
         let cluster = self.cluster;
         let mut nodes = self.nodes.clone();
-        nodes.retain(|&node| cluster.upgrader(node).has_own_patches && cluster.is_vendors_choice(Some(node)));
+        nodes.retain(|&node| {
+            cluster.upgrader(node).has_own_patches && cluster.vendor_chooses_patch(Some(node))
+        });
         let selector = |node| Selector::of_compute_type(cluster.node(node));
-        for alike in split(&nodes, selector) {
+        for alike in split_by_key(&nodes, selector) {
             self.exclude(selector(alike[0]));
         }
     }
@@ -296,10 +313,10 @@ impl<'a> Chosen<'_, 'a> {
     }
 
     /// Leaves out the nodes that stay behind: by their names, or with all their kind if none of that is `moving`.
-    fn exclude_short(&mut self, moving: &[usize]) {
+    fn exclude_nodes_that_stay(&mut self, moving: &[usize]) {
         let cluster = self.cluster;
-        let is_unread = |&node: &usize| cluster.runs(node).is_none();
-        let groups = split(&self.short(), |node| {
+        let is_unread = |&node: &usize| cluster.minor_of_node(node).is_none();
+        let groups = split_by_key(&self.nodes_short_of_step(), |node| {
             (&cluster.node(node).pool, Selector::of(cluster, node))
         });
         // If each of many tasks named all the other pools, the runbook would grow with the square of their number.
@@ -313,7 +330,7 @@ impl<'a> Chosen<'_, 'a> {
                 && (nodes.iter()).all(|node| cluster.has_lasting_name(*node) || is_unread(node));
             let is_apart = || !moving.iter().any(|&node| selector.matches(cluster.node(node)));
             let mut members = selector.members(cluster).into_iter();
-            if members.all(|node| self.is_short(node)) || !has_names && is_apart() {
+            if members.all(|node| self.is_short_of_step(node)) || !has_names && is_apart() {
                 self.exclude(selector);
                 continue;
             }

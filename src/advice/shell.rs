@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-/// A longer command is continued on the next line.
+/// The width of a line. A longer command is continued on the next line.
 const WIDTH: usize = 160;
 
-/// A longer name does not fit into a line.
+/// The length of the longest name that fits into a line.
 const LONGEST_NAME: usize = 110;
 
 /// Whether a text from the cluster is one word without any meaning to a shell, to `ssh` or to Markdown.
-pub(super) fn is_plain(name: &str) -> bool {
+pub(super) fn is_plain_word(name: &str) -> bool {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-:/".contains(&byte);
     name.len() <= LONGEST_NAME
         && name.starts_with(|c: char| c.is_ascii_alphanumeric())
@@ -18,7 +18,7 @@ pub(super) fn is_plain(name: &str) -> bool {
 }
 
 /// The words of a command, with their quotes.
-pub(super) fn words(line: &str) -> Vec<&str> {
+pub(super) fn split_words(line: &str) -> Vec<&str> {
     let (mut words, mut start, mut quote, mut is_escaped) = (Vec::new(), 0, None, false);
     for (at, c) in line.char_indices() {
         match (quote, c) {
@@ -40,7 +40,7 @@ pub(super) fn words(line: &str) -> Vec<&str> {
 
 /// The command with double quotes around each word that has a variable or a `*`, and no quotes yet.
 pub(super) fn quoted(line: &str) -> String {
-    let words = words(line).into_iter().map(|word| {
+    let words = split_words(line).into_iter().map(|word| {
         if word.contains(['$', '*']) && !word.contains(['\'', '"']) {
             format!("\"{word}\"")
         } else {
@@ -58,7 +58,7 @@ pub(super) fn wrapped(line: &str, indent: usize) -> String {
     }
     let mut pieces: Vec<String> = Vec::new();
     let mut takes_value = false;
-    for word in words(line) {
+    for word in split_words(line) {
         match pieces.last_mut() {
             Some(option) if takes_value && !word.starts_with('-') => option.extend([" ", word]),
             _ => pieces.push(word.to_owned()),
@@ -95,7 +95,7 @@ pub(super) fn comma_list(names: impl Iterator<Item = String>) -> String {
 }
 
 /// The names of the operator's variables in a text. Those of the block itself are in lower case.
-pub(super) fn variables(text: &str) -> BTreeSet<&str> {
+pub(super) fn variable_names(text: &str) -> BTreeSet<&str> {
     let is_name = |c: char| c == '_' || c.is_ascii_uppercase() || c.is_ascii_digit();
     let names = text.split('$').skip(1);
     let names = names.map(|rest| &rest[..rest.find(|c| !is_name(c)).unwrap_or(rest.len())]);
@@ -103,9 +103,9 @@ pub(super) fn variables(text: &str) -> BTreeSet<&str> {
 }
 
 /// The commands as one block: each runs only if the one before succeeded, and none if a variable is unset or empty.
-pub(super) fn block(commands: &[String], is_variable: impl Fn(&str) -> bool) -> String {
+pub(super) fn guarded_block(commands: &[String], is_variable: impl Fn(&str) -> bool) -> String {
     let body = commands.join(" &&\n");
-    let names = variables(&body).into_iter().filter(|name| is_variable(name));
+    let names = variable_names(&body).into_iter().filter(|name| is_variable(name));
     let guards: Vec<String> = names.map(|name| format!("\"${{{name}:?}}\"")).collect();
     if guards.is_empty() {
         return body;
@@ -115,7 +115,7 @@ pub(super) fn block(commands: &[String], is_variable: impl Fn(&str) -> bool) -> 
 
 /// A loop over `nodes` as one command, which fails as soon as one of `commands` does. The parentheses keep `exit` from
 /// closing the operator's shell.
-pub(super) fn each_node(nodes: &str, commands: &[String]) -> String {
+pub(super) fn loop_over_nodes(nodes: &str, commands: &[String]) -> String {
     let head = wrapped(&format!("( for node in {nodes}; do"), 0);
     format!("{head}\n{} || exit 1\ndone )", commands.join(" &&\n"))
 }
@@ -131,7 +131,7 @@ mod tests {
             "ip-10-0-0-1.ec2.internal",
             "registry.example:5000/kube-proxy",
         ] {
-            assert!(is_plain(name), "{name}");
+            assert!(is_plain_word(name), "{name}");
         }
         for name in [
             "",
@@ -144,7 +144,7 @@ mod tests {
             "a*",
             "https://a",
         ] {
-            assert!(!is_plain(name), "{name}");
+            assert!(!is_plain_word(name), "{name}");
         }
     }
 

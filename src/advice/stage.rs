@@ -50,7 +50,7 @@ pub(crate) fn advise(
         .unwrap_or(cluster.control_plane);
     let hop = plan.steps.iter().find(|step| step.kind == StepKind::Hop);
     for step in plan.steps.iter().filter(|step| step.kind == StepKind::Kubelets) {
-        cluster.count_once(&cluster.find_all(&step.nodes), step.to);
+        cluster.count_new_upgrades(&cluster.indices_of(&step.nodes), step.to);
     }
     let mut steps = Vec::with_capacity(plan.steps.len());
     for (place, step) in plan.steps.iter().enumerate() {
@@ -59,7 +59,7 @@ pub(crate) fn advise(
             .iter()
             .filter(|(steps, _)| step.kind != StepKind::Hop && steps.contains(&step.number))
         {
-            cluster.end_image(nodes);
+            cluster.record_image_end(nodes);
         }
         let deadlines = Deadlines {
             plan,
@@ -83,9 +83,9 @@ pub(crate) fn advise(
             let may_follow = |&node: &usize| {
                 cluster.upgrader(node).follows == Follows::Maybe && cluster.is_short_of(node, step.to)
             };
-            let following: Vec<usize> = cluster.real().filter(may_follow).collect();
+            let following: Vec<usize> = cluster.real_nodes().filter(may_follow).collect();
             advice.may_be_followed = !following.is_empty();
-            advice.may_follow = cluster.count_once(&following, step.to);
+            advice.may_follow = cluster.count_new_upgrades(&following, step.to);
         }
         if let Some(way) = refusal {
             let text = format!(
@@ -93,7 +93,7 @@ pub(crate) fn advise(
                 way.name
             );
             advice = StepAdvice {
-                tasks: vec![remark(text, way.source)],
+                tasks: vec![text_only_task(text, way.source)],
                 pools: advice.pools,
                 moved: advice.moved,
                 ..StepAdvice::default()
@@ -105,16 +105,16 @@ pub(crate) fn advise(
     for (step, advice) in plan.steps.iter().zip(&mut steps) {
         advice
             .tasks
-            .extend(cordoned::after_step(&cluster, &mut script, step));
+            .extend(cordoned::tasks_after_step(&cluster, &mut script, step));
     }
-    cloud_manager::add_tasks((inventory, policy), &mut script, plan, &mut steps);
-    let older = left_behind(&cluster, plan);
+    cloud_manager::add_upgrade_checkboxes((inventory, policy), &mut script, plan, &mut steps);
+    let older = nodes_left_behind(&cluster, plan);
     let takes_pool = |(step, own): (&Step, &StepAdvice)| {
         step.to == cluster.control_plane && own.rest_of_pools + own.rest_of_roles > 0
     };
     let end = cluster.control_plane;
     let has_older_kubelet = |&&node: &&usize| {
-        cluster.kubelet(node).is_some_and(|own| own < end) && !cluster.is_carried_to(node, end)
+        cluster.planned_kubelet(node).is_some_and(|own| own < end) && !cluster.is_carried_to(node, end)
     };
     let has_only_older_proxy = |node: &usize| {
         let kubelet = Running::kubelet(cluster.node(*node));
@@ -127,7 +127,7 @@ pub(crate) fn advise(
         older_proxies: older.iter().any(has_only_older_proxy),
         older_workload: older.iter().any(|&node| {
             cluster.proxies(node).any(|(workload, _)| workload.is_some())
-                && cluster.proxies_run(node) < Some(end)
+                && cluster.minor_of_proxies(node) < Some(end)
                 && !cluster.has_proxy_of_pool(node)
         }),
         older_may_move: older
@@ -135,8 +135,8 @@ pub(crate) fn advise(
             .any(|&node| cluster.upgrader(node).follows == Follows::Maybe)
             || plan.steps.iter().zip(&steps).any(takes_pool),
         platform: cluster.platform.known_title(),
-        postponed: closing::postponed(&cluster, request, plan),
-        has_cordoned_host: !cordoned::hosts(&cluster).is_empty(),
+        postponed: closing::count_postponed_nodes(&cluster, request, plan),
+        has_cordoned_host: !cordoned::cordoned_hosts(&cluster).is_empty(),
         left_behind: older
             .iter()
             .map(|&node| cluster.node(node).name.clone())
@@ -147,23 +147,25 @@ pub(crate) fn advise(
         ..Advice::default()
     };
     if refusal.is_none() {
-        advice.before = checklist::before(&cluster, &mut script, policy, (plan, planned), &steps);
+        advice.before = checklist::before_steps(&cluster, &mut script, policy, (plan, planned), &steps);
         if advice.has_preflight_check && request.lacks_data {
             advice
                 .before
-                .insert(0, checklist::without_data(&cluster, &mut script));
+                .insert(0, checklist::missing_data_check(&cluster, &mut script));
         }
-        let lacking = cluster.find_all(&request.without_kube_proxy);
-        advice
-            .before
-            .extend(checklist::without_kube_proxy(&cluster, &mut script, &lacking));
+        let lacking = cluster.indices_of(&request.without_kube_proxy);
+        advice.before.extend(checklist::missing_kube_proxy_check(
+            &cluster,
+            &mut script,
+            &lacking,
+        ));
         // What an earlier runbook has paused is resumed, also if no step is left.
         if !steps.is_empty() || rest.has_arrived {
-            advice.afterwards = checklist::afterwards(&cluster, &mut script, plan);
+            advice.afterwards = checklist::after_steps(&cluster, &mut script, plan);
         }
 
-        let [again, last] = closing::tasks(&cluster, &mut script, request, plan);
-        advice.again = again;
+        let [reprint_task, last] = closing::reprint_and_verify_tasks(&cluster, &mut script, request, plan);
+        advice.reprint_task = reprint_task;
         advice.afterwards.extend(last);
         advice.variables = script.into_variables();
     }
@@ -174,7 +176,7 @@ pub(crate) fn advise(
     }
 }
 
-/// `hop` is the first hop of the plan.
+/// The advice for the step of `deadlines`, which is recorded in `cluster` as done. `hop` is the first hop of the plan.
 fn step_advice(
     cluster: &mut Cluster<'_>,
     script: &mut Script,
@@ -182,18 +184,18 @@ fn step_advice(
     hop: Option<&Step>,
 ) -> StepAdvice {
     let step = deadlines.step;
-    let own = cluster.find_all(&step.nodes);
-    let by_pool = cluster.by_pool(&own).into_iter();
+    let own = cluster.indices_of(&step.nodes);
+    let by_pool = cluster.split_by_pool(&own).into_iter();
     let by_pool: BTreeMap<_, _> = by_pool
         .map(|nodes| (&cluster.node(nodes[0]).pool, nodes))
         .collect();
     let pools = step.pools.iter().map(|pool| PoolMove {
         pool: pool.clone(),
-        ..deadlines.of(cluster, by_pool.get(&pool.name).map_or(&[], Vec::as_slice))
+        ..deadlines.pool_move(cluster, by_pool.get(&pool.name).map_or(&[], Vec::as_slice))
     });
     let is_vendors_choice = match step.kind {
-        StepKind::Kubelets => own.iter().any(|&node| cluster.is_vendors_choice(Some(node))),
-        _ => cluster.is_vendors_choice(None),
+        StepKind::Kubelets => own.iter().any(|&node| cluster.vendor_chooses_patch(Some(node))),
+        _ => cluster.vendor_chooses_patch(None),
     };
     // On DOKS, only the nodes show the build from which the control plane starts.
     let is_shown_by_nodes =
@@ -201,17 +203,17 @@ fn step_advice(
     let mut advice = StepAdvice {
         pools: pools.collect(),
         release: cluster
-            .typed(step.to)
-            .filter(|_| is_of_cluster(step) && !is_vendors_choice)
+            .typed_patch_goal(step.to)
+            .filter(|_| installs_cluster_release(step) && !is_vendors_choice)
             .map(ToString::to_string),
         patch: if is_shown_by_nodes {
-            cluster.patch(own.iter().flat_map(|&node| cluster.releases(node)))
+            cluster.patch_range(own.iter().flat_map(|&node| cluster.releases_today(node)))
         } else {
-            cluster.patch(cluster.control_plane_releases())
+            cluster.patch_range(cluster.control_plane_releases())
         },
         ..StepAdvice::default()
     };
-    cluster.hosts = quorum::hosts(cluster);
+    cluster.hosts = quorum::control_plane_hosts(cluster);
     let is_all_of_talos =
         step.kind == StepKind::Kubelets && talos::row_for_all_kubelets(cluster, &own, step.to).is_some();
     let mut replaced = Vec::new();
@@ -229,35 +231,35 @@ fn step_advice(
             let source = own.iter().find_map(|&node| shared_source(node));
             let now: Vec<usize> = own.iter().copied().filter(|&node| !is_later(node)).collect();
             moved.retain(|&node| !is_later(node));
-            (advice.tasks, replaced) = nodes::tasks(cluster, script, deadlines, &now);
+            (advice.tasks, replaced) = nodes::node_tasks(cluster, script, deadlines, &now);
             if let Some((hop, source)) = with_hop.zip(source).filter(|_| now.is_empty()) {
                 advice.part_of = Some(hop.number);
                 let text = format!(
                     "These nodes go back in step {}, with the control plane.",
                     hop.number
                 );
-                advice.tasks.push(remark(text, source));
+                advice.tasks.push(text_only_task(text, source));
             }
         }
         StepKind::KubeProxy if step.reason == Reason::FinishHop => {
-            advice.tasks = control_plane::component(cluster, script, step);
+            advice.tasks = control_plane::component_tasks(cluster, script, step);
         }
         StepKind::KubeProxy => {
-            let (task, nodes) = kube_proxy::task(cluster, script, deadlines, &own);
+            let (task, nodes) = kube_proxy::update_task(cluster, script, deadlines, &own);
             (advice.tasks, replaced) = (vec![task], nodes);
         }
         StepKind::Hop => {
-            (advice.tasks, replaced) = control_plane::hop(cluster, script, step);
+            (advice.tasks, replaced) = control_plane::hop_tasks(cluster, script, step);
             if cluster.direction == Direction::Down {
-                fargate::around_rollback(&mut advice.tasks, cluster, script, step);
+                fargate::add_stop_and_start_tasks(&mut advice.tasks, cluster, script, step);
             }
         }
         StepKind::ControlPlane | StepKind::Emulation => {
-            advice.tasks = control_plane::component(cluster, script, step);
+            advice.tasks = control_plane::component_tasks(cluster, script, step);
         }
     }
     let of_step = std::mem::take(&mut script.of_step);
-    let tasks = advice.tasks.into_iter().flat_map(Task::after_previews);
+    let tasks = advice.tasks.into_iter().flat_map(Task::with_previews_first);
     advice.tasks = tasks.chain(of_step.follow_ups).collect();
     let mut symptoms = BTreeSet::new();
     let recovery = advice.tasks.iter().flat_map(|task| &task.recovery);
@@ -265,12 +267,13 @@ fn step_advice(
     advice.rest_of_pools = std::mem::take(&mut cluster.rest_of_pools);
     advice.rest_of_roles = std::mem::take(&mut cluster.rest_of_roles);
     advice.etcd_patches = std::mem::take(&mut cluster.etcd_patches);
-    advice.by_platform = cluster.count_once(&replaced, step.to);
+    advice.replaced_by_platform = cluster.count_new_upgrades(&replaced, step.to);
     moved.extend(&replaced);
     sort_distinct(&mut moved);
-    let skips_drains = cluster.skips_drains();
+    let skips_drains = cluster.restarts_without_drain();
     let is_spared = |node| {
-        is_all_of_talos && talos::manages(cluster, node) || skips_drains && !cluster.node(node).is_windows()
+        is_all_of_talos && talos::manages_node(cluster, node)
+            || skips_drains && !cluster.node(node).is_windows()
     };
     let moved = moved.into_iter().map(|node| MovedNode {
         node,
@@ -292,9 +295,9 @@ fn step_advice(
     });
     advice.replaced = keeps.max().map(|keeps| Replaced {
         pools: cluster
-            .by_pool(&replaced)
+            .split_by_pool(&replaced)
             .iter()
-            .map(|nodes| cluster.counted(nodes))
+            .map(|nodes| cluster.step_pool(nodes))
             .collect(),
         unpooled: selector::unpooled(&cluster.inventory.nodes),
         keeps,
@@ -321,7 +324,7 @@ fn is_drained(cluster: &Cluster<'_>, step: &Step, node: usize) -> bool {
 }
 
 /// Whether the step installs a release of the cluster. An add-on has patches of its own, and an emulation has none.
-fn is_of_cluster(step: &Step) -> bool {
+fn installs_cluster_release(step: &Step) -> bool {
     match step.kind {
         StepKind::Hop | StepKind::Kubelets => true,
         StepKind::ControlPlane => step.component != Some(Component::CloudControllerManager),
@@ -331,7 +334,7 @@ fn is_of_cluster(step: &Step) -> bool {
 }
 
 /// A task in which there is nothing to do.
-fn remark(text: String, source: &'static str) -> Task {
+fn text_only_task(text: String, source: &'static str) -> Task {
     Task {
         subject: Subject::Cluster,
         moves: None,
@@ -345,15 +348,15 @@ fn remark(text: String, source: &'static str) -> Task {
     }
 }
 
-/// Those of the plan's older nodes that no command has taken to the target. `cluster` shows the end of the plan.
-fn left_behind(cluster: &Cluster<'_>, plan: &Plan) -> Vec<usize> {
-    let mut nodes = cluster.find_all(&plan.optional);
+/// The plan's older nodes that no command has taken to the target. `cluster` shows the end of the plan.
+fn nodes_left_behind(cluster: &Cluster<'_>, plan: &Plan) -> Vec<usize> {
+    let mut nodes = cluster.indices_of(&plan.optional);
     if let (Some(target), Direction::Up) = (plan.steps.iter().map(|step| step.to).max(), plan.direction) {
         let target = target.max(cluster.control_plane);
         nodes.retain(|&node| {
-            cluster.runs(node) < Some(target)
+            cluster.minor_of_node(node) < Some(target)
                 || cluster.is_below_patch(node, target)
-                || cluster.proxies_run(node).is_some_and(|minor| minor < target)
+                || cluster.minor_of_proxies(node).is_some_and(|minor| minor < target)
         });
     }
     nodes

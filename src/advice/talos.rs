@@ -7,7 +7,7 @@ use crate::inventory::version::Minor;
 use crate::plan::steps::Direction;
 use crate::platforms::{Procedure, Row, talos};
 
-pub(super) fn manages(cluster: &Cluster<'_>, node: usize) -> bool {
+pub(super) fn manages_node(cluster: &Cluster<'_>, node: usize) -> bool {
     cluster.upgrader(node).procedure == Procedure::Talos
 }
 
@@ -17,33 +17,40 @@ pub(super) fn row_for_all_kubelets(
     nodes: &[usize],
     to: Minor,
 ) -> Option<&'static Row> {
-    let own = nodes.iter().copied().filter(|&node| manages(cluster, node));
+    let own = nodes.iter().copied().filter(|&node| manages_node(cluster, node));
     let short = cluster
-        .real()
-        .filter(|&node| manages(cluster, node) && cluster.is_short_of(node, to));
+        .real_nodes()
+        .filter(|&node| manages_node(cluster, node) && cluster.is_short_of(node, to));
     let fits = cluster.direction == Direction::Up
         && to == cluster.control_plane
-        && !cluster.would_go_back(to)
+        && !cluster.would_downgrade_control_plane(to)
         && !cluster.has_foreign_node()
-        && cluster.real().all(|node| cluster.kubelet(node) <= Some(to))
+        && cluster
+            .real_nodes()
+            .all(|node| cluster.planned_kubelet(node) <= Some(to))
         && own.clone().all(|node| cluster.is_one_step_from(node, to))
         && own.count() == short.count();
     fits.then_some(&talos::ALL_KUBELETS)
 }
 
-/// Prepares a call on a control plane at `from`. The call also updates kube-proxy, and refuses
+/// Prepares a call of `talosctl upgrade-k8s` on a control plane at `from`. The call also updates kube-proxy, and refuses
 /// to start from one that is behind.
-pub(super) fn prepare_call(draft: &mut Draft, cluster: &mut Cluster<'_>, script: &mut Script, from: Minor) {
-    let is_behind = |node: usize| cluster.proxies_run(node).is_some_and(|minor| minor < from);
-    if cluster.real().any(is_behind) {
-        let flag = format!(" --from {}", script.running(from));
+pub(super) fn prepare_upgrade_k8s(
+    draft: &mut Draft,
+    cluster: &mut Cluster<'_>,
+    script: &mut Script,
+    from: Minor,
+) {
+    let is_behind = |node: usize| cluster.minor_of_proxies(node).is_some_and(|minor| minor < from);
+    if cluster.real_nodes().any(is_behind) {
+        let flag = format!(" --from {}", script.running_version(from));
         draft.note(talos::FROM, [("talos-from", flag)]);
     }
-    cluster.carry_kube_proxy(draft.to);
+    cluster.record_unplanned_kube_proxy_move(draft.to);
 }
 
 /// Makes a call that updates only kube-proxy start from the version that it installs.
 pub(super) fn start_from_target(draft: &mut Draft, script: &mut Script) {
-    let flag = format!(" --from {}", script.version(draft.to, draft.newest));
+    let flag = format!(" --from {}", script.version_to_install(draft.to, draft.newest));
     draft.words.push(("talos-from", flag));
 }

@@ -4,19 +4,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::inventory::release::Release;
 
-/// A new kubelet recreates the pods of its control plane some seconds after it is Ready. If it reports to its own
-/// kube-apiserver, the cluster shows nothing of that until the node counts as NotReady, after 50 seconds.
+/// The flag that makes a wait outlast a restart of the control plane. A new kubelet recreates the pods of its control plane
+/// some seconds after it is Ready. If it reports to its own kube-apiserver, the cluster shows nothing of that until the
+/// node counts as NotReady, after 50 seconds.
 const SETTLE: &str = "--settle 1m";
 
 #[derive(Default)]
 pub(super) struct Wait {
-    /// The conditions by the selectors that they leave out. `--exclude` holds for a whole call, so each entry is one.
+    /// The conditions by the selectors that they leave out. `--exclude` holds for a whole call, so each entry is one call.
     conditions: BTreeMap<BTreeSet<String>, Vec<(String, Release)>>,
-    /// Whether it is for control-plane hosts, of which the operator's `--exclude` would hide one.
+    /// Whether the wait names a control-plane host that the operator's `--exclude` would hide.
     pub(super) names_excluded_host: bool,
-    /// How many nodes move meanwhile.
+    /// How many nodes move during the wait, which sets its timeout.
     pub(super) nodes: usize,
-    /// The longest time that an upgrader of these nodes may take.
+    /// The most hours that an upgrader of the awaited nodes may take.
     pub(super) hours: usize,
     settles: bool,
     /// Whether the conditions can hold before the task is done: no selector separates its nodes from those that stay.
@@ -27,10 +28,10 @@ pub(super) struct Wait {
 
 impl Wait {
     pub(super) fn add(&mut self, selector: &str, to: impl Into<Release>) {
-        self.add_without(selector, BTreeSet::new(), to.into());
+        self.add_excluding(selector, BTreeSet::new(), to.into());
     }
 
-    pub(super) fn add_without(&mut self, selector: &str, excluded: BTreeSet<String>, to: Release) {
+    pub(super) fn add_excluding(&mut self, selector: &str, excluded: BTreeSet<String>, to: Release) {
         let (call, condition) = (
             self.conditions.entry(excluded).or_default(),
             (selector.to_owned(), to),
@@ -64,8 +65,8 @@ impl Wait {
         self.settles = true;
     }
 
-    /// The arguments of each call.
-    pub(super) fn calls(&self) -> impl Iterator<Item = String> {
+    /// The arguments of each call of `kubectl skew wait`.
+    pub(super) fn arguments_of_calls(&self) -> impl Iterator<Item = String> {
         self.conditions
             .iter()
             .map(|(excluded, conditions)| self.arguments(conditions, excluded))

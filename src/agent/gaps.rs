@@ -1,5 +1,6 @@
-//! The required gaps of the rounds. A gap often outlasts its cause by minutes, as when the pods of deleted nodes remain, so
-//! the agent checks again early, and less often the longer the gap lasts.
+//! Chooses the pause after a round of the agent in which something required was not assessed (a gap). A gap often
+//! outlasts its cause by minutes, as when the pods of deleted nodes remain, so the agent checks again early, and less
+//! often the longer the gap lasts.
 
 use std::mem::{Discriminant, discriminant};
 use std::time::{Duration, Instant};
@@ -11,16 +12,17 @@ use crate::inventory::read_gap::{ReadGap, Resource};
 /// The pause after a round with a new gap.
 const FIRST_PAUSE: Duration = Duration::from_secs(60);
 
-/// What stays the same while a gap lasts. Its objects and the server's message may differ in each round.
+/// The properties that identify a gap from round to round. The gap's objects and the server's message are left out,
+/// because they may differ in each round.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct Kind {
+struct GapKind {
     reason: Discriminant<GapReason>,
     read: Option<Discriminant<ReadGap>>,
     resource: Option<Resource>,
     component: Option<Component>,
 }
 
-impl Kind {
+impl GapKind {
     fn of(gap: &Gap) -> Self {
         Self {
             reason: discriminant(&gap.reason),
@@ -36,13 +38,14 @@ impl Kind {
 
 /// The gaps of the last round, each with the start of the round that first had it.
 #[derive(Default)]
-pub(super) struct OpenGaps(Vec<(Kind, Instant)>);
+pub(super) struct OpenGaps(Vec<(GapKind, Instant)>);
 
 impl OpenGaps {
-    /// Takes the gaps of the round that has `begun` then, and returns the pause after it. The pause is longer than the
-    /// first by the age of the newest gap. So it doubles, but not with the extra rounds of an upgrade or a new spec.
-    pub(super) fn pause_after(&mut self, gaps: &[Gap], begun: Instant, interval: Duration) -> Duration {
-        let dated = gaps.iter().map(Kind::of).map(|kind| {
+    /// Records the gaps of the round that started at `begun`, and returns the pause before the next round, at most
+    /// `interval`. The pause is [`FIRST_PAUSE`] plus the age of the newest gap. So it doubles from round to round, but
+    /// extra rounds for an upgrade or a new spec do not make it grow faster.
+    pub(super) fn pause_after_round(&mut self, gaps: &[Gap], begun: Instant, interval: Duration) -> Duration {
+        let dated = gaps.iter().map(GapKind::of).map(|kind| {
             let known = self.0.iter().find(|(known, _)| *known == kind);
             known.copied().unwrap_or((kind, begun))
         });
@@ -61,7 +64,7 @@ mod tests {
 
     const MINUTE: Duration = Duration::from_secs(60);
 
-    fn unlisted(node: &str) -> Gap {
+    fn unlisted_node_gap(node: &str) -> Gap {
         Gap::of(GapReason::Read(ReadGap::UnlistedNodes {
             nodes: vec![node.to_owned()],
             required: true,
@@ -75,21 +78,21 @@ mod tests {
         let other = || Gap::of(GapReason::NoNodes);
         for (round, (gaps, minutes)) in [
             (vec![], 10),
-            (vec![unlisted("a")], 1),
-            (vec![unlisted("a")], 2),
-            (vec![unlisted("b")], 4),
-            (vec![unlisted("b")], 8),
-            (vec![unlisted("b")], 10),
-            (vec![unlisted("b"), other()], 1),
-            (vec![unlisted("b"), other()], 2),
-            (vec![unlisted("b")], 10),
+            (vec![unlisted_node_gap("a")], 1),
+            (vec![unlisted_node_gap("a")], 2),
+            (vec![unlisted_node_gap("b")], 4),
+            (vec![unlisted_node_gap("b")], 8),
+            (vec![unlisted_node_gap("b")], 10),
+            (vec![unlisted_node_gap("b"), other()], 1),
+            (vec![unlisted_node_gap("b"), other()], 2),
+            (vec![unlisted_node_gap("b")], 10),
             (vec![], 10),
-            (vec![unlisted("b")], 1),
+            (vec![unlisted_node_gap("b")], 1),
         ]
         .into_iter()
         .enumerate()
         {
-            let pause = open.pause_after(&gaps, now, MINUTE * 10);
+            let pause = open.pause_after_round(&gaps, now, MINUTE * 10);
             assert_eq!(pause, MINUTE * minutes, "round {round}");
             now += pause;
         }
@@ -100,7 +103,7 @@ mod tests {
         let (mut open, now) = (OpenGaps::default(), Instant::now());
         for interval in [MINUTE * 10, MINUTE * 10, MINUTE / 2] {
             assert_eq!(
-                open.pause_after(&[unlisted("a")], now, interval),
+                open.pause_after_round(&[unlisted_node_gap("a")], now, interval),
                 interval.min(MINUTE)
             );
         }

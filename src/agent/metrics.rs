@@ -11,14 +11,14 @@ use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Unit;
 
-use super::status::{Judged, is_reached};
+use super::status::{JudgedTarget, is_reached};
 use crate::inventory::gap::Capability;
 use crate::inventory::version::Minor;
 use crate::report::{Report, Verdict};
-use crate::serve::{new_registry, text_of};
+use crate::serve::{encode_registry, new_registry};
 
 type Labels = Vec<(&'static str, String)>;
-/// The values of one metric.
+/// The values of one metric, by their labels.
 type Series = BTreeMap<Labels, i64>;
 
 pub(super) struct Metrics {
@@ -36,7 +36,7 @@ struct State {
     success: Option<(Instant, Timestamp)>,
 }
 
-/// What a round found.
+/// The values of the metrics that one round of the agent has computed.
 #[derive(Clone, Default)]
 struct Results {
     verdicts: Series,
@@ -56,41 +56,41 @@ impl Metrics {
     }
 
     /// How long the results of a round are valid.
-    pub(super) fn lifetime(&self) -> Duration {
+    pub(super) fn result_lifetime(&self) -> Duration {
         self.interval.saturating_mul(2)
     }
 
     /// Whether the status that this agent last wrote is still valid.
     pub(super) fn is_up_to_date(&self) -> bool {
         let success = self.state().success;
-        success.is_some_and(|(begun, _)| begun.elapsed() < self.lifetime())
+        success.is_some_and(|(begun, _)| begun.elapsed() < self.result_lifetime())
     }
 
     /// Whether the agent has run for two intervals without a successful round.
     pub(super) fn is_overdue(&self) -> bool {
-        !self.is_up_to_date() && self.started.elapsed() >= self.lifetime()
+        !self.is_up_to_date() && self.started.elapsed() >= self.result_lifetime()
     }
 
     pub(super) fn set_targets(&self, targets: &[String]) {
         self.state().targets = targets.to_vec();
     }
 
-    pub(super) fn set_results(&self, judged: &[Judged]) {
+    pub(super) fn set_results(&self, judged: &[JudgedTarget]) {
         self.state().results = Results::of(judged);
     }
 
     /// Records that the round that began at this time has written the status.
-    pub(super) fn succeeded(&self, begun: Instant) {
+    pub(super) fn record_success(&self, begun: Instant) {
         self.state().success = Some((begun, Timestamp::now()));
     }
 
-    pub(super) fn text(&self) -> String {
+    pub(super) fn encode(&self) -> String {
         let is_up_to_date = self.is_up_to_date();
         let state = self.state();
         let results = if is_up_to_date {
             state.results.clone()
         } else {
-            Results::unknown(&state.targets)
+            Results::with_unknown_verdicts(&state.targets)
         };
         let mut registry = new_registry();
         for (name, help, series) in [
@@ -138,7 +138,7 @@ impl Metrics {
             gauge.set(seconds);
             registry.register_with_unit(name, help, Unit::Seconds, gauge);
         }
-        text_of(&registry)
+        encode_registry(&registry)
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -147,9 +147,9 @@ impl Metrics {
 }
 
 impl Results {
-    fn of(judged: &[Judged]) -> Self {
+    fn of(judged: &[JudgedTarget]) -> Self {
         let mut results = Self::default();
-        for Judged { target, outcome } in judged {
+        for JudgedTarget { target, outcome } in judged {
             let report = outcome.as_ref().ok();
             // A reached target does not count, and must not fire the alert for an unknown verdict.
             if report.is_some_and(|report| is_reached(target, report)) {
@@ -159,16 +159,16 @@ impl Results {
             for finding in report.iter().flat_map(|report| &report.findings) {
                 let (rule, severity) = (finding.rule.name, finding.severity.name());
                 let labels = [("target", target.as_str()), ("key", rule), ("severity", severity)];
-                add(&mut results.findings, &labels, 1);
+                add_to_series(&mut results.findings, &labels, 1);
             }
         }
         if let Some(report) = judged.iter().find_map(|judged| judged.outcome.as_ref().ok()) {
-            results.add_cluster(report);
+            results.add_cluster_metrics(report);
         }
         results
     }
 
-    fn unknown(targets: &[String]) -> Self {
+    fn with_unknown_verdicts(targets: &[String]) -> Self {
         let mut results = Self::default();
         for target in targets {
             results.add_verdict(target, Verdict::Unknown);
@@ -179,14 +179,14 @@ impl Results {
     fn add_verdict(&mut self, target: &str, verdict: Verdict) {
         for each in [Verdict::Ready, Verdict::Blocked, Verdict::Unknown] {
             let labels = [("target", target), ("verdict", each.name())];
-            add(&mut self.verdicts, &labels, i64::from(each == verdict));
+            add_to_series(&mut self.verdicts, &labels, i64::from(each == verdict));
         }
     }
 
-    fn add_cluster(&mut self, report: &Report) {
+    fn add_cluster_metrics(&mut self, report: &Report) {
         let mut add_node = |component: &str, minor: Option<Minor>| {
             let minor = minor.map_or_else(|| "unknown".to_owned(), |minor| minor.to_string());
-            add(&mut self.nodes, &[("component", component), ("minor", &minor)], 1);
+            add_to_series(&mut self.nodes, &[("component", component), ("minor", &minor)], 1);
         };
         for row in report.nodes.iter().filter(|row| row.is_judged()) {
             add_node("kubelet", row.kubelet.minor);
@@ -202,7 +202,7 @@ impl Results {
             // Gaps of the target are left out: the verdict shows that a target is reached or refused.
             let gaps = (report.not_assessed.iter())
                 .filter(|gap| gap.capability() == Capability::Versions && gap.required == required);
-            add(
+            add_to_series(
                 &mut self.not_assessed,
                 &[("required", label)],
                 gaps.map(|_| 1).sum(),
@@ -211,7 +211,7 @@ impl Results {
     }
 }
 
-fn add(series: &mut Series, labels: &[(&'static str, &str)], value: i64) {
+fn add_to_series(series: &mut Series, labels: &[(&'static str, &str)], value: i64) {
     let labels = labels.iter().map(|&(name, text)| (name, text.to_owned()));
     *series.entry(labels.collect()).or_default() += value;
 }
@@ -227,13 +227,13 @@ mod tests {
         metrics.state().results.add_verdict("1.38", Verdict::Ready);
         metrics.state().results.good_until = Some(Minor::new(38));
         let has = |metrics: &Metrics, verdict: &str| {
-            (metrics.text()).contains(&format!("verdict{{target=\"1.38\",verdict=\"{verdict}\"}} 1\n"))
+            (metrics.encode()).contains(&format!("verdict{{target=\"1.38\",verdict=\"{verdict}\"}} 1\n"))
         };
         assert!(
             !metrics.is_up_to_date() && has(&metrics, "unknown"),
             "no status was written"
         );
-        metrics.succeeded(Instant::now());
+        metrics.record_success(Instant::now());
         assert!(metrics.is_up_to_date() && has(&metrics, "ready"));
 
         let expired = Metrics {
@@ -242,6 +242,6 @@ mod tests {
         };
         assert!(!expired.is_up_to_date() && expired.is_overdue());
         assert!(has(&expired, "unknown") && !has(&expired, "ready"));
-        assert!(!expired.text().contains("good_until"));
+        assert!(!expired.encode().contains("good_until"));
     }
 }

@@ -1,5 +1,6 @@
-//! The resource `ClusterSkew`, and the agent's requests between two readings. The CRD is generated from these types, so that the
-//! API server rejects a target that YAML has changed (1.40 read as 1.4) before the agent sees it.
+//! The resource `ClusterSkew`, and the agent's requests for that resource and for `/version`. The CRD is generated from
+//! these types, so that the API server rejects a target that YAML has changed (1.40 read as 1.4) before the agent sees
+//! it.
 
 use std::time::Duration;
 
@@ -11,14 +12,14 @@ use serde_json::json;
 
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::connect::{ConnectError, ConnectOptions, Connection};
-use crate::collect::error_chain::{chain, joined};
+use crate::collect::error_chain::{chain, join_messages};
 use crate::collect::wire::json;
 use crate::inventory::observed::VersionAnswer;
 
 /// The field manager of the status. Two agents share it, so their writes do not conflict.
 const MANAGER: &str = "kubectl-skew-agent";
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
-/// At most this many lagging kubelets are named; the total is always written.
+/// The most lagging kubelets that the status names. Their total is always written.
 pub(super) const MOST_LAGGING: usize = 100;
 
 /// The versions that the agent checks, and the policy that it applies.
@@ -49,7 +50,7 @@ pub(super) struct ClusterSkewSpec {
     )]
     pub(super) targets: Vec<String>,
     /// The name of the policy, as for --policy. auto uses the policy of the detected platform.
-    #[serde(default = "auto")]
+    #[serde(default = "default_policy")]
     #[schemars(length(max = 63), regex(pattern = r"^[a-z0-9-]+$"))]
     pub(super) policy: String,
     /// Whether a target can be ready although something required was not assessed.
@@ -57,7 +58,7 @@ pub(super) struct ClusterSkewSpec {
     pub(super) allow_incomplete: bool,
 }
 
-fn auto() -> String {
+fn default_policy() -> String {
     "auto".to_owned()
 }
 
@@ -152,7 +153,7 @@ pub(super) struct LaggingKubelet {
     pub(super) version: String,
 }
 
-/// The definition, as YAML.
+/// The `CustomResourceDefinition` of `ClusterSkew`, as YAML.
 pub(crate) fn definition() -> String {
     let definition = serde_saphyr::to_string(&ClusterSkew::crd()).expect("a definition is plain data");
     format!("# Printed by \"kubectl-skew agent crd\".\n{definition}")
@@ -197,7 +198,7 @@ impl ResourceClient {
         self.send("reading", self.api.get(&self.name))
     }
 
-    /// What `/version` answers now; `None` if it does not.
+    /// What `/version` answers now; `None` if the request fails.
     pub(super) fn server_version(&self) -> Option<VersionAnswer> {
         let request = http::Request::get("/version").body(Vec::new()).ok()?;
         let answer = async {
@@ -206,7 +207,7 @@ impl ResourceClient {
         json::version(&self.connection.runtime.block_on(answer).ok()?.ok()?).ok()?
     }
 
-    pub(super) fn write(&self, status: &ClusterSkewStatus) -> Result<(), ResourceError> {
+    pub(super) fn write_status(&self, status: &ClusterSkewStatus) -> Result<(), ResourceError> {
         let patch = Patch::Apply(json!({
             "apiVersion": ClusterSkew::api_version(&()), "kind": ClusterSkew::kind(&()),
             "metadata": {"name": self.name}, "status": status,
@@ -238,7 +239,7 @@ impl ResourceClient {
             }
             Ok(Err(kube::Error::Api(status))) => format!("{} {}", status.code, status.message),
             Ok(Err(kube::Error::SerdeError(error))) => format!("the answer is not a ClusterSkew: {error}"),
-            Ok(Err(error)) => joined(chain(&RequestError::of_client(&error))),
+            Ok(Err(error)) => join_messages(chain(&RequestError::from_client_error(&error))),
             Err(_) => RequestError::TimedOut(REQUEST_TIMEOUT).to_string(),
         };
         let message = mask(&message);

@@ -1,5 +1,6 @@
-//! The loop: a round at every interval, and sooner after a failure, a required gap, a change of the spec or of the
-//! server's version, and during an upgrade of the control plane. A signal ends it.
+//! The agent's loop. A round reads the cluster and writes the status. There is a round at every interval, and sooner
+//! after a failure, a required gap, a change of the spec or of the server's version, and during an upgrade of the control
+//! plane. A signal ends it.
 
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::io;
@@ -12,26 +13,26 @@ use jiff::Timestamp;
 use super::gaps::OpenGaps;
 use super::metrics::Metrics;
 use super::resource::{ClusterSkew, ClusterSkewSpec, ResourceClient, ResourceError};
-use super::status::{self, Judged, Round};
+use super::status::{self, JudgedTarget, Round};
 use crate::collect::connect::ConnectOptions;
-use crate::collect::error_chain::{chain, joined};
+use crate::collect::error_chain::{chain, join_messages};
 use crate::collect::live::Doubts;
 use crate::inventory::gap::Gap;
 use crate::inventory::observed::VersionAnswer;
 use crate::judge::Snapshot;
 use crate::serve::question::{Program, Question, Refusal};
-use crate::serve::unseen::failed_lists;
-use crate::serve::{Probed, Probes, signalled};
+use crate::serve::unseen::controller_list_failures;
+use crate::serve::{Probed, Probes, wait_for_stop_signal};
 
-/// The pause after a failed round. It doubles with each further one, up to the longest.
+/// The pause after a failed round. It doubles with each further failure, up to [`LONGEST_RETRY`].
 const FIRST_RETRY: Duration = Duration::from_secs(1);
 const LONGEST_RETRY: Duration = Duration::from_secs(30);
-/// How often the resource and `/version` are read between two rounds. The admission policy rejects Plans until a new
-/// spec is checked, and after an upgrade `next` is another minor.
-const POLL: Duration = Duration::from_secs(5);
+/// How often the resource and `/version` are read between two rounds. The admission policy rejects the Plans of
+/// system-upgrade-controller until a new spec is checked, and after an upgrade `next` is another minor.
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// The longest pause while kube-apiservers of two minors run. `/version` answers for one of them, so it need not change
 /// when the last one is upgraded.
-const DURING_UPGRADE: Duration = Duration::from_secs(30);
+const LONGEST_PAUSE_DURING_UPGRADE: Duration = Duration::from_secs(30);
 
 pub(crate) struct AgentOptions {
     pub(crate) name: String,
@@ -76,7 +77,7 @@ pub(crate) fn run(program: Program, options: AgentOptions) -> Result<(), AgentEr
             move || agent.run_rounds()
         });
         tokio::select! {
-            () = signalled() => Ok(()),
+            () = wait_for_stop_signal() => Ok(()),
             ended = rounds => Err(AgentError::Runtime(io::Error::other(format!("{ended:?}")))),
         }
     });
@@ -97,7 +98,7 @@ impl Probed for Agent {
     }
 
     fn metrics(&self) -> String {
-        self.metrics.text()
+        self.metrics.encode()
     }
 }
 
@@ -110,8 +111,8 @@ enum RoundError {
     Read(String),
 }
 
-/// A round that has written its status.
-struct Done {
+/// The result of a round that has written its status.
+struct FinishedRound {
     client: ResourceClient,
     /// What `/version` answered before the cluster was read.
     version: Option<VersionAnswer>,
@@ -136,20 +137,20 @@ impl Agent {
         let mut gaps = OpenGaps::default();
         loop {
             let begun = Instant::now();
-            match self.round(begun, judged_version.as_ref(), &mut doubts) {
+            match self.run_round(begun, judged_version.as_ref(), &mut doubts) {
                 Ok(done) => {
                     log(done.line);
                     (retry, judged_version) = (FIRST_RETRY, done.version);
                     let longest = if done.is_upgrading {
-                        interval.min(DURING_UPGRADE)
+                        interval.min(LONGEST_PAUSE_DURING_UPGRADE)
                     } else {
                         interval
                     };
-                    let pause = gaps.pause_after(&done.gaps, begun, longest);
+                    let pause = gaps.pause_after_round(&done.gaps, begun, longest);
                     wait_for_next_round(&done.client, judged_version.as_ref(), begun, jittered(pause));
                 }
                 Err(error) => {
-                    log(joined(chain(&error)));
+                    log(join_messages(chain(&error)));
                     std::thread::sleep(jittered(retry.min(interval)));
                     retry = (retry * 2).min(LONGEST_RETRY);
                 }
@@ -158,12 +159,12 @@ impl Agent {
     }
 
     /// Checks the cluster and writes the status. The last status was for `judged_version`.
-    fn round(
+    fn run_round(
         &self,
         begun: Instant,
         judged_version: Option<&VersionAnswer>,
         doubts: &mut Doubts,
-    ) -> Result<Done, RoundError> {
+    ) -> Result<FinishedRound, RoundError> {
         let now = Timestamp::now();
         let client = ResourceClient::open(&self.options.connect, &self.options.name)?;
         let ClusterSkew {
@@ -176,10 +177,10 @@ impl Agent {
         let round = Round {
             generation: metadata.generation.unwrap_or_default(),
             now,
-            lifetime: self.metrics.lifetime(),
+            lifetime: self.metrics.result_lifetime(),
         };
         let version = client.server_version();
-        let (judged, failed) = match self.judged(&spec, doubts) {
+        let (judged, failed) = match self.judge_targets(&spec, doubts) {
             Ok(judged) => judged,
             Err(refusal) => {
                 let has_changed = judged_version
@@ -192,15 +193,15 @@ impl Agent {
                 };
                 if let Some(since) = since {
                     let why = format!("the cluster could not be read {since}: {}", refusal.error);
-                    client.write(&status::withdrawn(round, &spec, &why, &before))?;
+                    client.write_status(&status::after_failed_read(round, &spec, &why, &before))?;
                 }
                 return Err(RoundError::Read(refusal.error));
             }
         };
         self.metrics.set_results(&judged);
-        let status = status::after(round, &judged, &before);
-        client.write(&status)?;
-        self.metrics.succeeded(begun);
+        let status = status::after_judgement(round, &judged, &before);
+        client.write_status(&status)?;
+        self.metrics.record_success(begun);
         let verdicts: Vec<_> = status
             .targets
             .iter()
@@ -208,21 +209,25 @@ impl Agent {
             .chain(failed)
             .collect();
         let mut reports = judged.iter().filter_map(|judged| judged.outcome.as_ref().ok());
-        Ok(Done {
+        Ok(FinishedRound {
             client,
             version,
             is_upgrading: reports.any(|report| report.control_plane.oldest != report.control_plane.newest),
-            gaps: judged.iter().flat_map(Judged::required_gaps).cloned().collect(),
+            gaps: judged
+                .iter()
+                .flat_map(JudgedTarget::required_gaps)
+                .cloned()
+                .collect(),
             line: format!("clusterskew/{}: {}", self.options.name, verdicts.join(", ")),
         })
     }
 
-    /// Judges every target from one reading. Also returns the [`failed_lists`] of that reading.
-    fn judged(
+    /// Judges every target from one reading. Also returns the [`controller_list_failures`] of that reading.
+    fn judge_targets(
         &self,
         spec: &ClusterSkewSpec,
         doubts: &mut Doubts,
-    ) -> Result<(Vec<Judged>, Vec<String>), Refusal> {
+    ) -> Result<(Vec<JudgedTarget>, Vec<String>), Refusal> {
         let question = |target: &str| {
             let query = [
                 ("target", target),
@@ -233,7 +238,7 @@ impl Agent {
                 ),
             ];
             let query = query.map(|(name, value)| (name.to_owned(), value.to_owned()));
-            self.program.question(&query, None)
+            self.program.parse_question(&query, None)
         };
         let mut read = None;
         let mut judged = Vec::new();
@@ -250,28 +255,29 @@ impl Agent {
                         .map_err(|refusal| refusal.error)
                 }
             };
-            judged.push(Judged {
+            judged.push(JudgedTarget {
                 target: target.clone(),
                 outcome,
             });
         }
-        Ok((judged, read.iter().flat_map(failed_lists).collect()))
+        Ok((judged, read.iter().flat_map(controller_list_failures).collect()))
     }
 }
 
-/// Asks again after a new refusal, which a kube-apiserver also gives while it starts. Its new version starts a round at
-/// just that moment, and the verdict would be unknown for a whole interval.
+/// Reads the cluster, and reads it again after a new 403, which a kube-apiserver also gives while it starts. The new
+/// version of a restarted kube-apiserver starts a round at just that moment, and the verdict would be unknown for a whole
+/// interval.
 fn read_cluster(question: &Question, doubts: &mut Doubts) -> Result<Snapshot, Refusal> {
     loop {
         let cluster = question.read_cluster()?;
-        match doubts.pause_after(&cluster.observed) {
+        match doubts.pause_before_retry(&cluster.observed) {
             Some(pause) => std::thread::sleep(pause),
             None => return Ok(cluster),
         }
     }
 }
 
-/// Returns when `pause` has passed since `begun`, when the resource has a spec that was not checked yet, or when the
+/// Sleeps until `pause` has passed since `begun`, until the resource has a spec that was not checked yet, or until the
 /// server has another version than the one that was `judged`.
 fn wait_for_next_round(
     client: &ResourceClient,
@@ -281,13 +287,13 @@ fn wait_for_next_round(
 ) {
     loop {
         let left = pause.saturating_sub(begun.elapsed());
-        std::thread::sleep(left.min(POLL));
+        std::thread::sleep(left.min(POLL_INTERVAL));
         // An error is left to the next round, which reports it.
         let is_new = |resource: ClusterSkew| {
             resource.status.map(|status| status.observed_generation) != resource.metadata.generation
         };
         let is_upgraded = || client.server_version().is_some_and(|now| Some(&now) != judged);
-        if left <= POLL || client.get().is_ok_and(is_new) || is_upgraded() {
+        if left <= POLL_INTERVAL || client.get().is_ok_and(is_new) || is_upgraded() {
             return;
         }
     }

@@ -1,5 +1,5 @@
-//! Turns a round into the status of the resource. Pure: the time and the last status are arguments, so that two agents
-//! at the same time write the same.
+//! Turns a round into the status of the resource. Pure: the time and the last status are arguments, so that two agents at
+//! the same time write the same status.
 
 use std::time::Duration;
 
@@ -13,16 +13,16 @@ use crate::inventory::version::Minor;
 use crate::policy::question::Target;
 use crate::render::sentences;
 use crate::report::{Judgement, Report, TargetAsked, Verdict};
-use crate::serve::unseen::with_unseen;
+use crate::serve::unseen::with_unseen_controllers;
 
 /// A target of the spec with its judgement, or the reason why there is none.
-pub(super) struct Judged {
+pub(super) struct JudgedTarget {
     pub(super) target: String,
     pub(super) outcome: Result<Judgement, String>,
 }
 
-impl Judged {
-    /// None for a target that is reached, whose verdict does not count.
+impl JudgedTarget {
+    /// The required gaps of this target's report. A reached target has none, because its verdict does not count.
     pub(super) fn required_gaps(&self) -> impl Iterator<Item = &Gap> {
         let open = self
             .outcome
@@ -43,7 +43,11 @@ pub(super) struct Round {
 }
 
 /// The status after the cluster was read and judged.
-pub(super) fn after(round: Round, judged: &[Judged], before: &ClusterSkewStatus) -> ClusterSkewStatus {
+pub(super) fn after_judgement(
+    round: Round,
+    judged: &[JudgedTarget],
+    before: &ClusterSkewStatus,
+) -> ClusterSkewStatus {
     let targets: Vec<_> = judged.iter().map(target_status).collect();
     let reports = || judged.iter().filter_map(|judged| judged.outcome.as_ref().ok());
     let highest = reports().max_by_key(|report| report.target.as_ref().and_then(TargetAsked::hop));
@@ -52,7 +56,7 @@ pub(super) fn after(round: Round, judged: &[Judged], before: &ClusterSkewStatus)
     let counted: Vec<_> = targets.iter().filter(|target| target.reason != REACHED).collect();
     let (status, reason, message) = if counted.is_empty() {
         let line = "every target is reached";
-        let message = highest.map_or_else(|| line.to_owned(), |report| with_unseen(line, report));
+        let message = highest.map_or_else(|| line.to_owned(), |report| with_unseen_controllers(line, report));
         ("True", REACHED, message)
     } else if let Some(blocked) = counted
         .iter()
@@ -67,23 +71,23 @@ pub(super) fn after(round: Round, judged: &[Judged], before: &ClusterSkewStatus)
     ClusterSkewStatus {
         observed_generation: round.generation,
         server_version: server_version.unwrap_or_default(),
-        evaluated_at: shown(round.now),
-        valid_until: shown(round.now.checked_add(round.lifetime).unwrap_or(Timestamp::MAX)),
-        conditions: vec![condition(round, status, reason, message, before)],
+        evaluated_at: format_timestamp(round.now),
+        valid_until: format_timestamp(round.now.checked_add(round.lifetime).unwrap_or(Timestamp::MAX)),
+        conditions: vec![ready_condition(round, status, reason, message, before)],
         lagging_kubelets: (lagging.iter().take(MOST_LAGGING))
             .map(|kubelet| LaggingKubelet {
                 node: kubelet.node.clone(),
                 version: kubelet.version.clone(),
             })
             .collect(),
-        lagging_kubelets_total: count(lagging.len()),
+        lagging_kubelets_total: saturating_i64(lagging.len()),
         targets,
     }
 }
 
 /// The status after the cluster could not be read for too long: the results stay with their date, and no target is
 /// ready.
-pub(super) fn withdrawn(
+pub(super) fn after_failed_read(
     round: Round,
     spec: &ClusterSkewSpec,
     why: &str,
@@ -95,11 +99,11 @@ pub(super) fn withdrawn(
         ready: false,
         reason: READ_FAILED.to_owned(),
         message: message.clone(),
-        ..unjudged(target)
+        ..empty_target_status(target)
     };
     let or_never = |time: &String| {
         if time.is_empty() {
-            shown(Timestamp::UNIX_EPOCH)
+            format_timestamp(Timestamp::UNIX_EPOCH)
         } else {
             time.clone()
         }
@@ -110,7 +114,13 @@ pub(super) fn withdrawn(
         evaluated_at: or_never(&before.evaluated_at),
         valid_until: or_never(&before.valid_until),
         targets: spec.targets.iter().map(target_of).collect(),
-        conditions: vec![condition(round, "Unknown", READ_FAILED, message.clone(), before)],
+        conditions: vec![ready_condition(
+            round,
+            "Unknown",
+            READ_FAILED,
+            message.clone(),
+            before,
+        )],
         lagging_kubelets: Vec::new(),
         lagging_kubelets_total: 0,
     }
@@ -120,23 +130,23 @@ const REACHED: &str = "Reached";
 const GATE_FAILED: &str = "GateFailed";
 const READ_FAILED: &str = "ReadFailed";
 
-fn target_status(judged: &Judged) -> TargetStatus {
-    let Judged { target, outcome } = judged;
+fn target_status(judged: &JudgedTarget) -> TargetStatus {
+    let JudgedTarget { target, outcome } = judged;
     let report = match outcome {
         Ok(report) => report,
         Err(error) => {
             return TargetStatus {
                 reason: "Invalid".to_owned(),
                 message: error.clone(),
-                ..unjudged(target)
+                ..empty_target_status(target)
             };
         }
     };
     if is_reached(target, report) {
         return TargetStatus {
             reason: REACHED.to_owned(),
-            message: with_unseen(&format!("every kube-apiserver runs {target} or newer"), report),
-            ..unjudged(target)
+            message: with_unseen_controllers(&format!("every kube-apiserver runs {target} or newer"), report),
+            ..empty_target_status(target)
         };
     }
     // A waiver or `--fail-on never` passes the gate of a blocked target. Those who read the status do not see that.
@@ -150,7 +160,8 @@ fn target_status(judged: &Judged) -> TargetStatus {
         GATE_FAILED => sentences::verdict_with_causes(report),
         _ => sentences::verdict(report),
     };
-    // A target that already runs is a gap too, but only an unread version keeps it from being reached.
+    // A target that already runs is a gap too. A gap of an unread version is named first, because only that keeps the
+    // target from being reached.
     let gaps = judged.required_gaps();
     if let Some(gap) = gaps.min_by_key(|gap| gap.capability() == Capability::Target) {
         line = format!(
@@ -172,34 +183,35 @@ fn target_status(judged: &Judged) -> TargetStatus {
         verdict: report.verdict.name().to_owned(),
         ready,
         reason: reason.to_owned(),
-        message: with_unseen(&line, report),
+        message: with_unseen_controllers(&line, report),
         move_first: MoveFirst {
-            nodes: count(move_first.len()),
+            nodes: saturating_i64(move_first.len()),
             pools,
         },
-        windows: count(plan.map_or(0, |plan| plan.windows)),
-        node_rolls: count(plan.map_or(0, |plan| plan.node_rolls)),
+        windows: saturating_i64(plan.map_or(0, |plan| plan.windows)),
+        node_rolls: saturating_i64(plan.map_or(0, |plan| plan.node_rolls)),
     }
 }
 
 pub(super) fn is_reached(target: &str, report: &Report) -> bool {
     let is_unread = report.not_assessed.iter().any(Gap::hides_versions);
-    runs(
+    all_apiservers_run(
         target,
         report.control_plane.oldest,
         !is_unread || report.gate.allow_incomplete,
     )
 }
 
-/// Unless all `is_seen`, a kube-apiserver may be one minor below the `oldest`, and no more.
-fn runs(target: &str, oldest: Option<Minor>, is_seen: bool) -> bool {
+/// Whether every kube-apiserver runs the `target` minor or a newer one. If not all of them were seen (`is_seen`), one may
+/// be a minor below `oldest`, but no more.
+fn all_apiservers_run(target: &str, oldest: Option<Minor>, is_seen: bool) -> bool {
     match (target.parse(), oldest) {
         (Ok(Target::Minor(minor)), Some(oldest)) => minor < oldest || minor == oldest && is_seen,
         _ => false,
     }
 }
 
-fn unjudged(target: &str) -> TargetStatus {
+fn empty_target_status(target: &str) -> TargetStatus {
     TargetStatus {
         target: target.to_owned(),
         verdict: Verdict::Unknown.name().to_owned(),
@@ -212,7 +224,7 @@ fn unjudged(target: &str) -> TargetStatus {
     }
 }
 
-fn condition(
+fn ready_condition(
     round: Round,
     status: &str,
     reason: &str,
@@ -228,19 +240,22 @@ fn condition(
         status: status.to_owned(),
         reason: reason.to_owned(),
         message,
-        last_transition_time: same.map_or_else(|| shown(round.now), |same| same.last_transition_time.clone()),
+        last_transition_time: same.map_or_else(
+            || format_timestamp(round.now),
+            |same| same.last_transition_time.clone(),
+        ),
         observed_generation: round.generation,
     }
 }
 
 /// A time in whole seconds, as Kubernetes writes it.
-fn shown(time: Timestamp) -> String {
+fn format_timestamp(time: Timestamp) -> String {
     Timestamp::from_second(time.as_second())
         .unwrap_or(time)
         .to_string()
 }
 
-fn count(number: usize) -> i64 {
+fn saturating_i64(number: usize) -> i64 {
     i64::try_from(number).unwrap_or(i64::MAX)
 }
 
@@ -270,7 +285,7 @@ mod tests {
             valid_until: "2026-12-01T00:20:00Z".to_owned(),
             ..ClusterSkewStatus::default()
         };
-        let first = withdrawn(round(1_800_000_000), &spec, "no answer", &before);
+        let first = after_failed_read(round(1_800_000_000), &spec, "no answer", &before);
         assert_eq!(first.valid_until, before.valid_until);
         assert!(
             first
@@ -284,9 +299,9 @@ mod tests {
             (ready.status.as_str(), ready.reason.as_str()),
             ("Unknown", "ReadFailed")
         );
-        let again = withdrawn(round(1_800_000_600), &spec, "no answer", &first);
+        let again = after_failed_read(round(1_800_000_600), &spec, "no answer", &first);
         assert_eq!(again, first, "the time of a change is kept while nothing changes");
-        let never = withdrawn(
+        let never = after_failed_read(
             round(1_800_000_000),
             &spec,
             "no answer",
@@ -296,16 +311,16 @@ mod tests {
     }
 
     /// The condition of a dump with these lists for a target, and how many gaps make the agent check early.
-    fn outcome(target: &str, lists: &[&str]) -> (Condition, usize) {
+    fn condition_and_gap_count(target: &str, lists: &[&str]) -> (Condition, usize) {
         let options = Options::new()
             .server_version("v1.36.1")
             .target(target.parse().unwrap());
         let snapshot = Snapshot::from_reader(lists.join("\n").as_bytes(), &options).unwrap();
-        let judged = [Judged {
+        let judged = [JudgedTarget {
             target: target.to_owned(),
             outcome: Ok(judge(snapshot, &options).unwrap()),
         }];
-        let mut status = after(round(1_800_000_000), &judged, &ClusterSkewStatus::default());
+        let mut status = after_judgement(round(1_800_000_000), &judged, &ClusterSkewStatus::default());
         (status.conditions.remove(0), judged[0].required_gaps().count())
     }
 
@@ -328,7 +343,7 @@ mod tests {
             ("1.35", [nodes, &unread], REACHED, 0),
             ("1.37", [nodes, &pods("r.io/vendors-proxy:7")], "Ready", 0),
         ] {
-            let (ready, counted) = outcome(target, &lists);
+            let (ready, counted) = condition_and_gap_count(target, &lists);
             assert_eq!(
                 (ready.reason.as_str(), counted),
                 (reason, gaps),
@@ -343,10 +358,10 @@ mod tests {
     fn only_a_minor_at_or_below_the_oldest_apiserver_is_reached() {
         let oldest = Some(Minor::new(36));
         for (target, reached) in [("1.35", true), ("1.36", true), ("1.37", false), ("next", false)] {
-            assert_eq!(runs(target, oldest, true), reached, "{target}");
+            assert_eq!(all_apiservers_run(target, oldest, true), reached, "{target}");
         }
-        assert!(!runs("1.35", None, true));
+        assert!(!all_apiservers_run("1.35", None, true));
         let oldest = Some(Minor::new(35));
-        assert!(!runs("1.35", oldest, false) && runs("1.34", oldest, false));
+        assert!(!all_apiservers_run("1.35", oldest, false) && all_apiservers_run("1.34", oldest, false));
     }
 }

@@ -12,28 +12,28 @@ pub(super) const COMPLETE_NAME: &str = "kubectl_complete-skew";
 
 /// The complete definition of the command line.
 pub(super) fn command() -> &'static clap::Command {
-    static COMMAND: LazyLock<clap::Command> = LazyLock::new(build);
+    static COMMAND: LazyLock<clap::Command> = LazyLock::new(build_command);
     &COMMAND
 }
 
-fn build() -> clap::Command {
+fn build_command() -> clap::Command {
     let mut command = CommandLine::command();
     command.build();
-    without_foreign_flags(command)
+    hide_unaccepted_flags(command)
 }
 
 /// Hides the flags that a command does not accept.
-pub(super) fn without_foreign_flags(mut command: clap::Command) -> clap::Command {
-    for &(name, foreign) in FOREIGN {
+pub(super) fn hide_unaccepted_flags(mut command: clap::Command) -> clap::Command {
+    for &(name, foreign) in UNACCEPTED_GROUPS {
         command = command.mut_subcommand(name, |sub| {
             sub.mut_args(|flag| {
                 let long = flag.get_long().unwrap_or_default();
                 let is_foreign = flag
                     .get_help_heading()
                     .is_some_and(|heading| foreign.contains(&heading));
-                match borrowed(name, long) {
+                match command_specific_help(name, long) {
                     Some(help) => flag.help(help).long_help(None),
-                    None if is_foreign || refuses(name, long) => flag.hide(true),
+                    None if is_foreign || command_refuses_flag(name, long) => flag.hide(true),
                     None => flag,
                 }
             })
@@ -43,7 +43,7 @@ pub(super) fn without_foreign_flags(mut command: clap::Command) -> clap::Command
 }
 
 /// Whether a command refuses this flag although it accepts the flag's group. The command's own error gives the reason.
-fn refuses(command: &str, long: &str) -> bool {
+fn command_refuses_flag(command: &str, long: &str) -> bool {
     matches!(
         (command, long),
         (
@@ -55,13 +55,14 @@ fn refuses(command: &str, long: &str) -> bool {
     )
 }
 
-/// Flags that every command accepts, whatever their group: colour, and the logging of requests.
-pub(super) fn is_common(flag: &str) -> bool {
+/// Whether every command accepts this flag, whatever its group. That holds for colour and for the logging of requests.
+pub(super) fn is_accepted_by_every_command(flag: &str) -> bool {
     matches!(flag, "--color" | "--v")
 }
 
-/// The help of a flag that has its own meaning or default in a command. The command accepts it, whatever its group.
-pub(super) fn borrowed(command: &str, flag: &str) -> Option<&'static str> {
+/// The help of a flag that has its own meaning or default in a command. The command accepts such a flag, whatever its
+/// group. `None` for any other flag.
+pub(super) fn command_specific_help(command: &str, flag: &str) -> Option<&'static str> {
     match (command, flag.trim_start_matches('-')) {
         ("serve" | "agent", "max-memory") => Some(
             "The memory for one cluster or request, which may have 200 nodes for each MiB; 0 for no limit",
@@ -79,7 +80,7 @@ pub(super) fn borrowed(command: &str, flag: &str) -> Option<&'static str> {
 }
 
 /// The groups of flags that each command does not accept.
-pub(super) const FOREIGN: &[(&str, &[&str])] = &[
+pub(super) const UNACCEPTED_GROUPS: &[(&str, &[&str])] = &[
     #[cfg(feature = "server")]
     ("serve", &[group::DUMPS, group::FLEET]),
     #[cfg(feature = "server")]
@@ -112,8 +113,8 @@ pub(super) const FOREIGN: &[(&str, &[&str])] = &[
     ("man", &group::ALL),
 ];
 
-/// The flags of these groups that were typed, as they are spelled, in the order of the help.
-pub(super) fn typed_of(matches: &ArgMatches, groups: &[&str]) -> Vec<String> {
+/// The flags of these help groups that are on the command line, each as `--name`, in the order of the help.
+pub(super) fn typed_flags_in_groups(matches: &ArgMatches, groups: &[&str]) -> Vec<String> {
     command()
         .get_arguments()
         .filter(|flag| {

@@ -6,7 +6,7 @@ use crate::collect::dump::Input;
 use crate::inventory::version::Minor;
 use crate::policy::question::{FailOn, Target};
 
-/// The target of the example without `--target`.
+/// The target of the example if `--target` is not given.
 const TARGET: Minor = Minor::new(37);
 
 pub(super) fn input() -> Input {

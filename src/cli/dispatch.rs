@@ -7,7 +7,10 @@ use std::process::ExitCode;
 use clap::FromArgMatches as _;
 use clap::error::ErrorKind;
 
-use super::definition::{COMPLETE_NAME, FOREIGN, borrowed, command, is_common, typed_of};
+use super::definition::{
+    COMPLETE_NAME, UNACCEPTED_GROUPS, command, command_specific_help, is_accepted_by_every_command,
+    typed_flags_in_groups,
+};
 use super::flags::{Command, CommandLine};
 use super::message::{self, FAILED, Failure};
 #[cfg(feature = "server")]
@@ -37,7 +40,7 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     match outcome {
         Ok(code) => ExitCode::from(code),
         Err(failure) => {
-            message::fail(&failure);
+            message::print_failure(&failure);
             ExitCode::from(FAILED)
         }
     }
@@ -45,19 +48,23 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
 
 fn dispatch(arguments: &[OsString]) -> Result<u8, Failure> {
     let command = command();
-    let words = std::iter::once(OsString::from("kubectl skew")).chain(each_dump(arguments));
+    let words =
+        std::iter::once(OsString::from("kubectl skew")).chain(repeat_filename_flag_for_each_dump(arguments));
     let words: Vec<OsString> = words.collect();
     let matches = match command.clone().try_get_matches_from(&words) {
         Ok(matches) => matches,
-        Err(error) => return mistaken(&error, &words),
+        Err(error) => return print_help_or_usage_error(&error, &words),
     };
-    let flags = CommandLine::from_arg_matches(&matches).map_err(|error| usage::failure(&error, command))?;
+    let flags = CommandLine::from_arg_matches(&matches)
+        .map_err(|error| usage::failure_from_clap_error(&error, command))?;
     if let Some((name, inner)) = matches.subcommand() {
-        let foreign = FOREIGN.iter().find(|(known, _)| *known == name);
+        let foreign = UNACCEPTED_GROUPS.iter().find(|(known, _)| *known == name);
         let foreign = foreign.map_or(&[][..], |(_, groups)| groups);
-        let is_refused = |flag: &String| !is_common(flag) && borrowed(name, flag).is_none();
-        if let Some(flag) = typed_of(inner, foreign).into_iter().find(is_refused) {
-            return Err(usage::not_taken(name, &flag));
+        let is_refused = |flag: &String| {
+            !is_accepted_by_every_command(flag) && command_specific_help(name, flag).is_none()
+        };
+        if let Some(flag) = typed_flags_in_groups(inner, foreign).into_iter().find(is_refused) {
+            return Err(usage::unaccepted_flag_error(name, &flag));
         }
     }
     match &flags.command {
@@ -65,7 +72,7 @@ fn dispatch(arguments: &[OsString]) -> Result<u8, Failure> {
         Some(Command::Demo) => judge::run(&demo::with_defaults(flags), &matches, true),
         Some(Command::Explain { key }) => explain::explain(&flags, &matches, key.as_deref()),
         Some(Command::Save { file, force, redact }) => {
-            let wanted = save::Wanted {
+            let wanted = save::SaveOptions {
                 file,
                 force: *force,
                 redact: *redact,
@@ -73,17 +80,18 @@ fn dispatch(arguments: &[OsString]) -> Result<u8, Failure> {
             save::save(&flags, &matches, &wanted)
         }
         Some(Command::Wait(typed)) => super::wait::wait(&flags, &matches, typed),
-        Some(Command::Completion { shell, install }) => completion::script(*shell, *install),
+        Some(Command::Completion { shell, install }) => completion::print_or_install_script(*shell, *install),
         #[cfg(feature = "server")]
         Some(Command::Serve(typed)) => serve::serve(&flags, &matches, arguments, typed),
         #[cfg(feature = "server")]
-        Some(Command::Agent(typed)) => agent::agent(&flags, &matches, arguments, typed),
-        Some(Command::Man) => manual(),
+        Some(Command::Agent(typed)) => agent::run_agent(&flags, &matches, arguments, typed),
+        Some(Command::Man) => print_man_page(),
     }
 }
 
-/// With `--each`, a shell pattern such as `-f fleet/*` is several dumps: each of them gets its own `-f`.
-fn each_dump(arguments: &[OsString]) -> Vec<OsString> {
+/// The arguments with a `-f` before each dump, if `--each` is given: the shell expands `-f fleet/*` to several dumps
+/// after one `-f`.
+fn repeat_filename_flag_for_each_dump(arguments: &[OsString]) -> Vec<OsString> {
     if !arguments
         .iter()
         .any(|word| word == "--each" || word == "--each=true")
@@ -105,31 +113,36 @@ fn each_dump(arguments: &[OsString]) -> Vec<OsString> {
     words
 }
 
-/// clap reports help and version as errors as well. They are printed; everything else is a mistake.
-fn mistaken(error: &clap::Error, words: &[OsString]) -> Result<u8, Failure> {
+/// Prints the help or the version, which clap reports as errors too. Any other error of clap becomes a usage error.
+fn print_help_or_usage_error(error: &clap::Error, words: &[OsString]) -> Result<u8, Failure> {
     // clap decides by itself whether the terminal shows colour.
     let printed = match error.kind() {
         ErrorKind::DisplayVersion => {
-            // clap stops at the flag, and would ignore a version after it.
+            // clap stops at `--version`, and would ignore a version after it.
             let mut rest = words
                 .iter()
                 .skip_while(|word| *word != "--version" && *word != "-V");
             let is_value = |word: &&str| !word.starts_with('-') && command().find_subcommand(word).is_none();
             match rest.nth(1).and_then(|word| word.to_str()).filter(is_value) {
-                Some(value) => return Err(usage::version_with(value)),
+                Some(value) => return Err(usage::version_with_value_error(value)),
                 None => error.print(),
             }
         }
         ErrorKind::DisplayHelp => {
             let is_short = words.iter().any(|word| word == "-h");
-            let page = if is_short { help::short() } else { help::long() };
+            let page = if is_short {
+                help::short_help_command()
+            } else {
+                help::long_help_command()
+            };
             match page.try_get_matches_from(words) {
                 Err(help) if help.kind() == ErrorKind::DisplayHelp => help.print(),
-                // A switch with a value stands before it, which the pages do not take.
+                // A switch with a value, such as `--quiet=false`, precedes the help flag. The definitions for the help
+                // pages reject that form.
                 _ => error.print(),
             }
         }
-        _ => return Err(usage::failure(error, command())),
+        _ => return Err(usage::failure_from_clap_error(error, command())),
     };
     match printed {
         Err(source) if source.kind() != std::io::ErrorKind::BrokenPipe => {
@@ -139,7 +152,7 @@ fn mistaken(error: &clap::Error, words: &[OsString]) -> Result<u8, Failure> {
     }
 }
 
-fn manual() -> Result<u8, Failure> {
+fn print_man_page() -> Result<u8, Failure> {
     let page = help::man_page()
         .map_err(|error| Failure::new("cannot write the man page").because(error.to_string()))?;
     output::print(&page)

@@ -3,17 +3,17 @@
 
 use clap::ArgMatches;
 
-use super::definition::{is_common, typed_of};
+use super::definition::{is_accepted_by_every_command, typed_flags_in_groups};
 use super::flags::{CommandLine, group};
 use super::message::Failure;
 use super::{output, request, sources, usage};
 use crate::ci_commands::{Escapes, without_commands};
 use crate::policy::rules;
-use crate::typed_words::misspelt;
+use crate::typed_words::correction_for_typo;
 use crate::{render, risks};
 
-/// Groups of flags that name a cluster. Without one of them no cluster is read.
-const NAMING: [&str; 4] = [group::TARGET, group::DUMPS, group::READING, group::CONNECTION];
+/// The groups of flags that select a cluster. `explain` reads a cluster only if such a flag is given.
+const CLUSTER_FLAG_GROUPS: [&str; 4] = [group::TARGET, group::DUMPS, group::READING, group::CONNECTION];
 
 enum Subject {
     Rule(&'static rules::Rule),
@@ -22,12 +22,16 @@ enum Subject {
 
 /// Prints one rule or risk, or the list of all rules.
 pub(super) fn explain(flags: &CommandLine, matches: &ArgMatches, key: Option<&str>) -> Result<u8, Failure> {
-    let style = request::showing(flags).style;
-    let names_cluster = typed_of(matches, &NAMING).iter().any(|flag| !is_common(flag));
+    let style = request::showing_from_flags(flags).style;
+    let names_cluster = typed_flags_in_groups(matches, &CLUSTER_FLAG_GROUPS)
+        .iter()
+        .any(|flag| !is_accepted_by_every_command(flag));
     let mut text = Vec::new();
     let written = match key {
         None if names_cluster => {
-            return Err(usage::usage("name a rule: kubectl skew explain KEY".to_owned()));
+            return Err(usage::usage_error(
+                "name a rule: kubectl skew explain KEY".to_owned(),
+            ));
         }
         None | Some("rules" | "risks") => render::explain::list(&style, &mut text),
         Some("waivers") => render::explain::waivers(&style, &mut text),
@@ -37,19 +41,19 @@ pub(super) fn explain(flags: &CommandLine, matches: &ArgMatches, key: Option<&st
             // The key of a risk may also fit the pattern of a rule.
             let subject = match risks::check_named(key) {
                 Some(check) => Subject::Risk(check),
-                // The heading of a column in the matrix.
+                // "pair" is the heading of the matrix column that compares kube-proxy with its kubelet.
                 None if key.eq_ignore_ascii_case("pair") => Subject::Rule(&rules::apart::KUBE_PROXY_KUBELET),
-                None => Subject::Rule(rules::named(key).ok_or_else(|| unknown(key))?),
+                None => Subject::Rule(rules::named(key).ok_or_else(|| unknown_key_error(key))?),
             };
             let report = if names_cluster {
-                let mut reading = request::reading(flags, matches, false)?;
-                let mut options = request::options(flags)?;
+                let mut reading = request::reading_from_flags(flags, matches, false)?;
+                let mut options = request::options_from_flags(flags)?;
                 if matches!(subject, Subject::Risk(check) if check.is_about_drains()) {
                     (reading.scope.check_drains, options.check_drains) = (true, true);
                 }
-                let snapshot = match sources::collect(&reading) {
+                let snapshot = match sources::read_cluster(&reading) {
                     Ok(snapshot) => snapshot,
-                    Err(unread) => return sources::end(unread),
+                    Err(unread) => return sources::exit_code_or_failure(unread),
                 };
                 Some(crate::judge(snapshot, &options)?)
             } else {
@@ -66,7 +70,7 @@ pub(super) fn explain(flags: &CommandLine, matches: &ArgMatches, key: Option<&st
     output::print(without_commands(&text, Escapes::SHOWN).as_bytes())
 }
 
-fn unknown(key: &str) -> Failure {
+fn unknown_key_error(key: &str) -> Failure {
     let names = || {
         rules::ALL
             .iter()
@@ -74,7 +78,7 @@ fn unknown(key: &str) -> Failure {
             .chain(risks::CHECKS.map(|check| check.key))
     };
     let short = |name: &'static str| name.strip_prefix("version-skew/").unwrap_or(name);
-    let near = misspelt(
+    let near = correction_for_typo(
         key.strip_prefix("version-skew/").unwrap_or(key),
         names().map(short),
     );
@@ -103,7 +107,7 @@ mod tests {
 
     #[test]
     fn a_part_of_a_key_lists_the_rules_that_match() {
-        let failure = format!("{:?}", unknown("kubelet"));
+        let failure = format!("{:?}", unknown_key_error("kubelet"));
         for rule in [
             "version-skew/kubelet-current",
             "version-skew/kube-proxy-kubelet/<node>",
@@ -115,7 +119,7 @@ mod tests {
 
     #[test]
     fn a_mistyped_key_gets_the_nearest() {
-        let failure = format!("{:?}", unknown("kubelet-curent"));
+        let failure = format!("{:?}", unknown_key_error("kubelet-curent"));
         assert!(
             failure.contains("did you mean version-skew/kubelet-current?"),
             "{failure}"

@@ -184,7 +184,7 @@ pub(super) struct DumpFlags {
     #[arg(short, long, visible_alias = "files", global = true, value_name = "DUMP", action = ArgAction::Append)]
     pub(super) filename: Vec<PathBuf>,
     /// The memory limit for one cluster or dump; 0 for no limit
-    #[arg(long, global = true, value_name = "MIB", default_value_t = Cap::DEFAULT_MEBIBYTES, value_parser = super::memory::parse)]
+    #[arg(long, global = true, value_name = "MIB", default_value_t = Cap::DEFAULT_MEBIBYTES, value_parser = super::memory::parse_mebibytes)]
     pub(super) max_memory: usize,
 }
 

@@ -6,22 +6,23 @@ use clap::{Arg, ArgAction, Command, CommandFactory as _};
 use clap_mangen::Man;
 use clap_mangen::roff::{Roff, bold, roman};
 
-use super::definition::without_foreign_flags;
+use super::definition::hide_unaccepted_flags;
 use super::examples::EXAMPLES;
 use super::flags::{CommandLine, group};
 
-/// The definition for `--help` and the man page. It only prints: its switches do not take `=false`.
-pub(super) fn long() -> Command {
-    let mut command = CommandLine::command().mut_args(plain_switch);
-    command = command.mut_subcommands(|sub| sub.mut_args(plain_switch));
+/// The clap definition that prints `--help` and the man page. It is not used for a run, because its switches do not take
+/// `=false`.
+pub(super) fn long_help_command() -> Command {
+    let mut command = CommandLine::command().mut_args(without_boolean_value);
+    command = command.mut_subcommands(|sub| sub.mut_args(without_boolean_value));
     command.build();
-    without_foreign_flags(command)
+    hide_unaccepted_flags(command)
 }
 
-/// The definition for `-h`: examples first.
-pub(super) fn short() -> Command {
+/// The clap definition that prints `-h`, with the examples first.
+pub(super) fn short_help_command() -> Command {
     const MORE: &str = "All flags: --help";
-    let command = long().mut_subcommands(|sub| {
+    let command = long_help_command().mut_subcommands(|sub| {
         let examples = sub.get_after_help().map_or_default(ToString::to_string);
         sub.help_template(format!(
             "{{about}}\n\n{examples}\n\n{{usage-heading}} {{usage}}\n{MORE}"
@@ -36,9 +37,10 @@ pub(super) fn short() -> Command {
     command.help_template(template)
 }
 
-/// The one man page. The generator would refer to a page for each command, and reflow the examples.
+/// The man page, which covers all commands. It is built by sections, because `clap_mangen` would refer to a page for each
+/// command, and reflow the examples.
 pub(super) fn man_page() -> std::io::Result<Vec<u8>> {
-    let (command, mut page) = (long(), Vec::new());
+    let (command, mut page) = (long_help_command(), Vec::new());
     let man = Man::new(command.clone()).title("KUBECTL-SKEW");
     man.render_title(&mut page)?;
     man.render_name_section(&mut page)?;
@@ -65,7 +67,7 @@ pub(super) fn man_page() -> std::io::Result<Vec<u8>> {
 
 /// The flags as Markdown tables for the manual: those that all commands share, then those of the named commands.
 pub fn flag_tables(shared: bool, commands: &[&str]) -> String {
-    let root = long();
+    let root = long_help_command();
     let mut groups: Vec<(String, Vec<&Arg>)> = Vec::new();
     for heading in group::ALL.into_iter().filter(|_| shared) {
         let flags = root
@@ -84,21 +86,28 @@ pub fn flag_tables(shared: bool, commands: &[&str]) -> String {
     }
     let table = |(title, flags): &(String, Vec<&Arg>)| {
         let (named, described): (Vec<&Arg>, Vec<&Arg>) = flags.iter().partition(|it| is_as_in_kubectl(it));
-        let rows: String = described.into_iter().map(flag_row).collect();
+        let rows: String = described.into_iter().map(markdown_row_for_flag).collect();
         let table = format!("## {title}\n\n| Flag | Effect |\n| --- | --- |\n{rows}");
         if named.is_empty() {
             return table;
         }
         let names: Vec<String> = named
             .iter()
-            .map(|flag| format!("{}`--{}`", short_name(flag), flag.get_long().unwrap_or_default()))
+            .map(|flag| {
+                format!(
+                    "{}`--{}`",
+                    short_flag_prefix(flag),
+                    flag.get_long().unwrap_or_default()
+                )
+            })
             .collect();
         format!("{table}\nThese flags work as in kubectl: {}.\n", names.join(", "))
     };
     groups.iter().map(table).collect::<Vec<_>>().join("\n")
 }
 
-/// Whether a flag is one of kubectl's, with the same meaning and default. The manual only names those.
+/// Whether a flag is one of kubectl's, with the same meaning and default. The manual lists such flags without a
+/// description.
 fn is_as_in_kubectl(flag: &Arg) -> bool {
     flag.get_help_heading() == Some(group::CONNECTION)
         && !matches!(
@@ -107,13 +116,13 @@ fn is_as_in_kubectl(flag: &Arg) -> bool {
         )
 }
 
-fn short_name(flag: &Arg) -> String {
+fn short_flag_prefix(flag: &Arg) -> String {
     let short = flag.get_short();
     short.map_or_default(|short| format!("`-{short}`, "))
 }
 
-fn flag_row(flag: &Arg) -> String {
-    let short = short_name(flag);
+fn markdown_row_for_flag(flag: &Arg) -> String {
+    let short = short_flag_prefix(flag);
     let mut text = flag.get_help().map_or_default(ToString::to_string);
     if flag.get_action().takes_values() {
         let values = flag.get_possible_values();
@@ -135,8 +144,8 @@ fn flag_row(flag: &Arg) -> String {
     )
 }
 
-/// A switch as people type it, without `[=<BOOL>]`.
-fn plain_switch(flag: Arg) -> Arg {
+/// Changes a boolean flag so that the help shows it without `[=<BOOL>]`.
+fn without_boolean_value(flag: Arg) -> Arg {
     if !flag.is_require_equals_set() {
         return flag;
     }
@@ -147,7 +156,7 @@ fn plain_switch(flag: Arg) -> Arg {
         .value_names(Vec::<&str>::new())
 }
 
-/// `-h`, with the flags that most runs need.
+/// The text of `-h`, with the flags that most runs need.
 const SHORT: &str = "\
 Says whether the control plane can be upgraded, which pools go first, and what
 to run. Shows each kubelet and kube-proxy against every minor on the way.

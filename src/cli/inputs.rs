@@ -7,7 +7,7 @@ use same_file::Handle;
 use super::flags::CommandLine;
 use super::message::Failure;
 use super::output;
-use super::usage::usage;
+use super::usage::usage_error;
 use crate::collect::dump::{self, DumpError, DumpRequest, Input};
 use crate::collect::kubeconfig::{Kubeconfig, files_of_this_run};
 use crate::collect::small_file;
@@ -17,9 +17,9 @@ pub(super) fn is_dash(path: &Path) -> bool {
     path.as_os_str() == "-"
 }
 
-/// The dumps of `-f`. As in kubectl, `a,b` is two of them and a pattern is all that it matches, unless a file has exactly
-/// that name.
-pub(super) fn dumps(flags: &CommandLine) -> Vec<Input> {
+/// The dumps of `-f`. As in kubectl, `a,b` is two dumps and a pattern stands for all files that it matches, unless a file
+/// has exactly that name.
+pub(super) fn dump_inputs(flags: &CommandLine) -> Vec<Input> {
     let parts = flags
         .dumps
         .filename
@@ -31,7 +31,7 @@ pub(super) fn dumps(flags: &CommandLine) -> Vec<Input> {
             }
             _ => vec![typed.clone()],
         });
-    let paths = parts.flat_map(|part| matches(&part).unwrap_or_else(|| vec![part]));
+    let paths = parts.flat_map(|part| expand_glob(&part).unwrap_or_else(|| vec![part]));
     paths
         .map(|path| {
             if is_dash(&path) {
@@ -48,19 +48,20 @@ pub(super) fn is_pattern(path: &Path) -> bool {
     path.to_string_lossy().contains(['*', '?']) && !path.exists()
 }
 
-/// What a pattern matches, if anything. The shells of Windows leave that to the program.
-fn matches(path: &Path) -> Option<Vec<PathBuf>> {
+/// The paths that a pattern with `*` or `?` matches; `None` if there are none, or the path is no pattern. The shells of
+/// Windows do not expand patterns.
+fn expand_glob(path: &Path) -> Option<Vec<PathBuf>> {
     let text = path.to_str().filter(|_| is_pattern(path))?;
     let options = glob::MatchOptions {
         case_sensitive: !cfg!(windows),
         require_literal_separator: true,
         require_literal_leading_dot: false,
     };
-    // Brackets are common in the names of folders, and mean nothing to those shells.
+    // Brackets are common in the names of folders, and are not special in the shells of Windows.
     let found = glob::glob_with(&text.replace('[', "[[]"), options).ok()?;
     // A directory that cannot be listed stays an input, so that it is reported.
     let found = found.map(|found| found.unwrap_or_else(|error| error.path().to_owned()));
-    // glob's own option for this panics at a name that is not Unicode.
+    // Hidden files are filtered here, because glob's `require_literal_leading_dot` panics at a name that is not Unicode.
     let is_hidden = |path: &Path| {
         path.file_name()
             .is_some_and(|it| it.as_encoded_bytes().starts_with(b"."))
@@ -69,7 +70,7 @@ fn matches(path: &Path) -> Option<Vec<PathBuf>> {
     (!found.is_empty()).then_some(found)
 }
 
-/// Everything that a run reads.
+/// The paths of all files that a run reads, so that no output overwrites them.
 #[derive(Clone, Debug)]
 pub(super) struct Inputs {
     /// Files and directories that flags name, and `-` for standard input.
@@ -80,7 +81,7 @@ pub(super) struct Inputs {
 impl Inputs {
     pub(super) fn of(flags: &CommandLine) -> Self {
         let (target, connection) = (&flags.target, &flags.connection);
-        let dumps = dumps(flags).into_iter().map(|input| match input {
+        let dumps = dump_inputs(flags).into_iter().map(|input| match input {
             Input::Path(path) => path,
             _ => PathBuf::from("-"),
         });
@@ -104,11 +105,14 @@ impl Inputs {
     }
 
     /// Rejects output files that would replace an input or each other.
-    pub(super) fn check<'a>(&self, written: impl IntoIterator<Item = &'a Path>) -> Result<(), Failure> {
+    pub(super) fn reject_overwrites<'a>(
+        &self,
+        written: impl IntoIterator<Item = &'a Path>,
+    ) -> Result<(), Failure> {
         let mut earlier: Vec<&Path> = Vec::new();
         for path in written {
-            let refused = |why: &str| Err(usage(format!("{} {why}", path.display())));
-            if self.has(path) {
+            let refused = |why: &str| Err(usage_error(format!("{} {why}", path.display())));
+            if self.contains_file(path) {
                 return refused("is an input of this run and would be overwritten");
             }
             if earlier.iter().any(|earlier| output::is_same_file(earlier, path)) {
@@ -119,8 +123,8 @@ impl Inputs {
         Ok(())
     }
 
-    fn has(&self, path: &Path) -> bool {
-        let Some(file) = output::identity(path) else {
+    fn contains_file(&self, path: &Path) -> bool {
+        let Some(file) = output::regular_file_handle(path) else {
             return false;
         };
         let is_it = |input: &Path| output::is_same_file(input, path);
@@ -135,7 +139,9 @@ impl Inputs {
                 is_it(input)
             }
         });
-        is_named || (self.kubeconfigs.iter()).any(|it| is_it(it) || files_in(it).iter().any(|it| is_it(it)))
+        is_named
+            || (self.kubeconfigs.iter())
+                .any(|it| is_it(it) || files_named_in_kubeconfig(it).iter().any(|it| is_it(it)))
     }
 }
 
@@ -149,7 +155,7 @@ fn is_part_of_dump(file: &Path) -> bool {
     };
     match dump::observe(&request) {
         Err(DumpError::Empty { .. } | DumpError::NotObjects { .. } | DumpError::Syntax { .. }) => false,
-        // No Node and no Pod, but perhaps Leases or the server's version.
+        // The file has no Node and no Pod, but it may have Leases or the server's version.
         Err(DumpError::NoObjects { .. }) => {
             let text = small_file::read_text(file).unwrap_or_default();
             let marks = ["apiVersion", "gitVersion", "Server Version:"];
@@ -160,7 +166,7 @@ fn is_part_of_dump(file: &Path) -> bool {
 }
 
 /// The certificates, keys and tokens that a kubeconfig names.
-fn files_in(kubeconfig: &Path) -> Vec<PathBuf> {
+fn files_named_in_kubeconfig(kubeconfig: &Path) -> Vec<PathBuf> {
     // A pipe or an open descriptor can be read only once.
     if !kubeconfig.is_file() || kubeconfig.starts_with("/dev") {
         return Vec::new();

@@ -8,21 +8,21 @@ use std::time::Instant;
 
 use clap::ArgMatches;
 
-use super::definition::typed_of;
+use super::definition::typed_flags_in_groups;
 use super::flags::{CommandLine, group};
-use super::fleet::judge::{Judged, judge_all, row};
+use super::fleet::judge::{JudgedFleet, judge_all, judge_member};
 use super::fleet::members::members;
 use super::message::Failure;
 use super::request::{self, Showing};
 use super::sources;
-use super::usage::usage;
+use super::usage::usage_error;
 use super::{output, show};
 use crate::collect::masking::Masker;
 #[cfg(feature = "live")]
 use crate::collect::update::Update;
 #[cfg(feature = "live")]
 use crate::judge::Updates;
-use crate::judge::{Options, Reading, Seen, Snapshot, today};
+use crate::judge::{Options, ReadCluster, Reading, Snapshot, today};
 use crate::render::Format;
 use crate::report::{Judgement, Location};
 use crate::triage::{App, Ask, Clusters, End, Host, Judging, Session, Start, Theme, Written};
@@ -31,15 +31,18 @@ use crate::triage::{App, Ask, Clusters, End, Host, Judging, Session, Start, Them
 static CREDENTIALS: RwLock<Masker> = RwLock::new(Masker::NONE);
 
 /// Added to a signal's number, this is the exit code that shells report for a program ended by that signal.
-const BY_SIGNAL: u8 = 128;
+const SIGNAL_EXIT_BASE: u8 = 128;
 
-/// Output flags that the full-screen view accepts.
-const TAKEN: [&str; 3] = ["--interactive", "--only", "--color"];
+/// The output flags that the full-screen view accepts.
+const ACCEPTED_OUTPUT_FLAGS: [&str; 3] = ["--interactive", "--only", "--color"];
 
 /// Rejects flags that do not work with a full screen, before anything is read.
-fn check(flags: &CommandLine, matches: &ArgMatches) -> Result<(), Failure> {
-    let typed = typed_of(matches, &[group::OUTPUT]);
-    if let Some(flag) = typed.iter().find(|flag| !TAKEN.contains(&flag.as_str())) {
+fn check_flags_and_terminal(flags: &CommandLine, matches: &ArgMatches) -> Result<(), Failure> {
+    let typed = typed_flags_in_groups(matches, &[group::OUTPUT]);
+    if let Some(flag) = typed
+        .iter()
+        .find(|flag| !ACCEPTED_OUTPUT_FLAGS.contains(&flag.as_str()))
+    {
         let format = flags.output.output.name();
         let hint = match flag.as_str() {
             "--output" => {
@@ -56,7 +59,7 @@ fn check(flags: &CommandLine, matches: &ArgMatches) -> Result<(), Failure> {
         (flags.target.rollback, "--rollback"),
     ] {
         if is_typed {
-            return Err(usage(format!("{flag} cannot be used together with -i")));
+            return Err(usage_error(format!("{flag} cannot be used together with -i")));
         }
     }
     let keys = std::io::stdin().is_terminal() || cfg!(unix) && std::fs::File::open("/dev/tty").is_ok();
@@ -71,21 +74,28 @@ fn check(flags: &CommandLine, matches: &ArgMatches) -> Result<(), Failure> {
 
 /// Shows the view, and returns the exit code.
 pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result<u8, Failure> {
-    check(flags, matches)?;
-    let (options, showing) = (request::options(flags)?, request::showing(flags));
+    check_flags_and_terminal(flags, matches)?;
+    let (options, showing) = (
+        request::options_from_flags(flags)?,
+        request::showing_from_flags(flags),
+    );
     let end = if flags.fleet.is_asked_for() {
-        many(flags, matches, &options, &showing)?
+        show_cluster_list(flags, matches, &options, &showing)?
     } else {
-        one(&request::reading(flags, matches, is_example)?, &options, &showing)?
+        show_one_cluster(
+            &request::reading_from_flags(flags, matches, is_example)?,
+            &options,
+            &showing,
+        )?
     };
     Ok(match end {
         End::Quit | End::Back | End::Open(_) => 0,
         End::Interrupted => sources::INTERRUPTED,
-        End::Signal(signal) => BY_SIGNAL.saturating_add(u8::try_from(signal).unwrap_or(0)),
+        End::Signal(signal) => SIGNAL_EXIT_BASE.saturating_add(u8::try_from(signal).unwrap_or(0)),
     })
 }
 
-fn one(reading: &Reading, options: &Options, showing: &Showing) -> Result<End, Failure> {
+fn show_one_cluster(reading: &Reading, options: &Options, showing: &Showing) -> Result<End, Failure> {
     #[cfg(feature = "live")]
     let mut updates = Updates::of(reading);
     #[cfg(feature = "live")]
@@ -94,28 +104,28 @@ fn one(reading: &Reading, options: &Options, showing: &Showing) -> Result<End, F
         .map(|updates| updates.first().map(|(snapshot, _)| snapshot));
     #[cfg(not(feature = "live"))]
     let first = None;
-    let snapshot = match first.unwrap_or_else(|| sources::collect(reading)) {
+    let snapshot = match first.unwrap_or_else(|| sources::read_cluster(reading)) {
         Ok(snapshot) => snapshot,
-        Err(unread) => return sources::end(unread).map(|_| End::Interrupted),
+        Err(unread) => return sources::exit_code_or_failure(unread).map(|_| End::Interrupted),
     };
-    sources::warn_of_drains(&snapshot, options.check_drains, "");
-    let mut app = open(snapshot, (options, showing), Instant::now(), false)?;
-    let mut session = session(showing)?;
+    sources::warn_of_unchecked_drains(&snapshot, options.check_drains, "");
+    let mut app = open_cluster_view(snapshot, (options, showing), Instant::now(), false)?;
+    let mut session = start_session(showing)?;
     #[cfg(feature = "live")]
     if let Some(updates) = updates {
         app.update(Update::Unchanged(Instant::now()));
-        follow(updates, &session);
+        send_updates_to_view(updates, &session);
     }
-    let end = session.show(&mut app).map_err(|error| unusable(&error))?;
+    let end = session.show(&mut app).map_err(|error| terminal_error(&error))?;
     drop(session);
-    if let (End::Quit, Some(words)) = (end, app.last_words(&theme(showing))) {
+    if let (End::Quit, Some(words)) = (end, app.summary_after_exit(&theme(showing))) {
         output::print(words.as_bytes())?;
     }
     Ok(end)
 }
 
-/// The list of clusters. Only the cluster that is open is followed.
-fn many(
+/// Shows the list of clusters full-screen. Only the cluster that the user opens is watched for changes.
+fn show_cluster_list(
     flags: &CommandLine,
     matches: &ArgMatches,
     options: &Options,
@@ -123,7 +133,7 @@ fn many(
 ) -> Result<End, Failure> {
     let members = members(flags, matches)?;
     let mut read_at = vec![Instant::now(); members.len()];
-    let Some(Judged {
+    let Some(JudgedFleet {
         fleet,
         masker,
         mut kept,
@@ -131,18 +141,21 @@ fn many(
     else {
         return Ok(End::Interrupted);
     };
-    mask(&masker);
+    add_credentials_to_mask(&masker);
     let fixed = fleet.rows.iter().map(|row| {
         let mut own = options.clone();
-        row.report.fix_target(&mut own.question.target);
+        row.report.pin_relative_target(&mut own.question.target);
         own
     });
     let options: Vec<Options> = fixed.collect();
     let names: Vec<String> = fleet.rows.iter().map(|row| row.names[0].clone()).collect();
     let mut clusters = Clusters::of(fleet, showing.style.only_problems);
-    let mut session = session(showing)?;
+    let mut session = start_session(showing)?;
     loop {
-        let index = match session.show(&mut clusters).map_err(|error| unusable(&error))? {
+        let index = match session
+            .show(&mut clusters)
+            .map_err(|error| terminal_error(&error))?
+        {
             End::Open(index) => index,
             end => return Ok(end),
         };
@@ -150,24 +163,25 @@ fn many(
             continue;
         };
         let options = &options[index];
-        let mut app = open(snapshot, (options, showing), read_at[index], true)?.among(names.clone());
+        let mut app = open_cluster_view(snapshot, (options, showing), read_at[index], true)?
+            .with_fleet_names(names.clone());
         #[cfg(feature = "live")]
         if let Some(updates) = Updates::of(&member.reading) {
             app.connect();
-            follow(updates, &session);
+            send_updates_to_view(updates, &session);
         }
-        match session.show(&mut app).map_err(|error| unusable(&error))? {
+        match session.show(&mut app).map_err(|error| terminal_error(&error))? {
             End::Back => {}
             end => return Ok(end),
         }
         let (engine, as_of) = app.close();
-        let judged = row(member, options, engine.snapshot.clone());
+        let judged = judge_member(member, options, engine.snapshot.clone());
         (kept[index], read_at[index]) = (judged.is_ok().then_some(engine.snapshot), as_of);
         clusters.renew(index, judged.map_err(|failure| failure.line()));
     }
 }
 
-fn open<'a>(
+fn open_cluster_view<'a>(
     snapshot: Snapshot,
     (options, showing): (&'a Options, &'a Showing),
     as_of: Instant,
@@ -184,38 +198,38 @@ fn open<'a>(
     App::new(Engine::new(snapshot, options.clone(), showing)?, start).map_err(Failure::new)
 }
 
-fn session(showing: &Showing) -> Result<Session<Snapshot>, Failure> {
-    Session::start(theme(showing)).map_err(|error| unusable(&error))
+fn start_session(showing: &Showing) -> Result<Session<Snapshot>, Failure> {
+    Session::start(theme(showing)).map_err(|error| terminal_error(&error))
 }
 
 fn theme(showing: &Showing) -> Theme {
     Theme::new(showing.style.color, showing.style.utf8).masking(&CREDENTIALS)
 }
 
-fn mask(masker: &Masker) {
+fn add_credentials_to_mask(masker: &Masker) {
     CREDENTIALS
         .write()
         .unwrap_or_else(PoisonError::into_inner)
         .add(masker.secrets());
 }
 
-fn unusable(error: &std::io::Error) -> Failure {
+fn terminal_error(error: &std::io::Error) -> Failure {
     Failure::new("the terminal cannot be used").because(error.to_string())
 }
 
-/// Sends the updates to the view that is shown next, until it is closed.
+/// Starts a thread that sends the changes of a live cluster to the view that is shown next, until that view is closed.
 #[cfg(feature = "live")]
-fn follow(mut updates: Updates, session: &Session<Snapshot>) {
+fn send_updates_to_view(mut updates: Updates, session: &Session<Snapshot>) {
     updates.follower.leave_terminal();
     let feed = session.feed();
     std::thread::spawn(move || updates.all(|update| feed.send(update)));
 }
 
-/// The engine, with the cluster that it judges.
+/// Judges one cluster for the full-screen view, and writes the files that the view exports.
 struct Engine<'a> {
     snapshot: Snapshot,
-    seen: Arc<Seen>,
-    /// The places of the objects in their files, which only a written file needs.
+    seen: Arc<ReadCluster>,
+    /// The file and line of each object. Only an exported report needs them.
     locations: Vec<Location>,
     options: Options,
     showing: &'a Showing,
@@ -223,9 +237,9 @@ struct Engine<'a> {
 
 impl<'a> Engine<'a> {
     fn new(snapshot: Snapshot, mut options: Options, showing: &'a Showing) -> Result<Self, Failure> {
-        mask(&snapshot.masker);
-        let mut seen = Seen::of(snapshot.clone(), &options)?;
-        // The view has no gate. From here on the cluster may reach its target, and an excluded node may go.
+        add_credentials_to_mask(&snapshot.masker);
+        let mut seen = ReadCluster::of(snapshot.clone(), &options)?;
+        // The view has no gate. While it is open, the cluster may reach its target, and an excluded node may be deleted.
         options.allow_reached = true;
         let locations = std::mem::take(&mut seen.source.locations);
         Ok(Self {
@@ -243,11 +257,11 @@ impl Host for Engine<'_> {
 
     fn judging(&self) -> Judging {
         let (seen, options) = (Arc::clone(&self.seen), self.options.clone());
-        Arc::new(move |ask| judgement(&seen, options.clone(), ask))
+        Arc::new(move |ask| judge_for_view(&seen, options.clone(), ask))
     }
 
     fn export_names(&mut self, names: &[String], path: &Path, replace: bool) -> Result<Written, String> {
-        write(self.showing, path, (names.join("\n") + "\n").as_bytes(), replace)
+        write_export_file(self.showing, path, (names.join("\n") + "\n").as_bytes(), replace)
     }
 
     fn export(
@@ -260,8 +274,8 @@ impl Host for Engine<'_> {
         let mut judgement = judgement.clone();
         judgement.report.source.locations.clone_from(&self.locations);
         judgement.masker.clone_from(&self.snapshot.masker);
-        let bytes = show::rendered(&judgement, format, &self.showing.file_style());
-        write(
+        let bytes = show::render_to_bytes(&judgement, format, &self.showing.file_style());
+        write_export_file(
             self.showing,
             path,
             &bytes.map_err(|failure| failure.line())?,
@@ -275,16 +289,19 @@ impl Host for Engine<'_> {
     }
 }
 
-fn write(showing: &Showing, path: &Path, bytes: &[u8], replace: bool) -> Result<Written, String> {
-    showing.inputs.check([path]).map_err(|failure| failure.line())?;
+fn write_export_file(showing: &Showing, path: &Path, bytes: &[u8], replace: bool) -> Result<Written, String> {
+    showing
+        .inputs
+        .reject_overwrites([path])
+        .map_err(|failure| failure.line())?;
     if !replace && path.exists() {
         return Ok(Written::Exists);
     }
-    output::file(path, bytes).map_err(|error| Failure::from_error(&error).line())?;
+    output::write_file(path, bytes).map_err(|error| Failure::from_error(&error).line())?;
     Ok(Written::Done)
 }
 
-fn judgement(seen: &Seen, mut options: Options, ask: &Ask<'_>) -> Result<Judgement, String> {
+fn judge_for_view(seen: &ReadCluster, mut options: Options, ask: &Ask<'_>) -> Result<Judgement, String> {
     options.question.target.clone_from(&ask.target);
     options.question.waivers.today = today();
 

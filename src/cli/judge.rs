@@ -6,7 +6,7 @@ use clap::parser::ValueSource;
 use super::flags::CommandLine;
 use super::message::{self, Failure};
 use super::sources;
-use super::usage::usage;
+use super::usage::usage_error;
 use super::{fleet, memory, output, request, show};
 use crate::inventory::version::Version;
 use crate::judge::Unread;
@@ -25,15 +25,16 @@ pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -
         );
     }
     if watches {
-        check_watch(flags, is_example)?;
+        reject_flags_that_conflict_with_watch(flags, is_example)?;
     }
-    // These modes keep several reports, so the default is no limit for the whole process.
+    // A watch and a check of many clusters keep several reports, so by default the process as a whole has no memory
+    // limit.
     let runs_on = watches || flags.fleet.is_asked_for();
     if runs_on && matches.value_source("max_memory") == Some(ValueSource::CommandLine) {
-        memory::limit(flags.dumps.max_memory);
+        memory::exit_at_memory_limit(flags.dumps.max_memory);
     }
     if !flags.output.output_file.is_empty() {
-        output::abandon_on_signal();
+        output::remove_temporary_files_on_signal();
     }
     if runs_on {
         request::warn_without_target(&flags.target, None);
@@ -41,33 +42,33 @@ pub(super) fn run(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -
     if flags.fleet.is_asked_for() {
         return fleet::judge(flags, matches);
     }
-    let mut reading = request::reading(flags, matches, is_example)?;
-    let options = request::options(flags)?;
-    let showing = request::showing(flags);
+    let mut reading = request::reading_from_flags(flags, matches, is_example)?;
+    let options = request::options_from_flags(flags)?;
+    let showing = request::showing_from_flags(flags);
     showing.check_files()?;
     #[cfg(feature = "live")]
     if watches {
         return super::watch::watch(&reading, options, &showing, flags.output.until);
     }
-    memory::limit_run(&mut reading);
-    let snapshot = match sources::collect(&reading) {
+    memory::replace_object_cap_with_memory_limit(&mut reading);
+    let snapshot = match sources::read_cluster(&reading) {
         Ok(snapshot) => snapshot,
         Err(Unread::Unreachable(failure)) if flags.gate.best_effort => {
-            return Ok(without_verdict(&failure.line()));
+            return Ok(warn_and_pass_without_verdict(&failure.line()));
         }
-        Err(unread) => return sources::end(unread),
+        Err(unread) => return sources::exit_code_or_failure(unread),
     };
     if flags.gate.best_effort
-        && let Some(reason) = snapshot.failing_nodes()
+        && let Some(reason) = snapshot.why_nodes_cannot_be_listed()
     {
-        return Ok(without_verdict(&reason));
+        return Ok(warn_and_pass_without_verdict(&reason));
     }
-    sources::warn_of_drains(&snapshot, options.check_drains, "");
+    sources::warn_of_unchecked_drains(&snapshot, options.check_drains, "");
     let report = crate::judge(snapshot, &options)?;
     request::warn_without_target(&flags.target, report.control_plane.newest);
-    show::prepare(&report, &showing)?;
+    show::write_files_and_notes(&report, &showing)?;
     // If the reader closed the pipe, the exit code is still that of the gate.
-    output::stream(&show::content(&report, showing.format, &showing.style))?;
+    output::stream_to_stdout(&show::report_writer(&report, showing.format, &showing.style))?;
     // The process is about to end, which frees all rows at once.
     Ok(std::mem::ManuallyDrop::new(report).gate.exit_code)
 }
@@ -83,8 +84,8 @@ fn warn_of_assumed_patch(matches: &ArgMatches) {
     }
 }
 
-/// Rejects what cannot be watched.
-fn check_watch(flags: &CommandLine, is_example: bool) -> Result<(), Failure> {
+/// Rejects `-w` and `--until` together with a dump, the example, many clusters or `--best-effort`.
+fn reject_flags_that_conflict_with_watch(flags: &CommandLine, is_example: bool) -> Result<(), Failure> {
     let flag = if flags.output.watch { "-w" } else { "--until" };
     let conflicts = [
         (!flags.dumps.filename.is_empty(), "-f: a dump does not change"),
@@ -96,15 +97,15 @@ fn check_watch(flags: &CommandLine, is_example: bool) -> Result<(), Failure> {
         (flags.gate.best_effort, "--best-effort, which is for a single run"),
     ];
     match conflicts.into_iter().find(|(is_typed, _)| *is_typed) {
-        Some((_, other)) => Err(usage(format!(
+        Some((_, other)) => Err(usage_error(format!(
             "{flag} watches a live cluster and cannot be used with {other}"
         ))),
         None => Ok(()),
     }
 }
 
-/// `--best-effort`: prints a warning instead of a report.
-fn without_verdict(reason: &str) -> u8 {
+/// Prints a warning instead of a report and returns exit code 0, as `--best-effort` asks.
+fn warn_and_pass_without_verdict(reason: &str) -> u8 {
     message::warn(&format!("{reason}; no verdict, and --best-effort accepts that"));
     0
 }

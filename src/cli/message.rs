@@ -13,17 +13,17 @@ use crate::render::escape::{ascii, visible};
 pub(super) const FAILED: u8 = 1;
 
 /// The text of the error that ends a run: `error: …`, and the hint on a line of its own.
-fn text_of(failure: &Failure) -> String {
+fn failure_text(failure: &Failure) -> String {
     let mut text = format!("error: {}\n", failure.line());
     if let Some(hint) = failure.advice() {
-        let _ = writeln!(text, "{}", shown(hint));
+        let _ = writeln!(text, "{}", escape_keeping_line_breaks(hint));
     }
     text
 }
 
 /// Prints the error that ends the run.
-pub(super) fn fail(failure: &Failure) {
-    say(&text_of(failure));
+pub(super) fn print_failure(failure: &Failure) {
+    write_to_stderr(&failure_text(failure));
 }
 
 /// Makes a panic end the run like every other failure: with a hint, and without a report.
@@ -33,7 +33,7 @@ pub(super) fn report_panics() {
         let text = payload.downcast_ref::<String>().map(String::as_str);
         let said = text.or_else(|| payload.downcast_ref::<&str>().copied());
         let place = panic.location().map_or_default(ToString::to_string);
-        fail(&internal_error(said.unwrap_or("no message"), &place));
+        print_failure(&internal_error(said.unwrap_or("no message"), &place));
         #[expect(
             clippy::exit,
             reason = "a panic in any thread ends the run; nothing may judge on"
@@ -42,7 +42,7 @@ pub(super) fn report_panics() {
     }));
 }
 
-/// An error of this program that no input explains.
+/// The error for a panic: a bug in this program, with a hint on where to report it.
 fn internal_error(said: &str, place: &str) -> Failure {
     Failure::new("internal error, no verdict")
         .because(format!("{said} ({place})"))
@@ -54,10 +54,11 @@ fn internal_error(said: &str, place: &str) -> Failure {
 
 /// Prints a warning in one line.
 pub(super) fn warn(message: &str) {
-    say(&format!("Warning: {}\n", visible(message)));
+    write_to_stderr(&format!("Warning: {}\n", visible(message)));
 }
 
-/// Standard error with the name of the cluster before each line, where several clusters are read at once.
+/// A writer to standard error that puts the name of the cluster before each line. It is used when several clusters are
+/// read at once.
 pub(super) struct Prefixed {
     name: String,
     line: Vec<u8>,
@@ -77,7 +78,7 @@ impl std::io::Write for Prefixed {
         self.line.extend_from_slice(bytes);
         while let Some(end) = self.line.iter().position(|byte| *byte == b'\n') {
             let line: Vec<u8> = self.line.drain(..=end).collect();
-            say(&format!("{}: {}", self.name, String::from_utf8_lossy(&line)));
+            write_to_stderr(&format!("{}: {}", self.name, String::from_utf8_lossy(&line)));
         }
         Ok(bytes.len())
     }
@@ -87,24 +88,24 @@ impl std::io::Write for Prefixed {
     }
 }
 
-/// Prints what the format on standard output cannot contain.
-pub(super) fn note(line: &str, is_utf8: bool) {
+/// Prints a line on standard error, such as a note for which the format on standard output has no place.
+pub(super) fn print_note(line: &str, is_utf8: bool) {
     let line = visible(line);
     if is_utf8 {
-        say(&format!("{line}\n"));
+        write_to_stderr(&format!("{line}\n"));
     } else {
-        say(&format!("{}\n", ascii(&line)));
+        write_to_stderr(&format!("{}\n", ascii(&line)));
     }
 }
 
 /// Writes to standard error. If it is closed, nothing can be reported.
-fn say(text: &str) {
+fn write_to_stderr(text: &str) {
     let text = without_commands(text, Escapes::SHOWN);
     let _ = Stderr.write_all(text.as_bytes());
 }
 
 /// Escapes every character that could move the cursor or be invisible. Our own line breaks stay.
-pub(super) fn shown(text: &str) -> String {
+pub(super) fn escape_keeping_line_breaks(text: &str) -> String {
     let lines: Vec<_> = text.split('\n').map(visible).collect();
     lines.join("\n")
 }
@@ -115,7 +116,7 @@ mod tests {
 
     #[test]
     fn an_internal_error_says_where_to_report_it() {
-        let text = text_of(&internal_error("index out of bounds", "src/x.rs:1:2"));
+        let text = failure_text(&internal_error("index out of bounds", "src/x.rs:1:2"));
         assert!(text.starts_with("error: internal error, no verdict: index out of bounds (src/x.rs:1:2)\n"));
         assert!(text.contains("/issues"), "{text}");
     }
@@ -127,13 +128,16 @@ mod tests {
             .because("deeper")
             .hint("check the path");
         assert_eq!(
-            text_of(&failure),
+            failure_text(&failure),
             "error: cannot read a.json: no such file: deeper\ncheck the path\n"
         );
     }
 
     #[test]
     fn what_could_move_a_terminal_is_escaped() {
-        assert_eq!(shown("a\u{1b}[2Jb\r\u{202e}\nc"), "a\\u{1b}[2Jb\\r\\u{202e}\nc");
+        assert_eq!(
+            escape_keeping_line_breaks("a\u{1b}[2Jb\r\u{202e}\nc"),
+            "a\\u{1b}[2Jb\\r\\u{202e}\nc"
+        );
     }
 }

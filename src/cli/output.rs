@@ -28,34 +28,34 @@ pub(super) enum OutputError {
     NoDirectory { path: PathBuf, directory: PathBuf },
 }
 
-/// Whether the reader of standard output read all of it.
+/// Whether standard output was still open after everything was written to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Reader {
-    Stayed,
+pub(super) enum PipeState {
+    Open,
     /// The reader closed the pipe, as `| head` does.
-    Left,
+    Closed,
 }
 
-/// Writes a text while it is made.
+/// A function that generates a text and writes it piece by piece, so that the whole text need not be in memory.
 pub(super) trait Content: Fn(&mut dyn Write) -> io::Result<()> {}
 
 impl<T: Fn(&mut dyn Write) -> io::Result<()>> Content for T {}
 
 /// Writes through a buffer. The error is that of `out`, even if a serializer has wrapped it in its own.
-fn write(content: &impl Content, out: impl Write) -> io::Result<()> {
+fn write_buffered(content: &impl Content, out: impl Write) -> io::Result<()> {
     let mut out = io::BufWriter::with_capacity(64 << 10, out);
     let written = content(&mut out).or_else(|error| out.write_all(b"\n").and(Err(error)));
     out.flush().and(written)
 }
 
-pub(super) fn stdout(bytes: &[u8]) -> Result<Reader, OutputError> {
-    stream(&|out: &mut dyn Write| out.write_all(bytes))
+pub(super) fn write_stdout(bytes: &[u8]) -> Result<PipeState, OutputError> {
+    stream_to_stdout(&|out: &mut dyn Write| out.write_all(bytes))
 }
 
-pub(super) fn stream(content: &impl Content) -> Result<Reader, OutputError> {
-    match write(content, io::stdout().lock()) {
-        Ok(()) => Ok(Reader::Stayed),
-        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(Reader::Left),
+pub(super) fn stream_to_stdout(content: &impl Content) -> Result<PipeState, OutputError> {
+    match write_buffered(content, io::stdout().lock()) {
+        Ok(()) => Ok(PipeState::Open),
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(PipeState::Closed),
         Err(error) => Err(OutputError::Stdout(error)),
     }
 }
@@ -66,44 +66,47 @@ impl From<OutputError> for Failure {
     }
 }
 
-/// Prints the output of a command that has no gate.
+/// Prints the output of a command that has no gate, and returns exit code 0.
 pub(super) fn print(bytes: &[u8]) -> Result<u8, Failure> {
-    stdout(bytes)?;
+    write_stdout(bytes)?;
     Ok(0)
 }
 
 /// Writes a file whole or not at all: to a temporary file in the same directory first, which then replaces it.
-pub(super) fn file(path: &Path, bytes: &[u8]) -> Result<(), OutputError> {
-    files([(path, |out: &mut dyn Write| out.write_all(bytes))])
+pub(super) fn write_file(path: &Path, bytes: &[u8]) -> Result<(), OutputError> {
+    write_files([(path, |out: &mut dyn Write| out.write_all(bytes))])
 }
 
 /// Writes several files: all of them, or none.
-pub(super) fn files<'a>(
+pub(super) fn write_files<'a>(
     wanted: impl IntoIterator<Item = (&'a Path, impl Content)>,
 ) -> Result<(), OutputError> {
-    let made = wanted.into_iter().map(|(path, content)| beside(path, &content));
+    let made = wanted
+        .into_iter()
+        .map(|(path, content)| write_temporary_file(path, &content));
     let made: Result<Vec<_>, _> = made.filter_map(Result::transpose).collect();
     // The lock is held until all files are in their places.
-    let mut unfinished = unfinished();
+    let mut unfinished = lock_temporary_paths();
     unfinished.clear();
-    for Beside { path, file, place } in made? {
+    for PendingFile { path, file, place } in made? {
         file.persist(&place).map_err(|error| OutputError::File {
             path: path.to_owned(),
-            source: bare(error.error),
+            source: without_temporary_path(error.error),
         })?;
     }
     Ok(())
 }
 
-/// The temporary files that are being written.
-fn unfinished() -> MutexGuard<'static, Vec<PathBuf>> {
+/// Locks and returns the paths of the temporary files that are being written.
+fn lock_temporary_paths() -> MutexGuard<'static, Vec<PathBuf>> {
     static PATHS: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
     PATHS.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Removes the temporary files before the program is ended from another thread. No file is made while the result exists.
-pub(super) fn abandon() -> impl Sized {
-    let unfinished = unfinished();
+/// Removes the temporary files before the program is ended from another thread. No new file can be created until the
+/// returned guard is dropped.
+pub(super) fn remove_temporary_files() -> impl Sized {
+    let unfinished = lock_temporary_paths();
     for path in &*unfinished {
         let _ = std::fs::remove_file(path);
     }
@@ -111,7 +114,7 @@ pub(super) fn abandon() -> impl Sized {
 }
 
 /// Makes a signal that ends the program remove the temporary files first.
-pub(super) fn abandon_on_signal() {
+pub(super) fn remove_temporary_files_on_signal() {
     #[cfg(unix)]
     {
         use signal_hook::consts::{SIGINT, SIGTERM};
@@ -120,8 +123,9 @@ pub(super) fn abandon_on_signal() {
         if let Ok(mut signals) = signal_hook::iterator::Signals::new(interrupt.into_iter().chain([SIGTERM])) {
             std::thread::spawn(move || {
                 if let Some(signal) = signals.forever().next() {
-                    let _no_more_files = abandon();
-                    // It falls back to aborting by itself.
+                    let _no_more_files = remove_temporary_files();
+                    // If the default handler cannot be emulated, this call aborts the process, so its error can be
+                    // ignored.
                     let _ = signal_hook::low_level::emulate_default_handler(signal);
                 }
             });
@@ -129,53 +133,56 @@ pub(super) fn abandon_on_signal() {
     }
 }
 
-/// The regular file at a path, as the file system knows it under all its names. Writing to a device or a pipe loses
-/// nothing.
-pub(super) fn identity(path: &Path) -> Option<Handle> {
+/// A handle that identifies the regular file at a path, under any of its names. `None` for a device or a pipe, because
+/// writing to one overwrites nothing.
+pub(super) fn regular_file_handle(path: &Path) -> Option<Handle> {
     path.is_file().then(|| Handle::from_path(path).ok())?
 }
 
 /// Whether two paths name the same file, which may not exist yet.
 pub(super) fn is_same_file(one: &Path, other: &Path) -> bool {
-    if let Some((one, other)) = identity(one).zip(identity(other)) {
+    if let Some((one, other)) = regular_file_handle(one).zip(regular_file_handle(other)) {
         return one == other;
     }
     let whole = |path: &Path| {
-        let place = place(path);
+        let place = follow_symlinks(path);
         if std::fs::metadata(&place).is_ok_and(|found| !found.is_file()) {
             return None;
         }
         let mut name = place.file_name()?.to_owned();
-        // Their file systems ignore case unless they are set up otherwise.
+        // The file systems of Windows and macOS ignore case unless they are set up otherwise.
         if cfg!(any(windows, target_os = "macos")) {
             name = name.to_string_lossy().to_lowercase().into();
         }
-        Some(std::fs::canonicalize(directory(&place)).ok()?.join(name))
+        Some(std::fs::canonicalize(parent_directory(&place)).ok()?.join(name))
     };
     whole(one).is_some_and(|one| whole(other) == Some(one))
 }
 
 /// A temporary file in the directory of the file that it will replace.
-struct Beside<'a> {
+struct PendingFile<'a> {
     path: &'a Path,
     file: tempfile::NamedTempFile,
     place: PathBuf,
 }
 
-/// Writes a temporary file. `None` if the path is a pipe or a device, which cannot be replaced: the bytes were written
-/// to it.
-fn beside<'a>(path: &'a Path, content: &impl Content) -> Result<Option<Beside<'a>>, OutputError> {
+/// Writes the content to a temporary file in the directory of `path`. A pipe or a device cannot be replaced, so the
+/// content is written directly to it, and the result is `None`.
+fn write_temporary_file<'a>(
+    path: &'a Path,
+    content: &impl Content,
+) -> Result<Option<PendingFile<'a>>, OutputError> {
     let failed = |source| OutputError::File {
         path: path.to_owned(),
-        source: bare(source),
+        source: without_temporary_path(source),
     };
     // A symbolic link stays: the file that it points to is replaced.
-    let place = place(path);
+    let place = follow_symlinks(path);
     let found = match std::fs::metadata(&place) {
         Ok(found) if found.is_dir() => return Err(OutputError::Directory(path.to_owned())),
         Ok(found) if !found.is_file() => {
             let device = std::fs::File::create(path).map_err(failed)?;
-            return write(content, device).map(|()| None).map_err(failed);
+            return write_buffered(content, device).map(|()| None).map_err(failed);
         }
         Ok(found) if found.permissions().readonly() => {
             return Err(failed(io::ErrorKind::PermissionDenied.into()));
@@ -192,7 +199,7 @@ fn beside<'a>(path: &'a Path, content: &impl Content) -> Result<Option<Beside<'a
         }
         Err(_) => None,
     };
-    let directory = directory(&place);
+    let directory = parent_directory(&place);
     if !directory.is_dir() {
         return Err(OutputError::NoDirectory {
             path: path.to_owned(),
@@ -207,11 +214,11 @@ fn beside<'a>(path: &'a Path, content: &impl Content) -> Result<Option<Beside<'a
         // The umask applies as for any file that a shell creates; reports contain no secrets.
         builder.permissions(std::fs::Permissions::from_mode(0o666));
     }
-    let mut unfinished = unfinished();
+    let mut unfinished = lock_temporary_paths();
     let mut file = builder.tempfile_in(directory).map_err(failed)?;
     unfinished.push(file.path().to_owned());
     drop(unfinished);
-    write(content, file.as_file_mut()).map_err(failed)?;
+    write_buffered(content, file.as_file_mut()).map_err(failed)?;
     // Some file systems report only here that they are full.
     file.as_file().sync_all().map_err(failed)?;
     if let Some(found) = found {
@@ -220,23 +227,23 @@ fn beside<'a>(path: &'a Path, content: &impl Content) -> Result<Option<Beside<'a
             .set_permissions(found.permissions())
             .map_err(failed)?;
     }
-    Ok(Some(Beside { path, file, place }))
+    Ok(Some(PendingFile { path, file, place }))
 }
 
-/// The path behind all symbolic links, even if nothing exists there yet.
-fn place(path: &Path) -> PathBuf {
+/// The path after following all symbolic links, even if nothing exists there yet.
+fn follow_symlinks(path: &Path) -> PathBuf {
     let mut place = path.to_owned();
-    // The number of links that Linux follows.
+    // Linux follows at most 40 links.
     for _ in 0..40 {
         let Ok(target) = std::fs::read_link(&place) else {
             break;
         };
-        place = directory(&place).join(target);
+        place = parent_directory(&place).join(target);
     }
     place
 }
 
-fn directory(path: &Path) -> &Path {
+fn parent_directory(path: &Path) -> &Path {
     match path.parent() {
         Some(parent) if !parent.as_os_str().is_empty() => parent,
         _ => Path::new("."),
@@ -244,7 +251,7 @@ fn directory(path: &Path) -> &Path {
 }
 
 /// The error without the name of the temporary file, which the user did not type.
-fn bare(error: io::Error) -> io::Error {
+fn without_temporary_path(error: io::Error) -> io::Error {
     match (error.raw_os_error(), error.kind()) {
         (None, kind) if kind != io::ErrorKind::Other => kind.into(),
         _ => error,
@@ -257,7 +264,7 @@ mod tests {
 
     use super::*;
 
-    /// The list of unfinished files is that of the process, so its tests take turns.
+    /// A lock that makes the tests run one at a time, because the whole process shares one list of temporary files.
     static TURN: Mutex<()> = Mutex::new(());
 
     #[cfg(unix)] // On Windows, a removed file may keep its name until the process has ended.
@@ -268,11 +275,11 @@ mod tests {
         let count = || std::fs::read_dir(directory.path()).unwrap().count();
         let ended = |_: &mut dyn Write| {
             assert_eq!(count(), 1);
-            drop(abandon());
+            drop(remove_temporary_files());
             assert_eq!(count(), 0);
             Ok(())
         };
-        files([(directory.path().join("a").as_path(), ended)]).unwrap_err();
+        write_files([(directory.path().join("a").as_path(), ended)]).unwrap_err();
     }
 
     #[test]
@@ -280,15 +287,15 @@ mod tests {
         let _turn = TURN.lock();
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("report.json");
-        file(&path, b"first").unwrap();
-        file(&path, b"second").unwrap();
+        write_file(&path, b"first").unwrap();
+        write_file(&path, b"second").unwrap();
         assert_eq!(std::fs::read(&path).unwrap(), b"second");
         assert_eq!(std::fs::read_dir(directory.path()).unwrap().count(), 1);
 
         let missing = directory.path().join("no/such/report.json");
-        let error = file(&missing, b"x").unwrap_err();
+        let error = write_file(&missing, b"x").unwrap_err();
         assert_matches!(error, OutputError::NoDirectory { .. });
-        assert_matches!(file(directory.path(), b"x"), Err(OutputError::Directory(_)));
+        assert_matches!(write_file(directory.path(), b"x"), Err(OutputError::Directory(_)));
         assert_eq!(std::fs::read_dir(directory.path()).unwrap().count(), 1);
     }
 
@@ -299,10 +306,10 @@ mod tests {
         let path = |name: &str| directory.path().join(name);
         let [good, bad] = [path("good.json"), path("no/such/bad.json")];
         let text = |text: &'static str| move |out: &mut dyn Write| out.write_all(text.as_bytes());
-        files([(good.as_path(), text("x")), (&bad, text("x"))]).unwrap_err();
+        write_files([(good.as_path(), text("x")), (&bad, text("x"))]).unwrap_err();
         assert_eq!(std::fs::read_dir(directory.path()).unwrap().count(), 0);
         let other = path("other.json");
-        files([(good.as_path(), text("x")), (&other, text("y"))]).unwrap();
+        write_files([(good.as_path(), text("x")), (&other, text("y"))]).unwrap();
         assert_eq!(std::fs::read(&other).unwrap(), b"y");
     }
 
@@ -314,12 +321,12 @@ mod tests {
         let path = |name: &str| directory.path().join(name);
         std::os::unix::fs::symlink("end.json", path("link")).unwrap();
         for content in [b"first".as_slice(), b"second"] {
-            file(&path("link"), content).unwrap();
+            write_file(&path("link"), content).unwrap();
             assert_eq!(std::fs::read_link(path("link")).unwrap(), Path::new("end.json"));
             assert_eq!(std::fs::read(path("end.json")).unwrap(), content);
         }
         std::os::unix::fs::symlink("round", path("round")).unwrap();
-        file(&path("round"), b"x").unwrap_err();
+        write_file(&path("round"), b"x").unwrap_err();
         assert!(path("round").is_symlink());
     }
 

@@ -34,7 +34,7 @@ impl FromStr for Pattern {
         let inner = wanted.strip_prefix('/').and_then(|rest| rest.strip_suffix('/'));
         let expression = match inner {
             Some(inner) if !inner.is_empty() => inner.to_owned(),
-            _ => of_glob(wanted),
+            _ => glob_to_regex(wanted),
         };
         let regex = Regex::new(&expression)
             .map_err(|error| PatternError::Regex(expression.escape_debug().to_string(), error))?;
@@ -47,7 +47,7 @@ impl FromStr for Pattern {
 }
 
 /// A glob as a regular expression. `*` also matches slashes, because the names of EKS contexts contain many.
-fn of_glob(glob: &str) -> String {
+fn glob_to_regex(glob: &str) -> String {
     let mut expression = String::from("(?s)^");
     for c in glob.chars() {
         match c {
@@ -61,7 +61,10 @@ fn of_glob(glob: &str) -> String {
 
 /// The names that the patterns select: those that a pattern matches, or all where every pattern excludes, minus the
 /// excluded ones. A pattern that matches nothing is an error.
-pub(super) fn chosen<'a>(patterns: &'a [Pattern], names: &[&'a str]) -> Result<Vec<&'a str>, &'a Pattern> {
+pub(super) fn select_names<'a>(
+    patterns: &'a [Pattern],
+    names: &[&'a str],
+) -> Result<Vec<&'a str>, &'a Pattern> {
     let choosing: Vec<&Pattern> = patterns.iter().filter(|pattern| !pattern.leaves_out).collect();
     for pattern in &choosing {
         if !names.iter().any(|name| pattern.regex.is_match(name)) {
@@ -88,9 +91,9 @@ mod tests {
         "staging",
     ];
 
-    fn chose(typed: &[&str]) -> Vec<&'static str> {
+    fn selected_by(typed: &[&str]) -> Vec<&'static str> {
         let patterns: Vec<Pattern> = typed.iter().map(|typed| typed.parse().unwrap()).collect();
-        let chosen = chosen(&patterns, &NAMES).unwrap().into_iter();
+        let chosen = select_names(&patterns, &NAMES).unwrap().into_iter();
         chosen
             .map(|name| *NAMES.iter().find(|known| **known == name).unwrap())
             .collect()
@@ -98,25 +101,29 @@ mod tests {
 
     #[test]
     fn names_globs_and_expressions_choose_and_a_caret_leaves_out() {
-        assert_eq!(chose(&["prod-a"]), ["prod-a"], "a name is no part of another");
-        assert_eq!(chose(&["prod-*"]), ["prod-a", "prod-b"]);
         assert_eq!(
-            chose(&["*prod-?"]),
+            selected_by(&["prod-a"]),
+            ["prod-a"],
+            "a name is no part of another"
+        );
+        assert_eq!(selected_by(&["prod-*"]), ["prod-a", "prod-b"]);
+        assert_eq!(
+            selected_by(&["*prod-?"]),
             ["arn:aws:eks:eu:1:cluster/prod-a", "prod-a", "prod-b"]
         );
         assert_eq!(
-            chose(&["/prod-[ab]$/", "dev"]),
+            selected_by(&["/prod-[ab]$/", "dev"]),
             ["arn:aws:eks:eu:1:cluster/prod-a", "dev", "prod-a", "prod-b"]
         );
-        assert_eq!(chose(&["^/prod/", "^dev"]), ["staging"]);
-        assert_eq!(chose(&["prod-*", "^*-b"]), ["prod-a"]);
-        assert_eq!(chose(&[]), NAMES);
+        assert_eq!(selected_by(&["^/prod/", "^dev"]), ["staging"]);
+        assert_eq!(selected_by(&["prod-*", "^*-b"]), ["prod-a"]);
+        assert_eq!(selected_by(&[]), NAMES);
     }
 
     #[test]
     fn a_pattern_that_chooses_nothing_is_named() {
         let patterns: Vec<Pattern> = ["dev", "prd-*"].map(|typed| typed.parse().unwrap()).into();
-        assert_eq!(chosen(&patterns, &NAMES).unwrap_err().typed, "prd-*");
+        assert_eq!(select_names(&patterns, &NAMES).unwrap_err().typed, "prd-*");
         assert!("".parse::<Pattern>().is_err());
         assert!("^".parse::<Pattern>().is_err());
         assert!("/(/".parse::<Pattern>().is_err());

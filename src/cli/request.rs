@@ -6,13 +6,13 @@ use std::path::Path;
 
 use clap::ArgMatches;
 
-use super::definition::{is_common, typed_of};
+use super::definition::{is_accepted_by_every_command, typed_flags_in_groups};
 use super::demo;
 use super::flags::{Command, CommandLine, TargetFlags, group};
 use super::inputs::{self, Inputs, is_dash};
 use super::message::{self, Failure};
 use super::terminal::{self, Terminal};
-use super::usage::usage;
+use super::usage::usage_error;
 use super::values::{FileFormat, NodeStep};
 use crate::collect::cap::Cap;
 #[cfg(feature = "live")]
@@ -39,25 +39,25 @@ const KUBE_SYSTEM: &str = "kube-system";
 pub(super) struct Showing {
     pub(super) format: Format,
     pub(super) style: Style,
-    /// Files to write as well.
+    /// The files of `--output-file`, which are written in addition to standard output.
     pub(super) files: Vec<FileFormat>,
-    /// What no file may replace.
+    /// The files that the run reads, which no output file may overwrite.
     pub(super) inputs: Inputs,
 }
 
-/// Which cluster the flags name.
-pub(super) fn reading(
+/// Which cluster the flags select, and what to read from it.
+pub(super) fn reading_from_flags(
     flags: &CommandLine,
     matches: &ArgMatches,
     is_example: bool,
 ) -> Result<Reading, Failure> {
     Ok(Reading {
-        origin: origin(flags, matches, is_example)?,
-        scope: scope(flags),
+        origin: origin_from_flags(flags, matches, is_example)?,
+        scope: scope_from_flags(flags),
     })
 }
 
-fn scope(flags: &CommandLine) -> Scope {
+fn scope_from_flags(flags: &CommandLine) -> Scope {
     let excluded = flags.what_if.exclude.iter().flat_map(NodeSelector::label_keys);
     let assumed = flags.what_if.assume.iter().map(|assumption| &assumption.selector);
     let assumed = assumed.flat_map(NodeSelector::label_keys);
@@ -74,7 +74,7 @@ fn scope(flags: &CommandLine) -> Scope {
             .reading
             .check_drains
             .unwrap_or_else(|| writes_runbook(flags)),
-        cap: Cap::of_memory(flags.dumps.max_memory),
+        cap: Cap::for_mebibytes(flags.dumps.max_memory),
     }
 }
 
@@ -85,19 +85,19 @@ fn writes_runbook(flags: &CommandLine) -> bool {
         .any(|format| format == Format::Runbook)
 }
 
-fn origin(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result<Origin, Failure> {
+fn origin_from_flags(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result<Origin, Failure> {
     let inputs = &flags.dumps.filename;
-    let connection = typed_of(matches, &[group::CONNECTION])
+    let connection = typed_flags_in_groups(matches, &[group::CONNECTION])
         .into_iter()
-        .find(|flag| !is_common(flag));
+        .find(|flag| !is_accepted_by_every_command(flag));
     if is_example {
         return Ok(Origin::Example(demo::input()));
     }
     if inputs.is_empty() {
-        return Ok(live(flags));
+        return Ok(live_origin(flags));
     }
     if let Some(flag) = connection {
-        return Err(usage(format!(
+        return Err(usage_error(format!(
             "{flag} is for a live cluster and cannot be used with -f, which judges a dump"
         )));
     }
@@ -105,11 +105,11 @@ fn origin(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result
     let others = flags.target.rollout_file.iter().chain(&flags.gate.accept);
     let others = others.filter(|file| is_dash(file)).count();
     if standard_inputs + others > 1 {
-        return Err(usage("standard input can be read only once".to_owned()));
+        return Err(usage_error("standard input can be read only once".to_owned()));
     }
-    let dumps = inputs::dumps(flags);
+    let dumps = inputs::dump_inputs(flags);
     for dump in &dumps {
-        // Windows would only call it an invalid name.
+        // A pattern without a match gets a warning, because Windows would only report an invalid file name.
         if let Input::Path(path) = dump
             && inputs::is_pattern(path)
         {
@@ -120,7 +120,7 @@ fn origin(flags: &CommandLine, matches: &ArgMatches, is_example: bool) -> Result
 }
 
 #[cfg(feature = "live")]
-fn live(flags: &CommandLine) -> Origin {
+fn live_origin(flags: &CommandLine) -> Origin {
     let typed = &flags.connection;
     Origin::Live {
         connect: Box::new(ConnectOptions {
@@ -150,7 +150,7 @@ fn live(flags: &CommandLine) -> Origin {
 }
 
 #[cfg(not(feature = "live"))]
-fn live(_flags: &CommandLine) -> Origin {
+fn live_origin(_flags: &CommandLine) -> Origin {
     Origin::Live
 }
 
@@ -162,7 +162,7 @@ fn check_rollback(flags: &TargetFlags) -> Result<(), Failure> {
     if let Some(target) = &flags.target {
         target
             .check_rollback()
-            .map_err(|error| usage(error.to_string()))?;
+            .map_err(|error| usage_error(error.to_string()))?;
     }
     let typed = [
         ("--node-step", flags.node_step.is_some()),
@@ -174,7 +174,7 @@ fn check_rollback(flags: &TargetFlags) -> Result<(), Failure> {
         ("--rollout-file", flags.rollout_file.is_some()),
     ];
     match typed.into_iter().find(|(_, is_typed)| *is_typed) {
-        Some((flag, _)) => Err(usage(format!(
+        Some((flag, _)) => Err(usage_error(format!(
             "{flag} is about an upgrade and cannot be used together with --rollback, which only downgrades what is newer \
              than its target"
         ))),
@@ -189,12 +189,13 @@ fn check_lockstep(flags: &TargetFlags) -> Result<(), Failure> {
         (Some(true), _, Some(false)) => "--finish-nodes=false, which leaves nodes behind",
         _ => return Ok(()),
     };
-    Err(usage(format!(
+    Err(usage_error(format!(
         "--lockstep upgrades all nodes after each control plane upgrade and cannot be used with {other}"
     )))
 }
 
-/// Rejects what would let `--verify` ask another question after the upgrade than before, or pass without an answer.
+/// Rejects `--verify` without a fixed version as the target, because `next` and `+N` mean another version after the
+/// upgrade. Also rejects it with `--best-effort` or `--assume`, which could pass without checking what runs.
 fn check_verify(flags: &CommandLine) -> Result<(), Failure> {
     let why = match flags.target.target {
         _ if !flags.gate.verify => return Ok(()),
@@ -207,10 +208,11 @@ fn check_verify(flags: &CommandLine) -> Result<(), Failure> {
         _ if !flags.what_if.assume.is_empty() => "--verify checks what really runs; leave --assume out",
         _ => return Ok(()),
     };
-    Err(usage(why.to_owned()))
+    Err(usage_error(why.to_owned()))
 }
 
-/// Rejects what would let `--preflight` say GO beside a blocker, or without an answer.
+/// Rejects `--preflight` without a target, with `--verify` or `--rollback`, and with flags that would let it say GO
+/// despite a blocker or without a verdict.
 fn check_preflight(flags: &CommandLine) -> Result<(), Failure> {
     let (gate, target) = (&flags.gate, &flags.target);
     let other = match () {
@@ -223,11 +225,11 @@ fn check_preflight(flags: &CommandLine) -> Result<(), Failure> {
         () if gate.best_effort => "--best-effort, which passes without an answer; leave one of them out",
         () if target.target.is_none() => {
             let why = "--preflight needs the version to upgrade to, such as --target 1.37";
-            return Err(usage(why.to_owned()));
+            return Err(usage_error(why.to_owned()));
         }
         () => return Ok(()),
     };
-    Err(usage(format!("--preflight cannot be used with {other}")))
+    Err(usage_error(format!("--preflight cannot be used with {other}")))
 }
 
 /// Warns of a flag that shapes a plan where there is no target. `running` is the control plane's minor, if it is known.
@@ -252,15 +254,15 @@ pub(super) fn warn_without_target(flags: &TargetFlags, running: Option<Minor>) {
     }
 }
 
-/// What the flags ask to judge.
-pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
+/// The options of the check and the plan, from the flags and the files that they name. Flags that conflict are rejected.
+pub(super) fn options_from_flags(flags: &CommandLine) -> Result<Options, Failure> {
     check_preflight(flags)?;
     check_rollback(&flags.target)?;
     check_lockstep(&flags.target)?;
     check_verify(flags)?;
-    let rollout = rollout(flags)?;
+    let rollout = read_rollout_names(flags)?;
     let policy = match &flags.target.policy_file {
-        Some(file) => PolicyChoice::File(policy_file(file)?),
+        Some(file) => PolicyChoice::File(read_policy_file(file)?),
         None => flags.target.policy.clone(),
     };
     Ok(Options {
@@ -269,7 +271,7 @@ pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
             target: flags.target.target.clone(),
             fail_on: flags.gate.fail_on,
             allow_incomplete: flags.gate.allow_incomplete,
-            waivers: waivers(flags)?,
+            waivers: read_waivers(flags)?,
             rollout: rollout.clone(),
             finish_nodes: flags.target.finish_nodes == Some(true) || flags.target.lockstep == Some(true),
             rollback: flags.target.rollback,
@@ -286,7 +288,7 @@ pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
             rollout,
             ..PlanOptions::default()
         },
-        scope: scope(flags),
+        scope: scope_from_flags(flags),
         allow_reached: flags.gate.allow_reached || flags.gate.verify || flags.gate.preflight,
         fail_on_risk: flags.gate.fail_on_risk || flags.gate.verify,
         verify: flags.gate.verify,
@@ -297,7 +299,8 @@ pub(super) fn options(flags: &CommandLine) -> Result<Options, Failure> {
     })
 }
 
-/// The flags of [`Options::typed_flags`]. A rollout list that came from a pipe cannot be read again, so its names are written out.
+/// The flags that printed commands must repeat, for [`Options::typed_flags`]. A rollout list that came from a pipe cannot
+/// be read again, so its names are written out.
 fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> RunFlags {
     let target = &flags.target;
     let is_pipe = |file: &Path| is_dash(file) || small_file::is_pipe(file);
@@ -313,7 +316,7 @@ fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> RunFlags {
         .filter(|_| rollout_file.is_none())
         .unwrap_or(&target.rollout);
     typed.add(Flag::Rollout, names.iter().map(|name| name.trim()));
-    // The threshold of the example is its own.
+    // The example sets its own default for `--fail-on`, so that flag is left out.
     let is_example = matches!(flags.command, Some(Command::Demo));
     let fail_on = flags.gate.fail_on.filter(|_| !is_example).map(|it| match it {
         FailOn::Severity(severity) => severity.name(),
@@ -326,9 +329,9 @@ fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> RunFlags {
     typed
 }
 
-fn policy_file(file: &Path) -> Result<Policy, Failure> {
+fn read_policy_file(file: &Path) -> Result<Policy, Failure> {
     let name = file.display().to_string();
-    let text = text_of(file).map_err(|error| {
+    let text = read_file_or_stdin(file).map_err(|error| {
         Failure::new(format!("cannot read --policy-file {name}")).because(error.to_string())
     })?;
     let policy = policy_file::from_text(&name, &text).map_err(|error| Failure::from_error(&error))?;
@@ -339,11 +342,11 @@ fn policy_file(file: &Path) -> Result<Policy, Failure> {
 }
 
 /// The waivers of `--accept`, and the day on which they are checked.
-fn waivers(flags: &CommandLine) -> Result<Waivers, Failure> {
+fn read_waivers(flags: &CommandLine) -> Result<Waivers, Failure> {
     let mut list = Vec::new();
     for file in &flags.gate.accept {
         let name = file.display().to_string();
-        let text = text_of(file).map_err(|error| {
+        let text = read_file_or_stdin(file).map_err(|error| {
             Failure::new(format!("cannot read --accept {name}")).because(error.to_string())
         })?;
         let read = waiver_file::from_text(&name, &text);
@@ -355,7 +358,7 @@ fn waivers(flags: &CommandLine) -> Result<Waivers, Failure> {
 }
 
 /// The names in `--rollout` and `--rollout-file`; `None` if neither flag was given.
-fn rollout(flags: &CommandLine) -> Result<Option<Vec<String>>, Failure> {
+fn read_rollout_names(flags: &CommandLine) -> Result<Option<Vec<String>>, Failure> {
     let typed = &flags.target.rollout;
     let file = flags.target.rollout_file.as_deref();
     if typed.is_empty() && file.is_none() {
@@ -364,7 +367,7 @@ fn rollout(flags: &CommandLine) -> Result<Option<Vec<String>>, Failure> {
     let mut names: Vec<String> = typed.iter().map(|name| name.trim().to_owned()).collect();
     if let Some(file) = file {
         let name = file.display().to_string();
-        let text = text_of(file).map_err(|error| {
+        let text = read_file_or_stdin(file).map_err(|error| {
             Failure::new(format!("cannot read --rollout-file {name}")).because(error.to_string())
         })?;
         names.extend(rollout_file::from_text(&name, &text).map_err(|error| Failure::from_error(&error))?);
@@ -373,14 +376,14 @@ fn rollout(flags: &CommandLine) -> Result<Option<Vec<String>>, Failure> {
     names.sort();
     names.dedup();
     if names.is_empty() {
-        return Err(usage(
+        return Err(usage_error(
             "the rollout list is empty: name at least one node".to_owned(),
         ));
     }
     Ok(Some(names))
 }
 
-fn text_of(file: &Path) -> std::io::Result<String> {
+fn read_file_or_stdin(file: &Path) -> std::io::Result<String> {
     if is_dash(file) {
         small_file::text_of(std::io::stdin())
     } else {
@@ -388,8 +391,8 @@ fn text_of(file: &Path) -> std::io::Result<String> {
     }
 }
 
-/// How the flags ask to show the report.
-pub(super) fn showing(flags: &CommandLine) -> Showing {
+/// The format, the style and the output files of the report, from the flags and the terminal.
+pub(super) fn showing_from_flags(flags: &CommandLine) -> Showing {
     let (inputs, flags) = (Inputs::of(flags), &flags.output);
     let terminal = Terminal::of_stdout();
     let color = terminal::is_colored(flags.color, terminal.shows_color, |name| std::env::var_os(name));
@@ -420,10 +423,10 @@ impl Showing {
     /// Rejects files that would replace an input or each other.
     pub(super) fn check_files(&self) -> Result<(), Failure> {
         self.inputs
-            .check(self.files.iter().map(|file| file.path.as_path()))
+            .reject_overwrites(self.files.iter().map(|file| file.path.as_path()))
     }
 
-    /// The style of the same report in a file: complete and without colour, unless the flags say otherwise.
+    /// The style of a report that is written to a file: complete and without colour, unless the flags say otherwise.
     pub(super) fn file_style(&self) -> Style {
         Style {
             width: None,

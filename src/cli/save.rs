@@ -18,21 +18,25 @@ use crate::inventory::daemon_set::reported_gaps;
 use crate::inventory::gap::GapReason;
 use crate::render::{escape, sentences};
 
-/// What to write, and where.
-pub(super) struct Wanted<'a> {
+/// The arguments of `kubectl skew save`.
+pub(super) struct SaveOptions<'a> {
     pub(super) file: &'a Path,
     /// Replace an existing file that `save` did not write.
     pub(super) force: bool,
-    /// Replace names by stand-ins.
+    /// Replace the names from the cluster with placeholders.
     pub(super) redact: bool,
 }
 
-/// Reads the cluster and writes the small file.
-pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_>) -> Result<u8, Failure> {
-    let Wanted { file, force, redact } = *wanted;
-    let mut reading = request::reading(flags, matches, false)?;
+/// Reads the cluster and writes it as a saved dump.
+pub(super) fn save(
+    flags: &CommandLine,
+    matches: &ArgMatches,
+    wanted: &SaveOptions<'_>,
+) -> Result<u8, Failure> {
+    let SaveOptions { file, force, redact } = *wanted;
+    let mut reading = request::reading_from_flags(flags, matches, false)?;
     let is_stdout = is_dash(file);
-    Inputs::of(flags).check((!is_stdout).then_some(file))?;
+    Inputs::of(flags).reject_overwrites((!is_stdout).then_some(file))?;
     let is_foreign = || file.is_file() && !File::open(file).is_ok_and(is_saved);
     if !force && !is_stdout && is_foreign() {
         return Err(Failure::new(format!(
@@ -41,35 +45,35 @@ pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_
         ))
         .hint("give --force to replace it, or another name"));
     }
-    super::memory::limit_run(&mut reading);
-    output::abandon_on_signal();
-    let (observed, masker, captured_at) = match sources::collect(&reading) {
+    super::memory::replace_object_cap_with_memory_limit(&mut reading);
+    output::remove_temporary_files_on_signal();
+    let (observed, masker, captured_at) = match sources::read_cluster(&reading) {
         Ok(snapshot) => {
-            sources::warn_of_drains(&snapshot, reading.scope.check_drains, "");
+            sources::warn_of_unchecked_drains(&snapshot, reading.scope.check_drains, "");
             let captured_at = snapshot.source.captured_at.and_then(|time| time.parse().ok());
             (snapshot.observed, snapshot.masker, captured_at)
         }
-        Err(unread) => return sources::end(unread),
+        Err(unread) => return sources::exit_code_or_failure(unread),
     };
     for gap in reported_gaps(&observed) {
         let reason = sentences::gap_reason(&GapReason::Read(gap));
         message::warn(&format!("the snapshot is incomplete: {reason}"));
     }
     let content = |out: &mut dyn Write| {
-        let mut masked = masker.lines(out);
+        let mut masked = masker.masking_writer(out);
         let mut lines = CommandFree::new(&mut masked, Escapes::JSON);
-        // The same values, escaped so that a terminal can show them safely.
-        let mut escaped = escape::escaping(escape::json, &mut lines);
+        // JSON escapes keep the values unchanged, and let a terminal show them safely.
+        let mut escaped = escape::escaping_writer(escape::json, &mut lines);
         save::save(&observed, captured_at, redact, &mut escaped)?;
         escaped.flush()?;
         drop(escaped);
         lines.finish()
     };
     if is_stdout {
-        output::stream(&content)?;
+        output::stream_to_stdout(&content)?;
         return Ok(0);
     }
-    output::files([(file, content)])?;
+    output::write_files([(file, content)])?;
     let nodes = sentences::count(observed.nodes.items().len(), "node");
     let pods = observed.pods.items().iter().filter(|pod| !is_only_for_risks(pod));
     let pods = sentences::count(pods.count(), "component pod");
@@ -78,7 +82,7 @@ pub(super) fn save(flags: &CommandLine, matches: &ArgMatches, wanted: &Wanted<'_
     } else {
         "it contains the names of the cluster: use --redact for a file to share"
     };
-    message::note(
+    message::print_note(
         &format!("wrote {} ({nodes}, {pods}); {share}", file.display()),
         true,
     );

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use clap::parser::ValueSource;
 use clap::{ArgAction, ArgMatches, FromArgMatches as _};
 
-use super::definition::{command, typed_of};
+use super::definition::{command, typed_flags_in_groups};
 use super::flags::{CommandLine, group};
 use super::message::{self, Failure};
 use super::server_flags::{ServeAction, ServeFlags};
@@ -26,20 +26,20 @@ pub(super) fn serve(
 ) -> Result<u8, Failure> {
     if let Some(ServeAction::Openapi) = typed.action {
         return output::print(
-            openapi::document(&query_flags().map(parameter).collect::<Vec<_>>()).as_bytes(),
+            openapi::document(&query_flags().map(openapi_parameter).collect::<Vec<_>>()).as_bytes(),
         );
     }
     let options = typed.options();
-    let mut naming = typed_of(matches, &[group::CONNECTION]).into_iter();
+    let mut naming = typed_flags_in_groups(matches, &[group::CONNECTION]).into_iter();
     if !options.contexts.is_empty()
         && let Some(flag) = naming.find(|flag| flag == "--cluster" || flag == "--server")
     {
         let what = format!(
             "{flag} cannot be used with --allow-context: every context would get the answer of that cluster"
         );
-        return Err(usage::usage(what).hint("choose the server's own cluster with --context NAME"));
+        return Err(usage::usage_error(what).hint("choose the server's own cluster with --context NAME"));
     }
-    crate::serve::serve(program(flags, matches, words)?, options).map_err(|error| {
+    crate::serve::serve(build_query_parser(flags, matches, words)?, options).map_err(|error| {
         let failure = Failure::from_error(&error);
         match error.hint() {
             Some(hint) => failure.hint(hint),
@@ -59,7 +59,7 @@ fn query_flags() -> impl Iterator<Item = &'static clap::Arg> {
     flags.filter(|flag| QUERY.split(' ').any(|name| flag.get_long() == Some(name)))
 }
 
-fn parameter(flag: &clap::Arg) -> Parameter {
+fn openapi_parameter(flag: &clap::Arg) -> Parameter {
     let values = flag.get_possible_values();
     Parameter {
         name: flag.get_long().unwrap_or_default().to_owned(),
@@ -70,7 +70,7 @@ fn parameter(flag: &clap::Arg) -> Parameter {
 }
 
 /// The parser of queries for a server or an agent. Rejects flags with which no request could be answered.
-pub(super) fn program(
+pub(super) fn build_query_parser(
     flags: &CommandLine,
     matches: &ArgMatches,
     words: &[OsString],
@@ -86,31 +86,31 @@ pub(super) fn program(
         ("--rollout-file", flags.target.rollout_file.is_some()),
     ];
     if let Some((flag, _)) = local.iter().find(|(_, is_typed)| *is_typed) {
-        return Err(usage::usage(format!(
+        return Err(usage::usage_error(format!(
             "{flag} is for a single run and cannot be used with a server"
         )));
     }
     let (started_with, kept_context) = (words.to_vec(), Some(Arc::default()));
-    if let Origin::Live { mut connect, .. } = request::reading(flags, matches, false)?.origin {
+    if let Origin::Live { mut connect, .. } = request::reading_from_flags(flags, matches, false)?.origin {
         connect.shared.kept_context.clone_from(&kept_context);
         // A server without a cluster still checks dumps, so only a request for the cluster gets this error.
-        let _ = connect.select();
+        let _ = connect.check_cluster_selection();
     }
-    request::options(flags)?;
+    request::options_from_flags(flags)?;
     Ok(Program {
         parse: Box::new(move |query, context| {
-            let mut question = question(words_of(&started_with, query, context)?)?;
+            let mut question = parse_question(command_line_for_query(&started_with, query, context)?)?;
             if let Origin::Live { connect, .. } = &mut question.reading.origin {
                 connect.shared.kept_context.clone_from(&kept_context);
             }
             Ok(question)
         }),
-        log: |line| message::note(line, true),
+        log: |line| message::print_note(line, true),
     })
 }
 
-/// The command line that means the same as a query.
-fn words_of(
+/// The command line for a request: the arguments that the server was started with, then the query's parameters as flags.
+fn command_line_for_query(
     started_with: &[OsString],
     query: &[(String, String)],
     context: Option<&str>,
@@ -135,16 +135,17 @@ fn words_of(
     Ok(words)
 }
 
-/// The policy file and the waivers are read for each request, so that a change to them needs no restart.
-fn question(words: Vec<OsString>) -> Result<Question, Failure> {
-    let mistake = |error: clap::Error| usage::failure(&error, command());
+/// Parses the command line of one request. The policy file and the waivers are read for each request, so that a change to
+/// them needs no restart.
+fn parse_question(words: Vec<OsString>) -> Result<Question, Failure> {
+    let mistake = |error: clap::Error| usage::failure_from_clap_error(&error, command());
     let matches = command().clone().try_get_matches_from(words).map_err(mistake)?;
     let flags = CommandLine::from_arg_matches(&matches).map_err(mistake)?;
-    let showing = request::showing(&flags);
+    let showing = request::showing_from_flags(&flags);
     let is_format_asked = matches.value_source("output") == Some(ValueSource::CommandLine);
     Ok(Question {
-        reading: request::reading(&flags, &matches, false)?,
-        options: request::options(&flags)?,
+        reading: request::reading_from_flags(&flags, &matches, false)?,
+        options: request::options_from_flags(&flags)?,
         style: Style {
             quiet: showing.style.quiet,
             ..showing.file_style()

@@ -7,11 +7,11 @@ use crate::inventory::version::Minor;
 use crate::render::{self, Format, Style, sentences};
 use crate::report::Judgement;
 
-/// Writes the requested files and the notes on standard error.
-pub(super) fn prepare(judgement: &Judgement, showing: &Showing) -> Result<(), Failure> {
+/// Writes the files of `--output-file`, and prints the warnings and notes on standard error.
+pub(super) fn write_files_and_notes(judgement: &Judgement, showing: &Showing) -> Result<(), Failure> {
     for note in sentences::waiver_notes([&judgement.report])
         .into_iter()
-        .chain(unmatched_excludes(judgement))
+        .chain(unmatched_exclude_warnings(judgement))
     {
         message::warn(&judgement.masker.mask(&note));
     }
@@ -29,7 +29,7 @@ pub(super) fn prepare(judgement: &Judgement, showing: &Showing) -> Result<(), Fa
             "--sort-by is ignored in the {format} output, which has a fixed order"
         ));
     }
-    if let Some(warning) = swapped_digits(judgement) {
+    if let Some(warning) = swapped_digits_warning(judgement) {
         message::warn(&warning);
     }
     if showing.format == Format::Runbook && judgement.target.is_none() && judgement.reached().is_none() {
@@ -38,14 +38,16 @@ pub(super) fn prepare(judgement: &Judgement, showing: &Showing) -> Result<(), Fa
     }
     let style = showing.file_style();
     let files = showing.files.iter();
-    output::files(files.map(|file| (file.path.as_path(), content(judgement, file.format, &style))))?;
+    output::write_files(
+        files.map(|file| (file.path.as_path(), report_writer(judgement, file.format, &style))),
+    )?;
     for line in render::notes(judgement, showing.format, &showing.style) {
-        message::note(&judgement.masker.mask(&line), showing.style.utf8);
+        message::print_note(&judgement.masker.mask(&line), showing.style.utf8);
     }
     Ok(())
 }
 
-pub(super) fn unmatched_excludes(judgement: &Judgement) -> impl Iterator<Item = String> {
+pub(super) fn unmatched_exclude_warnings(judgement: &Judgement) -> impl Iterator<Item = String> {
     let selectors = judgement.unmatched_excludes.iter();
     selectors.map(|it| {
         format!(
@@ -55,19 +57,23 @@ pub(super) fn unmatched_excludes(judgement: &Judgement) -> impl Iterator<Item = 
     })
 }
 
-/// A warning for a target such as 1.53, if the control plane is just below 1.35.
-fn swapped_digits(judgement: &Judgement) -> Option<String> {
+/// A warning if the digits of the target seem to be swapped, such as 1.53 for a control plane just below 1.35.
+fn swapped_digits_warning(judgement: &Judgement) -> Option<String> {
     let (target, runs) = (judgement.target.as_ref()?.hop()?, judgement.control_plane.newest?);
     let meant = Minor::new(target.number() % 10 * 10 + target.number() / 10);
     (meant < target && meant > runs && meant <= runs.newer_by(3))
         .then(|| format!("the control plane runs {runs}, far below {target}; did you mean --target {meant}?"))
 }
 
-pub(super) fn content(judgement: &Judgement, format: Format, style: &Style) -> impl output::Content {
+pub(super) fn report_writer(judgement: &Judgement, format: Format, style: &Style) -> impl output::Content {
     move |out: &mut dyn std::io::Write| judgement.write_styled(format, style, out)
 }
 
-pub(super) fn rendered(judgement: &Judgement, format: Format, style: &Style) -> Result<Vec<u8>, Failure> {
+pub(super) fn render_to_bytes(
+    judgement: &Judgement,
+    format: Format,
+    style: &Style,
+) -> Result<Vec<u8>, Failure> {
     let mut bytes = Vec::new();
     judgement
         .write_styled(format, style, &mut bytes)

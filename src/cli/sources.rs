@@ -1,4 +1,4 @@
-//! Reads the cluster for a command: with the warnings on standard error, and an end after Ctrl-C.
+//! Reads the cluster for a command: prints the warnings on standard error, and ends the program after Ctrl-C.
 
 use super::message::{self, Failure};
 use crate::judge::{Reading, Snapshot, Unread};
@@ -9,28 +9,29 @@ use crate::risks;
 pub(super) const INTERRUPTED: u8 = 130;
 
 /// Reads the cluster, live or from files.
-pub(super) fn collect(reading: &Reading) -> Result<Snapshot, Unread> {
+pub(super) fn read_cluster(reading: &Reading) -> Result<Snapshot, Unread> {
     #[cfg(feature = "live")]
     exit_on_interrupt();
-    reading.read().inspect(warn)
+    reading.read().inspect(print_snapshot_warnings)
 }
 
-pub(super) fn warn(snapshot: &Snapshot) {
+pub(super) fn print_snapshot_warnings(snapshot: &Snapshot) {
     for warning in snapshot.warnings() {
         message::warn(warning);
     }
 }
 
-/// Warns if `--check-drains` was typed, and that check is incomplete. `prefix` names one of many clusters.
-pub(super) fn warn_of_drains(snapshot: &Snapshot, is_typed: bool, prefix: &str) {
+/// Warns if `--check-drains` was typed, and the drains could not be checked completely. `prefix` names one of many
+/// clusters.
+pub(super) fn warn_of_unchecked_drains(snapshot: &Snapshot, is_typed: bool, prefix: &str) {
     for unchecked in risks::unchecked_drains(&snapshot.observed.extras).filter(|_| is_typed) {
         let reason = sentences::risk::unchecked(&unchecked);
         message::warn(&snapshot.masker.mask(&format!("{prefix}{reason}")));
     }
 }
 
-/// How a command ends without a snapshot.
-pub(super) fn end(unread: Unread) -> Result<u8, Failure> {
+/// The result of a command whose cluster was not read: the failure, or the exit code for Ctrl-C.
+pub(super) fn exit_code_or_failure(unread: Unread) -> Result<u8, Failure> {
     match unread {
         Unread::Unreachable(failure) | Unread::Failed(failure) => Err(failure),
         Unread::Interrupted => Ok(INTERRUPTED),
@@ -49,7 +50,7 @@ pub(super) fn exit_on_interrupt() {
             // The reads handle Ctrl-C too and restore the terminal; this ends a run that is doing something else.
             std::thread::sleep(std::time::Duration::from_millis(100));
             crate::collect::connect::end_logins();
-            let _no_more_files = super::output::abandon();
+            let _no_more_files = super::output::remove_temporary_files();
             #[expect(clippy::exit, reason = "the main thread may be in any stage")]
             std::process::exit(i32::from(INTERRUPTED));
         }

@@ -6,7 +6,7 @@ use std::io::IsTerminal;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Color {
-    /// As the terminal and the environment decide.
+    /// Colour is used if the terminal and the environment variables allow it.
     Auto,
     Always,
     Never,
@@ -15,11 +15,11 @@ pub(super) enum Color {
 /// What standard output is connected to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Terminal {
-    /// The columns, if it is a terminal.
+    /// The width in columns; `None` if standard output is not a terminal.
     pub(super) width: Option<usize>,
-    /// The rows, if it is a terminal.
+    /// The height in rows; `None` if standard output is not a terminal.
     pub(super) height: Option<usize>,
-    /// Whether it is a terminal that understands escape codes.
+    /// Whether standard output is a terminal that understands escape codes.
     pub(super) shows_color: bool,
     /// Whether the locale is UTF-8.
     pub(super) utf8: bool,
@@ -40,8 +40,8 @@ impl Terminal {
     }
 }
 
-/// The console of Windows prints escape codes as text until it is told otherwise, and an old one cannot be told. The
-/// terminal of Git Bash is no console, and sets `TERM`.
+/// Enables escape codes, and returns whether they work. A Windows console prints them as text until they are enabled,
+/// which an old console does not support. The terminal of Git Bash is no console, and sets `TERM`.
 fn enable_escape_codes() -> bool {
     anstyle_query::windows::enable_ansi_colors().unwrap_or(true) || anstyle_query::term_supports_ansi_color()
 }

@@ -7,10 +7,10 @@ use super::message::Failure;
 use crate::policy::platforms;
 use crate::policy::question::Target;
 use crate::render::explain::is_platform;
-use crate::typed_words::misspelt;
+use crate::typed_words::correction_for_typo;
 
 /// Flags of kubectl and of similar tools that do not exist here, and what to use instead.
-const OF_OTHER_TOOLS: &[(&str, &str)] = &[
+const FLAGS_OF_OTHER_TOOLS: &[(&str, &str)] = &[
     (
         "-A",
         "the DaemonSets of all namespaces are searched for components anyway; leave it out",
@@ -69,101 +69,105 @@ const OTHER_COMMANDS: &[(&[&str], &str)] = &[
 ];
 
 /// kubectl's formats that take an expression.
-const EXPRESSIONS: [&str; 3] = ["jsonpath", "go-template", "custom-columns"];
+const EXPRESSION_FORMATS: [&str; 3] = ["jsonpath", "go-template", "custom-columns"];
 
-/// The mistake that clap found, in our words.
-pub(super) fn failure(error: &clap::Error, command: &clap::Command) -> Failure {
+/// Converts a parse error of clap to this program's own message and hint.
+pub(super) fn failure_from_clap_error(error: &clap::Error, command: &clap::Command) -> Failure {
     let text = |kind| match error.get(kind) {
         Some(ContextValue::String(text)) => Some(text.as_str()),
         Some(ContextValue::Strings(texts)) => texts.first().map(String::as_str),
         _ => None,
     };
-    let flag = text(ContextKind::InvalidArg).map_or_else(|| "a flag".to_owned(), spelled);
+    let flag = text(ContextKind::InvalidArg).map_or_else(|| "a flag".to_owned(), without_value_placeholder);
     let value = text(ContextKind::InvalidValue).unwrap_or_default();
     match error.kind() {
-        ErrorKind::UnknownArgument => unknown_word(&flag, command),
+        ErrorKind::UnknownArgument => unknown_word_error(&flag, command),
         ErrorKind::InvalidSubcommand => {
             let word = text(ContextKind::InvalidSubcommand).unwrap_or_default();
-            unknown_word(word, command)
+            unknown_word_error(word, command)
         }
         ErrorKind::InvalidValue if value.is_empty() => {
-            usage(format!("{flag} needs a value{}", choices(error)))
+            usage_error(format!("{flag} needs a value{}", valid_values_hint(error)))
         }
-        ErrorKind::InvalidValue if EXPRESSIONS.iter().any(|format| value.starts_with(format)) => {
-            usage(format!(
+        ErrorKind::InvalidValue if EXPRESSION_FORMATS.iter().any(|format| value.starts_with(format)) => {
+            usage_error(format!(
                 "{flag} cannot be \"{}\"; use -o json and jq",
                 value.escape_debug()
             ))
         }
-        ErrorKind::InvalidValue if flag == "--policy" && is_platform(value) => usage(format!(
+        ErrorKind::InvalidValue if flag == "--policy" && is_platform(value) => usage_error(format!(
             "--policy cannot be \"{value}\": no limit of its own is known, so upstream's apply; leave --policy out"
         )),
-        // The names of platforms are short, so that any of them is similar to another.
+        // The names of platforms are short, so clap's own suggestion would find any name similar to another.
         ErrorKind::InvalidValue if flag == "--policy" => {
             let names: Vec<&str> = platforms::names().collect();
-            let hint = match misspelt(value, names.iter().copied()) {
+            let hint = match correction_for_typo(value, names.iter().copied()) {
                 Some(near) => format!("did you mean {near}?"),
                 None => format!("it is one of {}", names.join(", ")),
             };
-            usage(format!("--policy cannot be \"{}\"; {hint}", value.escape_debug()))
+            usage_error(format!("--policy cannot be \"{}\"; {hint}", value.escape_debug()))
         }
-        ErrorKind::InvalidValue => usage(format!(
+        ErrorKind::InvalidValue => usage_error(format!(
             "{flag} cannot be \"{}\"{}",
             value.escape_debug(),
-            choices(error)
+            valid_values_hint(error)
         )),
-        ErrorKind::ValueValidation if flag == "--v" && value.parse::<Target>().is_ok() => usage(format!(
-            "-v sets the log level; did you mean --target {}?",
-            value.escape_debug()
-        )),
-        // The error of the value names it and says what was expected.
+        ErrorKind::ValueValidation if flag == "--v" && value.parse::<Target>().is_ok() => {
+            usage_error(format!(
+                "-v sets the log level; did you mean --target {}?",
+                value.escape_debug()
+            ))
+        }
+        // The value parser's own error quotes the value and says what was expected.
         ErrorKind::ValueValidation => match std::error::Error::source(error) {
-            Some(source) => usage(flag).because(source.to_string()),
-            None => usage(format!("{flag} cannot be \"{}\"", value.escape_debug())),
+            Some(source) => usage_error(flag).because(source.to_string()),
+            None => usage_error(format!("{flag} cannot be \"{}\"", value.escape_debug())),
         },
-        ErrorKind::NoEquals => usage(format!("{flag} takes its value after a =")),
+        ErrorKind::NoEquals => usage_error(format!("{flag} takes its value after a =")),
         ErrorKind::ArgumentConflict => {
-            let other = text(ContextKind::PriorArg).map_or_else(|| "another flag".to_owned(), spelled);
-            usage(format!("{flag} cannot be used together with {other}"))
+            let other = text(ContextKind::PriorArg)
+                .map_or_else(|| "another flag".to_owned(), without_value_placeholder);
+            usage_error(format!("{flag} cannot be used together with {other}"))
         }
-        ErrorKind::MissingRequiredArgument => usage(format!("{flag} is missing")),
-        ErrorKind::TooManyValues if flag == "--version" => version_with(value),
+        ErrorKind::MissingRequiredArgument => usage_error(format!("{flag} is missing")),
+        ErrorKind::TooManyValues if flag == "--version" => version_with_value_error(value),
         ErrorKind::TooManyValues | ErrorKind::WrongNumberOfValues => {
-            usage(format!("{flag} takes no value like \"{}\"", value.escape_debug()))
+            usage_error(format!("{flag} takes no value like \"{}\"", value.escape_debug()))
         }
-        ErrorKind::InvalidUtf8 => usage("a word of the command line is not UTF-8".to_owned()),
+        ErrorKind::InvalidUtf8 => usage_error("a word of the command line is not UTF-8".to_owned()),
         _ => {
             let said = error.to_string();
             let line = said.lines().next().unwrap_or_default();
-            usage(line.trim_start_matches("error: ").to_owned())
+            usage_error(line.trim_start_matches("error: ").to_owned())
         }
     }
 }
 
-/// A mistake on the command line, with the line that says what to read.
-pub(super) fn usage(message: String) -> Failure {
+/// The error for a mistake on the command line, with a hint that points to `--help`.
+pub(super) fn usage_error(message: String) -> Failure {
     Failure::new(message).hint("see 'kubectl skew --help'")
 }
 
-/// A flag that belongs to another command.
-pub(super) fn not_taken(command: &str, flag: &str) -> Failure {
+/// The error for a flag that this command does not accept.
+pub(super) fn unaccepted_flag_error(command: &str, flag: &str) -> Failure {
     let instead = match (command, flag) {
         ("wait", "--target") => ": write SELECTOR=MINOR, such as control-plane=1.36 or pool/gpu=1.36",
         _ => "",
     };
-    usage(format!("kubectl skew {command} does not take {flag}{instead}"))
+    usage_error(format!("kubectl skew {command} does not take {flag}{instead}"))
 }
 
-/// `--version 1.37` must not print the plugin's version and exit with 0, which would pass a pipeline.
-pub(super) fn version_with(value: &str) -> Failure {
-    usage(format!(
+/// The error for a value after `--version`. `--version 1.37` must not print the plugin's version and exit with 0, which
+/// would pass a pipeline.
+pub(super) fn version_with_value_error(value: &str) -> Failure {
+    usage_error(format!(
         "--version prints the version of kubectl skew, and takes no value; did you mean --target {}?",
         value.escape_debug()
     ))
 }
 
 /// The flag without the placeholder for its value.
-fn spelled(argument: &str) -> String {
+fn without_value_placeholder(argument: &str) -> String {
     argument
         .split([' ', '=', '['])
         .next()
@@ -171,7 +175,7 @@ fn spelled(argument: &str) -> String {
         .to_owned()
 }
 
-fn choices(error: &clap::Error) -> String {
+fn valid_values_hint(error: &clap::Error) -> String {
     if let Some(ContextValue::String(near)) = error.get(ContextKind::SuggestedValue) {
         return format!("; did you mean {near}?");
     }
@@ -190,11 +194,11 @@ fn choices(error: &clap::Error) -> String {
     }
 }
 
-/// A word that is not a flag or a command.
-fn unknown_word(word: &str, command: &clap::Command) -> Failure {
+/// The error for a word that is not a flag or a command, with a suggestion if there is one.
+fn unknown_word_error(word: &str, command: &clap::Command) -> Failure {
     let shown = word.escape_debug();
-    if let Some((_, instead)) = OF_OTHER_TOOLS.iter().find(|(flag, _)| *flag == word) {
-        return usage(format!("kubectl skew has no flag {shown}: {instead}"));
+    if let Some((_, instead)) = FLAGS_OF_OTHER_TOOLS.iter().find(|(flag, _)| *flag == word) {
+        return usage_error(format!("kubectl skew has no flag {shown}: {instead}"));
     }
     if let Some(long) = word.strip_prefix("--") {
         let flags = command
@@ -206,26 +210,26 @@ fn unknown_word(word: &str, command: &clap::Command) -> Failure {
         let near = if long == "to" {
             Some("target")
         } else {
-            misspelt(long, flags).or(is_target.then_some("target"))
+            correction_for_typo(long, flags).or(is_target.then_some("target"))
         };
-        return usage(match near {
+        return usage_error(match near {
             Some(near) => format!("unknown flag {shown}; did you mean --{near}?"),
             None => format!("unknown flag {shown}"),
         });
     }
     if word.starts_with('-') {
-        return usage(format!("unknown flag {shown}"));
+        return usage_error(format!("unknown flag {shown}"));
     }
     if let Some((_, instead)) = OTHER_COMMANDS.iter().find(|(words, _)| words.contains(&word)) {
-        return usage(format!("unknown command \"{shown}\": {instead}"));
+        return usage_error(format!("unknown command \"{shown}\": {instead}"));
     }
     if word.parse::<Target>().is_ok() {
-        return usage(format!(
+        return usage_error(format!(
             "unknown command \"{shown}\"; did you mean --target {shown}?"
         ));
     }
     if word.contains(['/', '.']) {
-        return usage(format!(
+        return usage_error(format!(
             "unknown command \"{shown}\"; did you mean -f {shown}, to check a dump? For several clusters: --each -f A B"
         ));
     }
@@ -233,7 +237,7 @@ fn unknown_word(word: &str, command: &clap::Command) -> Failure {
         .get_subcommands()
         .filter(|known| !known.is_hide_set())
         .map(clap::Command::get_name);
-    usage(match misspelt(word, commands) {
+    usage_error(match correction_for_typo(word, commands) {
         Some(near) => format!("unknown command \"{shown}\"; did you mean {near}?"),
         None => format!("unknown command \"{shown}\""),
     })

@@ -19,8 +19,8 @@ use crate::policy::verdict::Severity;
 use crate::render::{Format, GroupBy, SortBy, UnknownFormat, View};
 use crate::typed_words::duration;
 
-/// One of a list of words, each with its value.
-fn word<T: Copy + Send + Sync + 'static>(
+/// A parser that accepts one of these words, and returns the value that is paired with it.
+fn one_of_words<T: Copy + Send + Sync + 'static>(
     words: impl IntoIterator<Item = (&'static str, T)>,
 ) -> impl TypedValueParser<Value = T> {
     let words: Vec<_> = words.into_iter().collect();
@@ -34,16 +34,16 @@ fn word<T: Copy + Send + Sync + 'static>(
     })
 }
 
-/// A path; as with kubectl's flags, an empty one means none.
+/// A parser for a path that may be empty. As with kubectl's flags, an empty path means none.
 pub(super) fn path_or_none() -> impl TypedValueParser<Value = PathBuf> {
     OsStringValueParser::new().map(PathBuf::from)
 }
 
 /// Boolean flags as in kubectl: `--flag`, `--flag=true` or `--flag=false`.
 pub(super) trait Switch {
-    /// False without the flag.
+    /// Makes the argument a boolean flag that is false if it is not given.
     fn switch(self) -> Self;
-    /// `None` without the flag.
+    /// Makes the argument a boolean flag that is `None` if it is not given.
     fn optional_switch(self) -> Self;
 }
 
@@ -66,9 +66,9 @@ impl Switch for clap::Arg {
     }
 }
 
-/// A boolean, in the spellings that kubectl accepts.
+/// A parser for a boolean, in the spellings that kubectl accepts.
 fn boolean() -> impl TypedValueParser<Value = bool> {
-    word([
+    one_of_words([
         ("true", true),
         ("false", false),
         ("1", true),
@@ -85,14 +85,14 @@ fn boolean() -> impl TypedValueParser<Value = bool> {
 }
 
 pub(super) fn format() -> impl TypedValueParser<Value = Format> {
-    word(Format::ALL.into_iter().map(|format| (format.name(), format)))
+    one_of_words(Format::ALL.into_iter().map(|format| (format.name(), format)))
 }
 
 pub(super) fn pattern() -> impl TypedValueParser<Value = Pattern> {
     StringValueParser::new().try_map(|typed| typed.parse::<Pattern>())
 }
 
-/// A duration above zero.
+/// A parser for a duration above zero.
 pub(super) fn time_limit() -> impl TypedValueParser<Value = Duration> {
     StringValueParser::new().try_map(|typed| match duration(&typed) {
         Ok(Duration::ZERO) => Err("the time limit must be above zero: use 30s or 2m".to_owned()),
@@ -100,7 +100,7 @@ pub(super) fn time_limit() -> impl TypedValueParser<Value = Duration> {
     })
 }
 
-/// When `--watch` ends.
+/// The value of `--until`: the condition that ends a watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Until {
     Ready,
@@ -108,31 +108,31 @@ pub(super) enum Until {
 }
 
 pub(super) fn until() -> impl TypedValueParser<Value = Until> {
-    word([("ready", Until::Ready), ("changed", Until::Changed)])
+    one_of_words([("ready", Until::Ready), ("changed", Until::Changed)])
 }
 
 pub(super) fn fail_on() -> impl TypedValueParser<Value = FailOn> {
-    word([
+    one_of_words([
         ("blocker", FailOn::Severity(Severity::Blocker)),
         ("warning", FailOn::Severity(Severity::Warning)),
         ("never", FailOn::Never),
     ])
 }
 
-/// How far a node moves in one roll.
+/// The value of `--node-step`: how many minor versions one node upgrade may span.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum NodeStep {
     One,
-    /// As far as the policy allows.
+    /// A node upgrade spans as many minor versions as the policy allows.
     Max,
 }
 
 pub(super) fn node_step() -> impl TypedValueParser<Value = NodeStep> {
-    word([("one", NodeStep::One), ("max", NodeStep::Max)])
+    one_of_words([("one", NodeStep::One), ("max", NodeStep::Max)])
 }
 
 pub(super) fn color() -> impl TypedValueParser<Value = Color> {
-    word([
+    one_of_words([
         ("auto", Color::Auto),
         ("always", Color::Always),
         ("never", Color::Never),
@@ -140,7 +140,7 @@ pub(super) fn color() -> impl TypedValueParser<Value = Color> {
 }
 
 pub(super) fn sort_by() -> impl TypedValueParser<Value = SortBy> {
-    word([
+    one_of_words([
         ("name", SortBy::Name),
         ("pool", SortBy::Pool),
         ("version", SortBy::Version),
@@ -149,7 +149,7 @@ pub(super) fn sort_by() -> impl TypedValueParser<Value = SortBy> {
 }
 
 pub(super) fn group_by() -> impl TypedValueParser<Value = GroupBy> {
-    word([
+    one_of_words([
         ("pool", GroupBy::Pool),
         ("version", GroupBy::Version),
         ("zone", GroupBy::Zone),
@@ -157,7 +157,7 @@ pub(super) fn group_by() -> impl TypedValueParser<Value = GroupBy> {
 }
 
 pub(super) fn view() -> impl TypedValueParser<Value = View> {
-    word([("nodes", View::Nodes), ("pools", View::Pools)])
+    one_of_words([("nodes", View::Nodes), ("pools", View::Pools)])
 }
 
 /// The argument of `completion`.
@@ -172,7 +172,7 @@ pub(super) enum ShellName {
 }
 
 pub(super) fn shell() -> impl TypedValueParser<Value = ShellName> {
-    word([
+    one_of_words([
         ("bash", ShellName::Bash),
         ("zsh", ShellName::Zsh),
         ("fish", ShellName::Fish),
@@ -186,8 +186,8 @@ pub(super) fn policy() -> impl TypedValueParser<Value = PolicyChoice> {
         .map(|name| PolicyChoice::named(&name).expect("the parser before lets only known names through"))
 }
 
-/// A text that `T` can parse.
-fn shaped<T>() -> impl TypedValueParser<Value = T>
+/// A parser that uses the `FromStr` of `T`.
+fn from_str_parser<T>() -> impl TypedValueParser<Value = T>
 where
     T: FromStr + Clone + Send + Sync + 'static,
     T::Err: std::error::Error + Send + Sync + 'static,
@@ -196,14 +196,15 @@ where
 }
 
 pub(super) fn target() -> impl TypedValueParser<Value = Target> {
-    shaped()
+    from_str_parser()
 }
 
 pub(super) fn assumption() -> impl TypedValueParser<Value = Assumption> {
-    shaped()
+    from_str_parser()
 }
 
-/// What `--exclude` takes. The selector's own error also offers components, which cannot be excluded.
+/// The parser for `--exclude`. It replaces the selector's own error, which also suggests components, although they cannot
+/// be excluded.
 pub(super) fn node_selector() -> impl TypedValueParser<Value = NodeSelector> {
     StringValueParser::new().try_map(|text| match text.parse() {
         Err(SelectorError::NodeSelector(_)) => {
@@ -222,15 +223,15 @@ pub(super) fn node_selector() -> impl TypedValueParser<Value = NodeSelector> {
 }
 
 pub(super) fn selector() -> impl TypedValueParser<Value = Selector> {
-    shaped()
+    from_str_parser()
 }
 
-/// A version of Kubernetes, kept as it was typed.
+/// A parser that checks a version of Kubernetes and keeps it as it was typed.
 pub(super) fn version() -> impl TypedValueParser<Value = String> {
     StringValueParser::new().try_map(|text| text.parse::<Version>().map(|_| text))
 }
 
-/// The key of a label; it must not be empty.
+/// A parser for the key of a label, which must not be empty.
 pub(super) fn label_key() -> impl TypedValueParser<Value = String> {
     NonEmptyStringValueParser::new()
 }
@@ -242,7 +243,7 @@ pub(super) fn label_key() -> impl TypedValueParser<Value = String> {
 )]
 pub(super) struct NamespaceError(String);
 
-/// `--namespace`; as in kubectl, an empty one means none.
+/// The parser for `--namespace`. As in kubectl, an empty value means none.
 pub(super) fn namespace() -> impl TypedValueParser<Value = String> {
     StringValueParser::new().try_map(|text| {
         let allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
@@ -270,7 +271,7 @@ pub(super) enum FileFormatError {
     Format(#[from] UnknownFormat),
     #[error("no file name after the =")]
     NoPath,
-    /// Standard output has a flag of its own.
+    /// The path is `-`, but the format of standard output is set with `-o`.
     #[error("for standard output use -o FORMAT")]
     Stdout,
 }
@@ -293,7 +294,7 @@ impl FromStr for FileFormat {
 }
 
 pub(super) fn file_format() -> impl TypedValueParser<Value = FileFormat> {
-    shaped()
+    from_str_parser()
 }
 
 #[cfg(test)]

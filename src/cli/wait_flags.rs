@@ -33,17 +33,17 @@ pub(super) struct WaitFlags {
     #[arg(value_name = "SELECTOR=MINOR")]
     pub(super) conditions: Vec<String>,
     /// How long to wait; 0 checks once
-    #[arg(long, value_name = "DURATION", default_value = "2h", allow_hyphen_values = true, value_parser = timeout)]
+    #[arg(long, value_name = "DURATION", default_value = "2h", allow_hyphen_values = true, value_parser = parse_duration_or_zero)]
     pub(super) timeout: Duration,
     /// How long the conditions must hold without a break
-    #[arg(long, value_name = "DURATION", default_value = "0", allow_hyphen_values = true, value_parser = timeout)]
+    #[arg(long, value_name = "DURATION", default_value = "0", allow_hyphen_values = true, value_parser = parse_duration_or_zero)]
     pub(super) settle: Duration,
     /// Exit with 2 once an awaited kubelet runs a newer minor version
     #[arg(long, switch())]
     pub(super) fail_on_newer: bool,
 }
 
-fn timeout(text: &str) -> Result<Duration, String> {
+fn parse_duration_or_zero(text: &str) -> Result<Duration, String> {
     if text == "0" {
         Ok(Duration::ZERO)
     } else {

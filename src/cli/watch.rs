@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use super::message::{self, Failure};
-use super::output::{self, Reader};
+use super::output::{self, PipeState};
 use super::request::Showing;
 use super::show;
 use super::sources::{self, INTERRUPTED};
@@ -25,9 +25,9 @@ pub(super) fn watch(
     let mut updates = Updates::of(reading).expect("-w was rejected for a dump");
     let mut cluster = match updates.first() {
         Ok((cluster, _)) => cluster,
-        Err(unread) => return sources::end(unread),
+        Err(unread) => return sources::exit_code_or_failure(unread),
     };
-    sources::warn_of_drains(&cluster, options.check_drains, "");
+    sources::warn_of_unchecked_drains(&cluster, options.check_drains, "");
     let mut printer = Printer {
         showing,
         until,
@@ -37,19 +37,20 @@ pub(super) fn watch(
     loop {
         match crate::judge(cluster.clone(), &options) {
             Ok(report) => {
-                report.fix_target(&mut options.question.target);
-                // An upgrade that is followed from before its end finishes on DONE.
+                report.pin_relative_target(&mut options.question.target);
+                // Once the target was accepted, reaching it during the watch is reported as DONE, as with
+                // `--allow-reached`.
                 let target = report.target.as_ref();
                 options.allow_reached |= target.is_some_and(|it| it.kind != TargetKind::Refused);
                 if printer.stale.take().is_some() && cluster.is_listed() {
-                    message::note("the report is up to date again", true);
+                    message::print_note("the report is up to date again", true);
                 }
-                if let Some(code) = printer.print(report)? {
+                if let Some(code) = printer.print_if_changed(report)? {
                     return Ok(code);
                 }
             }
             Err(failure) if printer.last.is_none() => return Err(failure),
-            Err(failure) => printer.stale(cluster.masker.mask(&failure.line())),
+            Err(failure) => printer.warn_of_stale_report(cluster.masker.mask(&failure.line())),
         }
         cluster = loop {
             match updates.next() {
@@ -57,7 +58,7 @@ pub(super) fn watch(
                     if unchecked_drains(&changed.observed.extras)
                         .ne(unchecked_drains(&cluster.observed.extras))
                     {
-                        sources::warn_of_drains(&changed, options.check_drains, "");
+                        sources::warn_of_unchecked_drains(&changed, options.check_drains, "");
                     }
                     break changed;
                 }
@@ -66,7 +67,7 @@ pub(super) fn watch(
                 }
                 Some(Update::Unchanged(_)) => {}
                 Some(Update::Polling(why)) => message::warn(&format!("polling instead of watching: {why}")),
-                Some(Update::Stale(why)) => printer.stale(why),
+                Some(Update::Stale(why)) => printer.warn_of_stale_report(why),
                 None => return Ok(INTERRUPTED),
             }
         };
@@ -79,13 +80,13 @@ struct Printer<'a> {
     until: Option<Until>,
     /// The last report, and its text.
     last: Option<(Judgement, Vec<u8>)>,
-    /// Since when that report is stale, and the last reason.
+    /// The time since which the last report is out of date, and the latest reason. `None` while it is up to date.
     stale: Option<(Timestamp, String)>,
 }
 
 impl Printer<'_> {
     /// Prints a report if it is new, and returns the exit code if the watch ends with it.
-    fn print(&mut self, report: Judgement) -> Result<Option<u8>, Failure> {
+    fn print_if_changed(&mut self, report: Judgement) -> Result<Option<u8>, Failure> {
         if self.last.as_ref().is_some_and(|(last, _)| *last == report) {
             return Ok(None);
         }
@@ -102,8 +103,8 @@ impl Printer<'_> {
             Some(Until::Changed) => self.last.is_some(),
             None => false,
         };
-        show::prepare(&report, self.showing)?;
-        let text = show::rendered(&report, self.showing.format, &self.showing.style)?;
+        show::write_files_and_notes(&report, self.showing)?;
+        let text = show::render_to_bytes(&report, self.showing.format, &self.showing.style)?;
         // With `-q` or `-l`, many changes do not show in the text.
         if ends || self.last.as_ref().is_none_or(|(_, last)| *last != text) {
             let separator = match self.showing.format {
@@ -113,15 +114,15 @@ impl Printer<'_> {
                 Format::Table | Format::Wide if self.showing.style.quiet => "",
                 _ => "\n",
             };
-            let reader = output::stdout(&[separator.as_bytes(), &text].concat());
-            ends |= reader? == Reader::Left;
+            let reader = output::write_stdout(&[separator.as_bytes(), &text].concat());
+            ends |= reader? == PipeState::Closed;
         }
         let code = report.gate.exit_code;
         self.last = Some((report, text));
         Ok(ends.then_some(code))
     }
 
-    fn stale(&mut self, why: String) {
+    fn warn_of_stale_report(&mut self, why: String) {
         let (since, last) = self
             .stale
             .get_or_insert_with(|| (Timestamp::now(), String::new()));

@@ -1,5 +1,5 @@
-//! The cap on the number of objects that are kept of one cluster. It bounds what runs on (the gate server, the agent,
-//! watches and fleets), which cannot end when its memory is full.
+//! The cap on the number of objects that are kept for one cluster. It bounds the memory of long runs (the gate server,
+//! the agent, watches and fleets), which must not end because their memory is full.
 
 /// A node with its kube-proxy takes up to 5 KiB until its report is written.
 const NODES_PER_MEBIBYTE: usize = 200;
@@ -12,10 +12,10 @@ pub struct Cap {
 impl Cap {
     /// The default of `--max-memory`.
     pub(crate) const DEFAULT_MEBIBYTES: usize = 1024;
-    pub(crate) const NONE: Self = Self::of_memory(0);
+    pub(crate) const NONE: Self = Self::for_mebibytes(0);
 
     /// The cap that fits this much memory; 0 is no cap.
-    pub(crate) const fn of_memory(mebibytes: usize) -> Self {
+    pub(crate) const fn for_mebibytes(mebibytes: usize) -> Self {
         Self { mebibytes }
     }
 
@@ -34,6 +34,6 @@ impl Cap {
 
 impl Default for Cap {
     fn default() -> Self {
-        Self::of_memory(Self::DEFAULT_MEBIBYTES)
+        Self::for_mebibytes(Self::DEFAULT_MEBIBYTES)
     }
 }

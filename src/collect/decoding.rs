@@ -1,4 +1,4 @@
-//! Bytes become text here, for dumps and small files alike.
+//! Decodes UTF-8 and UTF-16 to text, for dumps and for small files.
 
 use std::io::{self, Read};
 
@@ -6,68 +6,74 @@ use encoding_rs_io::DecodeReaderBytesBuilder;
 
 use super::dump::Damage;
 
-/// This many units in a row whose bytes are both ASCII are not Chinese, but UTF-8.
-const NARROW_RUN: usize = 24;
+/// This many UTF-16 code units in a row, each made of two ASCII bytes, are taken for UTF-8 text and not for Chinese.
+const ASCII_RUN_OF_UTF8: usize = 24;
 
-const MIXED: Damage = Damage(
+const MIXED_ENCODINGS: Damage = Damage(
     "it starts as UTF-16, and is cut or goes on as UTF-8: write each command to a file of its own, or save it as UTF-8",
 );
 
-/// The text of UTF-8, or of UTF-16 with a byte order mark, without the mark. An invalid byte becomes U+FFFD.
+/// Decodes UTF-8, or UTF-16 with a byte order mark, and removes the mark. An invalid byte becomes U+FFFD.
 pub(crate) fn decoded(bytes: impl Read) -> impl Read {
     DecodeReaderBytesBuilder::new()
         .encoding(Some(encoding_rs::UTF_8))
         .bom_override(true)
-        .build(Unmixed {
+        .build(MixedEncodingGuard {
             bytes,
-            seen: 0,
+            bytes_read: 0,
             unit: [0; 2],
             is_utf8: false,
-            run: 0,
-            is_line: false,
+            ascii_run: 0,
+            run_has_separator: false,
         })
 }
 
-/// Refuses UTF-16 that goes on as UTF-8. The rest would be decoded as Chinese letters, and its nodes would be lost.
-struct Unmixed<R> {
+/// A reader that fails if its input starts as UTF-16 and continues as UTF-8. The UTF-8 part would be decoded as Chinese
+/// letters, and the nodes in it would be lost.
+struct MixedEncodingGuard<R> {
     bytes: R,
-    seen: usize,
-    /// The last two bytes.
+    bytes_read: usize,
+    /// The last two bytes that were read.
     unit: [u8; 2],
     is_utf8: bool,
-    /// How many of the last units are two bytes of ASCII, and whether one has a colon or a line break.
-    run: usize,
-    is_line: bool,
+    /// How many of the last UTF-16 code units in a row consist of two ASCII bytes.
+    ascii_run: usize,
+    /// Whether one of the code units in `ascii_run` has a colon or a line break.
+    run_has_separator: bool,
 }
 
-impl<R: Read> Read for Unmixed<R> {
+impl<R: Read> Read for MixedEncodingGuard<R> {
     fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
         let mut count = self.bytes.read(into)?;
-        // The library takes a mark alone, which PowerShell writes for no output, for invalid UTF-8.
-        if count == 0 && (2..4).contains(&self.seen) && matches!(self.unit, [0xff, 0xfe] | [0xfe, 0xff]) {
+        // PowerShell writes only a byte order mark if there is no output. `encoding_rs_io` takes that for invalid UTF-8.
+        if count == 0 && (2..4).contains(&self.bytes_read) && matches!(self.unit, [0xff, 0xfe] | [0xfe, 0xff])
+        {
             count = (&self.unit[..1]).read(into)?;
         }
         for &byte in &into[..count] {
-            (self.unit, self.seen) = ([self.unit[1], byte], self.seen + 1);
-            self.is_utf8 |= self.seen == 2 && !matches!(self.unit, [0xff, 0xfe] | [0xfe, 0xff]);
+            (self.unit, self.bytes_read) = ([self.unit[1], byte], self.bytes_read + 1);
+            self.is_utf8 |= self.bytes_read == 2 && !matches!(self.unit, [0xff, 0xfe] | [0xfe, 0xff]);
             if self.is_utf8 {
                 break;
             }
-            if self.seen.is_multiple_of(2) {
+            if self.bytes_read.is_multiple_of(2) {
                 let is_narrow = self
                     .unit
                     .iter()
                     .all(|it| it.is_ascii_graphic() || it.is_ascii_whitespace());
-                self.run = if is_narrow { self.run + 1 } else { 0 };
-                self.is_line = is_narrow && (self.is_line || self.unit.iter().any(|it| b":\n".contains(it)));
-                if self.is_line && self.run >= NARROW_RUN {
-                    return Err(MIXED.into());
+                self.ascii_run = if is_narrow { self.ascii_run + 1 } else { 0 };
+                self.run_has_separator =
+                    is_narrow && (self.run_has_separator || self.unit.iter().any(|it| b":\n".contains(it)));
+                if self.run_has_separator && self.ascii_run >= ASCII_RUN_OF_UTF8 {
+                    return Err(MIXED_ENCODINGS.into());
                 }
             }
         }
-        let is_end_of_utf16 = count == 0 && !into.is_empty() && !self.is_utf8 && self.seen > 2;
-        if is_end_of_utf16 && (!self.seen.is_multiple_of(2) || self.run > 0 && self.unit[1] == b'\n') {
-            return Err(MIXED.into());
+        let is_end_of_utf16 = count == 0 && !into.is_empty() && !self.is_utf8 && self.bytes_read > 2;
+        if is_end_of_utf16
+            && (!self.bytes_read.is_multiple_of(2) || self.ascii_run > 0 && self.unit[1] == b'\n')
+        {
+            return Err(MIXED_ENCODINGS.into());
         }
         Ok(count)
     }
@@ -77,18 +83,18 @@ impl<R: Read> Read for Unmixed<R> {
 mod tests {
     use super::*;
 
-    fn read(bytes: &[u8]) -> Option<String> {
+    fn decode(bytes: &[u8]) -> Option<String> {
         io::read_to_string(decoded(bytes)).ok()
     }
 
-    fn wide(text: &str, order: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    fn utf16_with_mark(text: &str, order: fn(u16) -> [u8; 2]) -> Vec<u8> {
         format!("\u{feff}{text}").encode_utf16().flat_map(order).collect()
     }
 
     #[test]
     fn text_in_any_language_is_read_in_both_orders() {
         let long = "😀".repeat(40_000);
-        assert_eq!(read(b"\xff\xfe").unwrap(), "\u{feff}");
+        assert_eq!(decode(b"\xff\xfe").unwrap(), "\u{feff}");
         for text in [
             "{\"é😀\u{feff}\":1}",
             "节点上的版本: 上海\n",
@@ -97,10 +103,10 @@ mod tests {
             &long,
         ] {
             for order in [u16::to_le_bytes, u16::to_be_bytes] {
-                assert_eq!(read(&wide(text, order)).as_deref(), Some(text));
+                assert_eq!(decode(&utf16_with_mark(text, order)).as_deref(), Some(text));
             }
         }
-        assert_eq!(read(b"Jos\xe9\n").unwrap(), "Jos\u{fffd}\n");
+        assert_eq!(decode(b"Jos\xe9\n").unwrap(), "Jos\u{fffd}\n");
     }
 
     #[test]
@@ -109,7 +115,7 @@ mod tests {
         for appended in ["b-1\n", "b-10\n", row, &row[1..]] {
             for order in [u16::to_le_bytes, u16::to_be_bytes] {
                 assert_eq!(
-                    read(&[&wide("a\n", order), appended.as_bytes()].concat()),
+                    decode(&[&utf16_with_mark("a\n", order), appended.as_bytes()].concat()),
                     None,
                     "{appended}"
                 );

@@ -3,21 +3,21 @@
 use std::error::Error;
 use std::io;
 
-/// An error and its causes. `io::Error::source` skips the error that it wraps, so that one is unwrapped here.
+/// An error and its causes. `io::Error::source` skips the error that it wraps, so the wrapped error is taken out here.
 pub(crate) fn chain<'a>(error: &'a (dyn Error + 'static)) -> impl Iterator<Item = &'a (dyn Error + 'static)> {
-    std::iter::successors(Some(error), |error| cause(*error))
+    std::iter::successors(Some(error), |error| direct_cause(*error))
 }
 
-fn cause<'a>(error: &'a (dyn Error + 'static)) -> Option<&'a (dyn Error + 'static)> {
+fn direct_cause<'a>(error: &'a (dyn Error + 'static)) -> Option<&'a (dyn Error + 'static)> {
     match error.downcast_ref::<io::Error>().and_then(io::Error::get_ref) {
         Some(wrapped) => Some(wrapped),
         None => error.source(),
     }
 }
 
-/// Messages from the outermost to the innermost in one line. Many libraries repeat their cause in their own message, so
-/// repetitions are left out.
-pub(crate) fn joined(messages: impl IntoIterator<Item = impl ToString>) -> String {
+/// Joins error messages into one line, from the outermost to the innermost. Many libraries repeat their cause in their
+/// own message, so repetitions are left out.
+pub(crate) fn join_messages(messages: impl IntoIterator<Item = impl ToString>) -> String {
     let mut kept: Vec<String> = Vec::new();
     for message in messages.into_iter().map(|message| message.to_string()) {
         if !kept.iter().any(|earlier| earlier.contains(&message)) {
@@ -27,7 +27,7 @@ pub(crate) fn joined(messages: impl IntoIterator<Item = impl ToString>) -> Strin
     kept.join(": ")
 }
 
-/// The message of the last cause.
-pub(crate) fn innermost(error: &(dyn Error + 'static)) -> String {
+/// The message of the innermost cause of an error.
+pub(crate) fn innermost_message(error: &(dyn Error + 'static)) -> String {
     chain(error).last().unwrap_or(error).to_string()
 }

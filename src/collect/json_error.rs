@@ -1,8 +1,8 @@
-//! Says in the user's words what a JSON decoder found wrong with a value. The decoder has no typed errors, and its own
+//! Describes in plain words what a JSON decoder found wrong with a value. The decoder has no typed errors, and its own
 //! messages name Rust types and places in a text that the user never saw.
 
-/// The decoder's message without its place.
-pub(crate) fn bare(error: &serde_json::Error) -> String {
+/// The message of a JSON error without its line and column.
+pub(crate) fn message_without_position(error: &serde_json::Error) -> String {
     let message = error.to_string();
     match message.rsplit_once(" at line ") {
         Some((what, _)) if error.line() > 0 => what.to_owned(),
@@ -10,9 +10,9 @@ pub(crate) fn bare(error: &serde_json::Error) -> String {
     }
 }
 
-/// What was found, such as `the number 136 instead of a string`.
-pub(crate) fn cause(error: &serde_json::Error) -> String {
-    let message = bare(error);
+/// Describes what is wrong with a JSON value, such as `the number 136 instead of a string`.
+pub(crate) fn describe_json_error(error: &serde_json::Error) -> String {
+    let message = message_without_position(error);
     let quoted = message.split('`').nth(1).unwrap_or_default();
     let mismatch = ["invalid type: ", "invalid value: "]
         .into_iter()
@@ -61,9 +61,12 @@ mod tests {
             (r#"{"name":"a","name":"b"}"#, "the key \"name\" twice"),
         ] {
             let error = serde_json::from_str::<ContainerStatus>(text).unwrap_err();
-            assert_eq!(cause(&error), wanted);
+            assert_eq!(describe_json_error(&error), wanted);
         }
         let error = serde_json::from_str::<NodeSpec>(r#"{"unschedulable":"yes"}"#).unwrap_err();
-        assert_eq!(cause(&error), "the string \"yes\" instead of true or false");
+        assert_eq!(
+            describe_json_error(&error),
+            "the string \"yes\" instead of true or false"
+        );
     }
 }

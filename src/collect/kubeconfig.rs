@@ -26,23 +26,23 @@ pub(crate) struct Kubeconfig {
     pub(crate) contexts: BTreeMap<String, ContextEntry>,
     pub(crate) clusters: BTreeMap<String, ClusterEntry>,
     pub(crate) users: BTreeMap<String, UserEntry>,
-    /// The files that were named, the missing ones too.
+    /// The paths of all kubeconfig files of the run, including those that do not exist.
     pub(crate) files: Vec<PathBuf>,
-    /// Whether none of the files exists.
+    /// Whether none of the kubeconfig files exists.
     pub(crate) all_missing: bool,
-    /// Each file by itself, in the order of the merge.
+    /// The path and the entries of each kubeconfig file, in the order of the merge.
     pub(crate) unmerged: Vec<(PathBuf, Kubeconfig)>,
 }
 
-/// The files that the environment and `--kubeconfig` name.
+/// The kubeconfig files that the environment and `--kubeconfig` name.
 pub(crate) fn files_of_this_run(explicit: Option<&Path>) -> Vec<PathBuf> {
     let variable = std::env::var_os("KUBECONFIG");
     // The folders of Windows may be on a network drive, so they are looked at only if they matter.
-    files(explicit, variable.as_deref(), home)
+    choose_files(explicit, variable.as_deref(), home_directory)
 }
 
 /// The directory that has kubectl's `.kube`.
-pub(super) fn home() -> Option<PathBuf> {
+pub(super) fn home_directory() -> Option<PathBuf> {
     if cfg!(windows) {
         windows_home(|name| std::env::var_os(name))
     } else {
@@ -50,15 +50,15 @@ pub(super) fn home() -> Option<PathBuf> {
     }
 }
 
-/// The home directory on Windows, as client-go's `homedir` finds it: the first of three that has a kubeconfig. If none
-/// has, the result only names the missing file.
+/// The home directory on Windows, as client-go's `homedir` finds it: the first of `HOME`, `HOMEDRIVE` with `HOMEPATH`,
+/// and `USERPROFILE` that has a kubeconfig. If none has one, the result serves only to name the missing file.
 fn windows_home(variable: impl Fn(&str) -> Option<OsString>) -> Option<PathBuf> {
     let set = |name| variable(name).filter(|value| !value.is_empty());
     let drive = set("HOMEDRIVE").zip(set("HOMEPATH"));
     let drive = drive.map(|(drive, path)| OsString::from_iter([drive, path]));
     let [home, drive, profile] = [set("HOME"), drive, set("USERPROFILE")].map(|it| it.map(PathBuf::from));
     let mut folders = [&home, &drive, &profile].into_iter().flatten();
-    let found = folders.find(|folder| below(folder).exists());
+    let found = folders.find(|folder| default_kubeconfig_in(folder).exists());
     found
         .or(home.as_ref())
         .or(profile.as_ref())
@@ -66,12 +66,12 @@ fn windows_home(variable: impl Fn(&str) -> Option<OsString>) -> Option<PathBuf> 
         .cloned()
 }
 
-fn below(home: &Path) -> PathBuf {
+fn default_kubeconfig_in(home: &Path) -> PathBuf {
     home.join(".kube").join("config")
 }
 
-/// `--kubeconfig` alone, else the files of `KUBECONFIG`, else `~/.kube/config`.
-fn files(
+/// The kubeconfig files to read: only that of `--kubeconfig`, else those of `KUBECONFIG`, else `~/.kube/config`.
+fn choose_files(
     explicit: Option<&Path>,
     variable: Option<&OsStr>,
     home: impl Fn() -> Option<PathBuf>,
@@ -80,7 +80,7 @@ fn files(
         return vec![path.to_owned()];
     }
     let Some(list) = variable.filter(|list| !list.is_empty()) else {
-        return Vec::from_iter(home().as_deref().map(below));
+        return Vec::from_iter(home().as_deref().map(default_kubeconfig_in));
     };
     let mut files: Vec<PathBuf> = Vec::new();
     for path in std::env::split_paths(list) {
@@ -97,7 +97,7 @@ impl Kubeconfig {
         Self::read(files_of_this_run(explicit), explicit.is_some())
     }
 
-    /// Reads and merges these files. One that is missing is skipped, unless it `must_exist`.
+    /// Reads and merges kubeconfig files. A missing file is skipped, unless `must_exist` is set.
     pub(crate) fn read(files: Vec<PathBuf>, must_exist: bool) -> Result<Self, KubeconfigError> {
         let mut merged = Self {
             all_missing: true,
@@ -115,34 +115,34 @@ impl Kubeconfig {
                 }
             };
             merged.all_missing = false;
-            merged.add(path, &text)?;
+            merged.merge_file(path, &text)?;
         }
         merged.files = files;
         Ok(merged)
     }
 
-    /// Adds a file: what is set already stays.
-    fn add(&mut self, path: &Path, text: &str) -> Result<(), KubeconfigError> {
+    /// Merges one more kubeconfig file into this one. Entries from earlier files are kept.
+    fn merge_file(&mut self, path: &Path, text: &str) -> Result<(), KubeconfigError> {
         let mut file = parse(path, text)?;
         let folder = path.parent().unwrap_or(Path::new(""));
         for named in &mut file.clusters {
-            resolve(folder, &mut named.cluster.certificate_authority);
+            resolve_relative_path(folder, &mut named.cluster.certificate_authority);
         }
         for named in &mut file.users {
             let user = &mut named.user;
-            resolve(folder, &mut user.client_certificate);
-            resolve(folder, &mut user.client_key);
-            resolve(folder, &mut user.token_file);
+            resolve_relative_path(folder, &mut user.client_certificate);
+            resolve_relative_path(folder, &mut user.client_key);
+            resolve_relative_path(folder, &mut user.token_file);
             if let Some(exec) = &mut user.exec
                 && exec
                     .command
                     .as_ref()
                     .is_some_and(|it| it.contains(std::path::is_separator))
             {
-                resolve(folder, &mut exec.command);
+                resolve_relative_path(folder, &mut exec.command);
             }
         }
-        let list = |entries, list| unique(entries, list, path);
+        let list = |entries, list| check_unique_names(entries, list, path);
         let clusters = list(file.clusters.iter().map(|it| &it.name).collect(), "clusters");
         let contexts = list(file.contexts.iter().map(|it| &it.name).collect(), "contexts");
         let users = list(file.users.iter().map(|it| &it.name).collect(), "users");
@@ -162,21 +162,25 @@ impl Kubeconfig {
             users: file.users.into_iter().map(|it| (it.name, it.user)).collect(),
             ..Self::default()
         };
-        add_new(&mut self.clusters, &own.clusters);
-        add_new(&mut self.contexts, &own.contexts);
-        add_new(&mut self.users, &own.users);
+        add_missing_entries(&mut self.clusters, &own.clusters);
+        add_missing_entries(&mut self.contexts, &own.contexts);
+        add_missing_entries(&mut self.users, &own.users);
         self.unmerged.push((path.to_owned(), own));
         Ok(())
     }
 }
 
-fn add_new<T: Clone>(merged: &mut BTreeMap<String, T>, later: &BTreeMap<String, T>) {
+fn add_missing_entries<T: Clone>(merged: &mut BTreeMap<String, T>, later: &BTreeMap<String, T>) {
     for (name, entry) in later {
         merged.entry(name.clone()).or_insert_with(|| entry.clone());
     }
 }
 
-fn unique(mut names: Vec<&String>, list: &'static str, path: &Path) -> Result<(), KubeconfigError> {
+fn check_unique_names(
+    mut names: Vec<&String>,
+    list: &'static str,
+    path: &Path,
+) -> Result<(), KubeconfigError> {
     names.sort();
     match names.array_windows().find(|[one, next]| one == next) {
         Some(&[name, _]) => Err(KubeconfigError::Duplicate {
@@ -188,7 +192,7 @@ fn unique(mut names: Vec<&String>, list: &'static str, path: &Path) -> Result<()
     }
 }
 
-fn resolve(folder: &Path, path: &mut Option<String>) {
+fn resolve_relative_path(folder: &Path, path: &mut Option<String>) {
     if let Some(relative) = path
         && Path::new(relative).is_relative()
         && let Some(absolute) = folder.join(&*relative).to_str()
@@ -200,17 +204,17 @@ fn resolve(folder: &Path, path: &mut Option<String>) {
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case")]
 struct KubeconfigFile {
-    #[serde(rename = "kind", deserialize_with = "text")]
+    #[serde(rename = "kind", deserialize_with = "non_empty_text")]
     kind: Option<String>,
-    #[serde(rename = "apiVersion", deserialize_with = "text")]
+    #[serde(rename = "apiVersion", deserialize_with = "non_empty_text")]
     api_version: Option<String>,
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     current_context: Option<String>,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     clusters: Vec<NamedCluster>,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     contexts: Vec<NamedContext>,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(super) users: Vec<NamedUser>,
 }
 
@@ -218,7 +222,7 @@ struct KubeconfigFile {
 #[serde(default)]
 struct NamedCluster {
     name: String,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     cluster: ClusterEntry,
 }
 
@@ -226,7 +230,7 @@ struct NamedCluster {
 #[serde(default)]
 struct NamedContext {
     name: String,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     context: ContextEntry,
 }
 
@@ -234,7 +238,7 @@ struct NamedContext {
 #[serde(default)]
 struct NamedUser {
     name: String,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(super) user: UserEntry,
 }
 
@@ -254,7 +258,8 @@ fn parse(path: &Path, text: &str) -> Result<KubeconfigFile, KubeconfigError> {
             }
         })
     };
-    // In Go's YAML the last of two equal keys counts. That needs a copy of every mapping, so it is only the second try.
+    // In Go's YAML the last of two equal keys counts. That needs a copy of every mapping, so it is tried only if the
+    // strict parse fails.
     let file = read(DuplicateKeyPolicy::Error).or_else(|_| read(DuplicateKeyPolicy::LastWins));
     let file = file?.unwrap_or_default();
     let kind = file.kind.as_deref().unwrap_or("Config");
@@ -276,7 +281,7 @@ pub fn context_names(text: &str) -> Option<Vec<String>> {
     Some(file.contexts.into_iter().map(|context| context.name).collect())
 }
 
-/// Go's YAML reads the first document and leaves what follows it alone.
+/// The first document of a YAML text. Go's YAML library reads only that one and ignores the rest.
 pub(super) fn first_document(text: &str) -> &str {
     let mut begun = false;
     let mut end = 0;
@@ -297,40 +302,40 @@ pub(super) fn first_document(text: &str) -> &str {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
 pub(crate) struct ContextEntry {
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) cluster: Option<String>,
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) user: Option<String>,
-    /// Used only for completion.
-    #[serde(deserialize_with = "text")]
+    /// The context's namespace, which is used only for shell completion.
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) namespace: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, rename_all = "kebab-case")]
 pub(crate) struct ClusterEntry {
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) server: Option<String>,
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) tls_server_name: Option<String>,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(crate) insecure_skip_tls_verify: bool,
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) certificate_authority: Option<String>,
     /// Certificate authorities, base64 of PEM.
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) certificate_authority_data: Option<String>,
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) proxy_url: Option<String>,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(crate) disable_compression: bool,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(crate) extensions: Vec<Extension>,
 }
 
 impl ClusterEntry {
-    /// The extension that an exec plugin may get.
-    pub(crate) fn for_plugins(&self) -> Option<&serde_json::Value> {
+    /// The extension of this cluster entry that is passed to an exec plugin that asks for cluster information.
+    pub(crate) fn exec_extension(&self) -> Option<&serde_json::Value> {
         const NAME: &str = "client.authentication.k8s.io/exec";
         Some(&self.extensions.iter().find(|it| it.name == NAME)?.extension)
     }
@@ -346,36 +351,36 @@ pub(crate) struct Extension {
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(default, rename_all = "kebab-case")]
 pub(crate) struct UserEntry {
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) client_certificate: Option<String>,
     /// The client's certificate, base64 of PEM.
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) client_certificate_data: Option<String>,
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) client_key: Option<String>,
     /// The client's key, base64 of PEM.
-    #[serde(deserialize_with = "secret")]
+    #[serde(deserialize_with = "non_empty_secret")]
     pub(crate) client_key_data: Option<SecretString>,
-    #[serde(deserialize_with = "secret")]
+    #[serde(deserialize_with = "non_empty_secret")]
     pub(crate) token: Option<SecretString>,
-    #[serde(rename = "tokenFile", deserialize_with = "text")]
+    #[serde(rename = "tokenFile", deserialize_with = "non_empty_text")]
     pub(crate) token_file: Option<String>,
-    #[serde(rename = "as", deserialize_with = "text")]
+    #[serde(rename = "as", deserialize_with = "non_empty_text")]
     pub(crate) impersonate: Option<String>,
-    #[serde(rename = "as-uid", deserialize_with = "text")]
+    #[serde(rename = "as-uid", deserialize_with = "non_empty_text")]
     pub(crate) impersonate_uid: Option<String>,
-    #[serde(rename = "as-groups", deserialize_with = "or_default")]
+    #[serde(rename = "as-groups", deserialize_with = "null_as_default")]
     pub(crate) impersonate_groups: Vec<String>,
-    #[serde(rename = "as-user-extra", deserialize_with = "or_default")]
+    #[serde(rename = "as-user-extra", deserialize_with = "null_as_default")]
     pub(crate) impersonate_extra: BTreeMap<String, Vec<String>>,
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) username: Option<String>,
-    #[serde(deserialize_with = "secret")]
+    #[serde(deserialize_with = "non_empty_secret")]
     pub(crate) password: Option<SecretString>,
-    /// The predecessor of exec plugins.
-    #[serde(deserialize_with = "or_default")]
+    /// The `auth-provider` entry, which is the predecessor of exec plugins.
+    #[serde(deserialize_with = "null_as_default")]
     pub(crate) auth_provider: Option<AuthProvider>,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(crate) exec: Option<Exec>,
 }
 
@@ -383,47 +388,47 @@ pub(crate) struct UserEntry {
 #[serde(default)]
 pub(crate) struct AuthProvider {
     pub(crate) name: String,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(crate) config: BTreeMap<String, SecretString>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct Exec {
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) api_version: Option<String>,
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) command: Option<String>,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(crate) args: Vec<String>,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(crate) env: Vec<EnvVar>,
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) install_hint: Option<String>,
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     pub(crate) interactive_mode: Option<String>,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(crate) provide_cluster_info: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(default)]
 pub(crate) struct EnvVar {
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(crate) name: String,
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "null_as_default")]
     pub(crate) value: SecretString,
 }
 
-pub(super) fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
+pub(super) fn non_empty_text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
     Ok(Option::<String>::deserialize(deserializer)?.filter(|text| !text.is_empty()))
 }
 
-fn secret<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<SecretString>, D::Error> {
-    Ok(text(deserializer)?.map(SecretString::new))
+fn non_empty_secret<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<SecretString>, D::Error> {
+    Ok(non_empty_text(deserializer)?.map(SecretString::new))
 }
 
-fn or_default<'de, D: Deserializer<'de>, T: Default + Deserialize<'de>>(
+fn null_as_default<'de, D: Deserializer<'de>, T: Default + Deserialize<'de>>(
     deserializer: D,
 ) -> Result<T, D::Error> {
     Ok(Option::<T>::deserialize(deserializer)?.unwrap_or_default())
@@ -433,7 +438,7 @@ fn or_default<'de, D: Deserializer<'de>, T: Default + Deserialize<'de>>(
 pub enum KubeconfigError {
     #[error("the kubeconfig file {} cannot be read", .path.display())]
     Read { path: PathBuf, source: io::Error },
-    #[error("the kubeconfig file {} is not a valid kubeconfig{}", .path.display(), place(*.line, *.column))]
+    #[error("the kubeconfig file {} is not a valid kubeconfig{}", .path.display(), position_suffix(*.line, *.column))]
     Parse { path: PathBuf, line: u64, column: u64 },
     #[error("the kubeconfig file {} {limit}", .path.display())]
     OverLimit { path: PathBuf, limit: Limit },
@@ -451,7 +456,7 @@ pub enum KubeconfigError {
     },
 }
 
-fn place(line: u64, column: u64) -> String {
+fn position_suffix(line: u64, column: u64) -> String {
     if line == 0 {
         String::new()
     } else {
@@ -466,7 +471,9 @@ mod tests {
     fn merged(texts: &[&str]) -> Kubeconfig {
         let mut merged = Kubeconfig::default();
         for text in texts {
-            merged.add(Path::new("/home/ann/.kube/config"), text).unwrap();
+            merged
+                .merge_file(Path::new("/home/ann/.kube/config"), text)
+                .unwrap();
         }
         merged
     }
@@ -505,7 +512,7 @@ mod tests {
     fn what_does_not_parse_is_named_by_its_place_and_never_quoted() {
         let mut merged = Kubeconfig::default();
         let text = "users:\n- name: u\n  user: {token: s3cret, exec: [s3cret]}\n";
-        let error = merged.add(Path::new("/k"), text).unwrap_err();
+        let error = merged.merge_file(Path::new("/k"), text).unwrap_err();
         assert!(!format!("{error} {error:?}").contains("s3cret"), "{error:?}");
         assert!(
             error
@@ -524,7 +531,7 @@ mod tests {
         let level = |it: usize| format!("a{0}: &a{0} [{1}]\n", it + 1, format!("*a{it},").repeat(9));
         let multiplied = format!("a0: &a0 x\n{}", String::from_iter((0..12).map(level)));
         let error = Kubeconfig::default()
-            .add(Path::new("/k"), &multiplied)
+            .merge_file(Path::new("/k"), &multiplied)
             .unwrap_err()
             .to_string();
         assert!(
@@ -554,18 +561,18 @@ mod tests {
         let home = || Some(PathBuf::from("/home/ann"));
         let list = std::env::join_paths(["/a", "", "/b", "/a"]).unwrap();
         assert_eq!(
-            files(Some(Path::new("x")), Some(&list), home),
+            choose_files(Some(Path::new("x")), Some(&list), home),
             [PathBuf::from("x")]
         );
         assert_eq!(
-            files(None, Some(&list), home),
+            choose_files(None, Some(&list), home),
             [PathBuf::from("/a"), PathBuf::from("/b")]
         );
         assert_eq!(
-            files(None, Some(OsStr::new("")), home),
+            choose_files(None, Some(OsStr::new("")), home),
             [PathBuf::from("/home/ann/.kube/config")]
         );
-        assert!(files(None, None, || None).is_empty());
+        assert!(choose_files(None, None, || None).is_empty());
     }
 
     #[test]
@@ -585,7 +592,7 @@ mod tests {
         assert_eq!(home(&["HOME", "USERPROFILE", "HOMEPATH"]), None);
         for name in ["USERPROFILE", "drive", "HOME"] {
             std::fs::create_dir_all(folder(name).join(".kube")).unwrap();
-            std::fs::write(below(&folder(name)), "").unwrap();
+            std::fs::write(default_kubeconfig_in(&folder(name)), "").unwrap();
             assert_eq!(home(&[]), Some(folder(name)));
         }
         assert_eq!(home(&["HOME", "HOMEDRIVE"]), Some(folder("USERPROFILE")));

@@ -5,10 +5,10 @@ use std::io::{self, Write};
 
 use serde::Deserialize;
 
-/// Replaces a credential, as in kubectl.
+/// The text that replaces a credential in a message, as in kubectl.
 const MASK: &str = "<masked>";
 
-/// The same in a report, where angle brackets would break HTML and XML.
+/// The text that replaces a credential in a report, where angle brackets would break HTML and XML.
 const MASK_IN_REPORT: &str = "[masked]";
 
 /// A credential; `Debug` and `Display` hide it.
@@ -21,7 +21,7 @@ impl SecretString {
         Self(text.into())
     }
 
-    /// The text itself, for the one place that sends it.
+    /// The unmasked credential, for the code that sends, compares or masks it.
     pub(crate) fn expose(&self) -> &str {
         &self.0
     }
@@ -39,26 +39,28 @@ impl fmt::Display for SecretString {
     }
 }
 
-/// The credentials of a run.
+/// Holds the credentials of a run, and masks them in messages and reports.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Masker {
-    /// The longest first: one may be a part of another.
+    /// The credentials, the longest first, because one may be a part of another.
     secrets: Vec<SecretString>,
 }
 
 impl Masker {
     pub(crate) const NONE: Self = Self { secrets: Vec::new() };
-    /// A shorter text is not a credential, and would match ordinary words.
+    /// The length of the shortest text that is masked. A shorter one is not a credential, and would match ordinary words.
     const SHORTEST: usize = 4;
-    /// A prefix of this length is masked too, because a server may truncate a credential that it repeats.
-    const BEGINNING: usize = 12;
-    /// A report names objects of the cluster, which a short password may be a part of.
+    /// A prefix of a credential is masked too if it has at least this length, because a server may truncate a credential
+    /// that it repeats.
+    const SHORTEST_PREFIX: usize = 12;
+    /// The length of the shortest credential that is masked in a report. A shorter password may be a part of the name of
+    /// an object in the cluster.
     const SHORTEST_IN_REPORT: usize = 16;
 
     pub(crate) fn add(&mut self, secrets: impl IntoIterator<Item = SecretString>) {
         for secret in secrets {
             let text = secret.expose();
-            // The form inside a JSON string.
+            // The credential is also masked in the escaped form that it has inside a JSON string.
             let quoted = serde_json::Value::from(text).to_string();
             let inner = quoted[1..quoted.len() - 1].to_owned();
             if text.len() >= Self::SHORTEST && !self.secrets.contains(&secret) {
@@ -78,29 +80,29 @@ impl Masker {
 
     /// A text without the credentials in it.
     pub(crate) fn mask(&self, text: &str) -> String {
-        self.replace(text.to_owned(), MASK, Self::SHORTEST)
+        self.mask_secrets(text.to_owned(), MASK, Self::SHORTEST)
     }
 
     /// A whole report without the credentials in it.
     pub(crate) fn mask_report(&self, report: Vec<u8>) -> Vec<u8> {
         match String::from_utf8(report) {
             Ok(text) => self
-                .replace(text, MASK_IN_REPORT, Self::SHORTEST_IN_REPORT)
+                .mask_secrets(text, MASK_IN_REPORT, Self::SHORTEST_IN_REPORT)
                 .into_bytes(),
             Err(error) => error.into_bytes(),
         }
     }
 
     /// Masks a report while it is written. Each write must consist of whole lines, as those of the renderers do.
-    pub(crate) fn lines<'a>(&'a self, out: &'a mut dyn Write) -> impl Write + 'a {
+    pub(crate) fn masking_writer<'a>(&'a self, out: &'a mut dyn Write) -> impl Write + 'a {
         MaskedLines { masker: self, out }
     }
 
-    fn replace(&self, text: String, mask: &str, shortest: usize) -> String {
+    fn mask_secrets(&self, text: String, mask: &str, shortest: usize) -> String {
         let secrets = self.secrets.iter().map(SecretString::expose);
         secrets
             .filter(|secret| secret.len() >= shortest)
-            .fold(text, |text, secret| replaced(text, secret, mask))
+            .fold(text, |text, secret| mask_secret(text, secret, mask))
     }
 }
 
@@ -121,8 +123,8 @@ impl Write for MaskedLines<'_> {
 }
 
 /// Replaces a secret, and every long prefix of it, by the mask.
-fn replaced(text: String, secret: &str, mask: &str) -> String {
-    let beginning = secret.char_indices().nth(Masker::BEGINNING);
+fn mask_secret(text: String, secret: &str, mask: &str) -> String {
+    let beginning = secret.char_indices().nth(Masker::SHORTEST_PREFIX);
     let beginning = beginning.map_or(secret, |(end, _)| &secret[..end]);
     // A report has megabytes, so it is copied only if necessary.
     if !text.contains(beginning) {

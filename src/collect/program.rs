@@ -6,23 +6,23 @@ use std::path::{Path, PathBuf};
 /// Why a program was not found.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LookupError {
-    /// No directory of PATH has it.
+    /// No directory of PATH has the program.
     #[error("was not found")]
     Missing,
-    /// It is in the current directory, which is not trusted.
+    /// The program was found by a path relative to the current directory, which is not trusted.
     #[error("was found as {}, relative to the current directory, and is not run from there", .0.display())]
     Relative(PathBuf),
 }
 
-/// The file of a program. A bare name is looked up in our own PATH; Go takes the first that may be run and refuses it
-/// where its directory is empty or relative.
+/// Finds the file of a program. A bare name is looked up in the PATH of this process. As in Go, the first executable file
+/// is taken, and it is refused if its entry in PATH is empty or relative.
 pub(crate) fn find(name: &OsStr) -> Result<PathBuf, LookupError> {
-    let endings = cfg!(windows).then(|| endings(&std::env::var("PATHEXT").unwrap_or_default()));
+    let endings = cfg!(windows).then(|| program_extensions(&std::env::var("PATHEXT").unwrap_or_default()));
     find_in(std::env::var_os("PATH").as_deref(), endings.as_deref(), name)
 }
 
-/// The endings of programs on Windows, in the order in which they are tried.
-fn endings(pathext: &str) -> Vec<String> {
+/// The file extensions of programs on Windows, in the order in which they are tried.
+fn program_extensions(pathext: &str) -> Vec<String> {
     let list = if pathext.is_empty() {
         ".com;.exe;.bat;.cmd"
     } else {
@@ -34,16 +34,18 @@ fn endings(pathext: &str) -> Vec<String> {
         .collect()
 }
 
-/// `endings` is `None` where programs have none. Unlike Go, this never looks into the current directory by itself: Go
-/// would only refuse what it finds there.
+/// Finds the file of a program in the directories of `path`. `endings` are the file extensions of programs on Windows,
+/// and `None` on other systems. Unlike Go, this never looks into the current directory by itself: Go would only refuse
+/// what it finds there.
 fn find_in(path: Option<&OsStr>, endings: Option<&[String]>, name: &OsStr) -> Result<PathBuf, LookupError> {
-    // On Windows, a file without an ending is a script for another shell, as beside az.cmd and gcloud.cmd.
+    // On Windows, a file without an ending is a script for another shell, like those that are installed next to az.cmd
+    // and gcloud.cmd.
     let whole = (endings.is_none() || Path::new(name).extension().is_some()).then(|| name.to_owned());
     let longer = endings.unwrap_or_default().iter();
     let longer = longer.map(|ending| OsString::from_iter([name, ending.as_ref()]));
     let names: Vec<PathBuf> = whole.into_iter().chain(longer).map(PathBuf::from).collect();
     if Path::new(name).components().count() > 1 || name.to_string_lossy().contains(std::path::is_separator) {
-        // Without endings, the attempt to start it says best what is wrong with it.
+        // Outside Windows the file is not tested, because the attempt to start it gives the more precise error.
         let mut files = names.into_iter();
         return (files.find(|file| endings.is_none() || file.is_file())).ok_or(LookupError::Missing);
     }
@@ -73,13 +75,13 @@ fn is_executable(file: &Path) -> bool {
     file.is_file()
 }
 
-/// A program in a process group of its own: dropped, it ends with all that it has started. Drop it before the child,
-/// whose number may then go to another process.
+/// A guard for a program in its own process group. Dropping the guard kills the program and all processes that it has
+/// started. Drop it before the child handle, because the process ID may then be reused.
 #[derive(Debug)]
 pub(crate) struct ProcessGroup(Option<u32>);
 
 impl ProcessGroup {
-    /// Takes the number of the process that leads the group.
+    /// Guards the process group whose leader has this process ID.
     pub(crate) fn new(leader: Option<u32>) -> Self {
         Self(leader)
     }
@@ -97,7 +99,7 @@ impl Drop for ProcessGroup {
             .0
             .and_then(|leader| rustix::process::Pid::from_raw(leader.cast_signed()))
         {
-            // It may have ended meanwhile.
+            // The error is ignored, because the process group may have ended already.
             let _ = rustix::process::kill_process_group(leader, rustix::process::Signal::KILL);
         }
         // A batch file always has children, and the run cannot end while one of them holds its pipe.
@@ -114,7 +116,7 @@ impl Drop for ProcessGroup {
 mod tests {
     use super::*;
 
-    fn program(file: &Path) {
+    fn create_executable(file: &Path) {
         std::fs::create_dir_all(file.parent().unwrap()).unwrap();
         std::fs::write(file, "").unwrap();
         #[cfg(unix)]
@@ -134,10 +136,11 @@ mod tests {
             "a/script",
             "b/v1.2.exe",
         ] {
-            program(&file(name));
+            create_executable(&file(name));
         }
         let path = std::env::join_paths([PathBuf::new(), file("a"), file("b")]).unwrap();
-        let found = |pathext, name: &Path| find_in(Some(&path), Some(&endings(pathext)), name.as_os_str());
+        let found =
+            |pathext, name: &Path| find_in(Some(&path), Some(&program_extensions(pathext)), name.as_os_str());
         for (pathext, name, expected) in [
             ("", "az", Some("a/az.cmd")),
             ("", "aws", Some("a/aws.bat")),
@@ -164,7 +167,7 @@ mod tests {
     #[test]
     fn a_program_of_the_current_directory_is_none() {
         let folder = tempfile::tempdir().unwrap();
-        program(&folder.path().join("login"));
+        create_executable(&folder.path().join("login"));
         std::fs::write(folder.path().join("text"), "").unwrap();
         let absolute = folder.path().to_str().unwrap();
         let up = "../".repeat(std::env::current_dir().unwrap().components().count());

@@ -1,5 +1,5 @@
-//! Reads files that should be small: a kubeconfig, a token, certificates, a policy, waivers, a rollout list. A device or
-//! a wrong file in their place does not fill the memory.
+//! Reads files that should be small: a kubeconfig, a token, certificates, a policy, waivers, a rollout list. The size is
+//! limited, so that a device or a wrong file in their place does not fill the memory.
 
 use std::fs::File;
 use std::io::{self, Read};
@@ -7,7 +7,7 @@ use std::path::Path;
 
 use super::decoding::decoded;
 
-/// A kubeconfig of ten thousand clusters is smaller.
+/// The largest size of a file that is read, in bytes. A kubeconfig of ten thousand clusters is smaller.
 const LARGEST: u64 = 64 << 20;
 
 /// The first bytes of files that people mistake for text, and what to say about them.
@@ -27,7 +27,7 @@ const NOT_TEXT: [(&[u8], &str); 6] = [
 ];
 
 pub(crate) fn read(path: impl AsRef<Path>) -> io::Result<Vec<u8>> {
-    bytes_of(File::open(path)?)
+    read_limited(File::open(path)?)
 }
 
 /// The text of a file in UTF-8, or in UTF-16 with a byte order mark, as Windows PowerShell writes it.
@@ -35,12 +35,13 @@ pub(crate) fn read_text(path: impl AsRef<Path>) -> io::Result<String> {
     text_of(File::open(path)?)
 }
 
-/// The same from a reader. An error never quotes the file, which may hold secrets.
+/// Reads the text of a small file from a reader, like [`read_text`]. An error never quotes the file, which may hold
+/// secrets.
 pub(crate) fn text_of(file: impl Read) -> io::Result<String> {
-    decode(&bytes_of(file)?).map_err(|cause| io::Error::new(io::ErrorKind::InvalidData, cause))
+    decode(&read_limited(file)?).map_err(|cause| io::Error::new(io::ErrorKind::InvalidData, cause))
 }
 
-fn bytes_of(file: impl Read) -> io::Result<Vec<u8>> {
+fn read_limited(file: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     file.take(LARGEST + 1).read_to_end(&mut bytes)?;
     if bytes.len() as u64 > LARGEST {

@@ -1,16 +1,16 @@
-//! What happens to a cluster while it is followed.
+//! The updates that are reported while a live cluster is watched or polled.
 
 use std::time::Instant;
 
-/// Each `Instant` is the time up to which no change is missing.
+/// An update about a cluster that is watched or polled. Each `Instant` is the time up to which all changes are included.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Update<C> {
     /// The cluster was listed, or it has changed.
     Changed(C, Instant),
     Unchanged(Instant),
-    /// The cluster cannot be watched for this reason, and is listed repeatedly instead.
+    /// The cluster cannot be watched, and is listed repeatedly instead. The text is the reason.
     Polling(String),
-    /// For this reason changes may be missing, until the next [`Changed`](Self::Changed).
+    /// Changes may be missing until the next [`Changed`](Self::Changed). The text is the reason.
     Stale(String),
 }
 

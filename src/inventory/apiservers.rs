@@ -4,8 +4,8 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory};
 
-/// The effective minors of the kube-apiservers. A component may not be newer than the oldest, nor too far behind the
-/// newest.
+/// The oldest and the newest effective minor of the kube-apiservers. A component may not be newer than the oldest, nor
+/// too far behind the newest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Apiservers {
     pub lo: Minor,

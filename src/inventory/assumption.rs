@@ -12,8 +12,8 @@ use super::gap::WhyUnread;
 use super::gaps;
 use super::node::{self, KubeProxy, Node, ProxyUnit, Workload};
 use super::read_gap::Resource;
-pub(crate) use super::rollout_names::rollout;
-use super::selector::{MOST_POOLS, NodeSelector, SelectorError, pool_names, unpooled, whole_name};
+pub(crate) use super::rollout_names::resolve_rollout_names;
+use super::selector::{MOST_POOLS, NodeSelector, SelectorError, full_node_name, pool_names, unpooled};
 use super::unlisted;
 use super::version::{Minor, Version, VersionError};
 
@@ -31,7 +31,7 @@ pub struct Assumed {
     /// The text before the `=` of `--assume`.
     pub selector: String,
     pub minor: Minor,
-    /// The nodes that it selected, sorted by name.
+    /// The nodes that the selector matched, sorted by name.
     pub nodes: Vec<String>,
 }
 
@@ -40,7 +40,7 @@ pub struct Assumed {
 #[non_exhaustive]
 pub struct Excluded {
     pub selector: String,
-    /// The nodes that it selected, sorted by name.
+    /// The nodes that the selector matched, sorted by name.
     pub nodes: Vec<String>,
 }
 
@@ -60,7 +60,7 @@ pub enum AssumeError {
     )]
     Selector {
         text: String,
-        /// Whether it may be the name of a pool.
+        /// Whether the invalid selector may be the bare name of a pool.
         is_name: bool,
         source: SelectorError,
     },
@@ -68,7 +68,7 @@ pub enum AssumeError {
     #[error("the minor of \"{}\" cannot be read; write one such as 1.36", .text.escape_debug())]
     Minor { text: String, source: VersionError },
     /// Nothing in the cluster matches the selector.
-    #[error("{} matches nothing in this cluster; {}", .selector.escape_debug(), listed(.pools))]
+    #[error("{} matches nothing in this cluster; {}", .selector.escape_debug(), describe_pools(.pools))]
     NoMatch {
         selector: String,
         /// The pools of the cluster, sorted.
@@ -116,26 +116,26 @@ pub fn assume(
     if assumptions.is_empty() {
         return Ok((inventory, Vec::new()));
     }
-    drop_derived(&mut inventory);
-    let mut answered = answered(&inventory);
+    drop_derived_gaps(&mut inventory);
+    let mut answered = minors_that_answered_version(&inventory);
     let mut assumed = Vec::new();
     for Assumption { selector, minor } in assumptions {
         let nodes = match selector {
             NodeSelector::Component(component) => assume_component(&mut inventory, *component, *minor),
             _ => assume_nodes(&mut inventory, selector, *minor)?,
         };
-        let nodes = nodes.ok_or_else(|| no_match(&inventory, selector))?;
+        let nodes = nodes.ok_or_else(|| no_match_error(&inventory, selector))?;
         assumed.push(Assumed {
             selector: selector.to_string(),
             minor: *minor,
             nodes: nodes.into_iter().collect(),
         });
     }
-    component::sort(&mut inventory.instances);
+    component::sort_instances(&mut inventory.instances);
     inventory.instances.dedup();
     answered.retain(|&minor| apiservers(&inventory).any(|it| it.effective() == Some(minor)));
-    node::settle(&mut inventory.nodes, &inventory.instances, answered);
-    gaps::add_derived(&mut inventory);
+    node::set_binding_minors(&mut inventory.nodes, &inventory.instances, answered);
+    gaps::add_derived_gaps(&mut inventory);
     Ok((inventory, assumed))
 }
 
@@ -145,7 +145,7 @@ fn apiservers(inventory: &Inventory) -> impl Iterator<Item = &Instance> {
 }
 
 /// The effective minors of the apiservers that answered `/version`.
-fn answered(inventory: &Inventory) -> BTreeSet<Minor> {
+fn minors_that_answered_version(inventory: &Inventory) -> BTreeSet<Minor> {
     let server: Option<Version> = inventory.server_version.as_ref().and_then(|raw| raw.parse().ok());
     let has_answered = |instance: &&Instance| {
         matches!(instance.from, InstanceSource::Version | InstanceSource::Given)
@@ -159,8 +159,8 @@ fn answered(inventory: &Inventory) -> BTreeSet<Minor> {
         .collect()
 }
 
-/// Excludes the nodes that match these selectors, and returns which nodes each of them matched.
-/// A selector that matches no node is an error, unless it `is_excused`.
+/// Excludes the nodes that match these selectors, and returns which nodes each of them matched. A selector that matches
+/// no node is an error, unless `is_excused` returns true for it.
 pub(crate) fn exclude(
     mut inventory: Inventory,
     selectors: &[NodeSelector],
@@ -169,48 +169,49 @@ pub(crate) fn exclude(
     if selectors.is_empty() {
         return Ok((inventory, Vec::new()));
     }
-    drop_derived(&mut inventory);
+    drop_derived_gaps(&mut inventory);
     let mut excluded = Vec::new();
     for selector in selectors {
         if let NodeSelector::Component(component) = selector {
             return Err(AssumeError::NotNodes(*component));
         }
         let nodes = change_nodes(&mut inventory, selector, |node| node.excluded = true)?;
-        let nodes = nodes.or_else(|| unlisted::exclude(&mut inventory, selector).map(|name| [name].into()));
+        let nodes = nodes
+            .or_else(|| unlisted::exclude_unlisted_node(&mut inventory, selector).map(|name| [name].into()));
         if nodes.is_none() && is_excused(selector) {
             continue;
         }
-        let nodes = nodes.ok_or_else(|| no_match(&inventory, selector))?;
+        let nodes = nodes.ok_or_else(|| no_match_error(&inventory, selector))?;
         excluded.push(Excluded {
             selector: selector.to_string(),
             nodes: nodes.into_iter().collect(),
         });
     }
-    gaps::add_derived(&mut inventory);
+    gaps::add_derived_gaps(&mut inventory);
     Ok((inventory, excluded))
 }
 
 /// Removes the gaps that are derived from the inventory, so that they can be derived again.
-fn drop_derived(inventory: &mut Inventory) {
-    let derived = gaps::derive(inventory);
+fn drop_derived_gaps(inventory: &mut Inventory) {
+    let derived = gaps::derive_gaps(inventory);
     inventory
         .gaps
         .retain(|gap| !derived.iter().any(|derived| derived.reason == gap.reason));
 }
 
 /// The names of the changed nodes; `None` if nothing matches.
-pub(super) type Touched = Option<BTreeSet<String>>;
+pub(super) type ChangedNodes = Option<BTreeSet<String>>;
 
 /// Changes the nodes that match a selector. Virtual nodes are not judged and never match.
 fn change_nodes(
     inventory: &mut Inventory,
     selector: &NodeSelector,
     mut change: impl FnMut(&mut Node),
-) -> Result<Touched, AssumeError> {
+) -> Result<ChangedNodes, AssumeError> {
     let (mut touched, mut is_any) = (BTreeSet::new(), false);
     let is_unpooled = matches!(selector, NodeSelector::Pool(name) if name == unpooled(&inventory.nodes));
     let whole = match selector {
-        NodeSelector::Node(name) => whole_name(&inventory.nodes, name).map(str::to_owned),
+        NodeSelector::Node(name) => full_node_name(&inventory.nodes, name).map(str::to_owned),
         _ => None,
     };
     let is_selected = |node: &Node| {
@@ -230,7 +231,7 @@ fn change_nodes(
     }
 }
 
-pub(super) fn no_match(inventory: &Inventory, selector: &NodeSelector) -> AssumeError {
+pub(super) fn no_match_error(inventory: &Inventory, selector: &NodeSelector) -> AssumeError {
     AssumeError::NoMatch {
         selector: selector.to_string(),
         pools: pool_names(&inventory.nodes)
@@ -240,8 +241,8 @@ pub(super) fn no_match(inventory: &Inventory, selector: &NodeSelector) -> Assume
     }
 }
 
-/// The first pools by name, and the number of the others.
-fn listed(pools: &[String]) -> String {
+/// The end of an error message that lists the first pools by name, and counts the others.
+fn describe_pools(pools: &[String]) -> String {
     if pools.is_empty() {
         return "it has no node".to_owned();
     }
@@ -267,12 +268,12 @@ fn assume_nodes(
     inventory: &mut Inventory,
     selector: &NodeSelector,
     minor: Minor,
-) -> Result<Touched, AssumeError> {
+) -> Result<ChangedNodes, AssumeError> {
     let touched = change_nodes(inventory, selector, |node| {
-        set_kubelet(node, minor);
+        set_kubelet_minor(node, minor);
         for proxy in &mut node.proxies {
             if proxy.unit == ProxyUnit::Static {
-                set_proxy(proxy, minor);
+                set_proxy_minor(proxy, minor);
             }
         }
     })?;
@@ -280,24 +281,24 @@ fn assume_nodes(
     for instance in &mut inventory.instances {
         let is_inferred = instance.from == InstanceSource::ServerNode;
         if is_inferred && instance.node.as_ref().is_some_and(|node| touched.contains(node)) {
-            set_instance(instance, minor);
+            set_instance_minor(instance, minor);
             // The source stays the server node, because the apiserver runs the assumed minor of its kubelet.
             instance.from = InstanceSource::ServerNode;
         }
     }
-    forget_read_proxies(inventory);
+    remove_assumed_proxies_from_unread(inventory);
     Ok(Some(touched))
 }
 
-fn assume_component(inventory: &mut Inventory, component: Component, minor: Minor) -> Touched {
+fn assume_component(inventory: &mut Inventory, component: Component, minor: Minor) -> ChangedNodes {
     let touched = match component {
         Component::Kubelet => {
             let nodes = inventory
                 .nodes
                 .iter_mut()
                 .filter(|node| node.virtual_node.is_none());
-            collect(nodes.map(|node| {
-                set_kubelet(node, minor);
+            collect_changed_nodes(nodes.map(|node| {
+                set_kubelet_minor(node, minor);
                 Some(node.name.clone())
             }))
         }
@@ -307,11 +308,11 @@ fn assume_component(inventory: &mut Inventory, component: Component, minor: Mino
                 .iter_mut()
                 .filter(|node| node.virtual_node.is_none())
                 .flat_map(|node| &mut node.proxies);
-            let touched = collect(paired.chain(&mut inventory.stray_proxies).map(|proxy| {
-                set_proxy(proxy, minor);
+            let touched = collect_changed_nodes(paired.chain(&mut inventory.stray_proxies).map(|proxy| {
+                set_proxy_minor(proxy, minor);
                 proxy.node.clone()
             }));
-            forget_read_proxies(inventory);
+            remove_assumed_proxies_from_unread(inventory);
             touched
         }
         Component::Kubectl => inventory.kubectl.is_some().then(|| {
@@ -345,7 +346,7 @@ fn assume_apiservers(inventory: &mut Inventory, minor: Minor) -> BTreeSet<String
         });
         BTreeSet::new()
     });
-    // With all apiservers assumed, neither an answer of `/version` nor their number is needed.
+    // Once all apiservers are assumed, neither an answer of `/version` nor their number is needed.
     inventory
         .gaps
         .retain(|gap| !matches!(gap.skipped(), Some(Resource::Version | Resource::Leases)));
@@ -357,19 +358,19 @@ fn assume_apiservers(inventory: &mut Inventory, minor: Minor) -> BTreeSet<String
     touched
 }
 
-fn assume_instances(inventory: &mut Inventory, component: Component, minor: Minor) -> Touched {
+fn assume_instances(inventory: &mut Inventory, component: Component, minor: Minor) -> ChangedNodes {
     let instances = inventory
         .instances
         .iter_mut()
         .filter(|instance| instance.component == component);
-    let touched = collect(instances.map(|instance| {
+    let touched = collect_changed_nodes(instances.map(|instance| {
         // An instance from `/version` is named by the version in the answer, which no longer applies.
         if matches!(instance.from, InstanceSource::Version | InstanceSource::Given)
             && instance.image.is_none()
         {
             component.name().clone_into(&mut instance.name);
         }
-        set_instance(instance, minor);
+        set_instance_minor(instance, minor);
         instance.node.clone()
     }));
     if touched.is_some() {
@@ -379,23 +380,23 @@ fn assume_instances(inventory: &mut Inventory, component: Component, minor: Mino
 }
 
 /// The names of the changed nodes; `None` if nothing matches.
-fn collect(touched: impl Iterator<Item = Option<String>>) -> Touched {
+fn collect_changed_nodes(touched: impl Iterator<Item = Option<String>>) -> ChangedNodes {
     let mut touched = touched.peekable();
     touched.peek()?;
     Some(touched.flatten().collect())
 }
 
-fn set_kubelet(node: &mut Node, minor: Minor) {
+fn set_kubelet_minor(node: &mut Node, minor: Minor) {
     node.kubelet.raw = Some(minor.to_string());
     node.kubelet.version = Some(Version::of_minor(minor));
 }
 
-fn set_proxy(proxy: &mut KubeProxy, minor: Minor) {
+fn set_proxy_minor(proxy: &mut KubeProxy, minor: Minor) {
     proxy.version = Some(Version::of_minor(minor));
     proxy.unread = None;
 }
 
-fn set_instance(instance: &mut Instance, minor: Minor) {
+fn set_instance_minor(instance: &mut Instance, minor: Minor) {
     instance.version = Some(Version::of_minor(minor));
     instance.emulated = None;
     instance.from = InstanceSource::Assumed;
@@ -404,7 +405,7 @@ fn set_instance(instance: &mut Instance, minor: Minor) {
 
 /// Removes kube-proxies with an assumed version from the unread ones. Pods that have ended stay, because nothing runs
 /// there.
-fn forget_read_proxies(inventory: &mut Inventory) {
+fn remove_assumed_proxies_from_unread(inventory: &mut Inventory) {
     let read: BTreeSet<(&str, Option<&str>)> = inventory
         .nodes
         .iter()
@@ -422,50 +423,53 @@ fn forget_read_proxies(inventory: &mut Inventory) {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Move<'a> {
-    /// All instances of a control-plane component.
+    /// An upgrade of all instances of a control-plane component.
     Component(Component, Minor),
-    /// Nodes, with their kubelets and static kube-proxies.
+    /// An upgrade of nodes, with their kubelets and static kube-proxies.
     Nodes(&'a [String], Minor),
-    /// All pods of kube-proxy workloads.
+    /// An upgrade of all pods of kube-proxy workloads.
     Workloads(&'a [Workload], Minor),
 }
 
-/// Applies the upgrades in their order.
-pub(crate) fn moved<'a>(mut inventory: Inventory, moves: impl IntoIterator<Item = Move<'a>>) -> Inventory {
-    drop_derived(&mut inventory);
+/// Returns the inventory as it would be after these upgrades, applied in their order.
+pub(crate) fn after_upgrades<'a>(
+    mut inventory: Inventory,
+    moves: impl IntoIterator<Item = Move<'a>>,
+) -> Inventory {
+    drop_derived_gaps(&mut inventory);
     for one in moves {
         match one {
             Move::Component(component, minor) => {
                 assume_component(&mut inventory, component, minor);
             }
-            Move::Nodes(names, minor) => nodes(&mut inventory, names, minor),
-            Move::Workloads(moved, minor) => workloads(&mut inventory, moved, minor),
+            Move::Nodes(names, minor) => upgrade_nodes(&mut inventory, names, minor),
+            Move::Workloads(moved, minor) => upgrade_workloads(&mut inventory, moved, minor),
         }
     }
-    forget_read_proxies(&mut inventory);
-    component::sort(&mut inventory.instances);
+    remove_assumed_proxies_from_unread(&mut inventory);
+    component::sort_instances(&mut inventory.instances);
     inventory.instances.dedup();
-    gaps::add_derived(&mut inventory);
+    gaps::add_derived_gaps(&mut inventory);
     inventory
 }
 
-fn nodes(inventory: &mut Inventory, names: &[String], minor: Minor) {
+fn upgrade_nodes(inventory: &mut Inventory, names: &[String], minor: Minor) {
     let names: BTreeSet<&String> = names.iter().collect();
     for node in (inventory.nodes.iter_mut()).filter(|node| names.contains(&node.name)) {
-        set_kubelet(node, minor);
+        set_kubelet_minor(node, minor);
         let statics = node.proxies.iter_mut();
         for proxy in statics.filter(|proxy| proxy.unit == ProxyUnit::Static) {
-            set_proxy(proxy, minor);
+            set_proxy_minor(proxy, minor);
         }
     }
 }
 
-fn workloads(inventory: &mut Inventory, moved: &[Workload], minor: Minor) {
+fn upgrade_workloads(inventory: &mut Inventory, moved: &[Workload], minor: Minor) {
     let judged = inventory.nodes.iter_mut().filter(|node| node.is_judged());
     let proxies = judged.flat_map(|node| &mut node.proxies);
     for proxy in proxies.chain(&mut inventory.stray_proxies) {
         if proxy.workload().is_some_and(|own| moved.contains(&own)) {
-            set_proxy(proxy, minor);
+            set_proxy_minor(proxy, minor);
         }
     }
 }

@@ -31,20 +31,21 @@ pub struct Inventory {
     /// kube-proxies without a node, or on a node that is not listed. They are judged against the apiservers, but not
     /// paired with a kubelet.
     pub stray_proxies: Vec<KubeProxy>,
-    /// What was not assessed.
+    /// The parts of the cluster that were not assessed, each with its reason.
     pub gaps: Vec<Gap>,
-    /// The failed reads of DaemonSets and their pods that hide nothing from a report. A wait may still need them.
+    /// The failed reads of DaemonSets and their pods that hide nothing from a report. `kubectl skew wait` may still need
+    /// them.
     pub harmless_gaps: Vec<Gap>,
-    /// Component pods that do not count, with the reason, so that no object is lost.
+    /// Component pods that are not judged, with the reason, so that no object is lost.
     pub set_aside: Vec<SetAside>,
     /// Component pods with an unread version, sorted. The gaps that name them are derived from this list.
     pub unread: Vec<UnreadPod>,
-    /// A dump contains OpenShift's control plane but not its ClusterOperators, so the versions of controller-manager
-    /// and scheduler are unknown.
+    /// Whether a dump contains OpenShift's control plane but not its ClusterOperators, so the versions of
+    /// controller-manager and scheduler are unknown.
     pub lacks_operators: bool,
     /// How many apiservers have a live Lease; `None` if there are no such Leases or they were not read.
     pub running: Option<usize>,
-    /// The result of asking for more `/version` answers.
+    /// How many extra connections asked for `/version` to reach other kube-apiservers, and how many got an answer.
     pub connections: Option<Connections>,
     /// The highest minCompatibility minor that an apiserver reported.
     pub min_compatibility: Option<Minor>,
@@ -63,7 +64,8 @@ pub struct Inventory {
 }
 
 impl Inventory {
-    /// Settles the facts that depend on the whole cluster. Reading ends with this, and no assumption changes them.
+    /// Fills in the facts about each node that depend on the whole cluster. Reading ends with this, and no assumption
+    /// changes them.
     #[must_use]
     pub fn settled(mut self) -> Self {
         self.cloud_manager = CloudManager::of(&self);
@@ -108,8 +110,9 @@ impl Inventory {
                 .any(|proxy| proxy.version.is_some())
     }
 
-    /// Makes the kube-proxies that are starting count for nothing, by whether their node is leaving and their minor.
-    pub(crate) fn forget_starts(&mut self, is_such: impl Fn(bool, Minor) -> bool) {
+    /// Clears [`KubeProxy::starting`] wherever `is_such` returns true. It is given whether the node is leaving, and the
+    /// minor that is starting.
+    pub(crate) fn ignore_starting_proxies(&mut self, is_such: impl Fn(bool, Minor) -> bool) {
         for node in &mut self.nodes {
             let is_leaving = node.is_leaving();
             for proxy in &mut node.proxies {
@@ -124,7 +127,7 @@ impl Inventory {
     }
 
     /// Whether a kube-apiserver runs as a pod of the cluster, which is never so if a provider runs the control plane.
-    pub(crate) fn hosts_its_apiservers(&self) -> bool {
+    pub(crate) fn has_apiserver_on_node(&self) -> bool {
         let mut instances = self.instances.iter();
         instances.any(|it| it.component == Component::KubeApiserver && it.node.is_some())
     }
@@ -141,29 +144,29 @@ impl Inventory {
     }
 }
 
-/// A component pod that does not count.
+/// A component pod that is not judged, with the reason.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SetAside {
     pub component: Component,
     pub pod: String,
-    /// The node that it names. Even a failed kube-proxy shows that its node should have one.
+    /// The node in the pod's spec. Even a failed kube-proxy shows that its node should have one.
     pub node: Option<String>,
     pub why: WhySetAside,
 }
 
-/// Why a component pod does not count.
+/// Why a component pod is not judged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WhySetAside {
-    /// It is on a virtual node.
+    /// The pod is on a virtual node.
     OnVirtualNode,
-    /// Its phase is Failed or Succeeded.
+    /// The pod's phase is Failed or Succeeded.
     Ended,
-    /// It is Pending without a node.
+    /// The pod is Pending without a node.
     Unscheduled,
-    /// The ClusterOperator of its component reports the version.
+    /// The ClusterOperator of the pod's component reports the version.
     OperatorReports,
-    /// It is being deleted, and its replacement already runs on the node.
+    /// The pod is being deleted, and its replacement already runs on the node.
     Replaced,
-    /// It is a kube-proxy outside kube-system, and its node has one in kube-system.
+    /// The pod is a kube-proxy outside kube-system, and its node has one in kube-system.
     SecondProxy,
 }

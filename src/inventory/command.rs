@@ -8,7 +8,7 @@ const IDLE: [&str; 3] = ["sleep", "pause", "true"];
 
 const SHELLS: [&str; 6] = ["sh", "ash", "bash", "dash", "ksh", "zsh"];
 
-/// The words of a script that can stand before the program of a command.
+/// The words of a shell script that can come before the program of a command.
 const BEFORE_PROGRAM: [&str; 13] = [
     "!", "{", "do", "elif", "else", "env", "exec", "if", "nohup", "sudo", "then", "until", "while",
 ];
@@ -21,7 +21,7 @@ const TOOL_DIRECTORIES: [&str; 4] = ["/bin", "/sbin", "/usr/bin", "/usr/sbin"];
 
 /// Whether a text names kube-proxy or a cloud-controller-manager. The program of a manager has a prefix for its cloud,
 /// and its flags begin with `--cloud-provider`.
-pub(crate) fn names(text: &[u8], component: Component) -> bool {
+pub(crate) fn mentions_component(text: &[u8], component: Component) -> bool {
     let words: &[&str] = match component {
         Component::CloudControllerManager => &["cloud-controller", "cloud-provider"],
         other => &[other.name()],
@@ -37,8 +37,8 @@ pub(super) fn runs_something_else(arguments: &[String], component: Component) ->
     let program = file_name(program);
     IDLE.contains(&program)
         || SHELLS.contains(&program)
-            && inline_script(rest).is_some_and(|script| !may_start_anything(script))
-            && !rest.iter().any(|it| names(it.as_bytes(), component))
+            && inline_script(rest).is_some_and(|script| !has_opaque_command(script))
+            && !rest.iter().any(|it| mentions_component(it.as_bytes(), component))
 }
 
 fn file_name(path: &str) -> &str {
@@ -55,7 +55,7 @@ fn inline_script(arguments: &[String]) -> Option<&str> {
             Some(long) if long.starts_with('-') => {}
             Some(letters) => {
                 has_script |= letters.contains('c');
-                // It takes a value, as in `-o pipefail`.
+                // The option `-o` takes a value, as in `-o pipefail`.
                 if letters.contains('o') {
                     arguments.next();
                 }
@@ -66,7 +66,7 @@ fn inline_script(arguments: &[String]) -> Option<&str> {
 }
 
 /// Whether a script has a command that does not show what it starts: a variable, a script file, or a wrapper.
-fn may_start_anything(script: &str) -> bool {
+fn has_opaque_command(script: &str) -> bool {
     let is_program = |word: &&str| {
         !BEFORE_PROGRAM.contains(word) && !word.contains('=') && !word.starts_with(['-', '<', '>'])
     };
@@ -92,7 +92,7 @@ fn may_start_anything(script: &str) -> bool {
 mod tests {
     use super::*;
 
-    fn is_other(arguments: &[&str], component: Component) -> bool {
+    fn is_other_program(arguments: &[&str], component: Component) -> bool {
         let arguments: Vec<String> = arguments.iter().map(|it| (*it).to_owned()).collect();
         runs_something_else(&arguments, component)
     }
@@ -115,7 +115,7 @@ mod tests {
             &["sh", "-c", "--", "X=/a/b sleep $TIME"],
         ] {
             for component in [Component::KubeProxy, Component::CloudControllerManager] {
-                assert!(is_other(arguments, component), "{arguments:?}");
+                assert!(is_other_program(arguments, component), "{arguments:?}");
             }
         }
     }
@@ -142,14 +142,17 @@ mod tests {
             &["sh", "-c", "$(PROGRAM) --v=2"],
             &["sh", "-c", "exec env A=1 /go-runner"],
         ] {
-            assert!(!is_other(arguments, Component::KubeProxy), "{arguments:?}");
+            assert!(
+                !is_other_program(arguments, Component::KubeProxy),
+                "{arguments:?}"
+            );
         }
     }
 
     #[test]
     fn a_script_counts_only_for_the_component_that_it_names() {
         let script = ["sh", "-c", "exec /bin/openstack-cloud-controller-manager"];
-        assert!(!is_other(&script, Component::CloudControllerManager));
-        assert!(is_other(&script, Component::KubeProxy));
+        assert!(!is_other_program(&script, Component::CloudControllerManager));
+        assert!(is_other_program(&script, Component::KubeProxy));
     }
 }

@@ -32,7 +32,7 @@ impl Component {
         Self::Kubectl,
     ];
 
-    /// The three that are upgraded after the apiservers in each hop.
+    /// The components that are upgraded after the apiservers in each control plane upgrade.
     pub const MANAGERS: [Self; 3] = [
         Self::KubeControllerManager,
         Self::KubeScheduler,
@@ -67,7 +67,7 @@ impl Component {
         Self::ALL.into_iter().find(|component| component.name() == name)
     }
 
-    /// Whether it is upgraded after the apiservers in a hop.
+    /// Whether this component is upgraded after the apiservers in a control plane upgrade.
     pub fn is_manager(self) -> bool {
         Self::MANAGERS.contains(&self)
     }
@@ -79,27 +79,27 @@ impl fmt::Display for Component {
     }
 }
 
-/// One running control-plane component.
+/// A running instance of a control-plane component.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Instance {
     pub component: Component,
-    /// The pod's name; for an answer of `/version` the server's version, for a server node the node's name.
+    /// The name of the instance: that of its pod or its server node, or the version in its answer to `/version`.
     pub name: String,
     pub node: Option<String>,
-    /// The version of its binary; `None` if it is unread or not a version of Kubernetes.
+    /// The version of the instance's binary; `None` if it is unread or not a version of Kubernetes.
     pub version: Option<Version>,
-    /// The minor that it emulates, if it is known and differs from the binary's.
+    /// The minor that the instance emulates, if it is known and differs from the binary's.
     pub emulated: Option<Minor>,
     pub from: InstanceSource,
     /// The image in the pod's spec.
     pub image: Option<String>,
-    /// Whether the policy judges it: `false` for a cloud-controller-manager with its own version numbers, and for an
-    /// instance with an unread version.
+    /// Whether the policy judges this instance: `false` for a cloud-controller-manager with its own version numbers, and
+    /// for an instance with an unread version.
     pub judged: bool,
 }
 
 impl Instance {
-    /// Whether it was seen as a pod, whichever source gave its version.
+    /// Whether this instance was seen as a pod, whichever source gave its version.
     pub(crate) fn is_pod(&self) -> bool {
         self.from == InstanceSource::Pod || self.image.is_some()
     }
@@ -110,7 +110,7 @@ impl Instance {
             .or_else(|| self.version.as_ref().map(Version::minor))
     }
 
-    /// The minor of its binary, or the emulated one if only that is known.
+    /// The minor of the instance's binary, or the emulated one if only that is known.
     pub fn binary(&self) -> Option<Minor> {
         self.version.as_ref().map(Version::minor).or(self.emulated)
     }
@@ -119,15 +119,16 @@ impl Instance {
 /// Where an instance's version comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum InstanceSource {
-    /// `/version`, or a dump's `kubectl version`.
+    /// The version comes from `/version`, or from a dump's `kubectl version`.
     Version,
-    /// The user, by `--server-version`.
+    /// The user gave the version with `--server-version`.
     Given,
     Pod,
-    /// The kubelet of a node that runs both from one binary: k3s, RKE2, `MicroK8s`, Canonical Kubernetes, k0s.
+    /// The version is that of the kubelet, on a node that runs kubelet and kube-apiserver from one binary: k3s, RKE2,
+    /// `MicroK8s`, Canonical Kubernetes, k0s.
     ServerNode,
     ClusterOperator,
-    /// The user, by `--assume`.
+    /// The user gave the version with `--assume`.
     Assumed,
 }
 
@@ -145,7 +146,7 @@ impl InstanceSource {
 }
 
 /// Sorts instances by component, name, node and all other fields, so that the order is always the same.
-pub(super) fn sort(instances: &mut [Instance]) {
+pub(super) fn sort_instances(instances: &mut [Instance]) {
     let key = |instance: &Instance| {
         (
             instance.component,
@@ -166,8 +167,8 @@ pub(crate) const COMPONENT_NAMESPACE: &str = "kube-system";
 /// The namespace of OpenShift's kube-proxy, if it uses one.
 pub(crate) const OPENSHIFT_PROXY_NAMESPACE: &str = "openshift-kube-proxy";
 
-/// OpenShift runs each component in a namespace of its own.
-const OPENSHIFT: [(&str, Component); 4] = [
+/// The namespaces of OpenShift, each with the one component that runs there.
+const OPENSHIFT_NAMESPACES: [(&str, Component); 4] = [
     ("openshift-kube-apiserver", Component::KubeApiserver),
     (
         "openshift-kube-controller-manager",
@@ -185,7 +186,7 @@ pub struct Outside {
 }
 
 impl Outside {
-    /// The DaemonSet of a pod, if that is such a one.
+    /// The DaemonSet that owns a pod outside the component namespaces; `None` for any other pod.
     pub(super) fn of(pod: &Meta, hosted: Option<&str>) -> Option<Self> {
         let (namespace, owner) = (pod.namespace.as_deref()?, pod.owner.as_ref()?);
         (Namespace::of(Some(namespace), hosted) == Namespace::Outside && owner.kind == "DaemonSet").then(
@@ -200,15 +201,15 @@ impl Outside {
 /// Which components run in a namespace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Namespace {
-    /// The cluster's own components.
+    /// kube-system, which has the cluster's own components.
     System,
-    /// The hosted control plane that `-n` names.
+    /// The namespace of the hosted control plane that `-n` names.
     Hosted,
-    /// One component of OpenShift.
+    /// A namespace in which OpenShift runs this one component.
     OpenShift(Component),
     /// Any other namespace of the cluster. A DaemonSet there may run an add-on, and any other pod may be another cluster's.
     Outside,
-    /// With `-n`, any other namespace.
+    /// Any namespace other than the one that `-n` names, if a hosted control plane is judged.
     Elsewhere,
 }
 
@@ -219,7 +220,7 @@ impl Namespace {
             (_, Some(_)) => Self::Elsewhere,
             // An object without a namespace was probably trimmed, and belongs to the namespace that was searched.
             (None | Some(COMPONENT_NAMESPACE), None) => Self::System,
-            (Some(namespace), None) => OPENSHIFT
+            (Some(namespace), None) => OPENSHIFT_NAMESPACES
                 .iter()
                 .find(|(own, _)| *own == namespace)
                 .map_or(Self::Outside, |(_, component)| Self::OpenShift(*component)),
@@ -237,7 +238,7 @@ pub(crate) fn is_component_namespace(namespace: Option<&str>, hosted: Option<&st
 
 /// Whether a pod in that namespace proves that the component pods were read. OpenShift's kube-proxies run in a separate
 /// namespace and prove nothing about its control plane.
-pub(super) fn is_evidence_of_reading(namespace: Option<&str>, hosted: Option<&str>) -> bool {
+pub(super) fn proves_pods_were_read(namespace: Option<&str>, hosted: Option<&str>) -> bool {
     is_component_namespace(namespace, hosted)
         && Namespace::of(namespace, hosted) != Namespace::OpenShift(Component::KubeProxy)
 }

@@ -17,18 +17,19 @@ pub(crate) fn may_be_component<'a>(
     let label = |key: &str| labels.iter().find(|(k, _)| k == key).map(|(_, v)| v.as_str());
     match Namespace::of(namespace, hosted) {
         Namespace::Elsewhere => false,
-        Namespace::Outside => images.any(|image| add_on(&Reference::parse(image)).is_some()),
+        Namespace::Outside => images.any(|image| add_on_of_image(&Reference::parse(image)).is_some()),
         // In these namespaces the name of a container decides as well, which the decoder has not read yet.
-        Namespace::OpenShift(_) => !is_errand(name),
+        Namespace::OpenShift(_) => !is_installer_or_pruner(name),
         Namespace::Hosted => true,
         Namespace::System => {
-            labelled(label).is_some() || images.any(|image| Reference::parse(image).runs().is_some())
+            component_by_labels(label).is_some()
+                || images.any(|image| Reference::parse(image).runs().is_some())
         }
     }
 }
 
 /// The add-on that an image runs, if its name and tag show that and its version. Nothing else counts in other namespaces.
-fn add_on(image: &Reference<'_>) -> Option<Component> {
+fn add_on_of_image(image: &Reference<'_>) -> Option<Component> {
     let Runs::One(own @ (Component::KubeProxy | Component::CloudControllerManager)) = image.runs()? else {
         return None;
     };
@@ -37,15 +38,17 @@ fn add_on(image: &Reference<'_>) -> Option<Component> {
 
 /// The add-on that a container outside the component namespaces runs.
 pub(crate) fn add_on_of(container: &ObservedContainer) -> Option<Component> {
-    add_on(&reference(container)).filter(|it| !runs_something_else(&container.arguments, *it))
+    add_on_of_image(&image_reference(container)).filter(|it| !runs_something_else(&container.arguments, *it))
 }
 
 /// Whether a container has the image of an add-on, and runs something else.
 pub(crate) fn borrows_image(container: &ObservedContainer) -> bool {
-    add_on(&reference(container)).is_some_and(|it| runs_something_else(&container.arguments, it))
+    add_on_of_image(&image_reference(container))
+        .is_some_and(|it| runs_something_else(&container.arguments, it))
 }
 
-/// Whether a pod is a member of the cluster's etcd. A pod of a workload with that label, such as a backup, is none.
+/// Whether a pod is a member of the cluster's etcd. A workload's pod with the label `component=etcd`, such as a backup,
+/// is not a member.
 pub(crate) fn is_etcd(meta: &Meta, hosted: Option<&str>) -> bool {
     meta.label("component") == Some("etcd")
         && meta.owner.as_ref().is_none_or(|owner| owner.kind == "Node")
@@ -55,13 +58,13 @@ pub(crate) fn is_etcd(meta: &Meta, hosted: Option<&str>) -> bool {
         )
 }
 
-/// Whether a pod that was kept runs no component, and is read only for a risk.
+/// Whether a pod runs no component and is kept only for the check of a risk: cluster-autoscaler or etcd.
 pub(crate) fn is_only_for_risks(pod: &ObservedPod) -> bool {
     autoscaler(pod).is_some() || is_etcd(&pod.meta, None)
 }
 
 /// Whether an OpenShift pod only ran a task for the component. Dozens of them remain after they have ended.
-fn is_errand(name: &str) -> bool {
+fn is_installer_or_pruner(name: &str) -> bool {
     name.starts_with("installer-") || name.starts_with("revision-pruner-")
 }
 
@@ -69,7 +72,7 @@ fn is_errand(name: &str) -> bool {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Claim<'a> {
     pub component: Component,
-    /// Its container; `None` if the pod lists no containers.
+    /// The container that runs the component; `None` if the pod lists no containers.
     pub container: Option<&'a ObservedContainer>,
     /// Whether the image is named after the component, or contains all components.
     pub is_named: bool,
@@ -87,37 +90,38 @@ pub(crate) fn claims<'a>(pod: &'a ObservedPod, hosted: Option<&str>) -> Vec<Clai
                     .iter()
                     .filter(|it| add_on_of(it) == Some(component));
                 let container = own.min_by_key(|it| it.name != component.name())?;
-                Some(claim(component, Some(container)))
+                Some(new_claim(component, Some(container)))
             };
             Component::ADD_ONS.into_iter().filter_map(claim_of).collect()
         }
         Namespace::Outside | Namespace::Elsewhere => Vec::new(),
-        Namespace::OpenShift(_) if is_errand(&meta.name) => Vec::new(),
-        Namespace::OpenShift(component) => container_called(pod, component)
-            .map(|container| claim(component, Some(container)))
+        Namespace::OpenShift(_) if is_installer_or_pruner(&meta.name) => Vec::new(),
+        Namespace::OpenShift(component) => container_named_after(pod, component)
+            .map(|container| new_claim(component, Some(container)))
             .into_iter()
             .collect(),
-        Namespace::System => system_claims(pod),
+        Namespace::System => components_of_system_pod(pod),
         // A kube-proxy in this namespace belongs to another cluster, whose nodes are not read.
         Namespace::Hosted => Component::PODS
             .into_iter()
             .filter(|component| *component != Component::KubeProxy)
             .filter_map(|component| {
-                let is_called = is_called(component, &meta.name, |key| meta.label(key));
-                // With only a digest, the container's name shows the component. Its unread version must be reported.
-                running(pod, component, is_called)
+                let is_called = pod_names_component(component, &meta.name, |key| meta.label(key));
+                // If the image has only a digest, the container's name shows the component, whose unread version must be
+                // reported.
+                container_running(pod, component, is_called)
                     .or_else(|| {
-                        container_called(pod, component)
-                            .filter(|container| reference(container).runs().is_none())
+                        container_named_after(pod, component)
+                            .filter(|container| image_reference(container).runs().is_none())
                     })
-                    .map(|container| claim(component, Some(container)))
+                    .map(|container| new_claim(component, Some(container)))
             })
             .collect(),
     }
 }
 
 /// Each component that one of these pods runs, with that pod.
-pub(super) fn claims_of<'a>(
+pub(super) fn claims_with_pods<'a>(
     pods: &'a [ObservedPod],
     hosted: Option<&str>,
 ) -> Vec<(&'a ObservedPod, Claim<'a>)> {
@@ -125,18 +129,18 @@ pub(super) fn claims_of<'a>(
     pods.iter().flat_map(own).collect()
 }
 
-fn system_claims(pod: &ObservedPod) -> Vec<Claim<'_>> {
+fn components_of_system_pod(pod: &ObservedPod) -> Vec<Claim<'_>> {
     let meta = &pod.meta;
-    let labelled = labelled(|key| meta.label(key));
+    let labelled = component_by_labels(|key| meta.label(key));
     if let Some(ComponentLabel {
         component,
         is_firm: true,
     }) = labelled
     {
-        let container = running(pod, component, true)
-            .or_else(|| container_called(pod, component))
+        let container = container_running(pod, component, true)
+            .or_else(|| container_named_after(pod, component))
             .or_else(|| pod.containers.first());
-        return vec![claim(component, container)];
+        return vec![new_claim(component, container)];
     }
     let by_image: Vec<_> = Component::PODS
         .into_iter()
@@ -148,22 +152,26 @@ fn system_claims(pod: &ObservedPod) -> Vec<Claim<'_>> {
                 component,
                 Component::KubeProxy | Component::CloudControllerManager
             );
-            running(pod, component, is_called)
+            container_running(pod, component, is_called)
                 .filter(|_| is_called || decides)
-                .map(|container| claim(component, Some(container)))
+                .map(|container| new_claim(component, Some(container)))
         })
         .collect();
     match labelled {
         Some(ComponentLabel { component, .. }) if by_image.is_empty() => {
-            let container = container_called(pod, component).or_else(|| pod.containers.first());
-            vec![claim(component, container)]
+            let container = container_named_after(pod, component).or_else(|| pod.containers.first());
+            vec![new_claim(component, container)]
         }
         _ => by_image,
     }
 }
 
 /// Whether the name or the labels of a hosted control plane's pod name a component.
-fn is_called<'a>(component: Component, name: &str, label: impl Fn(&str) -> Option<&'a str>) -> bool {
+fn pod_names_component<'a>(
+    component: Component,
+    name: &str,
+    label: impl Fn(&str) -> Option<&'a str>,
+) -> bool {
     name == component.name()
         || is_named_after(component, name)
         || ["component", "k8s-app", "app"]
@@ -178,14 +186,14 @@ fn is_named_after(component: Component, name: &str) -> bool {
 
 /// The container whose image runs the component. An image with all components counts if the container has the
 /// component's name, or if the pod has it (`is_called`) and no container has the name of another component.
-fn running(pod: &ObservedPod, component: Component, is_called: bool) -> Option<&ObservedContainer> {
-    let runs = |container: &&ObservedContainer, what: Runs| reference(container).runs() == Some(what);
+fn container_running(pod: &ObservedPod, component: Component, is_called: bool) -> Option<&ObservedContainer> {
+    let runs = |container: &&ObservedContainer, what: Runs| image_reference(container).runs() == Some(what);
     let own = |container: &&ObservedContainer| runs(container, Runs::One(component));
     let shared = |container: &&ObservedContainer| runs(container, Runs::Shared);
     pod.containers
         .iter()
         .filter(own)
-        // If two containers use the same image, the one with the component's name.
+        // If two containers use the same image, the one with the component's name is chosen.
         .max_by_key(|container| {
             (
                 container.name == component.name(),
@@ -207,21 +215,21 @@ fn running(pod: &ObservedPod, component: Component, is_called: bool) -> Option<&
         })
 }
 
-fn container_called(pod: &ObservedPod, component: Component) -> Option<&ObservedContainer> {
+fn container_named_after(pod: &ObservedPod, component: Component) -> Option<&ObservedContainer> {
     pod.containers
         .iter()
         .find(|container| container.name == component.name())
 }
 
-fn claim(component: Component, container: Option<&ObservedContainer>) -> Claim<'_> {
+fn new_claim(component: Component, container: Option<&ObservedContainer>) -> Claim<'_> {
     Claim {
         component,
         container,
-        is_named: container.is_some_and(|container| reference(container).may_run(component)),
+        is_named: container.is_some_and(|container| image_reference(container).may_run(component)),
     }
 }
 
-fn reference(container: &ObservedContainer) -> Reference<'_> {
+fn image_reference(container: &ObservedContainer) -> Reference<'_> {
     Reference::parse(container.image.as_deref().unwrap_or_default())
 }
 
@@ -235,40 +243,40 @@ struct LabelRow {
 /// What a label shows about its pod.
 #[derive(Clone, Copy)]
 enum Meaning {
-    /// The pod runs that component, whatever its image is.
+    /// The label shows that the pod runs this component, whatever its image is.
     Runs(Component),
-    /// The pod runs that component, unless its image names another one.
+    /// The label shows that the pod runs this component, unless its image names another one.
     MayRun(Component),
     /// Only the image decides; the label makes it faster to find the pods.
     Nothing,
 }
 
-/// The first matching row decides ([`labelled`]). The same labels are used to search a large namespace
-/// ([`label_selectors`]).
+/// The labels of component pods. The first matching row decides ([`component_by_labels`]). The same labels are used to
+/// search a large namespace ([`label_selectors`]).
 const LABELS: [LabelRow; 18] = [
-    runs("component", Component::KubeApiserver),
-    runs("component", Component::KubeControllerManager),
-    runs("component", Component::KubeScheduler),
-    runs("component", Component::CloudControllerManager),
-    runs("component", Component::KubeProxy),
-    runs("k8s-app", Component::KubeApiserver),
-    runs("k8s-app", Component::KubeControllerManager),
-    runs("k8s-app", Component::KubeScheduler),
-    runs("k8s-app", Component::CloudControllerManager),
-    runs("k8s-app", Component::KubeProxy),
+    firm_label("component", Component::KubeApiserver),
+    firm_label("component", Component::KubeControllerManager),
+    firm_label("component", Component::KubeScheduler),
+    firm_label("component", Component::CloudControllerManager),
+    firm_label("component", Component::KubeProxy),
+    firm_label("k8s-app", Component::KubeApiserver),
+    firm_label("k8s-app", Component::KubeControllerManager),
+    firm_label("k8s-app", Component::KubeScheduler),
+    firm_label("k8s-app", Component::CloudControllerManager),
+    firm_label("k8s-app", Component::KubeProxy),
     // ACK's and sig-windows' kube-proxies.
-    may_run_proxy("k8s-app", "kube-proxy-worker"),
-    may_run_proxy("k8s-app", "kube-proxy-master"),
-    may_run_proxy("k8s-app", "kube-proxy-windows"),
+    tentative_proxy_label("k8s-app", "kube-proxy-worker"),
+    tentative_proxy_label("k8s-app", "kube-proxy-master"),
+    tentative_proxy_label("k8s-app", "kube-proxy-windows"),
     // Gardener's kube-proxy, beside `app=kubernetes`.
-    may_run_proxy("role", "proxy"),
-    only_finds("k8s-app", "aws-cloud-controller-manager"),
-    only_finds("k8s-app", "openstack-cloud-controller-manager"),
-    only_finds("component", "controllermanager"),
-    only_finds("component", "etcd"),
+    tentative_proxy_label("role", "proxy"),
+    search_only_label("k8s-app", "aws-cloud-controller-manager"),
+    search_only_label("k8s-app", "openstack-cloud-controller-manager"),
+    search_only_label("component", "controllermanager"),
+    search_only_label("component", "etcd"),
 ];
 
-const fn runs(key: &'static str, component: Component) -> LabelRow {
+const fn firm_label(key: &'static str, component: Component) -> LabelRow {
     LabelRow {
         key,
         value: component.name(),
@@ -276,7 +284,7 @@ const fn runs(key: &'static str, component: Component) -> LabelRow {
     }
 }
 
-const fn may_run_proxy(key: &'static str, value: &'static str) -> LabelRow {
+const fn tentative_proxy_label(key: &'static str, value: &'static str) -> LabelRow {
     LabelRow {
         key,
         value,
@@ -284,7 +292,7 @@ const fn may_run_proxy(key: &'static str, value: &'static str) -> LabelRow {
     }
 }
 
-const fn only_finds(key: &'static str, value: &'static str) -> LabelRow {
+const fn search_only_label(key: &'static str, value: &'static str) -> LabelRow {
     LabelRow {
         key,
         value,
@@ -319,7 +327,7 @@ pub(super) struct ComponentLabel {
 }
 
 /// The component that a pod's labels show; `label` returns the value of a key.
-pub(super) fn labelled<'a>(label: impl Fn(&str) -> Option<&'a str>) -> Option<ComponentLabel> {
+pub(super) fn component_by_labels<'a>(label: impl Fn(&str) -> Option<&'a str>) -> Option<ComponentLabel> {
     // Other software uses the label `role` as well.
     let is_others = |row: &LabelRow| row.key == "role" && label("app").is_some_and(|app| app != "kubernetes");
     let row = LABELS

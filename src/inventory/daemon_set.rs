@@ -12,14 +12,14 @@ use super::read_gap::{ReadGap, Resource};
 use super::{Inventory, ReadOptions};
 
 /// The start of the name of a [stand-in](stand_ins). The name of a pod has no slash.
-const STAND_IN: &str = "daemonset/";
+const STAND_IN_PREFIX: &str = "daemonset/";
 
 /// A DaemonSet whose template runs a component. `save` stores it unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct DaemonSet {
     pub namespace: String,
     pub name: String,
-    /// The containers of its template that run a component, with only the arguments that are read.
+    /// The containers of the DaemonSet's template that run a component, with only the arguments that are read.
     pub containers: Vec<ObservedContainer>,
     pub rollout: Rollout,
 }
@@ -28,13 +28,13 @@ pub struct DaemonSet {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Rollout {
-    /// It has no pod, and no node should have one.
+    /// The DaemonSet has no pod, and no node should have one.
     Empty,
-    /// Some may be missing, or have an earlier template.
+    /// Some pods may be missing, or have an earlier template.
     Unfinished,
-    /// All have the template, and some are not ready.
+    /// All pods have the current template, and some are not ready.
     Updated,
-    /// All have the template, and are ready.
+    /// All pods have the current template, and are ready.
     Ready,
 }
 
@@ -43,18 +43,18 @@ impl DaemonSet {
         self.containers.iter().any(|it| add_on_of(it) == Some(component))
     }
 
-    /// Its component, unless it runs several.
+    /// The component that the DaemonSet runs; `None` if it runs none or several.
     pub(crate) fn component(&self) -> Option<Component> {
         let mut own = Component::ADD_ONS.into_iter().filter(|it| self.runs(*it));
         own.next().filter(|_| own.next().is_none())
     }
 
-    /// Whether its template shows what all its pods run.
+    /// Whether the DaemonSet's template shows what all its pods run.
     pub(crate) const fn is_updated(&self) -> bool {
         matches!(self.rollout, Rollout::Updated | Rollout::Ready)
     }
 
-    fn stand_in(&self) -> ObservedPod {
+    fn stand_in_pod(&self) -> ObservedPod {
         let status = |container: &ObservedContainer| ContainerStatus {
             name: container.name.clone(),
             not_running: (self.rollout != Rollout::Ready).then(|| NotRunning::new("")),
@@ -62,7 +62,7 @@ impl DaemonSet {
         };
         ObservedPod {
             meta: Meta {
-                name: format!("{STAND_IN}{}", self.name),
+                name: format!("{STAND_IN_PREFIX}{}", self.name),
                 namespace: Some(self.namespace.clone()),
                 owner: Some(Owner::new("DaemonSet", &self.name)),
                 ..Meta::default()
@@ -74,26 +74,27 @@ impl DaemonSet {
     }
 }
 
-/// One pod without a node for each updated DaemonSet whose pods were not read. Its name is `daemonset/NAME`.
+/// Makes a stand-in pod, without a node, from the template of each updated DaemonSet whose pods were not read. Its name
+/// is `daemonset/NAME`.
 pub(super) fn stand_ins(gaps: &[ReadGap]) -> Vec<ObservedPod> {
     let unread = gaps.iter().filter_map(ReadGap::daemon_set);
     unread
         .filter(|it| it.is_updated())
-        .map(DaemonSet::stand_in)
+        .map(DaemonSet::stand_in_pod)
         .collect()
 }
 
 /// The `KIND/NAME` by which kubectl finds a pod, or the DaemonSet of a [stand-in](stand_ins).
 pub(crate) fn object_of_pod(name: &str) -> String {
-    if name.starts_with(STAND_IN) {
+    if name.starts_with(STAND_IN_PREFIX) {
         name.to_owned()
     } else {
         format!("pod/{name}")
     }
 }
 
-/// Moves the gaps that hide nothing from a report to [`Inventory::harmless_gaps`]. `has_proxies_everywhere` if each
-/// node has a kube-proxy in kube-system, so that no other would count.
+/// Moves the gaps that hide nothing from a report to [`Inventory::harmless_gaps`]. `has_proxies_everywhere` is true if
+/// each node has a kube-proxy in kube-system, so that no other would count.
 pub(super) fn set_aside_harmless_gaps(inventory: &mut Inventory, has_proxies_everywhere: bool) {
     let (is_hosted, is_managed) = (inventory.hosted.is_some(), inventory.is_managed());
     let is_harmless = |gap: &mut Gap| match &gap.reason {

@@ -17,7 +17,7 @@ use crate::platforms::kept_argument;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Details {
-    /// By component and the name of the pod.
+    /// The containers of components that do not run, by component and name of the pod.
     unwell: HashMap<(Component, CompactString), Unwell>,
     /// The names of the pods that are being deleted.
     terminating: HashSet<CompactString>,
@@ -25,12 +25,12 @@ pub struct Details {
     proxy_containers: HashMap<String, String>,
     /// The DaemonSet of each cloud-controller-manager outside kube-system, by the name of its pod.
     outside: HashMap<CompactString, Outside>,
-    /// Those arguments of the kube-apiserver pods that show a variant of a platform.
+    /// The arguments of the kube-apiserver pods that show a variant of a platform.
     pub(crate) apiserver_arguments: HashSet<&'static str>,
     pub(crate) static_pods: StaticPods,
     /// The hosts that the Leases of the kube-apiservers name, and whether each has a live one.
     pub(super) lease_hosts: BTreeMap<String, bool>,
-    /// Sorted.
+    /// The states of ClusterOperators that stop an upgrade, sorted.
     pub(crate) operators: Vec<UnwellOperator>,
     /// The minor of each cluster-autoscaler that runs.
     pub(crate) autoscalers: Vec<Minor>,
@@ -40,9 +40,9 @@ impl Details {
     pub(super) fn of(observed: &Observed, claimed: &[(&ObservedPod, Claim<'_>)]) -> Self {
         let hosted = non_empty(observed.hosted.as_deref());
         let pods = observed.pods.items();
-        // With a hosted control plane, the operators are those of the hosting cluster.
+        // If a hosted control plane is judged, the operators are those of the hosting cluster.
         let operators = observed.operators.items().iter().filter(|_| hosted.is_none());
-        let mut operators: Vec<_> = operators.flat_map(unwell_operator).collect();
+        let mut operators: Vec<_> = operators.flat_map(operator_troubles).collect();
         operators.sort();
         let terminating = pods.iter().filter(|pod| pod.meta.deleting);
         let apiservers = claimed
@@ -58,13 +58,13 @@ impl Details {
         Self {
             apiserver_arguments: arguments.filter_map(kept_argument).collect(),
             outside: outside.collect(),
-            unwell: claimed.iter().filter_map(unwell).collect(),
+            unwell: claimed.iter().filter_map(unwell_entry).collect(),
             terminating: terminating.map(|pod| pod.meta.name.as_str().into()).collect(),
-            proxy_containers: proxy_containers(pods),
+            proxy_containers: proxy_container_names(pods),
             static_pods: StaticPods::of(pods, claimed, hosted),
             lease_hosts: lease_hosts(observed.leases.items()),
             operators,
-            autoscalers: pods.iter().filter_map(autoscaler).collect(),
+            autoscalers: pods.iter().filter_map(running_autoscaler_minor).collect(),
         }
     }
 
@@ -82,7 +82,7 @@ impl Details {
             .map_or("kube-proxy", String::as_str)
     }
 
-    /// The DaemonSet of an instance outside kube-system.
+    /// The DaemonSet that runs this instance; `None` unless it is a cloud-controller-manager outside kube-system.
     pub(crate) fn outside(&self, instance: &Instance) -> Option<&Outside> {
         self.outside.get(instance.name.as_str())
     }
@@ -92,7 +92,7 @@ impl Details {
     }
 }
 
-fn proxy_containers(pods: &[ObservedPod]) -> HashMap<String, String> {
+fn proxy_container_names(pods: &[ObservedPod]) -> HashMap<String, String> {
     let mut containers: HashMap<String, String> = HashMap::default();
     for pod in pods {
         let owner = (pod.meta.owner.as_ref()).filter(|_| Outside::of(&pod.meta, None).is_none());
@@ -111,13 +111,13 @@ fn proxy_containers(pods: &[ObservedPod]) -> HashMap<String, String> {
     containers
 }
 
-/// Only the container of the component counts, and no sidecar.
-fn unwell((pod, claim): &(&ObservedPod, Claim<'_>)) -> Option<((Component, CompactString), Unwell)> {
+/// An entry of `Details::unwell`, if the component's container in this pod does not run. Sidecars are ignored.
+fn unwell_entry((pod, claim): &(&ObservedPod, Claim<'_>)) -> Option<((Component, CompactString), Unwell)> {
     let unwell = Unwell::of(pod, claim.container?)?;
     Some(((claim.component, pod.meta.name.as_str().into()), unwell))
 }
 
-fn unwell_operator(operator: &ObservedOperator) -> impl Iterator<Item = UnwellOperator> {
+fn operator_troubles(operator: &ObservedOperator) -> impl Iterator<Item = UnwellOperator> {
     operator.troubles.iter().map(|(state, trouble)| UnwellOperator {
         may_be_deploying: *state == OperatorState::Unavailable && operator.progressing,
         name: operator.meta.name.clone(),
@@ -126,7 +126,7 @@ fn unwell_operator(operator: &ObservedOperator) -> impl Iterator<Item = UnwellOp
     })
 }
 
-fn autoscaler(pod: &ObservedPod) -> Option<Minor> {
+fn running_autoscaler_minor(pod: &ObservedPod) -> Option<Minor> {
     if pod.meta.deleting || pod.has_ended() {
         return None;
     }

@@ -14,14 +14,16 @@ pub struct Extras {
     /// The budgets that keep a pod from being evicted, sorted; `None` if drains were not asked about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) budgets: Option<Vec<Budget>>,
-    /// How many budgets that allow no disruption were not followed to their pods, by the release that saved the file.
+    /// How many budgets that allow no disruption were not matched with their pods. Only a saved file of an earlier
+    /// release has any.
     pub(crate) unfollowed_budgets: usize,
-    /// How many namespaces with several budgets were not searched for pods that two select, by that release.
+    /// How many namespaces with several budgets were not searched for pods that two budgets select. Only a saved file of
+    /// an earlier release has any.
     pub(crate) unlisted_namespaces: usize,
-    /// The first failure of each list.
+    /// The lists that could not be read, each with its first failure.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) failed: Vec<(ExtraList, ReadFault)>,
-    /// Whether a row of a table counts as a node.
+    /// Whether any node comes from a row of a table, such as that of `kubectl get nodes`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) has_table_rows: bool,
 }
@@ -41,11 +43,11 @@ pub(crate) enum ExtraList {
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Controller {
     pub(crate) name: String,
-    /// The name of its Node, if it runs a kubelet.
+    /// The name of the controller's Node, if it runs a kubelet.
     pub(crate) hostname: String,
-    /// `status.k0sVersion`, which older releases do not write.
+    /// The controller's version from `status.k0sVersion`, which older releases do not write.
     pub(crate) version: Option<String>,
-    /// Whether its Lease is live; `None` without a Lease.
+    /// Whether the controller's Lease is live; `None` without a Lease.
     pub(crate) is_live: Option<bool>,
 }
 
@@ -57,19 +59,22 @@ pub(crate) struct Budget {
     pub(crate) name: String,
     /// The nodes with a pod that a drain could not evict, sorted.
     pub(crate) nodes: Vec<String>,
-    /// The other budgets of these pods, sorted. A pod with several budgets is never evicted, whatever they allow.
+    /// The other budgets that select the same pods, sorted. A pod with several budgets is never evicted, whatever they
+    /// allow.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) overlaps: Vec<String>,
-    /// Whether it is named like the budget of an operator, and its selector shows that it is none.
+    /// Whether the budget is named like that of a [`BudgetOperator`], although its selector shows that it is an ordinary
+    /// budget.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_plain: bool,
-    /// Whether the controller cannot count its pods, so that it allows no disruption however many are ready.
+    /// Whether the disruption controller cannot count the budget's pods, so that the budget allows no disruption however
+    /// many are ready.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_uncounted: bool,
 }
 
 impl Budget {
-    /// The operator that releases it by itself during a drain.
+    /// The operator that releases this budget by itself during a drain; `None` for an ordinary budget.
     pub(crate) fn operator(&self) -> Option<BudgetOperator> {
         BudgetOperator::of_name(&self.name).filter(|_| !self.is_plain && self.overlaps.is_empty())
     }
@@ -83,15 +88,15 @@ pub(crate) enum BudgetOperator {
 }
 
 impl BudgetOperator {
-    /// How the names of its budgets begin and end.
-    const fn around_name(self) -> (&'static str, &'static str) {
+    /// The prefix and the suffix of the names of this operator's budgets.
+    const fn name_prefix_and_suffix(self) -> (&'static str, &'static str) {
         match self {
             Self::Longhorn => ("instance-manager-", ""),
             Self::CloudNativePg => ("", "-primary"),
         }
     }
 
-    /// The domain of the labels that its budgets select.
+    /// The domain of the labels that this operator's budgets select.
     pub(crate) const fn domain(self) -> &'static str {
         match self {
             Self::Longhorn => "longhorn.io/",
@@ -103,13 +108,13 @@ impl BudgetOperator {
         [Self::Longhorn, Self::CloudNativePg]
             .into_iter()
             .find(|operator| {
-                let (start, end) = operator.around_name();
+                let (start, end) = operator.name_prefix_and_suffix();
                 budget.starts_with(start) && budget.ends_with(end)
             })
     }
 
     pub(crate) fn budget_name(self, own_part: &str) -> String {
-        let (start, end) = self.around_name();
+        let (start, end) = self.name_prefix_and_suffix();
         format!("{start}{own_part}{end}")
     }
 }

@@ -32,7 +32,7 @@ pub struct Gap {
     pub reason: GapReason,
 }
 
-/// Why something was not assessed. Gaps of the same weight are shown in this order.
+/// Why something was not assessed. Gaps that otherwise rank the same are shown in the order of these variants.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum GapReason {
     /// A read that failed or was incomplete.
@@ -55,7 +55,7 @@ pub enum GapReason {
     },
     NoPods {
         namespace: String,
-        /// Whether the cluster itself listed none.
+        /// Whether a live cluster answered with no pods, as opposed to a dump that lacks them.
         is_live: bool,
     },
     NoComponentPods {
@@ -80,7 +80,7 @@ pub enum GapReason {
     },
     /// Nodes whose kubelet reports no readable version.
     KubeletsUnread {
-        /// The nodes with what they report.
+        /// The name of each node, with the text that it reports as its kubelet's version.
         nodes: Vec<(String, Option<String>)>,
     },
     /// Component pods with an unread version, at least one.
@@ -126,7 +126,7 @@ pub enum TargetRefusal {
         oldest: Minor,
     },
     BelowNewest {
-        /// A minor, or a whole version if the target has a patch.
+        /// The version of the newest kube-apiserver: a minor, or a whole version if the target has a patch.
         newest: String,
     },
     /// Every kube-apiserver already runs this minor.
@@ -137,7 +137,7 @@ pub enum TargetRefusal {
     },
     /// A rollback needs a target below the newest kube-apiserver.
     NotBelow {
-        /// By its binary.
+        /// The newest minor of a kube-apiserver's binary, whatever it emulates.
         newest: Minor,
     },
     /// The platform has no release of this minor.
@@ -145,21 +145,21 @@ pub enum TargetRefusal {
         platform: &'static str,
         next: Minor,
     },
-    /// No upgrade spans this many minors.
+    /// The target is more minors above the oldest kube-apiserver than any upgrade spans.
     FarAboveOldest {
         oldest: Minor,
-        /// The highest accepted number of minors above it.
+        /// The highest accepted number of minors above the oldest kube-apiserver.
         limit: u16,
     },
 }
 
 impl Gap {
-    /// A partial gap; its reason decides whether it is required.
+    /// Makes a gap whose reason decides whether it is required.
     pub fn of(reason: GapReason) -> Self {
         Self::new(reason.is_required(), reason)
     }
 
-    /// A partial gap.
+    /// Makes a gap, which is `partial` if its reason is about versions.
     pub fn new(required: bool, reason: GapReason) -> Self {
         Self {
             required,
@@ -171,7 +171,7 @@ impl Gap {
     /// Sorts gaps for display: required ones first.
     pub fn sort(gaps: &mut [Self]) {
         let weight = |gap: &Self| (gap.required, gap.is_wrong_namespace());
-        let place = |gap: &Self| (gap.partial, gap.reason.is_late());
+        let place = |gap: &Self| (gap.partial, gap.reason.is_listed_after_input_gaps());
         gaps.sort_by(|a, b| (weight(b), place(a), a).cmp(&(weight(a), place(b), b)));
     }
 
@@ -184,7 +184,7 @@ impl Gap {
         self.reason.capability()
     }
 
-    /// Whether it is required and leaves versions unread.
+    /// Whether this gap is required and leaves versions unread.
     pub(crate) fn hides_versions(&self) -> bool {
         self.required && self.capability() == Capability::Versions
     }
@@ -210,21 +210,21 @@ impl Gap {
     }
 }
 
-/// What shows the kube-apiservers that were found.
+/// The source by which the kube-apiservers that were found are counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Counted {
     Pods,
-    /// Pods or the servers of k3s, and there are too few control plane Nodes too. So a kube-apiserver runs that nothing
-    /// will ever show.
+    /// The count is of pods or of the servers of k3s, and there are too few control plane Nodes as well. So a
+    /// kube-apiserver runs that no pod or Node will ever show.
     PodsAndNodes,
-    /// The answers of `/version`.
+    /// The count is of the answers of `/version`.
     Answers,
-    /// The server versions in a dump. Nobody asked each kube-apiserver.
+    /// The count is of the server versions in a dump, for which not every kube-apiserver was asked.
     Input,
 }
 
 impl GapReason {
-    /// [`Gap::grant`] for a gap with this reason.
+    /// The RBAC rule that would allow the refused read, as in [`Gap::grant`].
     pub(crate) fn grant(&self) -> Option<Grant> {
         let (resource, namespace, fault) = match self {
             Self::Read(ReadGap::Failed {
@@ -249,8 +249,8 @@ impl GapReason {
         })
     }
 
-    /// Whether it is shown after those that concern an input as a whole.
-    fn is_late(&self) -> bool {
+    /// Whether this gap is listed after the gaps that concern an input as a whole.
+    fn is_listed_after_input_gaps(&self) -> bool {
         match self {
             Self::Read(ReadGap::Unreadable {
                 resource, objects, ..
@@ -319,7 +319,7 @@ impl GapReason {
         }
     }
 
-    /// Whether the verdict is unknown because of it.
+    /// Whether a gap with this reason makes the verdict unknown.
     fn is_required(&self) -> bool {
         match self {
             Self::Read(gap) => gap.is_required(),
@@ -333,7 +333,7 @@ impl GapReason {
         }
     }
 
-    /// The listed nodes whose kubelet is unread because of it.
+    /// The listed nodes whose kubelet is unread because of this gap.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
         let nodes: &[(String, Option<String>)] = match self {
             Self::KubeletsUnread { nodes } => nodes,
@@ -388,7 +388,7 @@ pub struct UnreadPod {
     pub container: Option<String>,
     pub image: Option<String>,
     pub why: WhyUnread,
-    /// Whether the verdict is unknown because of it.
+    /// Whether this pod's unread version makes the verdict unknown.
     pub required: bool,
 }
 
@@ -416,7 +416,7 @@ pub enum WhyUnread {
     NeverRan,
     /// The pod has ended, and its node has no other.
     Ended,
-    /// The version is known, but not the minor that it emulates.
+    /// The version of the binary is known, but not the minor that it emulates.
     Emulation,
 }
 

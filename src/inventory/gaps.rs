@@ -14,16 +14,16 @@ use super::release::Release;
 use crate::platforms::Spec;
 
 /// Adds the derived gaps, and sorts all gaps: required ones first.
-pub(super) fn add_derived(inventory: &mut Inventory) {
+pub(super) fn add_derived_gaps(inventory: &mut Inventory) {
     // A missing `/version` matters only if no other source shows the apiservers' versions; the gap for an unknown
     // server version covers that case.
-    let is_known = knows_server(inventory);
+    let is_known = is_apiserver_version_known(inventory);
     let is_version = |gap: &Gap| gap.skipped() == Some(Resource::Version);
     let is_said = inventory.gaps.iter().any(is_version);
     for gap in inventory.gaps.iter_mut().filter(|gap| is_version(gap)) {
         gap.required = !is_known;
     }
-    let derived = derive(inventory);
+    let derived = derive_gaps(inventory);
     inventory
         .gaps
         .extend(derived.into_iter().filter(|gap| !(is_said && is_version(gap))));
@@ -36,26 +36,26 @@ pub(super) fn add_derived(inventory: &mut Inventory) {
 }
 
 /// All derived gaps, unsorted.
-pub(super) fn derive(inventory: &Inventory) -> Vec<Gap> {
+pub(super) fn derive_gaps(inventory: &Inventory) -> Vec<Gap> {
     let mut reasons = Vec::new();
-    reasons.extend(none_left_to_judge(inventory));
-    reasons.extend(unread_kubelets(inventory));
-    reasons.extend(unread_pods(inventory));
-    reasons.extend(no_server_version(inventory));
-    reasons.extend(too_few_apiservers(inventory));
-    reasons.extend(older_hosts(inventory));
-    reasons.extend(absent_managers(inventory));
+    reasons.extend(no_judged_node_gap(inventory));
+    reasons.extend(unread_kubelets_gap(inventory));
+    reasons.extend(unread_pod_gaps(inventory));
+    reasons.extend(no_server_version_gap(inventory));
+    reasons.extend(too_few_apiservers_gap(inventory));
+    reasons.extend(older_minor_hosts_gap(inventory));
+    reasons.extend(missing_manager_gaps(inventory));
     reasons.into_iter().map(Gap::of).collect()
 }
 
-fn none_left_to_judge(inventory: &Inventory) -> Option<GapReason> {
+fn no_judged_node_gap(inventory: &Inventory) -> Option<GapReason> {
     let is_none = !inventory.nodes.is_empty() && !inventory.nodes.iter().any(Node::is_judged);
     is_none.then(|| GapReason::NoNodeToJudge {
         excluded: inventory.nodes.iter().any(|node| node.excluded),
     })
 }
 
-fn unread_kubelets(inventory: &Inventory) -> Option<GapReason> {
+fn unread_kubelets_gap(inventory: &Inventory) -> Option<GapReason> {
     let nodes: Vec<(String, Option<String>)> = inventory
         .nodes
         .iter()
@@ -65,8 +65,9 @@ fn unread_kubelets(inventory: &Inventory) -> Option<GapReason> {
     (!nodes.is_empty()).then_some(GapReason::KubeletsUnread { nodes })
 }
 
-/// One gap for each component, weight and kind, with all its pods.
-fn unread_pods(inventory: &Inventory) -> impl Iterator<Item = GapReason> {
+/// The gaps for pods with an unread version. Pods share a gap if they agree in component, in `required` and in
+/// [`UnreadKind`].
+fn unread_pod_gaps(inventory: &Inventory) -> impl Iterator<Item = GapReason> {
     let out: BTreeSet<&str> = inventory
         .nodes
         .iter()
@@ -103,19 +104,19 @@ fn apiservers(inventory: &Inventory) -> impl Iterator<Item = &Instance> + Clone 
 }
 
 /// Whether the version of any kube-apiserver is known.
-pub(super) fn knows_server(inventory: &Inventory) -> bool {
+pub(super) fn is_apiserver_version_known(inventory: &Inventory) -> bool {
     apiservers(inventory).any(|instance| instance.effective().is_some())
 }
 
-fn no_server_version(inventory: &Inventory) -> Option<GapReason> {
-    (!knows_server(inventory)).then(|| GapReason::NoServerVersion {
+fn no_server_version_gap(inventory: &Inventory) -> Option<GapReason> {
+    (!is_apiserver_version_known(inventory)).then(|| GapReason::NoServerVersion {
         reported: inventory.server_version.clone(),
         namespace: inventory.hosted.clone(),
     })
 }
 
-/// Reports fewer apiservers than have a live Lease.
-fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
+/// The gap for a cluster in which fewer apiservers were found than have a live Lease.
+fn too_few_apiservers_gap(inventory: &Inventory) -> Option<GapReason> {
     let live = inventory.running.filter(|live| *live > 1)?;
     // An assumption applies to all apiservers, and so does the ClusterOperator.
     let speaks_for_all = |instance: &Instance| {
@@ -139,7 +140,7 @@ fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
         .filter(|pod| pod.component == Component::KubeApiserver && pod.why == WhyUnread::NeverRan);
     let all_pods = apiservers(inventory).filter(|instance| instance.is_pod());
     let has_pods = all_pods.clone().count() > never_ran.clone().count();
-    let dead = dead_hosts(inventory);
+    let dead = not_ready_hosts_without_lease(inventory);
     let may_run = |node: &Option<String>| node.as_deref().is_none_or(|node| !dead.contains(node));
     let pods = all_pods.filter(|it| may_run(&it.node)).count();
     let never_ran = never_ran.filter(|it| may_run(&it.node)).count();
@@ -181,7 +182,7 @@ fn too_few_apiservers(inventory: &Inventory) -> Option<GapReason> {
 
 /// The NotReady control plane nodes that have no live Lease. There are none if no Lease names any control plane node,
 /// because the hosts may have other names than their Nodes.
-fn dead_hosts(inventory: &Inventory) -> BTreeSet<&str> {
+fn not_ready_hosts_without_lease(inventory: &Inventory) -> BTreeSet<&str> {
     let is_live = |node: &Node| {
         let names = [Some(node.name.as_str()), node.label(HOSTNAME)]
             .into_iter()
@@ -200,40 +201,44 @@ fn runs_k3s(node: &Node) -> bool {
     node.kubelet.raw.as_deref().is_some_and(|it| it.contains("+k3s"))
 }
 
-/// If no kubelet of the control plane has the minor that was answered, they are upgraded apart from it, and show nothing.
-fn older_hosts(inventory: &Inventory) -> Option<GapReason> {
+/// The gap for control plane hosts whose kubelet has an older minor than any known kube-apiserver. There is none unless
+/// another host's kubelet has the minor of a kube-apiserver: otherwise the kubelets are upgraded separately, and prove
+/// nothing.
+fn older_minor_hosts_gap(inventory: &Inventory) -> Option<GapReason> {
     let answered: BTreeSet<_> = apiservers(inventory).filter_map(Instance::binary).collect();
     let oldest = *answered.first()?;
-    mixed_hosts(
+    mixed_host_versions_gap(
         inventory,
         |it| it.minor < oldest,
         |it| answered.contains(&it.minor),
     )
 }
 
-/// The same for a patch. Mixed patches are ordinary, so this gap is not derived: it only keeps that patch from being done.
-pub(crate) fn unpatched_hosts(inventory: &Inventory, goal: Release) -> Option<Gap> {
-    let reason = mixed_hosts(inventory, |it| it.is_below(goal), |it| !it.is_below(goal))?;
+/// The gap for control plane hosts whose kubelet is below the patch of `goal`, while another host has reached it. Mixed
+/// patches are ordinary, so this gap is not among the derived ones: it only keeps that patch from counting as done.
+pub(crate) fn unpatched_hosts_gap(inventory: &Inventory, goal: Release) -> Option<Gap> {
+    let reason = mixed_host_versions_gap(inventory, |it| it.is_below(goal), |it| !it.is_below(goal))?;
     Some(Gap {
         partial: true,
         ..Gap::of(reason)
     })
 }
 
-/// Where kube-apiserver is no pod, as on RKE1, `/version` may come from the only host that is upgraded.
-pub(crate) fn only_kubelets_show_hosts(inventory: &Inventory) -> bool {
+/// Whether only the kubelets show the versions of the control plane hosts. That is so where kube-apiserver is not a pod,
+/// as on RKE1, and `/version` may then come from the only host that is upgraded.
+pub(crate) fn only_kubelets_show_host_versions(inventory: &Inventory) -> bool {
     Spec::of(inventory).known_title().is_none()
-        && !inventory.hosts_its_apiservers()
+        && !inventory.has_apiserver_on_node()
         && !inventory.leaves_out(Resource::Pods)
 }
 
-fn mixed_hosts(
+fn mixed_host_versions_gap(
     inventory: &Inventory,
     is_old: impl Fn(Release) -> bool,
     is_new: impl Fn(Release) -> bool,
 ) -> Option<GapReason> {
     let is_assumed = apiservers(inventory).any(|it| it.from == InstanceSource::Assumed);
-    if is_assumed || !only_kubelets_show_hosts(inventory) {
+    if is_assumed || !only_kubelets_show_host_versions(inventory) {
         return None;
     }
     let hosts = inventory.nodes.iter().filter(|it| it.has_apiserver);
@@ -250,8 +255,9 @@ fn mixed_hosts(
     is_mixed.then_some(GapReason::OlderHosts { nodes })
 }
 
-/// Where kube-apiservers are found, a controller-manager and a scheduler must be running too.
-fn absent_managers(inventory: &Inventory) -> Vec<GapReason> {
+/// The gaps for a controller-manager or scheduler that was not found. Where kube-apiservers are found, both must be
+/// running too.
+fn missing_manager_gaps(inventory: &Inventory) -> Vec<GapReason> {
     let is_seen = apiservers(inventory)
         .any(|instance| instance.is_pod() || instance.from == InstanceSource::ClusterOperator);
     if !is_seen && !inventory.lacks_operators {

@@ -1,17 +1,17 @@
-//! What shows that a container or an operator is not well.
+//! The evidence that a container or a ClusterOperator is unhealthy.
 
 use super::gap::{UnreadPod, WhyUnread};
 use super::observed::{ObservedContainer, ObservedPod};
-use super::read_gap::bounded;
+use super::read_gap::bounded_text;
 
 /// The reasons of a container that is only starting.
 const STARTING: [&str; 2] = ["ContainerCreating", "PodInitializing"];
 
-/// In place of a reason, for a pod that has not started the container, or has ended.
+/// The texts that take the place of a reason if a pod has not started the container (`PENDING`), or has ended (`ENDED`).
 const PENDING: &str = "Pending";
 const ENDED: &str = "its pod has ended";
 
-/// The other reasons that kubelets and runtimes give.
+/// The reasons that kubelets and runtimes give for a container that has failed or exited.
 const FAILING: [&str; 15] = [
     "Completed",
     "ContainerCannotRun",
@@ -31,7 +31,7 @@ const FAILING: [&str; 15] = [
 ];
 
 /// A reason, if it is one word as the API's conventions ask. Anything else is a message, and is not kept as a reason.
-fn reason(text: &str) -> Option<String> {
+fn one_word_reason(text: &str) -> Option<String> {
     let is_word = text
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || b"_:".contains(&byte));
@@ -47,12 +47,12 @@ pub struct NotRunning {
 impl NotRunning {
     pub(crate) fn new(given: &str) -> Self {
         Self {
-            reason: reason(given),
+            reason: one_word_reason(given),
         }
     }
 
-    /// With only a reason that Kubernetes is known to give.
-    pub(crate) fn shared(mut self) -> Self {
+    /// Replaces a reason that Kubernetes is not known to give by `Unknown`, so that the value is safe to share.
+    pub(crate) fn with_known_reason_only(mut self) -> Self {
         let is_known = |reason: &str| STARTING.contains(&reason) || FAILING.contains(&reason);
         if let Some(reason) = self.reason.as_mut().filter(|reason| !is_known(reason)) {
             "Unknown".clone_into(reason);
@@ -67,15 +67,15 @@ pub(crate) struct Unwell {
     pub(crate) pod: String,
     pub(crate) namespace: Option<String>,
     pub(crate) container: String,
-    /// `None` if it is running, and not ready.
+    /// Why the container does not run; `None` if it is running but not ready.
     pub(crate) reason: Option<String>,
     pub(crate) restarts: u32,
-    /// Whether it was ever started, and so has a log.
+    /// Whether the container was ever started, and so has a log.
     pub(crate) has_log: bool,
 }
 
 impl Unwell {
-    /// That container of the pod, if its status shows that it does not run.
+    /// Describes this container of the pod, if its status shows that it does not run.
     pub(super) fn of(pod: &ObservedPod, container: &ObservedContainer) -> Option<Self> {
         let status = pod
             .statuses
@@ -93,7 +93,7 @@ impl Unwell {
         })
     }
 
-    /// For a pod whose version is unread because it never ran, or has ended.
+    /// Describes the container of a pod whose version is unread because it never ran, or has ended.
     pub(super) fn of_unread(pod: &UnreadPod) -> Self {
         let reason = if pod.why == WhyUnread::Ended {
             ENDED
@@ -110,8 +110,8 @@ impl Unwell {
         }
     }
 
-    /// Whether it crashes again and again, or cannot be started. A single exit, as at a reboot, is neither. Between two
-    /// runs of a crash loop, the reason may be that of the last exit.
+    /// Whether the container crashes again and again, or cannot be started. A single exit, as at a reboot, is neither.
+    /// Between two runs of a crash loop, the reason may be that of the last exit.
     pub(crate) fn is_stuck(&self) -> bool {
         match self.reason.as_deref() {
             None | Some("Completed" | "ContainerStatusUnknown") => false,
@@ -124,7 +124,7 @@ impl Unwell {
         (self.reason.as_deref()).is_some_and(|reason| FAILING.contains(&reason) && reason.contains("Image"))
     }
 
-    /// Whether it has failed, and is not only starting or about to be replaced.
+    /// Whether the container has failed, and is not only starting or about to be replaced.
     pub(crate) fn has_failed(&self) -> bool {
         self.reason
             .as_deref()
@@ -143,7 +143,7 @@ pub enum OperatorState {
 impl OperatorState {
     pub(crate) const ALL: [Self; 3] = [Self::Unavailable, Self::Degraded, Self::NotUpgradeable];
 
-    /// The type and the status of its condition.
+    /// The type and the status of the ClusterOperator's condition that shows this state.
     pub(crate) const fn condition(self) -> (&'static str, &'static str) {
         match self {
             Self::Unavailable => ("Available", "False"),
@@ -152,13 +152,14 @@ impl OperatorState {
         }
     }
 
-    /// Whether its condition shows it with this status. An operator that cannot tell is not available.
+    /// Whether this status of the matching condition puts an operator in this state. `Available=Unknown` counts as
+    /// unavailable.
     pub(crate) fn is_shown_by(self, status: &[u8]) -> bool {
         status == self.condition().1.as_bytes() || self == Self::Unavailable && status == b"Unknown"
     }
 }
 
-/// What an operator says about such a state.
+/// The reason and the message that a ClusterOperator gives for an [`OperatorState`].
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Trouble {
     pub(crate) reason: Option<String>,
@@ -168,8 +169,8 @@ pub struct Trouble {
 impl Trouble {
     pub(crate) fn new(given: &str, message: &str) -> Self {
         Self {
-            reason: reason(given),
-            message: bounded(&message.split_whitespace().collect::<Vec<_>>().join(" ")),
+            reason: one_word_reason(given),
+            message: bounded_text(&message.split_whitespace().collect::<Vec<_>>().join(" ")),
         }
     }
 }
@@ -179,6 +180,6 @@ pub(crate) struct UnwellOperator {
     pub(crate) name: String,
     pub(crate) state: OperatorState,
     pub(crate) trouble: Trouble,
-    /// Whether it is not Available while it is Progressing, as some operators are while they deploy.
+    /// Whether the operator is not Available while it is Progressing, as some operators are while they deploy.
     pub(crate) may_be_deploying: bool,
 }

@@ -26,7 +26,7 @@ struct FollowingCloud {
     path: &'static str,
     /// The first minor that follows Kubernetes.
     from: Minor,
-    /// The project's documentation about it.
+    /// The project's documentation of its version numbers.
     #[cfg_attr(
         not(test),
         expect(
@@ -37,7 +37,8 @@ struct FollowingCloud {
     source: &'static str,
 }
 
-/// All other cloud-controller-managers have their own version numbers (hcloud's 1.20 is not Kubernetes 1.20).
+/// The cloud-controller-managers whose versions follow Kubernetes. All others have their own version numbers (hcloud's
+/// 1.20 is not Kubernetes 1.20).
 const FOLLOWING_CLOUDS: &[FollowingCloud] = &[
     FollowingCloud {
         path: "provider-aws/cloud-controller-manager",
@@ -72,7 +73,7 @@ const FOLLOWING_CLOUDS: &[FollowingCloud] = &[
     },
 ];
 
-/// cloud-controller-managers whose images have other names.
+/// The image names of cloud-controller-managers that do not end in `cloud-controller-manager`.
 const CLOUD_NAMES: [&str; 3] = [
     "rke2-cloud-provider",
     "cloud-provider-vsphere",
@@ -131,12 +132,13 @@ impl<'a> Reference<'a> {
         {
             return Some(Runs::One(component));
         }
-        let is_cloud =
-            name.ends_with("-cloud-controller-manager") || CLOUD_NAMES.contains(&name) || follows(self.path);
+        let is_cloud = name.ends_with("-cloud-controller-manager")
+            || CLOUD_NAMES.contains(&name)
+            || is_cloud_manager_with_kubernetes_versions(self.path);
         is_cloud.then_some(Runs::One(Component::CloudControllerManager))
     }
 
-    /// Whether it is the image of cluster-autoscaler, which is no component but follows the minors of Kubernetes.
+    /// Whether this is the image of cluster-autoscaler, which is no component but follows the minors of Kubernetes.
     pub(crate) fn is_autoscaler(&self) -> bool {
         without_architecture(self.name()) == AUTOSCALER
     }
@@ -155,11 +157,11 @@ impl<'a> Reference<'a> {
         if component != Component::CloudControllerManager || self.runs() == Some(Runs::Shared) {
             return true;
         }
-        let Some(row) = following(self.path) else {
+        let Some(row) = find_following_cloud(self.path) else {
             return false;
         };
-        // With an unreadable tag the numbering of the project is still known, so the result is a gap.
-        self.plain_version()
+        // Even if the tag is unreadable, the numbering of the project is still known, so the result is a gap.
+        self.tag_as_version()
             .is_none_or(|version| version.minor() >= row.from)
     }
 
@@ -170,16 +172,17 @@ impl<'a> Reference<'a> {
         if is_of_plugins {
             self.scheduler_plugins_version()
         } else {
-            self.plain_version()
+            self.tag_as_version()
         }
     }
 
-    fn plain_version(&self) -> Option<Version> {
+    fn tag_as_version(&self) -> Option<Version> {
         // A tag cannot contain a plus sign, so `_` is written instead.
         self.tag?.replace('_', "+").parse().ok()
     }
 
-    /// Only with major version 0; a major version 1 is the project's own.
+    /// The version of Kubernetes in a tag of scheduler-plugins, where 0.MINOR means 1.MINOR. `None` for a major version
+    /// 1, which is the project's own.
     fn scheduler_plugins_version(&self) -> Option<Version> {
         let tag = self.tag?;
         let rest = tag.strip_prefix('v').unwrap_or(tag).strip_prefix("0.")?;
@@ -190,7 +193,7 @@ impl<'a> Reference<'a> {
         } else {
             version.release().patch
         };
-        Some(version.shown_as(tag, patch))
+        Some(version.with_text_and_patch(tag, patch))
     }
 }
 
@@ -208,7 +211,7 @@ impl Reference<'_> {
             return Some(AUTOSCALER.to_owned());
         }
         self.runs()?;
-        if let Some(row) = following(self.path) {
+        if let Some(row) = find_following_cloud(self.path) {
             return Some(row.path.to_owned());
         }
         let name = self.name();
@@ -238,7 +241,8 @@ pub fn names_component(reference: impl AsRef<[u8]>) -> bool {
         && std::str::from_utf8(reference).is_ok_and(|text| Reference::parse(text).runs().is_some())
 }
 
-/// Whether there may be such a reference in these bytes. A cluster has hundreds of thousands of references.
+/// A quick test of whether these bytes may contain the image reference of a component. A cluster has hundreds of
+/// thousands of references.
 pub(crate) fn may_name_component(bytes: &[u8]) -> bool {
     static WORDS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| ["kube", "cloud"].map(Finder::new));
     WORDS.iter().any(|word| word.find(bytes).is_some())
@@ -251,11 +255,11 @@ fn without_architecture(name: &str) -> &str {
         .unwrap_or(name)
 }
 
-fn follows(path: &str) -> bool {
-    following(path).is_some()
+fn is_cloud_manager_with_kubernetes_versions(path: &str) -> bool {
+    find_following_cloud(path).is_some()
 }
 
-fn following(path: &str) -> Option<&'static FollowingCloud> {
+fn find_following_cloud(path: &str) -> Option<&'static FollowingCloud> {
     let path = without_architecture(path);
     FOLLOWING_CLOUDS.iter().find(|row| {
         path.strip_suffix(row.path)
@@ -268,7 +272,7 @@ mod tests {
     use super::*;
     use Component::{CloudControllerManager, KubeApiserver, KubeProxy, KubeScheduler};
 
-    fn parts(text: &str) -> (&str, Option<&str>, Option<&str>) {
+    fn path_tag_and_digest(text: &str) -> (&str, Option<&str>, Option<&str>) {
         let reference = Reference::parse(text);
         (reference.path, reference.tag, reference.digest)
     }
@@ -290,11 +294,11 @@ mod tests {
     #[test]
     fn a_reference_falls_apart_at_its_last_slash() {
         assert_eq!(
-            parts("registry.k8s.io/kube-proxy:v1.33.0"),
+            path_tag_and_digest("registry.k8s.io/kube-proxy:v1.33.0"),
             ("registry.k8s.io/kube-proxy", Some("v1.33.0"), None)
         );
         assert_eq!(
-            parts("registry.example:5000/oecp/kube-proxy:v1.20.4-aliyun.1"),
+            path_tag_and_digest("registry.example:5000/oecp/kube-proxy:v1.20.4-aliyun.1"),
             (
                 "registry.example:5000/oecp/kube-proxy",
                 Some("v1.20.4-aliyun.1"),
@@ -302,21 +306,21 @@ mod tests {
             )
         );
         assert_eq!(
-            parts("localhost:5000/kube-proxy"),
+            path_tag_and_digest("localhost:5000/kube-proxy"),
             ("localhost:5000/kube-proxy", None, None)
         );
         assert_eq!(
-            parts("iad.ocir.io/x/oke-public-kube-proxy@sha256:1755"),
+            path_tag_and_digest("iad.ocir.io/x/oke-public-kube-proxy@sha256:1755"),
             ("iad.ocir.io/x/oke-public-kube-proxy", None, Some("sha256:1755"))
         );
         assert_eq!(
-            parts("registry.k8s.io/kube-proxy:v1.33.0@sha256:ab"),
+            path_tag_and_digest("registry.k8s.io/kube-proxy:v1.33.0@sha256:ab"),
             ("registry.k8s.io/kube-proxy", Some("v1.33.0"), Some("sha256:ab"))
         );
-        assert_eq!(parts("kube-proxy:"), ("kube-proxy", None, None));
-        assert_eq!(parts(""), ("", None, None));
-        assert_eq!(parts("@"), ("", None, None));
-        assert_eq!(parts("é:ü/:"), ("é:ü/", None, None));
+        assert_eq!(path_tag_and_digest("kube-proxy:"), ("kube-proxy", None, None));
+        assert_eq!(path_tag_and_digest(""), ("", None, None));
+        assert_eq!(path_tag_and_digest("@"), ("", None, None));
+        assert_eq!(path_tag_and_digest("é:ü/:"), ("é:ü/", None, None));
     }
 
     #[test]

@@ -14,11 +14,12 @@ use super::selector::NodeSelector;
 use super::version::Version;
 
 pub(crate) const LEASE_NAMESPACE: &str = "kube-node-lease";
-/// The name of a controller's Lease is its host name after this.
+/// The prefix of the name of a controller's Lease. The host name follows it.
 pub(crate) const LEASE_PREFIX: &str = "k0s-ctrl-";
-/// A Lease is live if it was renewed within this time of the newest of them.
+/// A controller's Lease is live if it was renewed at most this many seconds before the newest Lease.
 const LEASE_SECONDS: i64 = 60;
-/// Controllers are compared with each other, so their number is limited.
+/// The most `ControlNode`s and Leases that are accepted. Controllers are compared with each other, so their number is
+/// limited.
 const MOST_OBJECTS: usize = 2000;
 
 /// An object that shows a controller.
@@ -27,7 +28,7 @@ pub(crate) enum K0sObject {
     ControlNode(Controller),
     Lease {
         hostname: String,
-        /// When it was renewed; `None` without a holder, as after a clean stop.
+        /// When the Lease was renewed; `None` without a holder, as after a clean stop.
         renewed: Option<Timestamp>,
     },
 }
@@ -58,9 +59,10 @@ pub(crate) fn add(extras: &mut Extras, objects: Vec<K0sObject>) {
             .failed
             .push((ExtraList::ControlNodes, ReadFault::Garbled { detail }));
     } else if !objects.is_empty() {
-        extras.controllers = controllers(objects);
+        extras.controllers = controllers_from_objects(objects);
     }
-    // An only controller has served these objects. On SQLite, k0s 1.32 releases a Lease that no later release takes.
+    // A single controller must be running, because it has served these objects. Its Lease can mislead: on SQLite, k0s
+    // 1.32 releases a Lease that no later release takes again.
     if let [only] = &mut extras.controllers[..] {
         only.is_live.take_if(|is_live| !*is_live);
     }
@@ -68,7 +70,7 @@ pub(crate) fn add(extras: &mut Extras, objects: Vec<K0sObject>) {
 
 /// The controllers that these objects show, sorted. A Lease is live if it was renewed within a minute of the newest
 /// one; the local clock is not used. A live Lease without a `ControlNode` is a controller of unknown version.
-fn controllers(objects: Vec<K0sObject>) -> Vec<Controller> {
+fn controllers_from_objects(objects: Vec<K0sObject>) -> Vec<Controller> {
     let (mut controllers, mut leases) = (Vec::new(), Vec::new());
     for object in objects {
         match object {
@@ -76,7 +78,7 @@ fn controllers(objects: Vec<K0sObject>) -> Vec<Controller> {
             K0sObject::Lease { hostname, renewed } => leases.push((renewed, hostname)),
         }
     }
-    // Of two copies of a Lease, the newer one is applied last.
+    // If a Lease occurs twice, the newer copy is applied last.
     leases.sort();
     let newest = leases.last().and_then(|(renewed, _)| *renewed);
     for (renewed, hostname) in leases {
@@ -103,7 +105,8 @@ fn controllers(objects: Vec<K0sObject>) -> Vec<Controller> {
 }
 
 impl Controller {
-    /// A Node and a Lease have the host's name in lower case.
+    /// Whether the controller runs on this host. Letter case is ignored, because a Node and a Lease have the host's name
+    /// in lower case.
     pub(crate) fn is_on(&self, host: &str) -> bool {
         self.name.eq_ignore_ascii_case(host) || self.hostname.eq_ignore_ascii_case(host)
     }
@@ -116,12 +119,12 @@ impl Controller {
         self.version.as_deref()?.parse().ok()
     }
 
-    /// Whether one of these instances is its kube-apiserver.
-    pub(crate) fn is_among(&self, instances: &[Instance]) -> bool {
-        instances.iter().any(|it| self.runs(it))
+    /// Whether one of these instances is the controller's kube-apiserver.
+    pub(crate) fn has_apiserver_among(&self, instances: &[Instance]) -> bool {
+        instances.iter().any(|it| self.has_apiserver_instance(it))
     }
 
-    fn runs(&self, instance: &Instance) -> bool {
+    fn has_apiserver_instance(&self, instance: &Instance) -> bool {
         instance.component == Component::KubeApiserver
             && instance.node.as_ref().is_some_and(|it| self.is_on(it))
     }
@@ -147,7 +150,10 @@ pub(super) fn add_apiservers(
         {
             continue;
         }
-        if let Some(own) = instances[..known].iter_mut().find(|it| controller.runs(it)) {
+        if let Some(own) = instances[..known]
+            .iter_mut()
+            .find(|it| controller.has_apiserver_instance(it))
+        {
             if own.from == InstanceSource::ServerNode
                 && own.version.as_ref().map(Release::of).is_some_and(is_its)
             {

@@ -18,17 +18,17 @@ pub(crate) const ZONES: [&str; 2] = [
 ];
 /// The label of the operating system, and its former name.
 pub(crate) const OS: [&str; 2] = ["kubernetes.io/os", "beta.kubernetes.io/os"];
-/// Set on every node of an OpenShift cluster.
+/// The label on every node of an OpenShift cluster.
 pub(crate) const OPENSHIFT: &str = "node.openshift.io/os_id";
-/// `fargate` on the nodes of AWS Fargate.
+/// The label that is `fargate` on the nodes of AWS Fargate.
 pub(crate) const COMPUTE_TYPE: &str = "eks.amazonaws.com/compute-type";
-/// `virtual-kubelet` on a node of virtual-kubelet.
+/// The label that is `virtual-kubelet` on a node of virtual-kubelet.
 pub(crate) const TYPE: &str = "type";
-/// Set on nodes that Liqo created.
+/// The label on nodes that Liqo created.
 pub(crate) const LIQO: &str = "liqo.io/type";
-/// Set on fake nodes of vcluster.
+/// The label on fake nodes of vcluster.
 pub(crate) const VCLUSTER: &str = "vcluster.loft.sh/fake-node";
-/// Set on nodes that kwok simulates.
+/// The annotation on nodes that kwok simulates.
 pub(crate) const KWOK: &str = "kwok.x-k8s.io/node";
 /// The taint of a node of virtual-kubelet.
 pub(crate) const VIRTUAL_KUBELET_TAINT: &str = "virtual-kubelet.io/provider";
@@ -36,27 +36,27 @@ pub(crate) const VIRTUAL_KUBELET_TAINT: &str = "virtual-kubelet.io/provider";
 pub(crate) const SCALE_DOWN_TAINT: &str = "ToBeDeletedByClusterAutoscaler";
 /// The taint of a node whose machine is switched off.
 pub(crate) const SHUTDOWN_TAINT: &str = "node.cloudprovider.kubernetes.io/shutdown";
-/// The release of a node of DOKS, with the build that its kubelet does not show.
+/// The label with the release of a node of DOKS, including the build that its kubelet does not show.
 pub(crate) const DOKS_VERSION: &str = "doks.digitalocean.com/version";
-/// The name of the cluster, on nodes that eksctl created.
+/// The label with the name of the cluster, on nodes that eksctl created.
 pub(crate) const CLUSTER_NAME: &str = "alpha.eksctl.io/cluster-name";
-/// `control-plane` on the control-plane nodes of Canonical Kubernetes.
+/// The label that is `control-plane` on the control-plane nodes of Canonical Kubernetes.
 pub(crate) const CANONICAL_ROLE: &str = "k8sd.io/role";
-/// Set on the control-plane nodes of `MicroK8s`.
+/// The label on the control-plane nodes of `MicroK8s`.
 pub(crate) const MICROK8S_CONTROL_PLANE: &str = "node.kubernetes.io/microk8s-controlplane";
-/// `control-plane` on a controller of k0s that runs a kubelet too.
+/// The label that is `control-plane` on a controller of k0s that runs a kubelet too.
 pub(crate) const K0S_ROLE: &str = "node.k0sproject.io/role";
-/// The OS SKU that was chosen for a node pool of AKS.
+/// The label with the OS SKU that was chosen for a node pool of AKS.
 pub(crate) const AKS_OS_SKU: &str = "kubernetes.azure.com/os-sku-requested";
-/// Takes kube-proxy off a node while a cluster migrates to Cilium's replacement for it.
+/// The label that takes kube-proxy off a node while a cluster migrates to Cilium's replacement for it.
 pub(crate) const CILIUM_REPLACES_PROXY: &str = "io.cilium.migration/kube-proxy-replacement";
-/// `v1` or `v2` on the nodes of ACK.
+/// The label with the cgroup version, `v1` or `v2`, on the nodes of ACK.
 pub(crate) const ACK_CGROUP: &str = "node.alibabacloud.com/cgroup-version";
-/// The kind of object that owns a machine of Cluster API.
+/// The annotation with the kind of object that owns a machine of Cluster API.
 pub(crate) const OWNER_KIND: &str = "cluster.x-k8s.io/owner-kind";
-/// Set by a kubelet on the mirror of a static pod.
+/// The annotation that a kubelet sets on the mirror of a static pod.
 pub(crate) const MIRROR: &str = "kubernetes.io/config.mirror";
-/// Set by a kubelet on every pod, with its source: `file` or `http` for static pods, else `api`.
+/// The annotation that a kubelet sets on every pod, with its source: `file` or `http` for static pods, else `api`.
 pub(crate) const CONFIG_SOURCE: &str = "kubernetes.io/config.source";
 
 /// Labels of Nodes that are read, besides those of pools and platforms.
@@ -99,7 +99,7 @@ static LABELS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
     (NODE_LABELS.into_iter())
         .chain(POD_LABELS)
         .chain(crate::platforms::local::MINIKUBE_LABELS)
-        .chain(pool::keys())
+        .chain(pool::pool_label_keys())
         .chain(platform::node_label_keys())
         .collect()
 });
@@ -107,13 +107,13 @@ static LABELS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
 /// All annotation keys that the product reads.
 static ANNOTATIONS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
     ([KWOK, OWNER_KIND, MIRROR, CONFIG_SOURCE].into_iter())
-        .chain(pool::annotation_keys())
+        .chain(pool::pool_annotation_keys())
         .chain(platform::node_annotation_keys())
         .chain(platform::pod_annotation_keys())
         .collect()
 });
 
-/// The keys to keep: those that the product reads, and those that flags name.
+/// The keys of labels and annotations to keep: those that the product reads, and those that flags name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Wanted {
     extra: BTreeSet<String>,

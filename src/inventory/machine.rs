@@ -14,19 +14,20 @@ pub struct Machine {
     pub(crate) kernel: Option<Release>,
     pub(crate) laptop_image: Option<&'static str>,
     pub(crate) is_of_kind: bool,
-    /// Whether it reports an operating system or a kernel, and the system is no platform's own, as Talos is.
-    pub(crate) has_general_system: bool,
-    /// The minor that its kubelet reports, which `--assume` does not change.
+    /// Whether the node reports an operating system or a kernel, and the system is no platform's own, as Talos is.
+    pub(crate) has_general_purpose_os: bool,
+    /// The minor that the node's kubelet reports, which `--assume` does not change.
     pub(crate) kubelet: Option<Minor>,
     pub(crate) owner: Owner,
     pub(crate) has_server_taint: bool,
-    /// Whether it is known to have no other taints.
+    /// Whether the input shows all taints of the node, so that a missing taint is really absent.
     pub(crate) shows_taints: bool,
     /// The taints that keep pods away.
     pub(crate) repelling: Box<[Taint]>,
     pub(super) is_being_removed: bool,
     pub(super) has_deletion_time: bool,
-    /// The taint stays until the node is Ready again, so it counts only while the kubelet reports nothing.
+    /// Whether the machine is switched off, by its shutdown taint. That taint stays until the node is Ready again, so it
+    /// counts only while the kubelet reports nothing.
     pub(super) is_shut_down: bool,
 }
 
@@ -42,7 +43,7 @@ impl Machine {
             kernel: node.kernel,
             laptop_image: node.laptop_image,
             is_of_kind: node.is_of_kind,
-            has_general_system: node.os_image.is_none()
+            has_general_purpose_os: node.os_image.is_none()
                 && (node.system.is_some() || node.laptop_image.is_some() || node.kernel.is_some()),
             shows_taints: node.shows_taints,
             has_server_taint: node.taints.iter().any(|it| is_server_taint(&it.key)),

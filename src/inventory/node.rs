@@ -20,38 +20,39 @@ pub struct Node {
     pub pool: Option<String>,
     /// The label that names the pool.
     pub pool_source: Option<PoolSource>,
-    /// The roles from its `node-role.kubernetes.io/` labels, sorted.
+    /// The roles from the node's `node-role.kubernetes.io/` labels, sorted.
     pub roles: Vec<String>,
-    /// Whether its condition Ready is True; `None` without that condition.
+    /// Whether the node's condition Ready is True; `None` without that condition.
     pub ready: Option<bool>,
     pub cordoned: bool,
-    /// Why its kubelet does not belong to this cluster, if it is a virtual node.
+    /// Why the node's kubelet does not belong to this cluster, if it is a virtual node.
     pub virtual_node: Option<VirtualNode>,
-    /// Whether `--exclude` names it.
+    /// Whether `--exclude` selects the node.
     pub excluded: bool,
     pub os: Option<String>,
     pub zone: Option<String>,
-    /// Whether it runs on AWS Fargate, where the pods are recreated instead of upgrading the node.
+    /// Whether the node runs on AWS Fargate, where the pods are recreated instead of upgrading the node.
     pub fargate: bool,
-    /// Other names that a rollout list may use for it: the hostname label and the address of type Hostname.
+    /// Other names that a rollout list may use for the node: the hostname label and the address of type Hostname.
     pub aliases: Vec<String>,
     /// The labels that selectors need.
     pub labels: Vec<(String, String)>,
     pub kubelet: Kubelet,
-    /// The kube-proxies that count, sorted by pod name.
+    /// The node's kube-proxies that were not set aside, sorted by pod name.
     pub proxies: Vec<KubeProxy>,
     pub runtime: Option<String>,
-    /// Set on a control-plane node whose kubelet is upgraded together with its kube-apiserver.
+    /// How the kubelet is tied to the node's kube-apiserver; `None` unless the two are upgraded together.
     pub binding: Option<Binding>,
     pub machine: Machine,
-    /// This and the fields below depend on the whole cluster: see [`Inventory::settled`](super::Inventory::settled).
+    /// Whether the node is a server, a worker, or leaving. This field and those below depend on the whole cluster: see
+    /// [`Inventory::settled`](super::Inventory::settled).
     pub standing: Standing,
-    /// Whether it is a server that must run a kube-apiserver: it has the role for that, or such a pod.
+    /// Whether the node is a server that must run a kube-apiserver: it has the role for that, or such a pod.
     pub has_apiserver: bool,
     pub upgraders: Upgraders,
 }
 
-/// Whether a node must run.
+/// The part that a node has in the cluster, which decides whether it must run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Standing {
     /// A host of the control plane or of etcd. It must run, also if it is excluded or being removed.
@@ -60,7 +61,7 @@ pub enum Standing {
     Worker,
     /// A worker that is being removed. Neither it nor its kube-proxy must run.
     Removed,
-    /// The same for one that was stopped on purpose.
+    /// A worker that was stopped on purpose. Neither it nor its kube-proxy must run.
     Stopped,
 }
 
@@ -73,7 +74,7 @@ impl Node {
         matches!(self.standing, Standing::Removed | Standing::Stopped)
     }
 
-    /// Whether it is judged, and not leaving.
+    /// Whether the node is judged, and is neither being removed nor stopped on purpose.
     pub(crate) fn must_run(&self) -> bool {
         self.is_judged() && !self.is_leaving()
     }
@@ -84,13 +85,13 @@ impl Node {
         self.kubelet_minor() > Some(oldest) && !self.is_server()
     }
 
-    /// Whether it has a control-plane role. A label can be lost, so the stages after reading ask `has_apiserver`.
+    /// Whether the node has a control-plane role. A label can be lost, so the stages after reading ask `has_apiserver`.
     pub fn is_control_plane(&self) -> bool {
         let mut roles = self.roles.iter();
         roles.any(|role| matches!(role.as_str(), "control-plane" | "master" | "controlplane"))
     }
 
-    /// Whether it has the role of the members of etcd on RKE2 and k3s.
+    /// Whether the node has the role of the members of etcd on RKE2 and k3s.
     pub(crate) fn has_etcd_role(&self) -> bool {
         self.roles.iter().any(|role| role == "etcd")
     }
@@ -99,7 +100,7 @@ impl Node {
         self.os.as_deref() == Some("windows")
     }
 
-    /// A label that the decoders always keep. For a key from a flag or from another node, search `labels`.
+    /// The value of a label that the decoders always keep. For a key from a flag or from another node, search `labels`.
     pub(crate) fn label(&self, key: &'static str) -> Option<&str> {
         debug_assert!(super::labels::Wanted::default().label(key), "{key} is not kept");
         let found = self.labels.iter().find(|(own, _)| own == key);
@@ -110,13 +111,13 @@ impl Node {
         self.kubelet.version.as_ref().map(Version::minor)
     }
 
-    /// The minor of its runtime, if that is CRI-O.
+    /// The minor of the node's container runtime, if that is CRI-O.
     pub(crate) fn cri_o_minor(&self) -> Option<Minor> {
         let version = self.runtime.as_deref()?.strip_prefix("cri-o://")?;
         Some(version.parse::<Version>().ok()?.minor())
     }
 
-    /// Whether its condition Ready says that it is not. A node without that condition claims nothing.
+    /// Whether the node's condition Ready is False or Unknown. A node without that condition does not count as NotReady.
     pub(crate) fn is_not_ready(&self) -> bool {
         self.ready == Some(false)
     }
@@ -125,8 +126,8 @@ impl Node {
         self.virtual_node.is_none() && !self.excluded
     }
 
-    /// Whether its kubelet and static kube-proxies are upgraded together with its kube-apiserver in the hop. That is so
-    /// while all of them run the (effective) minor of that kube-apiserver.
+    /// Whether the node's kubelet and static kube-proxies are upgraded together with its kube-apiserver in a control
+    /// plane upgrade. That is so while all of them run the (effective) minor of that kube-apiserver.
     pub fn is_bound(&self) -> bool {
         let Some(Binding {
             apiserver: Some(own), ..
@@ -160,7 +161,7 @@ pub enum VirtualNode {
     Eklet,
 }
 
-/// A kube-proxy pod that counts.
+/// A kube-proxy pod that was not set aside.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KubeProxy {
     pub pod: String,
@@ -168,34 +169,35 @@ pub struct KubeProxy {
     pub version: Option<Version>,
     /// Whether the unread version makes the verdict unknown; `None` if the version is read.
     pub unread: Option<Unread>,
-    /// The version that it will run, while it is only starting. That counts only for what is ahead: see
-    /// [`Self::coming`].
+    /// The version that the pod will run, if its container is only starting. It counts only for future states: see
+    /// [`Self::running_or_starting_version`].
     pub starting: Option<Version>,
     /// The image in the pod's spec.
     pub image: Option<String>,
-    /// How it is upgraded.
+    /// How the kube-proxy is upgraded.
     pub unit: ProxyUnit,
 }
 
 /// The effect of an unread version on the verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Unread {
-    /// It is reported, and the verdict does not change.
+    /// The unread version is reported, and the verdict does not change.
     Optional,
-    /// The verdict is unknown.
+    /// The unread version makes the verdict unknown.
     Required,
 }
 
 /// How a kube-proxy is upgraded.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum ProxyUnit {
-    /// As a static pod, together with its node.
+    /// The kube-proxy is a static pod, and is upgraded together with its node.
     Static,
-    /// With all pods of its workload at once, nearly always a DaemonSet.
+    /// The kube-proxy is upgraded at once with all pods of its workload, nearly always a DaemonSet.
     Workload(Owner),
-    /// The same, with a DaemonSet that no platform is known to manage.
+    /// The kube-proxy is upgraded with all pods of a DaemonSet outside the component namespaces, which no platform is
+    /// known to manage.
     Outside(Outside),
-    /// Unknown: the pod has no owner.
+    /// How the kube-proxy is upgraded is unknown, because the pod has no owner.
     Lone,
 }
 
@@ -219,19 +221,20 @@ impl fmt::Display for Workload {
 }
 
 impl Workload {
-    /// Whether it is one of these DaemonSets.
+    /// Whether this workload is one of these DaemonSets.
     pub(crate) fn is_one_of(&self, daemon_sets: &[&str]) -> bool {
         matches!(self, Self::Owned(Owner { kind, name }) if kind == "DaemonSet" && daemon_sets.contains(&name.as_str()))
     }
 }
 
 impl KubeProxy {
-    /// The version that an upgrade will meet. All that looks ahead reads this: rules, cells, plan and advice.
-    pub(crate) fn coming(&self) -> Option<&Version> {
+    /// The version that the kube-proxy runs, else the one that it is starting. Everything about future states uses this:
+    /// rules, cells, plan and advice.
+    pub(crate) fn running_or_starting_version(&self) -> Option<&Version> {
         self.version.as_ref().or(self.starting.as_ref())
     }
 
-    /// `None` for a static pod.
+    /// The workload whose pods are updated together with this kube-proxy; `None` for a static pod.
     pub fn workload(&self) -> Option<Workload> {
         match &self.unit {
             ProxyUnit::Static => None,
@@ -253,25 +256,26 @@ impl KubeProxy {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Binding {
     pub kind: BindingKind,
-    /// The effective minor of its own kube-apiserver, from its pod, else from `/version`.
+    /// The effective minor of the node's own kube-apiserver, from its pod, else from `/version`.
     pub apiserver: Option<Minor>,
 }
 
 /// Why the kubelet and the kube-apiserver of a node are upgraded together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum BindingKind {
-    /// One binary contains both: k3s, RKE2, `MicroK8s`, k0s.
+    /// A single binary contains the kubelet and the kube-apiserver: k3s, RKE2, `MicroK8s`, k0s.
     OneBinary,
     /// kOps replaces the machine, or OpenShift its operating system.
     KopsMachine,
     /// Cluster API replaces the machine. Below 1.33 its new kubelet may meet an older kube-apiserver.
     ClusterApiMachine,
-    /// Kubespray drains the node, and upgrades both in place.
+    /// Kubespray drains the node, and upgrades the kubelet and the kube-apiserver in place.
     KubesprayPlay,
 }
 
-/// Finds the minor of each such node's own kube-apiserver; `answered` are the minors of `/version`.
-pub(super) fn settle(nodes: &mut [Node], instances: &[Instance], answered: BTreeSet<Minor>) {
+/// Sets [`Binding::apiserver`] of each node with a binding to the minor of its own kube-apiserver; `answered` are the
+/// minors of `/version`.
+pub(super) fn set_binding_minors(nodes: &mut [Node], instances: &[Instance], answered: BTreeSet<Minor>) {
     let mut on_node: BTreeMap<&str, Minor> = BTreeMap::new();
     let mut anywhere = BTreeSet::new();
     for instance in instances {

@@ -33,7 +33,7 @@ pub struct Observed {
     pub versions: Vec<VersionAnswer>,
     /// How many additional connections asked for `/version`, and how many answers they got.
     pub connections: Option<Connections>,
-    /// `--server-version`, which replaces `versions`.
+    /// The value of `--server-version`, which replaces `versions`.
     pub told_version: Option<String>,
     pub nodes: Listing<ObservedNode>,
     pub pods: Listing<ObservedPod>,
@@ -51,7 +51,8 @@ pub struct Observed {
 }
 
 impl Observed {
-    /// The gaps of all reads. With a hosted control plane, those of the hosting cluster's other objects are left out.
+    /// The gaps of all reads. If a hosted control plane is judged, the gaps of the hosting cluster's other objects are
+    /// left out.
     pub fn unread(&self) -> Vec<ReadGap> {
         let hosted = non_empty(self.hosted.as_deref());
         let mut unread = self.gaps.clone();
@@ -73,7 +74,7 @@ pub enum Origin {
     Files,
 }
 
-/// The result of asking for more `/version` answers.
+/// The extra connections that asked for `/version`, in order to reach the other kube-apiservers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Connections {
     /// How many additional connections were opened; the first one is not counted.
@@ -96,7 +97,7 @@ pub enum Listing<T> {
         /// How many objects the list contained, including ignored ones. For Pods, only those in component namespaces
         /// count ([`is_component_namespace`](super::component::is_component_namespace)).
         listed: usize,
-        /// Why the rest is missing.
+        /// Why the list is incomplete; `None` if it is whole.
         cut: Option<Cut>,
         /// Objects that could not be read.
         broken: Sample<UnreadableObject>,
@@ -107,9 +108,9 @@ pub enum Listing<T> {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Cut {
-    /// Reading it failed before the end.
+    /// Reading the list failed before the end.
     Fault(ReadFault),
-    /// A file contains only one page of it.
+    /// A file contains only one page of the list.
     OnePage(Option<FilePlace>),
 }
 
@@ -163,7 +164,7 @@ impl<T> Listing<T> {
     }
 }
 
-/// One answer of `/version`.
+/// A kube-apiserver's answer to `/version`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct VersionAnswer {
     /// `gitVersion`, or `v` + `major.minor` without it.
@@ -233,9 +234,9 @@ impl Owner {
 pub struct ObservedNode {
     pub meta: Meta,
     pub cordoned: bool,
-    /// Those of `spec.taints` that [matter](Taint::kept).
+    /// The taints in `spec.taints` that [matter](Taint::new_if_relevant).
     pub taints: Vec<Taint>,
-    /// Whether it has no other taint, because the object is whole: it has a `uid` and a `spec`.
+    /// Whether `taints` is known to be complete, because the object is whole: it has a `uid` and a `spec`.
     pub shows_taints: bool,
     /// The status of the Ready condition: `True`, `False`, `Unknown`; `None` where there is no such condition.
     pub ready: Option<String>,
@@ -243,11 +244,11 @@ pub struct ObservedNode {
     pub runtime_version: Option<String>,
     pub os: Option<String>,
     /// The start of `status.nodeInfo.osImage`, where it shows a platform
-    /// ([`shows_platform`](super::platform::shows_platform)).
+    /// ([`platform_prefix_of`](super::platform::platform_prefix_of)).
     pub os_image: Option<String>,
     /// `status.nodeInfo.osImage`, if it names a known system.
     pub system: Option<OsImage>,
-    /// Its start, if it shows a product for laptops.
+    /// The start of `status.nodeInfo.osImage`, if it shows a product for laptops.
     pub laptop_image: Option<&'static str>,
     pub kernel: Option<Release>,
     /// Whether `spec.providerID` shows a node of kind.
@@ -273,7 +274,7 @@ pub struct ObservedPod {
 }
 
 impl ObservedNode {
-    /// Frees the unused capacity of its lists, because thousands of Nodes are kept.
+    /// Frees the unused capacity of the node's lists, because thousands of Nodes are kept.
     pub(crate) fn shrink(&mut self) {
         self.meta.shrink();
         self.taints.shrink_to_fit();
@@ -286,7 +287,7 @@ impl ObservedPod {
         matches!(self.phase.as_deref(), Some("Failed" | "Succeeded"))
     }
 
-    /// Frees the unused capacity of its lists, because thousands of Pods are kept.
+    /// Frees the unused capacity of the pod's lists, because thousands of Pods are kept.
     pub(crate) fn shrink(&mut self) {
         self.meta.shrink();
         self.containers.shrink_to_fit();
@@ -303,17 +304,18 @@ impl ObservedPod {
 pub struct ObservedContainer {
     pub name: String,
     pub image: Option<String>,
-    /// `command`, followed by `args`.
+    /// The container's `command`, followed by `args`.
     pub arguments: Vec<String>,
 }
 
 impl ObservedContainer {
-    /// Its arguments, and each word of a shell command among them.
+    /// The container's arguments, with a shell command among them split into its words.
     pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
         self.arguments.iter().flat_map(|it| it.split_whitespace())
     }
 
-    /// Only the arguments that are read, because others may contain secrets. Whether there were any is kept too.
+    /// The arguments to keep: only those that the product reads, because others may contain secrets. The placeholder
+    /// `component` comes first if there were any arguments.
     pub(crate) fn kept_arguments(&self) -> Vec<String> {
         const FLAG: &str = "--emulated-version";
         let mut words = self.words();
@@ -365,19 +367,19 @@ pub struct ObservedOperator {
     pub meta: Meta,
     /// `status.versions`: name and version.
     pub versions: Vec<(String, String)>,
-    /// The condition Progressing is True.
+    /// Whether the operator's condition Progressing is True.
     pub progressing: bool,
     /// The conditions that stop an upgrade, in the order of their states.
     pub troubles: Vec<(OperatorState, Trouble)>,
 }
 
-/// Apiservers renew their Lease every ten seconds. One that shuts down cleanly deletes it (seen in 1.37); after a
-/// crash it remains for an hour.
+/// How long before the newest renewal a live Lease may have been renewed. Apiservers renew their Lease every ten seconds.
+/// One that shuts down cleanly deletes it (seen in 1.37); after a crash it remains for an hour.
 const LEASE_LIFE_SECONDS: i64 = 60;
 
 /// Each Lease that has a renewal time, and whether it is live: renewed within a minute of the newest renewal. The local
 /// clock is not used.
-fn liveness(leases: &[ObservedLease]) -> impl Iterator<Item = (&ObservedLease, bool)> {
+fn leases_with_liveness(leases: &[ObservedLease]) -> impl Iterator<Item = (&ObservedLease, bool)> {
     let newest = leases.iter().filter_map(|lease| lease.renewed).max();
     leases.iter().filter_map(move |lease| {
         let age = newest?.duration_since(lease.renewed?);
@@ -386,15 +388,17 @@ fn liveness(leases: &[ObservedLease]) -> impl Iterator<Item = (&ObservedLease, b
 }
 
 /// The number of live Leases; `None` if no Lease has a renewal time.
-pub(crate) fn live_leases(leases: &[ObservedLease]) -> Option<usize> {
-    let live = liveness(leases).filter(|(_, is_live)| *is_live).count();
+pub(crate) fn count_live_leases(leases: &[ObservedLease]) -> Option<usize> {
+    let live = leases_with_liveness(leases)
+        .filter(|(_, is_live)| *is_live)
+        .count();
     (live > 0).then_some(live)
 }
 
 /// The hosts that the Leases name, and whether each has a live one.
 pub(crate) fn lease_hosts(leases: &[ObservedLease]) -> BTreeMap<String, bool> {
     let mut hosts = BTreeMap::new();
-    for (lease, is_live) in liveness(leases) {
+    for (lease, is_live) in leases_with_liveness(leases) {
         if let Some(host) = non_empty(lease.meta.label(HOSTNAME)) {
             *hosts.entry(host.to_owned()).or_default() |= is_live;
         }
@@ -425,8 +429,8 @@ mod tests {
                 renewed: None,
             },
         ];
-        assert_eq!(live_leases(&leases), Some(2));
-        assert_eq!(live_leases(&leases[3..]), None);
-        assert_eq!(live_leases(&[]), None);
+        assert_eq!(count_live_leases(&leases), Some(2));
+        assert_eq!(count_live_leases(&leases[3..]), None);
+        assert_eq!(count_live_leases(&[]), None);
     }
 }

@@ -16,11 +16,11 @@ pub(crate) const ROLE_VALUE: &str = "kubernetes.io/role";
 pub enum PoolSource {
     /// The label of a managed node group. All its nodes run the same version.
     NodeGroup,
-    /// Another label of a platform.
+    /// A platform's label for a pool that is not a managed node group.
     Label,
     /// A label of Karpenter, of eksctl or of `--pool-label`. The platform has no pool of that name.
     Foreign,
-    /// A role. Nodes with the same role may have nothing else in common.
+    /// A role label. Nodes with the same role may have nothing else in common.
     Role,
 }
 
@@ -31,7 +31,7 @@ struct PoolKey {
     source: PoolSource,
 }
 
-/// The keys of all platforms. The first that a node has counts.
+/// The pool labels and annotations of all platforms. The first that a node has counts.
 static POOL_KEYS: LazyLock<Vec<PoolKey>> = LazyLock::new(|| {
     let key = |label: &PoolLabel| {
         let (key, source) = match *label {
@@ -51,14 +51,14 @@ static POOL_KEYS: LazyLock<Vec<PoolKey>> = LazyLock::new(|| {
 /// Roles on every platform. For a node with several roles, the first of these is the pool.
 const FIRST_ROLES: [&str; 4] = ["control-plane", "master", "infra", "worker"];
 
-pub fn keys() -> impl Iterator<Item = &'static str> {
+pub fn pool_label_keys() -> impl Iterator<Item = &'static str> {
     POOL_KEYS
         .iter()
         .filter(|row| !row.is_annotation)
         .map(|row| row.key)
 }
 
-pub(crate) fn annotation_keys() -> impl Iterator<Item = &'static str> {
+pub(crate) fn pool_annotation_keys() -> impl Iterator<Item = &'static str> {
     POOL_KEYS
         .iter()
         .filter(|row| row.is_annotation)
@@ -84,7 +84,7 @@ pub fn pool(meta: &Meta, asked: Option<&str>) -> Option<(String, PoolSource)> {
     POOL_KEYS
         .iter()
         .find_map(value)
-        .or_else(|| Some((role_pool(&roles(meta))?, PoolSource::Role)))
+        .or_else(|| Some((pool_name_from_roles(&roles(meta))?, PoolSource::Role)))
 }
 
 /// The roles of a node, sorted and without duplicates.
@@ -104,7 +104,7 @@ pub(crate) fn roles(meta: &Meta) -> Vec<String> {
     roles
 }
 
-fn role_pool(roles: &[String]) -> Option<String> {
+fn pool_name_from_roles(roles: &[String]) -> Option<String> {
     // Nodes of a custom machine-config pool (`infra`, `gpu`) also have the role `worker`; the custom role names the
     // pool.
     let special = roles.iter().find(|role| !FIRST_ROLES.contains(&role.as_str()));
@@ -125,7 +125,7 @@ fn role_pool(roles: &[String]) -> Option<String> {
 mod tests {
     use super::*;
 
-    fn named(meta: &Meta, asked: Option<&str>) -> Option<String> {
+    fn pool_name(meta: &Meta, asked: Option<&str>) -> Option<String> {
         pool(meta, asked).map(|(name, _)| name)
     }
 
@@ -170,7 +170,7 @@ mod tests {
             ("hypershift.openshift.io/nodePool", "np"),
         ] {
             assert_eq!(
-                named(&meta(&[(key, value)]), None).as_deref(),
+                pool_name(&meta(&[(key, value)]), None).as_deref(),
                 Some(value),
                 "{key}"
             );
@@ -183,8 +183,8 @@ mod tests {
             ("cloud.google.com/gke-nodepool", "default-pool"),
             ("team", "blue"),
         ]);
-        assert_eq!(named(&node, Some("team")).as_deref(), Some("blue"));
-        assert_eq!(named(&node, Some("other")).as_deref(), Some("default-pool"));
+        assert_eq!(pool_name(&node, Some("team")).as_deref(), Some("blue"));
+        assert_eq!(pool_name(&node, Some("other")).as_deref(), Some("default-pool"));
     }
 
     #[test]
@@ -193,7 +193,7 @@ mod tests {
             ("eks.amazonaws.com/nodegroup", "ng"),
             ("karpenter.sh/nodepool", "spot"),
         ]);
-        assert_eq!(named(&node, None).as_deref(), Some("spot"));
+        assert_eq!(pool_name(&node, None).as_deref(), Some("spot"));
     }
 
     #[test]
@@ -225,13 +225,13 @@ mod tests {
             (vec![("kubernetes.io/role", "node")], Some("node")),
             (vec![], None),
         ] {
-            assert_eq!(named(&meta(&labels), None).as_deref(), want, "{labels:?}");
+            assert_eq!(pool_name(&meta(&labels), None).as_deref(), want, "{labels:?}");
         }
     }
 
     #[test]
     fn an_empty_value_names_no_pool() {
-        assert_eq!(named(&meta(&[("agentpool", "")]), None), None);
+        assert_eq!(pool_name(&meta(&[("agentpool", "")]), None), None);
     }
 
     #[test]

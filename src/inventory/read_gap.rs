@@ -20,7 +20,7 @@ pub enum Resource {
     Leases,
     Version,
     ClusterOperators,
-    /// Those outside kube-system.
+    /// The DaemonSets outside kube-system.
     DaemonSets,
 }
 
@@ -34,7 +34,7 @@ impl Resource {
         Self::DaemonSets,
     ];
 
-    /// Its name in the output and in RBAC.
+    /// The resource's name in the output and in RBAC.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Nodes => "nodes",
@@ -46,7 +46,7 @@ impl Resource {
         }
     }
 
-    /// The name of one of its objects.
+    /// The resource's name in the singular, as in `node/NAME`.
     pub const fn singular(self) -> &'static str {
         match self {
             Self::Nodes => "node",
@@ -58,7 +58,7 @@ impl Resource {
         }
     }
 
-    /// Its API group, empty for the core group.
+    /// The resource's API group, empty for the core group.
     pub(super) const fn group(self) -> &'static str {
         match self {
             Self::Nodes | Self::Pods | Self::Version => "",
@@ -92,7 +92,7 @@ pub enum ReadGap {
     FileMayBeCut {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<FilePlace>,
-        sign: CutSign,
+        sign: CutClue,
     },
     /// The input contains more than one server version.
     SeveralServerVersions {
@@ -102,15 +102,15 @@ pub enum ReadGap {
     /// Objects that cannot be read.
     Unreadable {
         resource: Resource,
-        /// The namespace of their list.
+        /// The namespace in which the objects were listed.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         namespace: Option<String>,
         objects: Sample<UnreadableObject>,
     },
-    /// Lines in or beside a table of nodes that may stand for nodes which were not read.
+    /// Lines in or beside a table of nodes that may describe nodes which were not read.
     TableLines {
         lines: Sample<FilePlace>,
-        /// Whether they have only bytes that are not UTF-8, such as the ellipsis of Windows-1252.
+        /// Whether these lines have only bytes that are not UTF-8, such as the ellipsis of Windows-1252.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         not_utf8: bool,
     },
@@ -136,25 +136,25 @@ pub enum ReadGap {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Skipped {
-    /// Its name says that it is plain text.
+    /// The ending of the file's name marks it as plain text.
     Ending,
-    /// It is empty, was cut, or has a syntax error.
+    /// The file is empty, was cut, or has a syntax error.
     Broken,
-    /// It has a password, or a compression that is not read.
+    /// The file has a password, or a compression that is not read.
     Packed,
-    /// It is a link or a device.
+    /// The file is a link or a device.
     NotRegular,
-    /// It is a zip archive, and other bytes follow its end.
+    /// The file is a zip archive, and other bytes follow its end.
     AfterEnd,
 }
 
 /// Why a file may have been cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum CutSign {
-    /// Its last line has no line break.
+pub enum CutClue {
+    /// The file's last line has no line break.
     LastLineUnended,
-    /// Its last object has fewer fields than a complete one.
+    /// The file's last object has fewer fields than a complete one.
     LastObjectShort,
 }
 
@@ -167,7 +167,7 @@ impl ReadGap {
         }
     }
 
-    /// Whether it is about the list of DaemonSets, or the pods of one.
+    /// Whether this gap is about the list of DaemonSets, or the pods of one.
     pub(crate) fn is_about_daemon_sets(&self) -> bool {
         self.may_lack(Resource::DaemonSets) || self.daemon_set().is_some()
     }
@@ -194,7 +194,7 @@ impl ReadGap {
     /// The resource that was not read at all.
     pub(super) fn skipped(&self) -> Option<Resource> {
         match self {
-            // With one page, the gap itself says that the list is incomplete.
+            // If a file has only one page, the gap itself says that the list is incomplete.
             Self::Failed {
                 resource, read: 0, ..
             }
@@ -203,7 +203,8 @@ impl ReadGap {
         }
     }
 
-    /// Whether some objects of that resource may not have been read.
+    /// Whether some objects of that resource may not have been read. Missing nodes that are too few to change the verdict
+    /// are ignored.
     pub(super) fn leaves_out(&self, wanted: Resource) -> bool {
         let is_tolerated = matches!(
             self,
@@ -212,7 +213,7 @@ impl ReadGap {
         self.may_lack(wanted) && !is_tolerated
     }
 
-    /// The same, also if too few are missing to change the verdict.
+    /// Whether some objects of that resource may not have been read, even if too few are missing to change the verdict.
     pub(crate) fn may_lack(&self, wanted: Resource) -> bool {
         match self {
             Self::Failed { resource, .. }
@@ -224,12 +225,12 @@ impl ReadGap {
             Self::TableLines { .. } | Self::SavedNodesLost { .. } | Self::UnlistedNodes { .. } => {
                 wanted == Resource::Nodes
             }
-            // Neither hides an object that kube-system must have.
+            // Neither of these gaps hides an object that kube-system must have.
             Self::SeveralServerVersions { .. } | Self::DaemonSetPods { .. } => false,
         }
     }
 
-    /// Whether the verdict is unknown because of it.
+    /// Whether the verdict is unknown because of this gap.
     pub(crate) fn is_required(&self) -> bool {
         match self {
             // Few clusters have such a DaemonSet, so a role without that permission still gets a verdict.
@@ -337,7 +338,7 @@ impl ReadFault {
                 || message.as_ref().is_some_and(|it| it.contains("User \"system:anonymous\"")))
     }
 
-    /// What to do about it, as the end of a sentence; empty if that is not known.
+    /// What to do about this fault, as the end of a sentence; empty if that is not known.
     pub(crate) fn remedy(&self) -> &'static str {
         if self.is_anonymous() { "; log in first" } else { "" }
     }
@@ -381,8 +382,10 @@ impl fmt::Display for ReadFault {
                 format!("the answer cannot be read{}", detailed(detail.as_deref()))
             }
             Self::Cut => "the connection was closed before the whole answer was read".to_owned(),
-            Self::TimedOut(within) => format!("no complete answer within {}", seconds(*within)),
-            Self::RunTimedOut(within) => format!("the time for the whole run, {}, was up", seconds(*within)),
+            Self::TimedOut(within) => format!("no complete answer within {}", duration_text(*within)),
+            Self::RunTimedOut(within) => {
+                format!("the time for the whole run, {}, was up", duration_text(*within))
+            }
             Self::Expired(times) => {
                 format!(
                     "the list changed faster than it could be read: its continue token expired {times} times"
@@ -396,7 +399,7 @@ impl fmt::Display for ReadFault {
     }
 }
 
-fn seconds(duration: Duration) -> String {
+fn duration_text(duration: Duration) -> String {
     if duration.subsec_nanos() == 0 {
         format!("{} s", duration.as_secs())
     } else if duration.as_millis() > 0 {
@@ -429,12 +432,12 @@ pub enum Malformed {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         detail: Option<String>,
     },
-    /// It cannot be decoded.
+    /// The object cannot be decoded.
     Encoding {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         detail: Option<String>,
     },
-    /// Neither its kind nor its fields show what it is.
+    /// Neither the object's kind nor its fields show what it is.
     NoKind,
 }
 
@@ -462,14 +465,14 @@ impl UnreadableObject {
     }
 }
 
-/// A text from outside with a limited length, or `None` if it is empty. A proxy's error page must not fill the screen.
-pub(crate) fn bounded(text: &str) -> Option<String> {
+/// Trims an untrusted text and limits its length; `None` if it is empty. A proxy's error page must not fill the screen.
+pub(crate) fn bounded_text(text: &str) -> Option<String> {
     let text = text.trim();
     (!text.is_empty()).then(|| truncated(text, EXCERPT).into_owned())
 }
 
 /// How many objects of a sample are kept: enough to see the problem, and a limit for hostile input.
-const KEPT: usize = 10;
+const MAX_KEPT: usize = 10;
 
 /// The first few of many objects, and the total number.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -488,10 +491,10 @@ impl<T> Default for Sample<T> {
 }
 
 impl<T> Sample<T> {
-    /// Counts one more; `make` is called only if it is kept.
+    /// Counts one more object; `make` is called only if that object is kept.
     pub fn add(&mut self, make: impl FnOnce() -> T) {
         self.total += 1;
-        if self.first.len() < KEPT {
+        if self.first.len() < MAX_KEPT {
             self.first.push(make());
         }
     }
@@ -500,7 +503,7 @@ impl<T> Sample<T> {
         &self.first
     }
 
-    /// The first ones, for changes.
+    /// The objects that were kept, for changing them.
     pub(crate) fn first_mut(&mut self) -> &mut [T] {
         &mut self.first
     }
@@ -509,7 +512,7 @@ impl<T> Sample<T> {
         self.total
     }
 
-    /// How many were counted but not kept.
+    /// How many objects were counted but not kept.
     pub fn more(&self) -> usize {
         self.total.saturating_sub(self.first.len())
     }
@@ -518,15 +521,15 @@ impl<T> Sample<T> {
         self.total == 0
     }
 
-    /// Only its number.
-    pub(crate) fn counted(&self) -> Self {
+    /// A copy of the sample with its total, but without any object.
+    pub(crate) fn with_only_total(&self) -> Self {
         Self {
             first: Vec::new(),
             total: self.total,
         }
     }
 
-    /// Keeps only the first `total`.
+    /// Shortens the sample to its first `total` objects.
     pub fn truncate(&mut self, total: usize) {
         self.total = self.total.min(total);
         self.first.truncate(total);
@@ -534,7 +537,7 @@ impl<T> Sample<T> {
 
     /// Adds the objects of another sample.
     pub fn append(&mut self, other: Self) {
-        let room = KEPT.saturating_sub(self.first.len());
+        let room = MAX_KEPT.saturating_sub(self.first.len());
         self.total = self.total.saturating_add(other.total);
         self.first.extend(other.first.into_iter().take(room));
     }

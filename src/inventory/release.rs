@@ -11,12 +11,13 @@ use super::platform::has_commit_hash;
 use super::version::{Minor, Version, leading_number};
 use crate::platforms;
 
-/// `Ord` only sorts, with what is not shown first. [`Release::compare`] decides.
+/// A minor with its patch, pre-release and vendor's build, as far as they are known. `Ord` is only for sorting, and puts
+/// unknown parts first; use [`Release::compare`] to compare releases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Release {
     pub(crate) minor: Minor,
     patch: Option<u64>,
-    /// The form that a platform's file names, such as `-gke.`, and the number after it.
+    /// The vendor's build: its prefix from the platform's file, such as `-gke.`, and the number after that.
     build: Option<(&'static str, u64)>,
     stage: Stage,
 }
@@ -35,7 +36,7 @@ enum Stage {
 }
 
 impl Stage {
-    /// The stage, and the rest of the suffix.
+    /// The pre-release stage of a version, and the rest of its suffix.
     fn of(version: &Version) -> (Self, &str) {
         let suffix = version.suffix();
         let pre = PRE_RELEASES.into_iter().enumerate().find_map(|(place, form)| {
@@ -43,12 +44,12 @@ impl Stage {
             let (rank, number) = (place.min(2), number.parse().ok()?);
             Some((Self::Pre { rank, number, form }, rest))
         });
-        // OpenShift has shipped such suffixes for good.
+        // OpenShift has shipped final releases with the suffix of a pre-release.
         pre.filter(|_| version.patch().is_some() && !has_commit_hash(version.raw()))
             .unwrap_or((Self::Released, suffix))
     }
 
-    const fn order(self) -> (usize, u64) {
+    const fn sort_key(self) -> (usize, u64) {
         match self {
             Self::Pre { rank, number, .. } => (rank, number),
             Self::Released => (usize::MAX, 0),
@@ -56,7 +57,7 @@ impl Stage {
     }
 }
 
-/// What follows the numbers and any pre-release. It is empty for a build of Kubernetes itself.
+/// The part of a version that follows its numbers and any pre-release. It is empty for a build of Kubernetes itself.
 pub(crate) fn vendors_suffix(version: &Version) -> &str {
     Stage::of(version).1
 }
@@ -66,12 +67,12 @@ pub(crate) enum Order {
     Below,
     Same,
     Above,
-    /// A patch is asked for, and none is shown.
+    /// The wanted release has a patch, and the compared one shows none.
     Unknown,
 }
 
 impl Release {
-    /// For a target, `/version` or a `ControlNode`.
+    /// The release of a version that can show a build: that of a target, of `/version` or of a `ControlNode`.
     pub(crate) fn of(version: &Version) -> Self {
         let (stage, suffix) = Stage::of(version);
         let build = |name: &str| {
@@ -91,7 +92,8 @@ impl Release {
         }
     }
 
-    /// For a kubelet on a node with these labels. On DOKS a label shows the build, if it has the kubelet's patch.
+    /// The release of a kubelet on a node with these labels. On DOKS a label shows the build, if it has the kubelet's
+    /// patch.
     pub(crate) fn of_kubelet(version: &Version, labels: &[(String, String)]) -> Self {
         let own = Self::of(version);
         let label = labels.iter().find(|(key, _)| key == DOKS_VERSION);
@@ -99,7 +101,8 @@ impl Release {
         labelled.filter(|it| it.without_build() == own).unwrap_or(own)
     }
 
-    /// Vendors number their images apart from their releases, so a tag shows no build.
+    /// The release in the tag of an image. Vendors number their images apart from their releases, so a tag shows no
+    /// build.
     pub(crate) fn of_image(tag: &Version) -> Self {
         Self {
             patch: tag.patch(),
@@ -108,10 +111,11 @@ impl Release {
         }
     }
 
-    /// A kube-apiserver pod has the build of the kubelet beside it, if both have one patch: RKE2 installs them together.
+    /// The release of a control-plane instance. A kube-apiserver pod has the build of its host's kubelet, if both have
+    /// the same patch: RKE2 installs them together.
     pub(crate) fn of_instance(instance: &Instance, host: Option<&Node>) -> Option<Self> {
         let version = instance.version.as_ref()?;
-        // An operator of OpenShift leaves out the hash, which shows that its pre-release was shipped for good.
+        // An operator of OpenShift leaves out the hash, which would show that its pre-release is a final release.
         if instance.from == InstanceSource::ClusterOperator {
             return Some(Self::of(version).released());
         }
@@ -124,8 +128,8 @@ impl Release {
         Some(kubelet.filter(|it| it.without_build() == own).unwrap_or(own))
     }
 
-    /// Only what `wanted` has is asked for. Builds count only if both have one of the same form, and then before
-    /// pre-releases: `1.36.1-rc1+k3s2` leads from `1.36.1+k3s1` to `1.36.1+k3s2`.
+    /// Compares this release with `wanted`, in only those parts that `wanted` has. Builds count only if both have one of
+    /// the same form, and then before pre-releases: `1.36.1-rc1+k3s2` leads from `1.36.1+k3s1` to `1.36.1+k3s2`.
     pub(crate) fn compare(self, wanted: Self) -> Order {
         let builds = match (self.build, wanted.build) {
             (Some(own), Some(other)) if own.0 == other.0 => own.1.cmp(&other.1),
@@ -136,7 +140,7 @@ impl Release {
             (Ordering::Equal, Some(own), Some(other)) => own
                 .cmp(&other)
                 .then(builds)
-                .then(self.stage.order().cmp(&wanted.stage.order())),
+                .then(self.stage.sort_key().cmp(&wanted.stage.sort_key())),
             (minors, ..) => minors,
         };
         match order {
@@ -154,7 +158,7 @@ impl Release {
         self.compare(other) == Order::Above
     }
 
-    /// Whether nothing shows that the two differ.
+    /// Whether nothing shows that this release differs from `other`.
     pub(crate) fn may_be(self, other: Self) -> bool {
         matches!(self.compare(other), Order::Same | Order::Unknown)
     }
@@ -179,7 +183,7 @@ impl Release {
         }
     }
 
-    /// As much of it as a reader needs to tell it from `other`.
+    /// This release, shortened to the parts that a reader needs to distinguish it from `other`.
     pub(crate) fn up_to_difference(self, other: Self) -> Self {
         if self.minor != other.minor {
             self.minor.into()
@@ -190,7 +194,7 @@ impl Release {
         }
     }
 
-    /// Without the parts that a comparison with `wanted` does not ask for.
+    /// This release without the parts that a comparison with `wanted` does not ask for.
     pub(crate) fn as_precise_as(self, wanted: Self) -> Self {
         Self {
             minor: self.minor,
@@ -218,7 +222,7 @@ impl From<Minor> for Release {
     }
 }
 
-/// It has only numbers and text of ours, so it is safe in a command.
+/// The text of a release has only numbers and constants of this program, so it is safe in a command.
 impl fmt::Display for Release {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.minor)?;

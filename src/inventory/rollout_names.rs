@@ -2,13 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::assumption::{AssumeError, no_match};
+use super::assumption::{AssumeError, no_match_error};
 use super::cluster::Inventory;
-use super::selector::{NodeSelector, unpooled, whole_name, without_kind};
+use super::selector::{NodeSelector, full_node_name, strip_kind_prefix, unpooled};
 
 /// Spells a rollout list as the cluster does: `pool/NAME` becomes the nodes of that pool, and `node/NAME` or a name in
 /// another letter case or without its domain becomes the node's. A name that matches no node stays.
-pub(crate) fn rollout(inventory: &Inventory, listed: Vec<String>) -> Result<Vec<String>, AssumeError> {
+pub(crate) fn resolve_rollout_names(
+    inventory: &Inventory,
+    listed: Vec<String>,
+) -> Result<Vec<String>, AssumeError> {
     let nodes = inventory.nodes.iter();
     let node_names = Spellings::of(
         nodes
@@ -20,24 +23,25 @@ pub(crate) fn rollout(inventory: &Inventory, listed: Vec<String>) -> Result<Vec<
     let pools = Spellings::of(nodes.clone().map(|node| node.pool.as_deref().unwrap_or(unpooled)));
     let mut names = BTreeSet::new();
     for name in listed {
-        if let Some(typed) = without_kind(&name, "pool") {
+        if let Some(typed) = strip_kind_prefix(&name, "pool") {
             let pool = pools.find(typed);
-            let pool = pool.ok_or_else(|| no_match(inventory, &NodeSelector::Pool(typed.to_owned())))?;
+            let pool =
+                pool.ok_or_else(|| no_match_error(inventory, &NodeSelector::Pool(typed.to_owned())))?;
             let of_pool = nodes
                 .clone()
                 .filter(|node| node.pool.as_deref().unwrap_or(unpooled) == pool);
             names.extend(of_pool.map(|node| node.name.clone()));
         } else {
-            let typed = without_kind(&name, "node").unwrap_or(&name);
+            let typed = strip_kind_prefix(&name, "node").unwrap_or(&name);
             let known = node_names.find(&name).or_else(|| node_names.find(typed));
-            let known = known.or_else(|| whole_name(&inventory.nodes, typed));
+            let known = known.or_else(|| full_node_name(&inventory.nodes, typed));
             names.insert(known.unwrap_or(typed).to_owned());
         }
     }
     Ok(names.into_iter().collect())
 }
 
-/// Names by their lower case.
+/// Names, indexed by their spelling in lower case.
 struct Spellings<'a>(BTreeMap<String, BTreeSet<&'a str>>);
 
 impl<'a> Spellings<'a> {

@@ -1,5 +1,5 @@
 //! Whether a node or a component must run, and whether it does. `wait`, the risks (and so `--verify`), the goal and the
-//! runbook all ask here. What the input does not show counts as running.
+//! runbook all use this module. What the input does not show counts as running.
 
 use foldhash::{HashMap, HashSet};
 
@@ -30,12 +30,13 @@ impl Down {
     }
 }
 
-pub(crate) struct Runs<'a> {
+pub(crate) struct RunningState<'a> {
     inventory: &'a Inventory,
-    /// These are for pods, which only name their node.
+    /// The names of the nodes that are leaving. This set and the next two hold names, because a pod has only the name of
+    /// its node.
     leaving: HashSet<&'a str>,
     not_ready: HashSet<&'a str>,
-    /// The pods of a Node are removed a while after it.
+    /// The names of deleted nodes that still have a kube-proxy. The pods of a Node are removed a while after it.
     gone: HashSet<&'a str>,
     /// The containers that never ran, by component and pod. Their status may not say so yet.
     pending: HashMap<(Component, &'a str), Unwell>,
@@ -44,7 +45,7 @@ pub(crate) struct Runs<'a> {
     missing: Vec<(&'a Node, Missing)>,
 }
 
-impl<'a> Runs<'a> {
+impl<'a> RunningState<'a> {
     pub(crate) fn of(inventory: &'a Inventory) -> Self {
         let such = |is: fn(&Node) -> bool| {
             inventory
@@ -61,7 +62,7 @@ impl<'a> Runs<'a> {
             leaving: such(Node::is_leaving).collect(),
             not_ready: such(Node::is_not_ready).collect(),
             gone: unlisted.filter(|_| has_all_nodes).collect(),
-            missing: inventory.details.static_pods.missing(inventory),
+            missing: inventory.details.static_pods.hosts_with_missing_pods(inventory),
             pending: unread(WhyUnread::NeverRan)
                 .map(|pod| ((pod.component, pod.pod.as_str()), Unwell::of_unread(pod)))
                 .collect(),
@@ -72,7 +73,7 @@ impl<'a> Runs<'a> {
     }
 
     /// Whether a goal or a wait asks for the version of this kube-proxy. No DaemonSet updates a pod on a leaving node.
-    pub(crate) fn awaits(&self, proxy: &KubeProxy) -> bool {
+    pub(crate) fn needs_version_of(&self, proxy: &KubeProxy) -> bool {
         match proxy.node.as_deref() {
             Some(node) if self.leaving.contains(node) => {
                 proxy.unit == ProxyUnit::Static && proxy.version.is_some()
@@ -84,68 +85,70 @@ impl<'a> Runs<'a> {
         }
     }
 
-    pub(crate) fn kube_proxy(&self, proxy: &KubeProxy) -> Option<Down> {
+    pub(crate) fn why_proxy_is_down(&self, proxy: &KubeProxy) -> Option<Down> {
         let node = proxy.node.as_deref();
         if node.is_some_and(|it| self.leaving.contains(it) || self.gone.contains(it)) {
             return None;
         }
-        self.on(node, self.container(Component::KubeProxy, &proxy.pod))
+        self.why_down(node, self.unwell_container(Component::KubeProxy, &proxy.pod))
     }
 
-    /// For a node whose only kube-proxy has ended, as after an eviction.
-    pub(crate) fn ended_kube_proxy(&self, node: &Node) -> Option<Down> {
+    /// Why a node has no running kube-proxy, if its only one has ended, as after an eviction.
+    pub(crate) fn why_ended_proxy_is_down(&self, node: &Node) -> Option<Down> {
         let pod = self
             .ended
             .get(node.name.as_str())
             .filter(|_| !node.is_leaving())?;
-        self.on(Some(&node.name), Some(pod))
+        self.why_down(Some(&node.name), Some(pod))
     }
 
-    pub(crate) fn instance(&self, instance: &Instance) -> Option<Down> {
-        self.on(
+    pub(crate) fn why_instance_is_down(&self, instance: &Instance) -> Option<Down> {
+        self.why_down(
             instance.node.as_deref(),
-            self.container(instance.component, &instance.name),
+            self.unwell_container(instance.component, &instance.name),
         )
     }
 
     /// The members of etcd that do not run.
-    pub(crate) fn etcd(&self) -> impl Iterator<Item = (&'a EtcdMember, Down)> {
+    pub(crate) fn down_etcd_members(&self) -> impl Iterator<Item = (&'a EtcdMember, Down)> {
         let members = self.inventory.details.static_pods.etcd.iter();
-        members.filter_map(|it| Some((it, self.on(it.node.as_deref(), it.unwell.as_ref())?)))
+        members.filter_map(|it| Some((it, self.why_down(it.node.as_deref(), it.unwell.as_ref())?)))
     }
 
-    /// For a host whose member of etcd does not run, or is missing.
-    pub(crate) fn etcd_on(&self, node: &Node) -> Option<Down> {
-        let own = self.etcd().find(|(it, _)| it.node.as_ref() == Some(&node.name));
+    /// Why etcd is down on this host: its member does not run, or is missing. `None` if neither is so.
+    pub(crate) fn why_etcd_is_down_on(&self, node: &Node) -> Option<Down> {
+        let own = self
+            .down_etcd_members()
+            .find(|(it, _)| it.node.as_ref() == Some(&node.name));
         own.map(|(_, down)| down).or_else(|| {
-            let missing = self.missing_on(node).filter(|it| it.etcd)?;
+            let missing = self.pods_missing_on(node).filter(|it| it.etcd)?;
             Some(Down::Missing(node.name.clone(), missing.clone()))
         })
     }
 
     /// The hosts that lack a static pod.
-    pub(crate) fn missing(&self) -> impl Iterator<Item = (&'a Node, &Missing)> {
+    pub(crate) fn hosts_with_missing_pods(&self) -> impl Iterator<Item = (&'a Node, &Missing)> {
         self.missing.iter().map(|(host, own)| (*host, own))
     }
 
-    pub(crate) fn missing_on(&self, node: &Node) -> Option<&Missing> {
-        self.missing()
+    pub(crate) fn pods_missing_on(&self, node: &Node) -> Option<&Missing> {
+        self.hosts_with_missing_pods()
             .find_map(|(host, own)| (host.name == node.name).then_some(own))
     }
 
-    /// Whether the Lease of a k0s controller is released or stale, and no selector sets it aside.
+    /// Whether the Lease of a k0s controller is released or stale, and no selector in `exclude` names that controller.
     pub(crate) fn is_controller_down(&self, controller: &Controller, exclude: &[NodeSelector]) -> bool {
         self.inventory.hosted.is_none()
             && controller.is_live == Some(false)
             && !exclude.iter().any(|it| controller.is_named_by(it))
     }
 
-    fn container<'s>(&'s self, component: Component, pod: &'s str) -> Option<&'s Unwell> {
+    fn unwell_container<'s>(&'s self, component: Component, pod: &'s str) -> Option<&'s Unwell> {
         let shown = self.inventory.details.unwell(component, pod);
         shown.or_else(|| self.pending.get(&(component, pod)))
     }
 
-    fn on(&self, node: Option<&str>, container: Option<&Unwell>) -> Option<Down> {
+    fn why_down(&self, node: Option<&str>, container: Option<&Unwell>) -> Option<Down> {
         match node {
             Some(node) if self.not_ready.contains(node) => Some(Down::Node(node.to_owned())),
             _ => container.cloned().map(Down::Container),

@@ -32,7 +32,7 @@ pub enum SelectorError {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Selector {
     text: String,
-    /// If there are any, a node must belong to one of these pools.
+    /// The pools from `pool/NAME`. If there are any, a node must belong to one of them.
     pools: Vec<String>,
     requirements: Vec<Requirement>,
 }
@@ -95,7 +95,7 @@ impl FromStr for Selector {
                 Some(name) if !name.is_empty() && !name.contains(['=', ' ', '(']) => {
                     selector.pools.push(name.to_owned());
                 }
-                _ => selector.requirements.push(requirement(part)?),
+                _ => selector.requirements.push(parse_requirement(part)?),
             }
         }
         Ok(selector)
@@ -131,9 +131,9 @@ fn split_outside_parentheses(text: &str) -> Result<Vec<&str>, SelectorError> {
     Ok(parts)
 }
 
-fn requirement(text: &str) -> Result<Requirement, SelectorError> {
+fn parse_requirement(text: &str) -> Result<Requirement, SelectorError> {
     if let Some(key) = text.strip_prefix('!') {
-        return build(key, Test::Absent);
+        return checked_requirement(key, Test::Absent);
     }
     if let Some((head, rest)) = text.split_once('(') {
         let values = rest
@@ -144,15 +144,15 @@ fn requirement(text: &str) -> Result<Requirement, SelectorError> {
             .collect::<Result<Vec<_>, _>>()?;
         let mut words = head.split_whitespace();
         return match (words.next(), words.next(), words.next()) {
-            (Some(key), Some("in"), None) => build(key, Test::In(values)),
-            (Some(key), Some("notin"), None) => build(key, Test::NotIn(values)),
+            (Some(key), Some("in"), None) => checked_requirement(key, Test::In(values)),
+            (Some(key), Some("notin"), None) => checked_requirement(key, Test::NotIn(values)),
             _ => Err(SelectorError::Requirement(text.to_owned())),
         };
     }
     for (operator, is_in) in [("!=", false), ("==", true), ("=", true)] {
         if let Some((key, value)) = text.split_once(operator) {
             let values = vec![checked_value(value.trim())?];
-            return build(
+            return checked_requirement(
                 key,
                 if is_in {
                     Test::In(values)
@@ -165,10 +165,10 @@ fn requirement(text: &str) -> Result<Requirement, SelectorError> {
     if text.is_empty() || text.split_whitespace().count() != 1 {
         return Err(SelectorError::Requirement(text.to_owned()));
     }
-    build(text, Test::Exists)
+    checked_requirement(text, Test::Exists)
 }
 
-fn build(key: &str, test: Test) -> Result<Requirement, SelectorError> {
+fn checked_requirement(key: &str, test: Test) -> Result<Requirement, SelectorError> {
     Ok(Requirement {
         key: checked_key(key.trim())?,
         test,
@@ -188,21 +188,22 @@ fn checked_key(key: &str) -> Result<String, SelectorError> {
         None => Some(key),
     };
     match name {
-        Some(name) if !name.is_empty() && is_label_word(name) => Ok(key.to_owned()),
+        Some(name) if !name.is_empty() && is_valid_label_name_or_value(name) => Ok(key.to_owned()),
         _ => Err(SelectorError::Key(key.to_owned())),
     }
 }
 
 fn checked_value(value: &str) -> Result<String, SelectorError> {
-    if is_label_word(value) {
+    if is_valid_label_name_or_value(value) {
         Ok(value.to_owned())
     } else {
         Err(SelectorError::Value(value.to_owned()))
     }
 }
 
-/// Valid names and values of labels: up to 63 letters, digits, `-`, `_` and `.`, with a letter or digit at both ends.
-fn is_label_word(word: &str) -> bool {
+/// Whether a text is valid as the name or the value of a label: up to 63 letters, digits, `-`, `_` and `.`, with a letter
+/// or digit at both ends.
+fn is_valid_label_name_or_value(word: &str) -> bool {
     let is_end = |c: char| c.is_ascii_alphanumeric();
     word.is_empty()
         || word.len() <= 63
@@ -223,7 +224,7 @@ pub enum NodeSelector {
 }
 
 impl NodeSelector {
-    /// Whether it selects that node; a component selects none.
+    /// Whether this selector matches the node; a component selects none.
     pub fn matches(&self, node: &Node) -> bool {
         match self {
             Self::Node(name) => node.name == *name,
@@ -272,7 +273,7 @@ impl fmt::Display for NodeSelector {
     }
 }
 
-/// What decides the name of the nodes without a pool.
+/// The facts about a node from which [`unpooled_name`] chooses the name for the nodes without a pool.
 pub(crate) struct Member<'a> {
     pub(crate) pool: Option<&'a str>,
     pub(crate) is_fargate: bool,
@@ -292,7 +293,7 @@ pub(crate) fn unpooled_name<'a>(nodes: impl Iterator<Item = Member<'a>> + Clone)
     [name, "no-pool"].into_iter().find(is_free).unwrap_or("(none)")
 }
 
-/// [`unpooled_name`] for the nodes of an inventory.
+/// The name for those nodes of an inventory that have no pool, as chosen by [`unpooled_name`].
 pub(crate) fn unpooled(nodes: &[Node]) -> &'static str {
     unpooled_name(nodes.iter().map(|node| Member {
         pool: node.pool.as_deref(),
@@ -327,7 +328,7 @@ pub(crate) fn pool_names(nodes: &[Node]) -> Vec<&str> {
 
 /// The whole name of the only node that is called `short` without its domain, as the table prints it. `nodes`
 /// are sorted by name.
-pub(crate) fn whole_name<'a>(nodes: &'a [Node], short: &str) -> Option<&'a str> {
+pub(crate) fn full_node_name<'a>(nodes: &'a [Node], short: &str) -> Option<&'a str> {
     if nodes
         .binary_search_by(|node| node.name.as_str().cmp(short))
         .is_ok()
@@ -345,7 +346,7 @@ pub(crate) fn whole_name<'a>(nodes: &'a [Node], short: &str) -> Option<&'a str> 
 }
 
 /// The name in `KIND/NAME`, as kubectl prints it and takes it: in any letter case, and in the plural too.
-pub(crate) fn without_kind<'a>(text: &'a str, kind: &str) -> Option<&'a str> {
+pub(crate) fn strip_kind_prefix<'a>(text: &'a str, kind: &str) -> Option<&'a str> {
     let (typed, name) = text.trim().split_once('/')?;
     let singular = typed.strip_suffix(['s', 'S']).unwrap_or(typed);
     singular.eq_ignore_ascii_case(kind).then_some(name)

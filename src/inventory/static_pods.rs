@@ -14,19 +14,19 @@ use super::read_gap::Resource;
 use super::{BindingKind, Inventory, Node};
 use crate::platforms::{Hint, Source, kubeadm, rke2};
 
-/// What every control-plane host runs.
+/// The components that every control-plane host runs.
 const ON_EVERY_HOST: [Component; 3] = [
     Component::KubeApiserver,
     Component::KubeControllerManager,
     Component::KubeScheduler,
 ];
 
-/// The pods that the cluster shows. `--assume` does not change them.
+/// The pods of the control plane and of etcd that the cluster shows. `--assume` does not change them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct StaticPods {
     /// The components with their nodes. A trimmed dump may not name the node.
     present: BTreeSet<(Component, Option<String>)>,
-    /// Sorted.
+    /// The members of etcd, sorted.
     pub(crate) etcd: Vec<EtcdMember>,
 }
 
@@ -34,19 +34,19 @@ pub(crate) struct StaticPods {
 pub(crate) struct EtcdMember {
     pub(crate) pod: String,
     pub(crate) node: Option<String>,
-    /// Its container, if that does not run.
+    /// The member's container, if that does not run.
     pub(super) unwell: Option<Unwell>,
-    /// The numbers in the tag of its image.
+    /// The version of etcd, from the numbers in the tag of the member's image.
     pub(crate) version: Option<semver::Version>,
 }
 
-/// What a host of the control plane or of etcd has no pod of.
+/// The static pods that a host of the control plane or of etcd lacks.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Missing {
     pub(crate) components: Vec<Component>,
-    /// Whether it lacks its member of etcd.
+    /// Whether the host lacks its member of etcd.
     pub(crate) etcd: bool,
-    /// What shows the cause on that host.
+    /// Where to look on the host for the cause.
     pub(crate) look_at: &'static str,
     pub(crate) source: Source,
 }
@@ -76,13 +76,13 @@ impl StaticPods {
         Self { present, etcd }
     }
 
-    /// Of the members that show their version.
+    /// The oldest version of etcd. Members whose image shows no version are ignored.
     pub(crate) fn oldest_etcd(&self) -> Option<&semver::Version> {
         self.etcd.iter().filter_map(|it| it.version.as_ref()).min()
     }
 
-    /// Whether every control plane node has its member, and none of those nodes is missing.
-    pub(crate) fn shows_all_members(&self, inventory: &Inventory) -> bool {
+    /// Whether every control plane node has its member of etcd, and none of those nodes is missing.
+    pub(crate) fn shows_all_etcd_members(&self, inventory: &Inventory) -> bool {
         let has_member = |host: Option<&String>| self.etcd.iter().any(|it| it.node.as_ref() == host);
         let mut nodes = inventory.nodes.iter().filter(|it| it.is_server());
         let mut apiservers = self
@@ -95,14 +95,14 @@ impl StaticPods {
             && !inventory.leaves_out(Resource::Nodes)
     }
 
-    /// Whether each of them also shows its version.
-    pub(crate) fn shows_all_etcd(&self, inventory: &Inventory) -> bool {
-        self.shows_all_members(inventory) && self.etcd.iter().all(|it| it.version.is_some())
+    /// Whether all members of etcd were found, and each shows its version.
+    pub(crate) fn shows_all_etcd_versions(&self, inventory: &Inventory) -> bool {
+        self.shows_all_etcd_members(inventory) && self.etcd.iter().all(|it| it.version.is_some())
     }
 
     /// The Ready hosts that lack a component, or their member of etcd.
-    pub(super) fn missing<'a>(&self, inventory: &'a Inventory) -> Vec<(&'a Node, Missing)> {
-        let Some(layout) = Layout::of(inventory).filter(|_| !inventory.leaves_out(Resource::Pods)) else {
+    pub(super) fn hosts_with_missing_pods<'a>(&self, inventory: &'a Inventory) -> Vec<(&'a Node, Missing)> {
+        let Some(layout) = HostLayout::of(inventory).filter(|_| !inventory.leaves_out(Resource::Pods)) else {
             return Vec::new();
         };
         let hosts = inventory.nodes.iter();
@@ -115,13 +115,13 @@ impl StaticPods {
             && self.etcd.iter().all(|it| it.node.is_some());
         let comes_or_goes = |host: &Node| {
             host.machine.has_deletion_time
-                || host.has_apiserver && !ON_EVERY_HOST.iter().any(|it| self.has(*it, host))
+                || host.has_apiserver && !ON_EVERY_HOST.iter().any(|it| self.has_pod_on(*it, host))
         };
         let of_host = |&host: &&'a Node| {
             let (components, is_settled) = if layout.is_only_etcd {
                 (Vec::new(), !comes_or_goes(host))
             } else {
-                (self.lacking(host, &hosts), true)
+                (self.components_missing_on(host, &hosts), true)
             };
             let etcd = is_stacked && is_settled && !has_member(host);
             (etcd || !components.is_empty()).then_some((
@@ -139,32 +139,37 @@ impl StaticPods {
     }
 
     /// The components that a host lacks, although another of the `hosts` has them or it has the other two.
-    fn lacking(&self, host: &Node, hosts: &[&Node]) -> Vec<Component> {
-        let has_two = ON_EVERY_HOST.iter().filter(|it| self.has(**it, host)).count() == 2;
+    fn components_missing_on(&self, host: &Node, hosts: &[&Node]) -> Vec<Component> {
+        let has_two = ON_EVERY_HOST
+            .iter()
+            .filter(|it| self.has_pod_on(**it, host))
+            .count()
+            == 2;
         let is_lacking = |&it: &Component| {
-            !self.has(it, host)
+            !self.has_pod_on(it, host)
                 && !self.present.contains(&(it, None))
-                && (has_two || hosts.iter().any(|other| self.has(it, other)))
+                && (has_two || hosts.iter().any(|other| self.has_pod_on(it, other)))
         };
         ON_EVERY_HOST.into_iter().filter(is_lacking).collect()
     }
 
-    fn has(&self, component: Component, host: &Node) -> bool {
+    fn has_pod_on(&self, component: Component, host: &Node) -> bool {
         self.present.contains(&(component, Some(host.name.clone())))
     }
 }
 
 /// The hosts of a platform that run the same static pods.
-struct Layout {
+struct HostLayout {
     is_host: fn(&Node) -> bool,
-    /// Whether all of them have a member of etcd if one has.
+    /// Whether every host must have a member of etcd if any host has one.
     may_stack_etcd: bool,
-    /// Whether nothing else can be missing, because the platform replaces its hosts, or lets each disable components.
+    /// Whether only a member of etcd can be reported as missing, because the platform replaces its hosts, or lets each
+    /// disable components.
     is_only_etcd: bool,
     hint: Hint,
 }
 
-impl Layout {
+impl HostLayout {
     fn of(inventory: &Inventory) -> Option<Self> {
         let platform = inventory.platform.as_ref()?.platform;
         if let Some(hint) = platform.spec().static_pods {
@@ -195,7 +200,7 @@ impl Layout {
     }
 }
 
-/// The `-0` of `3.6.4-0` numbers the image, and is no pre-release.
+/// The version in the tag of an etcd image. The `-0` of `3.6.4-0` numbers the image, and is no pre-release.
 fn etcd_version(image: &str) -> Option<semver::Version> {
     let tag: semver::Version = Reference::parse(image)
         .tag?

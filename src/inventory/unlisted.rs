@@ -11,7 +11,8 @@ use super::observed::{Meta, ObservedPod, non_empty};
 use super::read_gap::ReadGap;
 use super::selector::NodeSelector;
 
-/// Of so many nodes, an autoscaler may have removed one between the list of nodes and that of pods.
+/// One node in this many may be missing from a dump without a required gap: an autoscaler may have removed it between the
+/// list of nodes and that of pods.
 const NODES_PER_REMOVED: usize = 10;
 
 pub(crate) fn is_of_daemon_set(pod: &Meta) -> bool {
@@ -19,20 +20,20 @@ pub(crate) fn is_of_daemon_set(pod: &Meta) -> bool {
         && pod.owner.as_ref().is_some_and(|it| it.kind == "DaemonSet")
 }
 
-pub(crate) fn runs(pod: &Meta, phase: Option<&str>) -> bool {
+pub(crate) fn is_pod_running(pod: &Meta, phase: Option<&str>) -> bool {
     !pod.deleting && phase.is_none_or(|phase| phase == "Running")
 }
 
-/// The nodes that are not `is_listed`, sorted: those on which one of these pods runs kube-proxy or a `DaemonSet`, and
-/// those that `other` pods show.
-pub(crate) fn nodes<'a>(
+/// The nodes that `is_listed` rejects although they run a pod, sorted. That is one of `pods` with a kube-proxy or of a
+/// `DaemonSet`, or any pod whose node is in `other`.
+pub(crate) fn find_unlisted_nodes<'a>(
     pods: impl Iterator<Item = &'a ObservedPod>,
     other: impl Iterator<Item = &'a str>,
     is_listed: impl Fn(&str) -> bool,
 ) -> Vec<String> {
     let shows_node = |pod: &ObservedPod| {
         let is_proxy = || (claims(pod, None).iter()).any(|claim| claim.component == Component::KubeProxy);
-        runs(&pod.meta, pod.phase.as_deref()) && (is_of_daemon_set(&pod.meta) || is_proxy())
+        is_pod_running(&pod.meta, pod.phase.as_deref()) && (is_of_daemon_set(&pod.meta) || is_proxy())
     };
     let nodes: BTreeSet<&str> = pods
         .filter_map(|pod| non_empty(pod.node.as_deref()).filter(|node| !is_listed(node) && shows_node(pod)))
@@ -41,9 +42,9 @@ pub(crate) fn nodes<'a>(
     nodes.into_iter().map(str::to_owned).collect()
 }
 
-/// The gap of a dump with `listed` nodes, some of them from a table if `has_table`: a row is easily lost, so nothing
-/// else explains a missing one.
-pub(crate) fn of_dump(nodes: Vec<String>, listed: usize, has_table: bool) -> Option<ReadGap> {
+/// The gap for the unlisted `nodes` of a dump that has `listed` nodes. It is always required if some of those come from a
+/// table (`has_table`), because a row is easily lost.
+pub(crate) fn unlisted_gap_of_dump(nodes: Vec<String>, listed: usize, has_table: bool) -> Option<ReadGap> {
     (!nodes.is_empty()).then(|| ReadGap::UnlistedNodes {
         required: has_table || nodes.len() * NODES_PER_REMOVED > listed + nodes.len(),
         nodes,
@@ -51,8 +52,9 @@ pub(crate) fn of_dump(nodes: Vec<String>, listed: usize, has_table: bool) -> Opt
     })
 }
 
-/// The gap of a live cluster. Pods outlive a deleted Node by a minute or more, and a whole pool may have just gone.
-pub(crate) fn of_cluster(nodes: Vec<String>, listed: usize) -> Option<ReadGap> {
+/// The gap for the unlisted `nodes` of a live cluster, required only if they outnumber the `listed` ones. Pods outlive a
+/// deleted Node by a minute or more, and a whole pool may have just gone.
+pub(crate) fn unlisted_gap_of_cluster(nodes: Vec<String>, listed: usize) -> Option<ReadGap> {
     (!nodes.is_empty()).then_some(ReadGap::UnlistedNodes {
         required: nodes.len() > listed,
         nodes,
@@ -60,8 +62,9 @@ pub(crate) fn of_cluster(nodes: Vec<String>, listed: usize) -> Option<ReadGap> {
     })
 }
 
-/// Takes the nodes that `is_settled` out of a gap for unlisted nodes. Returns whether anything is left of the gap.
-pub(crate) fn narrow(gap: &mut ReadGap, is_settled: impl Fn(&str) -> bool) -> bool {
+/// Removes the nodes for which `is_settled` is true from a gap for unlisted nodes. Returns whether anything is left of
+/// the gap.
+pub(crate) fn remove_settled_nodes(gap: &mut ReadGap, is_settled: impl Fn(&str) -> bool) -> bool {
     let ReadGap::UnlistedNodes { nodes, .. } = gap else {
         return true;
     };
@@ -69,23 +72,23 @@ pub(crate) fn narrow(gap: &mut ReadGap, is_settled: impl Fn(&str) -> bool) -> bo
     !nodes.is_empty()
 }
 
-/// What is left of a gap if the nodes that these selectors name are not missed.
-pub(crate) fn without(mut gap: Gap, excluded: &[NodeSelector]) -> Option<Gap> {
+/// The gap without the unlisted nodes that these selectors name; `None` if no node is left.
+pub(crate) fn without_excluded_nodes(mut gap: Gap, excluded: &[NodeSelector]) -> Option<Gap> {
     let is_excluded = |node: &str| {
         excluded
             .iter()
             .any(|it| matches!(it, NodeSelector::Node(name) if name == node))
     };
     let is_left = match &mut gap.reason {
-        GapReason::Read(gap) => narrow(gap, is_excluded),
+        GapReason::Read(gap) => remove_settled_nodes(gap, is_excluded),
         _ => true,
     };
     is_left.then_some(gap)
 }
 
-/// `--exclude node/NAME` for a node that is not listed: its kube-proxies are not judged, and it is not missed. Returns
-/// its name, if any pod shows it.
-pub(super) fn exclude(inventory: &mut Inventory, selector: &NodeSelector) -> Option<String> {
+/// Applies `--exclude node/NAME` to a node that is not listed: its kube-proxies are not judged, and it causes no gap.
+/// Returns its name, if any pod shows it.
+pub(super) fn exclude_unlisted_node(inventory: &mut Inventory, selector: &NodeSelector) -> Option<String> {
     let NodeSelector::Node(name) = selector else {
         return None;
     };
@@ -100,7 +103,7 @@ pub(super) fn exclude(inventory: &mut Inventory, selector: &NodeSelector) -> Opt
     (inventory.unread).retain(|pod| pod.component != Component::KubeProxy || !is_there(&pod.node));
     let gaps = std::mem::take(&mut inventory.gaps).into_iter();
     inventory.gaps = gaps
-        .filter_map(|gap| without(gap, std::slice::from_ref(selector)))
+        .filter_map(|gap| without_excluded_nodes(gap, std::slice::from_ref(selector)))
         .collect();
     Some(name.clone())
 }

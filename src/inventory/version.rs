@@ -58,10 +58,10 @@ impl fmt::Display for Minor {
 pub enum VersionError {
     #[error("the version is empty")]
     Empty,
-    /// It does not start with `v?MAJOR.MINOR`.
+    /// The text does not start with `v?MAJOR.MINOR`.
     #[error("\"{}\" does not start with MAJOR.MINOR", .0.escape_debug())]
     Shape(String),
-    /// Its major is not 1.
+    /// The major version is not 1.
     #[error("\"{}\" is not a Kubernetes version: its major is not 1", .0.escape_debug())]
     Major(String),
     /// A number is too large.
@@ -89,9 +89,9 @@ impl Version {
         self.minor
     }
 
-    /// The same minor with the text and the patch of another project's version.
+    /// A version with this one's minor, but with the text and the patch of another project's version.
     #[must_use]
-    pub(crate) fn shown_as(&self, raw: &str, patch: u64) -> Self {
+    pub(crate) fn with_text_and_patch(&self, raw: &str, patch: u64) -> Self {
         Self {
             raw: raw.into(),
             minor: self.minor,
@@ -108,7 +108,7 @@ impl Version {
         }
     }
 
-    /// Minor and patch, for sorting. A version without a patch sorts like patch 0.
+    /// The version as only its minor and patch, for sorting. A version without a patch sorts like patch 0.
     pub fn release(&self) -> semver::Version {
         semver::Version::new(1, self.minor.number().into(), self.patch.unwrap_or(0))
     }
@@ -117,7 +117,7 @@ impl Version {
         self.patch
     }
 
-    /// What follows the numbers, with its `-` or `+`.
+    /// The part of the version that follows its numbers, with its `-` or `+`.
     pub(crate) fn suffix(&self) -> &str {
         self.raw.find(['-', '+']).map_or("", |at| &self.raw[at..])
     }

@@ -1,15 +1,15 @@
 //! The stage that says how to carry out the plans.
 
 use super::plans::Plans;
-use super::risks::Known;
+use super::risks::AdviceAndRiskInputs;
 use crate::advice::{self, Access, Advice, Request};
 use crate::plan::steps::{Direction, Plan};
 use crate::policy::skew_policy::Policy;
 use crate::report::{Mode, Source};
 use crate::run_flags::RunFlags;
 
-impl Known<'_> {
-    /// Empty if there is no goal.
+impl AdviceAndRiskInputs<'_> {
+    /// The commands and warnings for each step of the plans. Empty if there is no goal.
     pub(super) fn advice(
         &self,
         plans: &Plans,
@@ -24,12 +24,12 @@ impl Known<'_> {
             rest,
             planned: plans.plan.as_ref().map_or(0, |plan| plan.steps.len()),
             lacks_data: self.is_incomplete && !options.question.allow_incomplete,
-            without_kube_proxy: self.without_kube_proxy(plans),
+            without_kube_proxy: self.nodes_to_warn_of_missing_kube_proxy(plans),
         };
         let finish_nodes = options.plan.finish_nodes_to_repeat(rest, self.inventory);
-        let mut access = source.access(options.flags(source.mode == Mode::Live, finish_nodes));
+        let mut access = source.access(options.flags_to_repeat(source.mode == Mode::Live, finish_nodes));
         access.cluster_entry = entry;
-        let stopping = self.replacing_commands(plans);
+        let stopping = self.risks_replacing_commands(plans);
         let ending_images: Vec<_> = stopping
             .iter()
             .map(|risk| (risk.steps(), &risk.open_nodes[..]))
@@ -42,7 +42,7 @@ impl Known<'_> {
             },
             ..Plan::default()
         };
-        let plan = (plans.whole().unwrap_or(&no_steps), &request);
+        let plan = (plans.plan_with_patch().unwrap_or(&no_steps), &request);
         advice::advise(self.inventory, &ending_images, policy, plan, &access)
     }
 }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::collect::error_chain::{chain, joined};
+use crate::collect::error_chain::{chain, join_messages};
 use crate::inventory::assumption::AssumeError;
 use crate::render::escape::visible;
 
@@ -24,13 +24,13 @@ impl Error {
         }
     }
 
-    /// An error with its sources.
+    /// Converts an error, and keeps the chain of its sources.
     pub(crate) fn from_error(error: &(dyn std::error::Error + 'static)) -> Self {
         let chain = chain(error).map(ToString::to_string).collect();
         Self { chain, hint: None }
     }
 
-    /// For a selector in this flag that does not fit the cluster.
+    /// The error for a selector in `flag` that does not fit the cluster.
     pub(super) fn unmatched(flag: &str, error: &AssumeError) -> Self {
         Self::new(flag)
             .because(error.to_string())
@@ -44,7 +44,7 @@ impl Error {
         self
     }
 
-    /// Adds what to type next.
+    /// Adds a hint that tells the user what to type next.
     #[must_use]
     pub(crate) fn hint(mut self, hint: impl Into<String>) -> Self {
         self.hint = Some(hint.into());
@@ -58,10 +58,10 @@ impl Error {
 
     /// The causes in one line, without the line breaks that a path or a name may contain.
     pub(crate) fn line(&self) -> String {
-        visible(&joined(&self.chain)).into_owned()
+        visible(&join_messages(&self.chain)).into_owned()
     }
 
-    /// The line, followed by the hint.
+    /// The causes in one line, followed by the hint if there is one.
     pub(crate) fn with_hint(&self) -> String {
         match &self.hint {
             Some(hint) => format!("{}; {hint}", self.line()),

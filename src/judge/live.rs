@@ -22,20 +22,20 @@ impl Snapshot {
             context: context.map(str::to_owned),
             ..ConnectOptions::default()
         };
-        Self::of_cluster(&connect, None, &options.scope, Console::stderr(0)).map_err(Unread::into_error)
+        Self::read_cluster(&connect, None, &options.scope, Console::stderr(0)).map_err(Unread::into_error)
     }
 
-    fn of_cluster(
+    fn read_cluster(
         connect: &ConnectOptions,
         chunk_size: Option<u32>,
         scope: &Scope,
         console: Console,
     ) -> Result<Self, Unread> {
         let unread = |error| Unread::of(&error, connect);
-        let connection = Connection::open_with(&capped(connect, scope), console).map_err(unread)?;
+        let connection = Connection::open_with(&with_read_cap(connect, scope), console).map_err(unread)?;
         let request = live_request(chunk_size, scope);
         let read = live::observe(&connection, &request).map_err(unread)?;
-        Ok(Self::of_answers(
+        Ok(Self::from_live_read(
             read,
             connection.masker(),
             connection.cluster_entry,
@@ -43,7 +43,7 @@ impl Snapshot {
         ))
     }
 
-    fn of_answers(
+    fn from_live_read(
         (observed, live): (Observed, LiveSource),
         masker: Masker,
         cluster_entry: Option<String>,
@@ -70,14 +70,14 @@ impl Reading {
     pub(crate) fn read_with(&self, console: Console) -> Result<Snapshot, Unread> {
         match &self.origin {
             Origin::Live { connect, chunk_size } => {
-                Snapshot::of_cluster(connect, *chunk_size, &self.scope, console)
+                Snapshot::read_cluster(connect, *chunk_size, &self.scope, console)
             }
             Origin::Files(_) | Origin::Example(_) => self.read(),
         }
     }
 }
 
-fn capped(connect: &ConnectOptions, scope: &Scope) -> ConnectOptions {
+fn with_read_cap(connect: &ConnectOptions, scope: &Scope) -> ConnectOptions {
     let mut connect = connect.clone();
     connect.shared.cap = scope.cap;
     connect
@@ -87,7 +87,7 @@ fn live_request(chunk_size: Option<u32>, scope: &Scope) -> LiveRequest {
     LiveRequest {
         hosted: scope.hosted.clone(),
         chunk_size,
-        wanted: scope.wanted(),
+        wanted: scope.labels_to_keep(),
         kubectl_version: scope.kubectl_version.clone(),
         server_version: scope.server_version.clone(),
         check_drains: scope.check_drains,
@@ -100,9 +100,10 @@ impl Unread {
         if let Some(hint) = error.hint_with(connect) {
             failure = failure.hint(hint);
         }
-        // A wrong certificate or proxy is the user's mistake, although no connection comes about.
+        // A wrong certificate or proxy also prevents a connection, but it is the user's mistake and not an unreachable
+        // cluster.
         let is_out_of_reach =
-            matches!(error, ConnectError::Unreachable { source, .. } if source.is_out_of_reach());
+            matches!(error, ConnectError::Unreachable { source, .. } if source.is_server_unavailable());
         match error.kind() {
             ConnectErrorKind::Interrupted => Self::Interrupted,
             ConnectErrorKind::Unreachable if is_out_of_reach => Self::Unreachable(failure),
@@ -119,14 +120,14 @@ pub(crate) struct Updates {
 }
 
 impl Updates {
-    /// `None` for a dump or the example. Nothing is contacted yet.
+    /// The updates of the live cluster that `reading` names; `None` for a dump or the example. Nothing is contacted yet.
     pub(crate) fn of(reading: &Reading) -> Option<Self> {
         let Origin::Live { connect, chunk_size } = &reading.origin else {
             return None;
         };
         let request = live_request(*chunk_size, &reading.scope);
         let follower = Follower::new(
-            capped(connect, &reading.scope),
+            with_read_cap(connect, &reading.scope),
             request,
             Console::stderr(connect.verbosity),
         );
@@ -136,7 +137,7 @@ impl Updates {
         })
     }
 
-    /// The first read, and when it began.
+    /// Waits for the first snapshot, and returns it with the time at which its read began.
     pub(crate) fn first(&mut self) -> Result<(Snapshot, Instant), Unread> {
         loop {
             if let Update::Changed(snapshot, as_of) = self.read()? {
@@ -150,12 +151,13 @@ impl Updates {
         let update = self.follower.update();
         let follower = &self.follower;
         let update = update.map_err(|error| Unread::of(&error, &follower.options))?;
-        Ok(update
-            .map(|read| Snapshot::of_answers(read, follower.masker(), follower.cluster_entry(), &self.scope)))
+        Ok(update.map(|read| {
+            Snapshot::from_live_read(read, follower.masker(), follower.cluster_entry(), &self.scope)
+        }))
     }
 }
 
-/// Ends only after Ctrl-C. A failed read is an update too, and is repeated after a pause.
+/// The stream of updates ends only after Ctrl-C. A failed read is an update too, and is repeated after a pause.
 impl Iterator for Updates {
     type Item = Update<Snapshot>;
 

@@ -12,8 +12,8 @@ use crate::plan::steps::{Step, StepKind};
 use crate::policy::evidence::{Behind, Evidence, Limit, Newer, Pair, Subject};
 use crate::policy::skew_policy::Policy;
 
-/// The steps of a plan by node and component.
-pub(super) struct Mending<'a> {
+/// Finds the steps of a plan that resolve a finding. It indexes the steps by node and component.
+pub(super) struct ResolvingSteps<'a> {
     steps: &'a [Step],
     kubelets: HashMap<&'a str, Vec<&'a Step>>,
     kube_proxies: HashMap<&'a str, Vec<&'a Step>>,
@@ -21,7 +21,7 @@ pub(super) struct Mending<'a> {
     policy: &'a Policy,
 }
 
-impl<'a> Mending<'a> {
+impl<'a> ResolvingSteps<'a> {
     pub(super) fn new(steps: &'a [Step], inventory: &'a Inventory, policy: &'a Policy) -> Self {
         let mut kubelets: HashMap<&str, Vec<&Step>> = HashMap::default();
         let mut kube_proxies: HashMap<&str, Vec<&Step>> = HashMap::default();
@@ -45,22 +45,22 @@ impl<'a> Mending<'a> {
     }
 
     /// The numbers of the steps that resolve the finding with this evidence.
-    pub(super) fn steps(&self, evidence: &Evidence) -> Vec<usize> {
+    pub(super) fn steps_resolving(&self, evidence: &Evidence) -> Vec<usize> {
         match evidence {
             _ if evidence.chosen().is_some() => Vec::new(),
-            Evidence::Behind(behind) if behind.component.is_manager() => self.managers(behind),
-            Evidence::Behind(behind) => self.nodes(behind),
-            Evidence::Newer(newer) if newer.back_to.is_some() => self.rollback(newer),
-            Evidence::Newer(newer) => self.hops(newer.groups.last().map(|group| group.minor)),
+            Evidence::Behind(behind) if behind.component.is_manager() => self.steps_for_old_managers(behind),
+            Evidence::Behind(behind) => self.steps_for_old_nodes(behind),
+            Evidence::Newer(newer) if newer.back_to.is_some() => self.steps_for_rollback(newer),
+            Evidence::Newer(newer) => self.hops_until(newer.groups.last().map(|group| group.minor)),
             Evidence::Spread(spread) => {
                 let allowed = match spread.limit {
                     Limit::Minors { allowed, .. } => allowed,
                     Limit::MinCompatibility { .. } => 0,
                 };
-                self.hops(Some(spread.newest.older_by(allowed)))
+                self.hops_until(Some(spread.newest.older_by(allowed)))
             }
-            Evidence::Pair(apart) => self.pair(apart),
-            Evidence::MustGoFirst(first) => self.rollback(&first.newer),
+            Evidence::Pair(apart) => self.steps_for_pair(apart),
+            Evidence::MustGoFirst(first) => self.steps_for_rollback(&first.newer),
             Evidence::Client(_)
             | Evidence::Path(_)
             | Evidence::Runtime(_)
@@ -76,7 +76,7 @@ impl<'a> Mending<'a> {
         }
     }
 
-    fn moved(&self, component: Component, node: &str) -> &[&'a Step] {
+    fn steps_that_move(&self, component: Component, node: &str) -> &[&'a Step] {
         let moved = match component {
             Component::KubeProxy => &self.kube_proxies,
             _ => &self.kubelets,
@@ -84,11 +84,11 @@ impl<'a> Mending<'a> {
         moved.get(node).map_or(&[], Vec::as_slice)
     }
 
-    fn nodes(&self, behind: &Behind) -> Vec<usize> {
+    fn steps_for_old_nodes(&self, behind: &Behind) -> Vec<usize> {
         let mut numbers = BTreeSet::new();
         for group in &behind.groups {
             for node in group.subjects.iter().filter_map(Subject::node) {
-                for step in self.moved(behind.component, node) {
+                for step in self.steps_that_move(behind.component, node) {
                     numbers.insert(step.number);
                     if step.to >= group.within {
                         break;
@@ -99,8 +99,8 @@ impl<'a> Mending<'a> {
         numbers.into_iter().collect()
     }
 
-    /// The steps of a rollback that take back what is newer.
-    fn rollback(&self, newer: &Newer) -> Vec<usize> {
+    /// The numbers of the steps of a rollback that downgrade the components in `newer`.
+    fn steps_for_rollback(&self, newer: &Newer) -> Vec<usize> {
         let component = newer.component;
         if component.is_manager() {
             let steps = self.steps.iter();
@@ -109,14 +109,14 @@ impl<'a> Mending<'a> {
         }
         let subjects = newer.groups.iter().flat_map(|group| &group.subjects);
         let steps = subjects.flat_map(|subject| match subject.node() {
-            Some(node) => self.moved(component, node),
+            Some(node) => self.steps_that_move(component, node),
             None => &[],
         });
         let numbers: BTreeSet<usize> = steps.map(|step| step.number).collect();
         numbers.into_iter().collect()
     }
 
-    fn managers(&self, behind: &Behind) -> Vec<usize> {
+    fn steps_for_old_managers(&self, behind: &Behind) -> Vec<usize> {
         let within = behind.groups.iter().map(|group| group.within).max();
         let raises = |step: &&Step| {
             step.kind == StepKind::ControlPlane
@@ -124,32 +124,32 @@ impl<'a> Mending<'a> {
                 && step.component.is_none_or(|moved| moved == behind.component)
         };
         let raising = self.steps.iter().filter(raises);
-        let numbers = until(raising, within);
+        let numbers = step_numbers_until(raising, within);
         if numbers.is_empty() {
-            self.hops(within)
+            self.hops_until(within)
         } else {
             numbers
         }
     }
 
-    /// The hops until the oldest kube-apiserver runs `minor`.
-    fn hops(&self, minor: Option<Minor>) -> Vec<usize> {
+    /// The numbers of the control plane upgrades that are needed until the oldest kube-apiserver runs `minor`.
+    fn hops_until(&self, minor: Option<Minor>) -> Vec<usize> {
         let hops = self.steps.iter();
-        until(
+        step_numbers_until(
             hops.filter(|step| matches!(step.kind, StepKind::Hop | StepKind::Emulation)),
             minor,
         )
     }
 
-    fn pair(&self, apart: &Pair) -> Vec<usize> {
+    fn steps_for_pair(&self, apart: &Pair) -> Vec<usize> {
         let Some(node) = self.inventory.node(&apart.node) else {
             return Vec::new();
         };
         let mut kubelet = apart.kubelet;
         let versions = node.proxies.iter().filter_map(|proxy| proxy.version.as_ref());
         let mut proxies: Vec<Minor> = versions.map(Version::minor).collect();
-        let of_kubelet = self.moved(Component::Kubelet, &node.name);
-        let of_proxies = self.moved(Component::KubeProxy, &node.name);
+        let of_kubelet = self.steps_that_move(Component::Kubelet, &node.name);
+        let of_proxies = self.steps_that_move(Component::KubeProxy, &node.name);
         let numbers: BTreeSet<usize> = of_kubelet
             .iter()
             .chain(of_proxies)
@@ -178,7 +178,7 @@ impl<'a> Mending<'a> {
 }
 
 /// The numbers of these steps, up to the first that reaches `minor`.
-fn until<'a>(steps: impl Iterator<Item = &'a Step>, minor: Option<Minor>) -> Vec<usize> {
+fn step_numbers_until<'a>(steps: impl Iterator<Item = &'a Step>, minor: Option<Minor>) -> Vec<usize> {
     let mut numbers = Vec::new();
     for step in steps {
         numbers.push(step.number);

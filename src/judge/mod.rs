@@ -20,7 +20,7 @@ pub(crate) use live::Updates;
 pub use options::Options;
 pub(crate) use options::{Scope, today};
 #[cfg(feature = "tui")]
-pub(crate) use seen::Seen;
+pub(crate) use seen::ReadCluster;
 pub use snapshot::Snapshot;
 pub(crate) use snapshot::{Origin, Reading, Unread};
 pub use stages::{judge, judge_inventory};

@@ -33,14 +33,15 @@ pub struct Options {
     pub(crate) plan: PlanOptions,
     pub(crate) allow_reached: bool,
     pub(crate) fail_on_risk: bool,
-    /// `--verify`, which also sets the two before.
+    /// `--verify`, which also sets `allow_reached` and `fail_on_risk`.
     pub(crate) verify: bool,
     pub(crate) fail_on_skip: bool,
     /// `--preflight`, which also sets `allow_reached` and `fail_on_skip`.
     pub(crate) preflight: bool,
-    /// Whether the user asked for the check, and must be told if it was not made.
+    /// Whether the user asked for the check of drains, and so must be told if it was not made.
     pub(crate) check_drains: bool,
-    /// Of many clusters, one that runs the target or is past it is always done.
+    /// Whether this cluster is one of many that are checked together. Such a cluster is always done if it runs the target
+    /// or is past it.
     pub(crate) is_one_of_many: bool,
     pub(crate) scope: Scope,
     /// The typed flags that the other fields do not show: files, the rollout list, the threshold and limits for reading.
@@ -50,9 +51,9 @@ pub struct Options {
 /// The options that decide what is read. Snapshots of one cluster with the same scope can replace each other.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Scope {
-    /// `-n`, if it is another namespace than kube-system.
+    /// The namespace of a hosted control plane: the value of `-n`, unless that is kube-system.
     pub(crate) hosted: Option<String>,
-    /// The labels to keep, besides those that the engine always needs.
+    /// The node labels to keep in a snapshot, besides those that every check needs.
     pub(crate) labels: Vec<String>,
     pub(crate) server_version: Option<String>,
     pub(crate) kubectl_version: Option<String>,
@@ -62,7 +63,7 @@ pub(crate) struct Scope {
 }
 
 impl Scope {
-    pub(super) fn wanted(&self) -> Wanted {
+    pub(super) fn labels_to_keep(&self) -> Wanted {
         Wanted::new(self.labels.iter().chain(&self.pool_label).cloned())
     }
 }
@@ -165,7 +166,7 @@ impl Options {
     /// Checks the cluster as if some nodes or a component already ran a minor: `pool/gpu=1.36`. Repeatable.
     pub fn assume(mut self, assumption: &str) -> Result<Self, Error> {
         let assumption: Assumption = assumption.parse().map_err(|error| Error::from_error(&error))?;
-        self.keep_labels(&assumption.selector);
+        self.keep_labels_of(&assumption.selector);
         self.assume.push(assumption);
         Ok(self)
     }
@@ -173,7 +174,7 @@ impl Options {
     /// Leaves nodes out: `node/NAME`, `pool/NAME` or a label `KEY=VALUE`. Repeatable.
     pub fn exclude(mut self, selector: &str) -> Result<Self, Error> {
         let selector: NodeSelector = selector.parse().map_err(|error| Error::from_error(&error))?;
-        self.keep_labels(&selector);
+        self.keep_labels_of(&selector);
         self.exclude.push(selector);
         Ok(self)
     }
@@ -186,7 +187,7 @@ impl Options {
         Ok(self)
     }
 
-    /// For tests, which give the options of each stage themselves.
+    /// Builds options from those of each stage. Only tests use this.
     #[doc(hidden)]
     pub fn of_stages(question: Question, policy: PolicyChoice, plan: PlanOptions) -> Self {
         Self {
@@ -197,10 +198,11 @@ impl Options {
         }
     }
 
-    /// The question for this cluster. A target that counts as reached is taken out of it and returned.
+    /// The question for this cluster. A target that counts as reached is removed from the question and returned beside
+    /// it.
     pub(super) fn question_for(&self, inventory: &Inventory) -> Result<(Question, Option<String>), Error> {
         let mut question = self.question.clone();
-        let reached = target::reached(&question, inventory, self.allow_reached, self.is_one_of_many);
+        let reached = target::text_if_reached(&question, inventory, self.allow_reached, self.is_one_of_many);
         if reached.is_some() {
             (question.target, question.rollback) = (None, false);
             if self.allow_reached {
@@ -213,11 +215,11 @@ impl Options {
         let rollout = question
             .rollout
             .take()
-            .map(|names| assumption::rollout(inventory, names));
+            .map(|names| assumption::resolve_rollout_names(inventory, names));
         question.rollout = rollout
             .transpose()
             .map_err(|error| Error::unmatched("--rollout", &error))?;
-        // The rollback of a patch is no mistake in typing, and becomes a gap.
+        // A rollback to an earlier patch is not a typing error, so it is not rejected here. It becomes a gap later.
         let back = question.target.as_ref().filter(|_| question.rollback);
         if back
             .and_then(|it| target::patch_to_go_back_to(it, inventory))
@@ -240,7 +242,8 @@ impl Options {
         }
     }
 
-    /// Whether the question is if an upgrade may start now. The full screen can take its target away, or reverse it.
+    /// Whether the preflight check applies: `--preflight` with the target of an upgrade. The full screen can remove the
+    /// target, or switch to a rollback.
     pub(super) const fn asks_preflight(&self) -> bool {
         self.preflight && self.question.target.is_some() && !self.question.rollback
     }
@@ -253,7 +256,7 @@ impl Options {
     /// The result of each waiver in a cluster where it matches nothing.
     pub(crate) fn unmatched_waivers(&self) -> Vec<Accepted> {
         let waivers = &self.question.waivers;
-        crate::risks::accept(
+        crate::risks::apply_waivers(
             &mut [],
             &Acceptance::new(waivers, &[], &[]),
             waivers.today,
@@ -262,7 +265,7 @@ impl Options {
     }
 
     /// The flags that ask this question again, without the target, the assumptions and the connection.
-    pub(super) fn flags(&self, is_live: bool, finish_nodes: Option<bool>) -> RunFlags {
+    pub(super) fn flags_to_repeat(&self, is_live: bool, finish_nodes: Option<bool>) -> RunFlags {
         let (plan, question, scope) = (&self.plan, &self.question, &self.scope);
         let policy = match self.policy {
             PolicyChoice::Auto | PolicyChoice::File(_) => None,
@@ -292,12 +295,12 @@ impl Options {
         flags
     }
 
-    fn keep_labels(&mut self, selector: &NodeSelector) {
+    fn keep_labels_of(&mut self, selector: &NodeSelector) {
         self.scope.labels.extend(selector.label_keys().map(str::to_owned));
     }
 }
 
-/// The day in UTC. A run that follows a cluster asks again for each report, because waivers expire.
+/// Today's date in UTC. A run that follows a cluster calls this for each report, because waivers expire.
 pub(crate) fn today() -> Date {
     Timestamp::now().to_zoned_datetime(TimeZone::UTC).date()
 }

@@ -1,6 +1,6 @@
 //! The stage that makes the plan, the steps of a patch and the path.
 
-use super::mending::Mending;
+use super::mending::ResolvingSteps;
 use crate::advice::Advice;
 use crate::inventory::Inventory;
 use crate::plan::facts::PlanFacts;
@@ -25,7 +25,8 @@ pub(super) struct Plans {
 }
 
 impl Plans {
-    /// Also returns the assessment, which gains a finding if the plan stops before the target.
+    /// Makes the plans and the path. Also returns the assessment, which gains a finding if the plan stops before the
+    /// target.
     pub(super) fn of(
         rest: Option<&Rest>,
         inventory: &Inventory,
@@ -34,7 +35,7 @@ impl Plans {
         mut assessment: Assessment,
         flags: PlanOptions,
     ) -> (Self, Assessment) {
-        let planned = rest.and_then(|rest| plan::if_needed(rest, inventory, policy, &assessment, flags));
+        let planned = rest.and_then(|rest| plan::plan_if_needed(rest, inventory, policy, &assessment, flags));
         let (plan, no_plan, facts) = match planned {
             Some((Planned::Plan(plan), facts)) => (Some(*plan), None, facts),
             Some((Planned::None(why), facts)) => (None, Some(why), facts),
@@ -55,8 +56,11 @@ impl Plans {
             };
             assessment = assessment.without_a_plan(stop, question);
         }
-        let mending = Mending::new(plan.as_ref().map_or(&[], |it| &it.steps), inventory, policy);
-        let mending = assessment.findings.iter().map(|it| mending.steps(&it.evidence));
+        let mending = ResolvingSteps::new(plan.as_ref().map_or(&[], |it| &it.steps), inventory, policy);
+        let mending = assessment
+            .findings
+            .iter()
+            .map(|it| mending.steps_resolving(&it.evidence));
         let plans = Self {
             mending: mending.collect(),
             plan,
@@ -68,13 +72,13 @@ impl Plans {
         (plans, assessment)
     }
 
-    /// All steps that there are.
-    pub(super) fn whole(&self) -> Option<&Plan> {
+    /// The plan with all steps, including those that install a patch.
+    pub(super) fn plan_with_patch(&self) -> Option<&Plan> {
         self.patched.as_ref().or(self.plan.as_ref())
     }
 
-    /// The plans with the commands and drains of their advice.
-    pub(super) fn advised(mut self, advice: &Advice) -> Self {
+    /// Adds to each step the commands of its advice, and whether it drains nodes.
+    pub(super) fn with_advice(mut self, advice: &Advice) -> Self {
         for plan in self.plan.iter_mut().chain(&mut self.patched) {
             advice.apply_to(plan);
         }

@@ -1,4 +1,4 @@
-//! Where an upgrade stands. It is settled here, once, and the renderers only word it.
+//! How far an upgrade has progressed. This is decided once, here; the renderers only put it into words.
 
 use super::plans::Plans;
 use crate::inventory::component::Component;
@@ -11,7 +11,7 @@ use crate::policy::goal::Running;
 use crate::policy::rules::About;
 use crate::report::{Evidence, Expects, Outcome, Severity};
 
-/// The fields of [`Judgement`](crate::Judgement) with these names.
+/// How far an upgrade has progressed. Each field becomes the field of [`Judgement`](crate::Judgement) with the same name.
 pub(super) struct Progress {
     pub(super) rest: Option<Rest>,
     pub(super) behind: Option<Rest>,
@@ -22,7 +22,8 @@ pub(super) struct Progress {
 }
 
 impl Progress {
-    /// Adds to what is left the nodes that a plan brings back within the policy, and decides the outcome.
+    /// Decides the outcome. Nodes that are too old today, and that a plan would fix, are first added to the remaining
+    /// work.
     pub(super) fn of(
         mut rest: Option<Rest>,
         inventory: &Inventory,
@@ -32,15 +33,17 @@ impl Progress {
         is_reached: bool,
     ) -> Self {
         let is_unread = assessment.gaps.iter().any(Gap::hides_versions);
-        // Only `--verify` holds a cluster to a target that it has passed.
+        // A target that the cluster has already passed remains a goal only with `--verify`.
         let behind = rest.take_if(|it| it.goal.is_passed && expects != Expects::End);
         let rest = rest.map(|rest| {
-            // Without a try, nothing shows that a node cannot be mended.
+            // If no plan was attempted, a node that is too old is assumed to be fixable.
             let is_untried =
                 plans.plan.is_none() && !rest.is_rollback && (is_unread || !rest.lets_nodes_follow());
             let findings = assessment.findings.iter().zip(&plans.mending);
             let mended = findings.filter(|(it, steps)| is_too_old(it) && (is_untried || !steps.is_empty()));
-            mended.fold(rest, |rest, (finding, _)| with_nodes_of(finding, rest, inventory))
+            mended.fold(rest, |rest, (finding, _)| {
+                add_nodes_of_finding(finding, rest, inventory)
+            })
         });
         let names = |is: fn(&Node) -> bool| {
             let such = inventory.nodes.iter().filter(|it| is(it));
@@ -71,7 +74,7 @@ fn is_too_old(finding: &Finding) -> bool {
         && finding.severity > Severity::Info
 }
 
-fn with_nodes_of(finding: &Finding, mut rest: Rest, inventory: &Inventory) -> Rest {
+fn add_nodes_of_finding(finding: &Finding, mut rest: Rest, inventory: &Inventory) -> Rest {
     let is_pair = matches!(finding.evidence, Evidence::Pair(_));
     for node in finding
         .evidence
@@ -97,7 +100,7 @@ fn with_nodes_of(finding: &Finding, mut rest: Rest, inventory: &Inventory) -> Re
     rest
 }
 
-/// Whether it is cordoned, and no provider is about to replace it.
+/// Whether a node is cordoned although it must run, and no provider is about to replace it.
 fn is_cordoned_host(node: &Node) -> bool {
     node.cordoned && node.must_run() && !node.upgraders.own.replaces_nodes()
 }

@@ -1,4 +1,5 @@
-//! The stage that finds the risks. The advice asks for two kinds of them ahead, and the others need the advice.
+//! The stage that finds the risks. Two kinds of risk are found before the advice, which needs them; the others need the
+//! advice.
 
 use std::cell::OnceCell;
 
@@ -7,16 +8,16 @@ use super::plans::Plans;
 use super::progress::Progress;
 use crate::advice::Advice;
 use crate::inventory::Inventory;
-use crate::inventory::runs::Runs;
-use crate::platforms::{Spec, Takers};
+use crate::inventory::runs::RunningState;
+use crate::platforms::{PodHosts, Spec};
 use crate::policy::assessment::Assessment;
 use crate::policy::target::{TargetAsked, TargetKind};
 use crate::policy::waivers::Accepted;
 use crate::report::{Evidence, Expects};
 use crate::risks::{self, Check, Context, Risk, Unplanned};
 
-/// What the advice and the risks read, besides the plans.
-pub(super) struct Known<'a> {
+/// The inputs of the stages that make the advice and find the risks, besides the plans.
+pub(super) struct AdviceAndRiskInputs<'a> {
     pub(super) inventory: &'a Inventory,
     pub(super) options: &'a Options,
     pub(super) assessment: &'a Assessment,
@@ -25,36 +26,37 @@ pub(super) struct Known<'a> {
     pub(super) is_incomplete: bool,
 }
 
-impl Known<'_> {
+impl AdviceAndRiskInputs<'_> {
     /// The risks whose remedy takes the place of a command.
-    pub(super) fn replacing_commands(&self, plans: &Plans) -> Vec<Risk> {
-        let (mut found, _) = self.find(&risks::BEFORE_ADVICE, plans, &Advice::default());
+    pub(super) fn risks_replacing_commands(&self, plans: &Plans) -> Vec<Risk> {
+        let (mut found, _) = self.run_checks(&risks::BEFORE_ADVICE, plans, &Advice::default());
         found.retain(Risk::replaces_commands);
         found
     }
 
     /// The nodes whose lack of a kube-proxy is no risk yet, and will fail `--verify`.
-    pub(super) fn without_kube_proxy(&self, plans: &Plans) -> Vec<String> {
-        let is_ahead = !self.verifies() && !self.missing_kube_proxies().is_empty();
+    pub(super) fn nodes_to_warn_of_missing_kube_proxy(&self, plans: &Plans) -> Vec<String> {
+        let is_ahead = !self.is_verify_run() && !self.missing_kube_proxies().is_empty();
         let Some(check) = risks::check_named("node/kube-proxy").filter(|_| is_ahead) else {
             return Vec::new();
         };
-        let found = self.find(&[check], plans, &Advice::default()).0.into_iter();
+        let found = self.run_checks(&[check], plans, &Advice::default()).0.into_iter();
         found
             .filter(Risk::is_only_for_verify)
             .flat_map(|it| it.open_nodes)
             .collect()
     }
 
-    /// The risks, and all waivers.
+    /// All risks, and the result of every waiver.
     pub(super) fn risks(&self, plans: &Plans, advice: &Advice) -> (Vec<Risk>, Vec<Accepted>) {
-        let (mut found, waivers) = self.find(&risks::CHECKS, plans, advice);
-        // The waivers have seen these, so that the one file serves a pipeline before and after the upgrade.
-        found.retain(|risk| self.verifies() || !risk.is_only_for_verify());
+        let (mut found, waivers) = self.run_checks(&risks::CHECKS, plans, advice);
+        // Risks that count only for `--verify` are removed after the waivers were applied, so that one waiver file serves
+        // a pipeline both before and after the upgrade.
+        found.retain(|risk| self.is_verify_run() || !risk.is_only_for_verify());
         (found, waivers)
     }
 
-    fn verifies(&self) -> bool {
+    fn is_verify_run(&self) -> bool {
         self.options.expects() == Expects::End
     }
 
@@ -66,8 +68,8 @@ impl Known<'_> {
         missing.unwrap_or_default()
     }
 
-    /// The risks of these checks, and the waivers as those risks settle them.
-    fn find(&self, checks: &[&Check], plans: &Plans, advice: &Advice) -> (Vec<Risk>, Vec<Accepted>) {
+    /// Runs these checks. Returns their risks, and the result of every waiver after it was compared with those risks.
+    fn run_checks(&self, checks: &[&Check], plans: &Plans, advice: &Advice) -> (Vec<Risk>, Vec<Accepted>) {
         let (inventory, options, target) = (self.inventory, self.options, self.assessment.target.as_ref());
         let unplanned = match target.map(|target| target.kind) {
             _ if plans.plan.is_some() => None,
@@ -84,7 +86,7 @@ impl Known<'_> {
         let context = Context {
             inventory,
             exclude: &options.exclude,
-            steps: plans.whole().map_or(&[], |plan| &plan.steps),
+            steps: plans.plan_with_patch().map_or(&[], |plan| &plan.steps),
             advice,
             target: target.and_then(TargetAsked::hop),
             patch: rest
@@ -93,17 +95,17 @@ impl Known<'_> {
                 .filter(|it| it.has_patch()),
             unplanned,
             platform: Spec::of(inventory),
-            takers: Takers::of(inventory, Spec::of(inventory)),
-            runs: Runs::of(inventory),
+            pod_hosts: PodHosts::of(inventory, Spec::of(inventory)),
+            runs: RunningState::of(inventory),
             rest,
             is_done: self.progress.outcome.has_nothing_left(),
-            verifies: self.verifies(),
+            verifies: self.is_verify_run(),
             without_kube_proxy: self.missing_kube_proxies(),
             moves: OnceCell::new(),
         };
         let mut found = risks::find(checks, &context);
         let today = options.question.waivers.today;
-        let waivers = risks::accept(&mut found, &self.assessment.accepted, today, |risk| {
+        let waivers = risks::apply_waivers(&mut found, &self.assessment.accepted, today, |risk| {
             options.fails_on(risk)
         });
         (found, waivers)

@@ -9,9 +9,10 @@ use crate::collect::masking::Masker;
 use crate::inventory::{self, Inventory, ReadOptions, assumption};
 use crate::report::{Excluded, ReadAt, Source};
 
-/// A cluster as it was read, without the nodes that `--exclude` names. The full screen asks it many questions.
+/// A cluster as it was read, without the nodes that `--exclude` names. The full screen checks it again for each new
+/// question.
 #[derive(Clone)]
-pub(crate) struct Seen {
+pub(crate) struct ReadCluster {
     pub(super) inventory: Inventory,
     pub(crate) source: Source,
     pub(super) excluded: Vec<Excluded>,
@@ -21,9 +22,9 @@ pub(crate) struct Seen {
     pub(super) read_at: ReadAt,
 }
 
-impl Seen {
+impl ReadCluster {
     pub(crate) fn of(snapshot: Snapshot, options: &Options) -> Result<Self, Error> {
-        check_scope(&snapshot, options)?;
+        check_snapshot_covers_options(&snapshot, options)?;
         let pool_label = options.scope.pool_label.clone();
         let inventory = inventory::read(snapshot.observed, &ReadOptions { pool_label });
         Ok(Self {
@@ -50,7 +51,8 @@ impl Seen {
                 return true;
             }
             unmatched_excludes.push(selector.to_string());
-            // The same command is typed during and after an upgrade, which may remove the node.
+            // With `--allow-reached` a selector may match nothing: the same command is run during and after an upgrade,
+            // which may remove the node.
             options.allow_reached
         });
         let (inventory, mut excluded) = result.map_err(|error| Error::unmatched("--exclude", &error))?;
@@ -67,10 +69,11 @@ impl Seen {
     }
 }
 
-/// Rejects options that need something that the snapshot has not kept, because the result would be wrong in silence.
-fn check_scope(snapshot: &Snapshot, options: &Options) -> Result<(), Error> {
+/// Rejects options that need something that the snapshot has not kept, because the result would be wrong without any
+/// warning.
+fn check_snapshot_covers_options(snapshot: &Snapshot, options: &Options) -> Result<(), Error> {
     let (read, asked) = (&snapshot.scope, &options.scope);
-    let kept = read.wanted();
+    let kept = read.labels_to_keep();
     let mut needed = asked.labels.iter().chain(&asked.pool_label);
     let missing = match needed.find(|key| !kept.label(key)) {
         Some(key) => format!("the label {key}"),

@@ -46,7 +46,7 @@ impl Snapshot {
         let inputs = paths
             .into_iter()
             .map(|path| Input::Path(path.as_ref().to_owned()));
-        Self::of_inputs(inputs.collect(), Mode::Files, &options.scope)
+        Self::read_inputs(inputs.collect(), Mode::Files, &options.scope)
     }
 
     /// Reads a dump from a stream, as `-f -` does.
@@ -54,12 +54,12 @@ impl Snapshot {
         Self::of_stream(Box::new(dump), &options.scope).map_err(|error| Error::from_error(&error))
     }
 
-    /// What was odd about the dump, such as a file that was skipped.
+    /// Warnings from reading the dump, such as a file that was skipped.
     pub fn warnings(&self) -> &[String] {
         &self.warnings
     }
 
-    /// Objects that come from neither a file nor a server.
+    /// A snapshot of objects that come from neither a file nor a server.
     #[doc(hidden)]
     pub fn from_observed(observed: Observed, source: Source, options: &Options) -> Self {
         Self::new(observed, source, &options.scope)
@@ -78,11 +78,11 @@ impl Snapshot {
         }
     }
 
-    fn of_inputs(inputs: Vec<Input>, mode: Mode, scope: &Scope) -> Result<Self, Error> {
+    fn read_inputs(inputs: Vec<Input>, mode: Mode, scope: &Scope) -> Result<Self, Error> {
         let stdin = Box::new(std::io::stdin());
         let read = dump::observe_from(&dump_request(inputs, scope), stdin, dump::FREE, scope.cap);
         let read = read.map_err(|error| Error::from_error(&error))?;
-        Ok(Self::of_dump(read, mode, scope))
+        Ok(Self::from_dump(read, mode, scope))
     }
 
     pub(crate) fn of_stream(dump: Box<dyn Read + '_>, scope: &Scope) -> Result<Self, DumpError> {
@@ -92,10 +92,10 @@ impl Snapshot {
             UNPACKED_FREELY,
             scope.cap,
         )?;
-        Ok(Self::of_dump(read, Mode::Files, scope))
+        Ok(Self::from_dump(read, Mode::Files, scope))
     }
 
-    fn of_dump((mut observed, dump): (Observed, DumpSource), mode: Mode, scope: &Scope) -> Self {
+    fn from_dump((mut observed, dump): (Observed, DumpSource), mode: Mode, scope: &Scope) -> Self {
         observed.kubectl = scope.kubectl_version.clone().or(observed.kubectl);
         let is_example = mode == Mode::Example;
         let captured_at = dump.captured_at.filter(|_| !is_example);
@@ -113,7 +113,7 @@ impl Snapshot {
         }
     }
 
-    /// Whether its nodes and pods were listed, at least in part.
+    /// Whether the cluster's nodes and pods were listed, at least in part.
     pub(crate) const fn is_listed(&self) -> bool {
         !matches!(self.observed.nodes, Listing::Failed(_))
             && !matches!(self.observed.pods, Listing::Failed(_))
@@ -121,7 +121,7 @@ impl Snapshot {
 
     /// Why a cluster that answers could not list its nodes. A refused request does not count, because access can be
     /// granted; nor does a login page, which no control plane sends.
-    pub(crate) fn failing_nodes(&self) -> Option<String> {
+    pub(crate) fn why_nodes_cannot_be_listed(&self) -> Option<String> {
         match &self.observed.nodes {
             Listing::Failed(_) if self.nodes_out_of_reach => {
                 let gap = self.observed.nodes.unread(Resource::Nodes, None).pop()?;
@@ -136,7 +136,7 @@ fn dump_request(inputs: Vec<Input>, scope: &Scope) -> DumpRequest {
     DumpRequest {
         inputs,
         hosted: scope.hosted.clone(),
-        wanted: scope.wanted(),
+        wanted: scope.labels_to_keep(),
         server_version: scope.server_version.clone(),
     }
 }
@@ -168,7 +168,7 @@ pub(crate) struct Reading {
 impl Reading {
     /// Reads the cluster once. A live read writes its warnings and progress to standard error.
     pub(crate) fn read(&self) -> Result<Snapshot, Unread> {
-        let dump = |inputs, mode| Snapshot::of_inputs(inputs, mode, &self.scope).map_err(Unread::Failed);
+        let dump = |inputs, mode| Snapshot::read_inputs(inputs, mode, &self.scope).map_err(Unread::Failed);
         match &self.origin {
             #[cfg(feature = "live")]
             Origin::Live { connect, .. } => self.read_with(Console::stderr(connect.verbosity)),

@@ -5,8 +5,8 @@ use super::error::Error;
 use super::options::Options;
 use super::plans::Plans;
 use super::progress::Progress;
-use super::risks::Known;
-use super::seen::Seen;
+use super::risks::AdviceAndRiskInputs;
+use super::seen::ReadCluster;
 use super::snapshot::Snapshot;
 use crate::inventory::gap::Gap;
 use crate::inventory::{Inventory, assumption, gaps};
@@ -25,10 +25,10 @@ use crate::risks;
 /// It reads nothing: the same snapshot and options always give the same result. It fails only if an option does not
 /// fit the cluster, such as a selector that matches no node.
 pub fn judge(snapshot: Snapshot, options: &Options) -> Result<Judgement, Error> {
-    Seen::of(snapshot, options)?.judge(options, &[])
+    ReadCluster::of(snapshot, options)?.judge(options, &[])
 }
 
-/// For tests that build the inventory themselves: the stages after it, as if the steps `done` had been carried out.
+/// Runs the stages on an inventory that a test has built, as if the steps `done` had been carried out.
 #[doc(hidden)]
 pub fn judge_inventory(
     inventory: Inventory,
@@ -36,40 +36,41 @@ pub fn judge_inventory(
     options: &Options,
     done: &[Step],
 ) -> Result<Judgement, Error> {
-    Seen::without_excluded(inventory.settled(), source, options)?.judge(options, done)
+    ReadCluster::without_excluded(inventory.settled(), source, options)?.judge(options, done)
 }
 
-impl Seen {
+impl ReadCluster {
     /// Runs the stages on the cluster as it would be with the assumptions of `options`, and after the steps `done`.
     pub(crate) fn judge(mut self, options: &Options, done: &[Step]) -> Result<Judgement, Error> {
         let goal = Goal::of(&options.question, &self.inventory, true);
         let patch = goal.filter(|it| it.release.has_patch() && !options.question.rollback);
-        let Some(gap) = patch.and_then(|it| gaps::unpatched_hosts(&self.inventory, it.release)) else {
-            return self.stages(options, done);
+        let Some(gap) = patch.and_then(|it| gaps::unpatched_hosts_gap(&self.inventory, it.release)) else {
+            return self.run_stages(options, done);
         };
         // With any other answer than DONE, the gap would stop the job that finishes the patch.
-        let judgement = self.clone().stages(options, done)?;
+        let judgement = self.clone().run_stages(options, done)?;
         if !judgement.is_done() {
             return Ok(judgement);
         }
         self.inventory.gaps.insert(0, gap);
-        self.stages(options, done)
+        self.run_stages(options, done)
     }
 
-    fn stages(self, options: &Options, done: &[Step]) -> Result<Judgement, Error> {
-        let as_read = (!options.assume.is_empty()).then(|| as_read(&self.inventory, options));
+    fn run_stages(self, options: &Options, done: &[Step]) -> Result<Judgement, Error> {
+        let as_read =
+            (!options.assume.is_empty()).then(|| findings_without_assumptions(&self.inventory, options));
         let is_read_in_part = self.inventory.gaps.iter().any(Gap::hides_versions);
         let (inventory, mut assumed) = assumption::assume(self.inventory, &options.assume)
             .map_err(|error| Error::unmatched("--assume", &error))?;
         assumed.extend(walk::assumed(done));
         let mut inventory = walk::after(inventory, done);
         if options.question.rollback {
-            inventory.forget_starts(|_, _| true);
+            inventory.ignore_starting_proxies(|_, _| true);
         }
 
         let policy = platforms::choose(&options.policy, &inventory);
         let (question, reached) = options.question_for(&inventory)?;
-        let staged = rollout::reached(&options.question, &inventory);
+        let staged = rollout::target_minor_if_reached(&options.question, &inventory);
         let assessment = policy::evaluate_by(policy::rules::ALL, &inventory, &policy, &question, staged);
         let mut flags = options.plan.clone();
         flags.rollout.clone_from(&question.rollout);
@@ -77,13 +78,13 @@ impl Seen {
         let rest = Goal::of(&options.question, &inventory, reached.is_some())
             .map(|goal| Rest::of(goal, options.question.rollback, (&inventory, &policy), &flags));
         if let Some((names, rest)) = question.rollout.as_ref().zip(rest.as_ref()) {
-            check_rollout(names, &rest.goal, &inventory, options)?;
+            refuse_mistaken_rollout(names, &rest.goal, &inventory, options)?;
         }
         let (plans, assessment) = Plans::of(rest.as_ref(), &inventory, &policy, &question, assessment, flags);
         let expects = options.expects();
         let progress = Progress::of(rest, &inventory, &assessment, &plans, expects, reached.is_some());
 
-        let known = Known {
+        let known = AdviceAndRiskInputs {
             inventory: &inventory,
             options,
             assessment: &assessment,
@@ -91,7 +92,7 @@ impl Seen {
             is_incomplete: is_read_in_part || assessment.gaps.iter().any(Gap::hides_versions),
         };
         let advice = known.advice(&plans, &policy, &self.source, self.cluster_entry);
-        let plans = plans.advised(&advice);
+        let plans = plans.with_advice(&advice);
         let (risks, accepted) = known.risks(&plans, &advice);
         let drains = advice.drains();
         let mut unchecked = risks::unchecked(&inventory, options.check_drains);
@@ -100,8 +101,8 @@ impl Seen {
         let lacks_drain_check = drains && risks::unchecked_drains(&inventory.extras).next().is_some();
 
         let (has_table_rows, lacks_operators) = (inventory.extras.has_table_rows, inventory.lacks_operators);
-        let failing_today =
-            (expects == Expects::End).then(|| assessment.failing_today(options.question.fail_on));
+        let keys_failing_today =
+            (expects == Expects::End).then(|| assessment.keys_failing_today(options.question.fail_on));
         let report = report::assemble(ReportParts {
             inventory,
             assessment,
@@ -111,7 +112,7 @@ impl Seen {
             no_plan: plans.no_plan,
             mending: plans.mending,
             is_left: &|node| progress.rest.as_ref().is_some_and(|rest| rest.is_left(node)),
-            failing_today: failing_today.unwrap_or_default(),
+            keys_failing_today: keys_failing_today.unwrap_or_default(),
             fail_on_skip: options.fail_on_skip,
             expects,
             accepted,
@@ -145,11 +146,11 @@ impl Seen {
             as_read: as_read.flatten(),
             read_at: self.read_at,
         };
-        Ok(judgement.gated())
+        Ok(judgement.with_gate_decided())
     }
 }
 
-fn check_rollout(
+fn refuse_mistaken_rollout(
     rollout: &[String],
     goal: &Goal,
     inventory: &Inventory,
@@ -159,7 +160,9 @@ fn check_rollout(
     let is_excused = options.is_one_of_many
         || options.question.rollback
         || unchecked.iter().any(|it| !it.is_about_drains());
-    if is_excused || !policy::rollout_list::is_mistaken(rollout, goal, inventory, options.verify) {
+    if is_excused
+        || !policy::rollout_list::matches_no_node_by_mistake(rollout, goal, inventory, options.verify)
+    {
         return Ok(());
     }
     let names = crate::render::sentences::names(rollout, 5);
@@ -168,7 +171,7 @@ fn check_rollout(
 }
 
 /// The findings without the assumptions, so that a what-if can show its difference.
-fn as_read(inventory: &Inventory, options: &Options) -> Option<AsRead> {
+fn findings_without_assumptions(inventory: &Inventory, options: &Options) -> Option<AsRead> {
     let (question, _) = options.question_for(inventory).ok()?;
     let policy = platforms::choose(&options.policy, inventory);
     Some(AsRead::of(policy::evaluate(inventory, &policy, &question)))

@@ -11,10 +11,10 @@ use crate::inventory::{Inventory, Node};
 pub(crate) use crate::platforms::Loss;
 use crate::platforms::{Carried, Follows, Keeps, Spec};
 
-/// The default is right for a rollback, and where there is no plan.
+/// Facts about a plan that are shown besides its steps. The default is right for a rollback, and where there is no plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PlanFacts {
-    /// Whether every hop is followed by all nodes.
+    /// Whether all nodes are upgraded after every hop.
     pub(crate) lockstep: bool,
     pub(crate) followers: Option<Followers>,
     pub(crate) outrun: Option<Outrun>,
@@ -23,27 +23,28 @@ pub struct PlanFacts {
 }
 
 impl PlanFacts {
-    /// [`Self::outrun`] for all formats but the runbook: no harm is known from a skipped minor.
-    pub(crate) fn costly_outrun(&self) -> Option<&Outrun> {
+    /// The nodes that the plan leaves too far behind for their platform, unless the only effect is a skipped minor, from
+    /// which no harm is known. The runbook shows all of [`Self::outrun`].
+    pub(crate) fn nodes_harmed_by_lag(&self) -> Option<&Outrun> {
         self.outrun.as_ref().filter(|it| it.loses != Loss::SingleMinors)
     }
 }
 
 /// The nodes that `plan` upgrades before its first hop, and the plan with the `fewest` rolls never does.
-pub(super) fn may_stay(plan: &Plan, fewest: impl FnOnce() -> Option<Plan>) -> Vec<String> {
+pub(super) fn nodes_upgraded_without_need(plan: &Plan, fewest: impl FnOnce() -> Option<Plan>) -> Vec<String> {
     let first_hop = plan.steps.iter().position(|step| step.kind.moves_apiservers());
-    let mut early: BTreeSet<&String> = rolled(&plan.steps[..first_hop.unwrap_or(0)]).collect();
+    let mut early: BTreeSet<&String> = rolled_nodes(&plan.steps[..first_hop.unwrap_or(0)]).collect();
     let fewest = (!early.is_empty()).then(fewest).flatten();
     let Some(fewest) = fewest.filter(|it| it.obstacle.is_none()) else {
         return Vec::new();
     };
-    for node in rolled(&fewest.steps) {
+    for node in rolled_nodes(&fewest.steps) {
         early.remove(node);
     }
     early.into_iter().cloned().collect()
 }
 
-fn rolled(steps: &[Step]) -> impl Iterator<Item = &String> {
+fn rolled_nodes(steps: &[Step]) -> impl Iterator<Item = &String> {
     let rolls = steps.iter().filter(|step| step.kind == StepKind::Kubelets);
     rolls.flat_map(|step| &step.nodes)
 }
@@ -53,9 +54,9 @@ fn rolled(steps: &[Step]) -> impl Iterator<Item = &String> {
 pub(crate) struct Followers {
     /// The title of the platform, if it is known.
     pub(crate) platform: Option<&'static str>,
-    /// What all of them keep.
+    /// Which names (of the node, of its pool) outlast the upgrade on all of these nodes.
     pub(crate) keeps: Keeps,
-    /// Sorted by name.
+    /// The names of the nodes, sorted.
     pub(crate) nodes: Vec<String>,
 }
 
@@ -80,12 +81,13 @@ impl Followers {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Outrun {
     pub(crate) loses: Loss,
-    /// Sorted by name.
+    /// The names of the nodes, sorted.
     pub(crate) nodes: Vec<String>,
 }
 
 impl Outrun {
-    /// The nodes that `plan` outruns. `today` is the minor of the control plane at which lockstep would first move them.
+    /// The nodes that `plan` leaves too far behind for their platform. `today` is the minor of the control plane at which
+    /// lockstep would first move them.
     pub(super) fn of(inventory: &Inventory, plan: &Plan, today: Minor, flags: &PlanOptions) -> Option<Self> {
         let platform = Spec::advised(inventory);
         let loses = platform.habits.lagging_workers?;
@@ -112,7 +114,7 @@ impl Outrun {
             .filter(|node| node.is_judged() && can_lose(node));
         let concerned = concerned.filter_map(|node| {
             let kubelet = node.kubelet.version.as_ref().map(Version::minor)?;
-            // No order of steps saves a node that is two behind today.
+            // A node that is already two minors behind is not listed, because no order of steps would help it.
             let is_lost = loses != Loss::Scaling && kubelet.next() < today;
             (!is_lost).then_some((node.name.as_str(), kubelet))
         });

@@ -15,14 +15,15 @@ use super::problem::groups::DaemonSet;
 use super::steps::{Plan, Reason, Step, StepKind};
 use super::walk;
 use super::write::step::StepWriter;
-use crate::inventory::assumption::{Move, moved};
+use crate::inventory::assumption::{Move, after_upgrades};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Workload};
 use crate::platforms::{KubeProxy, Spec};
 
-/// `None` if there is no such rest, or no legal place for it.
-pub(super) fn plan(
+/// The plan that includes the remaining work of an interrupted control plane step. `None` if no such work remains, or
+/// there is no legal place for it.
+pub(super) fn plan_with_interrupted_step(
     (inventory, problem): (&Inventory, &Problem),
     (target, options): (Minor, &PlanOptions),
     plan_for: impl Fn(&Inventory) -> Option<Plan>,
@@ -32,7 +33,7 @@ pub(super) fn plan(
     let mut managers = problem.managers.iter();
     let is_repeated = Spec::of(inventory).habits.is_finished_by_repeating
         && managers.any(|it| it.minor < minor && it.component != Component::CloudControllerManager);
-    // Before another hop, that hop moves the kube-proxy.
+    // If another hop follows, that hop updates the kube-proxy, so it needs no step of its own.
     let is_last = options.unfinished.has_kube_proxy && target == minor;
     let all = problem.subproblems.iter().flat_map(|it| &it.daemon_sets);
     let lagging: Vec<&DaemonSet> = all
@@ -42,7 +43,7 @@ pub(super) fn plan(
         return None;
     }
     let workloads: Vec<Workload> = lagging.iter().map(|it| it.workload.clone()).collect();
-    let updated = |cluster: Inventory| moved(cluster, [Move::Workloads(&workloads, minor)]);
+    let updated = |cluster: Inventory| after_upgrades(cluster, [Move::Workloads(&workloads, minor)]);
     let writer = StepWriter::new(inventory, options);
     let with_rest = |mut plan: Plan| {
         let leading = plan
@@ -52,7 +53,7 @@ pub(super) fn plan(
         let mut rest: Vec<Step> = plan.steps.drain(..leading.count()).collect();
         if is_repeated {
             let first = rest.first_mut()?;
-            *first = writer.carrying(first.clone(), &lagging);
+            *first = writer.with_workloads(first.clone(), &lagging);
         } else {
             for daemon_set in &lagging {
                 let moves_it = |step: &&Step| step.workloads.contains(&daemon_set.workload);
@@ -63,7 +64,7 @@ pub(super) fn plan(
                     .map_or(daemon_set.span?.0, |step| step.to);
                 if from < minor {
                     plan.kube_proxy_updates += 1;
-                    rest.push(writer.update(daemon_set, from, minor, Reason::FinishHop));
+                    rest.push(writer.update_step(daemon_set, from, minor, Reason::FinishHop));
                 }
             }
         }
@@ -85,7 +86,7 @@ pub(super) fn plan(
         }
         let place = places
             .into_iter()
-            .find(|&place| is_legal(&inserted(plan.clone(), &rest, place)))?;
+            .find(|&place| is_legal(&with_steps_inserted(plan.clone(), &rest, place)))?;
         let goes_with_nodes = |step: &mut Step| {
             step.kind == StepKind::KubeProxy
                 && is_with_pool
@@ -93,12 +94,12 @@ pub(super) fn plan(
         };
         let needless = rest.extract_if(.., goes_with_nodes).count();
         plan.kube_proxy_updates -= needless;
-        Some(inserted(plan, &rest, place))
+        Some(with_steps_inserted(plan, &rest, place))
     };
     with_rest(plan_for(&updated(inventory.clone()))?).or_else(|| {
         let mut plan = plan_for(inventory)?;
         if target == minor {
-            // After the rest, no node is below the target because of this kube-proxy.
+            // Once the interrupted step is finished, no node is below the target because of this kube-proxy.
             plan.optional = plan_for(&updated(walk::after(inventory.clone(), &plan.steps)))?.optional;
         }
         with_rest(plan)
@@ -106,7 +107,7 @@ pub(super) fn plan(
 }
 
 /// The plan with `rest` after its first `place` steps, and all steps numbered again.
-fn inserted(mut plan: Plan, rest: &[Step], place: usize) -> Plan {
+fn with_steps_inserted(mut plan: Plan, rest: &[Step], place: usize) -> Plan {
     let mut neighbours = plan.steps[place.saturating_sub(1)..].iter().take(2);
     let window = neighbours.find_map(|step| step.window);
     let rest = rest.iter().map(|step| Step {

@@ -15,7 +15,7 @@ pub(super) fn solve(task: &Task<'_>) -> Solution {
     let model = task.model(task.hops.slots.len() - 1);
     let subproblems = task.problem.subproblems.iter();
     let moves_of = |subproblem| {
-        schedule(&model, subproblem)
+        schedule_subproblem(&model, subproblem)
             .into_iter()
             .map(|slot| slot.moves)
             .collect()
@@ -39,12 +39,12 @@ pub(super) fn solve(task: &Task<'_>) -> Solution {
     }
 }
 
-/// The windows and node rolls on the way to the target; `None` if it is not reached.
-pub(super) fn price(task: &Task<'_>) -> Option<(usize, usize)> {
+/// The numbers of windows and of node rolls that lockstep needs to the target; `None` if the target is not reached.
+pub(super) fn windows_and_rolls(task: &Task<'_>) -> Option<(usize, usize)> {
     let model = task.model(task.hops.slots.len() - 1);
     let mut rolls = vec![0; model.last + 1];
     for subproblem in &task.problem.subproblems {
-        let slots = schedule(&model, subproblem);
+        let slots = schedule_subproblem(&model, subproblem);
         if slots.len() < rolls.len() {
             return None;
         }
@@ -57,20 +57,24 @@ pub(super) fn price(task: &Task<'_>) -> Option<(usize, usize)> {
 }
 
 /// The slots that the subproblem reaches, each with its moves.
-fn schedule<'a>(model: &'a Model<'a>, subproblem: &'a Subproblem) -> Vec<Slot<'a>> {
+fn schedule_subproblem<'a>(model: &'a Model<'a>, subproblem: &'a Subproblem) -> Vec<Slot<'a>> {
     let mut slots = Vec::new();
     let mut next = Some(Slot {
         model,
         subproblem,
         number: 0,
-        groups: subproblem.groups.iter().map(NodeGroup::start).collect(),
-        daemon_sets: subproblem.daemon_sets.iter().map(DaemonSet::start).collect(),
+        groups: subproblem.groups.iter().map(NodeGroup::version_today).collect(),
+        daemon_sets: subproblem
+            .daemon_sets
+            .iter()
+            .map(DaemonSet::version_today)
+            .collect(),
         moves: Vec::new(),
         node_rolls: 0,
     });
     while let Some(start) = next {
-        let slot = start.filled();
-        next = slot.after_hop();
+        let slot = start.with_all_moves();
+        next = slot.next_slot();
         slots.push(slot);
     }
     slots
@@ -91,64 +95,70 @@ struct Slot<'a> {
 /// How far a move must go.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Reach {
-    /// As far as the apiservers and `--node-step` allow.
+    /// The move goes as far as the apiservers and `--node-step` allow.
     Full,
-    /// As far as the pair rule allows. Under a limit of 3, kubelet 1.27 beside kube-proxy 1.27 stops at 1.30.
+    /// The move goes only as far as the limit between kubelet and kube-proxy allows. Under a limit of 3, kubelet 1.27
+    /// beside kube-proxy 1.27 stops at 1.30.
     Partial,
 }
 
 impl Slot<'_> {
-    /// The slot with all its moves. A DaemonSet that the next hop moves is left to it, unless that holds up something.
-    fn filled(self) -> Self {
-        if self.model.finishes_first(self.number) {
+    /// Makes all moves of this slot. A DaemonSet that the next hop updates is left to that hop, unless this would delay
+    /// something else.
+    fn with_all_moves(self) -> Self {
+        if self.model.finishes_running_upgrade_first(self.number) {
             let mut least = self.clone();
-            while least.roll(Reach::Full, Self::holds_hop) || least.roll(Reach::Partial, Self::holds_hop) {}
-            if least.after_hop().is_some() {
+            while least.roll_groups(Reach::Full, Self::group_blocks_hop)
+                || least.roll_groups(Reach::Partial, Self::group_blocks_hop)
+            {}
+            if least.next_slot().is_some() {
                 return least;
             }
         }
-        let everything = self.clone().raised(|_| true);
+        let everything = self.clone().moved_as_high_as_possible(|_| true);
         let hop = self.model.hop(self.number);
         if hop.is_none_or(|hop| hop.kind != StepKind::Hop) {
             return everything;
         }
-        let without = self.raised(|daemon_set| !daemon_set.follows);
-        let is_as_good = without.groups == everything.groups && without.broken() <= everything.broken();
-        if is_as_good && without.after_hop().is_some() {
+        let without = self.moved_as_high_as_possible(|daemon_set| !daemon_set.follows);
+        let is_as_good = without.groups == everything.groups
+            && without.count_broken_rules() <= everything.count_broken_rules();
+        if is_as_good && without.next_slot().is_some() {
             without
         } else {
             everything
         }
     }
 
-    /// Moves until nothing can. Nodes come before DaemonSets, but a partial roll is the last resort: it drains twice.
-    fn raised(mut self, may_update: fn(&DaemonSet) -> bool) -> Self {
-        while self.roll(Reach::Full, |_, _| true)
-            || self.update(Reach::Full, may_update)
-            || self.update(Reach::Partial, may_update)
-            || self.roll(Reach::Partial, |_, _| true)
+    /// Rolls nodes and updates DaemonSets until no legal move is left. Nodes come before DaemonSets, but a partial roll
+    /// is the last resort: it drains twice.
+    fn moved_as_high_as_possible(mut self, may_update: fn(&DaemonSet) -> bool) -> Self {
+        while self.roll_groups(Reach::Full, |_, _| true)
+            || self.update_daemon_sets(Reach::Full, may_update)
+            || self.update_daemon_sets(Reach::Partial, may_update)
+            || self.roll_groups(Reach::Partial, |_, _| true)
         {}
         self
     }
 
     /// Rolls each group once where that is legal; returns whether any has moved.
-    fn roll(&mut self, reach: Reach, may_roll: fn(&Self, usize) -> bool) -> bool {
+    fn roll_groups(&mut self, reach: Reach, may_roll: fn(&Self, usize) -> bool) -> bool {
         let before = self.moves.len();
         for (index, group) in self.subproblem.groups.iter().enumerate() {
             if !may_roll(self, index) {
                 continue;
             }
             let version = self.groups[index];
-            let rolls = self.model.rolls(group, version, self.number);
-            let roll = reach.highest(rolls, |(to, _)| {
-                let (from, to) = (version, version.rolled(to));
+            let rolls = self.model.possible_rolls(group, version, self.number);
+            let roll = reach.highest_legal_move(rolls, |(to, _)| {
+                let (from, to) = (version, version.rolled_to(to));
                 let daemon_sets = &self.daemon_sets[..];
                 self.model
-                    .may_change(group, self.number, (from, daemon_sets), (to, daemon_sets))
+                    .is_change_legal(group, self.number, (from, daemon_sets), (to, daemon_sets))
             });
             if let Some((to, nodes)) = roll {
                 self.node_rolls += nodes;
-                self.groups[index] = version.rolled(to);
+                self.groups[index] = version.rolled_to(to);
                 self.moves.push(Move::Roll { group: index, to });
             }
         }
@@ -156,22 +166,22 @@ impl Slot<'_> {
     }
 
     /// Updates each DaemonSet once where that is legal; returns whether any has moved.
-    fn update(&mut self, reach: Reach, may_update: fn(&DaemonSet) -> bool) -> bool {
+    fn update_daemon_sets(&mut self, reach: Reach, may_update: fn(&DaemonSet) -> bool) -> bool {
         let before = self.moves.len();
         let daemon_sets = self.subproblem.daemon_sets.iter().enumerate();
         for (index, daemon_set) in daemon_sets.filter(|(_, daemon_set)| may_update(daemon_set)) {
             let minors = self
                 .model
-                .updates(daemon_set, self.daemon_sets[index], self.number);
-            let to = reach.highest(minors, |to| {
+                .possible_updates(daemon_set, self.daemon_sets[index], self.number);
+            let to = reach.highest_legal_move(minors, |to| {
                 let mut after = self.daemon_sets.clone();
                 after[index] = Some(to);
                 let mut hosts = self
-                    .versions()
+                    .groups_with_versions()
                     .filter(|(group, _)| group.daemon_sets.contains(&index));
                 hosts.all(|(group, at)| {
                     self.model
-                        .may_change(group, self.number, (at, &self.daemon_sets), (at, &after))
+                        .is_change_legal(group, self.number, (at, &self.daemon_sets), (at, &after))
                 })
             });
             if let Some(to) = to {
@@ -185,25 +195,25 @@ impl Slot<'_> {
         self.moves.len() > before
     }
 
-    fn versions(&self) -> impl Iterator<Item = (&NodeGroup, GroupVersion)> {
+    fn groups_with_versions(&self) -> impl Iterator<Item = (&NodeGroup, GroupVersion)> {
         self.subproblem.groups.iter().zip(self.groups.iter().copied())
     }
 
-    /// The number of broken rules.
-    fn broken(&self) -> u64 {
+    /// The number of rules that the node classes break in the current state.
+    fn count_broken_rules(&self) -> u64 {
         let classes = self
-            .versions()
+            .groups_with_versions()
             .flat_map(|(group, at)| group.classes.iter().map(move |class| (class, at)));
         classes
             .map(|(class, at)| {
                 self.model
-                    .judge(class, at, &self.daemon_sets, self.number)
+                    .violations(class, at, &self.daemon_sets, self.number)
                     .count()
             })
             .sum()
     }
 
-    /// The DaemonSets after the hop; `None` at the target.
+    /// The versions of the DaemonSets after the next hop; `None` in the last slot.
     fn daemon_sets_after(&self) -> Option<Vec<PlannedVersion>> {
         let hop = self.model.hop(self.number)?;
         let daemon_sets = self.subproblem.daemon_sets.iter().zip(&self.daemon_sets);
@@ -213,7 +223,7 @@ impl Slot<'_> {
     }
 
     /// Whether the hop would break a rule for the group with this index.
-    fn holds_hop(&self, group: usize) -> bool {
+    fn group_blocks_hop(&self, group: usize) -> bool {
         let (own, at) = (&self.subproblem.groups[group], self.groups[group]);
         self.daemon_sets_after().is_some_and(|after| {
             let moved = self
@@ -224,9 +234,9 @@ impl Slot<'_> {
     }
 
     /// The next slot; `None` at the target, and if the hop would break a rule.
-    fn after_hop(&self) -> Option<Self> {
+    fn next_slot(&self) -> Option<Self> {
         let daemon_sets = self.daemon_sets_after()?;
-        let groups = self.versions().map(|(group, at)| {
+        let groups = self.groups_with_versions().map(|(group, at)| {
             self.model
                 .version_after_hop(group, at, (&self.daemon_sets, &daemon_sets), self.number)
         });
@@ -242,8 +252,12 @@ impl Slot<'_> {
 }
 
 impl Reach {
-    /// The highest legal one of the ascending `moves`, if it goes far enough.
-    fn highest<T: Copy>(self, moves: impl Iterator<Item = T>, is_legal: impl Fn(T) -> bool) -> Option<T> {
+    /// The highest legal move among the ascending `moves`. With `Full`, only the last move is considered.
+    fn highest_legal_move<T: Copy>(
+        self,
+        moves: impl Iterator<Item = T>,
+        is_legal: impl Fn(T) -> bool,
+    ) -> Option<T> {
         match self {
             Self::Full => moves.last().filter(|&to| is_legal(to)),
             Self::Partial => moves.filter(|&to| is_legal(to)).last(),

@@ -77,6 +77,6 @@ mod upgrade;
 pub mod walk;
 mod write;
 
-pub(crate) use needed::if_needed;
+pub(crate) use needed::plan_if_needed;
 pub use options::PlanOptions;
 pub use upgrade::upgrade;

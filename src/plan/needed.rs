@@ -4,19 +4,20 @@ use std::borrow::Cow;
 
 use super::facts::PlanFacts;
 use super::options::PlanOptions;
-use super::patch::end_before_patch;
+use super::patch::cut_plan_before_patch;
 use super::rest::Rest;
 use super::rollback;
 use super::steps::Planned;
 use super::upgrade::upgrade;
 use crate::inventory::Inventory;
-use crate::inventory::runs::Runs;
+use crate::inventory::runs::RunningState;
 use crate::policy::assessment::Assessment;
 use crate::policy::skew_policy::Policy;
 use crate::policy::target::TargetKind;
 
-/// The plan for a target that is a move, and for any other goal while a step can do something that is left.
-pub(crate) fn if_needed(
+/// Makes a plan if the target is an upgrade or a rollback, or if a step can do some remaining work of the goal. Otherwise
+/// `None`.
+pub(crate) fn plan_if_needed(
     rest: &Rest,
     inventory: &Inventory,
     policy: &Policy,
@@ -28,7 +29,7 @@ pub(crate) fn if_needed(
     }
     let is_asked = match assessment.target.as_ref().map(|asked| asked.kind) {
         Some(TargetKind::Hop(_) | TargetKind::Nodes(_) | TargetKind::Rollback(_)) => true,
-        // Until all kube-apiservers run a patch, no node may get it.
+        // No node may get a patch until all kube-apiservers run it.
         Some(TargetKind::Patch) if !rest.lets_nodes_follow() => return None,
         _ => false,
     };
@@ -45,23 +46,26 @@ pub(crate) fn if_needed(
     let mut planned = if rest.is_rollback {
         (rollback::plan(inventory, policy, goal), PlanFacts::default())
     } else {
-        // Once no limit depends on them, the kube-proxies that no goal asks for get no step either.
+        // On nodes that are leaving, a kube-proxy that the goal does not wait for gets no step once no limit depends on
+        // it.
         let mut planned = Cow::Borrowed(inventory);
         if rest.lets_nodes_follow() && !may_mend {
-            let runs = Runs::of(inventory);
+            let runs = RunningState::of(inventory);
             for (at, _) in inventory
                 .nodes
                 .iter()
                 .enumerate()
                 .filter(|(_, it)| it.is_leaving())
             {
-                planned.to_mut().nodes[at].proxies.retain(|it| runs.awaits(it));
+                planned.to_mut().nodes[at]
+                    .proxies
+                    .retain(|it| runs.needs_version_of(it));
             }
         }
-        upgrade(&planned, policy, goal, &flags.finishing(rest))
+        upgrade(&planned, policy, goal, &flags.with_unfinished_work(rest))
     };
     if let Planned::Plan(plan) = &mut planned.0 {
-        end_before_patch(plan, rest, inventory);
+        cut_plan_before_patch(plan, rest, inventory);
     }
     let has_steps = matches!(&planned.0, Planned::Plan(plan) if !plan.steps.is_empty());
     (is_needed || has_steps).then_some(planned)

@@ -8,7 +8,8 @@ use crate::inventory::version::Minor;
 use crate::inventory::{Inventory, Node};
 use crate::platforms::{Group, Owner};
 
-/// The newest kubelet of each such pool. Excluded nodes count, because a provider does not know of `--exclude`.
+/// The newest kubelet of each pool that is set to one version for all its nodes. Excluded nodes count, because a provider
+/// does not know of `--exclude`.
 pub(super) struct NewestInGroup<'a> {
     by_owner: bool,
     minors: HashMap<&'a str, Minor>,
@@ -21,7 +22,7 @@ impl<'a> NewestInGroup<'a> {
             minors: HashMap::default(),
         };
         for node in inventory.nodes.iter().filter(|node| node.virtual_node.is_none()) {
-            if let Some((group, kubelet)) = groups.group(node).zip(node.kubelet_minor()) {
+            if let Some((group, kubelet)) = groups.one_version_pool_name(node).zip(node.kubelet_minor()) {
                 let newest = groups.minors.entry(group).or_insert(kubelet);
                 *newest = kubelet.max(*newest);
             }
@@ -29,13 +30,14 @@ impl<'a> NewestInGroup<'a> {
         groups
     }
 
-    /// `None` if the node is in no such pool.
-    pub(super) fn beside(&self, node: &'a Node) -> Option<Minor> {
-        self.minors.get(self.group(node)?).copied()
+    /// The newest kubelet in the pool of `node`; `None` unless that pool is set to one version for all its nodes.
+    pub(super) fn newest_in_pool_of(&self, node: &'a Node) -> Option<Minor> {
+        self.minors.get(self.one_version_pool_name(node)?).copied()
     }
 
-    /// The label of a node group counts also where another tool, such as Cluster API, upgrades the cluster.
-    fn group(&self, node: &'a Node) -> Option<&'a str> {
+    /// The name of the node's pool, if that is set to one version for all its nodes. The label of a node group counts
+    /// also where another tool, such as Cluster API, upgrades the cluster.
+    fn one_version_pool_name(&self, node: &'a Node) -> Option<&'a str> {
         static UNKNOWN: Owner = Owner {
             kind: None,
             name: None,

@@ -10,24 +10,26 @@ use crate::platforms::{self, Habits, KubeProxy, Lockstep, Loss, Spec};
 /// The options from the command line; `None` means the default of the platform.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PlanOptions {
-    /// A node moves one minor in each roll.
+    /// Whether a node moves only one minor in each roll.
     pub node_step_one: Option<bool>,
-    /// Every node and kube-proxy is upgraded to the target.
+    /// Whether every node and kube-proxy is upgraded to the target.
     pub finish_nodes: Option<bool>,
-    /// A pool is rolled as a whole.
+    /// Whether each pool is rolled as a whole.
     pub whole_pools: Option<bool>,
-    /// A node is rolled only right before a hop that would leave it too far behind, so that a rollback needs few rolls.
+    /// Whether a node is rolled only right before a hop that would leave it too far behind, so that a rollback needs few
+    /// rolls.
     pub keep_rollback: bool,
     /// The nodes that the rollout upgrades to the target; `None` without a rollout.
     pub rollout: Option<Vec<String>>,
-    /// Every hop is followed by all nodes and kube-proxies. It implies `finish_nodes`.
+    /// Whether all nodes and kube-proxies are upgraded after every hop. This implies `finish_nodes`.
     pub lockstep: Option<bool>,
     /// Whether the question is `--verify`, which switches `Lockstep::ByDefault` off.
     pub verifies: bool,
     pub unfinished: Unfinished,
 }
 
-/// What the platform moves in its control plane step, and has not yet taken to the goal. It must end there.
+/// The nodes and kube-proxies that the platform upgrades in its control plane step, and that have not reached the goal
+/// yet. The plan must take them there.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Unfinished {
     pub(super) nodes: BTreeSet<String>,
@@ -38,29 +40,30 @@ pub struct Unfinished {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of its own")]
 pub(super) struct Settings {
-    /// A node moves one minor in each roll.
+    /// Whether a node moves only one minor in each roll.
     pub(super) node_step_one: bool,
-    /// Every node and kube-proxy ends at the target.
+    /// Whether every node and kube-proxy ends at the target.
     pub(super) finish_nodes: bool,
     /// Which pools are rolled as a whole.
     pub(super) whole_pools: WholePools,
-    /// Nodes are rolled only right before the hop that requires it.
+    /// Whether nodes are rolled only right before the hop that requires it.
     pub(super) keep_rollback: bool,
-    /// Every hop is followed by all nodes and kube-proxies.
+    /// Whether all nodes and kube-proxies are upgraded after every hop.
     pub(super) lockstep: bool,
-    /// One command sets the version of the whole cluster.
+    /// Whether a single command of the platform sets the version of the whole cluster.
     pub(super) sets_one_version: bool,
-    /// Lockstep is the platform's own procedure.
+    /// Whether lockstep is the platform's own procedure.
     pub(super) is_lockstep_usual: bool,
-    /// The update of a kube-proxy also replaces the nodes of its pool, as on Gardener.
+    /// Whether the update of a kube-proxy also replaces the nodes of its pool, as on Gardener.
     pub(super) updates_replace_nodes: bool,
-    /// The nodes of one owner, such as a MachineSet, go no lower than the newest of them. A rollback takes them lower.
+    /// Whether the nodes of one owner, such as a MachineSet, are rolled no lower than the newest of them. Off for a
+    /// rollback, which takes them lower.
     pub(super) groups_by_owner: bool,
 }
 
 impl Settings {
     /// Whether an upgrade that is under way is finished before any roll that it does not need.
-    pub(super) const fn finishes_first(self) -> bool {
+    pub(super) const fn finishes_running_upgrade_first(self) -> bool {
         self.sets_one_version || self.lockstep && self.is_lockstep_usual
     }
 }
@@ -76,7 +79,7 @@ pub(super) enum WholePools {
 }
 
 impl WholePools {
-    pub(super) fn holds(self, node: &Node) -> bool {
+    pub(super) fn includes_pool_of(self, node: &Node) -> bool {
         match self {
             Self::None => false,
             Self::NodeGroups => node.pool_source == Some(PoolSource::NodeGroup),
@@ -86,8 +89,8 @@ impl WholePools {
 }
 
 impl PlanOptions {
-    /// The options for `inventory`.
-    pub(super) fn settle(&self, inventory: &Inventory) -> Settings {
+    /// These options with the defaults of the cluster's platform filled in.
+    pub(super) fn with_platform_defaults(&self, inventory: &Inventory) -> Settings {
         let habits = platforms::habits(inventory);
         let finish_nodes =
             (self.finish_nodes).unwrap_or(habits.lag_only_under_way || self.finishes_by_default(&habits));
@@ -109,8 +112,9 @@ impl PlanOptions {
         }
     }
 
-    /// These options for a cluster with this rest. Until all kube-apiservers have arrived, a hop does that work.
-    pub(crate) fn finishing(mut self, rest: &Rest) -> Self {
+    /// Adds what the platform's control plane step has left unfinished. Nothing is added until all kube-apiservers run
+    /// the goal, because a hop does that work.
+    pub(crate) fn with_unfinished_work(mut self, rest: &Rest) -> Self {
         if rest.lets_nodes_follow() {
             self.unfinished.clone_from(&rest.unfinished);
         }
@@ -128,12 +132,13 @@ impl PlanOptions {
             && self.lockstep != Some(false)
     }
 
-    /// Whether the platform's preference holds. A rollout list and `--keep-rollback` ask to leave nodes behind.
+    /// Whether the platform prefers lockstep, and no flag overrides that. A rollout list and `--keep-rollback` ask to
+    /// leave nodes behind.
     fn prefers_lockstep(&self, habits: &Habits) -> bool {
         habits.lockstep != Lockstep::OnRequest && self.rollout.is_none() && !self.keep_rollback
     }
 
-    /// Whether that preference also takes all nodes to the target without `--finish-nodes`.
+    /// Whether the platform's preference for lockstep takes all nodes to the target even without `--finish-nodes`.
     fn finishes_by_default(&self, habits: &Habits) -> bool {
         self.prefers_lockstep(habits)
             && (habits.lockstep == Lockstep::Needed || !self.verifies && self.lockstep != Some(false))
@@ -167,16 +172,16 @@ impl PlanOptions {
 pub(super) struct RolloutNames<'a>(Option<HashSet<&'a str>>);
 
 impl RolloutNames<'_> {
-    /// Whether the list contains `node`, by its name or one of its other names.
-    pub(super) fn names(&self, node: &Node) -> bool {
+    /// Whether the rollout list contains `node`, by its name or one of its other names.
+    pub(super) fn lists(&self, node: &Node) -> bool {
         self.0.as_ref().is_some_and(|names| {
             names.contains(node.name.as_str())
                 || node.aliases.iter().any(|alias| names.contains(alias.as_str()))
         })
     }
 
-    /// Whether there is a list that does not contain `node`.
-    pub(super) fn leave_out(&self, node: &Node) -> bool {
-        self.0.is_some() && !self.names(node)
+    /// Whether there is a rollout list that does not contain `node`.
+    pub(super) fn omits(&self, node: &Node) -> bool {
+        self.0.is_some() && !self.lists(node)
     }
 }

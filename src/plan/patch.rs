@@ -10,23 +10,23 @@ use super::options::PlanOptions;
 use super::problem::build::DaemonSets;
 use super::rest::{Lag, Rest};
 use super::steps::{Plan, Reason, Step, StepKind};
-use super::upgrade::unread;
+use super::upgrade::why_too_little_was_read;
 use super::write::step::{Roll, StepWriter};
 use crate::inventory::Inventory;
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::platforms::{Carried, Spec};
 
-/// `plan` with the patch steps after its own; `None` if there are none.
+/// A copy of `plan` followed by the steps that install the goal's patch; `None` if no such step is needed.
 pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory) -> Option<Plan> {
     let minor = rest.goal.minor();
     let reaches_minor = plan.map_or_else(
         || Apiservers::of(inventory) == Some(Apiservers::all_at(minor)),
         |plan| plan.obstacle.is_none(),
     );
-    // Below a kube-apiserver of an unknown patch, a node could get a higher one.
+    // If the patch of a kube-apiserver is unknown, no step is made: a node could get a higher patch than that apiserver.
     let is_known = rest.goal.release.has_patch() && !rest.unknown.contains(&Component::KubeApiserver);
-    if !is_known || rest.is_rollback || !reaches_minor || unread(inventory).is_some() {
+    if !is_known || rest.is_rollback || !reaches_minor || why_too_little_was_read(inventory).is_some() {
         return None;
     }
     let earlier = plan
@@ -53,8 +53,13 @@ pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory
     let is_carried = |node: &String| below.contains(node) && rest.unfinished.nodes.contains(node);
     let mut steps = Vec::new();
     // A step of the control plane to this minor installs the patch too.
-    if !earlier.clone().any(is_of_control_plane) {
-        steps.extend(control_plane(rest, inventory, &writer, &indexes(&is_carried)));
+    if !earlier.clone().any(is_control_plane_step) {
+        steps.extend(control_plane_patch_steps(
+            rest,
+            inventory,
+            &writer,
+            &indexes(&is_carried),
+        ));
     }
     let is_hop = |steps: &[Step]| steps.iter().any(|it| it.kind == StepKind::Hop && it.to == minor);
     let has_hop = is_hop(&steps) || plan.is_some_and(|plan| is_hop(&plan.steps));
@@ -81,7 +86,7 @@ pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory
         };
         steps.push(Step {
             window: Some(whole.windows),
-            ..writer.roll(&roll, minor, reason)
+            ..writer.roll_step(&roll, minor, reason)
         });
     }
     if steps.is_empty() {
@@ -103,8 +108,9 @@ pub(crate) fn with_patch(plan: Option<&Plan>, rest: &Rest, inventory: &Inventory
     Some(whole)
 }
 
-/// Ends `plan` with the emulation, if the control plane needs a step for the patch then. No node may get it before.
-pub(super) fn end_before_patch(plan: &mut Plan, rest: &Rest, inventory: &Inventory) {
+/// Cuts `plan` after the step that raises the emulated version, if the control plane then still needs a step for the
+/// patch. No node may get the patch before the control plane.
+pub(super) fn cut_plan_before_patch(plan: &mut Plan, rest: &Rest, inventory: &Inventory) {
     let reaching = |kind| (plan.steps.iter()).position(|it| it.kind == kind && it.to == rest.goal.minor());
     let is_unpatched = rest.lacks_patch_on_apiserver
         && reaching(StepKind::Hop).is_none()
@@ -120,7 +126,7 @@ pub(super) fn end_before_patch(plan: &mut Plan, rest: &Rest, inventory: &Invento
     plan.windows = plan.steps.iter().filter_map(|it| it.window).max().unwrap_or(0);
 }
 
-fn is_of_control_plane(step: &Step) -> bool {
+fn is_control_plane_step(step: &Step) -> bool {
     match step.kind {
         StepKind::Hop => true,
         StepKind::ControlPlane => step.component != Some(Component::CloudControllerManager),
@@ -129,8 +135,9 @@ fn is_of_control_plane(step: &Step) -> bool {
     }
 }
 
-/// The step for the kube-apiservers and the `carried` nodes, or for what an interrupted one has left.
-fn control_plane(
+/// The step that installs the patch on the kube-apiservers and the `carried` nodes, or the steps that finish an
+/// interrupted one.
+fn control_plane_patch_steps(
     rest: &Rest,
     inventory: &Inventory,
     writer: &StepWriter<'_>,
@@ -149,8 +156,12 @@ fn control_plane(
         .enumerate()
         .filter(|(_, it)| it.is_judged())
     {
-        for proxy in node.proxies.iter().filter(|proxy| proxy.coming().is_some()) {
-            daemon_sets.meet(proxy, index);
+        for proxy in node
+            .proxies
+            .iter()
+            .filter(|proxy| proxy.running_or_starting_version().is_some())
+        {
+            daemon_sets.record_pod_on_node(proxy, index);
         }
     }
     let following = daemon_sets
@@ -163,11 +174,11 @@ fn control_plane(
         || Spec::of(inventory).habits.moves_nodes && rest.lacks_build_everywhere()
     {
         let hop = step(StepKind::Hop, Reason::Target { target: minor });
-        vec![writer.hop(hop, carried, &following)]
+        vec![writer.with_nodes_and_workloads(hop, carried, &following)]
     } else if lacks(|lag| lag.component.is_manager()) {
-        vec![writer.carrying(step(StepKind::ControlPlane, Reason::FinishHop), &following)]
+        vec![writer.with_workloads(step(StepKind::ControlPlane, Reason::FinishHop), &following)]
     } else if rest.unfinished.has_kube_proxy && lacks(|lag| !lag.is_of_node) {
-        let update = |daemon_set| writer.update(daemon_set, minor, minor, Reason::FinishHop);
+        let update = |daemon_set| writer.update_step(daemon_set, minor, minor, Reason::FinishHop);
         following.into_iter().map(update).collect()
     } else {
         Vec::new()

@@ -9,7 +9,7 @@ use super::options::{PlanOptions, Unfinished};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::release::Release;
-use crate::inventory::runs::Runs;
+use crate::inventory::runs::RunningState;
 use crate::inventory::version::{Minor, Version};
 use crate::inventory::{Inventory, KubeProxy, Node, ProxyUnit, Standing};
 use crate::lists::sort_distinct;
@@ -25,33 +25,37 @@ pub(crate) struct Rest {
     pub(crate) has_rollout: bool,
     /// Whether all kube-apiservers have met the goal.
     pub(crate) has_arrived: bool,
-    /// Whether the binary of one has the minor of the goal and a lower patch, whatever it emulates.
+    /// Whether the binary of a kube-apiserver has the minor of the goal and a lower patch, whatever it emulates.
     pub(crate) lacks_patch_on_apiserver: bool,
-    /// The platform, if the kube-apiservers lack only the patch, and only it can install that.
+    /// The title of the platform, if the kube-apiservers lack only the patch, and only the platform can install it.
     pub(crate) awaited_vendor: Option<&'static str>,
-    /// The components of the goal that have its minor and show no patch. They are neither done nor left.
+    /// The components that run the goal's minor, but whose patch is unknown. They count neither as done nor as remaining
+    /// work.
     pub(crate) unknown: BTreeSet<Component>,
-    /// The components that meet the goal by their patch, and do not show its build.
+    /// The components that run the goal's patch, but whose version does not show the goal's build.
     pub(crate) without_build: BTreeSet<Component>,
     /// What the kube-apiservers and the judged kubelets run, as precisely as the goal was typed.
     pub(crate) apiservers: BTreeSet<Release>,
     pub(crate) kubelets: BTreeSet<Release>,
-    /// Whether a kube-proxy workload has not met the goal, whether it includes it or not.
+    /// Whether a kube-proxy workload has not met the goal, whether or not the goal includes that workload.
     pub(crate) has_older_add_on: bool,
     /// The minor of the oldest cloud-controller-manager, if it is below the goal of an upgrade.
     pub(crate) older_cloud_manager: Option<Minor>,
-    /// The names of the nodes, if their version is known, by what they have left.
+    /// The remaining work: each component and version that has not met the goal, with the names of its nodes if they are
+    /// known.
     pub(crate) left: BTreeMap<Lag, BTreeSet<String>>,
-    /// The judged nodes whose kubelet or static kube-proxy has not met the goal, whether it includes them or not; sorted.
+    /// The judged nodes whose kubelet or static kube-proxy has not met the goal, whether or not the goal includes them;
+    /// sorted.
     pub(crate) short: Vec<String>,
     /// The nodes that have only their static kube-proxy left, because their kubelet is of a newer minor than the goal of
     /// an upgrade. They get no step, which would take that kubelet back.
     pub(crate) ahead: BTreeSet<String>,
-    /// Whether it includes nodes, and all of them are leaving, so that nothing shows an upgraded node that works.
+    /// Whether the goal includes nodes and all of them are leaving the cluster, so that no upgraded node is known to
+    /// work.
     pub(crate) is_all_leaving: bool,
-    /// The nodes that it includes; `None` for all nodes and kube-proxies.
+    /// The nodes that the goal includes; `None` for all nodes and kube-proxies.
     nodes: Option<BTreeSet<String>>,
-    /// What the platform's own step has left.
+    /// The nodes and kube-proxies that the platform's control plane step has not yet taken to the goal.
     pub(super) unfinished: Unfinished,
 }
 
@@ -59,11 +63,11 @@ pub(crate) struct Rest {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Lag {
     pub(crate) component: Component,
-    /// The emulated minor, if that is what lags.
+    /// The release that the component runs, or its emulated minor if that is what lags.
     pub(crate) release: Release,
-    /// As it was read, or the emulated minor.
+    /// The version as it was read, or the emulated minor if that is what lags.
     pub(crate) version: String,
-    /// Whether it moves with its node: a kubelet or a static kube-proxy.
+    /// Whether the component moves with its node: a kubelet or a static kube-proxy.
     pub(crate) is_of_node: bool,
 }
 
@@ -85,7 +89,7 @@ impl Rest {
         (inventory, policy): (&Inventory, &Policy),
         options: &PlanOptions,
     ) -> Self {
-        let includes_all = is_rollback || options.settle(inventory).finish_nodes;
+        let includes_all = is_rollback || options.with_platform_defaults(inventory).finish_nodes;
         let mut rest = Self {
             goal,
             is_rollback,
@@ -108,17 +112,17 @@ impl Rest {
         };
         rest.add_control_plane(inventory, policy);
         let (carried, rollout) = (Carried::of(inventory), options.rollout_names());
-        let runs = Runs::of(inventory);
+        let runs = RunningState::of(inventory);
         for node in inventory.nodes.iter().filter(|node| node.is_judged()) {
             let is_carried = carried.is_part_of_step(node);
-            if let Some(nodes) = rest.nodes.as_mut().filter(|_| is_carried || rollout.names(node)) {
+            if let Some(nodes) = rest.nodes.as_mut().filter(|_| is_carried || rollout.lists(node)) {
                 nodes.insert(node.name.clone());
             }
             rest.add_node(node, is_carried);
             for proxy in node
                 .proxies
                 .iter()
-                .filter(|it| it.unit != ProxyUnit::Static && runs.awaits(it))
+                .filter(|it| it.unit != ProxyUnit::Static && runs.needs_version_of(it))
             {
                 rest.add_workload_pod(proxy, Some(node), &carried);
             }
@@ -129,12 +133,13 @@ impl Rest {
             }
         }
         sort_distinct(&mut rest.short);
-        rest.is_all_leaving = rest.finds_all_leaving(inventory);
+        rest.is_all_leaving = rest.are_all_included_nodes_leaving(inventory);
         rest
     }
 
-    /// A pool that was stopped on purpose will come back, and any worker that stays can show that the goal works.
-    fn finds_all_leaving(&self, inventory: &Inventory) -> bool {
+    /// Whether all nodes that the goal includes are leaving the cluster. Nodes that were stopped on purpose will come
+    /// back, so they do not count if another worker runs the goal.
+    fn are_all_included_nodes_leaving(&self, inventory: &Inventory) -> bool {
         let judged = || inventory.nodes.iter().filter(|node| node.is_judged());
         let included = || judged().filter(|node| self.includes(&node.name));
         let is_stopped = |node: &Node| node.standing == Standing::Stopped;
@@ -147,8 +152,14 @@ impl Rest {
             && !(included().all(is_stopped) && judged().any(shows_goal))
     }
 
-    /// Whether an instance is known not to have met the goal. If the goal includes it, what it does not show is recorded.
-    fn is_short(&mut self, component: Component, running: Running<'_>, is_included: bool) -> bool {
+    /// Records the version of an instance, and returns whether it is known not to have met the goal. An unknown patch is
+    /// recorded only if the goal includes the instance.
+    fn record_and_is_short_of_goal(
+        &mut self,
+        component: Component,
+        running: Running<'_>,
+        is_included: bool,
+    ) -> bool {
         let meets = running.meets(self.goal.release, self.is_rollback);
         if is_included && meets.is_none() {
             self.unknown.insert(component);
@@ -160,14 +171,18 @@ impl Rest {
         };
         if let Some(seen) = seen {
             seen.insert(running.release.as_precise_as(self.goal.release));
-            self.without_build
-                .extend(self.goal.is_build_unseen(running).then_some(component));
+            self.without_build.extend(
+                self.goal
+                    .is_met_without_showing_build(running)
+                    .then_some(component),
+            );
         }
         meets == Some(false)
     }
 
-    /// Whether only its patch is too new for a rollback. It may have run that before the upgrade, and no step lowers it.
-    fn may_stay(&self, running: Running<'_>) -> bool {
+    /// Whether an instance need not go back in a rollback, because it runs the goal's minor. A patch that is too new may
+    /// be the one that it ran before the upgrade, and no step lowers it.
+    fn need_not_roll_back(&self, running: Running<'_>) -> bool {
         self.is_rollback && running.release.minor == self.goal.minor()
     }
 
@@ -176,7 +191,7 @@ impl Rest {
         self.has_arrived || self.awaited_vendor.is_some()
     }
 
-    /// Whether only the nodes show a build, and all of them a lower one of the goal's patch.
+    /// Whether the kube-apiservers show no build, and all kubelets run the goal's patch in a lower build than the goal's.
     pub(super) fn lacks_build_everywhere(&self) -> bool {
         let goal = self.goal.release;
         let is_lower = |it: &Release| it.without_build() == goal.without_build() && it.is_below(goal);
@@ -185,13 +200,13 @@ impl Rest {
             && self.kubelets.iter().all(is_lower)
     }
 
-    /// Whether something on this node is left.
+    /// Whether a component on this node has not met the goal.
     pub(crate) fn is_left(&self, node: &str) -> bool {
         self.left.values().any(|nodes| nodes.contains(node))
     }
 
-    /// Whether all that is left is on nodes that are [`ahead`](Self::ahead).
-    pub(crate) fn is_left_only_ahead(&self) -> bool {
+    /// Whether all remaining work is on nodes whose kubelet is newer than the goal ([`ahead`](Self::ahead)).
+    pub(crate) fn is_work_left_only_on_newer_nodes(&self) -> bool {
         let mut left = self.left.iter();
         left.all(|(lag, nodes)| lag.is_of_node && nodes.is_subset(&self.ahead))
     }
@@ -204,7 +219,8 @@ impl Rest {
         self.nodes.is_none()
     }
 
-    /// Whether something has another minor than the goal. Otherwise only patches are left, which a plan does not hold.
+    /// Whether something has another minor than the goal. Otherwise only patches remain, and a plan has steps only
+    /// between minors.
     pub(crate) fn needs_plan(&self) -> bool {
         self.left.keys().any(|lag| lag.release.minor != self.goal.minor())
     }
@@ -217,7 +233,9 @@ impl Rest {
         let goal = self.goal.release;
         for instance in inventory.instances.iter().filter(|it| it.judged) {
             let running = Running::instance(instance, inventory);
-            let Some(running) = running.filter(|it| self.is_short(instance.component, *it, true)) else {
+            let Some(running) =
+                running.filter(|it| self.record_and_is_short_of_goal(instance.component, *it, true))
+            else {
                 continue;
             };
             self.lacks_patch_on_apiserver |= instance.component == Component::KubeApiserver
@@ -268,8 +286,8 @@ impl Rest {
         let own =
             (kubelet.map(|it| (Component::Kubelet, it))).chain(statics.map(|it| (Component::KubeProxy, it)));
         for (component, running) in own {
-            let is_included = self.includes(&node.name) && !self.may_stay(running);
-            if !self.is_short(component, running, is_included) {
+            let is_included = self.includes(&node.name) && !self.need_not_roll_back(running);
+            if !self.record_and_is_short_of_goal(component, running, is_included) {
                 continue;
             }
             self.short.push(node.name.clone());
@@ -287,12 +305,12 @@ impl Rest {
 
     fn add_workload_pod(&mut self, proxy: &KubeProxy, node: Option<&Node>, carried: &Carried<'_>) {
         let running = Running::kube_proxy(proxy, carried.daemon_sets);
-        let Some(running) = running.filter(|it| !self.may_stay(*it)) else {
+        let Some(running) = running.filter(|it| !self.need_not_roll_back(*it)) else {
             return;
         };
         let is_carried = carried.moves_pod(proxy, node);
         let is_included = is_carried || self.includes_all();
-        if !self.is_short(Component::KubeProxy, running, is_included) {
+        if !self.record_and_is_short_of_goal(Component::KubeProxy, running, is_included) {
             return;
         }
         self.unfinished.has_kube_proxy |= is_carried;

@@ -21,11 +21,11 @@ pub enum Direction {
 #[non_exhaustive]
 pub struct Plan {
     pub direction: Direction,
-    /// In the order of execution.
+    /// The steps, in the order of execution.
     pub steps: Vec<Step>,
     /// By how many minors the control plane moves.
     pub hops: usize,
-    /// How many times between two hops have node rolls.
+    /// The number of maintenance windows: periods before, between or after hops in which nodes are rolled.
     pub windows: usize,
     /// The number of node rolls in all steps.
     pub node_rolls: usize,
@@ -41,9 +41,9 @@ pub struct Plan {
     pub obstacle: Option<Obstacle>,
     /// Whether it is proved that no plan needs less work.
     pub proved: bool,
-    /// If that is not proved: the least number of node rolls in any plan.
+    /// A number of node rolls that no plan can go below. It is set only if the plan is not `proved`.
     pub lower_bound: Option<usize>,
-    /// The cost of the other ways to plan, and of this one.
+    /// The cost of each way to plan the upgrade, including the way of this plan.
     pub alternatives: Vec<Alternative>,
     /// Whether every node and kube-proxy is upgraded to the target.
     pub finish_nodes: bool,
@@ -91,7 +91,7 @@ impl Planned {
 pub struct Remaining {
     /// The name of the node, of the pod without a listed node, or of the instance.
     pub object: String,
-    /// The rule that it breaks.
+    /// The rule that the object breaks.
     pub rule: &'static Rule,
 }
 
@@ -105,11 +105,11 @@ pub struct Alternative {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Way {
-    /// With the fewest node rolls that the policy allows.
+    /// The plan with the fewest node rolls that the policy allows.
     Least,
-    /// With rolls of one minor at a time.
+    /// The plan in which each roll moves a node by one minor.
     NodeStepOne,
-    /// With every node at the target in the end.
+    /// The plan that takes every node to the target.
     FinishNodes,
 }
 
@@ -126,47 +126,47 @@ impl Way {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Step {
-    /// Its number in the plan, from 1.
+    /// The number of the step in the plan, from 1.
     pub number: usize,
     /// The window of the step, from 1; `None` for a hop, and in a time without node rolls.
     pub window: Option<usize>,
     pub kind: StepKind,
-    /// The lowest kubelet that moves, or the lowest static kube-proxy if no kubelet moves; otherwise the lowest minor.
-    /// In a rollback, the highest.
+    /// The minor before the step: that of the lowest kubelet that moves, or of the lowest static kube-proxy if no kubelet
+    /// moves; in other kinds of step, the lowest that moves. In a rollback it is the highest.
     pub from: Minor,
-    /// The minor that all of them reach.
+    /// The minor that everything in the step reaches.
     pub to: Minor,
     /// The nodes whose kubelet moves, or whose kube-proxy is updated: control-plane nodes first, then pool by pool,
     /// sorted by name.
     pub nodes: Names,
-    /// The pools of these nodes, in the same order.
+    /// The pools of the step's nodes, in the order of those nodes.
     pub pools: Vec<StepPool>,
     /// The nodes whose kube-proxy moves in this step, sorted by name.
     pub kube_proxy_of: Names,
-    /// The component, if it is neither the whole control plane nor a kubelet.
+    /// The component that the step moves, if it is neither the whole control plane nor a kubelet.
     pub component: Option<Component>,
     /// The kube-proxy workloads that are updated: one in a kube-proxy step, those of the platform in a step of the
     /// control plane.
     pub workloads: Vec<Workload>,
-    /// Whether it drains a node, or the platform may do so. It comes from the advice, like the commands.
+    /// Whether the step drains a node, or the platform may do so. This comes from the advice, like the commands.
     pub drain: bool,
     /// Why the step is needed at this point.
     pub reason: Reason,
     /// Notes for the operator.
     pub notes: Vec<StepNote>,
-    /// What the operator types.
+    /// The commands that the operator runs for the step.
     pub commands: Vec<Command>,
-    /// For a hop: the cost of a rollback after the next window.
+    /// The cost of rolling this hop back after the next window; `None` for other kinds of step.
     pub going_back: Option<GoingBack>,
 }
 
 impl Step {
-    /// Whether it moves the kubelets of its nodes, and not only a kube-proxy on them.
+    /// Whether the step moves the kubelets of its nodes, and not only a kube-proxy on them.
     pub(crate) const fn moves_kubelets(&self) -> bool {
         matches!(self.kind, StepKind::Hop | StepKind::Kubelets)
     }
 
-    /// Whether it takes the kube-apiservers to a newer minor, by their binaries or by their emulation.
+    /// Whether the step takes the kube-apiservers to a newer minor, by their binaries or by their emulation.
     pub(crate) fn raises_minor(&self) -> bool {
         self.kind.moves_apiservers() && self.from < self.to
     }
@@ -203,30 +203,30 @@ impl Step {
 pub struct StepPool {
     /// The name of the pool; `None` for nodes outside of pools.
     pub name: Option<String>,
-    /// How many of its nodes move in the step.
+    /// How many of the pool's nodes move in the step.
     pub nodes: usize,
-    /// How many judged nodes it has.
+    /// How many judged nodes the pool has.
     pub of: usize,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Command {
     pub run: String,
-    /// The documentation of the command.
+    /// The link to the documentation of the command.
     pub source: &'static str,
 }
 
 /// The cost of a rollback of a hop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GoingBack {
-    /// This must go back first. If both are 0, the rollback needs no other step.
+    /// The rollback is possible once these nodes and workloads have gone back. If both are 0, it needs no other step.
     Possible {
-        /// Nodes above the minor before the hop.
+        /// The number of nodes above the minor before the hop.
         node_rolls: usize,
-        /// kube-proxy workloads above the minor before the hop.
+        /// The number of kube-proxy workloads above the minor before the hop.
         kube_proxy_updates: usize,
     },
-    /// The minCompatibility of an apiserver is above the minor before the hop.
+    /// No rollback is possible, because the minCompatibility of an apiserver is above the minor before the hop.
     NotPossible { min_compatibility: Minor },
 }
 
@@ -257,7 +257,7 @@ impl StepKind {
         }
     }
 
-    /// Whether it changes the apiservers.
+    /// Whether a step of this kind changes the apiservers.
     pub const fn moves_apiservers(self) -> bool {
         matches!(self, Self::Hop | Self::Emulation)
     }
@@ -267,23 +267,23 @@ impl StepKind {
 pub enum Reason {
     /// The hop leads to the target.
     Target { target: Minor },
-    /// It completes a running upgrade: the older apiservers, the managers, or what the platform moves with them get the
-    /// minor of the newest apiserver.
+    /// The step completes a running upgrade: the older apiservers, the managers, or what the platform moves with them get
+    /// the minor of the newest apiserver.
     FinishHop,
-    /// Without it, the hop to that minor would break that rule.
+    /// Without the step, the hop to the minor `hop` would break `rule`.
     BeforeHop {
         rule: &'static Rule,
         hop: Minor,
         /// The component that would be too old.
         component: Component,
-        /// Its lowest minor.
+        /// The lowest minor that the component runs.
         minor: Minor,
-        /// By how many minors it may be behind.
+        /// By how many minors the component may be behind.
         limit: u16,
     },
-    /// It ends a violation of today.
+    /// The step fixes something that breaks `rule` today.
     MendToday { rule: &'static Rule },
-    /// A later step requires it, because a kubelet and its kube-proxy must not be too far apart.
+    /// A later step requires this one, because a kubelet and its kube-proxy must not be too far apart.
     MakesWay { step: usize },
     /// The rollout lists these nodes, and the control plane has reached the target.
     Rollout,
@@ -291,7 +291,7 @@ pub enum Reason {
     FinishNodes { target: Minor },
     /// The control plane goes back to that minor.
     Rollback { target: Minor },
-    /// Without it, the kube-apiservers cannot go back to that minor.
+    /// Without the step, the kube-apiservers cannot go back to `target`.
     BeforeRollback { rule: &'static Rule, target: Minor },
 }
 
@@ -310,15 +310,16 @@ pub enum StepNote {
     Excluded(Vec<String>),
     /// kubeadm upgrades a kubelet by one minor at a time, so these nodes must join again.
     Rejoin(Vec<String>),
-    /// Cluster API below 1.33: during the hop, the new kubelet of these nodes may meet an older kube-apiserver.
+    /// During the hop, the new kubelet of these nodes may connect to an older kube-apiserver. This happens with Cluster
+    /// API below 1.33.
     MayMeetOlderApiserver(Vec<String>),
     /// Below 1.28, kubeadm updates kube-proxy with the first kube-apiserver, not with the last.
     KubeProxyWithFirstApiserver,
     /// The new kubelet no longer supports the container runtime of these nodes.
     Runtime {
-        /// The name in `containerRuntimeVersion`.
+        /// The name of the runtime in `containerRuntimeVersion`.
         kind: &'static str,
-        /// The first kubelet minor that does not support it.
+        /// The first kubelet minor that does not support the runtime.
         kubelet: Minor,
         change: &'static str,
         nodes: Vec<String>,
@@ -328,9 +329,9 @@ pub enum StepNote {
 /// Why a plan stops before its target.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Obstacle {
-    /// The hop that would break a rule.
+    /// The minor of the hop that would break a rule.
     pub hop: Option<Minor>,
-    /// The node, pod or instance that prevents it; `None` if it is something else.
+    /// The node, pod or instance that prevents the hop; `None` if the cause is something else.
     pub object: Option<String>,
     pub rule: Option<&'static Rule>,
     pub cause: Cause,
@@ -344,10 +345,10 @@ pub enum Cause {
     /// Something would be too far behind, and cannot be upgraded.
     TooOld {
         component: Component,
-        /// The minor that it runs at that point.
+        /// The minor that the component runs at that point.
         minor: Minor,
         newest: Minor,
-        /// Why it cannot be upgraded.
+        /// Why the component cannot be upgraded.
         held: Held,
     },
     /// Something is newer than the target of the rollback, and cannot go back.
@@ -355,10 +356,10 @@ pub enum Cause {
         component: Component,
         minor: Minor,
         target: Minor,
-        /// Why it cannot go back.
+        /// Why the component cannot go back.
         held: Held,
     },
-    /// Each could move by itself, but in every order a kubelet and its kube-proxy would be too far apart.
+    /// A kubelet and its kube-proxy could each be upgraded, but in every order they would be too far apart.
     NoOrder {
         newest: Minor,
     },
@@ -373,23 +374,24 @@ pub enum Cause {
 /// Why something cannot be upgraded far enough.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Held {
-    /// A version on its node is unread.
+    /// A version on the component's node is unread.
     Unread,
     NotListed,
-    /// A pod of its workload is newer than the oldest kube-apiserver, and a workload is never moved back.
+    /// A pod of the kube-proxy's workload is newer than the oldest kube-apiserver, and a workload is never moved back.
     NewerPod {
         /// The minor of that pod.
         minor: Minor,
     },
-    /// Its kubelet, or one of its node group, is newer than the oldest kube-apiserver, and a node is never moved back.
+    /// The node's kubelet, or another in its node group, is newer than the oldest kube-apiserver, and a node is never
+    /// moved back.
     NewerKubelet {
         minor: Minor,
     },
     /// No step that the apiservers allow is enough.
     NoStep,
-    /// It already runs the newest minor that the apiservers allow.
+    /// The component already runs the newest minor that the apiservers allow.
     Raised,
-    /// A rollback upgrades nothing.
+    /// The component would need an upgrade, and a rollback upgrades nothing.
     Rollback,
 }
 
@@ -399,14 +401,14 @@ pub enum Broken {
     /// A step cannot be done as written.
     #[error("step {step} cannot be done: {what}")]
     Impossible {
-        /// The step, from 1.
+        /// The number of the step, from 1.
         step: usize,
         what: String,
     },
     /// A step breaks a rule that was not broken before.
     #[error("step {step} puts {subject} out of policy ({rule:?})")]
     NewViolation {
-        /// The step, from 1.
+        /// The number of the step, from 1.
         step: usize,
         subject: String,
         rule: &'static Rule,
@@ -414,7 +416,7 @@ pub enum Broken {
     /// A hop would leave something too far behind.
     #[error("step {step} leaves {subject} behind ({rule:?})")]
     Stranded {
-        /// The step, from 1.
+        /// The number of the step, from 1.
         step: usize,
         subject: String,
         rule: &'static Rule,

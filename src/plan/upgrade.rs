@@ -1,7 +1,7 @@
 //! Makes the plan for an inventory and a target: the stages in their order. Every plan is replayed by the check before
 //! it is returned.
 
-use super::facts::{Followers, Outrun, PlanFacts, may_stay};
+use super::facts::{Followers, Outrun, PlanFacts, nodes_upgraded_without_need};
 use super::options::{PlanOptions, Settings, WholePools};
 use super::problem::build::Problem;
 use super::problem::hops::Hops;
@@ -19,7 +19,7 @@ use crate::inventory::version::Minor;
 use crate::policy::skew_policy::Policy;
 
 /// The widest span of minors that a plan can have.
-const WIDEST: u16 = 63;
+const MAX_MINORS_IN_PLAN: u16 = 63;
 
 /// The steps that take `inventory` to `target`: the hops, and before each of them only what it requires, or with
 /// lockstep all nodes.
@@ -35,7 +35,7 @@ pub fn upgrade(
     upgrade_within(&Budget::default(), inventory, policy, target, options)
 }
 
-/// The same with other limits on the work. Afterwards `budget` has what is left.
+/// Plans like [`upgrade`], with the given limits on the work. Afterwards `budget` has what is left.
 pub(super) fn upgrade_within(
     budget: &Budget,
     inventory: &Inventory,
@@ -43,23 +43,23 @@ pub(super) fn upgrade_within(
     target: Minor,
     options: &PlanOptions,
 ) -> (Planned, PlanFacts) {
-    if let Some(why) = unread(inventory) {
+    if let Some(why) = why_too_little_was_read(inventory) {
         return (Planned::None(why), PlanFacts::default());
     }
-    let settings = options.settle(inventory);
+    let settings = options.with_platform_defaults(inventory);
     let Some(problem) = Problem::of(inventory, options, settings) else {
         return (Planned::None(NoPlan::NoServerVersion), PlanFacts::default());
     };
     let plan = if target < problem.today.hi {
-        stopped(Cause::TargetBelowNewest {
+        stopped_plan(Cause::TargetBelowNewest {
             newest: problem.today.hi,
         })
     } else {
         let plan_for = |inventory: &Inventory, problem: &Problem| {
-            unchecked(budget, inventory, policy, target, options, settings, problem)
+            plan_without_replay(budget, inventory, policy, target, options, settings, problem)
         };
         let check = |plan: &Plan| check::check(inventory, policy, target, options, plan);
-        let finishing = finish::plan(
+        let finishing = finish::plan_with_interrupted_step(
             (inventory, &problem),
             (target, options),
             |after| Some(plan_for(after, &Problem::of(after, options, settings)?)),
@@ -67,7 +67,7 @@ pub(super) fn upgrade_within(
         );
         finishing.unwrap_or_else(|| {
             let plan = plan_for(inventory, &problem);
-            check(&plan).map_or_else(|broken| stopped(Cause::Refused { broken }), |()| plan)
+            check(&plan).map_or_else(|broken| stopped_plan(Cause::Refused { broken }), |()| plan)
         })
     };
     let mut plan = Plan {
@@ -75,9 +75,10 @@ pub(super) fn upgrade_within(
         whole_pools: rolls_whole_pools(inventory, settings.whole_pools),
         ..plan
     };
-    // The search takes the nodes that the platform's own step has left as if the rollout listed them.
+    // The search treats the nodes that the platform's control plane step left unfinished as if the rollout listed them,
+    // so their reason is corrected here.
     let rollout = options.rollout_names();
-    let is_listed = |node: &String| inventory.node(node).is_some_and(|it| rollout.names(it));
+    let is_listed = |node: &String| inventory.node(node).is_some_and(|it| rollout.lists(it));
     for step in plan.steps.iter_mut().filter(|it| it.kind == StepKind::Kubelets) {
         let is_unfinished = |node| options.unfinished.nodes.contains(node);
         step.reason = match step.reason {
@@ -94,7 +95,7 @@ pub(super) fn upgrade_within(
         lockstep: true,
         ..settings
     };
-    let today = if in_lockstep.finishes_first() {
+    let today = if in_lockstep.finishes_running_upgrade_first() {
         problem.today.hi
     } else {
         problem.today.lo
@@ -104,7 +105,7 @@ pub(super) fn upgrade_within(
         lockstep: settings.lockstep,
         followers: Followers::of(inventory, &plan),
         outrun: (!settings.lockstep).then(outrun).flatten(),
-        may_stay: may_stay(&plan, || {
+        may_stay: nodes_upgraded_without_need(&plan, || {
             let fewest = PlanOptions {
                 finish_nodes: Some(false),
                 ..options.clone()
@@ -120,7 +121,7 @@ pub(super) fn upgrade_within(
     (Planned::Plan(Box::new(plan)), facts)
 }
 
-pub(super) fn unread(inventory: &Inventory) -> Option<NoPlan> {
+pub(super) fn why_too_little_was_read(inventory: &Inventory) -> Option<NoPlan> {
     let is_unread = |resource: Resource| {
         let mut gaps = inventory.gaps.iter();
         gaps.any(|gap| gap.required && gap.reason.lacks_list_of(resource))
@@ -134,7 +135,7 @@ pub(super) fn unread(inventory: &Inventory) -> Option<NoPlan> {
     }
 }
 
-fn stopped(cause: Cause) -> Plan {
+fn stopped_plan(cause: Cause) -> Plan {
     Plan {
         obstacle: Some(Obstacle {
             hop: None,
@@ -148,10 +149,10 @@ fn stopped(cause: Cause) -> Plan {
 
 fn rolls_whole_pools(inventory: &Inventory, whole_pools: WholePools) -> bool {
     let judged = inventory.nodes.iter().filter(|node| node.is_judged());
-    whole_pools == WholePools::Labelled || judged.into_iter().any(|node| whole_pools.holds(node))
+    whole_pools == WholePools::Labelled || judged.into_iter().any(|node| whole_pools.includes_pool_of(node))
 }
 
-fn unchecked(
+fn plan_without_replay(
     budget: &Budget,
     inventory: &Inventory,
     policy: &Policy,
@@ -161,7 +162,7 @@ fn unchecked(
     problem: &Problem,
 ) -> Plan {
     let hops = Hops::new(problem, policy, target);
-    let (base, newest) = span(problem, target);
+    let (base, newest) = minor_range(problem, target);
     let skew = SkewRules::new(policy, hops.moments(), base, newest.max(target));
     let task = |settings: Settings| Task {
         problem,
@@ -182,7 +183,7 @@ fn unchecked(
     let model = task_of_plan.model(solution.last);
     let step_writer = StepWriter::new(inventory, options);
     let mut writer = UpgradeWriter::new(&model, &step_writer);
-    writer.steps(&solution.moves);
+    writer.write_steps(&solution.moves);
     let obstacle = match solution.dead_end {
         Some(dead_end) => {
             let versions = &writer.versions()[dead_end.subproblem];
@@ -202,17 +203,22 @@ fn unchecked(
     // A search that was stopped may correct less than the least plan, and then needs fewer rolls.
     plan.lower_bound = (!solution.is_proved).then_some(solution.lower_bound.min(plan.node_rolls));
     if plan.obstacle.is_none() && plan.proved {
-        let price = (plan.windows, plan.node_rolls);
-        plan.alternatives = alternatives(task, settings, price, options.finishes_in_lockstep(inventory));
+        let windows_and_rolls = (plan.windows, plan.node_rolls);
+        plan.alternatives = costs_of_alternatives(
+            task,
+            settings,
+            windows_and_rolls,
+            options.finishes_in_lockstep(inventory),
+        );
     }
     plan
 }
 
-/// The cost of each way to plan; `price` is that of this plan. Ways that do not reach the target are left out.
-fn alternatives<'a>(
+/// The cost of each way to plan; `windows_and_rolls` is that of this plan. Ways that do not reach the target are left out.
+fn costs_of_alternatives<'a>(
     task: impl Fn(Settings) -> Task<'a>,
     own: Settings,
-    price: (usize, usize),
+    windows_and_rolls: (usize, usize),
     finishes_in_lockstep: bool,
 ) -> Vec<Alternative> {
     let ways = [
@@ -228,11 +234,11 @@ fn alternatives<'a>(
             ..own
         };
         let (windows, node_rolls) = if settings == own {
-            price
+            windows_and_rolls
         } else if settings.lockstep {
-            lockstep::price(&task(settings))?
+            lockstep::windows_and_rolls(&task(settings))?
         } else {
-            task(settings).price()?
+            task(settings).windows_and_rolls()?
         };
         Some(Alternative {
             way,
@@ -244,7 +250,7 @@ fn alternatives<'a>(
 }
 
 /// The lowest minor that anything may be moved to, and the newest that anything runs today.
-fn span(problem: &Problem, target: Minor) -> (Minor, Minor) {
+fn minor_range(problem: &Problem, target: Minor) -> (Minor, Minor) {
     let groups = problem
         .subproblems
         .iter()
@@ -262,6 +268,6 @@ fn span(problem: &Problem, target: Minor) -> (Minor, Minor) {
     });
     let today = (target, problem.today.hi);
     let (low, high) = minors.fold(today, |(low, high), minor| (low.min(minor), high.max(minor)));
-    let base = low.max(target.older_by(WIDEST));
-    (base, high.min(base.newer_by(2 * WIDEST)))
+    let base = low.max(target.older_by(MAX_MINORS_IN_PLAN));
+    (base, high.min(base.newer_by(2 * MAX_MINORS_IN_PLAN)))
 }

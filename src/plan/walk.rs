@@ -1,7 +1,7 @@
 //! The cluster after the first steps of a plan. This only applies the steps; `check` decides whether they are allowed.
 
 use super::steps::{Step, StepKind};
-use crate::inventory::assumption::{Assumed, Move, moved};
+use crate::inventory::assumption::{Assumed, Move, after_upgrades};
 use crate::inventory::component::Component;
 use crate::inventory::{InstanceSource, Inventory};
 use crate::platforms;
@@ -20,11 +20,11 @@ pub fn after(inventory: Inventory, steps: &[Step]) -> Inventory {
                 && platforms::chooser_of(*component, &inventory).is_none()
         })
         .collect();
-    let moves = steps.iter().flat_map(|step| moves(step, &managers));
-    moved(inventory, moves)
+    let moves = steps.iter().flat_map(|step| moves_of_step(step, &managers));
+    after_upgrades(inventory, moves)
 }
 
-fn moves<'a>(step: &'a Step, managers: &[Component]) -> Vec<Move<'a>> {
+fn moves_of_step<'a>(step: &'a Step, managers: &[Component]) -> Vec<Move<'a>> {
     let to = step.to;
     let proxies = Move::Workloads(&step.workloads, to);
     // In a rollback the hop names the kube-apiserver, because the managers have gone before.
@@ -48,7 +48,7 @@ fn moves<'a>(step: &'a Step, managers: &[Component]) -> Vec<Move<'a>> {
     }
 }
 
-/// The same steps as assumptions of a report.
+/// Describes each step as an assumption, for a report about the cluster after these steps.
 pub fn assumed(steps: &[Step]) -> Vec<Assumed> {
     let assumed = |step: &Step| {
         let (selector, nodes) = match step.kind {

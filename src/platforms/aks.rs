@@ -1,11 +1,11 @@
 //! Azure Kubernetes Service.
 
 use super::hazards::{Hint, Image, ImageEnd, Source};
-use super::limits::{Limits, kubelet};
+use super::limits::{Limits, kubelet_limit};
 use super::row::Tested::Rehearsal;
-use super::row::{Row, Topic, command, instruction};
+use super::row::{Row, Topic, command_row, instruction_row};
 use super::spec::{
-    Asked, MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack, updates_kube_proxy,
+    Asked, MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack, updates_kube_proxy,
 };
 use super::upgrader::{AUTOMATIC, BY_HAND, Group, Is, Upgrader};
 use super::{general, karpenter};
@@ -19,10 +19,10 @@ pub(crate) static SPEC: Spec = Spec {
     name: "aks",
     title: "AKS",
     takes_suffix: false,
-    signs: &[
-        Sign::Version("-akslts"),
-        Sign::Labels(&[POOL[0]]),
-        Sign::Labels(&["kubernetes.azure.com/cluster"]),
+    markers: &[
+        Marker::Version("-akslts"),
+        Marker::Labels(&[POOL[0]]),
+        Marker::Labels(&["kubernetes.azure.com/cluster"]),
     ],
     pools: &[PoolLabel::Group(POOL[0]), PoolLabel::Group(POOL[1])],
     control_plane: &UPGRADE,
@@ -64,7 +64,7 @@ pub(crate) static SPEC: Spec = Spec {
     ],
     picks_image: true,
     image_ends: IMAGE_ENDS,
-    held_drain: Some(Hint {
+    blocked_drain_hint: Some(Hint {
         text: "By default an upgrade on AKS fails after 30 minutes.",
         source: Source {
             url: "https://learn.microsoft.com/azure/aks/upgrade-aks-node-pools-rolling",
@@ -87,7 +87,7 @@ pub(super) const LIMITS: Limits = Limits {
     source: "https://learn.microsoft.com/azure/aks/supported-kubernetes-versions",
     date: "2026-08-05",
     note: "one page allows three minors from 1.28 on, another two: the stricter is not confirmed",
-    rows: &[kubelet(
+    rows: &[kubelet_limit(
         2,
         "https://learn.microsoft.com/azure/aks/upgrade-node-pools",
         "2026-08-05",
@@ -96,21 +96,21 @@ pub(super) const LIMITS: Limits = Limits {
 };
 
 const IMAGE_ENDS: &[ImageEnd] = &[
-    windows(
+    windows_image_end(
         "Windows Server 2019",
         2019,
         32,
         "AKS may refuse to upgrade the control plane to 1.33 while the old pool exists.",
     ),
-    windows(
+    windows_image_end(
         "Windows Server 2022",
         2022,
         36,
         "AKS may refuse to upgrade the control plane to 1.37 while the old pool exists, as was reported for Windows Server 2019.",
     ),
-    ubuntu("Ubuntu 22.04 (OS SKU Ubuntu2204)", "Ubuntu2204", 36),
-    ubuntu("Ubuntu 24.04 (OS SKU Ubuntu2404)", "Ubuntu2404", 38),
-    os_sku(
+    ubuntu_image_end("Ubuntu 22.04 (OS SKU Ubuntu2204)", "Ubuntu2204", 36),
+    ubuntu_image_end("Ubuntu 24.04 (OS SKU Ubuntu2404)", "Ubuntu2404", 38),
+    os_sku_image_end(
         "Azure Linux 3.0 (OS SKU AzureLinux3)",
         "AzureLinux3",
         36,
@@ -122,7 +122,7 @@ const NODE_CLASS: &str = "https://learn.microsoft.com/azure/aks/node-auto-provis
 
 const TO_UBUNTU: &str = "Change the OS SKU of the node pool to Ubuntu, which can reimage its nodes at once. Then upgrade the pool.";
 
-const fn windows(image: &'static str, year: u16, last: u16, refusal: &'static str) -> ImageEnd {
+const fn windows_image_end(image: &'static str, year: u16, last: u16, refusal: &'static str) -> ImageEnd {
     ImageEnd {
         image,
         shown_by: Image::System(System::WindowsServer, year),
@@ -152,8 +152,13 @@ const fn windows(image: &'static str, year: u16, last: u16, refusal: &'static st
     }
 }
 
-/// A pool with an OS SKU that names a release. Other pools get a newer release with the upgrade.
-const fn os_sku(image: &'static str, sku: &'static str, last: u16, instead: &'static str) -> ImageEnd {
+/// The end of the image of a pool whose OS SKU names a release. Other pools get a newer release with the upgrade.
+const fn os_sku_image_end(
+    image: &'static str,
+    sku: &'static str,
+    last: u16,
+    instead: &'static str,
+) -> ImageEnd {
     ImageEnd {
         image,
         shown_by: Image::Pinned(AKS_OS_SKU, sku),
@@ -169,8 +174,8 @@ const fn os_sku(image: &'static str, sku: &'static str, last: u16, instead: &'st
     }
 }
 
-/// On an auto-provisioned node, the label of the OS SKU is the `imageFamily` of its class.
-const fn ubuntu(image: &'static str, sku: &'static str, last: u16) -> ImageEnd {
+/// The end of an Ubuntu image. On an auto-provisioned node, the label of the OS SKU is the `imageFamily` of its class.
+const fn ubuntu_image_end(image: &'static str, sku: &'static str, last: u16) -> ImageEnd {
     ImageEnd {
         for_karpenter: Some(Hint {
             text: "Before this step, set imageFamily to Ubuntu in the AKSNodeClass of these nodes, which can replace them \
@@ -180,7 +185,7 @@ const fn ubuntu(image: &'static str, sku: &'static str, last: u16) -> ImageEnd {
                 date: "2027-01-03",
             },
         }),
-        ..os_sku(image, sku, last, TO_UBUNTU)
+        ..os_sku_image_end(image, sku, last, TO_UBUNTU)
     }
 }
 
@@ -202,15 +207,16 @@ static AUTO_PROVISIONING: Upgrader = Upgrader {
     ..AUTOMATIC
 };
 
-/// The pin is described in [`NODE_CLASS`], and `nodeImageVersion` is only valid beside it. A maintenance window holds
-/// back only routine images: <https://learn.microsoft.com/azure/aks/node-auto-provisioning-upgrade-image>
+/// The note that auto-provisioned nodes follow the control plane unless they are pinned. The pin is described in
+/// [`NODE_CLASS`], and `nodeImageVersion` is only valid beside it. A maintenance window holds back only routine images:
+/// <https://learn.microsoft.com/azure/aks/node-auto-provisioning-upgrade-image>
 const FOLLOW_UNLESS_PINNED: &str = "# Auto-provisioning then replaces the nodes of {AKS node auto-provisioning}, unless `spec.versions.kubernetesVersion` in their AKSNodeClass pins them.
 #! For the wait to end, remove such a pin, with any `nodeImageVersion`. That can replace the nodes at once.
 #? **Auto-provisioned nodes stay.** Look for `spec.versions.kubernetesVersion` in their AKSNodeClass, or a disruption budget that blocks them. A maintenance window of AKS does not hold them back.";
 
 const POOL_UPGRADES: &str = "https://learn.microsoft.com/azure/aks/upgrade-node-pools";
 
-pub(crate) static UPGRADE: Row = command(
+pub(crate) static UPGRADE: Row = command_row(
     Rehearsal,
     "https://learn.microsoft.com/azure/aks/upgrade-aks-control-plane",
     "{preflight}
@@ -218,19 +224,19 @@ az aks upgrade --resource-group {resource-group} --name {cluster} --kubernetes-v
 {wait}",
 );
 
-pub(crate) static UPGRADE_POOL: Row = command(
+pub(crate) static UPGRADE_POOL: Row = command_row(
     Rehearsal,
     POOL_UPGRADES,
     "az aks nodepool upgrade --resource-group {resource-group} --cluster-name {cluster} --name {group} --kubernetes-version {to}
 {wait}",
 );
 
-static NEW_POOL: Row = instruction(
+static NEW_POOL: Row = instruction_row(
     "https://learn.microsoft.com/azure/aks/upgrade-windows-os",
     general::NEW_POOL,
 );
 
-pub(crate) static AWAIT_AUTO_PROVISIONING: Row = instruction(
+pub(crate) static AWAIT_AUTO_PROVISIONING: Row = instruction_row(
     "https://learn.microsoft.com/azure/aks/node-auto-provisioning",
     "# Node auto-provisioning (Karpenter) replaces these nodes by itself, unless `spec.versions.kubernetesVersion` in their AKSNodeClass pins them.
 #! For the wait to end, remove such a pin, with any `nodeImageVersion`. That can replace the nodes at once.

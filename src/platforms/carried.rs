@@ -11,7 +11,7 @@ use crate::inventory::{Inventory, KubeProxy, Node, Workload};
 
 pub(crate) struct Carried<'a> {
     platform: &'static Spec,
-    /// The kube-proxy DaemonSets that it updates.
+    /// The kube-proxy DaemonSets that the platform updates.
     pub(crate) daemon_sets: &'static [&'static str],
     /// The groups of [`Follows::IfLevel`], each with whether its newest node runs the control plane's minor.
     is_level: HashMap<&'a str, bool>,
@@ -48,7 +48,7 @@ impl<'a> Carried<'a> {
         }
     }
 
-    /// Whether it updates this pod of a workload. `node` is the pod's node, if that is listed.
+    /// Whether the platform updates this kube-proxy pod with the control plane. `node` is the pod's node, if that is listed.
     pub(crate) fn moves_pod(&self, proxy: &KubeProxy, node: Option<&Node>) -> bool {
         let is_with_pool = matches!(self.platform.kube_proxy, Update::WithPool);
         match proxy.workload() {

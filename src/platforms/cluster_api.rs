@@ -1,8 +1,8 @@
 //! Cluster API, which upgrades clusters of other distributions from a management cluster.
 
-use super::row::{Procedure, Row, Topic, instruction};
+use super::row::{Procedure, Row, Topic, instruction_row};
 use super::spec::{
-    Habits, KubeProxy, Loss, Offered, PoolLabel, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
+    Habits, KubeProxy, Loss, Marker, Offered, PoolLabel, SELF_MANAGED, Spec, WayBack, updates_kube_proxy,
 };
 use super::upgrader::{AUTOMATIC, BY_HAND, Group, Is, Upgrader};
 use super::{general, rancher};
@@ -14,7 +14,7 @@ pub(crate) static SPEC: Spec = Spec {
     name: "cluster-api",
     title: "Cluster API",
     // Rancher creates Cluster API machines too, but upgrades k3s and RKE2 on them itself.
-    signs: &[Sign::Annotation {
+    markers: &[Marker::Annotation {
         key: "cluster.x-k8s.io/cluster-name",
         unless: Some(rancher::MACHINE),
     }],
@@ -84,7 +84,7 @@ pub(crate) static MACHINE_DEPLOYMENTS: Upgrader = Upgrader {
 
 const UPGRADES: &str = "https://cluster-api.sigs.k8s.io/user/guide/lifecycle/upgrades";
 
-pub(crate) static UPGRADE: Row = instruction(
+pub(crate) static UPGRADE: Row = instruction_row(
     UPGRADES,
     "# In the management cluster, give {control-plane-object} {a-version}.
 # If its machine template names an image, switch to a template with an image of that version in the same edit.
@@ -95,20 +95,21 @@ pub(crate) static UPGRADE: Row = instruction(
 pub(crate) const NO_SCALE_UP: &str = "# Until the workers run {to} too, a MachineSet with kubeadm bootstrap creates no machine: no scale-up, and no remediation.
 #! `--lockstep` upgrades them after every step.";
 
-pub(crate) static UPGRADE_DEPLOYMENT: Row = instruction(
+pub(crate) static UPGRADE_DEPLOYMENT: Row = instruction_row(
     UPGRADES,
     "# In the management cluster, set `spec.template.spec.version` to {a-version} in the MachineDeployment that owns `{group}`.
 # If its machine template names an image, switch to a new template in the same edit. With a ClusterClass, only wait.
 {wait}",
 );
 
-pub(crate) static UPGRADE_POOL: Row = instruction(
+pub(crate) static UPGRADE_POOL: Row = instruction_row(
     UPGRADES,
     "# In the management cluster, set `spec.template.spec.version` of MachinePool `{group}` to {a-version}.
 # If its infrastructure object names an image, change that too. With a ClusterClass, only wait.
 {wait}",
 );
 
+/// The check for Canonical Kubernetes, which lets a control-plane machine join only while all nodes run one version.
 /// <https://github.com/canonical/k8sd/blob/main/pkg/k8sd/app/hooks_join.go>
 pub(crate) const JOINS_ONLY_IF_LEVEL: &str = "# {unless:keeps-minor}**Keep all nodes at one version, with the same patch.** Until then, Canonical Kubernetes lets no control plane machine of the next minor version join. That is why `--lockstep` is the default here.
 # {if:keeps-minor}**Look up the procedure of Canonical Kubernetes for a patch** before you change the version. By default it refuses a control plane machine that differs from the cluster only in its patch, so this rollout would stall.";

@@ -1,18 +1,20 @@
 //! DigitalOcean Kubernetes.
 
 use super::hazards::{Hint, Source};
-use super::row::{Row, instruction};
-use super::spec::{Habits, MANAGED, PoolLabel, ReleaseNotes, Sign, Spec, undocumented, updates_kube_proxy};
+use super::row::{Row, instruction_row};
+use super::spec::{
+    Habits, MANAGED, Marker, PoolLabel, ReleaseNotes, Spec, undocumented_way_back, updates_kube_proxy,
+};
 use super::upgrader::{AUTOMATIC, Upgrader};
 
-/// <https://docs.digitalocean.com/products/kubernetes/details/managed/>
+/// The label of a node pool. <https://docs.digitalocean.com/products/kubernetes/details/managed/>
 const POOL: &str = "doks.digitalocean.com/node-pool";
 
 pub(crate) static SPEC: Spec = Spec {
     name: "doks",
     title: "DOKS",
     build: Some("-do."),
-    signs: &[Sign::Labels(&[POOL])],
+    markers: &[Marker::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &UPGRADE,
     habits: Habits {
@@ -21,7 +23,7 @@ pub(crate) static SPEC: Spec = Spec {
     },
     upgraders: &[&NODES],
     picks_image: true,
-    held_drain: Some(Hint {
+    blocked_drain_hint: Some(Hint {
         text: "DOKS waits for 15 minutes, and then deletes the pods.",
         source: Source {
             url: UPGRADE.source,
@@ -32,7 +34,7 @@ pub(crate) static SPEC: Spec = Spec {
         of: "DOKS",
         url: "https://docs.digitalocean.com/products/kubernetes/details/changelog/",
     }),
-    way_back: Some(undocumented("DOKS", UPGRADE.source)),
+    way_back: Some(undocumented_way_back("DOKS", UPGRADE.source)),
     ..MANAGED
 };
 
@@ -42,7 +44,7 @@ static NODES: Upgrader = Upgrader {
     ..AUTOMATIC
 };
 
-pub(crate) static UPGRADE: Row = instruction(
+pub(crate) static UPGRADE: Row = instruction_row(
     "https://docs.digitalocean.com/products/kubernetes/how-to/upgrade-cluster/",
     "# Upgrade the cluster to {a-version}, as `doctl kubernetes cluster get-upgrades` lists it, in the form `{minor}.PATCH-do.N`.
 # {unless:patch}DOKS offers {minor} only from the latest patch of {from}, so that upgrade may have to come first.
@@ -50,7 +52,7 @@ pub(crate) static UPGRADE: Row = instruction(
 {wait}",
 );
 
-pub(crate) static FINISH: Row = instruction(
+pub(crate) static FINISH: Row = instruction_row(
     "https://docs.digitalocean.com/products/kubernetes/how-to/upgrade-cluster/",
     "# DOKS replaces every node in a cluster upgrade, so the last one has not finished. Let it finish, or recycle these nodes.
 {wait}",

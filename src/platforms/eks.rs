@@ -5,11 +5,11 @@ use super::hazards::{Hint, Image, ImageEnd, Source};
 use super::limits::Limits;
 use super::row::Tested::{Rehearsal, Shell};
 use super::row::{
-    Check, NO_PRECAUTIONS, Precautions, Procedure, Purpose, Reach, Row, Topic, command, instruction,
+    Check, NO_PRECAUTIONS, Precautions, Procedure, Purpose, Reach, Row, Topic, command_row, instruction_row,
 };
 use super::spec::{
-    Asked, KubeProxy, MANAGED, Offered, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack,
-    undocumented,
+    Asked, KubeProxy, MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, SELF_MANAGED, Spec, Variant,
+    WayBack, undocumented_way_back,
 };
 use super::upgrader::{AUTOMATIC, BY_HAND, Back, Group, Is, Keeps, Upgrader};
 use crate::inventory::labels::COMPUTE_TYPE;
@@ -24,7 +24,7 @@ pub(crate) const FARGATE_NAME: &str = "fargate-ip-";
 /// <https://eksctl.io/usage/nodegroups/>
 const OF_EKSCTL: &str = "alpha.eksctl.io/nodegroup-name";
 
-/// Behind a proxy, the endpoint is not the address in the kubeconfig.
+/// The check that `aws` reaches this cluster. Behind a proxy, the endpoint is not the address in the kubeconfig.
 /// <https://github.com/aws/aws-cli/blob/develop/awscli/examples/eks/describe-cluster.rst>
 const SAME_CLUSTER: Check = (Topic::Tools, "# In each shell, `aws` must use this cluster's account and region: it does not take `AWS_PROFILE` and `AWS_REGION` from the kubeconfig.
 # `aws eks describe-cluster --name {cluster}{region} --query cluster.endpoint` shows which cluster it would change.");
@@ -46,10 +46,10 @@ const PLAIN: Spec = Spec {
     name: "eks",
     title: "EKS",
     takes_suffix: false,
-    signs: &[
-        Sign::Version("-eks-"),
-        Sign::Labels(&[NODE_GROUP]),
-        Sign::Labels(&[COMPUTE_TYPE]),
+    markers: &[
+        Marker::Version("-eks-"),
+        Marker::Labels(&[NODE_GROUP]),
+        Marker::Labels(&[COMPUTE_TYPE]),
     ],
     pools: &[
         // https://docs.aws.amazon.com/eks/latest/userguide/managed-node-groups.html
@@ -80,7 +80,7 @@ const PLAIN: Spec = Spec {
         url: "https://docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions.html",
     }),
     image_ends: &[AMAZON_LINUX_2],
-    held_drain: Some(Hint {
+    blocked_drain_hint: Some(Hint {
         text: "The update of an EKS node group fails after 15 minutes.",
         source: Source {
             url: "https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html",
@@ -120,7 +120,7 @@ pub(crate) static ANYWHERE: Spec = Spec {
         of: "EKS Anywhere",
         url: "https://anywhere.eks.amazonaws.com/docs/whatsnew/changelog/",
     }),
-    way_back: Some(undocumented("EKS Anywhere", UPGRADE_ANYWHERE.source)),
+    way_back: Some(undocumented_way_back("EKS Anywhere", UPGRADE_ANYWHERE.source)),
     ..SELF_MANAGED
 };
 
@@ -158,7 +158,7 @@ const AMAZON_LINUX_2: ImageEnd = ImageEnd {
     }),
 };
 
-/// Hybrid nodes are the operator's own hosts.
+/// The condition that a node is not a hybrid node. Those are the operator's own hosts.
 const IN_THE_CLOUD: Is = Is::Not(&Is::LabelledAs(COMPUTE_TYPE, "hybrid"));
 
 pub(crate) static NODE_GROUPS: Upgrader = Upgrader {
@@ -230,7 +230,7 @@ const CLUSTER_UPDATES: &str = "https://docs.aws.amazon.com/eks/latest/userguide/
 const ROLLBACK: &str = "https://docs.aws.amazon.com/eks/latest/userguide/rollback-cluster.html";
 
 // The waiters of `aws` also end before an update begins and after it fails, so they come after ours.
-pub(crate) static UPGRADE: Row = command(
+pub(crate) static UPGRADE: Row = command_row(
     Rehearsal,
     CLUSTER_UPDATES,
     "{preflight}
@@ -238,25 +238,25 @@ aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{reg
 {wait}
 aws eks wait cluster-active --name {cluster}{region}",
 )
-.with(&Precautions {
+.with_precautions(&Precautions {
     follow_up: Some(&UPDATE_ADD_ONS),
     ..NO_PRECAUTIONS
 });
 
-static UPDATE_ADD_ONS: Row = instruction(
+static UPDATE_ADD_ONS: Row = instruction_row(
     CLUSTER_UPDATES,
     "# **Update the VPC CNI and CoreDNS** for {minor}, if the cluster has them as add-ons. EKS does not do that.",
 )
-.to(Purpose::Chore);
+.with_purpose(Purpose::Chore);
 
-static PATCH: Row = instruction(
+static PATCH: Row = instruction_row(
     "https://docs.aws.amazon.com/eks/latest/userguide/platform-versions.html",
     "# EKS patches its control plane by itself, with a new platform version. There is no command for that.
 {wait}",
 )
-.on(Reach::Nothing);
+.with_reach(Reach::Nothing);
 
-pub(crate) static UPDATE_NODE_GROUP: Row = command(
+pub(crate) static UPDATE_NODE_GROUP: Row = command_row(
     Rehearsal,
     NODE_GROUP_UPDATES,
     "aws eks update-nodegroup-version --cluster-name {cluster} --nodegroup-name {group} --kubernetes-version {minor}{region}
@@ -265,14 +265,14 @@ aws eks wait nodegroup-active --cluster-name {cluster} --nodegroup-name {group}{
 #? **`aws eks wait nodegroup-active` times out after 40 minutes.** The update continues. Repeat only that line.",
 );
 
-static NEW_NODE_GROUP: Row = instruction(
+static NEW_NODE_GROUP: Row = instruction_row(
     "https://docs.aws.amazon.com/eks/latest/userguide/al2023.html",
     general::NEW_POOL,
 );
 
 const LAUNCH_TEMPLATE: &str = "#? **EKS refuses `--kubernetes-version` for `{group}`.** Its launch template names an AMI. Put an AMI for that step's version into a new version of the template, and pass `--launch-template id={label},version=NUMBER` instead.";
 
-pub(crate) static REPLACE_NODES: Row = instruction(
+pub(crate) static REPLACE_NODES: Row = instruction_row(
     "https://docs.aws.amazon.com/eks/latest/userguide/update-workers.html",
     "# Create nodes from an AMI for {to} with the tool that made these, such as eksctl or Terraform: they have no label of a managed node group.
 # Drain each old node before it is removed.
@@ -281,7 +281,7 @@ pub(crate) static REPLACE_NODES: Row = instruction(
 
 pub(crate) const LISTS_OTHERS: &str = "# It also lists the pods on the other Fargate nodes, because an earlier step has replaced these. Skip each pod whose node already runs {to} in `kubectl get nodes`.";
 
-pub(crate) static RESTART_ON_FARGATE: Row = command(
+pub(crate) static RESTART_ON_FARGATE: Row = command_row(
     Shell,
     CLUSTER_UPDATES,
     "# This lists the pods on these nodes with their owners, and changes nothing.
@@ -290,14 +290,14 @@ kubectl get pods --all-namespaces -o 'custom-columns=NAMESPACE:.metadata.namespa
 {wait}",
 ).completed_by(Procedure::Fargate);
 
-pub(crate) static AWAIT_AUTO_MODE: Row = instruction(
+pub(crate) static AWAIT_AUTO_MODE: Row = instruction_row(
     "https://docs.aws.amazon.com/eks/latest/userguide/auto-upgrade.html",
     "# EKS Auto Mode replaces these nodes by itself.
 #? **Auto Mode's nodes stay.** Look for a disruption budget or a `karpenter.sh/do-not-disrupt` annotation that blocks them.
 {wait}",
 );
 
-pub(crate) static UPDATE_ADD_ON: Row = command(
+pub(crate) static UPDATE_ADD_ON: Row = command_row(
     Rehearsal,
     "https://docs.aws.amazon.com/eks/latest/userguide/managing-kube-proxy.html",
     "#? **`aws eks update-addon` fails, because kube-proxy is not an EKS add-on.** Set the DaemonSet's image to the EKS build for that step's version, and run only `kubectl skew wait`.
@@ -306,7 +306,7 @@ aws eks update-addon --cluster-name {cluster} --addon-name kube-proxy --addon-ve
 aws eks wait addon-active --cluster-name {cluster} --addon-name kube-proxy{region}",
 );
 
-pub(crate) static ROLL_BACK: Row = command(
+pub(crate) static ROLL_BACK: Row = command_row(
     Shell,
     ROLLBACK,
     "# Read the insights again: one with the status ERROR or UNKNOWN blocks the rollback.
@@ -319,19 +319,19 @@ aws eks update-cluster-version --name {cluster} --kubernetes-version {minor}{reg
 aws eks wait cluster-active --name {cluster}{region}",
 );
 
-pub(crate) static FARGATE_STOP: Row = instruction(
+pub(crate) static FARGATE_STOP: Row = instruction_row(
     ROLLBACK,
     "# Scale the Fargate workloads to zero now, or move them to other nodes. Stopped workloads are down until the end of this step.
 # A new Fargate pod gets the control plane's version, so these nodes can only go back after the control plane.",
 );
 
-pub(crate) static FARGATE_START: Row = instruction(
+pub(crate) static FARGATE_START: Row = instruction_row(
     ROLLBACK,
     "# Bring the Fargate workloads back.
 {wait}",
 );
 
-pub(crate) static UPGRADE_ANYWHERE: Row = instruction(
+pub(crate) static UPGRADE_ANYWHERE: Row = instruction_row(
     "https://anywhere.eks.amazonaws.com/docs/clustermgmt/cluster-upgrades/",
     "# Upgrade the control plane to {to} with the tool that installed it. It runs on your own nodes, so `aws eks` does not manage it.
 # {unless:patch}On EKS Anywhere, set `kubernetesVersion` in the cluster's spec to {minor}. That also replaces the worker groups without a version of their own.

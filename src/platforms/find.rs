@@ -12,7 +12,7 @@ use crate::inventory::platform::Detected;
 use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Instance, Inventory, Node};
 
-/// What a cluster is more exactly than its platform says.
+/// What a cluster shows beyond its platform: a variant such as Kubespray, or a product for laptops.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Product {
     /// One of the platform's [`Spec::variants`].
@@ -27,7 +27,7 @@ impl Product {
         let platform = Self::default().spec(inventory.platform.as_ref());
         let variant = platform.variants.iter().find(|(variant, _)| match *variant {
             Variant::Label(key) => nodes.clone().any(|node| node.label(key).is_some()),
-            Variant::OwnApiservers => inventory.hosts_its_apiservers(),
+            Variant::OwnApiservers => inventory.has_apiserver_on_node(),
             Variant::ApiserverArgument(it) => inventory.details.apiserver_arguments.contains(it),
         });
         let variant = variant.map(|&(_, spec)| spec);
@@ -50,12 +50,12 @@ impl Product {
 }
 
 impl Spec {
-    /// [`Product::spec`] of this cluster.
+    /// The platform or variant that upgrades the control plane of this cluster.
     pub(crate) fn of(inventory: &Inventory) -> &'static Self {
         inventory.product.spec(inventory.platform.as_ref())
     }
 
-    /// [`Product::advised`] of this cluster.
+    /// The platform whose procedure the operator of this cluster follows. On a laptop, that is a product such as minikube.
     pub(crate) fn advised(inventory: &Inventory) -> &'static Self {
         inventory.product.advised(inventory.platform.as_ref())
     }
@@ -64,17 +64,17 @@ impl Spec {
         inventory.product.local
     }
 
-    /// Whether it offers this minor.
+    /// Whether the platform offers this minor.
     pub(crate) const fn has_release(&self, minor: Minor) -> bool {
         minor.number() >= self.every_minor_from || minor.number().is_multiple_of(2)
     }
 
-    /// The first minor above this one that it offers.
+    /// The first minor above this one that the platform offers.
     pub(crate) const fn release_after(&self, minor: Minor) -> Minor {
         minor.newer_by(if self.has_release(minor.next()) { 1 } else { 2 })
     }
 
-    /// All minors above this one that it offers, in order.
+    /// All minors above this one that the platform offers, in order.
     pub(crate) fn releases_after(&self, minor: Minor) -> impl Iterator<Item = Minor> {
         let newer = (minor.number()..u16::MAX).map(|it| Minor::new(it).next());
         newer.filter(|it| self.has_release(*it))
@@ -96,8 +96,8 @@ impl Spec {
         variants.find_map(|&(variant, spec)| matches!(variant, Variant::OwnApiservers).then_some(spec))
     }
 
-    /// The upgraders that its nodes may have, in the order in which they are tried. Fargate, Auto Mode and Karpenter are
-    /// recognised under any platform, such as Cluster API.
+    /// The upgraders that the platform's nodes may have, in the order in which they are tried. Fargate, Auto Mode and
+    /// Karpenter are recognised under any platform, such as Cluster API.
     pub(super) fn all_upgraders(&self) -> impl Iterator<Item = &'static Upgrader> + use<> {
         let first = [&eks::FARGATE, &eks::AUTO_MODE, self.karpenter];
         first.into_iter().chain(self.upgraders.iter().copied())
@@ -115,7 +115,7 @@ impl Spec {
 
     /// Whether the platform upgrades only its own operating system, and this node runs another.
     pub(crate) fn is_foreign(&self, node: &Node) -> bool {
-        self.foreign_nodes.is_some() && node.machine.has_general_system
+        self.foreign_node_hint.is_some() && node.machine.has_general_purpose_os
     }
 }
 
@@ -123,7 +123,7 @@ impl Spec {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Upgraders {
     pub(crate) own: &'static Upgrader,
-    /// The one whose procedure the operator follows. It differs on a local cluster.
+    /// The upgrader whose procedure the operator follows. It differs from `own` on a local cluster.
     pub(crate) advised: &'static Upgrader,
 }
 
@@ -172,7 +172,8 @@ pub struct CloudManager {
 }
 
 impl CloudManager {
-    /// For the cluster as it was read. Later in a plan, an image that the platform chose is just as far behind.
+    /// Finds who chooses the version, in the cluster as it was read. Later in a plan, an image that the platform chose is
+    /// just as far behind.
     pub(crate) fn of(inventory: &Inventory) -> Self {
         let Some(terms) = Spec::of(inventory).chosen_manager else {
             return Self::default();
@@ -195,7 +196,8 @@ impl CloudManager {
         }
     }
 
-    /// The instruction for its steps, if its owner has overridden the platform's choice.
+    /// The instruction for the steps of the cloud-controller-manager, if the cluster's owner has overridden the platform's
+    /// choice.
     pub(crate) fn if_pinned(self) -> Option<&'static str> {
         self.terms.filter(|_| self.is_pinned).map(|it| it.if_pinned)
     }
@@ -207,7 +209,8 @@ pub(crate) fn chosen_manager(inventory: &Inventory) -> Option<&'static ChosenMan
     terms.filter(|_| !is_pinned)
 }
 
-/// The same for any component. No step of an upgrade moves one that the platform chooses.
+/// The terms on which the platform chooses the version of this component, if it does. No step of an upgrade moves one that
+/// the platform chooses.
 pub(crate) fn chooser_of(component: Component, inventory: &Inventory) -> Option<&'static ChosenManager> {
     (component == Component::CloudControllerManager).then(|| chosen_manager(inventory))?
 }

@@ -1,8 +1,8 @@
 //! The shoot clusters of Gardener.
 
-use super::limits::{Limits, kubelet};
-use super::row::{Row, instruction};
-use super::spec::{KubeProxy, MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
+use super::limits::{Limits, kubelet_limit};
+use super::row::{Row, instruction_row};
+use super::spec::{KubeProxy, MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack};
 use super::upgrader::{BY_HAND, Follows, Group, Is, Upgrader};
 
 const POOL: &str = "worker.gardener.cloud/pool";
@@ -10,7 +10,7 @@ const POOL: &str = "worker.gardener.cloud/pool";
 pub(crate) static SPEC: Spec = Spec {
     name: "gardener",
     title: "Gardener",
-    signs: &[Sign::Labels(&[POOL])],
+    markers: &[Marker::Labels(&[POOL])],
     pools: &[
         PoolLabel::Pool(POOL),
         PoolLabel::Pool("worker.garden.sapcloud.io/group"),
@@ -38,7 +38,7 @@ pub(super) const LIMITS: Limits = Limits {
     source: "https://github.com/gardener/gardener/blob/master/pkg/api/core/validation/shoot.go",
     date: "2026-08-21",
     note: "the code allows three minors, the documentation still two: the stricter is not confirmed",
-    rows: &[kubelet(2, "https://github.com/gardener/gardener/blob/master/docs/usage/shoot-operations/worker_pool_k8s_versions.md", "2026-08-21").unconfirmed()],
+    rows: &[kubelet_limit(2, "https://github.com/gardener/gardener/blob/master/docs/usage/shoot-operations/worker_pool_k8s_versions.md", "2026-08-21").unconfirmed()],
 };
 
 static WORKER_POOLS: Upgrader = Upgrader {
@@ -53,7 +53,7 @@ static WORKER_POOLS: Upgrader = Upgrader {
     ..BY_HAND
 };
 
-pub(crate) static UPGRADE: Row = instruction(
+pub(crate) static UPGRADE: Row = instruction_row(
     "https://gardener.cloud/docs/gardener/shoot-operations/shoot_updates/",
     "# In the garden cluster, set `spec.kubernetes.version` of the Shoot to {a-version}, and wait until its last operation has succeeded.
 {wait}",
@@ -61,7 +61,7 @@ pub(crate) static UPGRADE: Row = instruction(
 
 pub(crate) const POOLS_FOLLOW: &str = "# A worker pool without a version of its own follows at once. If one of the pools named above has its own `kubernetes.version`, raise it to that version in the same edit: it then follows at once too.";
 
-pub(crate) static UPGRADE_POOL: Row = instruction(
+pub(crate) static UPGRADE_POOL: Row = instruction_row(
     "https://gardener.cloud/docs/gardener/shoot-operations/worker_pool_k8s_versions/",
     "# In the Shoot, set `kubernetes.version` of worker pool `{group}` to {a-version}. Change only that field: the pool's kubelet settings are beside it.
 # {unless:patch}Gardener replaces the pool's nodes and its kube-proxy together.

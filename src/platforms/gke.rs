@@ -1,20 +1,20 @@
 //! Google Kubernetes Engine, Standard and Autopilot.
 
 use super::hazards::{Hint, Source};
-use super::limits::{Limits, kubelet};
+use super::limits::{Limits, kubelet_limit};
 use super::row::Tested::Rehearsal;
-use super::row::{Row, Topic, command, instruction};
-use super::spec::{Asked, MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
+use super::row::{Row, Topic, command_row, instruction_row};
+use super::spec::{Asked, MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack};
 use super::upgrader::{AUTOMATIC, BY_HAND, Back, Follows, Group, Is, Upgrader};
 
-/// <https://cloud.google.com/kubernetes-engine/docs/concepts/node-pools>
+/// The label of a node pool. <https://cloud.google.com/kubernetes-engine/docs/concepts/node-pools>
 const POOL: &str = "cloud.google.com/gke-nodepool";
 
 pub(crate) static SPEC: Spec = Spec {
     name: "gke",
     title: "GKE",
     build: Some("-gke."),
-    signs: &[Sign::Version("-gke."), Sign::Labels(&[POOL])],
+    markers: &[Marker::Version("-gke."), Marker::Labels(&[POOL])],
     pools: &[PoolLabel::Group(POOL)],
     control_plane: &UPGRADE,
     notes: &[(33..=u16::MAX, SOAK)],
@@ -46,7 +46,7 @@ gcloud container get-server-config --project {project} --location {location}"),
         url: "https://cloud.google.com/kubernetes-engine/docs/release-notes",
     }),
     picks_image: true,
-    held_drain: Some(Hint {
+    blocked_drain_hint: Some(Hint {
         text: "GKE waits for an hour, and then deletes the pods.",
         source: Source {
             url: "https://github.com/google/skills/blob/main/skills/cloud/gke-upgrades/SKILL.md",
@@ -71,7 +71,7 @@ pub(super) const LIMITS: Limits = Limits {
     source: "https://cloud.google.com/kubernetes-engine/versioning",
     date: "2026-08-21",
     note: "nodes may be two minors behind the control plane",
-    rows: &[kubelet(
+    rows: &[kubelet_limit(
         2,
         "https://cloud.google.com/kubernetes-engine/versioning",
         "2026-08-21",
@@ -120,7 +120,7 @@ pub(crate) static AUTOPILOT: Upgrader = Upgrader {
 // end of the operation, or show that it failed.
 const UPGRADES: &str = "https://cloud.google.com/kubernetes-engine/docs/how-to/upgrading-a-cluster";
 
-pub(crate) static UPGRADE: Row = command(
+pub(crate) static UPGRADE: Row = command_row(
     Rehearsal,
     UPGRADES,
     "{preflight}
@@ -130,22 +130,23 @@ gcloud container clusters upgrade {cluster} --project {project} --location {loca
 
 pub(crate) const SOAK: &str = "#! This is final unless you use GKE's two-step upgrade with a soak time (`--control-plane-soak-duration`). Complete that before the wait.";
 
-pub(crate) static COMPLETE: Row = instruction(
+pub(crate) static COMPLETE: Row = instruction_row(
     UPGRADES,
     "# Complete the two-step upgrade (`complete-control-plane-upgrade` in gcloud), or let its soak time end. After that it is final.
 # If GKE began the upgrade by itself, a maintenance exclusion or window can delay the end of the soak time.
 {wait}",
 );
 
-pub(crate) static UPGRADE_POOL: Row = command(
+pub(crate) static UPGRADE_POOL: Row = command_row(
     Rehearsal,
     UPGRADES,
     "gcloud container clusters upgrade {cluster} --project {project} --location {location} --node-pool {group} --cluster-version {to} --timeout 86400
 {wait}",
 );
 
-/// `--cluster-version 1.35` means the highest patch, which may be above that of the control plane.
-static POOL_TO_CONTROL_PLANE: Row = command(
+/// Upgrades a pool to exactly the control plane's version. It names no version, because `--cluster-version 1.35` means the
+/// highest patch, which may be above that of the control plane.
+static POOL_TO_CONTROL_PLANE: Row = command_row(
     Rehearsal,
     UPGRADES,
     "#! The control plane must run {to} by now: without a version, a pool gets exactly its version.
@@ -153,20 +154,20 @@ gcloud container clusters upgrade {cluster} --project {project} --location {loca
 {wait}",
 );
 
-pub(crate) static AWAIT_AUTOPILOT: Row = instruction(
+pub(crate) static AWAIT_AUTOPILOT: Row = instruction_row(
     UPGRADES,
     "# Only wait: Autopilot upgrades its nodes in the cluster's maintenance windows, which can take days.
 #? **Autopilot's nodes stay.** Look for a maintenance exclusion.
 {wait}",
 );
 
-pub(crate) static ROLL_BACK: Row = instruction(
+pub(crate) static ROLL_BACK: Row = instruction_row(
     UPGRADES,
     "# Within the soak time, set the control plane back to the exact {to} version that it ran before the upgrade.
 {wait}",
 );
 
-pub(crate) static POOL_BACK: Row = instruction(
+pub(crate) static POOL_BACK: Row = instruction_row(
     UPGRADES,
     "# Move the workloads of node pool `{group}` to a pool at {to}, or downgrade the pool if GKE offers that version for it.
 {wait}",

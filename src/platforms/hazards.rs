@@ -25,10 +25,11 @@ pub(crate) struct ImageEnd {
     pub(crate) shown_by: Image,
     /// 32 for an image that ends with 1.32.
     pub(crate) last: u16,
-    /// What to do.
+    /// What the operator does in place of the usual upgrade.
     pub(crate) instead: &'static str,
     pub(crate) source: Source,
-    /// What is added to that, if the platform may refuse to take the control plane above `last` while such a node exists.
+    /// What is added to `instead`, if the platform may refuse to take the control plane above `last` while such a node
+    /// exists.
     pub(crate) stops_control_plane: Option<Hint>,
     /// What to do instead for a node that Karpenter has made.
     pub(crate) for_karpenter: Option<Hint>,
@@ -48,7 +49,7 @@ pub(crate) enum Image {
 /// The Kubernetes that an operating system supports, if its release 1.N always ends at 1.(N + `offset`).
 pub(crate) struct SystemSupport {
     pub(crate) offset: u16,
-    /// The N for which that is published. For others it is a guess.
+    /// The N for which the support is published. For others it is a guess.
     pub(crate) known: RangeInclusive<u16>,
     pub(crate) source: Source,
 }
@@ -56,11 +57,11 @@ pub(crate) struct SystemSupport {
 /// A minor of etcd that needs a patch of the previous one first.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct EtcdUpgrade {
-    /// The first minor of Kubernetes of which every release has it.
+    /// The first minor of Kubernetes of which every release has the new minor of etcd.
     pub(crate) from: u16,
     /// The patch of etcd that must come first.
     pub(crate) needs: semver::Version,
-    /// What happens otherwise.
+    /// What happens if a member lacks that patch.
     pub(crate) harm: &'static str,
     pub(crate) source: Source,
 }
@@ -72,15 +73,15 @@ impl EtcdUpgrade {
     }
 }
 
-/// How the releases of a distribution that contains etcd go through such an upgrade.
+/// How the releases of a distribution that contains etcd go through an [`EtcdUpgrade`].
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct EmbeddedEtcd {
     pub(crate) upgrade: &'static EtcdUpgrade,
-    /// The patch of the minor before from which that may have the new etcd too.
+    /// The release of the previous Kubernetes minor from which that minor may have the new etcd too.
     pub(crate) backported: Option<&'static str>,
     /// For each minor its first release with the patch of etcd that must come first. The newest is last.
     pub(crate) first: &'static [&'static str],
-    /// What shows the etcd of its releases.
+    /// The source that shows which etcd the distribution's releases have.
     pub(crate) source: Source,
 }
 

@@ -1,8 +1,8 @@
 //! OpenShift with hosted control planes, which includes ROSA and ARO of that kind.
 
 use super::limits::Limits;
-use super::row::{Row, instruction};
-use super::spec::{MANAGED, Offered, PoolLabel, Sign, Spec, WayBack};
+use super::row::{Row, instruction_row};
+use super::spec::{MANAGED, Marker, Offered, PoolLabel, Spec, WayBack};
 use super::upgrader::{BY_HAND, Group, Is, Upgrader};
 
 const POOL: &str = "hypershift.openshift.io/nodePool";
@@ -10,7 +10,7 @@ const POOL: &str = "hypershift.openshift.io/nodePool";
 pub(crate) static SPEC: Spec = Spec {
     name: "hypershift",
     title: "HyperShift",
-    signs: &[Sign::Labels(&[POOL])],
+    markers: &[Marker::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &UPGRADE,
     upgraders: &[&NODE_POOLS],
@@ -44,14 +44,14 @@ static NODE_POOLS: Upgrader = Upgrader {
 
 const UPGRADES: &str = "https://hypershift.pages.dev/how-to/upgrades/";
 
-pub(crate) static UPGRADE: Row = instruction(
+pub(crate) static UPGRADE: Row = instruction_row(
     UPGRADES,
     "# In the management cluster, set `spec.release.image` of the HostedCluster to an OpenShift release with Kubernetes {to}, and no later one.
 # Wait until its version history shows the update as Completed. On ROSA or ARO, use the provider's upgrade.
 {wait}",
 );
 
-pub(crate) static UPGRADE_POOL: Row = instruction(
+pub(crate) static UPGRADE_POOL: Row = instruction_row(
     UPGRADES,
     "# In the management cluster, set `spec.release.image` of NodePool `{group}` to an OpenShift release with Kubernetes {to}, not newer than the HostedCluster's.
 # On ROSA or ARO, use the provider's upgrade of that pool.

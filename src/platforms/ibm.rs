@@ -1,17 +1,17 @@
 //! IBM Cloud Kubernetes Service (IKS), and Red Hat OpenShift on IBM Cloud (ROKS).
 
-use super::limits::{Limits, kubelet};
-use super::row::{Row, instruction};
-use super::spec::{MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
+use super::limits::{Limits, kubelet_limit};
+use super::row::{Row, instruction_row};
+use super::spec::{MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack};
 use super::upgrader::{BY_HAND, Upgrader};
 
-/// <https://cloud.ibm.com/docs/containers?topic=containers-kubernetes-service-cli>
+/// The label of a worker pool. <https://cloud.ibm.com/docs/containers?topic=containers-kubernetes-service-cli>
 const POOL: &str = "ibm-cloud.kubernetes.io/worker-pool-name";
 
 pub(crate) static IKS: Spec = Spec {
     name: "iks",
     title: "IKS",
-    signs: &[Sign::Version("+IKS"), Sign::Labels(&[POOL])],
+    markers: &[Marker::Version("+IKS"), Marker::Labels(&[POOL])],
     pools: &[PoolLabel::Pool(POOL)],
     control_plane: &IKS_MASTER,
     upgraders: &[&IKS_WORKERS],
@@ -32,7 +32,7 @@ pub(crate) static IKS: Spec = Spec {
 pub(crate) static ROKS: Spec = Spec {
     name: "roks",
     title: "ROKS",
-    signs: &[Sign::Labels(&[POOL, crate::inventory::labels::OPENSHIFT])],
+    markers: &[Marker::Labels(&[POOL, crate::inventory::labels::OPENSHIFT])],
     pools: &[PoolLabel::Pool(POOL)],
     workers_have_master_role: true,
     control_plane: &ROKS_MASTER,
@@ -57,7 +57,7 @@ pub(super) const IKS_LIMITS: Limits = Limits {
     source: "https://cloud.ibm.com/docs/containers?topic=containers-update",
     date: "2026-07-30",
     note: "workers may be two minors behind the master",
-    rows: &[kubelet(
+    rows: &[kubelet_limit(
         2,
         "https://cloud.ibm.com/docs/containers?topic=containers-update",
         "2026-07-30",
@@ -70,7 +70,7 @@ pub(super) const ROKS_LIMITS: Limits = Limits {
     source: "https://cloud.ibm.com/docs/openshift?topic=openshift-update-master",
     date: "2026-11-06",
     note: "a worker may be one minor behind its master, fewer than OpenShift's own rule allows",
-    rows: &[kubelet(
+    rows: &[kubelet_limit(
         1,
         "https://cloud.ibm.com/docs/openshift?topic=openshift-update-master",
         "2026-11-06",
@@ -95,28 +95,28 @@ const IKS_UPDATE: &str = "https://cloud.ibm.com/docs/containers?topic=containers
 
 const ROKS_UPDATE: &str = "https://cloud.ibm.com/docs/openshift?topic=openshift-update";
 
-pub(crate) static IKS_MASTER: Row = instruction(
+pub(crate) static IKS_MASTER: Row = instruction_row(
     IKS_UPDATE,
     "# {if:patch}IBM installs patches such as {version} on the master by itself, over several days. Update it manually only if you do not want to wait, or if IBM skips this patch or this cluster.
 # Update the master to {to} with `ibmcloud ks cluster master update`, and wait until its status is Ready.
 {wait}",
 );
 
-pub(crate) static IKS_POOL: Row = instruction(
+pub(crate) static IKS_POOL: Row = instruction_row(
     IKS_UPDATE,
     "# Drain and update one worker at a time: on VPC with `ibmcloud ks worker replace --update`, on classic infrastructure with `ibmcloud ks worker update`.
 # Workers that are named in one request are replaced together.
 {wait}",
 );
 
-pub(crate) static ROKS_MASTER: Row = instruction(
+pub(crate) static ROKS_MASTER: Row = instruction_row(
     ROKS_UPDATE,
     "# {if:patch}IBM installs patches such as {version} on the master by itself, over several days. Update it manually only if you do not want to wait, or if IBM skips this patch or this cluster.
 # Update the master to the OpenShift release with Kubernetes {to}, with `ibmcloud oc cluster master update`, and wait until its status is Ready.
 {wait}",
 );
 
-pub(crate) static ROKS_POOL: Row = instruction(
+pub(crate) static ROKS_POOL: Row = instruction_row(
     ROKS_UPDATE,
     "# Drain and update one worker at a time: on VPC with `ibmcloud oc worker replace --update`, on classic infrastructure with `ibmcloud oc worker update`.
 # A bare-metal worker on VPC takes `ibmcloud oc worker reload` in place of `replace`.

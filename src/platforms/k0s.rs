@@ -2,11 +2,11 @@
 
 use super::general;
 use super::hazards::{ETCD_3_6, EmbeddedEtcd, Hint, Source};
-use super::limits::{Limits, kubelet};
+use super::limits::{Limits, kubelet_limit};
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, MinorNote, Precautions, Procedure, Reach, Row, command, instruction};
+use super::row::{AFTER_BACKUP, MinorNote, Precautions, Procedure, Reach, Row, command_row, instruction_row};
 use super::spec::{
-    Asked, Habits, KubeProxy, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Sign, Spec, WayBack,
+    Asked, Habits, KubeProxy, Marker, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Spec, WayBack,
 };
 use super::upgrader::{AUTOMATIC, Is, Keeps, LINUX, Upgrader};
 
@@ -14,7 +14,7 @@ pub(crate) static SPEC: Spec = Spec {
     name: "k0s",
     title: "k0s",
     build: Some("+k0s."),
-    signs: &[Sign::Version("+k0s"), Sign::Version("-k0s")],
+    markers: &[Marker::Version("+k0s"), Marker::Version("-k0s")],
     procedure: Procedure::K0s,
     control_plane: &APPLY,
     notes: &[general::ETCD_3_6],
@@ -40,7 +40,7 @@ pub(crate) static SPEC: Spec = Spec {
     ],
     has_control_nodes: true,
     embedded_etcd: &ETCD,
-    held_drain: Some(Hint {
+    blocked_drain_hint: Some(Hint {
         text: "By default k0sctl waits for five minutes, and then fails. Before 0.34, it first upgrades the worker undrained.",
         source: Source {
             url: "https://github.com/k0sproject/k0sctl/blob/main/phase/upgrade_workers.go",
@@ -68,7 +68,7 @@ const DUAL_STACK: &str = "# **If the cluster is dual-stack**, set `cluster-cidr`
 # Set it in each controller's configuration, and in `spec.k0s.config` if you use k0sctl. With dynamic configuration, set it in the ClusterConfig.
 # Otherwise kube-controller-manager may not start with k0s 1.36, unless your release has fixed [this issue](https://github.com/k0sproject/k0s/issues/7927).";
 
-/// Every release of 1.36 is ready for etcd 3.7.
+/// The upgrades of k0s's own etcd that need a patch first. Every release of 1.36 is ready for etcd 3.7.
 static ETCD: [EmbeddedEtcd; 1] = [EmbeddedEtcd {
     upgrade: &ETCD_3_6,
     backported: None,
@@ -85,7 +85,7 @@ pub(super) const LIMITS: Limits = Limits {
     source: "https://github.com/k0sproject/k0s/pull/8195",
     date: "2026-08-28",
     note: "a worker may be one minor behind its controllers, while an upgrade is under way",
-    rows: &[kubelet(
+    rows: &[kubelet_limit(
         1,
         "https://github.com/k0sproject/k0s/pull/8195",
         "2026-08-28",
@@ -111,7 +111,7 @@ static APPLIES_CONFIGURATION: Precautions = Precautions {
     ..AFTER_BACKUP
 };
 
-static DRY_RUN: Row = command(
+static DRY_RUN: Row = command_row(
     Shell,
     UPGRADES,
     "# **Check what k0sctl will change.**
@@ -119,9 +119,9 @@ static DRY_RUN: Row = command(
 # This upgrades nothing. If it shows other changes than the version, update that configuration first.
 k0sctl apply --config {k0sctl-config} --dry-run",
 )
-.preview();
+.for_preview();
 
-pub(crate) static APPLY: Row = command(
+pub(crate) static APPLY: Row = command_row(
     Shell,
     UPGRADES,
     "# With `spec.k0s.version` at {a-release}, k0sctl upgrades every controller, then every worker in its file.
@@ -134,10 +134,10 @@ pub(crate) static APPLY: Row = command(
 k0sctl apply --config {k0sctl-config}
 {wait}",
 )
-.on(Reach::AllNodes)
-.with(&APPLIES_CONFIGURATION).completed_by(Procedure::K0s);
+.with_reach(Reach::AllNodes)
+.with_precautions(&APPLIES_CONFIGURATION).completed_by(Procedure::K0s);
 
-static STRANDED: Row = command(
+static STRANDED: Row = command_row(
     Shell,
     UPGRADES,
     "#! Do not use k0sctl for this step: it installs only the controllers' version, and a k0s worker should not skip a minor version.
@@ -148,9 +148,9 @@ echo Upgrade {node} now.
 {wait} --fail-on-newer
 kubectl uncordon {node}",
 )
-.on(Reach::DrainedHosts);
+.with_reach(Reach::DrainedHosts);
 
-pub(crate) static UNPIN: Row = instruction(
+pub(crate) static UNPIN: Row = instruction_row(
     "https://docs.k0sproject.io/stable/configuration/#specimages",
     "# k0s manages kube-proxy and would undo a change of its image. It stays behind if `spec.images.kubeproxy` in the k0s configuration pins a version, which k0s may have written by itself with dynamic configuration.
 # Set that version to {a-release}. Remove the pin before the next upgrade of the control plane, so that kube-proxy follows it.
@@ -159,14 +159,15 @@ pub(crate) static UNPIN: Row = instruction(
 
 pub(crate) const LEFT_OUT: &str = "#! An earlier upgrade has not reached {hosts}. Make sure that your k0sctl configuration lists every controller and worker.";
 
-/// In action/apply.go, `UpgradeWorkers` follows `UpgradeControllers` without a pause.
+/// The note for cordoned workers that are too new until this step. In k0sctl's action/apply.go, `UpgradeWorkers` follows
+/// `UpgradeControllers` without a pause.
 pub(crate) const DRAINS_AT_ONCE: &str = "# k0sctl drains the other workers as soon as all controllers run {minor}. If their pods need the capacity, uncordon these nodes at that moment, from a second terminal: {too-new}.
 # Leave out each that is not Ready, or that you cordoned for another reason than its version.";
 
 pub(crate) const SKIPS: &str = "# `k0sctl apply` would make {skipping} skip a minor version, which a k0s worker should not do.
 # First upgrade each worker below {previous} manually, through every minor version in between that the controllers have run. Leave out a version for which `kube-system` has no ConfigMap such as {config-maps}: the worker would not start.";
 
-/// For a worker's step to a minor below the controllers', also on Windows.
+/// The warning for a worker's step to a minor below the controllers', also on Windows.
 /// See pkg/component/worker/config/loader.go in github.com/k0sproject/k0s.
 pub(crate) const WORKER_CONFIG: &str = "# Before the drain, check that `kube-system` has the ConfigMap of the worker's profile for {minor}, such as {config-maps}. Only a controller of {minor} writes it, and a worker of {minor} does not start without it.
 # If it is missing, as when the controllers skipped {minor}, leave this step out.";

@@ -3,9 +3,9 @@
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, MinorNote, Reach, Row, command};
+use super::row::{AFTER_BACKUP, MinorNote, Reach, Row, command_row};
 use super::spec::{
-    Habits, Loss, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack,
+    Habits, Loss, Marker, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Spec, Variant, WayBack,
 };
 use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
 use super::{general, rancher};
@@ -38,7 +38,7 @@ pub(super) const PLAIN: Spec = Spec {
     name: "k3s",
     title: "k3s",
     build: Some(BUILD),
-    signs: &[Sign::Version(BUILD)],
+    markers: &[Marker::Version(BUILD)],
     servers_take_pods: true,
     habits: Habits {
         lagging_workers: Some(Loss::SingleMinors),
@@ -70,14 +70,15 @@ pub(super) const TRAEFIK: MinorNote = MinorNote::new(
 # Routes in the API group `traefik.containo.us`, or with rules in v2 syntax, can then stop working.",
 );
 
-/// An agent chooses the identity of its Flannel only when it starts: <https://github.com/k3s-io/k3s/pull/11569>.
+/// The warning for agents that stay behind 1.32. An agent chooses the identity of its Flannel only when it starts:
+/// <https://github.com/k3s-io/k3s/pull/11569>.
 const FLANNEL: MinorNote = MinorNote::new(
     32,
     "# **With k3s's Flannel, upgrade the agents as soon as all servers run 1.32.** Until then, even an agent with the latest patch can miss the routes to new nodes.
 # If the steps below leave agents behind at that point, first plan with `--target 1.32 --finish-nodes`.",
 );
 
-/// The pages of the manual move when their minor gets old.
+/// The address of the release notes. The pages of the manual are not used, because they move when their minor gets old.
 const RELEASES: &str = "https://github.com/k3s-io/k3s/releases";
 
 static ETCD: [EmbeddedEtcd; 2] = [
@@ -121,7 +122,7 @@ static NODES: Upgrader = Upgrader {
 
 const UPGRADES: &str = "https://docs.k3s.io/upgrades/manual";
 
-pub(crate) static SERVER: Row = command(
+pub(crate) static SERVER: Row = command_row(
     Shell,
     UPGRADES,
     "#. Do not rerun the installer: it drops every option that you omit.
@@ -129,10 +130,10 @@ pub(crate) static SERVER: Row = command(
 ssh {node} sudo systemctl restart k3s
 {wait} --fail-on-newer",
 )
-.on(Reach::Hosts)
-.with(&AFTER_BACKUP);
+.with_reach(Reach::Hosts)
+.with_precautions(&AFTER_BACKUP);
 
-pub(crate) static AGENT: Row = command(
+pub(crate) static AGENT: Row = command_row(
     Shell,
     UPGRADES,
     "#. Do not rerun the installer: it drops every option that you omit.
@@ -142,4 +143,4 @@ ssh {node} sudo systemctl restart k3s-agent
 {wait} --fail-on-newer
 kubectl uncordon {node}",
 )
-.on(Reach::DrainedHosts);
+.with_reach(Reach::DrainedHosts);

@@ -1,8 +1,8 @@
 //! Scaleway Kubernetes Kapsule.
 
 use super::row::Tested::Shell;
-use super::row::{Row, command, instruction};
-use super::spec::{Asked, MANAGED, Offered, PoolLabel, Sign, Spec, WayBack};
+use super::row::{Row, command_row, instruction_row};
+use super::spec::{Asked, MANAGED, Marker, Offered, PoolLabel, Spec, WayBack};
 use super::upgrader::{BY_HAND, Group, Is, Upgrader};
 
 const POOL: &str = "k8s.scaleway.com/pool-name";
@@ -11,7 +11,7 @@ pub(super) static SPEC: Spec = Spec {
     name: "kapsule",
     title: "Kapsule",
     takes_suffix: false,
-    signs: &[Sign::Labels(&[POOL])],
+    markers: &[Marker::Labels(&[POOL])],
     pools: &[PoolLabel::Group(POOL)],
     control_plane: &UPGRADE,
     asks: &[
@@ -51,7 +51,7 @@ static NODE_POOLS: Upgrader = Upgrader {
 const UPGRADES: &str =
     "https://www.scaleway.com/en/docs/kubernetes/setup-lifecycle/upgrade-kubernetes-version/";
 
-static UPGRADE: Row = command(
+static UPGRADE: Row = command_row(
     Shell,
     UPGRADES,
     "{preflight}
@@ -60,7 +60,7 @@ scw k8s cluster upgrade {cluster-id} version={version} upgrade-pools=false regio
 scw k8s cluster wait {cluster-id} region={location}",
 );
 
-static UPGRADE_POOL: Row = instruction(
+static UPGRADE_POOL: Row = instruction_row(
     UPGRADES,
     "# Upgrade pool `{group}` to exactly the version of the cluster, with `scw k8s pool upgrade` and the pool's ID.
 # Data that is stored on its nodes may be lost, and the pool cannot be resized meanwhile.

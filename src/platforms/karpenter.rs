@@ -1,20 +1,20 @@
 //! Karpenter, which makes nodes on several platforms.
 
-use super::row::{Row, Topic, instruction};
+use super::row::{Row, Topic, instruction_row};
 use super::spec::PoolLabel;
 use super::upgrader::{BY_HAND, Back, Follows, Is, Owner, Upgrader};
 use crate::inventory::Node;
 
-/// <https://karpenter.sh/docs/concepts/nodepools/>
+/// The label of a node pool. <https://karpenter.sh/docs/concepts/nodepools/>
 pub(super) const POOL: &str = "karpenter.sh/nodepool";
-/// That label, and its name before Karpenter 0.32.
+/// The label of a node pool, and its name before Karpenter 0.32.
 const LABELS: [&str; 2] = [POOL, "karpenter.sh/provisioner-name"];
 
 pub(super) const POOLS: &[PoolLabel] = &[PoolLabel::Foreign(LABELS[0]), PoolLabel::Foreign(LABELS[1])];
 
 pub(super) const MADE_BY_KARPENTER: &[Is] = &[Is::Labelled(&LABELS)];
 
-pub(crate) fn made(node: &Node) -> bool {
+pub(crate) fn made_node(node: &Node) -> bool {
     NODES.manages(node, &Owner::default())
 }
 
@@ -47,7 +47,7 @@ pub(crate) static NODES: Upgrader = Upgrader {
     ..BY_HAND
 };
 
-pub(crate) static DRIFT: Row = instruction(
+pub(crate) static DRIFT: Row = instruction_row(
     "https://karpenter.sh/docs/concepts/disruption/#drift",
     "# Karpenter replaces these nodes by itself when their node class selects another image.
 # If the class names a fixed image, point it at one for {to}. An alias follows the control plane's minor version.
@@ -55,7 +55,7 @@ pub(crate) static DRIFT: Row = instruction(
 {wait}",
 );
 
-static DRIFT_BACK: Row = instruction(
+static DRIFT_BACK: Row = instruction_row(
     "https://karpenter.sh/docs/tasks/managing-amis/",
     "# In this pool's Karpenter node class, select an image for {to} by its ID or name: an alias always follows the control plane.
 # Karpenter then replaces the nodes of every pool with that class. A checkbox after the last step restores the alias.

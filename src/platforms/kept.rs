@@ -9,7 +9,7 @@ use super::spec::Variant;
 use super::upgrader::Is;
 use super::{ALL, upgraders};
 
-fn conditions() -> impl Iterator<Item = Is> {
+fn upgrader_conditions() -> impl Iterator<Item = Is> {
     upgraders()
         .flat_map(|upgrader| upgrader.nodes)
         .map(|is| match is {
@@ -21,7 +21,7 @@ fn conditions() -> impl Iterator<Item = Is> {
 /// The beginning of a node's name, if that shows its upgrader.
 pub(crate) fn kept_name_prefix(name: &str) -> Option<&'static str> {
     static PREFIXES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
-        let prefixes = conditions().filter_map(|is| match is {
+        let prefixes = upgrader_conditions().filter_map(|is| match is {
             Is::Named(prefix) => Some(prefix),
             Is::Fargate => Some(FARGATE_NAME),
             _ => None,
@@ -33,7 +33,7 @@ pub(crate) fn kept_name_prefix(name: &str) -> Option<&'static str> {
 
 /// The ending of the kind of a machine's owner, if that shows its upgrader.
 pub(crate) fn kept_owner_kind(kind: &str) -> Option<&'static str> {
-    conditions().find_map(|is| match is {
+    upgrader_conditions().find_map(|is| match is {
         Is::OwnedBy(endings) => endings.iter().copied().find(|ending| kind.ends_with(ending)),
         _ => None,
     })
@@ -42,7 +42,7 @@ pub(crate) fn kept_owner_kind(kind: &str) -> Option<&'static str> {
 /// Whether this value of a label shows an upgrader or an image.
 pub(crate) fn is_kept_value(value: &str) -> bool {
     static VALUES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
-        let of_upgraders = conditions().filter_map(|is| match is {
+        let of_upgraders = upgrader_conditions().filter_map(|is| match is {
             Is::LabelledAs(_, value) => Some(value),
             _ => None,
         });

@@ -3,10 +3,10 @@
 use super::hazards::Source;
 use super::karpenter;
 use super::row::Tested::Shell;
-use super::row::{NO_PRECAUTIONS, Precautions, Row, Topic, command, instruction};
+use super::row::{NO_PRECAUTIONS, Precautions, Row, Topic, command_row, instruction_row};
 use super::spec::{
-    Asked, ChosenManager, Ending, KubeProxy, PoolLabel, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant,
-    undocumented,
+    Asked, ChosenManager, Ending, KubeProxy, Marker, PoolLabel, ReleaseNotes, SELF_MANAGED, Spec, Variant,
+    undocumented_way_back,
 };
 use super::upgrader::{BY_HAND, Follows, Group, Is, Upgrader};
 use crate::inventory::Node;
@@ -20,6 +20,7 @@ pub(crate) const GROUP: &str = "kops.k8s.io/instancegroup";
 /// <https://github.com/kubernetes/kops/issues/16378>
 pub(crate) const CONTROLLER: &str = "kops.k8s.io/kops-controller-pki";
 
+/// The labels that show the role of a control plane node.
 /// <https://github.com/kubernetes/kops/blob/master/pkg/nodelabels/builder.go>
 const SERVER_ROLES: &[&str] = &[
     "node-role.kubernetes.io/control-plane",
@@ -28,17 +29,37 @@ const SERVER_ROLES: &[&str] = &[
 ];
 const WORKER_ROLE: &[&str] = &["node-role.kubernetes.io/node"];
 
-/// From kOps 1.31 on, the control plane is updated before the other instance groups, and old revisions are pruned last.
+/// The minor of kOps from which the control plane is updated before the other instance groups, and old revisions are pruned
+/// last.
 const STAGED_FROM: u16 = 31;
 
 /// The first kOps whose nodeup refuses the [`DROPPED_SYSTEMS`]. No older kOps supports this minor of Kubernetes.
 pub(crate) const DROPS_SYSTEMS: Minor = Minor::new(36);
 
-/// Each operating system that kOps has dropped, with its name and the first number of its release.
-pub(crate) const DROPPED_SYSTEMS: [(&str, System, u16); 3] = [
-    ("Amazon Linux 2", System::AmazonLinux, 2),
-    ("Debian 10", System::Debian, 10),
-    ("Ubuntu 20.04", System::Ubuntu, 20),
+/// An operating system that kOps no longer supports from [`DROPS_SYSTEMS`] on.
+pub(crate) struct DroppedSystem {
+    pub(crate) name: &'static str,
+    system: System,
+    /// The first number of the system's release, such as 20 for Ubuntu 20.04.
+    major: u16,
+}
+
+pub(crate) const DROPPED_SYSTEMS: [DroppedSystem; 3] = [
+    DroppedSystem {
+        name: "Amazon Linux 2",
+        system: System::AmazonLinux,
+        major: 2,
+    },
+    DroppedSystem {
+        name: "Debian 10",
+        system: System::Debian,
+        major: 10,
+    },
+    DroppedSystem {
+        name: "Ubuntu 20.04",
+        system: System::Ubuntu,
+        major: 20,
+    },
 ];
 
 pub(crate) const NOTES_OF_1_36: Source = Source {
@@ -51,7 +72,7 @@ pub(crate) const NOTES_OF_1_36: Source = Source {
 pub(crate) fn dropped_system(node: &Node) -> Option<&'static str> {
     let image = (node.machine.image).filter(|_| node.kubelet_minor() < Some(DROPS_SYSTEMS))?;
     let mut systems = DROPPED_SYSTEMS.into_iter();
-    systems.find_map(|(name, system, major)| {
+    systems.find_map(|DroppedSystem { name, system, major }| {
         ((image.system, image.release.major) == (system, major)).then_some(name)
     })
 }
@@ -61,7 +82,8 @@ pub(crate) static SPEC: Spec = Spec {
     ..PLAIN
 };
 
-/// kOps 1.36.0 to 1.36.2 lose Karpenter's nodes in the usual command, and a cluster does not show which kOps will run.
+/// kOps with nodes of Karpenter. kOps 1.36.0 to 1.36.2 lose Karpenter's nodes in the usual command, and a cluster does not
+/// show which kOps will run.
 static WITH_KARPENTER: Spec = Spec {
     control_plane: &UPGRADE_WITH_KARPENTER,
     ..PLAIN
@@ -70,7 +92,7 @@ static WITH_KARPENTER: Spec = Spec {
 const PLAIN: Spec = Spec {
     name: "kops",
     title: "kOps",
-    signs: &[Sign::Labels(&[GROUP]), Sign::ServerLabel(&[CONTROLLER])],
+    markers: &[Marker::Labels(&[GROUP]), Marker::ServerLabel(&[CONTROLLER])],
     pools: &[PoolLabel::Pool(GROUP)],
     control_plane: &UPGRADE,
     control_plane_below: Some((STAGED_FROM, &UPGRADE_BEFORE_1_31)),
@@ -99,15 +121,15 @@ const PLAIN: Spec = Spec {
         finished: &FINISH,
         finished_from: STAGED_FROM,
     }),
-    way_back: Some(undocumented(
+    way_back: Some(undocumented_way_back(
         "kOps",
         "https://kops.sigs.k8s.io/operations/updates_and_upgrades/",
     )),
     ..SELF_MANAGED
 };
 
-/// Each release of kOps has one default image for Azure, and from 1.36.2 one for AWS. There, kOps 1.34.0 to 1.36.1 follow
-/// the control plane up to 1.34. The image for OpenStack follows Kubernetes.
+/// How kOps chooses the cloud-controller-manager. Each release of kOps has one default image for Azure, and from 1.36.2 one
+/// for AWS. There, kOps 1.34.0 to 1.36.1 follow the control plane up to 1.34. The image for OpenStack follows Kubernetes.
 /// <https://github.com/kubernetes/kops/blob/master/pkg/model/components/awscloudcontrollermanager.go>
 static CLOUD_MANAGER: ChosenManager = ChosenManager {
     images: &[
@@ -166,12 +188,13 @@ static KARPENTER_GROUPS: Upgrader = Upgrader {
 // The flags of `kops` are those of its command reference; the order is that of `kops reconcile cluster`.
 const UPGRADES: &str = "https://kops.sigs.k8s.io/tutorial/upgrading-kubernetes/";
 
-/// The default version of etcd is in pkg/model/components/etcd.go.
+/// The note for the step that brings etcd 3.6. The default version of etcd is in kOps's pkg/model/components/etcd.go.
 const ETCD_3_6: &str = "# With 1.34, kOps takes etcd from 3.5 to 3.6, unless you have pinned its version. Every member must run 3.5.26 or newer first, or long-removed members can return, and etcd loses quorum.
 # Only kOps 1.34.3, and 1.35.1 or newer, bring that. Unless such a release has done so, update the cluster and roll its control plane with one before this step.";
 
-/// For each command that applies the cluster's spec. kOps 1.36 takes Kubernetes 1.31 and later, and no kOps updates a
-/// cluster after a newer one has. From 1.36 on, the risk `node-image/last-minor` has the remedy.
+/// The warning to replace a dropped operating system first, for each command that applies the cluster's spec. kOps 1.36
+/// takes Kubernetes 1.31 and later, and no kOps updates a cluster after a newer one has. From 1.36 on, the risk
+/// `node-image/last-minor` has the remedy.
 static IMAGE_FIRST: Precautions = Precautions {
     warning: "#. {if:1.31}{if:Amazon Linux 2}**First change the image of the nodes with Amazon Linux 2.**
 #. {if:1.31}{if:Debian 10}**First change the image of the nodes with Debian 10.**
@@ -182,9 +205,10 @@ static IMAGE_FIRST: Precautions = Precautions {
     ..NO_PRECAUTIONS
 };
 
-/// An update of some groups writes the add-ons as if there were no others, so a full update must follow. kOps 1.36.3 mends
-/// most of that: pull requests 18857, 18860 and 18952 of <https://github.com/kubernetes/kops>.
-pub(crate) static UPGRADE: Row = command(
+/// Upgrades the control plane. An update of some groups writes the add-ons as if there were no others, so a full update
+/// must follow. kOps 1.36.3 mends most of that: pull requests 18857, 18860 and 18952 of
+/// <https://github.com/kubernetes/kops>.
+pub(crate) static UPGRADE: Row = command_row(
     Shell,
     UPGRADES,
     "#. {unless:1.37}{unless:dropped-system|**Use kOps 1.36.3 or newer.**}{if:dropped-system|With the new image, use kOps 1.36.3 or newer.} With an older one, the first `kops update` opens SSH past a bastion, and cluster-autoscaler scales nothing until the second.
@@ -198,34 +222,34 @@ kops rolling-update cluster {cluster} --instance-group-roles=control-plane,apise
 kops update cluster {cluster} --yes
 {wait}",
 )
-.with(&IMAGE_FIRST);
+.with_precautions(&IMAGE_FIRST);
 
-static UPGRADE_WITH_KARPENTER: Row = instruction(
+static UPGRADE_WITH_KARPENTER: Row = instruction_row(
     UPGRADES,
     "# {unless:1.37}{unless:dropped-system|**Use kOps 1.36.3 or newer.**}{if:dropped-system|With the new image, use kOps 1.36.3 or newer.} With an older one, an update of only the control plane opens SSH past a bastion, also within `kops reconcile cluster`.
 # {unless:1.37}With 1.36.0 to 1.36.2, it also deletes the NodePools that kOps made, and Karpenter then terminates their nodes.
 # Set `spec.kubernetesVersion` to {a-version}. Then update and roll the control plane, and run `kops update cluster --yes`, as in the first three commands of the procedure.
 {wait}",
 )
-.with(&IMAGE_FIRST);
+.with_precautions(&IMAGE_FIRST);
 
-static UPGRADE_BEFORE_1_31: Row = instruction(
+static UPGRADE_BEFORE_1_31: Row = instruction_row(
     UPGRADES,
     "# Set `spec.kubernetesVersion` to {a-version} with `kops edit cluster`, and run `kops update cluster --yes`. From then on new nodes of every instance group start at {to}.
 # At once roll the groups of the control plane, and only those, with `kops rolling-update cluster --instance-group NAME --yes`.
 {wait}",
 );
 
-pub(crate) static ROLL_GROUP: Row = command(
+pub(crate) static ROLL_GROUP: Row = command_row(
     Shell,
     UPGRADES,
     "kops update cluster {cluster} --yes
 kops rolling-update cluster {cluster} --instance-group {group} --yes
 {wait}",
 )
-.with(&IMAGE_FIRST);
+.with_precautions(&IMAGE_FIRST);
 
-static ROLL_SERVERS: Row = command(
+static ROLL_SERVERS: Row = command_row(
     Shell,
     UPGRADES,
     "# This drains and replaces every outdated control plane node, in any instance group{if:excluded|, even excluded ones}.
@@ -234,9 +258,9 @@ kops update cluster {cluster} --yes
 kops rolling-update cluster {cluster} --instance-group-roles=control-plane,apiserver --yes
 {wait}",
 )
-.with(&IMAGE_FIRST);
+.with_precautions(&IMAGE_FIRST);
 
-static ROLL_WORKERS: Row = command(
+static ROLL_WORKERS: Row = command_row(
     Shell,
     UPGRADES,
     "# This drains and replaces every outdated node with the role `node`, in any instance group{if:excluded|, even excluded ones}.
@@ -245,29 +269,29 @@ kops update cluster {cluster} --yes
 kops rolling-update cluster {cluster} --instance-group-roles=node --yes
 {wait}",
 )
-.with(&IMAGE_FIRST);
+.with_precautions(&IMAGE_FIRST);
 
-static DRIFT: Row = instruction(
+static DRIFT: Row = instruction_row(
     "https://kops.sigs.k8s.io/operations/karpenter/",
     "# The user data that `kops update cluster --yes` generates decides the version of these nodes, not their image. From kOps 1.36 that command also updates their node class, so only wait.
 # With an older kOps, copy the group's new `nodeupscript.sh` from the state store into `userData` of the node class. Karpenter then replaces the nodes.
 {wait}",
 )
-.with(&IMAGE_FIRST);
+.with_precautions(&IMAGE_FIRST);
 
-static FINISH: Row = command(
+static FINISH: Row = command_row(
     Shell,
     UPGRADES,
     "# **Remove old revisions** of the cloud resources that the upgrade needed. Use the kOps that last updated the cluster.
 kops update cluster {cluster} --prune --yes",
 );
 
-static GROUPS_LEFT: Row = instruction(
+static GROUPS_LEFT: Row = instruction_row(
     UPGRADES,
     "# **Expect mixed versions.** New nodes of every instance group now start at the control plane's version. The next `kops rolling-update cluster --yes` replaces the older ones. Do not prune the old revisions of cloud resources until then. `kops reconcile cluster --yes` also replaces the older nodes, and then prunes.",
 );
 
-static NOTHING_PENDING: Row = command(
+static NOTHING_PENDING: Row = command_row(
     Shell,
     UPGRADES,
     "# **Check that kOps has finished.** With the kOps that last updated the cluster, this preview must show no pending change.

@@ -1,13 +1,13 @@
 //! Clusters that kubeadm installed. `advice::kubeadm` orders the hosts and chooses between these rows.
 
 use super::hazards::{Hint, Source};
-use super::limits::{Limits, kubelet};
+use super::limits::{Limits, kubelet_limit};
 use super::row::Tested::{Rehearsal, Shell};
 use super::row::{
-    MinorNote, NO_PRECAUTIONS, Precautions, Procedure, Purpose, Reach, Row, command, instruction,
+    MinorNote, NO_PRECAUTIONS, Precautions, Procedure, Purpose, Reach, Row, command_row, instruction_row,
 };
 use super::spec::{
-    Habits, KubeProxy, Lockstep, Loss, Offered, SELF_MANAGED, Sign, Spec, Variant, WayBack,
+    Habits, KubeProxy, Lockstep, Loss, Marker, Offered, SELF_MANAGED, Spec, Variant, WayBack,
     updates_kube_proxy,
 };
 use super::upgrader::{BY_HAND, Back, Is, LINUX, Upgrader};
@@ -25,7 +25,7 @@ pub(super) const PLAIN: Spec = Spec {
     name: "kubeadm",
     title: "kubeadm",
     takes_suffix: false,
-    signs: &[Sign::ApiserverAnnotation(
+    markers: &[Marker::ApiserverAnnotation(
         "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint",
     )],
     only_upgrades: true,
@@ -70,7 +70,7 @@ pub(super) const LIMITS: Limits = Limits {
     source: "https://github.com/kubernetes/kubernetes/pull/120825",
     date: "2023-10",
     note: "one minor up to kubeadm 1.28, three from 1.29 on; `--force` overrides it",
-    rows: &[kubelet(
+    rows: &[kubelet_limit(
         1,
         "https://github.com/kubernetes/kubernetes/pull/120825",
         "2023-10",
@@ -96,12 +96,13 @@ pub(super) const RECONFIGURING: &str =
 const NODE_UPGRADES: &str =
     "https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/upgrading-linux-nodes/";
 
-/// The diff of kubeadm before this minor lacks a manifest.
+/// The words for a `kubeadm upgrade diff` before this minor, which leaves out the manifest of etcd.
 pub(crate) const LEFT_OUT_OF_DIFF: MinorNote = MinorNote::new(38, ", except etcd's");
 
-/// With the version that runs, kubeadm shows only what is not in its configuration. A newer kubeadm, which an interrupted
-/// block leaves behind, would show its own defaults as if they were edits.
-static DIFF: Row = command(
+/// The preview of manual edits in the manifests. With the version that runs, kubeadm shows only what is not in its
+/// configuration. A newer kubeadm, which an interrupted block leaves behind, would show its own defaults as if they were
+/// edits.
+static DIFF: Row = command_row(
     Rehearsal,
     RECONFIGURING,
     "# **Save manual edits.**
@@ -110,10 +111,10 @@ static DIFF: Row = command(
 echo Manifests of {node}
 ssh {node} \"case \\$(kubeadm version -o short) in v{from}.*) sudo kubeadm upgrade diff v{running} ;; *) echo Not compared: kubeadm is not {from} ;; esac\"",
 )
-.on(Reach::Hosts)
-.preview();
+.with_reach(Reach::Hosts)
+.for_preview();
 
-static DATA_DIRECTORY: Row = command(
+static DATA_DIRECTORY: Row = command_row(
     Rehearsal,
     RECONFIGURING,
     "# **Check etcd's data directory.**
@@ -121,18 +122,18 @@ static DATA_DIRECTORY: Row = command(
 # If it differs, as after a restore, **stop** until `dataDir` has the current data on every control plane node.{unless:etcd-pods| An external etcd is not listed.}
 kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,DATA:.spec.volumes[?(@.name==\"etcd-data\")].hostPath.path'",
 )
-.preview();
+.for_preview();
 
-pub(crate) static SWITCH_REPOSITORY: Row = instruction(
+pub(crate) static SWITCH_REPOSITORY: Row = instruction_row(
     UPGRADES,
     "# **Switch to the Kubernetes {minor} package repository** on {hosts}.",
 )
-.to(Purpose::Chore);
+.with_purpose(Purpose::Chore);
 
-static RESTORE_EDITS: Row =
-    instruction(UPGRADES, "# **Restore lost edits** to CoreDNS and kube-proxy.").to(Purpose::Chore);
+static RESTORE_EDITS: Row = instruction_row(UPGRADES, "# **Restore lost edits** to CoreDNS and kube-proxy.")
+    .with_purpose(Purpose::Chore);
 
-/// It is a macro because `concat!` takes no constant.
+/// The line of recovery for an interrupted `kubeadm upgrade`. It is a macro because `concat!` takes no constant.
 macro_rules! interrupted {
     () => {
         "#? **`kubeadm upgrade` was interrupted.** First repeat it on that node. Pods do not show whether it finished."
@@ -141,7 +142,7 @@ macro_rules! interrupted {
 
 pub(crate) const INTERRUPTED: &str = interrupted!();
 
-/// For every `kubeadm upgrade` on a control-plane host, also at the version that it runs already.
+/// The precautions for every `kubeadm upgrade` on a control-plane host, also at the version that it runs already.
 /// The Corefile: <https://github.com/kubernetes/kubernetes/blob/master/cmd/kubeadm/app/phases/addons/dns/dns.go>
 /// `proxy.disabled`: <https://github.com/kubernetes/kubernetes/pull/129429>
 /// The target `corednsdeployment`: <https://github.com/kubernetes/kubernetes/pull/124820>
@@ -171,8 +172,8 @@ static REWRITES_KUBELET: Precautions = Precautions {
     ..NO_PRECAUTIONS
 };
 
-/// It may be repeated, also on another host.
-pub(crate) static APPLY: Row = command(
+/// Upgrades the first control-plane host. `apply` may be repeated, also on another host.
+pub(crate) static APPLY: Row = command_row(
     Rehearsal,
     UPGRADES,
     "#? **`[ERROR CreateJob]`.** Nothing changed: kubeadm's test pod timed out, as just after a kube-apiserver restart. Retry in a minute. If it fails again, read the events of pod `upgrade-health-check-…` in `kube-system`. It needs a schedulable node and the `pause` image.
@@ -181,11 +182,12 @@ ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade apply v{version} --yes
 {wait}",
 )
-.on(Reach::Hosts)
-.with(&REWRITES_MANIFESTS);
+.with_reach(Reach::Hosts)
+.with_precautions(&REWRITES_MANIFESTS);
 
-/// It takes the version from the ConfigMap `kubeadm-config`, which [`APPLY`] changes only near its end.
-pub(crate) static FOLLOW: Row = command(
+/// Upgrades each further control-plane host. `kubeadm upgrade node` takes the version from the ConfigMap `kubeadm-config`,
+/// which [`APPLY`] changes only near its end.
+pub(crate) static FOLLOW: Row = command_row(
     Rehearsal,
     UPGRADES,
     "# Only after `apply` has succeeded.
@@ -193,14 +195,14 @@ ssh {node} {install-kubeadm}
 ssh {node} sudo kubeadm upgrade node
 {wait}",
 )
-.on(Reach::Hosts)
-.with(&REWRITES_MANIFESTS);
+.with_reach(Reach::Hosts)
+.with_precautions(&REWRITES_MANIFESTS);
 
 pub(crate) const INSTALL_BY_HAND: &str = "# Install kubeadm `{version}` on this node.";
 
 pub(crate) const UNDER_WAY: &str = "# Repeat `apply`, with the flags of the first one, to finish the upgrade. Do not use `kubeadm upgrade node` here: until an `apply` has ended, it reinstalls the old version.";
 
-/// It needs [`REWRITES_MANIFESTS`].
+/// The note for hosts with a vendor's build. The commands that it names need [`REWRITES_MANIFESTS`].
 pub(crate) const VENDORS_BUILD: &str = "# These nodes run a vendor's build, so use that vendor's kubeadm and versions: `kubeadm upgrade apply` on one node, also after an interruption, and then `kubeadm upgrade node` on the others.
 # First read `kubeadm upgrade diff`, which shows only the manifests, and pass your patches again.";
 
@@ -215,7 +217,7 @@ pub(crate) const REFUSES_WORKERS: &str = "# kubeadm refuses this `apply` while a
 
 pub(crate) const REFUSES_SERVERS: &str = "# kubeadm refuses this `apply` while a control plane node's kubelet is older than {oldest}: {servers}. First drain each, upgrade its kubelet and uncordon it, one node at a time. Then print the runbook again.";
 
-pub(crate) static WORKER: Row = command(
+pub(crate) static WORKER: Row = command_row(
     Rehearsal,
     NODE_UPGRADES,
     "# {unless:patch}First switch each node to the Kubernetes {minor} package repository.
@@ -227,11 +229,11 @@ ssh {node} 'sudo systemctl daemon-reload && sudo systemctl restart kubelet'
 {wait}
 kubectl uncordon {node}",
 )
-.on(Reach::DrainedHosts)
-.with(&REWRITES_KUBELET);
+.with_reach(Reach::DrainedHosts)
+.with_precautions(&REWRITES_KUBELET);
 
-/// kubeadm has already run on a control-plane node.
-pub(crate) static KUBELET: Row = command(
+/// Upgrades the kubelet of a control-plane node, on which `kubeadm upgrade` has already run.
+pub(crate) static KUBELET: Row = command_row(
     Rehearsal,
     UPGRADES,
     "kubectl drain {node} --ignore-daemonsets
@@ -240,14 +242,14 @@ ssh {node} 'sudo systemctl daemon-reload && sudo systemctl restart kubelet'
 {wait}
 kubectl uncordon {node}",
 )
-.on(Reach::DrainedHosts);
+.with_reach(Reach::DrainedHosts);
 
-/// For [`KUBELET`], unless an earlier step has switched the repository.
+/// The note for [`KUBELET`], unless an earlier step has switched the repository.
 pub(crate) const NEEDS_REPOSITORY: &str =
     "#. {unless:patch}Each control plane node must use the Kubernetes {minor} package repository.";
 
-/// For an operating system whose package manager is not known.
-pub(crate) static WORKER_BY_HAND: Row = command(
+/// Upgrades a worker with an operating system whose package manager is not known.
+pub(crate) static WORKER_BY_HAND: Row = command_row(
     Shell,
     NODE_UPGRADES,
     "# {unless:patch}First switch each node to the Kubernetes {minor} package repository.
@@ -259,10 +261,10 @@ echo Upgrade {node} now.
 {wait} --fail-on-newer
 kubectl uncordon {node}",
 )
-.on(Reach::DrainedHosts)
-.with(&REWRITES_KUBELET);
+.with_reach(Reach::DrainedHosts)
+.with_precautions(&REWRITES_KUBELET);
 
-pub(crate) static JOIN: Row = instruction(
+pub(crate) static JOIN: Row = instruction_row(
     "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/#version-skew-policy",
     "#! kubeadm upgrades a worker in place only by one minor version, and only to that of the control plane.
 # Replace these nodes, one at a time: join a new node with kubeadm {control-plane} and kubelet {to}, then drain and remove an old one.
@@ -271,15 +273,15 @@ pub(crate) static JOIN: Row = instruction(
 
 pub(crate) const IN_PLACE: &str = "#! To upgrade them in place, plan with `--lockstep`.";
 
-pub(crate) static JOINED: Row = instruction(
+pub(crate) static JOINED: Row = instruction_row(
     NODE_UPGRADES,
     "# Print the runbook again to get these commands. An earlier step replaces these nodes, and the new names are not known yet.
 {wait}",
 );
 
-/// The first thing in a rollback, whose last step is the first that kubeadm can refuse. The refusals are those that
-/// kubeadm 1.33 gave on a cluster of 1.34.
-pub(crate) static TRY_BACK: Row = command(
+/// The dry run with which a rollback begins, because kubeadm can otherwise refuse only at the last step. The refusals are
+/// those that kubeadm 1.33 gave on a cluster of 1.34.
+pub(crate) static TRY_BACK: Row = command_row(
     Shell,
     "https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-upgrade/",
     "# **Check that kubeadm accepts the rollback.**
@@ -287,35 +289,35 @@ pub(crate) static TRY_BACK: Row = command(
 # Install kubeadm `{version}` on the first control plane node, and run `kubeadm upgrade apply` with `--dry-run`. Downgrade no node while that fails.
 # - It refuses a CoreDNS that is newer than it knows (`CoreDNSUnsupportedPlugins`, `CoreDNSMigration`). If you ignore these two checks, `apply` downgrades the control plane and then fails at CoreDNS.",
 )
-.preview();
+.for_preview();
 
 pub(crate) const TRY_BACK_ON_HOST: &str = "ssh {host} sudo kubeadm upgrade apply v{version} --dry-run";
 
-/// For a rollback to this minor.
+/// One more refusal of kubeadm, for a rollback to this minor.
 pub(crate) const CRI_SOCKET: MinorNote = MinorNote::new(
     33,
     "# - It refuses a node without the annotation `kubeadm.alpha.kubernetes.io/cri-socket`, which kubeadm 1.34 removes. Set it again, to the `containerRuntimeEndpoint` in that node's `/var/lib/kubelet/instance-config.yaml`.",
 );
 
-static APPLY_BACK: Row = instruction(
+static APPLY_BACK: Row = instruction_row(
     UPGRADES,
     "# With kubeadm `{version}`, run `kubeadm upgrade apply` on one control plane node, and then `kubeadm upgrade node` on the others, one at a time. Give both `--etcd-upgrade=false`: etcd stays as it is.
 # Its certificates are then not renewed until the next upgrade, and the API stops when they expire: see `kubeadm certs check-expiration`.
 {wait}",
 )
-.with(&Precautions {
+.with_precautions(&Precautions {
     // It leaves the manifest of etcd alone.
     previews: &[&DIFF],
     ..REWRITES_MANIFESTS
 });
 
-pub(crate) static COMPONENT_BACK: Row = instruction(
+pub(crate) static COMPONENT_BACK: Row = instruction_row(
     "https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/",
     "# On each control plane node, one at a time, set the image of {component} to {a-version} in its manifest in `/etc/kubernetes/manifests`.
 {wait}",
 );
 
-pub(crate) static WORKERS_BACK: Row = instruction(
+pub(crate) static WORKERS_BACK: Row = instruction_row(
     NODE_UPGRADES,
     "# One node at a time: drain it, install kubelet {to} from that minor version's package repository, restart the kubelet, and uncordon it.
 {wait}",

@@ -6,7 +6,7 @@
 use super::hazards::{ETCD_3_6, ETCD_3_7, EtcdUpgrade};
 use super::kubeadm::RECONFIGURING;
 use super::row::Tested::Rehearsal;
-use super::row::{MinorNote, Purpose, Row, command};
+use super::row::{MinorNote, Purpose, Row, command_row};
 use crate::inventory::version::Minor;
 
 /// The step from one minor of etcd to the next.
@@ -19,12 +19,12 @@ pub(crate) struct Step {
 
 impl Step {
     /// Whether this kubeadm installs the newer etcd, or a later one.
-    pub(crate) fn comes_with(&self, kubeadm: Option<Minor>) -> bool {
+    pub(crate) fn is_installed_by(&self, kubeadm: Option<Minor>) -> bool {
         kubeadm >= Some(Minor::new(self.upgrade.from))
     }
 
     /// Whether this kubeadm can start the older etcd.
-    pub(crate) fn takes_tag(&self, kubeadm: Minor) -> bool {
+    pub(crate) fn can_keep_older_etcd(&self, kubeadm: Minor) -> bool {
         kubeadm.number() <= self.last_with_tag
     }
 }
@@ -43,27 +43,27 @@ pub(crate) static STEPS: [Step; 2] = [
     },
 ];
 
-static BEFORE_ETCD_3_6: Row = command(
+static BEFORE_ETCD_3_6: Row = command_row(
     Rehearsal,
     ETCD_3_6.source.url,
     "# **Check etcd's version.**
 # This step installs etcd 3.6 or newer. Unless every member has run 3.5.26 or newer first, removed members can return, and etcd can lose quorum.
 # If a member below is older{choice}:",
 )
-.preview();
+.for_preview();
 
-static BEFORE_ETCD_3_7: Row = command(
+static BEFORE_ETCD_3_7: Row = command_row(
     Rehearsal,
     ETCD_3_7.source.url,
     "# **Check etcd's version.**
 # This step installs etcd 3.7, which first needs 3.6.11 or newer on every member. A patch of Kubernetes 1.36 may not bring that.
 # If a member below is older{choice}:",
 )
-.preview();
+.for_preview();
 
 pub(crate) const CHOICE: &str = ", choose one of these";
 
-/// The alternatives for a member that lacks the patch. Only this one ends the risk before the step.
+/// The first of the alternatives for a member that lacks the patch. Only this one ends the risk before the step.
 pub(crate) const PATCH_BEFORE: &str = "# - Patch etcd before this step: set `etcd.local.imageTag` in the `kubeadm-config` ConfigMap to an image of {etcd} or a later patch. Run `kubeadm upgrade apply` for the running patch of {before} on one control plane node, and `kubeadm upgrade node` on the others, one at a time. Then remove the tag. The warnings above hold for both commands.";
 
 pub(crate) const PATCH_BY_TAG: &str = "# - Patch etcd in this step: first set `etcd.local.imageTag` in the `kubeadm-config` ConfigMap to an image of {etcd} or a later patch. A later checkbox removes the tag.
@@ -71,20 +71,21 @@ pub(crate) const PATCH_BY_TAG: &str = "# - Patch etcd in this step: first set `e
 
 pub(crate) const PATCH_FIRST: &str = "# - Stop here. Upgrade the members to {etcd} as etcd describes, and print the runbook again. kubeadm {minor} may fail to start that etcd, so in this step `etcd.local.imageTag` in the `kubeadm-config` ConfigMap must not name its minor version either.";
 
-pub(crate) static REMOVE_TAG: Row = command(
+pub(crate) static REMOVE_TAG: Row = command_row(
     Rehearsal,
     RECONFIGURING,
     "# **Remove etcd's image tag.**
 # Once every etcd member below runs {etcd} or newer, remove `etcd.local.imageTag` from the `kubeadm-config` ConfigMap, if it is set.
 # With the tag, etcd gets no update, and kubeadm 1.36 and later cannot start etcd 3.5. Removing it restarts nothing: the next `kubeadm upgrade`, even for a patch, installs kubeadm's own etcd.",
 )
-.to(Purpose::Chore);
+.with_purpose(Purpose::Chore);
 
-/// The end of each of these rows.
+/// The ending of each row in this file, which lists the members of etcd.
 pub(crate) const MEMBERS: &str = "#! {unless:etcd-pods}An external etcd is not listed, and stays as it is.
 kubectl -n kube-system get pods -l component=etcd -o 'custom-columns=NAME:.metadata.name,IMAGE:.spec.containers[0].image'";
 
-/// For a step to this minor or a later one. <https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/>
+/// The check for etcd's experimental flags, for a step to this minor or a later one.
+/// <https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/>
 pub(crate) const EXPERIMENTAL_FLAGS: MinorNote = MinorNote::new(
     37,
     "# Replace each `--experimental-` flag that you have set in `etcd.local.extraArgs` of the `kubeadm-config` ConfigMap: etcd 3.7, which comes with kubeadm 1.37, does not start with one.

@@ -5,11 +5,12 @@ use super::general;
 use super::hazards::{ETCD_3_6, EtcdUpgrade, Hint, Source};
 use super::kubeadm;
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Procedure, Reach, Row, Topic, command};
-use super::spec::{Asked, Habits, Lockstep, Spec, undocumented};
+use super::row::{AFTER_BACKUP, NO_PRECAUTIONS, Precautions, Procedure, Reach, Row, Topic, command_row};
+use super::spec::{Asked, Habits, Lockstep, Spec, undocumented_way_back};
 use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
 
-/// On a kube-apiserver of kubeadm. Clusters that were built without kubeadm use that folder too.
+/// The argument that shows Kubespray on a kube-apiserver of kubeadm. Clusters that were built without kubeadm use that
+/// folder too.
 pub(super) const ARGUMENT: &str = "--client-ca-file=/etc/kubernetes/ssl/ca.crt";
 
 pub(crate) static SPEC: Spec = Spec {
@@ -50,36 +51,40 @@ pub(crate) static SPEC: Spec = Spec {
             date: "2027-01-05",
         },
     }),
-    held_drain: Some(Hint {
+    blocked_drain_hint: Some(Hint {
         text: "By default Kubespray tries a drain four times for six minutes, and then uncordons the node and fails.",
         source: Source {
             url: "https://github.com/kubernetes-sigs/kubespray/blob/master/roles/upgrade/pre_upgrade/defaults/main.yml",
             date: "2027-01-05",
         },
     }),
-    way_back: Some(undocumented("Kubespray", UPGRADES)),
+    way_back: Some(undocumented_way_back("Kubespray", UPGRADES)),
     supports_downgrade: true,
     upgrades_runtime: true,
     ..kubeadm::PLAIN
 };
 
-/// Kubespray keeps etcd 3.5 one minor longer than kubeadm: `etcd_supported_versions` in
+/// The minor with which Kubespray brings etcd 3.6, and that upgrade. Kubespray keeps etcd 3.5 one minor longer than
+/// kubeadm: `etcd_supported_versions` in
 /// <https://github.com/kubernetes-sigs/kubespray/blob/master/roles/kubespray_defaults/vars/main/main.yml>
 pub(crate) static ETCD: (u16, &EtcdUpgrade) = (35, &ETCD_3_6);
 
-/// For an etcd that runs as a service. Its role refuses the upgrade: `roles/etcd/tasks/clean_v2_store.yml`.
+/// The note for an etcd that runs as a service, whose version is not seen. Kubespray's role refuses the upgrade:
+/// `roles/etcd/tasks/clean_v2_store.yml`.
 pub(crate) const UNSEEN_ETCD: &str = "# With 1.35, Kubespray takes etcd from 3.5 to 3.6. First check that every member runs 3.5.26 or newer. Otherwise the play may stop, or etcd may lose its quorum.";
 
-/// The same file stops and starts the service on all hosts at once.
+/// The note that etcd is briefly down: `roles/etcd/tasks/clean_v2_store.yml` stops and starts the service on all hosts at
+/// once.
 pub(crate) const STOPS_ETCD: &str =
     "# With 1.35, the play stops all members of etcd 3.5 together, so the API is briefly down.";
 
-/// The control plane's play runs `kubeadm init phase addon kube-proxy`, and only roles/kubernetes/kubeadm/tasks/main.yml
-/// sets the address back.
+/// The reminder to run a play for a worker. The control plane's play runs `kubeadm init phase addon kube-proxy`, and only
+/// roles/kubernetes/kubeadm/tasks/main.yml sets the address back.
 pub(crate) const KUBE_PROXY_LEFT: &str = "# **Run the play for a worker soon**, unless the cluster has an external load balancer.
 # The play for the control plane points kube-proxy at the first control plane node alone, so it gets no updates while that node is down. Only a play with a worker repairs that.";
 
-/// A play with a lower version would take the control plane on them back.
+/// The control plane nodes. They always get the latest version, because a play with a lower one would take the control
+/// plane on them back.
 static SERVERS: Upgrader = Upgrader {
     name: "Kubespray control plane node",
     nodes: &[Is::Server],
@@ -106,7 +111,8 @@ const IN_PLACE: Upgrader = Upgrader {
 
 const UPGRADES: &str = "https://github.com/kubernetes-sigs/kubespray/blob/master/docs/operations/upgrades.md";
 
-/// It is a macro because `concat!` takes no constant. The flags are those of `roles/upgrade/pre_upgrade/tasks/main.yml`.
+/// The warning about Kubespray's drains. It is a macro because `concat!` takes no constant. The flags are those of
+/// `roles/upgrade/pre_upgrade/tasks/main.yml`.
 macro_rules! drains {
     () => {
         "#! Kubespray drains with `--force --delete-emptydir-data`, which deletes `emptyDir` data and pods without a controller."
@@ -158,19 +164,20 @@ const PLAY_FOR_SERVERS: &str = play!(
     "kube_control_plane:etcd"
 );
 
-static CONTROL_PLANE: Row = command(Shell, UPGRADES, PLAY_FOR_SERVERS)
-    .with(&REWRITES_MANIFESTS)
+static CONTROL_PLANE: Row = command_row(Shell, UPGRADES, PLAY_FOR_SERVERS)
+    .with_precautions(&REWRITES_MANIFESTS)
     .completed_by(Procedure::ControlPlanePlay);
 
-static SERVERS_AGAIN: Row = CONTROL_PLANE.on(Reach::AllNodes);
+static SERVERS_AGAIN: Row = CONTROL_PLANE.with_reach(Reach::AllNodes);
 
-static LIMITED: Row = command(Shell, UPGRADES, play!("", "{limit}"))
-    .with(&REWRITES_KUBELET)
+static LIMITED: Row = command_row(Shell, UPGRADES, play!("", "{limit}"))
+    .with_precautions(&REWRITES_KUBELET)
     .completed_by(Procedure::WorkerPlay);
 
 pub(crate) const ALL_WORKERS: &str = "'kube_node:!kube_control_plane:!etcd'";
 
-/// Each minor release of Kubespray adds one minor of Kubernetes, and [`UPGRADES`] forbids to skip one.
+/// The warning for workers that would skip a release. Each minor release of Kubespray adds one minor of Kubernetes, and
+/// [`UPGRADES`] forbids to skip one.
 pub(crate) const SKIPS_RELEASE: &str = "# **This play skips a minor release of Kubespray, which is unsupported**, unless the last play for {skipping} ran with this release or the one before.
 # Instead, you can [replace each such worker](https://github.com/kubernetes-sigs/kubespray/blob/master/docs/operations/nodes.md) with `scale.yml` and `remove-node.yml`, and then print the runbook again.";
 

@@ -9,7 +9,7 @@ use crate::inventory::version::Minor;
 #[derive(Debug)]
 pub struct Limits {
     pub name: &'static str,
-    /// Its name in sentences.
+    /// The policy's name in sentences.
     pub title: &'static str,
     pub source: &'static str,
     pub date: &'static str,
@@ -24,9 +24,9 @@ pub struct Row {
     pub component: Component,
     pub reference: Component,
     pub older: u16,
-    /// The server minors that it applies to.
+    /// The server minors that the limit applies to.
     pub server: ServerMinors,
-    /// Whether its source is confirmed.
+    /// Whether the limit's source is confirmed.
     pub confirmed: bool,
     pub source: &'static str,
     pub date: &'static str,
@@ -39,7 +39,7 @@ pub enum ServerMinors {
     /// All minors from the first to the last, both included, for which `minor % modulus == remainder`.
     Every {
         from: Minor,
-        /// The last one; `None` if there is no end.
+        /// The last minor; `None` if there is no end.
         to: Option<Minor>,
         modulus: u16,
         remainder: u16,
@@ -66,8 +66,9 @@ impl ServerMinors {
 
 pub(super) const UPSTREAM_ALIKE: &str = "no stricter than upstream";
 
-/// A kubelet may be `older` minors behind every kube-apiserver. `date` is when the source was read or changed.
-pub(super) const fn kubelet(older: u16, source: &'static str, date: &'static str) -> Row {
+/// The limit that a kubelet may be `older` minors behind every kube-apiserver. `date` is when the source was read or
+/// changed.
+pub(super) const fn kubelet_limit(older: u16, source: &'static str, date: &'static str) -> Row {
     Row {
         component: Component::Kubelet,
         reference: Component::KubeApiserver,
@@ -80,7 +81,7 @@ pub(super) const fn kubelet(older: u16, source: &'static str, date: &'static str
 }
 
 impl Row {
-    /// For a limit whose sources contradict each other. It applies only if `--policy` names the platform.
+    /// Marks a limit whose sources contradict each other. It applies only if `--policy` names the platform.
     pub(super) const fn unconfirmed(self) -> Self {
         Self {
             confirmed: false,
@@ -88,7 +89,7 @@ impl Row {
         }
     }
 
-    /// Only for kube-apiservers of these minors. `36..=u16::MAX` has no end.
+    /// Restricts the limit to kube-apiservers of these minors. `36..=u16::MAX` has no end.
     pub(super) const fn on_servers(self, minors: RangeInclusive<u16>) -> Self {
         let server = ServerMinors::Every {
             from: Minor::new(*minors.start()),
@@ -102,12 +103,12 @@ impl Row {
         Self { server, ..self }
     }
 
-    /// Of those, only for `minor` and every second one after it.
+    /// Restricts the minors of [`Self::on_servers`] to `minor` and every second one after it.
     pub(super) const fn every_second_from(self, minor: u16) -> Self {
         self.repeating(minor, 2)
     }
 
-    /// Of those, only for `minor` and every third one after it.
+    /// Restricts the minors of [`Self::on_servers`] to `minor` and every third one after it.
     pub(super) const fn every_third_from(self, minor: u16) -> Self {
         self.repeating(minor, 3)
     }

@@ -1,16 +1,16 @@
 //! Linode Kubernetes Engine.
 
-use super::row::{Row, instruction};
-use super::spec::{MANAGED, Offered, PoolLabel, Sign, Spec, WayBack, updates_kube_proxy};
+use super::row::{Row, instruction_row};
+use super::spec::{MANAGED, Marker, Offered, PoolLabel, Spec, WayBack, updates_kube_proxy};
 use super::upgrader::{BY_HAND, Group, Is, Upgrader};
 
-/// <https://github.com/linode/linode-cloud-controller-manager>
+/// The label of a node pool. <https://github.com/linode/linode-cloud-controller-manager>
 const POOL: &str = "lke.linode.com/pool-id";
 
 pub(crate) static SPEC: Spec = Spec {
     name: "lke",
     title: "LKE",
-    signs: &[Sign::Labels(&[POOL])],
+    markers: &[Marker::Labels(&[POOL])],
     pools: &[PoolLabel::Group(POOL)],
     control_plane: &UPGRADE,
     patches_itself: Some(&PATCH),
@@ -39,19 +39,19 @@ static NODE_POOLS: Upgrader = Upgrader {
 const VERSIONS: &str =
     "https://techdocs.akamai.com/cloud-computing/docs/lke-versioning-and-life-cycle-policy";
 
-pub(crate) static UPGRADE: Row = instruction(
+pub(crate) static UPGRADE: Row = instruction_row(
     VERSIONS,
     "# Upgrade the LKE cluster to {to}, in Cloud Manager or with `linode-cli lke cluster-update`. Decline the offer to recycle all nodes.
 {wait}",
 );
 
-static PATCH: Row = instruction(
+static PATCH: Row = instruction_row(
     VERSIONS,
     "# The version of a standard LKE cluster is a minor version, and LKE patches its control plane by itself. On LKE Enterprise, upgrade the cluster in Cloud Manager.
 {wait}",
 );
 
-pub(crate) static RECYCLE: Row = instruction(
+pub(crate) static RECYCLE: Row = instruction_row(
     VERSIONS,
     "# Recycle the nodes of pool `{group}`. On LKE Enterprise, first set the pool's own `k8s_version` to {a-version}.
 {wait}",

@@ -1,31 +1,34 @@
 //! Clusters on a laptop. They run kubeadm or k3s inside, and have its verdict, plan and risks. Only the advice and the way
 //! back are their own, which is why they are not in [`ALL`](super::ALL).
 
-use super::row::{Reach, Row, instruction};
+use super::row::{Reach, Row, instruction_row};
 use super::spec::{Asked, Habits, KubeProxy, NO_HABITS, Offered, SELF_MANAGED, Spec, WayBack};
 use super::upgrader::{AUTOMATIC, Keeps, Upgrader};
 use super::{general, k3s, kubeadm};
 use crate::inventory::Node;
 
+/// The labels that show a node of minikube.
 /// <https://github.com/kubernetes/minikube/blob/master/pkg/minikube/bootstrapper/kubeadm/kubeadm.go>
 pub(crate) const MINIKUBE_LABELS: [&str; 2] = ["minikube.k8s.io/name", "minikube.k8s.io/version"];
 
-/// The start of `spec.providerID`. Cluster API on Docker runs kind's images with another one.
+/// The start of `spec.providerID` on a node of kind. Cluster API on Docker runs kind's images with another one.
 /// <https://github.com/kubernetes-sigs/kind/blob/main/pkg/cluster/internal/kubeadm/config.go>
 pub(crate) const KIND_PROVIDER: &str = "kind://";
 
 const DOCKER_IMAGE: &str = "Docker Desktop";
-/// The container image of k3s reports it, also without k3d.
+/// The `osImage` that the container image of k3s reports, also without k3d.
 const K3S_IMAGE: &str = "K3s";
-/// On Windows. Elsewhere only the name of the node shows Rancher Desktop.
+/// The `osImage` of Rancher Desktop on Windows. Elsewhere only the name of the node shows Rancher Desktop.
 const RANCHER_IMAGE: &str = "Rancher Desktop";
 
-/// The first words of an `osImage`, if they are one of these signs.
-pub(crate) fn known_image(text: &str) -> Option<&'static str> {
-    [DOCKER_IMAGE, K3S_IMAGE, RANCHER_IMAGE].into_iter().find(|sign| {
-        text.strip_prefix(sign)
-            .is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
-    })
+/// The first words of an `osImage`, if they show a product for laptops.
+pub(crate) fn laptop_image_marker(text: &str) -> Option<&'static str> {
+    [DOCKER_IMAGE, K3S_IMAGE, RANCHER_IMAGE]
+        .into_iter()
+        .find(|marker| {
+            text.strip_prefix(marker)
+                .is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
+        })
 }
 
 /// The product that has made a cluster with these nodes, and with the platform `inside`.
@@ -91,13 +94,13 @@ pub(crate) static MINIKUBE: Spec = Spec {
     ..LOCAL
 };
 
-static START: Row = instruction(
+static START: Row = instruction_row(
     "https://minikube.sigs.k8s.io/docs/handbook/controls/",
     "# Run `minikube start --kubernetes-version=v{version} --profile {profile}`. It upgrades the control plane and all nodes at once.
 #! If the upgrade fails, minikube resets the cluster without asking. **Everything in the cluster is then lost.**
 {wait}",
 )
-.on(Reach::AllNodes);
+.with_reach(Reach::AllNodes);
 
 pub(crate) static KIND: Spec = Spec {
     title: "kind",
@@ -120,13 +123,13 @@ pub(crate) static KIND: Spec = Spec {
 
 const QUICK_START: &str = "https://kind.sigs.k8s.io/docs/user/quick-start/";
 
-static CREATE: Row = instruction(
+static CREATE: Row = instruction_row(
     QUICK_START,
     "# kind has no upgrade. Delete the cluster, and recreate it under the same name, with the node image of {a-release} for all nodes. **Everything in the cluster is lost.**
 #! The new cluster may have the target's version at once. Then only the waits are left.
 {wait}",
 )
-.on(Reach::AllNodes);
+.with_reach(Reach::AllNodes);
 
 pub(crate) static DOCKER_DESKTOP: Spec = Spec {
     title: "Docker Desktop",
@@ -147,16 +150,17 @@ pub(crate) static DOCKER_DESKTOP: Spec = Spec {
     ..LOCAL
 };
 
-static RESET: Row = instruction(
+static RESET: Row = instruction_row(
     "https://docs.docker.com/desktop/use-desktop/kubernetes/",
     "# Docker Desktop offers no choice of version for this type of cluster. Update Docker Desktop, and check which version of Kubernetes it ships.
 # Only if that is {to} or newer, select Reset cluster in its Kubernetes settings. **Everything in the cluster is lost.**
 #! The new cluster may have the target's version at once. Then only the waits are left.
 {wait}",
 )
-.on(Reach::AllNodes);
+.with_reach(Reach::AllNodes);
 
-/// All nodes restart together at the new version, so the notes on single hosts do not apply.
+/// The base of the local products that run k3s. All nodes restart together at the new version, so the notes on single hosts
+/// do not apply.
 const LOCAL_K3S: Spec = Spec {
     habits: LOCAL.habits,
     before_minor: &[k3s::TRAEFIK],
@@ -183,13 +187,13 @@ pub(crate) static K3D: Spec = Spec {
     ..LOCAL_K3S
 };
 
-static RECREATE: Row = instruction(
+static RECREATE: Row = instruction_row(
     "https://github.com/k3d-io/k3d/blob/main/docs/usage/commands/k3d_cluster_create.md",
     "# k3d has no upgrade. Delete the cluster, and recreate it under the same name, with the k3s image of {a-release} as `--image`. **Everything in the cluster is lost.**
 #! The new cluster may have the target's version at once. Then only the waits are left.
 {wait}",
 )
-.on(Reach::AllNodes);
+.with_reach(Reach::AllNodes);
 
 pub(crate) static RANCHER_DESKTOP: Spec = Spec {
     title: "Rancher Desktop",
@@ -211,9 +215,9 @@ pub(crate) static RANCHER_DESKTOP: Spec = Spec {
     ..LOCAL_K3S
 };
 
-static CHOOSE: Row = instruction(
+static CHOOSE: Row = instruction_row(
     "https://docs.rancherdesktop.io/ui/preferences/kubernetes",
     "# In the preferences of Rancher Desktop, choose {a-release} as the Kubernetes version. An upgrade keeps the workloads.
 {wait}",
 )
-.on(Reach::AllNodes);
+.with_reach(Reach::AllNodes);

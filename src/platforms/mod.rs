@@ -1,8 +1,9 @@
 //! What is known of each platform, in one file for each: how it is recognised, its pool labels and skew limits, who
 //! manages its nodes, what its control plane step moves by itself, its commands with their sources, and its way back.
 //!
-//! The files hold only constants, in the forms of `spec`, `upgrader`, `row`, `limits` and `hazards`; `general` has what holds on any
-//! platform. Every stage reads from here. Procedures that need code, such as kubeadm's order of hosts, are in `advice`.
+//! The files hold constants, in the forms of `spec`, `upgrader`, `row`, `limits` and `hazards`; `general` has what holds on
+//! any platform. Every stage reads from here. A [`Procedure`] names the code in `advice` that a platform needs besides, such
+//! as kubeadm's order of hosts.
 
 mod carried;
 mod find;
@@ -50,11 +51,12 @@ pub(crate) use hazards::{EmbeddedEtcd, EtcdUpgrade, Hint, Image, ImageEnd, Sourc
 pub(crate) use kept::{is_kept_value, is_kept_workload, kept_argument, kept_name_prefix, kept_owner_kind};
 pub use limits::Limits;
 pub(crate) use limits::{Row as LimitRow, ServerMinors};
-pub(crate) use room::{Room, Takers};
+pub(crate) use room::{PodHosts, Room};
 pub use row::Tested;
 pub(crate) use row::{Check, MinorNote, Precautions, Procedure, Purpose, Reach, Row, Topic};
 pub(crate) use spec::{
-    Asked, ChosenManager, Habits, KubeProxy, Lockstep, Loss, Offered, PoolLabel, Sign, Spec, Variant, WayBack,
+    Asked, ChosenManager, Habits, KubeProxy, Lockstep, Loss, Marker, Offered, PoolLabel, Spec, Variant,
+    WayBack,
 };
 pub(crate) use upgrader::{Back, Follows, Group, Keeps, Owner, Upgrader};
 
@@ -115,8 +117,8 @@ platforms! {
     Kapsule: kapsule::SPEC,
 }
 
-/// The first of these labels that a node has names its pool. Karpenter comes before the clouds, because its nodes may
-/// have their labels too.
+/// The labels of pools on all platforms. The first that a node has names its pool. Karpenter comes before the clouds,
+/// because its nodes may have their labels too.
 pub(crate) static POOL_LABELS: &[&[PoolLabel]] = &[
     karpenter::POOLS,
     eks::SPEC.pools,

@@ -2,8 +2,8 @@
 
 use super::hazards::Source;
 use super::limits::{Limits, UPSTREAM_ALIKE};
-use super::row::{Row, instruction};
-use super::spec::{MANAGED, Offered, PoolLabel, ReleaseNotes, Sign, Spec, WayBack};
+use super::row::{Row, instruction_row};
+use super::spec::{MANAGED, Marker, Offered, PoolLabel, ReleaseNotes, Spec, WayBack};
 use super::upgrader::{BY_HAND, Group, Is, Upgrader};
 use crate::inventory::Node;
 
@@ -20,11 +20,11 @@ const POOL: [&str; 3] = [
 pub(crate) static SPEC: Spec = Spec {
     name: "oke",
     title: "OKE",
-    signs: &[
-        Sign::Labels(&[POOL[0]]),
-        Sign::Labels(&[POOL[1]]),
-        Sign::Labels(&[POOL[2]]),
-        Sign::Annotation {
+    markers: &[
+        Marker::Labels(&[POOL[0]]),
+        Marker::Labels(&[POOL[1]]),
+        Marker::Labels(&[POOL[2]]),
+        Marker::Annotation {
             key: POOL_ID,
             unless: None,
         },
@@ -77,14 +77,14 @@ pub(crate) fn is_in_node_pool(node: &Node) -> bool {
     *node.upgraders.own == NODE_POOLS && shows_pool()
 }
 
-pub(crate) static UPGRADE: Row = instruction(
+pub(crate) static UPGRADE: Row = instruction_row(
     "https://docs.oracle.com/en-us/iaas/Content/ContEng/Tasks/contengupgradingk8smasternode.htm",
     "# Upgrade the OKE cluster to {a-version}, in the console or with `oci ce cluster update`. Wait until its work request has succeeded.
 # If the cluster has virtual nodes, this upgrades them too, and evicts each of their pods.
 {wait}",
 );
 
-pub(crate) static UPGRADE_POOL: Row = instruction(
+pub(crate) static UPGRADE_POOL: Row = instruction_row(
     "https://docs.oracle.com/en-us/iaas/Content/ContEng/Tasks/contengupgradingk8sworkernode.htm",
     "# Give node pool `{group}` {a-version} and, in the same edit, an OKE image of that version.
 # Then cycle its nodes. Only enhanced clusters can cycle; on a basic one, drain and replace each node.

@@ -1,8 +1,8 @@
 //! OpenShift and OKD, whose operators upgrade the control plane and the nodes.
 
-use super::limits::{Limits, kubelet};
-use super::row::{Reach, Row, Topic, instruction};
-use super::spec::{Offered, SELF_MANAGED, Sign, Spec, WayBack};
+use super::limits::{Limits, kubelet_limit};
+use super::row::{Reach, Row, Topic, instruction_row};
+use super::spec::{Marker, Offered, SELF_MANAGED, Spec, WayBack};
 use super::upgrader::{AUTOMATIC, BY_HAND, Follows, Is, Keeps, LINUX, Upgrader};
 use crate::inventory::version::Minor;
 
@@ -12,11 +12,11 @@ pub(crate) const IMAGES: [&str; 2] = ["Red Hat Enterprise Linux CoreOS", "CentOS
 pub(crate) static SPEC: Spec = Spec {
     name: "openshift",
     title: "OpenShift",
-    signs: &[
-        Sign::CommitHash,
-        Sign::Labels(&[crate::inventory::labels::OPENSHIFT]),
-        Sign::OsImage(IMAGES[0]),
-        Sign::OsImage(IMAGES[1]),
+    markers: &[
+        Marker::CommitHash,
+        Marker::Labels(&[crate::inventory::labels::OPENSHIFT]),
+        Marker::OsImage(IMAGES[0]),
+        Marker::OsImage(IMAGES[1]),
     ],
     control_plane: &UPGRADE,
     upgraders: &[&MACHINE_CONFIG_POOLS, &WINDOWS_OPERATOR],
@@ -49,26 +49,26 @@ pub(super) const LIMITS: Limits = Limits {
     note: "4.y: two minors for an even y, one for an odd y and for 4.23; 5.y: one, two and three minors in turn. \
            1.36 is 4.23 as well as 5.0, which agree",
     rows: &[
-        kubelet(2, SKEW, SKEW_DATE)
+        kubelet_limit(2, SKEW, SKEW_DATE)
             .on_servers(16..=35)
             .every_second_from(17),
-        kubelet(1, SKEW, SKEW_DATE)
+        kubelet_limit(1, SKEW, SKEW_DATE)
             .on_servers(16..=35)
             .every_second_from(16),
-        kubelet(1, SKEW, SKEW_DATE)
+        kubelet_limit(1, SKEW, SKEW_DATE)
             .on_servers(36..=u16::MAX)
             .every_third_from(36),
-        kubelet(2, SKEW, SKEW_DATE)
+        kubelet_limit(2, SKEW, SKEW_DATE)
             .on_servers(36..=u16::MAX)
             .every_third_from(37),
-        kubelet(3, SKEW, SKEW_DATE)
+        kubelet_limit(3, SKEW, SKEW_DATE)
             .on_servers(36..=u16::MAX)
             .every_third_from(38),
     ],
 };
 
 /// The minor of Kubernetes in a release such as 4.21.3. Both 4.23 and 5.0 have 1.36.
-pub(crate) fn kubernetes_of(release: &str) -> Option<Minor> {
+pub(crate) fn kubernetes_minor_of(release: &str) -> Option<Minor> {
     let mut numbers = release
         .trim_start_matches('v')
         .split('.')
@@ -112,24 +112,24 @@ static WINDOWS_OPERATOR: Upgrader = Upgrader {
 
 const UPDATES: &str = "https://docs.redhat.com/en/documentation/openshift_container_platform/4.20/html/updating_clusters/performing-a-cluster-update";
 
-pub(crate) static UPGRADE: Row = instruction(
+pub(crate) static UPGRADE: Row = instruction_row(
     UPDATES,
     "# Update the cluster to an OpenShift release with Kubernetes {to} that `oc adm upgrade` recommends, from that release's channel.
 # The machine config operator then {restarts} the nodes. Go on when `oc adm upgrade` shows the new version.
 {wait}",
 );
 
-pub(crate) static RESUME_POOL: Row = instruction(
+pub(crate) static RESUME_POOL: Row = instruction_row(
     UPDATES,
     "# Resume or repair the pool of these nodes; `oc get machineconfigpools` shows why they have not followed the control plane. The operator then {restarts} them at once.
 # {unless:patch}Halfway through a Control Plane Only update, skip this step: leave them paused, and resume them after the second release.
 {wait}",
 );
 
-static UPDATE_WINDOWS_OPERATOR: Row = instruction(
+static UPDATE_WINDOWS_OPERATOR: Row = instruction_row(
     "https://docs.okd.io/latest/windows_containers/windows-node-upgrades.html",
     "# Update the Windows Machine Config Operator to its release with kubelet {to}, unless it has updated itself. It then drains and upgrades the Windows nodes, one at a time.
 # {unless:patch}It goes one minor version at a time, except in a Control Plane Only update. Halfway through one, skip this step, and install the operator again after the second release.
 {wait}",
 )
-.on(Reach::AllNodes);
+.with_reach(Reach::AllNodes);

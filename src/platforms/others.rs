@@ -1,6 +1,6 @@
 //! Platforms of which only a pool label, a limit or a warning is known. Their clusters get the general instructions.
 
-use super::limits::{Limits, kubelet};
+use super::limits::{Limits, kubelet_limit};
 use super::spec::PoolLabel;
 use crate::inventory::Inventory;
 
@@ -21,7 +21,8 @@ pub(super) const CLOUD_POOLS: &[PoolLabel] = &[
     PoolLabel::Pool("vke.vultr.com/node-pool"),
 ];
 
-/// The autoscaler on Hetzner: <https://github.com/kubernetes/autoscaler/tree/master/cluster-autoscaler/cloudprovider/hetzner>
+/// The pool label of the autoscaler on Hetzner:
+/// <https://github.com/kubernetes/autoscaler/tree/master/cluster-autoscaler/cloudprovider/hetzner>
 pub(super) const AUTOSCALER_POOLS: &[PoolLabel] = &[PoolLabel::Pool("hcloud/node-group")];
 
 pub(super) const KUBEONE_LIMITS: Limits = Limits {
@@ -30,7 +31,7 @@ pub(super) const KUBEONE_LIMITS: Limits = Limits {
     source: "https://github.com/kubermatic/kubeone/issues/3010",
     date: "2024-01-14",
     note: "two minors, by what an open issue says of its code: not confirmed by its documentation",
-    rows: &[kubelet(
+    rows: &[kubelet_limit(
         2,
         "https://github.com/kubermatic/kubeone/issues/3010",
         "2024-01-14",
@@ -46,5 +47,5 @@ pub(crate) fn is_tke(inventory: &Inventory) -> bool {
     (inventory.server_version.iter().chain(kubelets)).any(|it| it.contains(TKE_BUILD))
 }
 
-/// <https://www.tencentcloud.com/document/product/457/47894>
+/// The check for TKE, which has only even minors. <https://www.tencentcloud.com/document/product/457/47894>
 pub(crate) const TKE_EVEN_MINORS: &str = "# **On TKE, plan with `--lockstep` and an even target**, and leave out the steps to odd minor versions. TKE has only even minor versions, and upgrades a control plane only while all nodes run its version.";

@@ -1,7 +1,7 @@
 //! Clusters of k3s or RKE2 that Rancher has provisioned, and Harvester, which is built on it.
 
 use super::general;
-use super::row::{Row, instruction};
+use super::row::{Row, instruction_row};
 use super::spec::{PoolLabel, ReleaseNotes, SELF_MANAGED, Spec};
 use super::upgrader::{AUTOMATIC, Keeps, Upgrader};
 
@@ -49,14 +49,14 @@ pub(super) const PLANS: [&str; 3] = [
 
 pub(super) const UPGRADE_CONTROLLER: &str = "the system-upgrade-controller";
 
-pub(crate) static UPGRADE: Row = instruction(
+pub(crate) static UPGRADE: Row = instruction_row(
     "https://ranchermanager.docs.rancher.com/getting-started/installation-and-upgrade/upgrade-and-roll-back-kubernetes",
     "# In Rancher, check the drain options of the cluster's upgrade strategy, and then set its Kubernetes version to {a-release}.
 # Rancher upgrades the servers and then every worker. Change nothing on the nodes.
 {wait}",
 );
 
-pub(crate) static UPGRADE_HARVESTER: Row = instruction(
+pub(crate) static UPGRADE_HARVESTER: Row = instruction_row(
     "https://docs.harvesterhci.io/latest/upgrade/index",
     "# Upgrade Harvester along its supported path, to a release with Kubernetes {to}. That restarts every node.
 # Change nothing on the nodes: Kubernetes is upgraded only as a part of Harvester.

@@ -3,9 +3,9 @@
 use super::hazards::{ETCD_3_6, ETCD_3_7, EmbeddedEtcd, Hint, Source};
 use super::limits::{Limits, UPSTREAM_ALIKE};
 use super::row::Tested::Rehearsal;
-use super::row::{AFTER_BACKUP, MinorNote, Reach, Row, command};
+use super::row::{AFTER_BACKUP, MinorNote, Reach, Row, command_row};
 use super::spec::{
-    Habits, Loss, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Sign, Spec, Variant, WayBack,
+    Habits, Loss, Marker, NO_HABITS, Offered, ReleaseNotes, SELF_MANAGED, Spec, Variant, WayBack,
 };
 use super::upgrader::{BY_HAND, Is, Keeps, LINUX, Upgrader};
 use super::{general, rancher};
@@ -38,7 +38,7 @@ const PLAIN: Spec = Spec {
     name: "rke2",
     title: "RKE2",
     build: Some("+rke2r"),
-    signs: &[Sign::Version("+rke2r")],
+    markers: &[Marker::Version("+rke2r")],
     servers_take_pods: true,
     habits: Habits {
         lagging_workers: Some(Loss::SingleMinors),
@@ -78,7 +78,7 @@ pub(crate) const LOGS: Hint = Hint {
     },
 };
 
-/// The pages of the manual move when their minor gets old.
+/// The address of the release notes. The pages of the manual are not used, because they move when their minor gets old.
 const RELEASES: &str = "https://github.com/rancher/rke2/releases";
 
 static ETCD: [EmbeddedEtcd; 2] = [
@@ -122,7 +122,8 @@ static NODES: Upgrader = Upgrader {
 
 const UPGRADES: &str = "https://docs.rke2.io/upgrades/manual";
 
-/// For whichever host comes first. It is a macro because `concat!` takes no constant.
+/// The warning to install the right release, for whichever host comes first. It is a macro because `concat!` takes no
+/// constant.
 /// <https://github.com/rancher/rke2/blob/master/install.sh>
 macro_rules! right_release {
     () => {
@@ -130,8 +131,8 @@ macro_rules! right_release {
     };
 }
 
-/// The RPM restarts the server, so the others are checked before the installation too.
-pub(crate) static SERVER: Row = command(
+/// Upgrades one server. The RPM restarts the server, so the other servers are checked before the installation too.
+pub(crate) static SERVER: Row = command_row(
     Rehearsal,
     UPGRADES,
     concat!(
@@ -145,10 +146,10 @@ ssh {node} sudo systemctl restart rke2-server
 {wait} --fail-on-newer"
     ),
 )
-.on(Reach::Hosts)
-.with(&AFTER_BACKUP);
+.with_reach(Reach::Hosts)
+.with_precautions(&AFTER_BACKUP);
 
-pub(crate) static AGENT: Row = command(
+pub(crate) static AGENT: Row = command_row(
     Rehearsal,
     UPGRADES,
     concat!(
@@ -163,4 +164,4 @@ echo Upgrade {node} now.
 kubectl uncordon {node}"
     ),
 )
-.on(Reach::DrainedHosts);
+.with_reach(Reach::DrainedHosts);

@@ -1,5 +1,5 @@
-//! Whether a node is room for the pods of another. The runbook, `node/cordoned` and so `--verify` all ask here. They differ
-//! only in the moment, so each says for itself which nodes are Ready and not cordoned.
+//! Whether a node can take the pods of another, and so is "room" for them. The runbook, `node/cordoned` and so `--verify`
+//! all ask here. They differ only in the moment, so each says for itself which nodes are Ready and not cordoned.
 
 use foldhash::HashMap;
 
@@ -10,13 +10,13 @@ use crate::inventory::{Inventory, Node};
 
 /// Which nodes run the pods of users, whatever their state is.
 #[derive(Clone, Copy)]
-pub(crate) struct Takers {
+pub(crate) struct PodHosts {
     platform: &'static Spec,
-    /// Whether even a trimmed node that shows no taint has none, because others of the same input show theirs.
+    /// Whether the input shows taints, so that a node without any really has none, even in a trimmed dump.
     sees_taints: bool,
 }
 
-impl Takers {
+impl PodHosts {
     pub(crate) fn of(inventory: &Inventory, platform: &'static Spec) -> Self {
         let has_taint = |node: &Node| !node.machine.repelling.is_empty();
         Self {
@@ -25,13 +25,14 @@ impl Takers {
         }
     }
 
-    /// A server of k3s, RKE2 or `MicroK8s` is one too, unless it has the taint of a server.
+    /// Whether the node is a worker. A server of k3s, RKE2 or `MicroK8s` is one too, unless it has the taint of a server.
     pub(crate) fn is_worker(self, node: &Node) -> bool {
         let takes_pods = || self.platform.servers_take_pods || node.label(MICROK8S_CONTROL_PLANE).is_some();
         (!node.is_server() || takes_pods() && !node.machine.has_server_taint) && has_machine(node)
     }
 
-    /// A worker, or a control-plane host from which neither its taint nor a cordon in its place keeps the pods.
+    /// Whether the node runs users' pods: a worker, or a control-plane host from which neither its taint nor a cordon in
+    /// its place keeps the pods.
     pub(crate) fn takes_pods(self, node: &Node) -> bool {
         let shows_taints = self.sees_taints || node.machine.shows_taints;
         let is_open = shows_taints && !node.machine.has_server_taint && !node.cordoned;
@@ -43,29 +44,29 @@ fn has_machine(node: &Node) -> bool {
     node.virtual_node.is_none() && !node.fargate
 }
 
-/// Whether it is Windows, and its taints.
+/// What decides which pods a node admits: whether it runs Windows, and its taints.
 type Kind<'a> = (bool, &'a [Taint]);
 
-fn kind(node: &Node) -> Kind<'_> {
+fn admission_kind(node: &Node) -> Kind<'_> {
     (node.is_windows(), &node.machine.repelling)
 }
 
 /// Some nodes of a cluster, by the pods that they admit: those of a node with the same system and all of their taints.
 pub(crate) struct Room<'a> {
     nodes: &'a [Node],
-    /// The places of the nodes of each kind.
+    /// The indices in `nodes` of the nodes of each kind.
     kinds: HashMap<Kind<'a>, Vec<usize>>,
-    /// Each kind is filed under its rarest taint, so that a node is compared with few of them.
+    /// The kinds, each filed under its rarest taint, so that a node is compared with few of them.
     by_taint: HashMap<Option<&'a Taint>, Vec<Kind<'a>>>,
 }
 
 impl<'a> Room<'a> {
-    /// A node that is leaving is no room at any moment.
+    /// The nodes for which `is_such` holds, apart from those that are leaving, which never take new pods.
     pub(crate) fn of(inventory: &'a Inventory, is_such: impl Fn(&Node) -> bool) -> Self {
         let mut kinds: HashMap<_, Vec<_>> = HashMap::default();
         for (place, node) in inventory.nodes.iter().enumerate() {
             if !node.is_leaving() && is_such(node) {
-                kinds.entry(kind(node)).or_default().push(place);
+                kinds.entry(admission_kind(node)).or_default().push(place);
             }
         }
         let mut counts: HashMap<&Taint, usize> = HashMap::default();
@@ -89,29 +90,35 @@ impl<'a> Room<'a> {
         }
     }
 
-    fn kinds_for(&self, drained: &'a Node) -> impl Iterator<Item = Kind<'a>> {
-        let (is_windows, tolerated) = kind(drained);
+    fn kinds_that_admit(&self, drained: &'a Node) -> impl Iterator<Item = Kind<'a>> {
+        let (is_windows, tolerated) = admission_kind(drained);
         let filed = std::iter::once(None).chain(tolerated.iter().map(Some));
         let kinds = filed.filter_map(|it| self.by_taint.get(&it)).flatten().copied();
         kinds.filter(move |it| it.0 == is_windows && it.1.iter().all(|taint| tolerated.contains(taint)))
     }
 
-    /// The places of those that admit the pods of another node.
-    pub(crate) fn for_pods_of(&self, drained: &'a Node) -> impl Iterator<Item = usize> {
-        let admitting = self.kinds_for(drained).flat_map(|it| &self.kinds[&it]).copied();
+    /// The indices of the other nodes that admit the pods of the `drained` one.
+    pub(crate) fn indices_for_pods_of(&self, drained: &'a Node) -> impl Iterator<Item = usize> {
+        let admitting = self
+            .kinds_that_admit(drained)
+            .flat_map(|it| &self.kinds[&it])
+            .copied();
         admitting.filter(|&it| self.nodes[it].name != drained.name)
     }
 
-    pub(crate) fn admits(&self, drained: &'a Node) -> bool {
-        self.for_pods_of(drained).next().is_some()
+    pub(crate) fn admits_pods_of(&self, drained: &'a Node) -> bool {
+        self.indices_for_pods_of(drained).next().is_some()
     }
 
-    /// Those that admit the pods of any other of these nodes, in no order.
-    pub(crate) fn for_any(&self, drained: impl Iterator<Item = &'a Node>) -> impl Iterator<Item = &'a Node> {
+    /// The nodes that admit the pods of any `drained` node other than themselves, in no order.
+    pub(crate) fn nodes_for_pods_of_any(
+        &self,
+        drained: impl Iterator<Item = &'a Node>,
+    ) -> impl Iterator<Item = &'a Node> {
         // The only node that needs each kind; `None` if several do.
         let mut needed: HashMap<Kind<'a>, Option<&str>> = HashMap::default();
         for node in drained {
-            for kind in self.kinds_for(node) {
+            for kind in self.kinds_that_admit(node) {
                 needed
                     .entry(kind)
                     .and_modify(|it| *it = None)

@@ -21,12 +21,15 @@
 //! | `{upgrade}` | "upgrade", or "downgrade" in a rollback |
 //! | `{node}` | a host; a block with this word is repeated for each |
 //! | `{group}` | the name that the upgrader has for the pool |
+//! | `{platform}`, `{restarts}` | the platform's title; "drains and restarts", or "restarts" where it drains no node |
+//! | `{install-kubeadm}`, `{install-kubelet}` | the package command; without a known package manager the line is left out |
+//! | `{region}`, `{talos-from}` | a flag after a blank, or nothing |
 //! | `{preflight}` | the preflight check, if this is the first change of a step that has one, and else the line is left out; a row without this word gets a checkbox above it |
 //! | `{others-run}` | the check of the other control-plane hosts, with which every block for one of several begins anyway |
 //! | `{wait}` | `kubectl skew wait` for the node, or else for all that the row moves |
 //!
-//! `advice::words` lists all words. A platform adds its own in [`Spec::asks`](super::Spec::asks), and a test fails for any
-//! other word.
+//! A task may have words of its own, such as `{from}` and `{group}`, and a platform adds those in its `asks`. The test in
+//! `advice::words` lists the former, and fails for a word that is unknown.
 //!
 //! Where the operator installs a version by hand on `{node}`, its wait is `{wait} --fail-on-newer`. Otherwise the block
 //! would uncordon a node that got too new a version, and go on to the next.
@@ -37,7 +40,7 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Row {
     pub(crate) text: &'static str,
-    /// The vendor's procedure.
+    /// The address of the vendor's procedure.
     pub(crate) source: &'static str,
     pub(crate) tested: Tested,
     pub(crate) reach: Reach,
@@ -92,7 +95,7 @@ impl MinorNote {
 pub(crate) struct Precautions {
     /// Warnings, above the previews and the command.
     pub(crate) warning: &'static str,
-    /// They have the words of the command's task.
+    /// The checkboxes that show what the command would do. They have the words of the command's task.
     pub(crate) previews: &'static [&'static Row],
     /// A checkbox at the end of each step that has the command.
     pub(crate) follow_up: Option<&'static Row>,
@@ -106,7 +109,7 @@ pub(super) const NO_PRECAUTIONS: Precautions = Precautions {
     needs_backup: false,
 };
 
-/// For a command that can restart or upgrade etcd.
+/// The precaution of a backup, for a command that can restart or upgrade etcd.
 pub(super) const AFTER_BACKUP: Precautions = Precautions {
     needs_backup: true,
     ..NO_PRECAUTIONS
@@ -114,16 +117,16 @@ pub(super) const AFTER_BACKUP: Precautions = Precautions {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Purpose {
-    /// It changes versions, or is an item of a list.
+    /// The task changes versions, or is an item of a list.
     Change,
-    /// It shows what a later task would do. It changes no version, and so needs no wait, but it may write: the dry run of
-    /// talosctl pulls images, and stores the machine configuration again.
+    /// The task shows what a later task would do. It changes no version, and so needs no wait, but it may write: the dry
+    /// run of talosctl pulls images, and stores the machine configuration again.
     Preview,
-    /// It uncordons what was cordoned before the first step.
+    /// The task uncordons what was cordoned before the first step.
     Uncordon,
-    /// It prepares a command or cleans up after one, and has no wait.
+    /// The task prepares a command or cleans up after one, and has no wait.
     Chore,
-    /// It checks at the end that nothing is left.
+    /// The task checks at the end that nothing is left.
     Verify,
 }
 
@@ -135,27 +138,27 @@ pub(crate) enum Topic {
     /// The check is a checkbox by itself, and begins with its title.
     Own,
     Compatibility,
-    /// Like `Own`.
+    /// The backup of etcd, which is a checkbox by itself.
     Backup,
     Nodes,
     Drains,
 }
 
-/// What the operator makes sure of before the first step.
+/// What the operator makes sure of before the first step: its topic and its template.
 pub(crate) type Check = (Topic, &'static str);
 
 /// Which nodes the task of a row acts on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Reach {
-    /// Its subject as a whole: the control plane, a pool or a DaemonSet.
+    /// The task's subject as a whole: the control plane, a pool or a DaemonSet.
     Subject,
     /// One host after the other, each named by `{node}`.
     Hosts,
-    /// The same, and each host is drained and then uncordoned.
+    /// One host after the other, each named by `{node}`, drained, and then uncordoned.
     DrainedHosts,
-    /// Every node of its upgrader, whichever of them the step names.
+    /// Every node of the row's upgrader, whichever of them the step names.
     AllNodes,
-    /// None: something else moves them, and the task waits for that.
+    /// No node: something else moves the nodes, and the task waits for that.
     Nothing,
 }
 
@@ -163,15 +166,15 @@ pub(crate) enum Reach {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Tested {
-    /// Its blocks run against a real kube-apiserver, with a substitute for the vendor's client.
+    /// The task's blocks run against a real kube-apiserver, with a substitute for the vendor's client.
     Rehearsal,
-    /// Its blocks run in a shell that records the calls.
+    /// The task's blocks run in a shell that records the calls.
     Shell,
-    /// It is an instruction, and the tests read its text.
+    /// The task is an instruction, and the tests read its text.
     Text,
 }
 
-pub(super) const fn command(tested: Tested, source: &'static str, text: &'static str) -> Row {
+pub(super) const fn command_row(tested: Tested, source: &'static str, text: &'static str) -> Row {
     Row {
         text,
         source,
@@ -186,16 +189,16 @@ pub(super) const fn command(tested: Tested, source: &'static str, text: &'static
     }
 }
 
-pub(super) const fn instruction(source: &'static str, text: &'static str) -> Row {
-    command(Tested::Text, source, text)
+pub(super) const fn instruction_row(source: &'static str, text: &'static str) -> Row {
+    command_row(Tested::Text, source, text)
 }
 
 impl Row {
-    pub(super) const fn on(self, reach: Reach) -> Self {
+    pub(super) const fn with_reach(self, reach: Reach) -> Self {
         Self { reach, ..self }
     }
 
-    pub(super) const fn with(self, precautions: &'static Precautions) -> Self {
+    pub(super) const fn with_precautions(self, precautions: &'static Precautions) -> Self {
         Self { precautions, ..self }
     }
 
@@ -210,15 +213,15 @@ impl Row {
         }
     }
 
-    pub(super) const fn preview(self) -> Self {
-        self.to(Purpose::Preview)
+    pub(super) const fn for_preview(self) -> Self {
+        self.with_purpose(Purpose::Preview)
     }
 
-    pub(super) const fn to(self, purpose: Purpose) -> Self {
+    pub(super) const fn with_purpose(self, purpose: Purpose) -> Self {
         Self { purpose, ..self }
     }
 
-    /// Whether its first line is the title of its checkbox.
+    /// Whether the row's first line is the title of its checkbox.
     pub(crate) fn has_title(&self) -> bool {
         self.text.starts_with("# **")
     }

@@ -14,34 +14,35 @@ use super::{general, karpenter};
     reason = "each is a separate fact about a platform"
 )]
 pub(crate) struct Spec {
-    /// Its name in JSON, and for `explain` and `--policy`.
+    /// The platform's name in JSON, and for `explain` and `--policy`.
     pub(crate) name: &'static str,
-    /// Its name for people.
+    /// The platform's name for people.
     pub(crate) title: &'static str,
-    /// Each of these shows the platform. The first that matches is named as the evidence.
-    pub(crate) signs: &'static [Sign],
+    /// The markers, each of which shows the platform. The first that matches is named as the evidence.
+    pub(crate) markers: &'static [Marker],
     /// Products that look like this platform and are upgraded in another way.
     pub(crate) variants: &'static [(Variant, &'static Spec)],
-    /// The labels that name its pools.
+    /// The labels that name the platform's pools.
     pub(crate) pools: &'static [PoolLabel],
-    /// Whether it only installs or upgrades clusters, whose skew limits are then those of their distribution.
+    /// Whether the platform only installs or upgrades clusters, whose skew limits are then those of their distribution.
     pub(crate) only_upgrades: bool,
     /// Whether a provider runs the control plane and its etcd.
     pub(crate) is_managed: bool,
-    /// Whether a provider runs them in those of its clusters that have no control-plane node.
+    /// Whether a provider runs the control plane and etcd in those of the platform's clusters that have no control-plane
+    /// node.
     pub(crate) may_be_managed: bool,
-    /// Whether its workers have the role of control-plane nodes.
+    /// Whether the platform's workers have the role of control-plane nodes.
     pub(crate) workers_have_master_role: bool,
-    /// Whether its servers run workloads, unless they have a taint.
+    /// Whether the platform's servers run workloads, unless they have a taint.
     pub(crate) servers_take_pods: bool,
     /// The tool that owns the versions, in a variant that its labels show.
     pub(crate) owner: Option<&'static str>,
 
-    /// Below this minor it has only the even ones.
+    /// The minor from which the platform offers every minor. Below it, the platform has only the even ones.
     pub(crate) every_minor_from: u16,
-    /// The text between the patch and the number of a build, if its builds can be ordered.
+    /// The text between the patch and the number of a build, if the platform's builds can be ordered.
     pub(crate) build: Option<&'static str>,
-    /// Whether its commands take the suffix of a typed version.
+    /// Whether the platform's commands take the suffix of a typed version.
     pub(crate) takes_suffix: bool,
 
     /// The code that the steps of this platform need, whichever rows they have.
@@ -52,64 +53,68 @@ pub(crate) struct Spec {
     pub(crate) control_plane: &'static Row,
     /// The step for a patch, if only the provider can install one on the control plane.
     pub(crate) patches_itself: Option<&'static Row>,
-    /// Another row for the steps to minors below this one.
+    /// A minor, and the row that takes the place of `control_plane` in steps to the minors below it.
     pub(crate) control_plane_below: Option<(u16, &'static Row)>,
-    /// More instructions for that step, if it goes to one of these minors.
+    /// More instructions for a control plane step, each with the minors to which the step must go.
     pub(crate) notes: &'static [(RangeInclusive<u16>, &'static str)],
     /// A caveat above the first upgrade of a server of this distribution, whichever tool does that, and also in a patch.
     pub(crate) server_warning: &'static str,
-    /// The words of its rows whose value the operator gives, unless the cluster shows it.
+    /// The words of the platform's rows whose value the operator gives, unless the cluster shows it.
     pub(crate) asks: &'static [Asked],
-    /// What that step moves by itself. Each [`Upgrader`] says whether its nodes follow.
+    /// What a control plane step moves by itself. Each [`Upgrader`] says whether its nodes follow.
     pub(crate) habits: Habits,
     /// How the emulated version is raised.
     pub(crate) emulation: &'static Row,
     /// How a kube-proxy is updated in a step of its own.
     pub(crate) kube_proxy: KubeProxy,
     pub(crate) chosen_manager: Option<&'static ChosenManager>,
-    /// Who upgrades its nodes. The first that matches a node counts; other nodes are plain hosts.
+    /// Who upgrades the platform's nodes. The first that matches a node counts; other nodes are plain hosts.
     pub(crate) upgraders: &'static [&'static Upgrader],
     /// Who upgrades the nodes that Karpenter made.
     pub(crate) karpenter: &'static Upgrader,
     /// What the operator makes sure of before an upgrade.
     pub(crate) before: &'static [Check],
-    /// A checkbox of its own, if the control plane goes to this minor. It is only for what stops a step or does harm.
+    /// Checkboxes before the steps, each for a plan that takes the control plane to its minor. They are only for what stops
+    /// a step or does harm.
     pub(crate) before_minor: &'static [MinorNote],
-    /// The same, if the control plane or any node goes to this minor.
+    /// Checkboxes before the steps, each for a plan that takes the control plane or any node to its minor.
     pub(crate) before_any_host: &'static [MinorNote],
-    /// They are linked beside those of Kubernetes.
+    /// The distribution's release notes, which are linked beside those of Kubernetes.
     pub(crate) release_notes: Option<ReleaseNotes>,
     /// What remains to do after an upgrade.
     pub(crate) afterwards: &'static [&'static str],
     pub(crate) ending: Option<Ending>,
 
-    /// Whether it chooses the image of an upgraded node itself, so that today's says nothing about it, and the
+    /// Whether the platform chooses the image of an upgraded node itself, so that today's says nothing about it, and the
     /// operator does not choose the runtime's version.
     pub(crate) picks_image: bool,
-    /// Whether its commands also give each host the container runtime for its new version.
+    /// Whether the platform's commands also give each host the container runtime for its new version.
     pub(crate) upgrades_runtime: bool,
-    /// Whether it restarts nodes without a drain if the control plane has only one host.
+    /// Whether the platform restarts nodes without a drain if the control plane has only one host.
     pub(crate) single_host_skips_drains: bool,
     pub(crate) image_ends: &'static [ImageEnd],
     pub(crate) embedded_etcd: &'static [EmbeddedEtcd],
-    /// Whether each of its own releases has one release of the distribution, so that the operator chooses no patch.
+    /// Whether each of the platform's own releases has one release of the distribution, so that the operator chooses no
+    /// patch.
     pub(crate) picks_release: bool,
-    /// Whether objects of the kind `ControlNode` show its controllers.
+    /// Whether objects of the kind `ControlNode` show the platform's controllers.
     pub(crate) has_control_nodes: bool,
-    /// If all its control-plane hosts run the same static pods: what to look at on a host that lacks one.
+    /// What to look at on a control-plane host that lacks a static pod. `None` unless all such hosts run the same static
+    /// pods.
     pub(crate) static_pods: Option<Hint>,
-    /// If its command refuses a host with cgroup v1 whose kubelet runs 1.34: how to stay on cgroup v1.
+    /// How to stay on cgroup v1, if the platform's command refuses a host with cgroup v1 whose kubelet runs 1.34.
     pub(crate) refuses_cgroup_v1: Option<Hint>,
-    /// If its command fails with a node that does not run its own operating system: what to do.
-    pub(crate) foreign_nodes: Option<Hint>,
-    /// The source that says that it upgrades a control plane only while every node is Ready.
+    /// What to do about a node with another operating system than the platform's own, if the platform's command fails with
+    /// one.
+    pub(crate) foreign_node_hint: Option<Hint>,
+    /// The source that says that the platform upgrades a control plane only while every node is Ready.
     pub(crate) needs_ready_nodes: Option<Source>,
-    /// What it does with a drain that a disruption budget holds, if it does not wait for ever.
-    pub(crate) held_drain: Option<Hint>,
+    /// What the platform does with a drain that a disruption budget holds, if it does not wait for ever.
+    pub(crate) blocked_drain_hint: Option<Hint>,
 
     /// Whether the control plane can go back. A variant without one has that of its platform.
     pub(crate) way_back: Option<WayBack>,
-    /// Whether its makers stand behind that way back. If not, no step promises it.
+    /// Whether the platform's makers stand behind its `way_back`. If not, no step promises it.
     pub(crate) supports_downgrade: bool,
     /// What the operator makes sure of before anything goes back.
     pub(crate) before_back: &'static [Check],
@@ -131,7 +136,7 @@ impl Eq for Spec {}
 pub(super) const SELF_MANAGED: Spec = Spec {
     name: "",
     title: "Kubernetes",
-    signs: &[],
+    markers: &[],
     variants: &[],
     pools: &[],
     only_upgrades: false,
@@ -172,9 +177,9 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     has_control_nodes: false,
     static_pods: None,
     refuses_cgroup_v1: None,
-    foreign_nodes: None,
+    foreign_node_hint: None,
     needs_ready_nodes: None,
-    held_drain: None,
+    blocked_drain_hint: None,
     way_back: None,
     supports_downgrade: true,
     before_back: &[],
@@ -182,7 +187,7 @@ pub(super) const SELF_MANAGED: Spec = Spec {
     component_back: &general::COMPONENT,
 };
 
-/// For a note that holds in every control plane step.
+/// The range of minors for a note that holds in every control plane step.
 pub(super) const EVERY_MINOR: RangeInclusive<u16> = 0..=u16::MAX;
 
 /// A control plane that a provider runs.
@@ -191,12 +196,12 @@ pub(super) const MANAGED: Spec = Spec {
     ..SELF_MANAGED
 };
 
-/// What shows a platform. A sign on nodes counts if at least half of them have it.
+/// What shows a platform. A marker on nodes counts if at least half of them have it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Sign {
+pub(crate) enum Marker {
     /// The version of the server or of the kubelets contains this text.
     Version(&'static str),
-    /// That version ends in a commit hash, as in `v1.29.6+aadf0a5`.
+    /// The version of the server or of the kubelets ends in a commit hash, as in `v1.29.6+aadf0a5`.
     CommitHash,
     /// A node has all of these labels.
     Labels(&'static [&'static str]),
@@ -216,15 +221,16 @@ pub(crate) enum Sign {
 /// A cloud-controller-manager whose version the platform chooses, unless its owner has pinned one.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct ChosenManager {
-    /// The known paths of its images.
+    /// The known paths of the images that the platform would choose.
     pub(crate) images: &'static [&'static str],
-    /// What to do if it is out of policy.
+    /// What to do if the cloud-controller-manager is out of policy.
     pub(crate) remedy: &'static str,
     /// What the operator makes sure of before an upgrade.
     pub(crate) before: &'static str,
-    /// How many minors behind the control plane no choice of the platform is. Such an image was pinned by its owner.
+    /// The number of minors behind the control plane from which an image counts as pinned by its owner, because the
+    /// platform chooses none so old.
     pub(crate) pinned_from: u16,
-    /// An instruction for the steps of a pinned one.
+    /// An instruction for the steps of a pinned cloud-controller-manager.
     pub(crate) if_pinned: &'static str,
 }
 
@@ -233,7 +239,7 @@ pub(crate) struct ChosenManager {
 pub(crate) struct Asked {
     /// A command refers to the value as `{word}`.
     pub(crate) word: &'static str,
-    /// The shell variable that takes its place. With `{minor}` in this name, each minor version has its own.
+    /// The shell variable that stands for the value. With `{minor}` in this name, each minor version has its own.
     pub(crate) variable: &'static str,
     /// What to set the variable to, as a template.
     pub(crate) meaning: &'static str,
@@ -242,7 +248,7 @@ pub(crate) struct Asked {
 /// Where a distribution publishes what changes in a minor.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ReleaseNotes {
-    /// Whose notes they are. Under Rancher, that is not the platform's title.
+    /// The name of the distribution that publishes the notes. Under Rancher, that is not the platform's title.
     pub(crate) of: &'static str,
     /// The address, with `{to}` if each minor has its own page.
     pub(crate) url: &'static str,
@@ -251,11 +257,11 @@ pub(crate) struct ReleaseNotes {
 /// What remains to do after the control plane has moved.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Ending {
-    /// If it has moved before this runbook, which has no steps.
+    /// The row for a runbook without steps, because the control plane has moved already.
     pub(crate) reached: &'static Row,
-    /// If some nodes stay behind.
+    /// The row for a plan in which some nodes stay behind.
     pub(crate) unfinished: &'static Row,
-    /// If all nodes have followed, to `finished_from` or a later minor.
+    /// The row for a plan in which all nodes follow, to `finished_from` or a later minor.
     pub(crate) finished: &'static Row,
     pub(crate) finished_from: u16,
 }
@@ -274,11 +280,11 @@ pub(crate) enum Variant {
 /// A label whose value is the name of a node's pool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PoolLabel {
-    /// Of a managed node group, whose nodes all run one version.
+    /// The label of a managed node group, whose nodes all run one version.
     Group(&'static str),
-    /// Of a pool whose nodes may differ.
+    /// The label of a pool whose nodes may differ in their versions.
     Pool(&'static str),
-    /// Of a pool that another tool made, and that the platform does not know.
+    /// The label of a pool that another tool made, and that the platform does not know.
     Foreign(&'static str),
     /// An annotation in place of a label.
     Annotation(&'static str),
@@ -291,9 +297,9 @@ pub(crate) enum PoolLabel {
     reason = "each is a separate fact about a platform"
 )]
 pub(crate) struct Habits {
-    /// The DaemonSets in kube-system that it updates at the end of the step.
+    /// The DaemonSets in kube-system that the platform updates at the end of a control plane step.
     pub(crate) kube_proxies: &'static [&'static str],
-    /// Whether the step itself replaces every node.
+    /// Whether a control plane step itself replaces every node.
     pub(crate) moves_nodes: bool,
     /// Whether nodes go up by one minor at a time.
     pub(crate) one_minor_a_roll: bool,
@@ -313,11 +319,11 @@ pub(crate) struct Habits {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Lockstep {
     OnRequest,
-    /// Unless the operator asks for another plan, because the platform's guide does so. The nodes may stay behind, so
-    /// `--verify` needs them only with `--finish-nodes`.
+    /// The nodes follow unless the operator asks for another plan, because the platform's guide does so. The nodes may stay
+    /// behind, so `--verify` needs them only with `--finish-nodes`.
     ByDefault,
-    /// The same, but the upgrade is not finished without the nodes: they are also in the goal of `--verify`, and of
-    /// `--lockstep=false`.
+    /// The nodes follow by default, and the upgrade is not finished without the nodes: they are also in the goal of
+    /// `--verify`, and of `--lockstep=false`.
     Needed,
 }
 
@@ -358,15 +364,15 @@ pub(super) const fn updates_kube_proxy(source: &'static str) -> Habits {
 /// How the operator updates a kube-proxy workload.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum KubeProxy {
-    /// By setting its image.
+    /// The operator sets the workload's image.
     Image,
-    /// Not by its image, which the platform would set back; no better way is known.
+    /// The platform would undo a change of the image, and no better way is known.
     OfPlatform,
-    /// The DaemonSet `kube-proxy` by this row, in both directions; any other by its image.
+    /// This row moves the DaemonSet `kube-proxy`, in both directions. Any other workload gets a new image.
     AddOn(&'static Row),
-    /// Every workload by this row.
+    /// This row updates every kube-proxy workload.
     All(&'static Row),
-    /// The DaemonSet `kube-proxy` by this row, which can only take it to the control plane's minor.
+    /// This row updates the DaemonSet `kube-proxy`, but can only take it to the control plane's minor.
     ToControlPlane(&'static Row),
     /// Each pool has a DaemonSet for each version, which changes with the pool's nodes.
     WithPool,
@@ -375,10 +381,10 @@ pub(crate) enum KubeProxy {
 /// Whether a platform takes its control plane back by one minor. It holds only documented facts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WayBack {
-    /// The name of the platform in these sentences.
+    /// The name of the platform in sentences about a rollback.
     pub name: &'static str,
     pub offered: Offered,
-    /// The conditions, in a sentence without a full stop.
+    /// The conditions of a rollback, in a sentence without a full stop.
     pub terms: &'static str,
     pub source: &'static str,
     /// When the source was read or written.
@@ -388,15 +394,15 @@ pub struct WayBack {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Offered {
     Yes,
-    /// Only while the kube-apiservers emulate the older minor.
+    /// A rollback is offered only while the kube-apiservers emulate the older minor.
     WhileEmulated,
     No,
-    /// No documentation about it is known.
+    /// No documentation about a rollback is known.
     Unknown,
 }
 
-/// For a platform whose page on upgrades, `source`, says nothing of going back.
-pub(super) const fn undocumented(name: &'static str, source: &'static str) -> WayBack {
+/// The way back of a platform whose page on upgrades, `source`, says nothing of going back.
+pub(super) const fn undocumented_way_back(name: &'static str, source: &'static str) -> WayBack {
     WayBack {
         name,
         offered: Offered::Unknown,

@@ -3,16 +3,17 @@
 use super::general;
 use super::hazards::{Hint, Source, SystemSupport};
 use super::row::Tested::Shell;
-use super::row::{AFTER_BACKUP, Precautions, Procedure, Reach, Row, Topic, command};
+use super::row::{AFTER_BACKUP, Precautions, Procedure, Reach, Row, Topic, command_row};
 use super::spec::{
-    Asked, Habits, KubeProxy, Lockstep, Loss, Offered, SELF_MANAGED, Sign, Spec, WayBack, updates_kube_proxy,
+    Asked, Habits, KubeProxy, Lockstep, Loss, Marker, Offered, SELF_MANAGED, Spec, WayBack,
+    updates_kube_proxy,
 };
 use super::upgrader::{BY_HAND, Keeps, LINUX, Upgrader};
 
 pub(crate) static SPEC: Spec = Spec {
     name: "talos",
     title: "Talos",
-    signs: &[Sign::OsImage("Talos")],
+    markers: &[Marker::OsImage("Talos")],
     only_upgrades: true,
     control_plane: &UPGRADE,
     habits: Habits {
@@ -51,7 +52,7 @@ pub(crate) static SPEC: Spec = Spec {
             date: "2026-12-27",
         },
     }),
-    foreign_nodes: Some(Hint {
+    foreign_node_hint: Some(Hint {
         text: "talosctl upgrade-k8s stops at a node without the Talos API. It leaves the workers out only with \
                --upgrade-kubelet=false, so keep that flag, and upgrade the kubelets node by node, as the runbook does. \
                It cannot leave out a control-plane node.",
@@ -97,39 +98,40 @@ static APPLIES_MANIFESTS: Precautions = Precautions {
     ..AFTER_BACKUP
 };
 
-static DRY_RUN: Row = command(
+static DRY_RUN: Row = command_row(
     Shell,
     UPGRADES,
     "# **Check what talosctl will overwrite.**
 # This upgrades nothing. If it shows changes other than versions, update the machine configuration first.
 talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false --dry-run",
 )
-.preview();
+.for_preview();
 
-pub(crate) static UPGRADE: Row = command(
+pub(crate) static UPGRADE: Row = command_row(
     Shell,
     UPGRADES,
     "{preflight}
 talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false
 {wait}",
 )
-.with(&APPLIES_MANIFESTS)
+.with_precautions(&APPLIES_MANIFESTS)
 .completed_by(Procedure::Talos);
 
 pub(crate) const FROM: &str = "# kube-proxy is behind, and talosctl would start from its version. `--from` prevents that; kube-proxy then goes to {to} too.";
 
-/// The command keeps the ending of each kubelet image, and fits both forms of the machine configuration.
-pub(crate) static ALL_KUBELETS: Row = command(
+/// Upgrades every kubelet with one command. The command keeps the ending of each kubelet image, and fits both forms of the
+/// machine configuration.
+pub(crate) static ALL_KUBELETS: Row = command_row(
     Shell,
     UPGRADES,
     "# This restarts the kubelet of every node in the cluster at {to}, one node at a time and without a drain.
 talosctl --nodes {address} upgrade-k8s{talos-from} --to {version}
 {wait}",
 )
-.on(Reach::AllNodes)
-.with(&APPLIES_MANIFESTS).completed_by(Procedure::Talos);
+.with_reach(Reach::AllNodes)
+.with_precautions(&APPLIES_MANIFESTS).completed_by(Procedure::Talos);
 
-pub(crate) static EACH_KUBELET: Row = command(
+pub(crate) static EACH_KUBELET: Row = command_row(
     Shell,
     UPGRADES,
     "# Only when the commands have drained a node and print `Upgrade NODE now`, change only the version in its kubelet image to {to}. Use `talosctl edit machineconfig --mode=no-reboot` at its IP address, from a second terminal.
@@ -139,13 +141,13 @@ echo Upgrade {node} now.
 {wait} --fail-on-newer
 kubectl uncordon {node}",
 )
-.on(Reach::DrainedHosts);
+.with_reach(Reach::DrainedHosts);
 
-pub(crate) static UPDATE_KUBE_PROXY: Row = command(
+pub(crate) static UPDATE_KUBE_PROXY: Row = command_row(
     Shell,
     UPGRADES,
     "talosctl --nodes {address} upgrade-k8s{talos-from} --to {version} --upgrade-kubelet=false
 {wait}",
 )
-.with(&APPLIES_MANIFESTS)
+.with_precautions(&APPLIES_MANIFESTS)
 .completed_by(Procedure::Talos);

@@ -14,7 +14,7 @@ use crate::inventory::release::vendors_suffix;
     reason = "each is a separate fact about an upgrader"
 )]
 pub(crate) struct Upgrader {
-    /// Unique: equality and hashing use only this.
+    /// The upgrader's unique name. Equality and hashing use only the name.
     pub(crate) name: &'static str,
     /// A node belongs to this upgrader if all of these conditions hold.
     pub(crate) nodes: &'static [Is],
@@ -25,14 +25,14 @@ pub(crate) struct Upgrader {
     pub(crate) follows: Follows,
     /// Whether an upgraded node gets the control plane's version, whatever the step asks for.
     pub(crate) takes_latest: bool,
-    /// Whether the vendor chooses the patch of its nodes, whichever the control plane has.
+    /// Whether the vendor chooses the patch of the upgrader's nodes, whichever the control plane has.
     pub(crate) has_own_patches: bool,
     pub(crate) keeps: Keeps,
     /// Whether a patch only restarts the kubelet, although a minor replaces the node.
     pub(crate) patches_in_place: bool,
     /// Whether the upgrader makes and removes pools by itself, so that no wait may name one.
     pub(crate) makes_pools: bool,
-    /// Whether it neither drains nor uncordons a node that is cordoned already, as after an interruption.
+    /// Whether the upgrader neither drains nor uncordons a node that is cordoned already, as after an interruption.
     pub(crate) leaves_cordons: bool,
     /// Whether nothing is known of the tool, so that it may replace the nodes as well as upgrade them in place.
     pub(crate) is_unknown: bool,
@@ -44,7 +44,7 @@ pub(crate) struct Upgrader {
     pub(crate) condition: Option<&'static str>,
     pub(crate) procedure: Procedure,
     pub(crate) upgrade: &'static Row,
-    /// Another row for a step to the control plane's minor.
+    /// The row that takes the place of `upgrade` in a step to the control plane's minor.
     pub(crate) to_control_plane: Option<&'static Row>,
     /// The row for a step to a minor below the control plane's, which the operator makes by hand.
     pub(crate) stranded: Option<&'static Row>,
@@ -53,7 +53,7 @@ pub(crate) struct Upgrader {
     /// A separate row for a control-plane node. Such a node is upgraded with the control plane.
     pub(crate) server: Option<&'static Row>,
     pub(crate) back: Back,
-    /// How long a wait for its nodes lasts at least, if the default is too short.
+    /// The timeout in hours of a wait for the upgrader's nodes, if the default is too short.
     pub(crate) hours: usize,
     /// How many hours a rollback of the control plane may take for the nodes of this upgrader, if the default is too short.
     pub(crate) rollback_hours: usize,
@@ -65,14 +65,15 @@ pub(crate) struct Upgrader {
     pub(crate) if_patch: Option<&'static str>,
     /// An instruction for nodes with this label, whose value is `{label}`.
     pub(crate) if_labelled: Option<(&'static str, &'static str)>,
-    /// An instruction for each control plane step that concerns its nodes. `{NAME}`, the upgrader's name, expands to its pools.
+    /// An instruction for each control plane step that concerns the upgrader's nodes. `{NAME}`, the upgrader's name,
+    /// expands to its pools.
     pub(crate) with_control_plane: Option<&'static str>,
     /// A sentence for the check of the add-ons, if the upgrader is itself an add-on.
     pub(crate) as_add_on: Option<&'static str>,
     /// What the operator makes sure of before an upgrade, if the cluster has such nodes.
     pub(crate) before: &'static [Check],
     pub(crate) afterwards: &'static [&'static str],
-    /// The same two for a rollback.
+    /// What the operator makes sure of before a rollback, if the cluster has such nodes.
     pub(crate) before_back: &'static [Check],
     pub(crate) afterwards_back: &'static [&'static str],
 }
@@ -142,21 +143,21 @@ pub(crate) enum Is {
     Not(&'static Is),
     Windows,
     Fargate,
-    /// It runs a part of the control plane.
+    /// The node runs a part of the control plane.
     Server,
-    /// It is in a [`Group`] of this upgrader.
+    /// The node is in a [`Group`] of this upgrader.
     Grouped,
-    /// It has one of these labels.
+    /// The node has one of these labels.
     Labelled(&'static [&'static str]),
-    /// It has this label with this value.
+    /// The node has this label with this value.
     LabelledAs(&'static str, &'static str),
-    /// Its name begins with this text.
+    /// The node's name begins with this text.
     Named(&'static str),
-    /// The kind of its owner in Cluster API ends in one of these texts.
+    /// The kind of the node's owner in Cluster API ends in one of these texts.
     OwnedBy(&'static [&'static str]),
-    /// The version of its kubelet contains this text.
+    /// The version of the node's kubelet contains this text.
     Built(&'static str),
-    /// The version of its kubelet has no vendor's suffix, such as `v1.34.2` or `v1.38.0-rc.1`.
+    /// The version of the node's kubelet has no vendor's suffix, such as `v1.34.2` or `v1.38.0-rc.1`.
     Upstream,
 }
 
@@ -167,7 +168,7 @@ pub(super) const LINUX: Is = Is::Not(&Is::Windows);
 pub(crate) enum Group {
     /// The upgrader upgrades single nodes.
     None,
-    /// In the first of these labels.
+    /// The group's name is in the first of these labels that the node has.
     Label(&'static [&'static str]),
     /// The group is the node's [`Owner`], or else its pool.
     Owner,
@@ -179,7 +180,7 @@ pub(crate) enum Group {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Follows {
     Never,
-    /// That depends on settings or on a schedule that the cluster does not show.
+    /// Whether the nodes follow depends on settings or on a schedule that the cluster does not show.
     Maybe,
     /// A pool follows unless it has a version of its own. A pool behind the control plane is taken to have one, so
     /// after the control plane has moved, a pool counts as following only once one of its nodes has moved too.
@@ -204,7 +205,7 @@ pub(crate) enum Keeps {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Back {
     By(&'static Row),
-    /// Only in the step that takes the control plane back, as the page at this address describes.
+    /// The nodes go back only in the step that takes the control plane back, as the page at this address describes.
     WithControlPlane {
         source: &'static str,
     },
@@ -213,21 +214,21 @@ pub(crate) enum Back {
 /// The object that a node's annotations name as the owner of its machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Owner {
-    /// Its kind in Cluster API.
+    /// The owner's kind in Cluster API.
     pub(crate) kind: Option<String>,
-    /// Its name in Cluster API, or the identifier of an OKE node pool.
+    /// The owner's name in Cluster API, or the identifier of an OKE node pool.
     pub(crate) name: Option<String>,
 }
 
 impl Upgrader {
     pub(super) fn manages(&self, node: &Node, owner: &Owner) -> bool {
-        self.nodes.iter().all(|is| self.holds(*is, node, owner))
+        self.nodes.iter().all(|is| self.meets_condition(*is, node, owner))
     }
 
-    fn holds(&self, is: Is, node: &Node, owner: &Owner) -> bool {
+    fn meets_condition(&self, is: Is, node: &Node, owner: &Owner) -> bool {
         let version = node.kubelet.raw.as_deref().unwrap_or_default();
         match is {
-            Is::Not(is) => !self.holds(*is, node, owner),
+            Is::Not(is) => !self.meets_condition(*is, node, owner),
             Is::Windows => node.is_windows(),
             Is::Fargate => node.fargate,
             Is::Server => node.is_server(),
@@ -245,17 +246,17 @@ impl Upgrader {
         }
     }
 
-    /// Whether the platform upgrades its nodes without the operator, at once or by a schedule.
+    /// Whether the platform upgrades this upgrader's nodes without the operator, at once or by a schedule.
     pub(crate) fn is_automatic(&self) -> bool {
         self.takes_latest && self.follows != Follows::Never
     }
 
-    /// Whether the operator drains and uncordons its nodes.
+    /// Whether the operator drains and uncordons this upgrader's nodes.
     pub(crate) fn is_drained_by_hand(&self) -> bool {
         self.upgrade.reach == Reach::DrainedHosts
     }
 
-    /// Whether a provider replaces its nodes, so that today's names may be gone tomorrow. Other nodes are hosts.
+    /// Whether a provider replaces this upgrader's nodes, so that today's names may be gone tomorrow. Other nodes are hosts.
     pub(crate) fn replaces_nodes(&self) -> bool {
         !self.upgrade.is_by_host() && !matches!(self.keeps, Keeps::Node | Keeps::Name)
     }

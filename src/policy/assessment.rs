@@ -22,7 +22,7 @@ pub struct Assessment {
     /// The effective minors of the apiservers; `None` if no version is known.
     pub apiservers: Option<Apiservers>,
     pub target: Option<TargetAsked>,
-    /// The minors of the path (or of the preview).
+    /// The minors of the matrix's columns: those on the way to the target, or the next few without a target.
     pub columns: Vec<Minor>,
     /// The findings, in report order.
     pub findings: Vec<Finding>,
@@ -44,9 +44,9 @@ pub struct Assessment {
 }
 
 impl Assessment {
-    /// The keys of the findings for which the same question fails as OUT OF POLICY without a target, but for those
-    /// about a version that the platform chooses.
-    pub(crate) fn failing_today(&self, fail_on: Option<FailOn>) -> BTreeSet<String> {
+    /// The keys of the findings that would fail the same question as OUT OF POLICY without a target. Findings about a
+    /// version that the platform chooses are left out.
+    pub(crate) fn keys_failing_today(&self, fail_on: Option<FailOn>) -> BTreeSet<String> {
         let threshold = gate::threshold(fail_on, false);
         let failing = self.findings.iter().filter(|it| {
             it.is_out_of_policy_today()
@@ -61,7 +61,7 @@ impl Assessment {
     /// Verdict and gate are updated.
     #[must_use]
     pub fn without_a_plan(mut self, stop: NoLegalPlan, question: &Question) -> Self {
-        if self.accepted.leaves_a_blocker(&self.findings) {
+        if self.accepted.has_unaccepted_blocker(&self.findings) {
             return self;
         }
         self.findings.push(Finding {
@@ -69,7 +69,7 @@ impl Assessment {
             severity: Severity::Blocker,
             evidence: Evidence::NoLegalPlan(stop),
         });
-        rules::in_order(&mut self.findings);
+        rules::sort_findings(&mut self.findings);
         self.verdict = gate::verdict(&self.findings, &self.gaps);
         self.gate = gate::gate(question, &self.findings, &self.accepted, &self.gaps, self.verdict);
         self
@@ -82,9 +82,9 @@ pub struct AssessedNode {
     pub pair_distance: Option<u16>,
     /// The newest control-plane minor that the node supports.
     pub good_until: Option<Minor>,
-    /// Whether its kubelet is below the target.
+    /// Whether the node's kubelet is below the target.
     pub lagging: bool,
-    /// Whether it is lagging and the rollout does not list it.
+    /// Whether the node's kubelet is below the target, and the rollout does not list the node.
     pub left_behind: bool,
     /// Whether today's newest apiserver is newer than the node supports.
     pub is_out_today: bool,
@@ -98,7 +98,7 @@ pub struct AssessedNode {
 #[non_exhaustive]
 pub struct LaggingKubelet {
     pub node: String,
-    /// Its version as the node reports it.
+    /// The kubelet's version as the node reports it.
     pub version: String,
 }
 
@@ -106,10 +106,10 @@ pub struct LaggingKubelet {
 #[non_exhaustive]
 pub struct Cell {
     pub state: CellState,
-    /// By how many minors the kubelet is behind the newest apiserver there; negative if it is newer, `None` if it is
-    /// unread.
+    /// By how many minors the kubelet is behind the newest apiserver of this column; negative if it is newer, `None` if
+    /// it is unread.
     pub kubelet: Option<i32>,
-    /// The same for the kube-proxy that is furthest behind, or newest if that is worse.
+    /// By how many minors the node's kube-proxy is behind the newest apiserver. Of several, the worst one is shown.
     pub kube_proxy: Half,
     /// Keys of the findings behind this state, sorted.
     pub reasons: Vec<String>,
@@ -131,13 +131,13 @@ pub enum Half {
 #[non_exhaustive]
 pub enum CellState {
     Behind,
-    /// Newer than the oldest apiserver.
+    /// The kubelet or a kube-proxy is newer than the oldest apiserver.
     Newer,
     /// A required version is unread.
     Unknown,
-    /// Within policy here, and out of policy once the newest apiserver is one minor newer.
+    /// The node is within policy at this minor, and out of policy once the newest apiserver is one minor newer.
     AtLimit,
-    /// Within policy here and with the next minor.
+    /// The node is within policy at this minor and at the next.
     Ok,
     /// A virtual or excluded node.
     NotJudged,

@@ -22,11 +22,11 @@ pub fn evaluate(inventory: &Inventory, policy: &Policy, question: &Question) -> 
         inventory,
         policy,
         question,
-        rollout::reached(question, inventory),
+        rollout::target_minor_if_reached(question, inventory),
     )
 }
 
-/// Judges with these rules.
+/// Judges `inventory` by `policy`, with only the given rules.
 pub(crate) fn evaluate_by(
     rules: Rules,
     inventory: &Inventory,
@@ -56,18 +56,18 @@ pub(crate) fn evaluate_by(
         bound_at: None,
     };
     let findings = rules::judge(rules, &context);
-    let mut gaps = gaps(inventory, policy, target_gap, apiservers);
-    // The gaps about a rollback do not concern today.
+    let mut gaps = all_gaps(inventory, policy, target_gap, apiservers);
+    // `in_policy` is decided before the gaps about a rollback are added, because they do not concern today's state.
     let in_policy = gate::in_policy(&findings, &gaps);
     if back_to.is_some() {
-        gaps.extend(rollback::unreported(inventory));
+        gaps.extend(rollback::gaps_for_unreported_min_compatibility(inventory));
         Gap::sort(&mut gaps);
     }
     let columns = match back_to {
         Some(minor) => apiservers.map(|_| minor).into_iter().collect(),
         None => matrix::columns((apiservers, Spec::of(inventory)), hop, asked.is_none()),
     };
-    let (rows, lagging_kubelets) = rows(&context, &columns);
+    let (rows, lagging_kubelets) = assess_nodes(&context, &columns);
     let verdict = gate::verdict(&findings, &gaps);
     let accepted = Acceptance::new(&question.waivers, &findings, &inventory.nodes);
     Assessment {
@@ -87,22 +87,22 @@ pub(crate) fn evaluate_by(
     }
 }
 
-fn gaps(
+fn all_gaps(
     inventory: &Inventory,
     policy: &Policy,
     of_target: Option<Gap>,
     apiservers: Option<Apiservers>,
 ) -> Vec<Gap> {
     let mut gaps = inventory.gaps.clone();
-    gaps.extend(gate::owed(inventory, apiservers));
-    gaps.extend(super::policy_file::lost_zeros(policy));
+    gaps.extend(gate::gap_for_unreported_unread(inventory, apiservers));
+    gaps.extend(super::policy_file::gaps_for_lost_zeros(policy));
     gaps.extend(of_target);
     Gap::sort(&mut gaps);
     gaps
 }
 
 /// The row of each node, and the kubelets below the target.
-fn rows(context: &Context<'_>, columns: &[Minor]) -> (Vec<AssessedNode>, Vec<LaggingKubelet>) {
+fn assess_nodes(context: &Context<'_>, columns: &[Minor]) -> (Vec<AssessedNode>, Vec<LaggingKubelet>) {
     let inventory = context.inventory;
     let matrix = matrix::Matrix::new(
         context.policy,
@@ -111,7 +111,7 @@ fn rows(context: &Context<'_>, columns: &[Minor]) -> (Vec<AssessedNode>, Vec<Lag
         columns,
         context.rollback.is_some(),
     );
-    let listed = context.rollout.map(rollout::listed);
+    let listed = context.rollout.map(rollout::names_as_set);
     let mut rows = Vec::with_capacity(inventory.nodes.len());
     let mut lagging = Vec::new();
     let classes = NodeClasses::of(inventory, context.rollout);

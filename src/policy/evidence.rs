@@ -14,9 +14,9 @@ use crate::platforms::WayBack;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Evidence {
-    /// Too far behind the newest kube-apiserver, today's or the target's.
+    /// Instances too far behind the newest kube-apiserver, today's or the target's.
     Behind(Behind),
-    /// Newer than the oldest kube-apiserver.
+    /// Instances newer than the oldest kube-apiserver.
     Newer(Newer),
     /// A kube-proxy too far from the kubelet of its node.
     Pair(Pair),
@@ -128,22 +128,22 @@ impl Limit {
 /// The instances of one minor that break a limit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Group {
-    /// The effective minor.
+    /// The effective minor of these instances.
     pub minor: Minor,
-    /// The distance to the minor that it is compared with.
+    /// The distance in minors to the kube-apiserver that the instances are compared with.
     pub distance: u16,
     /// The broken limit.
     pub limit: Limit,
     /// The nearest minor within the limit.
     pub within: Minor,
-    /// The first future kube-apiserver minor that is too new for them. `None` if today's is already too new, and for
-    /// instances that are too new themselves.
+    /// The first future kube-apiserver minor that is too new for these instances. `None` if today's is already too new,
+    /// and for instances that are too new themselves.
     pub fails_from: Option<Minor>,
     /// The instances, sorted and without duplicates.
     pub subjects: Vec<Subject>,
     /// The number of instances. Two kube-proxies on one node are one subject.
     pub count: usize,
-    /// Their versions as reported, without duplicates.
+    /// The versions of the instances as reported, without duplicates.
     pub versions: Vec<String>,
 }
 
@@ -153,13 +153,13 @@ pub struct Behind {
     pub component: Component,
     /// The kube-apiserver minor for the comparison: today's newest, or a future one.
     pub apiserver: Minor,
-    /// Whether that minor is a future one.
+    /// Whether `apiserver` is a future minor, and not one that runs today.
     pub is_ahead: bool,
     /// One group for each minor, oldest first.
     pub groups: Vec<Group>,
     /// The number of judged instances of the component.
     pub judged: usize,
-    /// Those nodes that run on AWS Fargate, sorted.
+    /// The affected nodes that run on AWS Fargate, sorted.
     pub fargate: Vec<String>,
     pub(crate) chosen: Option<&'static ChosenManager>,
 }
@@ -202,7 +202,7 @@ pub struct Spread {
     pub limit: Limit,
     pub oldest: Minor,
     pub newest: Minor,
-    /// All kube-apiservers by that minor, oldest first.
+    /// All kube-apiservers by the minor that is compared (of the binary if `by_binary`), oldest first.
     pub instances: Vec<(Minor, Vec<Subject>)>,
     pub versions: Vec<String>,
 }
@@ -213,9 +213,9 @@ pub struct Client {
     pub minor: Minor,
     pub oldest: Minor,
     pub newest: Minor,
-    /// How many minors it may be away from either.
+    /// How many minors kubectl may be away from the oldest and from the newest kube-apiserver.
     pub limit: Limit,
-    /// The oldest and the newest kubectl that support all of them; `None` if there is none.
+    /// The oldest and the newest kubectl that support all kube-apiservers; `None` if there is none.
     pub fitting: Option<(Minor, Minor)>,
 }
 
@@ -241,9 +241,9 @@ pub struct Runtime {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Nodes {
     pub nodes: Vec<String>,
-    /// The versions that their kubelets report, without duplicates, if they matter for the finding.
+    /// The versions that the kubelets of these nodes report, without duplicates, if they matter for the finding.
     pub versions: Vec<String>,
-    /// The number of nodes that they are a part of.
+    /// The total number of nodes that these are counted among, as in "2 of 17".
     pub of: usize,
 }
 
@@ -251,7 +251,7 @@ pub struct Nodes {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeftBehind {
     pub target: Minor,
-    /// The kube-apiserver minors that will be refused because of them, each with its nodes, sorted.
+    /// The kube-apiserver minors that will be refused because of the omitted kubelets, each with its nodes, sorted.
     pub refused: Vec<(Minor, Vec<String>)>,
     pub versions: Vec<String>,
     pub judged: usize,
@@ -264,13 +264,13 @@ pub struct LeftBehind {
 pub struct NoLegalPlan {
     /// The minor that cannot be reached; `None` if there is no plan at all.
     pub before: Option<Minor>,
-    /// The node or instance that prevents it.
+    /// The node or instance that stops the plan.
     pub object: Option<String>,
     pub rule: Option<&'static str>,
 }
 
 impl Evidence {
-    /// If it is about a version that the platform chooses, and that no step can mend: the platform's terms.
+    /// The platform's terms, if the finding is about a version that the platform chooses and that no step can fix.
     pub(crate) const fn chosen(&self) -> Option<&'static ChosenManager> {
         match self {
             Self::Behind(Behind { chosen, .. }) | Self::Newer(Newer { chosen, .. }) => *chosen,
@@ -395,14 +395,14 @@ impl Evidence {
 /// Components that are newer than the target of the rollback.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MustGoFirst {
-    /// The components, compared with that minor.
+    /// The components, compared with the minor that the control plane goes back to.
     pub newer: Newer,
-    /// Those nodes that run on AWS Fargate, sorted.
+    /// The affected nodes that run on AWS Fargate, sorted.
     pub fargate: Vec<String>,
 }
 
 impl MustGoFirst {
-    /// The same evidence for other components.
+    /// A copy of this evidence with `newer` replaced.
     #[must_use]
     pub fn with(&self, newer: Newer) -> Self {
         Self {
@@ -417,7 +417,7 @@ impl MustGoFirst {
 pub struct TooCompatible {
     pub target: Minor,
     pub reported: Minor,
-    /// The kube-apiservers that report it.
+    /// The kube-apiservers that report the minCompatibility.
     pub apiservers: Vec<Subject>,
 }
 
@@ -425,6 +425,6 @@ pub struct TooCompatible {
 pub struct TooFarBack {
     pub target: Minor,
     pub newest: Minor,
-    /// The only minor that it may go back to.
+    /// The only minor that the control plane may go back to.
     pub nearest: Minor,
 }

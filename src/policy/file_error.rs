@@ -1,4 +1,4 @@
-//! Why a policy, waiver or rollout file is rejected, and at which place. The messages of the YAML library speak of Rust
+//! Why a policy, waiver or rollout file is rejected, and at which place. The messages of the YAML library name Rust
 //! types, so each is replaced here.
 
 use serde::de::DeserializeOwned;
@@ -36,7 +36,7 @@ pub enum FileError {
     },
 }
 
-/// A file, as errors name it.
+/// A policy, waiver or rollout file, with the words that errors use for it.
 #[derive(Clone, Copy)]
 pub(super) struct InputFile<'a> {
     pub(super) what: &'static str,
@@ -46,29 +46,29 @@ pub(super) struct InputFile<'a> {
 
 impl InputFile<'_> {
     /// The text without its byte order mark; an error if it is empty.
-    pub(super) fn text<'t>(&self, text: &'t str) -> Result<&'t str, FileError> {
+    pub(super) fn non_empty_text<'t>(&self, text: &'t str) -> Result<&'t str, FileError> {
         let text = text.strip_prefix('\u{feff}').unwrap_or(text);
         if text.trim().is_empty() {
-            return Err(self.empty());
+            return Err(self.empty_file_error());
         }
         Ok(text)
     }
 
     /// The documents of a text in YAML or JSON, without the empty ones.
-    pub(super) fn documents<T: DeserializeOwned>(&self, text: &str) -> Result<Vec<T>, FileError> {
+    pub(super) fn parse_documents<T: DeserializeOwned>(&self, text: &str) -> Result<Vec<T>, FileError> {
         serde_saphyr::from_multiple_with_options(text, crate::yaml::options(DuplicateKeyPolicy::Error))
             .map_err(|error| {
                 let error = error.without_snippet();
                 let place = error.location().map(|at| (at.line(), at.column()));
-                let reason = self.reason(error, &Spot::new(text, place.unwrap_or_default()));
+                let reason = self.describe_error(error, &ErrorPlace::new(text, place.unwrap_or_default()));
                 match place {
-                    Some((line, column)) => self.at(line, column, &reason),
-                    None => self.whole(&reason),
+                    Some((line, column)) => self.error_at(line, column, &reason),
+                    None => self.error_without_place(&reason),
                 }
             })
     }
 
-    fn reason(&self, error: &Error, spot: &Spot<'_>) -> String {
+    fn describe_error(&self, error: &Error, spot: &ErrorPlace<'_>) -> String {
         let takes = |field: Option<&str>, what: &str| match field {
             Some(field) => format!("{field} takes {what}"),
             None => format!("the file takes {}", self.takes),
@@ -76,21 +76,21 @@ impl InputFile<'_> {
         if let Some(limit) = Limit::of(error) {
             return format!("it {limit}");
         }
-        if let Some(cause) = spot.stray() {
+        if let Some(cause) = spot.paste_error_message() {
             return cause.to_owned();
         }
         match error {
-            Error::AliasError { error, .. } => self.reason(error, spot),
-            // Our own types wrote it.
+            Error::AliasError { error, .. } => self.describe_error(error, spot),
+            // This message comes from one of our own types, so it needs no rewording.
             Error::Message { msg, .. } => msg.clone(),
-            Error::SerdeUnknownField { field, expected, .. } => unknown("field", field, expected),
-            Error::SerdeUnknownVariant { variant, .. } if variant == "~" => spot.empty_value(),
-            Error::SerdeUnknownVariant { variant, expected, .. } => unknown("value", variant, expected),
+            Error::SerdeUnknownField { field, expected, .. } => unknown_name_message("field", field, expected),
+            Error::SerdeUnknownVariant { variant, .. } if variant == "~" => spot.empty_value_message(),
+            Error::SerdeUnknownVariant { variant, expected, .. } => unknown_name_message("value", variant, expected),
             Error::SerdeMissingField { field, .. } => format!("the field {field} is missing"),
             Error::SerdeInvalidType { expected, .. } | Error::SerdeInvalidValue { expected, .. } => {
                 takes(spot.field_here().or_else(|| spot.field_before()), expected)
             }
-            Error::NullIntoString { .. } => spot.empty_value(),
+            Error::NullIntoString { .. } => spot.empty_value_message(),
             Error::Unexpected { expected, .. } => takes(
                 spot.field_before(),
                 match *expected {
@@ -113,7 +113,7 @@ impl InputFile<'_> {
         }
     }
 
-    pub(super) fn empty(&self) -> FileError {
+    pub(super) fn empty_file_error(&self) -> FileError {
         FileError::Empty {
             what: self.what,
             file: self.name.to_owned(),
@@ -121,7 +121,7 @@ impl InputFile<'_> {
         }
     }
 
-    pub(super) fn whole(&self, reason: &str) -> FileError {
+    pub(super) fn error_without_place(&self, reason: &str) -> FileError {
         FileError::Whole {
             what: self.what,
             file: self.name.to_owned(),
@@ -129,7 +129,7 @@ impl InputFile<'_> {
         }
     }
 
-    pub(super) fn at(&self, line: u64, column: u64, reason: &str) -> FileError {
+    pub(super) fn error_at(&self, line: u64, column: u64, reason: &str) -> FileError {
         FileError::At {
             what: self.what,
             file: self.name.to_owned(),
@@ -140,7 +140,7 @@ impl InputFile<'_> {
     }
 }
 
-fn unknown(what: &str, typed: &str, known: &[&str]) -> String {
+fn unknown_name_message(what: &str, typed: &str, known: &[&str]) -> String {
     let advice = match nearest(&typed.to_lowercase(), known.iter().copied()) {
         Some(near) => format!("write {near}"),
         None => format!("use one of {}", known.join(", ")),
@@ -149,12 +149,12 @@ fn unknown(what: &str, typed: &str, known: &[&str]) -> String {
 }
 
 /// The text before and after the place of an error.
-struct Spot<'a> {
+struct ErrorPlace<'a> {
     before: &'a str,
     after: &'a str,
 }
 
-impl<'a> Spot<'a> {
+impl<'a> ErrorPlace<'a> {
     fn new(text: &'a str, (line, column): (u64, u64)) -> Self {
         let index = |number: u64| usize::try_from(number.saturating_sub(1)).unwrap_or(usize::MAX);
         let start: usize = text.split_inclusive('\n').take(index(line)).map(str::len).sum();
@@ -163,33 +163,33 @@ impl<'a> Spot<'a> {
         Self { before, after }
     }
 
-    /// The field whose name starts here.
+    /// The name of the field that starts at the place of the error.
     fn field_here(&self) -> Option<&'a str> {
         let name = self.after.split_once(':')?.0.trim_matches('"');
-        is_field(name).then_some(name)
+        is_field_name(name).then_some(name)
     }
 
-    /// The last field that was named before.
+    /// The name of the last field before the place of the error.
     fn field_before(&self) -> Option<&'a str> {
-        // An empty value is placed at the colon.
+        // The YAML library reports an empty value at the colon of its field.
         let colon = self.after.starts_with(':').then_some(self.before.len());
         let colons = self.before.rmatch_indices(':').map(|(at, _)| at);
         let mut names = colon.into_iter().chain(colons).filter_map(|at| {
             let before = self.before[..at].trim_end_matches('"');
             before.rsplit(|c: char| !c.is_ascii_alphabetic()).next()
         });
-        names.find(|name| is_field(name))
+        names.find(|name| is_field_name(name))
     }
 
-    fn empty_value(&self) -> String {
+    fn empty_value_message(&self) -> String {
         format!(
             "{} has an empty value; fill it in",
             self.field_before().unwrap_or("an entry")
         )
     }
 
-    /// What editors, tickets and chats add to a text, if this line has it.
-    fn stray(&self) -> Option<&'static str> {
+    /// The message for a typical paste error in this line, such as a code fence, a tab or a no-break space.
+    fn paste_error_message(&self) -> Option<&'static str> {
         let start = self.before.rsplit('\n').next().unwrap_or_default();
         let line = format!("{start}{}", self.after.lines().next().unwrap_or_default());
         let indent = &line[..line.len() - line.trim_start().len()];
@@ -208,6 +208,6 @@ impl<'a> Spot<'a> {
     }
 }
 
-fn is_field(name: &str) -> bool {
+fn is_field_name(name: &str) -> bool {
     !name.is_empty() && name.chars().all(|c| c.is_ascii_alphabetic())
 }

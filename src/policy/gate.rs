@@ -16,7 +16,7 @@ use crate::inventory::{Inventory, Unread};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Gate {
-    /// The threshold; `None` for `never`.
+    /// The lowest severity that fails the gate; `None` for `--fail-on never`.
     pub fail_on: Option<Severity>,
     /// Whether the gate ignores required gaps.
     pub allow_incomplete: bool,
@@ -66,19 +66,19 @@ impl Gate {
         }
     }
 
-    /// Whether a gap fails it. A target that cannot be judged passes only with `--fail-on never`.
+    /// Whether a gap fails the gate. A target that cannot be judged passes only with `--fail-on never`.
     pub(crate) fn fails_on_gap(self, gap: &Gap) -> bool {
         let is_let_pass = self.allow_incomplete && gap.capability() != Capability::Target;
         gap.required && self.fail_on.is_some() && !is_let_pass
     }
 
-    /// Whether a finding with that severity fails it.
+    /// Whether a finding with that severity fails the gate.
     pub fn fails_on(&self, severity: Severity) -> bool {
         self.fail_on.is_some_and(|threshold| severity >= threshold)
     }
 }
 
-/// Blocked with any blocker, else unknown with any required gap, else ready.
+/// The verdict: blocked with any blocker, else unknown with any required gap, else ready.
 pub(super) fn verdict(findings: &[Finding], gaps: &[Gap]) -> Verdict {
     if findings
         .iter()
@@ -100,7 +100,7 @@ pub(super) fn in_policy(findings: &[Finding], gaps: &[Gap]) -> Option<bool> {
     (!gaps.iter().any(Gap::hides_versions)).then_some(true)
 }
 
-/// `None` for `never`.
+/// The lowest severity that fails the gate; `None` for `--fail-on never`.
 pub(super) const fn threshold(fail_on: Option<FailOn>, has_target: bool) -> Option<Severity> {
     match fail_on {
         None => Some(Gate::default_threshold(has_target)),
@@ -130,19 +130,22 @@ pub(super) fn gate(
 ///
 /// Collectors and readers normally add these gaps, with the command that closes them. This one is a safeguard: however
 /// an inventory was made, nothing unread may count as judged.
-pub(super) fn owed(inventory: &Inventory, apiservers: Option<Apiservers>) -> Option<Gap> {
+pub(super) fn gap_for_unreported_unread(
+    inventory: &Inventory,
+    apiservers: Option<Apiservers>,
+) -> Option<Gap> {
     if inventory.gaps.iter().any(Gap::hides_versions) {
         return None;
     }
-    let reason = unsaid(inventory, apiservers)?;
+    let reason = first_unread_reason(inventory, apiservers)?;
     Some(Gap {
         partial: inventory.has_any_version(),
         ..Gap::new(true, reason)
     })
 }
 
-/// The reason for such a gap, found in the inventory itself.
-fn unsaid(inventory: &Inventory, apiservers: Option<Apiservers>) -> Option<GapReason> {
+/// The first required thing that the inventory shows to be unread, as the reason for a gap.
+fn first_unread_reason(inventory: &Inventory, apiservers: Option<Apiservers>) -> Option<GapReason> {
     if apiservers.is_none() {
         return Some(GapReason::NoServerVersion {
             reported: inventory.server_version.clone(),

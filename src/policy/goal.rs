@@ -13,9 +13,10 @@ use crate::inventory::{Instance, Inventory, KubeProxy, Node, ProxyUnit};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Goal {
     pub(crate) release: Release,
-    /// It also has a suffix that cannot be compared, such as `-aliyun.1`.
+    /// The goal as it was typed. Unlike `release`, it keeps a suffix that cannot be compared, such as `-aliyun.1`.
     typed: Version,
-    /// Whether the control plane is beyond it, as in a cluster of a fleet. Nodes may still be below it, but get no plan.
+    /// Whether the control plane is beyond the goal, as may happen for one of many clusters. Nodes may still be below it,
+    /// but get no plan.
     pub(crate) is_passed: bool,
 }
 
@@ -25,7 +26,7 @@ pub(crate) struct Running<'a> {
     pub(crate) binary: &'a Version,
     pub(crate) release: Release,
     pub(crate) emulated: Option<Minor>,
-    /// Whether its patches are not those of the cluster, so that only its minor counts.
+    /// Whether the instance's patches are not those of the cluster, so that only its minor counts.
     has_own_patches: bool,
 }
 
@@ -48,7 +49,7 @@ impl<'a> Running<'a> {
         }
     }
 
-    /// A cloud-controller-manager numbers its patches by itself.
+    /// The version of a control-plane instance, if it was read. A cloud-controller-manager numbers its patches by itself.
     pub(crate) fn instance(instance: &'a Instance, inventory: &Inventory) -> Option<Self> {
         let host = instance.node.as_ref().and_then(|name| inventory.node(name));
         Some(Self {
@@ -68,8 +69,8 @@ impl<'a> Running<'a> {
         own.filter_map(|it| Self::instance(it, inventory))
     }
 
-    /// A kube-proxy for the goal of an upgrade. `carried` are the DaemonSets that the platform updates with the control
-    /// plane. Any other is an add-on, which providers do not build for every patch.
+    /// The version of a kube-proxy, to compare with the goal of an upgrade. `carried` are the DaemonSets that the
+    /// platform updates with the control plane. Any other is an add-on, which providers do not build for every patch.
     pub(crate) fn kube_proxy(proxy: &'a KubeProxy, carried: &[&str]) -> Option<Self> {
         Some(Self {
             has_own_patches: is_add_on(proxy, carried),
@@ -77,8 +78,8 @@ impl<'a> Running<'a> {
         })
     }
 
-    /// The same, compared by its patch too, as for a wait that names it.
-    pub(crate) const fn by_patch(self) -> Self {
+    /// This version with its patch compared too, even if it is an add-on's, as for a wait that names the component.
+    pub(crate) const fn compared_by_patch(self) -> Self {
         Self {
             has_own_patches: false,
             ..self
@@ -89,8 +90,9 @@ impl<'a> Running<'a> {
         Self::new(binary, Release::of_image(binary))
     }
 
-    /// A newer version meets the goal of an upgrade, and an older one that of a rollback. An upgrade is done when the
-    /// emulated minor has moved too, and a rollback when the binary has. `None` if its patch is needed and unknown.
+    /// Whether this version meets `goal`. A newer version meets the goal of an upgrade, and an older one that of a
+    /// rollback. An upgrade is done when the emulated minor has moved too, and a rollback when the binary has. `None` if
+    /// its patch is needed and unknown.
     pub(crate) fn meets(self, goal: Release, is_rollback: bool) -> Option<bool> {
         if !is_rollback && self.emulated.is_some_and(|emulated| emulated < goal.minor) {
             return Some(false);
@@ -115,7 +117,8 @@ pub(crate) fn is_add_on(proxy: &KubeProxy, carried: &[&str]) -> bool {
 }
 
 impl Goal {
-    /// `None` without a target, and for one below the newest kube-apiserver that is no rollback, unless it counts as reached.
+    /// The goal of a question. `None` if there is neither a target nor a rollback, and for an upgrade to a target below
+    /// the newest kube-apiserver, unless that counts as reached.
     pub(crate) fn of(question: &Question, inventory: &Inventory, is_reached: bool) -> Option<Self> {
         let apiservers = Apiservers::of(inventory);
         let goal = match (&question.target, question.rollback) {
@@ -129,12 +132,12 @@ impl Goal {
         (!is_passed || is_reached).then_some(Self { is_passed, ..goal })
     }
 
-    /// `None` if the target counts from kube-apiservers that are not known.
+    /// The goal for `target`; `None` if it is `next` or `+N` and the version of the kube-apiservers is unknown.
     pub(crate) fn of_target(target: &Target, inventory: &Inventory) -> Option<Self> {
         Some(Self::new(match target {
             Target::Patch(version) => version.clone(),
             Target::Build { version, suffix } => format!("{version}{suffix}").parse().ok()?,
-            _ => Version::of_minor(target.resolved(inventory)?),
+            _ => Version::of_minor(target.minor_on_cluster(inventory)?),
         }))
     }
 
@@ -158,8 +161,8 @@ impl Goal {
         self.release != self.release.released()
     }
 
-    /// Whether a suffix was typed, and this instance meets the goal by its patch alone.
-    pub(crate) fn is_build_unseen(&self, running: Running<'_>) -> bool {
+    /// Whether the goal was typed with a suffix, and this instance runs the goal's patch without showing that build.
+    pub(crate) fn is_met_without_showing_build(&self, running: Running<'_>) -> bool {
         !["", running.binary.suffix()].contains(&self.suffix())
             && running.release.as_precise_as(self.release) == self.release.without_build()
     }

@@ -17,9 +17,9 @@ pub struct SkewLimit {
     pub newer: u16,
     /// The first minor of the component that the row applies to.
     pub from: Minor,
-    /// The last one, included; `None` if there is no end.
+    /// The last minor of the component that the row applies to, included; `None` if there is no end.
     pub to: Option<Minor>,
-    /// The section of the policy.
+    /// The link to the section of the policy that sets this limit.
     pub source: Cow<'static, str>,
 }
 
@@ -34,7 +34,7 @@ impl SkewLimit {
 }
 
 const FIRST: Minor = Minor::new(0);
-/// From this minor on, a component may be three minors behind.
+/// From this minor on, a kubelet or kube-proxy may be three minors behind.
 const N3: Minor = Minor::new(25);
 const BEFORE_N3: Option<Minor> = Some(Minor::new(24));
 

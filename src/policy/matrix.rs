@@ -1,5 +1,6 @@
 //! The matrix: a row for each node, with a cell for today and one for each later minor. A cell compares the node's
-//! current kubelet and kube-proxies with the apiservers of its column. A kube-proxy that is starting counts only ahead.
+//! current kubelet and kube-proxies with the apiservers of its column. A kube-proxy that is starting counts only for
+//! later minors.
 
 use super::assessment::{AssessedNode, Cell, CellState, Half};
 use super::rules;
@@ -11,7 +12,7 @@ use crate::inventory::{KubeProxy, Node, ProxyUnit, Unread};
 use crate::platforms::Spec;
 
 /// The number of minors that are shown without a target.
-const PREVIEW: usize = 3;
+const PREVIEW_MINORS: usize = 3;
 
 /// The platform's minors on the way to `target`, or those of the preview.
 pub(super) fn columns(
@@ -24,7 +25,7 @@ pub(super) fn columns(
         .flat_map(|it| platform.releases_after(it.lo));
     match target {
         Some(target) => newer.take_while(|it| *it <= target).collect(),
-        None if preview => newer.take(PREVIEW).collect(),
+        None if preview => newer.take(PREVIEW_MINORS).collect(),
         None => Vec::new(),
     }
 }
@@ -41,7 +42,7 @@ struct NodeMinors {
 enum ProxyMinor {
     Minor {
         own: Minor,
-        /// Whether it is upgraded together with its kube-apiserver in the hop.
+        /// Whether the kube-proxy is upgraded together with its kube-apiserver in the hop.
         is_bound: bool,
     },
     Unread(Unread),
@@ -66,8 +67,9 @@ impl NodeMinors {
         }
     }
 
-    /// The same after the bound components have moved; `moved` returns their new minor.
-    fn at(&self, moved: impl Fn(Minor) -> Minor) -> Self {
+    /// The node's minors after the components that move with its kube-apiserver have moved; `moved` returns their new
+    /// minor.
+    fn after_control_plane_move(&self, moved: impl Fn(Minor) -> Minor) -> Self {
         let kubelet = self
             .kubelet
             .map(|own| if self.is_bound { moved(own) } else { own });
@@ -85,7 +87,7 @@ impl NodeMinors {
         }
     }
 
-    fn of_proxies(&self) -> impl Iterator<Item = Minor> {
+    fn proxy_minors(&self) -> impl Iterator<Item = Minor> {
         self.proxies.iter().filter_map(|proxy| match proxy {
             ProxyMinor::Minor { own, .. } => Some(*own),
             ProxyMinor::Unread(_) => None,
@@ -93,7 +95,7 @@ impl NodeMinors {
     }
 }
 
-/// Computes rows.
+/// Computes the row of each node in the matrix.
 pub(super) struct Matrix<'a> {
     policy: &'a Policy,
     apiservers: Option<Apiservers>,
@@ -123,29 +125,29 @@ impl<'a> Matrix<'a> {
     /// The row of `node` for an upgrade to `target`.
     pub(super) fn row(&self, node: &Node, target: Option<Minor>) -> AssessedNode {
         if !node.is_judged() {
-            return self.not_judged(node);
+            return self.row_of_unjudged_node(node);
         }
         let minors = NodeMinors::of(node, |it| it.version.as_ref());
-        let coming = NodeMinors::of(node, KubeProxy::coming);
+        let coming = NodeMinors::of(node, KubeProxy::running_or_starting_version);
         let lagging = match (minors.kubelet, target) {
             (Some(kubelet), Some(target)) => kubelet < target && !minors.is_bound,
             _ => false,
         };
         let kubelet = minors.kubelet;
         let pair_distance =
-            kubelet.and_then(|kubelet| minors.of_proxies().map(|minor| minor.distance(kubelet)).max());
+            kubelet.and_then(|kubelet| minors.proxy_minors().map(|minor| minor.distance(kubelet)).max());
         let good_until = |minors: &NodeMinors| {
             let own = self.policy.good_until(Component::Kubelet, kubelet?);
             let proxies = minors
-                .of_proxies()
+                .proxy_minors()
                 .map(|it| self.policy.good_until(Component::KubeProxy, it));
             Some(proxies.fold(own, Minor::min))
         };
         let hops = self.columns.iter().map(|&column| {
             if self.goes_back {
-                self.back(&minors, column)
+                self.cell_after_rollback(&minors, column)
             } else {
-                self.hop(&coming, column)
+                self.cell_after_hop(&coming, column)
             }
         });
         AssessedNode {
@@ -154,12 +156,12 @@ impl<'a> Matrix<'a> {
             lagging,
             left_behind: false,
             is_out_today: matches!((good_until(&minors), self.apiservers), (Some(until), Some(at)) if until < at.hi),
-            now: self.now(&minors),
+            now: self.cell_today(&minors),
             hops: hops.collect(),
         }
     }
 
-    fn not_judged(&self, node: &Node) -> AssessedNode {
+    fn row_of_unjudged_node(&self, node: &Node) -> AssessedNode {
         let cell = Cell {
             state: CellState::NotJudged,
             kubelet: None,
@@ -181,7 +183,7 @@ impl<'a> Matrix<'a> {
         }
     }
 
-    fn now(&self, minors: &NodeMinors) -> Cell {
+    fn cell_today(&self, minors: &NodeMinors) -> Cell {
         let Some(at) = self.apiservers else {
             return Cell {
                 state: CellState::Unknown,
@@ -191,17 +193,17 @@ impl<'a> Matrix<'a> {
                 } else {
                     Half::Unread
                 },
-                reasons: unparseable(minors),
+                reasons: keys_for_unread_kubelet(minors),
             };
         };
         let column = ControlPlaneColumn {
             min_compatibility: self.min_compatibility,
-            ..ControlPlaneColumn::today(at)
+            ..ControlPlaneColumn::with_rules_about_today(at)
         };
         self.cell(minors, &column)
     }
 
-    fn hop(&self, minors: &NodeMinors, minor: Minor) -> Cell {
+    fn cell_after_hop(&self, minors: &NodeMinors, minor: Minor) -> Cell {
         let today = self.apiservers.unwrap_or(Apiservers::all_at(minor));
         let at = Apiservers {
             lo: minor,
@@ -209,35 +211,36 @@ impl<'a> Matrix<'a> {
         };
         // A minor below today's newest apiserver requires nothing of the nodes that today does not.
         let post = minor >= today.hi;
-        let mut column = ControlPlaneColumn::today(at);
+        let mut column = ControlPlaneColumn::with_rules_about_today(at);
         if post {
             column.kubelet_behind = rules::post_upgrade::KUBELET.name;
             column.kube_proxy_behind = rules::post_upgrade::KUBE_PROXY.name;
         }
-        self.cell(&minors.at(|own| own.max(minor)), &column)
+        self.cell(&minors.after_control_plane_move(|own| own.max(minor)), &column)
     }
 
-    /// The cell after all kube-apiservers have gone back to `minor`. An older one keeps its minor.
-    fn back(&self, minors: &NodeMinors, minor: Minor) -> Cell {
+    /// The cell after all kube-apiservers have gone back to `minor`. A kube-apiserver that is already older keeps its
+    /// minor.
+    fn cell_after_rollback(&self, minors: &NodeMinors, minor: Minor) -> Cell {
         let lo = self.apiservers.map_or(minor, |today| today.lo.min(minor));
         let column = ControlPlaneColumn {
             kubelet_newer: rules::rollback::KUBELET.name,
             kube_proxy_newer: rules::rollback::KUBE_PROXY.name,
-            ..ControlPlaneColumn::today(Apiservers { lo, hi: minor })
+            ..ControlPlaneColumn::with_rules_about_today(Apiservers { lo, hi: minor })
         };
-        self.cell(&minors.at(|own| own.min(minor)), &column)
+        self.cell(&minors.after_control_plane_move(|own| own.min(minor)), &column)
     }
 
     fn cell(&self, minors: &NodeMinors, column: &ControlPlaneColumn) -> Cell {
-        let mut reasons = unparseable(minors);
+        let mut reasons = keys_for_unread_kubelet(minors);
         let kubelet = minors.kubelet.map_or(CellState::Unknown, |minor| {
-            self.half(Component::Kubelet, minor, column, &mut reasons)
+            self.component_state(Component::Kubelet, minor, column, &mut reasons)
         });
         let mut proxy = (CellState::NotJudged, Half::Absent);
         for running in &minors.proxies {
             let half = match running {
                 ProxyMinor::Minor { own, .. } => (
-                    self.half(Component::KubeProxy, *own, column, &mut reasons),
+                    self.component_state(Component::KubeProxy, *own, column, &mut reasons),
                     Half::Behind(own.behind(column.at.hi)),
                 ),
                 ProxyMinor::Unread(Unread::Required) => (CellState::Unknown, Half::Unread),
@@ -257,7 +260,7 @@ impl<'a> Matrix<'a> {
         }
     }
 
-    fn half(
+    fn component_state(
         &self,
         component: Component,
         own: Minor,
@@ -308,7 +311,7 @@ struct ControlPlaneColumn {
 
 impl ControlPlaneColumn {
     /// A column for the rules about today.
-    const fn today(at: Apiservers) -> Self {
+    const fn with_rules_about_today(at: Apiservers) -> Self {
         Self {
             at,
             min_compatibility: None,
@@ -320,14 +323,15 @@ impl ControlPlaneColumn {
     }
 }
 
-fn unparseable(minors: &NodeMinors) -> Vec<String> {
+fn keys_for_unread_kubelet(minors: &NodeMinors) -> Vec<String> {
     match minors.kubelet {
         None => vec![rules::nodes::KUBELET_UNPARSEABLE.name.to_owned()],
         Some(_) => Vec::new(),
     }
 }
 
-/// The worse state counts; between equal states the larger distance, and any distance rather than none.
+/// Whether `one` is a worse result for a kube-proxy than `other`: by state, then by the larger distance, and any distance
+/// is worse than none.
 fn is_worse(one: (CellState, Half), other: (CellState, Half)) -> bool {
     let distance = |half: Half| match half {
         Half::Absent => (0, 0),

@@ -34,13 +34,18 @@ struct ClassKey<'a> {
     is_listed: bool,
 }
 
-/// The version of a kube-proxy, and whether it is unread and static.
-type ProxyKey<'a> = (Option<&'a str>, Option<Unread>, bool);
+/// The properties of a kube-proxy that rules about a single node use.
+#[derive(PartialEq, Eq, Hash)]
+struct ProxyKey<'a> {
+    version: Option<&'a str>,
+    unread: Option<Unread>,
+    is_static: bool,
+}
 
 impl<'a> NodeClasses<'a> {
     /// The classes of `inventory`; `rollout` is the list of the rollout.
     pub(crate) fn of(inventory: &'a Inventory, rollout: Option<&[String]>) -> Self {
-        let listed = rollout.map_or_default(rollout::listed);
+        let listed = rollout.map_or_default(rollout::names_as_set);
         let mut known: HashMap<ClassKey<'a>, usize> = HashMap::default();
         let mut classes = Self {
             inventory,
@@ -56,9 +61,10 @@ impl<'a> NodeClasses<'a> {
                 classes.of_node.push(None);
                 continue;
             }
-            let proxies = node.proxies.iter().map(|proxy| {
-                let version = proxy.coming().map(Version::raw);
-                (version, proxy.unread, proxy.unit == ProxyUnit::Static)
+            let proxies = node.proxies.iter().map(|proxy| ProxyKey {
+                version: proxy.running_or_starting_version().map(Version::raw),
+                unread: proxy.unread,
+                is_static: proxy.unit == ProxyUnit::Static,
             });
             let key = ClassKey {
                 kubelet: node.kubelet.version.as_ref().map(Version::raw),
@@ -82,15 +88,16 @@ impl<'a> NodeClasses<'a> {
         classes
     }
 
-    /// The nodes in the class of this one, as indexes in the inventory; `None` if it is not the first of a class.
-    pub(crate) fn like(&self, name: &str) -> Option<&[usize]> {
+    /// The nodes in the class of the node `name`, as indexes in the inventory; `None` if that node is not the first of a
+    /// class.
+    pub(crate) fn class_members(&self, name: &str) -> Option<&[usize]> {
         let class = self.by_name.get(name)?;
         Some(&self.members[*class])
     }
 
-    /// The names of the nodes in the class of this one; only its own name if it is not the first of a class.
-    pub(crate) fn names_like<'n>(&'n self, name: &'n str) -> impl Iterator<Item = &'n str> {
-        let class = self.like(name);
+    /// The names of the nodes in the class of the node `name`; only `name` if that node is not the first of a class.
+    pub(crate) fn names_in_class_of<'n>(&'n self, name: &'n str) -> impl Iterator<Item = &'n str> {
+        let class = self.class_members(name);
         let itself = class.is_none().then_some(name);
         let members = class.into_iter().flatten();
         itself

@@ -18,7 +18,7 @@ pub enum PolicyChoice {
     #[default]
     Auto,
     Upstream,
-    /// The policy of this platform, including rows with an unconfirmed source.
+    /// The policy of the named platform, including rows with an unconfirmed source.
     Named(&'static str),
     File(Policy),
 }
@@ -29,7 +29,7 @@ impl PolicyChoice {
         match name.to_ascii_lowercase().as_str() {
             "auto" => Some(Self::Auto),
             "upstream" => Some(Self::Upstream),
-            name => platform(name).map(|platform| Self::Named(platform.name)),
+            name => limits_of_platform(name).map(|platform| Self::Named(platform.name)),
         }
     }
 }
@@ -43,21 +43,21 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 /// The policy for this cluster.
 pub fn choose(choice: &PolicyChoice, inventory: &Inventory) -> Policy {
     match choice {
-        PolicyChoice::Auto => detect(inventory).unwrap_or_default(),
+        PolicyChoice::Auto => detected_policy(inventory).unwrap_or_default(),
         PolicyChoice::Upstream => Policy::upstream(),
-        PolicyChoice::Named(name) => {
-            platform(name).map_or_else(Policy::upstream, |platform| policy(platform, |_| true))
-        }
+        PolicyChoice::Named(name) => limits_of_platform(name).map_or_else(Policy::upstream, |platform| {
+            policy_of_platform(platform, |_| true)
+        }),
         PolicyChoice::File(policy) => policy.clone(),
     }
 }
 
-fn platform(name: &str) -> Option<&'static Limits> {
+fn limits_of_platform(name: &str) -> Option<&'static Limits> {
     LIMITS.iter().find(|platform| platform.name == name)
 }
 
 /// The policy of a platform, with the selected rows.
-fn policy(platform: &Limits, rows: impl Fn(&LimitRow) -> bool) -> Policy {
+fn policy_of_platform(platform: &Limits, rows: impl Fn(&LimitRow) -> bool) -> Policy {
     let stricter = platform
         .rows
         .iter()
@@ -89,9 +89,9 @@ fn policy(platform: &Limits, rows: impl Fn(&LimitRow) -> bool) -> Policy {
 }
 
 /// The policy of the detected platform, if it has confirmed rows.
-fn detect(inventory: &Inventory) -> Option<Policy> {
+fn detected_policy(inventory: &Inventory) -> Option<Policy> {
     let detected = inventory.distribution.as_ref()?;
-    let mut policy = policy(platform(detected.platform.name())?, |row| row.confirmed);
+    let mut policy = policy_of_platform(limits_of_platform(detected.platform.name())?, |row| row.confirmed);
     policy.detected_from = Some(detected.mark.clone());
     (!policy.stricter.is_empty()).then_some(policy)
 }

@@ -101,7 +101,7 @@ enum Reference {
 #[schemars(with = "u16", extend("maximum" = MOST))]
 struct Older(u16);
 
-/// A larger limit is taken for a typo.
+/// The highest accepted value of `older`. A larger one is probably a typing error.
 const MOST: u16 = 20;
 
 impl<'de> Deserialize<'de> for Older {
@@ -208,16 +208,18 @@ pub fn from_text(file: &str, text: &str) -> Result<Policy, FileError> {
         takes: "a name and a list of limits",
         name: file,
     };
-    let text = named.text(text)?;
+    let text = named.non_empty_text(text)?;
     // YAML reads nearly all JSON, but not every escape in it.
     if let Ok(parsed) = serde_json::from_str(text) {
-        return Ok(policy(parsed));
+        return Ok(into_policy(parsed));
     }
-    let mut documents = named.documents(text)?.into_iter();
+    let mut documents = named.parse_documents(text)?.into_iter();
     match (documents.next(), documents.next()) {
-        (Some(parsed), None) => Ok(policy(parsed)),
-        (None, _) => Err(named.empty()),
-        (Some(_), Some(_)) => Err(named.whole("it has several policies; put all limits under one name")),
+        (Some(parsed), None) => Ok(into_policy(parsed)),
+        (None, _) => Err(named.empty_file_error()),
+        (Some(_), Some(_)) => {
+            Err(named.error_without_place("it has several policies; put all limits under one name"))
+        }
     }
 }
 
@@ -238,9 +240,9 @@ pub(crate) fn warnings(policy: &Policy) -> Vec<String> {
     warnings.collect()
 }
 
-/// A gap for each minor of a policy file that has lost its zero, because the limit then applies to other clusters than
-/// were meant, or to none. Such a file must still open, so it is no error.
-pub(super) fn lost_zeros(policy: &Policy) -> Vec<Gap> {
+/// A gap for each minor of a policy file that has lost its last zero in YAML (1.3 for 1.30), because the limit then
+/// applies to other clusters than were meant, or to none. Such a file must still open, so it is no error.
+pub(super) fn gaps_for_lost_zeros(policy: &Policy) -> Vec<Gap> {
     let limits = policy
         .stricter
         .iter()
@@ -272,13 +274,13 @@ pub fn schema() -> serde_json::Value {
     schemars::schema_for!(PolicyFile).to_value()
 }
 
-fn policy(file: PolicyFile) -> Policy {
+fn into_policy(file: PolicyFile) -> Policy {
     let source = file.source.unwrap_or_else(|| POLICY_URL.to_owned());
     let stricter = file
         .limits
         .0
         .into_iter()
-        .map(|Limit(limit)| stricter(limit, &source));
+        .map(|Limit(limit)| into_stricter_limit(limit, &source));
     Policy {
         name: file.name.0,
         kind: PolicyKind::Custom,
@@ -288,7 +290,7 @@ fn policy(file: PolicyFile) -> Policy {
     }
 }
 
-fn stricter(limit: LimitFields, source: &str) -> StricterLimit {
+fn into_stricter_limit(limit: LimitFields, source: &str) -> StricterLimit {
     let minor = |text: Option<MinorText>| text.map(|MinorText(minor)| minor);
     StricterLimit {
         limit: SkewLimit {

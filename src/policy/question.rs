@@ -87,11 +87,11 @@ pub enum TargetError {
         .0.escape_debug()
     )]
     Shape(String),
-    #[error("{}", other_major(.0))]
+    #[error("{}", other_major_message(.0))]
     Major(String),
     #[error("+0 is not an upgrade: use +1 or more, or leave the target out to judge today")]
     NoStep,
-    /// It is older than any supported target, and looks like a number that lost its last zero.
+    /// The target is older than any supported target, and looks like a number that lost its last zero.
     #[error(
         "target {typed} is older than 1.16, the oldest that is judged; \
          an unquoted YAML {meant} reads as {typed}, so quote it: \"{meant}\""
@@ -103,7 +103,7 @@ pub enum TargetError {
     },
     #[error("target {0} is older than 1.16, the oldest that is judged: give a newer one")]
     TooOld(Minor),
-    /// It is too far above the cluster's version.
+    /// The target is too far above the cluster's version.
     #[error(
         "target {target} is more than 20 minors above kube-apiserver {newest}, which looks like a typo: \
          give a minor up to {furthest}"
@@ -119,7 +119,7 @@ pub enum TargetError {
          such as --target 1.36"
     )]
     Upwards(String),
-    #[error("{}", not_below(*.target, *.newest, *.back))]
+    #[error("{}", not_below_message(*.target, *.newest, *.back))]
     NotBelow {
         target: Minor,
         newest: Minor,
@@ -129,9 +129,9 @@ pub enum TargetError {
     TooManySteps(String),
 }
 
-fn other_major(typed: &str) -> String {
+fn other_major_message(typed: &str) -> String {
     let shown = typed.escape_debug();
-    match crate::platforms::openshift::kubernetes_of(typed) {
+    match crate::platforms::openshift::kubernetes_minor_of(typed) {
         Some(minor) => format!(
             "the target is a version of Kubernetes, and OpenShift {shown} has Kubernetes {minor}: use --target {minor} or --target next"
         ),
@@ -141,8 +141,9 @@ fn other_major(typed: &str) -> String {
     }
 }
 
-/// Whoever asks again after a rollback must not be sent further down.
-fn not_below(target: Minor, newest: Minor, back: Minor) -> String {
+/// The message for a rollback target that is not below the newest kube-apiserver. A user who repeats the command after a
+/// rollback is pointed to `--verify`, and not to a lower target.
+fn not_below_message(target: Minor, newest: Minor, back: Minor) -> String {
     if target == newest {
         format!(
             "kube-apiserver already runs {target}: to check that the rollback to it has ended, add --verify"
@@ -179,8 +180,8 @@ impl Target {
         }
     }
 
-    /// Its minor on this cluster; `None` if that depends on kube-apiservers that are not known.
-    pub(super) fn resolved(&self, inventory: &Inventory) -> Option<Minor> {
+    /// The target's minor on this cluster; `None` if that depends on kube-apiservers that are not known.
+    pub(super) fn minor_on_cluster(&self, inventory: &Inventory) -> Option<Minor> {
         let (apiservers, platform) = (Apiservers::of(inventory), Spec::of(inventory));
         match self {
             Self::Next => {
@@ -213,7 +214,7 @@ impl FromStr for Target {
             return Ok(Self::Next);
         }
         if let Some(steps) = text.strip_prefix('+') {
-            return plus(text, steps);
+            return parse_plus_target(text, steps);
         }
         let shape = || TargetError::Shape(text.to_owned());
         let release = without_suffix(text).ok_or_else(shape)?;
@@ -227,7 +228,7 @@ impl FromStr for Target {
         }
         let minor = Minor::new(parts[1].parse().map_err(|_| shape())?);
         if minor < OLDEST_TARGET {
-            return Err(too_old(minor, parts.len() > 2));
+            return Err(too_old_error(minor, parts.len() > 2));
         }
         if parts.len() == 2 {
             return Ok(Self::Minor(minor));
@@ -246,7 +247,7 @@ impl FromStr for Target {
     }
 }
 
-fn plus(text: &str, steps: &str) -> Result<Target, TargetError> {
+fn parse_plus_target(text: &str, steps: &str) -> Result<Target, TargetError> {
     if !is_number(steps) {
         return Err(TargetError::Shape(text.to_owned()));
     }
@@ -276,7 +277,7 @@ pub(super) fn with_lost_zero(minor: Minor) -> Option<Minor> {
     (minor.number() < 10 && meant >= OLDEST_TARGET).then_some(meant)
 }
 
-fn too_old(minor: Minor, has_patch: bool) -> TargetError {
+fn too_old_error(minor: Minor, has_patch: bool) -> TargetError {
     match with_lost_zero(minor) {
         Some(meant) if !has_patch => TargetError::LostZero { typed: minor, meant },
         _ => TargetError::TooOld(minor),
@@ -287,14 +288,14 @@ fn too_old(minor: Minor, has_patch: bool) -> TargetError {
 mod tests {
     use super::*;
 
-    fn build(text: &str, suffix: &str) -> Target {
+    fn build_target(text: &str, suffix: &str) -> Target {
         Target::Build {
             version: text.parse().unwrap(),
             suffix: suffix.to_owned(),
         }
     }
 
-    fn patch(text: &str) -> Target {
+    fn patch_target(text: &str) -> Target {
         Target::Patch(text.parse().unwrap())
     }
 
@@ -307,12 +308,12 @@ mod tests {
             ("1.100", Target::Minor(Minor::new(100))),
             ("1.37-gke", Target::Minor(Minor::new(37))),
             ("v1.37+k3s1", Target::Minor(Minor::new(37))),
-            ("1.36.5", patch("1.36.5")),
-            ("1.36.0", patch("1.36.0")),
-            ("v1.36.5-eks-3a10415", build("1.36.5", "-eks-3a10415")),
-            ("1.36.5-eks-1+build.2", build("1.36.5", "-eks-1+build.2")),
-            ("1.24.10.3", patch("1.24.10.3")),
-            ("1.28.101-akslts", build("1.28.101", "-akslts")),
+            ("1.36.5", patch_target("1.36.5")),
+            ("1.36.0", patch_target("1.36.0")),
+            ("v1.36.5-eks-3a10415", build_target("1.36.5", "-eks-3a10415")),
+            ("1.36.5-eks-1+build.2", build_target("1.36.5", "-eks-1+build.2")),
+            ("1.24.10.3", patch_target("1.24.10.3")),
+            ("1.28.101-akslts", build_target("1.28.101", "-akslts")),
             ("next", Target::Next),
             ("+1", Target::Plus(1)),
             ("+20", Target::Plus(20)),

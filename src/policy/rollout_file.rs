@@ -1,12 +1,13 @@
 //! Parses the file of `--rollout-file`: names on lines or between blanks, or the table of `kubectl get nodes`. The names
-//! are matched with nodes later, by [`rollout`](crate::inventory::assumption::rollout).
+//! are matched with nodes later, by [`resolve_rollout_names`](crate::inventory::assumption::resolve_rollout_names).
 
 use super::file_error::{FileError, InputFile};
 
 /// What separates the columns of a spreadsheet.
 const SEPARATORS: [char; 3] = [',', ';', '\t'];
 
-/// The headings of a column of names. A name in lower case may be a node's.
+/// The headings that a column of node names may have. Words in lower case are not among them, because they may be a
+/// node's name.
 const HEADINGS: [&str; 10] = [
     "NAME", "Name", "NODE", "Node", "NODES", "Nodes", "HOST", "Host", "HOSTNAME", "Hostname",
 ];
@@ -14,19 +15,19 @@ const HEADINGS: [&str; 10] = [
 /// The names in a rollout file; `file` is its name in errors.
 pub(crate) fn from_text(file: &str, text: &str) -> Result<Vec<String>, FileError> {
     let text = text.replace("\r\n", "\n");
-    let lines = (1..).zip(text.split(['\n', '\r']).map(content));
+    let lines = (1..).zip(text.split(['\n', '\r']).map(line_content));
     let lines: Vec<(u64, &str)> = lines.filter(|(_, line)| !line.is_empty()).collect();
     let mut names = Vec::new();
     // Below a heading, the first word of a line is the name. In kubectl's tables, other columns may hold commas.
     let (mut is_table, mut has_header) = (false, false);
     for &(number, line) in &lines {
-        let words: Vec<&str> = words(line).collect();
+        let words: Vec<&str> = words_of_line(line).collect();
         let Some(&first) = words.first() else { continue };
-        let is_kubectl = line.split_whitespace().next() == Some("NAME") || is_row(line);
+        let is_kubectl = line.split_whitespace().next() == Some("NAME") || is_kubectl_node_row(line);
         has_header |= is_kubectl && first == "NAME";
         if !(is_kubectl || has_header)
             && lines.len() > 1
-            && let Some(at) = second_column(line)
+            && let Some(at) = second_column_separator(line)
         {
             let file = InputFile {
                 what: "rollout file",
@@ -35,7 +36,7 @@ pub(crate) fn from_text(file: &str, text: &str) -> Result<Vec<String>, FileError
             };
             let column = 1 + line[..at].chars().count() as u64;
             let reason = "it has several columns; keep only the one with the names of the nodes";
-            return Err(file.at(number, column, reason));
+            return Err(file.error_at(number, column, reason));
         }
         if HEADINGS.contains(&first) {
             is_table = true;
@@ -47,8 +48,8 @@ pub(crate) fn from_text(file: &str, text: &str) -> Result<Vec<String>, FileError
     Ok(names)
 }
 
-/// A line without its comment. The fence and the prompt around a pasted table have no content.
-fn content(line: &str) -> &str {
+/// A line without its comment. Empty for the code fence or the shell prompt around a pasted table.
+fn line_content(line: &str) -> &str {
     let is_command = |text: &str| text.contains("kubectl ") || text.contains(" get no");
     let (before, comment) = line.split_once('#').unwrap_or((line, ""));
     // The prompt of root ends in `#`, with no blank before it.
@@ -64,7 +65,7 @@ fn content(line: &str) -> &str {
 }
 
 /// The words of a line, without quotes, brackets, the marks of Markdown, and the bullet or number of a list.
-fn words(line: &str) -> impl Iterator<Item = &str> {
+fn words_of_line(line: &str) -> impl Iterator<Item = &str> {
     let is_apart =
         |c: char| c.is_whitespace() || SEPARATORS.contains(&c) || "\"'`*“”‘’[]\u{feff}\u{200b}".contains(c);
     let is_number = |word: &str| {
@@ -75,16 +76,16 @@ fn words(line: &str) -> impl Iterator<Item = &str> {
     words.filter(move |word| !matches!(*word, "" | "-" | "+" | "•" | "---") && !is_number(word))
 }
 
-/// Whether it is a row of `kubectl get nodes`, whose heading `grep` or `--no-headers` may have removed.
-fn is_row(line: &str) -> bool {
+/// Whether `line` is a row of `kubectl get nodes`, whose heading `grep` or `--no-headers` may have removed.
+fn is_kubectl_node_row(line: &str) -> bool {
     let status = line.split_whitespace().nth(1).and_then(|it| it.split(',').next());
     matches!(status, Some("Ready" | "NotReady" | "Unknown"))
 }
 
-/// The place of a separator that has words on both sides.
-fn second_column(line: &str) -> Option<usize> {
-    let has_word = |text: &str| words(text).next().is_some();
-    let start = line.find(words(line).next()?)?;
+/// The position of the separator before a second column: one that has words on both sides.
+fn second_column_separator(line: &str) -> Option<usize> {
+    let has_word = |text: &str| words_of_line(text).next().is_some();
+    let start = line.find(words_of_line(line).next()?)?;
     let at = start + line[start..].find(SEPARATORS)?;
     has_word(&line[at..]).then_some(at)
 }

@@ -1,13 +1,19 @@
-//! A rollout list that matches nothing would let every gate pass, because then no node has to move.
+//! Detects a rollout list that matches no node. Such a list would let every gate pass, because then no node has to move.
 
 use super::goal::{Goal, Running};
-use super::rules::rollout::{is_listed, listed};
+use super::rules::rollout::{is_listed, names_as_set};
 use crate::inventory::read_gap::Resource;
 use crate::inventory::{Inventory, Node};
 
-/// Whether it is such a list while a kubelet is below the `goal`, and nothing in the cluster explains that.
-pub(crate) fn is_mistaken(rollout: &[String], goal: &Goal, inventory: &Inventory, verifies: bool) -> bool {
-    let (all, mut controllers) = (listed(rollout), inventory.extras.controllers.iter());
+/// Whether the rollout list matches no node while a kubelet is below the `goal`, and nothing in the cluster explains
+/// that.
+pub(crate) fn matches_no_node_by_mistake(
+    rollout: &[String],
+    goal: &Goal,
+    inventory: &Inventory,
+    verifies: bool,
+) -> bool {
+    let (all, mut controllers) = (names_as_set(rollout), inventory.extras.controllers.iter());
     let matches = inventory.nodes.iter().any(|node| is_listed(node, &all))
         || controllers.any(|it| rollout.iter().any(|name| it.is_on(name)));
     if matches || inventory.leaves_out(Resource::Nodes) {

@@ -14,9 +14,9 @@ pub struct RuntimeEnd {
     pub kind: &'static str,
     /// The first version of the runtime that is still supported; `None` if there is none.
     pub since: Option<(u32, u32)>,
-    /// The first kubelet minor without support for it.
+    /// The first kubelet minor without support for the older versions of the runtime.
     pub kubelet: Minor,
-    /// What changes, for sentences.
+    /// What changes at that minor, as a clause for the report.
     pub what: &'static str,
     pub source: &'static str,
     /// When the source was read or changed.
@@ -24,12 +24,14 @@ pub struct RuntimeEnd {
 }
 
 impl RuntimeEnd {
-    /// Whether no released kubelet enforces it yet. The end of containerd 1.x has been put off three times.
+    /// Whether no released kubelet enforces this end of support yet. The end of containerd 1.x has been put off three
+    /// times.
     pub(crate) fn is_only_announced(&self) -> bool {
         self.kubelet >= Minor::new(39)
     }
 
-    /// Whether a kubelet meets it on this way. An end that is only announced may come with any later minor.
+    /// Whether a kubelet that is upgraded from `from` to `to` reaches this end of support. An end that is only announced
+    /// may come with any later minor.
     pub(crate) fn is_between(&self, from: Minor, to: Minor) -> bool {
         let latest = if self.is_only_announced() {
             to
@@ -77,7 +79,7 @@ pub(crate) const ENDS: &[RuntimeEnd] = &[
 ];
 
 /// The ends of support for `node` between the minor of its kubelet and `target`.
-pub(crate) fn ends_before(node: &Node, target: Minor) -> impl Iterator<Item = &'static RuntimeEnd> {
+pub(crate) fn support_ends_before(node: &Node, target: Minor) -> impl Iterator<Item = &'static RuntimeEnd> {
     let kubelet = node.kubelet.version.as_ref().map(Version::minor);
 
     ENDS.iter().filter(move |end| {
@@ -91,13 +93,13 @@ pub(crate) fn ends_before(node: &Node, target: Minor) -> impl Iterator<Item = &'
         on_the_way
             && version().is_some_and(|version| {
                 end.since
-                    .is_none_or(|since| release(version).is_some_and(|release| release < since))
+                    .is_none_or(|since| major_and_minor(version).is_some_and(|release| release < since))
             })
     })
 }
 
 /// The first two numbers of a runtime's version, such as `1.7` for `1.7.2-k3s1`.
-fn release(version: &str) -> Option<(u32, u32)> {
+fn major_and_minor(version: &str) -> Option<(u32, u32)> {
     let version = version.strip_prefix('v').unwrap_or(version);
     let mut numbers = version.split(|c: char| !c.is_ascii_digit());
     Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
@@ -109,11 +111,11 @@ mod tests {
 
     #[test]
     fn a_runtime_version_is_read_by_its_first_two_numbers() {
-        assert_eq!(release("1.7.2"), Some((1, 7)));
-        assert_eq!(release("1.6.8+bottlerocket"), Some((1, 6)));
-        assert_eq!(release("2.0.0-rc.1"), Some((2, 0)));
-        assert_eq!(release("1.17.3-1.rhaos4.4.el8"), Some((1, 17)));
-        assert_eq!(release("Unknown"), None);
-        assert_eq!(release(""), None);
+        assert_eq!(major_and_minor("1.7.2"), Some((1, 7)));
+        assert_eq!(major_and_minor("1.6.8+bottlerocket"), Some((1, 6)));
+        assert_eq!(major_and_minor("2.0.0-rc.1"), Some((2, 0)));
+        assert_eq!(major_and_minor("1.17.3-1.rhaos4.4.el8"), Some((1, 17)));
+        assert_eq!(major_and_minor("Unknown"), None);
+        assert_eq!(major_and_minor(""), None);
     }
 }

@@ -13,9 +13,9 @@ use crate::platforms::ServerMinors;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StricterLimit {
     pub limit: SkewLimit,
-    /// The server minors that it applies to.
+    /// The server minors that the limit applies to.
     pub server: ServerMinors,
-    /// When its source was read or changed, `YYYY-MM-DD`; optional in a policy file.
+    /// When the limit's source was read or changed, `YYYY-MM-DD`; optional in a policy file.
     pub date: Cow<'static, str>,
 }
 
@@ -33,7 +33,7 @@ pub struct Policy {
     pub name: String,
     pub kind: PolicyKind,
     pub source: String,
-    /// The evidence for its platform; `None` if the user named it, or for the default.
+    /// The evidence for the platform whose policy this is; `None` if the user named the policy, or for the default.
     pub detected_from: Option<Mark>,
     /// The limits that are stricter than upstream's; empty for upstream.
     pub stricter: Vec<StricterLimit>,
@@ -49,7 +49,7 @@ impl Default for Policy {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BindingLimit<'a> {
     pub older: u16,
-    /// What upstream allows.
+    /// How many minors older the upstream policy allows.
     pub upstream_older: u16,
     /// Whether the policy is stricter than upstream here.
     pub is_stricter: bool,

@@ -18,7 +18,7 @@ const LONGEST_PATH: u16 = 2 * FURTHEST_TARGET;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct TargetAsked {
-    /// `1.37`, or `1.36.5` for a patch; `next` and `+2` if they could not be resolved.
+    /// The target as it is shown: `1.37`, or `1.36.5` for a patch; `next` and `+2` if they could not be resolved.
     pub text: String,
     pub kind: TargetKind,
 }
@@ -41,7 +41,7 @@ impl TargetAsked {
     }
 }
 
-/// The kind of move.
+/// The kind of move that a target means for the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TargetKind {
@@ -71,24 +71,24 @@ pub(super) fn resolve(
 ) -> Option<Resolved> {
     let target = question.target.as_ref();
     if question.rollback {
-        return Some(rollback(target, inventory));
+        return Some(resolve_rollback(target, inventory));
     }
     let target = target?;
-    let resolved = upgrade(target, inventory, apiservers);
+    let resolved = resolve_upgrade(target, inventory, apiservers);
     Some(match target.minor() {
         Some(minor) if question.finish_nodes && is_reached(target, inventory) => {
-            asked(resolved.asked.text, TargetKind::Nodes(minor))
+            accepted_target(resolved.asked.text, TargetKind::Nodes(minor))
         }
         _ => resolved,
     })
 }
 
 /// A rollback to `target`, or to the minor before that of the newest kube-apiserver.
-fn rollback(target: Option<&Target>, inventory: &Inventory) -> Resolved {
+fn resolve_rollback(target: Option<&Target>, inventory: &Inventory) -> Resolved {
     let newest = Apiservers::newest_binary(inventory);
     let one_back = || newest.map(|newest| newest.older_by(1));
     let Some(minor) = target.map_or_else(one_back, Target::minor) else {
-        return refused("one minor back".to_owned(), TargetRefusal::NoServerVersion);
+        return refused_target("one minor back".to_owned(), TargetRefusal::NoServerVersion);
     };
     let why = newest
         .filter(|&newest| minor >= newest)
@@ -96,9 +96,9 @@ fn rollback(target: Option<&Target>, inventory: &Inventory) -> Resolved {
     match why {
         Some(why) => {
             let patch = target.and_then(|it| patch_to_go_back_to(it, inventory));
-            refused(patch.unwrap_or(minor.into()).to_string(), why)
+            refused_target(patch.unwrap_or(minor.into()).to_string(), why)
         }
-        None => asked(minor.to_string(), TargetKind::Rollback(minor)),
+        None => accepted_target(minor.to_string(), TargetKind::Rollback(minor)),
     }
 }
 
@@ -109,15 +109,17 @@ pub(crate) fn patch_to_go_back_to(target: &Target, inventory: &Inventory) -> Opt
     (is_ahead && Apiservers::newest_binary(inventory) == Some(goal.minor)).then_some(goal)
 }
 
-fn upgrade(target: &Target, inventory: &Inventory, apiservers: Option<Apiservers>) -> Resolved {
+fn resolve_upgrade(target: &Target, inventory: &Inventory, apiservers: Option<Apiservers>) -> Resolved {
     let Some(apiservers) = apiservers else {
-        return without_server(target);
+        return resolve_without_server(target);
     };
     let resolved = match target {
-        Target::Next | Target::Plus(_) => hop(target.resolved(inventory).unwrap_or(apiservers.hi)),
-        Target::Minor(minor) => to_minor(*minor, minor.to_string(), apiservers),
+        Target::Next | Target::Plus(_) => {
+            hop_target(target.minor_on_cluster(inventory).unwrap_or(apiservers.hi))
+        }
+        Target::Minor(minor) => resolve_minor(*minor, minor.to_string(), apiservers),
         Target::Patch(version) | Target::Build { version, .. } => {
-            to_patch(target, version, inventory, apiservers)
+            resolve_patch(target, version, inventory, apiservers)
         }
     };
     let platform = Spec::of(inventory);
@@ -127,14 +129,14 @@ fn upgrade(target: &Target, inventory: &Inventory, apiservers: Option<Apiservers
                 platform: platform.title,
                 next: platform.release_after(minor),
             };
-            refused(resolved.asked.text, why)
+            refused_target(resolved.asked.text, why)
         }
         TargetKind::Hop(minor) if apiservers.lo.distance(minor) > LONGEST_PATH => {
             let why = TargetRefusal::FarAboveOldest {
                 oldest: apiservers.lo,
                 limit: LONGEST_PATH,
             };
-            refused(resolved.asked.text, why)
+            refused_target(resolved.asked.text, why)
         }
         _ => resolved,
     }
@@ -142,10 +144,10 @@ fn upgrade(target: &Target, inventory: &Inventory, apiservers: Option<Apiservers
 
 /// Whether every apiserver of this cluster already runs a fixed target or a newer version.
 pub fn is_done(target: &Target, inventory: &Inventory) -> bool {
-    is_met(target, inventory) && !is_another_suffix(target, inventory)
+    is_met(target, inventory) && !server_has_another_suffix(target, inventory)
 }
 
-/// The same by the release alone, whatever suffix `/version` has.
+/// Whether every apiserver already runs the target's release or a newer one, whatever suffix `/version` has.
 fn is_met(target: &Target, inventory: &Inventory) -> bool {
     let both = Goal::of_target(target, inventory).zip(Apiservers::of(inventory));
     both.is_some_and(|(goal, apiservers)| {
@@ -166,7 +168,7 @@ pub(super) fn is_reached(target: &Target, inventory: &Inventory) -> bool {
 
 /// The text of the target, if it is taken out of the question: by `--allow-reached`, or because this is one of many
 /// clusters, which may also be past it. For a single cluster, a minor with `--finish-nodes` stays as the target of the nodes.
-pub(crate) fn reached(
+pub(crate) fn text_if_reached(
     question: &Question,
     inventory: &Inventory,
     allow_reached: bool,
@@ -197,18 +199,18 @@ pub(super) fn is_hop(minor: Minor, apiservers: Apiservers) -> bool {
     minor > apiservers.lo && minor >= apiservers.hi
 }
 
-fn hop(minor: Minor) -> Resolved {
-    asked(minor.to_string(), TargetKind::Hop(minor))
+fn hop_target(minor: Minor) -> Resolved {
+    accepted_target(minor.to_string(), TargetKind::Hop(minor))
 }
 
-fn asked(text: String, kind: TargetKind) -> Resolved {
+fn accepted_target(text: String, kind: TargetKind) -> Resolved {
     Resolved {
         asked: TargetAsked { text, kind },
         gap: None,
     }
 }
 
-fn refused(text: String, why: TargetRefusal) -> Resolved {
+fn refused_target(text: String, why: TargetRefusal) -> Resolved {
     let reason = GapReason::TargetRefused {
         target: text.clone(),
         why,
@@ -222,25 +224,25 @@ fn refused(text: String, why: TargetRefusal) -> Resolved {
     }
 }
 
-fn without_server(target: &Target) -> Resolved {
+fn resolve_without_server(target: &Target) -> Resolved {
     match target {
-        Target::Minor(minor) => hop(*minor),
+        Target::Minor(minor) => hop_target(*minor),
         // Without a server version, a patch may be a hop as well. The hop is assumed, because its rules are stricter.
-        Target::Patch(version) | Target::Build { version, .. } => hop(version.minor()),
+        Target::Patch(version) | Target::Build { version, .. } => hop_target(version.minor()),
         Target::Next | Target::Plus(_) => {
             let text = match target {
                 Target::Plus(steps) => format!("+{steps}"),
                 _ => "next".to_owned(),
             };
-            refused(text, TargetRefusal::NoServerVersion)
+            refused_target(text, TargetRefusal::NoServerVersion)
         }
     }
 }
 
-fn to_minor(minor: Minor, text: String, apiservers: Apiservers) -> Resolved {
+fn resolve_minor(minor: Minor, text: String, apiservers: Apiservers) -> Resolved {
     let Apiservers { lo, hi } = apiservers;
     if is_hop(minor, apiservers) {
-        return hop(minor);
+        return hop_target(minor);
     }
     let why = if minor < lo {
         TargetRefusal::BelowOldest { oldest: lo }
@@ -251,11 +253,12 @@ fn to_minor(minor: Minor, text: String, apiservers: Apiservers) -> Resolved {
             newest: hi.to_string(),
         }
     };
-    refused(text, why)
+    refused_target(text, why)
 }
 
-/// Whether `/version` reports the typed patch with another suffix. A gate without `--allow-reached` passes for that.
-fn is_another_suffix(target: &Target, inventory: &Inventory) -> bool {
+/// Whether `/version` reports the typed patch with another suffix. Such a target counts as a patch to install, so the
+/// gate can pass without `--allow-reached`.
+fn server_has_another_suffix(target: &Target, inventory: &Inventory) -> bool {
     let Target::Build { version, suffix } = target else {
         return false;
     };
@@ -268,25 +271,30 @@ fn is_another_suffix(target: &Target, inventory: &Inventory) -> bool {
         && !Running::apiservers(inventory).any(|it| it.release.is_above(patch))
 }
 
-/// `version` is the target without its suffix.
-fn to_patch(target: &Target, version: &Version, inventory: &Inventory, apiservers: Apiservers) -> Resolved {
+/// Resolves a target that names a patch or a build. `version` is the target without its suffix.
+fn resolve_patch(
+    target: &Target,
+    version: &Version,
+    inventory: &Inventory,
+    apiservers: Apiservers,
+) -> Resolved {
     let (minor, text) = (version.minor(), version.to_string());
     if minor != apiservers.hi {
-        return to_minor(minor, text, apiservers);
+        return resolve_minor(minor, text, apiservers);
     }
     let newest = Running::apiservers(inventory).max_by_key(|it| it.release);
     let runs = newest.map_or_else(|| minor.to_string(), |it| it.binary.to_string());
     if is_done(target, inventory) {
-        return refused(text, TargetRefusal::NotAbove { running: runs });
+        return refused_target(text, TargetRefusal::NotAbove { running: runs });
     }
     if newest.is_some_and(|it| it.release.is_above(Release::of(version))) {
-        return refused(text, TargetRefusal::BelowNewest { newest: runs });
+        return refused_target(text, TargetRefusal::BelowNewest { newest: runs });
     }
     match target {
-        _ if is_hop(minor, apiservers) => hop(minor),
-        Target::Build { suffix, .. } if is_another_suffix(target, inventory) => {
-            asked(text + suffix, TargetKind::Patch)
+        _ if is_hop(minor, apiservers) => hop_target(minor),
+        Target::Build { suffix, .. } if server_has_another_suffix(target, inventory) => {
+            accepted_target(text + suffix, TargetKind::Patch)
         }
-        _ => asked(text, TargetKind::Patch),
+        _ => accepted_target(text, TargetKind::Patch),
     }
 }

@@ -13,7 +13,7 @@ use serde_saphyr::Spanned;
 
 use super::file_error::{FileError, InputFile};
 use super::waivers::Waiver;
-use crate::inventory::selector::without_kind;
+use crate::inventory::selector::strip_kind_prefix;
 
 /// A finding that is accepted until a date.
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -77,7 +77,8 @@ impl TryFrom<Fields> for Entry {
         if let Some(Written(budgets)) = &fields.budgets {
             return check_budgets(budgets.as_deref().unwrap_or_default(), &fields).map(|()| Self(fields));
         }
-        // A blank field must never widen a waiver to all nodes. Beside the other one, null only means "not this one".
+        // A blank field must never widen a waiver to all nodes. If one of `nodes` and `pool` is filled in, the other may
+        // be null.
         match (&fields.nodes, &fields.pool) {
             (Some(Written(Some(_))), Some(Written(Some(_)))) => {
                 Err("a waiver takes nodes or a pool, not both")
@@ -167,7 +168,7 @@ pub fn from_text(file: &str, text: &str) -> Result<Vec<Waiver>, FileError> {
         takes: "a list of waivers, each with a key, a last day (until) and a reason",
         name: file,
     };
-    let documents: Vec<Spanned<Document>> = named.documents(named.text(text)?)?;
+    let documents: Vec<Spanned<Document>> = named.parse_documents(named.non_empty_text(text)?)?;
     let waivers = documents.into_iter().flat_map(|document| {
         let first = document.referenced.line();
         let Document(waivers) = document.value;
@@ -177,13 +178,13 @@ pub fn from_text(file: &str, text: &str) -> Result<Vec<Waiver>, FileError> {
             .map(move |(line, fields)| (lines(line), fields))
     });
     Ok(waivers
-        .flat_map(|(line, fields)| fields.waivers(file, line))
+        .flat_map(|(line, fields)| fields.into_waivers(file, line))
         .collect())
 }
 
 impl Fields {
-    /// One waiver for the nodes that are named, and one for each pool.
-    fn waivers(self, file: &str, line: u64) -> Vec<Waiver> {
+    /// Splits an entry of the file into one waiver for the nodes that it names, and one for each pool.
+    fn into_waivers(self, file: &str, line: u64) -> Vec<Waiver> {
         let whole = Waiver {
             key: self.key,
             budgets: (self.budgets.iter().flat_map(|it| &it.0).flatten())
@@ -198,13 +199,13 @@ impl Fields {
         };
         let (mut nodes, mut pools) = (Vec::new(), Vec::new());
         for name in self.nodes.iter().flat_map(|nodes| &nodes.0).flatten() {
-            match without_kind(name, "pool") {
+            match strip_kind_prefix(name, "pool") {
                 Some(pool) => pools.push(pool),
-                None => nodes.push(without_kind(name, "node").unwrap_or(name.trim()).to_owned()),
+                None => nodes.push(strip_kind_prefix(name, "node").unwrap_or(name.trim()).to_owned()),
             }
         }
         let pool = self.pool.iter().flat_map(|pool| &pool.0);
-        pools.extend(pool.map(|name| without_kind(name, "pool").unwrap_or(name.trim())));
+        pools.extend(pool.map(|name| strip_kind_prefix(name, "pool").unwrap_or(name.trim())));
         let of_nodes = (!nodes.is_empty() || pools.is_empty()).then(|| Waiver {
             nodes,
             ..whole.clone()

@@ -5,10 +5,10 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::rules::Rule;
-use super::waivers::{Waiver, keys_of};
+use super::waivers::{Waiver, waiver_keys_for};
 use crate::inventory::{Node, selector};
 
-/// The places of all waivers in their list, valid or not, by their key as it is written.
+/// The positions of all waivers in their list, valid or not, by their key as it is written.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct WaiverIndex(BTreeMap<String, Scopes>);
 
@@ -16,11 +16,11 @@ pub(crate) struct WaiverIndex(BTreeMap<String, Scopes>);
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Scopes {
     whole: Vec<usize>,
-    /// By the nodes that they name, in lower case.
+    /// The positions of the waivers that name nodes, by node name in lower case.
     named: Places,
-    /// By the nodes of their pool.
+    /// The positions of the waivers that name a pool, by the name of each node in that pool.
     pooled: Places,
-    /// By `NAMESPACE/NAME` or `NAMESPACE/*`.
+    /// The positions of the waivers that name disruption budgets, by `NAMESPACE/NAME` or `NAMESPACE/*`.
     budgets: Places,
 }
 
@@ -48,7 +48,7 @@ impl WaiverIndex {
         Self(by_key)
     }
 
-    /// Forgets the waivers at the other places.
+    /// Keeps only the waivers whose position passes `is_kept`.
     pub(crate) fn retain(&mut self, is_kept: impl Fn(usize) -> bool) {
         let has_any = |places: &mut Vec<usize>| {
             places.retain(|place| is_kept(*place));
@@ -65,19 +65,21 @@ impl WaiverIndex {
     }
 
     /// The waivers for the findings with this rule and key.
-    pub(crate) fn of_finding(&self, rule: &Rule, key: &str) -> Candidates<'_> {
-        let mut keys: Vec<&str> = keys_of(rule, key).filter(|it| self.0.contains_key(*it)).collect();
+    pub(crate) fn candidates_for_finding(&self, rule: &Rule, key: &str) -> Candidates<'_> {
+        let mut keys: Vec<&str> = waiver_keys_for(rule, key)
+            .filter(|it| self.0.contains_key(*it))
+            .collect();
         crate::lists::sort_distinct(&mut keys);
         Candidates(keys.into_iter().filter_map(|it| self.0.get(it)).collect())
     }
 
     /// The waivers for the risks with this key.
-    pub(crate) fn of_risk(&self, key: &str) -> Candidates<'_> {
+    pub(crate) fn candidates_for_risk(&self, key: &str) -> Candidates<'_> {
         Candidates(self.0.get(key).into_iter().collect())
     }
 }
 
-/// The waivers with the key of one finding or risk. The methods give their places.
+/// The waivers with the key of one finding or risk. The methods give their positions in the list of waivers.
 pub(crate) struct Candidates<'a>(Vec<&'a Scopes>);
 
 impl Candidates<'_> {
@@ -85,20 +87,20 @@ impl Candidates<'_> {
         self.0.is_empty()
     }
 
-    /// Those that no nodes, pool or budgets limit.
-    pub(crate) fn whole(&self) -> impl Iterator<Item = usize> {
+    /// The positions of the waivers that are not limited to nodes, a pool or budgets.
+    pub(crate) fn without_scope(&self) -> impl Iterator<Item = usize> {
         self.0.iter().flat_map(|it| &it.whole).copied()
     }
 
-    /// Those that name this node or its pool.
-    pub(crate) fn on_node(&self, node: &str) -> impl Iterator<Item = usize> {
+    /// The positions of the waivers that name this node or its pool.
+    pub(crate) fn naming_node(&self, node: &str) -> impl Iterator<Item = usize> {
         let lists =
             (self.0.iter()).flat_map(|it| [it.named.get(&node.to_ascii_lowercase()), it.pooled.get(node)]);
         lists.flatten().flatten().copied()
     }
 
-    /// Those that name this budget or its namespace.
-    pub(crate) fn on_budget(&self, budget: &str) -> impl Iterator<Item = usize> {
+    /// The positions of the waivers that name this disruption budget or its namespace.
+    pub(crate) fn naming_budget(&self, budget: &str) -> impl Iterator<Item = usize> {
         let all = budget
             .split_once('/')
             .map(|(namespace, _)| format!("{namespace}/*"));
@@ -111,8 +113,8 @@ impl Candidates<'_> {
         lists.flatten().flatten().copied()
     }
 
-    /// Those that are whole, or are for one of these nodes or budgets.
-    pub(crate) fn on_any<'n>(
+    /// The positions of the waivers that are not limited, or that apply to one of these nodes or budgets.
+    pub(crate) fn applying_to_any_of<'n>(
         &self,
         nodes: impl IntoIterator<Item = &'n String>,
         budgets: &[String],
@@ -120,8 +122,8 @@ impl Candidates<'_> {
         if self.is_empty() {
             return BTreeSet::new();
         }
-        let on_nodes = nodes.into_iter().flat_map(|node| self.on_node(node));
-        let on_budgets = budgets.iter().flat_map(|budget| self.on_budget(budget));
-        self.whole().chain(on_nodes).chain(on_budgets).collect()
+        let on_nodes = nodes.into_iter().flat_map(|node| self.naming_node(node));
+        let on_budgets = budgets.iter().flat_map(|budget| self.naming_budget(budget));
+        self.without_scope().chain(on_nodes).chain(on_budgets).collect()
     }
 }

@@ -24,12 +24,12 @@ pub struct Waivers {
 pub struct Waiver {
     /// The key of the finding, as written in the file.
     pub key: String,
-    /// The nodes that it covers; all nodes if neither nodes nor a pool are named.
+    /// The nodes that the waiver covers; all nodes if neither nodes nor a pool are named.
     pub nodes: Vec<String>,
     pub pool: Option<String>,
-    /// The disruption budgets that it covers, in place of nodes: `NAMESPACE/NAME` or `NAMESPACE/*`.
+    /// The disruption budgets that the waiver covers, in place of nodes: `NAMESPACE/NAME` or `NAMESPACE/*`.
     pub budgets: Vec<String>,
-    /// Its last day, as written in the file.
+    /// The waiver's last day, as written in the file.
     pub until: Option<String>,
     pub reason: Option<String>,
     pub by: Option<String>,
@@ -38,14 +38,14 @@ pub struct Waiver {
 }
 
 impl Waiver {
-    /// Whether no nodes, pool or budgets limit it.
+    /// Whether the waiver is not limited to nodes, a pool or budgets.
     pub(super) fn is_whole(&self) -> bool {
         self.pool.is_none() && self.nodes.is_empty() && self.budgets.is_empty()
     }
 
-    /// Its state by its date alone, before it is compared with what was found.
+    /// The waiver's state by its date alone, before it is compared with what was found.
     pub(crate) fn state_without_match(&self, today: Date) -> WaiverState {
-        match day(self.until.as_deref()) {
+        match parse_last_day(self.until.as_deref()) {
             Day::None => WaiverState::Undated,
             Day::Wrong => WaiverState::WrongDate,
             Day::Last(last) if last < today => WaiverState::Expired,
@@ -58,15 +58,15 @@ impl Waiver {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum WaiverState {
-    /// It is valid and covers a finding, or a part of one.
+    /// The waiver is valid and covers a finding, or a part of one.
     Accepted,
     Expired,
     Undated,
     WrongDate,
     UnknownKey,
-    /// Its key cannot be accepted: a gap, or the finding that no legal plan exists.
+    /// The waiver's key cannot be accepted: a gap, or the finding that no legal plan exists.
     NotAcceptable,
-    /// No finding matches it.
+    /// No finding matches the waiver.
     Unmatched,
 }
 
@@ -90,27 +90,27 @@ impl WaiverState {
 pub struct Accepted {
     pub waiver: Waiver,
     pub state: WaiverState,
-    /// The nodes that it covers, sorted; if it covers nothing, the nodes that it names.
+    /// The nodes that the waiver covers, sorted; if it covers nothing, the nodes that it names.
     pub nodes: Vec<String>,
-    /// Nodes that it names without a matching finding, sorted.
+    /// The nodes that the waiver names, and that have no matching finding; sorted.
     pub without_finding: Vec<String>,
 }
 
 impl Accepted {
-    /// Its result before it is compared with what was found.
+    /// The result of a waiver before it is compared with what was found.
     fn unmatched(waiver: &Waiver, today: Date) -> Self {
         let mut nodes = waiver.nodes.clone();
         crate::lists::sort_distinct(&mut nodes);
         Self {
             waiver: waiver.clone(),
-            state: refusal_of(&waiver.key).unwrap_or_else(|| waiver.state_without_match(today)),
+            state: why_key_is_refused(&waiver.key).unwrap_or_else(|| waiver.state_without_match(today)),
             nodes,
             without_finding: Vec::new(),
         }
     }
 
-    /// Records that it is valid and has matched, on these nodes.
-    fn accept(&mut self, covered: BTreeSet<String>) {
+    /// Records that the waiver is valid and has matched on the `covered` nodes.
+    fn record_match(&mut self, covered: BTreeSet<String>) {
         self.state = WaiverState::Accepted;
         self.without_finding = std::mem::take(&mut self.nodes);
         (self.without_finding)
@@ -118,12 +118,12 @@ impl Accepted {
         self.nodes = covered.into_iter().collect();
     }
 
-    /// Whether it is valid and matches a finding with this rule and key.
+    /// Whether the waiver is valid and matches a finding with this rule and key.
     pub fn is_about(&self, rule: &Rule, key: &str) -> bool {
-        self.state == WaiverState::Accepted && keys_of(rule, key).any(|it| it == self.waiver.key)
+        self.state == WaiverState::Accepted && waiver_keys_for(rule, key).any(|it| it == self.waiver.key)
     }
 
-    /// Whether it covers all nodes.
+    /// Whether the waiver covers all nodes.
     pub fn is_whole(&self) -> bool {
         self.waiver.is_whole()
     }
@@ -147,7 +147,7 @@ pub(crate) struct Coverage {
 /// Compares the valid waivers with one finding or risk after the other.
 pub(crate) struct Matching<'a> {
     waivers: &'a mut [Accepted],
-    /// The places of those that have matched, and on which nodes.
+    /// The positions of the waivers that have matched, each with the nodes on which it did.
     matched: BTreeMap<usize, BTreeSet<String>>,
 }
 
@@ -157,10 +157,15 @@ impl<'a> Matching<'a> {
         Self { waivers, matched }
     }
 
-    /// The part that `own` accept of a finding or risk with these nodes and budgets.
-    pub(crate) fn cover(&mut self, own: &Candidates<'_>, nodes: &[String], budgets: &[String]) -> Coverage {
+    /// The part of a finding or risk with these nodes and budgets that the waivers in `own` accept.
+    pub(crate) fn accepted_part(
+        &mut self,
+        own: &Candidates<'_>,
+        nodes: &[String],
+        budgets: &[String],
+    ) -> Coverage {
         let Self { waivers, matched } = self;
-        // Whether the waiver is valid, which then matches on these nodes.
+        // Returns whether the waiver at `place` is valid, and if so records its match on these nodes.
         let mut matches = |place: usize, nodes: &[String]| {
             let is_valid = waivers[place].state == WaiverState::Unmatched;
             if is_valid {
@@ -169,11 +174,11 @@ impl<'a> Matching<'a> {
             is_valid
         };
         let mut coverage = Coverage::default();
-        for place in own.whole() {
+        for place in own.without_scope() {
             coverage.is_whole |= matches(place, nodes);
         }
         for node in nodes {
-            for place in own.on_node(node) {
+            for place in own.naming_node(node) {
                 if matches(place, std::slice::from_ref(node)) {
                     coverage.nodes.insert(node.clone());
                 }
@@ -181,7 +186,7 @@ impl<'a> Matching<'a> {
         }
         let mut covered = BTreeSet::new();
         for budget in budgets {
-            for place in own.on_budget(budget) {
+            for place in own.naming_budget(budget) {
                 if matches(place, &[]) {
                     covered.insert(budget);
                 }
@@ -192,9 +197,9 @@ impl<'a> Matching<'a> {
     }
 
     /// Records the matches in the waivers.
-    pub(crate) fn settle(self) {
+    pub(crate) fn record_matches(self) {
         for (place, nodes) in self.matched {
-            self.waivers[place].accept(nodes);
+            self.waivers[place].record_match(nodes);
         }
     }
 }
@@ -209,18 +214,18 @@ impl Acceptance {
         let mut covered: BTreeMap<String, Coverage> = BTreeMap::new();
         for finding in findings {
             let key = finding.key();
-            let own = index.of_finding(finding.rule, &key);
+            let own = index.candidates_for_finding(finding.rule, &key);
             if own.is_empty() {
                 continue;
             }
-            let part = matching.cover(&own, &finding.evidence.nodes(), &[]);
+            let part = matching.accepted_part(&own, &finding.evidence.nodes(), &[]);
             if part != Coverage::default() {
                 let coverage = covered.entry(key.into_owned()).or_default();
                 coverage.is_whole |= part.is_whole;
                 coverage.nodes.extend(part.nodes);
             }
         }
-        matching.settle();
+        matching.record_matches();
         Self {
             waivers,
             index,
@@ -233,22 +238,22 @@ impl Acceptance {
         let Some(Coverage { is_whole, nodes }) = self.covered.get(finding.key().as_ref()) else {
             return false;
         };
-        *is_whole || is_all_on(&finding.evidence, nodes)
+        *is_whole || are_all_subjects_on(&finding.evidence, nodes)
     }
 
     /// Whether one of these findings is a blocker that is not accepted.
-    pub(super) fn leaves_a_blocker(&self, findings: &[Finding]) -> bool {
+    pub(super) fn has_unaccepted_blocker(&self, findings: &[Finding]) -> bool {
         findings
             .iter()
             .any(|finding| finding.severity == Severity::Blocker && !self.covers(finding))
     }
 }
 
-/// Names for gaps in a report. They cannot be accepted.
+/// The keys under which a report lists gaps. No waiver can accept them.
 const NOT_ASSESSED: [&str; 3] = ["versions", "target", "notAssessed"];
 
 /// Why no finding can be accepted with this key.
-fn refusal_of(key: &str) -> Option<WaiverState> {
+fn why_key_is_refused(key: &str) -> Option<WaiverState> {
     match rules::named(key) {
         Some(rule) => (rule == &path::NO_LEGAL_PLAN).then_some(WaiverState::NotAcceptable),
         None if NOT_ASSESSED.contains(&key) => Some(WaiverState::NotAcceptable),
@@ -256,8 +261,8 @@ fn refusal_of(key: &str) -> Option<WaiverState> {
     }
 }
 
-/// The keys by which a waiver can mean a finding: its own or its rule's, with or without the first part.
-pub(super) fn keys_of<'a>(rule: &Rule, finding: &'a str) -> impl Iterator<Item = &'a str> + use<'a> {
+/// The keys by which a waiver can mean a finding: its own or its rule's, with or without the prefix `version-skew/`.
+pub(super) fn waiver_keys_for<'a>(rule: &Rule, finding: &'a str) -> impl Iterator<Item = &'a str> + use<'a> {
     let keys = [finding, rule.name, rule.key()];
     let short = keys
         .into_iter()
@@ -271,7 +276,7 @@ enum Day {
     Last(Date),
 }
 
-fn day(until: Option<&str>) -> Day {
+fn parse_last_day(until: Option<&str>) -> Day {
     let Some(until) = until else {
         return Day::None;
     };
@@ -284,7 +289,7 @@ fn day(until: Option<&str>) -> Day {
 }
 
 /// Whether all subjects of the evidence run on these nodes.
-fn is_all_on(evidence: &Evidence, nodes: &BTreeSet<String>) -> bool {
+fn are_all_subjects_on(evidence: &Evidence, nodes: &BTreeSet<String>) -> bool {
     let is_on = |subject: &Subject| subject.node().is_some_and(|node| nodes.contains(node));
     let all = |groups: &[Group]| groups.iter().flat_map(|group| &group.subjects).all(is_on);
     match evidence {

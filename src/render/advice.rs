@@ -5,30 +5,34 @@ use super::sentences::{count, list};
 use crate::advice::{Advice, Patch, PoolMove, Replaced, StepAdvice};
 use crate::plan::steps::{GoingBack, Reason, Step};
 
-/// The lines of an instruction for a view without lists: each item by itself, and the lines between them joined.
+/// The lines of an instruction as paragraphs, for a view without lists. Each list item is a paragraph, and the lines
+/// between items are joined.
 pub(crate) fn paragraphs(lines: &[String]) -> impl Iterator<Item = String> {
     let runs = lines.chunk_by(|one, next| !one.starts_with("- ") && !next.starts_with("- "));
     runs.map(|run| run.join(" "))
 }
 
-/// `1.32 → 1.35`, or `1.33–1.34 → 1.35`.
+/// The versions of a pool before and after a step: `1.32 → 1.35`, or `1.33–1.34 → 1.35`.
 pub(crate) fn pool_versions(pool: &PoolMove) -> String {
     (pool.patch()).map_or_else(
-        || versions(&pool.lowest(), &pool.highest(), &pool.to()),
+        || version_change(&pool.lowest(), &pool.highest(), &pool.to()),
         patch_versions,
     )
 }
 
-/// The same for a whole step.
+/// The versions before and after a whole step: `1.32 → 1.35`.
 pub(crate) fn step_versions(step: &Step, advice: &StepAdvice) -> String {
-    (advice.patch()).map_or_else(|| versions(&step.from, &step.from, &step.to), patch_versions)
+    (advice.patch()).map_or_else(
+        || version_change(&step.from, &step.from, &step.to),
+        patch_versions,
+    )
 }
 
 fn patch_versions(patch: &Patch) -> String {
-    versions(&patch.lowest, &patch.highest, &patch.to)
+    version_change(&patch.lowest, &patch.highest, &patch.to)
 }
 
-fn versions<V: PartialEq + std::fmt::Display>(lowest: &V, highest: &V, to: &V) -> String {
+fn version_change<V: PartialEq + std::fmt::Display>(lowest: &V, highest: &V, to: &V) -> String {
     if lowest == highest {
         format!("{lowest} → {to}")
     } else {
@@ -36,11 +40,13 @@ fn versions<V: PartialEq + std::fmt::Display>(lowest: &V, highest: &V, to: &V) -
     }
 }
 
-/// Why the pool moves: `needed before 1.36`. Empty if it moves with the control plane, or only to finish at the target.
+/// Why a step upgrades this pool: `needed before 1.36`. Empty if the pool moves with the control plane, or only to
+/// finish at the target.
 ///
-/// Nodes of several minors have several deadlines. The reason is that of the most urgent ones, and says so.
-pub(crate) fn pool_need(pool: &PoolMove) -> String {
-    let need = most_urgent_need(pool);
+/// Nodes of several minor versions have several deadlines. The text then gives the most urgent one, and says that it
+/// applies only to some nodes.
+pub(crate) fn why_pool_moves(pool: &PoolMove) -> String {
+    let need = most_urgent_reason(pool);
     match pool.reason() {
         _ if pool.lowest() == pool.highest() => need,
         Reason::BeforeHop { minor, hop, .. } if *minor == pool.lowest() => {
@@ -53,7 +59,7 @@ pub(crate) fn pool_need(pool: &PoolMove) -> String {
     }
 }
 
-fn most_urgent_need(pool: &PoolMove) -> String {
+fn most_urgent_reason(pool: &PoolMove) -> String {
     match (pool.reason(), pool.needed_before()) {
         (Reason::MendToday { .. }, _) => "out of policy today".to_owned(),
         (Reason::BeforeRollback { target, .. }, _) => format!("needed before the rollback to {target}"),
@@ -69,8 +75,9 @@ fn most_urgent_need(pool: &PoolMove) -> String {
     }
 }
 
-/// `This step also replaces 5 nodes: pools a (2 nodes), b (3 nodes)`, with at most this many pools.
-pub(crate) fn replaced(replaced: &Replaced, at_most: usize) -> String {
+/// The sentence about the nodes that a step also replaces or restarts: `This step also replaces 5 nodes: pool a (2
+/// nodes), pool b (3 nodes)`. Pools beyond `at_most` are counted.
+pub(crate) fn replaced_nodes_note(replaced: &Replaced, at_most: usize) -> String {
     let what = if replaced.is_in_place() {
         "replaces the kubelet of"
     } else if replaced.is_restart() {
@@ -147,7 +154,8 @@ pub(crate) fn rollback_cost(step: &Step, advice: &StepAdvice) -> Option<String> 
     Some(format!("can be rolled back{condition}{cost}"))
 }
 
-/// The platform's terms, if this step may be rolled back. They belong wherever its [`rollback_cost`] is shown.
+/// The platform's conditions for a rollback, if this step may be rolled back. Show them wherever the step's
+/// [`rollback_cost`] is shown.
 pub(crate) fn rollback_terms(advice: &Advice, step: &Step) -> Option<String> {
     let is_possible =
         matches!(step.going_back?, GoingBack::Possible { .. }) && !advice.step(step.number)?.is_final();

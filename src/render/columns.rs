@@ -14,7 +14,7 @@ use crate::report::{Cell, CellState, Judgement, NodeRow, PoolRow};
 pub(super) enum Column {
     Node,
     Pool,
-    /// The number of nodes.
+    /// The number of nodes in a pool.
     Nodes,
     Ready,
     Status,
@@ -22,7 +22,7 @@ pub(super) enum Column {
     KubeProxy,
     Pair,
     Now,
-    /// Whether the patch of the target is installed.
+    /// The column that shows whether the patch of the target is installed.
     Patch,
     /// The minor at this index of [`Report::columns`].
     Minor(usize),
@@ -38,7 +38,8 @@ pub(super) enum Value<'a> {
     /// Text from the cluster, which the format must escape.
     Read(Cow<'a, str>),
     Words(String),
-    /// A state, with the distances of kubelet and kube-proxy if it is that of a node.
+    /// The state of a node or a pool. A node's state comes with how many minor versions its kubelet and kube-proxy
+    /// are behind.
     State(CellState, Option<String>),
     /// Words for nodes that are below the patch of the target.
     Below(String),
@@ -46,7 +47,7 @@ pub(super) enum Value<'a> {
 }
 
 impl Column {
-    pub(super) fn of_nodes(report: &Judgement) -> Vec<Self> {
+    pub(super) fn for_node_table(report: &Judgement) -> Vec<Self> {
         let first = [
             Self::Node,
             Self::Pool,
@@ -55,10 +56,10 @@ impl Column {
             Self::KubeProxy,
             Self::Pair,
         ];
-        first.into_iter().chain(Self::of_path(report)).collect()
+        first.into_iter().chain(Self::for_upgrade_path(report)).collect()
     }
 
-    pub(super) fn of_pools(report: &Judgement) -> Vec<Self> {
+    pub(super) fn for_pool_table(report: &Judgement) -> Vec<Self> {
         let first = [
             Self::Pool,
             Self::Nodes,
@@ -69,13 +70,13 @@ impl Column {
         let steps = report.whole_plan().is_some().then_some(Self::Steps);
         first
             .into_iter()
-            .chain(Self::of_path(report))
+            .chain(Self::for_upgrade_path(report))
             .chain(steps)
             .collect()
     }
 
-    /// Today, the patch or each minor on the way, and the last minor that fits.
-    pub(super) fn of_path(report: &Judgement) -> impl Iterator<Item = Self> {
+    /// The columns of the upgrade path: today, the patch or each minor version on the way, and GOOD UNTIL.
+    pub(super) fn for_upgrade_path(report: &Judgement) -> impl Iterator<Item = Self> {
         let minors = (0..report.columns.len()).map(Self::Minor);
         [Self::Now]
             .into_iter()
@@ -106,43 +107,43 @@ impl Column {
         word.to_owned()
     }
 
-    /// `unpooled` is the name of the nodes without a pool.
-    pub(super) fn of_node<'a>(self, row: &'a NodeRow, report: &Judgement, unpooled: &str) -> Value<'a> {
+    /// The cell of a node in this column. `unpooled` is the pool name to show for nodes without a pool.
+    pub(super) fn node_value<'a>(self, row: &'a NodeRow, report: &Judgement, unpooled: &str) -> Value<'a> {
         let state = |cell: &Cell| Value::State(cell.state, node_rows::distances(cell));
         match self {
-            Self::Node => read(Some(&row.name)),
+            Self::Node => value_from_cluster(Some(&row.name)),
             Self::Pool if row.pool.is_none() => Value::Words(unpooled.to_owned()),
-            Self::Pool => read(row.pool.as_deref()),
+            Self::Pool => value_from_cluster(row.pool.as_deref()),
             Self::Status => Value::Words(node_rows::status(row).to_owned()),
-            Self::Kubelet => read(Some(node_rows::kubelet(row))),
+            Self::Kubelet => value_from_cluster(Some(node_rows::kubelet(row))),
             Self::KubeProxy => Value::Read(node_rows::kube_proxy(row)),
-            Self::Pair => Value::Words(node_rows::pair(row)),
+            Self::Pair => Value::Words(node_rows::pair_distance(row)),
             Self::Now => state(&row.now),
-            Self::Patch => of_patch(report, std::iter::once(row)),
+            Self::Patch => patch_value(report, std::iter::once(row)),
             Self::Minor(index) => row.hops.get(index).map_or(Value::Words(String::new()), state),
             Self::GoodUntil => Value::Words(node_rows::good_until(row, report)),
             Self::Roles if !row.roles.is_empty() => Value::Read(row.roles.join(",").into()),
-            Self::Os => read(row.os.as_deref()),
-            Self::Zone => read(row.zone.as_deref()),
+            Self::Os => value_from_cluster(row.os.as_deref()),
+            Self::Zone => value_from_cluster(row.zone.as_deref()),
             Self::Roles | Self::Nodes | Self::Ready | Self::Steps => Value::Absent,
         }
     }
 
-    pub(super) fn of_pool<'a>(self, pool: &'a PoolRow, report: &Judgement) -> Value<'a> {
+    pub(super) fn pool_value<'a>(self, pool: &'a PoolRow, report: &Judgement) -> Value<'a> {
         match self {
             Self::Pool if pool.name.is_none() => Value::Words(node_rows::unpooled(&report.nodes).to_owned()),
-            Self::Pool => read(pool.name.as_deref()),
+            Self::Pool => value_from_cluster(pool.name.as_deref()),
             Self::Nodes => Value::Words(thousands(pool.nodes)),
-            Self::Ready => Value::Words(ready(pool)),
+            Self::Ready => Value::Words(ready_count(pool)),
             Self::Kubelet => match Patch::of(report) {
                 Some(patch) => {
-                    versions(&patch.kubelets(report.nodes.iter().filter(|row| row.pool == pool.name)))
+                    version_counts(&patch.kubelets(report.nodes.iter().filter(|row| row.pool == pool.name)))
                 }
-                None => versions(&pool.kubelets),
+                None => version_counts(&pool.kubelets),
             },
-            Self::KubeProxy => versions(&pool.kube_proxies),
+            Self::KubeProxy => version_counts(&pool.kube_proxies),
             Self::Now => Value::State(pool.now, None),
-            Self::Patch => of_patch(report, report.nodes.iter().filter(|row| row.pool == pool.name)),
+            Self::Patch => patch_value(report, report.nodes.iter().filter(|row| row.pool == pool.name)),
             Self::Minor(index) => Value::State(pool.hops[index], None),
             Self::GoodUntil => Value::Words(good_until(report, pool)),
             Self::Steps if !pool.steps.is_empty() => Value::Words(super::sentences::numbers(&pool.steps)),
@@ -153,7 +154,7 @@ impl Column {
     }
 }
 
-fn of_patch<'n>(report: &Judgement, nodes: impl Iterator<Item = &'n NodeRow>) -> Value<'static> {
+fn patch_value<'n>(report: &Judgement, nodes: impl Iterator<Item = &'n NodeRow>) -> Value<'static> {
     match Patch::of(report).map(|patch| patch.cell(nodes)) {
         Some((text, true)) => Value::Below(text),
         Some((text, false)) => Value::Words(text),
@@ -161,12 +162,12 @@ fn of_patch<'n>(report: &Judgement, nodes: impl Iterator<Item = &'n NodeRow>) ->
     }
 }
 
-fn read(text: Option<&str>) -> Value<'_> {
+fn value_from_cluster(text: Option<&str>) -> Value<'_> {
     text.map_or(Value::Absent, |text| Value::Read(text.into()))
 }
 
 /// The pools of the shown rows, worst first.
-pub(super) fn pools(report: &Judgement, shown: &Shown<'_>) -> Vec<PoolRow> {
+pub(super) fn shown_pools(report: &Judgement, shown: &Shown<'_>) -> Vec<PoolRow> {
     let names: BTreeSet<Option<&str>> = shown.rows().map(|row| row.pool.as_deref()).collect();
     let mut pools = patch::pools(report);
     pools.retain(|pool| names.contains(&pool.name.as_deref()));
@@ -178,8 +179,8 @@ pub(super) fn pools(report: &Judgement, shown: &Shown<'_>) -> Vec<PoolRow> {
     pools
 }
 
-/// "2 of 3, 1 cordoned"
-fn ready(pool: &PoolRow) -> String {
+/// How many nodes of a pool are Ready and cordoned: "2 of 3, 1 cordoned".
+fn ready_count(pool: &PoolRow) -> String {
     let ready = format!("{} of {}", thousands(pool.ready), thousands(pool.nodes));
     match pool.cordoned {
         0 => ready,
@@ -187,8 +188,8 @@ fn ready(pool: &PoolRow) -> String {
     }
 }
 
-/// "1.31 ×2, 1.32 ×1", with `?` for unread versions.
-fn versions<V: ToString + Copy>(by_minor: &BTreeMap<Option<V>, usize>) -> Value<'static> {
+/// How many nodes run each version: "1.31 ×2, 1.32 ×1", with `?` for unread versions.
+fn version_counts<V: ToString + Copy>(by_minor: &BTreeMap<Option<V>, usize>) -> Value<'static> {
     if by_minor.is_empty() {
         return Value::Absent;
     }

@@ -32,42 +32,42 @@ pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> i
         columns: NODE_COLUMNS.len() + 3 * report.columns.len() + 1,
     };
     if !style.no_headers {
-        sheet.row(header(report))?;
+        sheet.write_padded_row(header(report))?;
     }
-    sheet.record("verdict", report.verdict.name(), &sentences::verdict_line(report))?;
-    sheet.record(
+    sheet.write_non_node_row("verdict", report.verdict.name(), &sentences::verdict_line(report))?;
+    sheet.write_non_node_row(
         "gate",
         if report.gate.passed { "passed" } else { "failed" },
         &sentences::gate(report),
     )?;
     for assumed in &report.assumed {
-        sheet.record(
+        sheet.write_non_node_row(
             "assumed",
-            &untrusted(&assumed.selector),
+            &escape_cell(&assumed.selector),
             &sentences::assumed(assumed),
         )?;
     }
     for excluded in &report.excluded {
-        sheet.record(
+        sheet.write_non_node_row(
             "excluded",
-            &untrusted(&excluded.selector),
+            &escape_cell(&excluded.selector),
             &sentences::excluded(excluded),
         )?;
     }
     for accepted in &report.accepted {
         if accepted.state == WaiverState::Accepted {
-            sheet.record(
+            sheet.write_non_node_row(
                 "accepted",
-                &untrusted(&accepted.waiver.key),
+                &escape_cell(&accepted.waiver.key),
                 &sentences::acceptance(accepted),
             )?;
         }
     }
-    if let Some(partial) = shown.partial() {
-        sheet.record("shown", &partial, "")?;
+    if let Some(partial) = shown.shown_count_note() {
+        sheet.write_non_node_row("shown", &partial, "")?;
     }
     for row in shown.rows() {
-        sheet.row(node(row))?;
+        sheet.write_padded_row(node_fields(row))?;
     }
     for gap in &report.not_assessed {
         let text = sentences::gap_in(gap, report);
@@ -81,7 +81,7 @@ pub(super) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> i
         } else {
             format!(" ({}{more})", text.objects.join(", "))
         };
-        sheet.record("not assessed", weight, &format!("{}{objects}", text.reason))?;
+        sheet.write_non_node_row("not assessed", weight, &format!("{}{objects}", text.reason))?;
     }
     sheet.writer.flush()
 }
@@ -92,18 +92,18 @@ struct Sheet<W: Write> {
 }
 
 impl<W: Write> Sheet<W> {
-    /// A row, padded to the width of the sheet, because RFC 4180 requires the same number of fields in all rows.
-    fn row(&mut self, mut fields: Vec<String>) -> io::Result<()> {
+    /// Writes a row, padded to the width of the sheet, because RFC 4180 requires the same number of fields in all rows.
+    fn write_padded_row(&mut self, mut fields: Vec<String>) -> io::Result<()> {
         fields.resize(self.columns, String::new());
         Ok(self.writer.write_record(fields)?)
     }
 
-    /// A row that is not a node: its kind, a name or word, and a text in the last column.
-    fn record(&mut self, record: &str, name: &str, detail: &str) -> io::Result<()> {
+    /// Writes a row that is not a node: its kind, a name or word, and a text in the last column.
+    fn write_non_node_row(&mut self, record: &str, name: &str, detail: &str) -> io::Result<()> {
         let mut fields = vec![record.to_owned(), name.to_owned()];
         fields.resize(self.columns - 1, String::new());
-        fields.push(untrusted(detail).into_owned());
-        self.row(fields)
+        fields.push(escape_cell(detail).into_owned());
+        self.write_padded_row(fields)
     }
 }
 
@@ -125,22 +125,22 @@ fn header(report: &Report) -> Vec<String> {
         .collect()
 }
 
-fn node(row: &NodeRow) -> Vec<String> {
+fn node_fields(row: &NodeRow) -> Vec<String> {
     let optional = |text: &Option<String>| {
         text.as_deref()
-            .map_or_default(|text| untrusted(text).into_owned())
+            .map_or_default(|text| escape_cell(text).into_owned())
     };
     let mut fields = vec![
         "node".to_owned(),
-        untrusted(&row.name).into_owned(),
+        escape_cell(&row.name).into_owned(),
         optional(&row.pool),
         optional(&row.zone),
         node_rows::status(row).to_owned(),
-        untrusted(node_rows::kubelet(row)).into_owned(),
+        escape_cell(node_rows::kubelet(row)).into_owned(),
         // A dash that means "none" is ours and needs no escape.
         match node_rows::kube_proxy(row) {
             none if row.kube_proxy.is_empty() => none.into_owned(),
-            versions => untrusted(&versions).into_owned(),
+            versions => escape_cell(&versions).into_owned(),
         },
         row.pair_distance.map_or_default(|distance| distance.to_string()),
         node_rows::good_until_field(row),
@@ -161,7 +161,7 @@ fn cell_fields(cell: &Cell) -> [String; 3] {
 }
 
 /// Escapes text from the cluster, so that it neither controls a terminal nor is read as a formula.
-pub(super) fn untrusted(text: &str) -> Cow<'_, str> {
+pub(super) fn escape_cell(text: &str) -> Cow<'_, str> {
     let shown = visible(text);
     let first = shown.trim_start().chars().next();
     // Some spreadsheets convert full-width characters, which could then start a formula.

@@ -10,7 +10,7 @@ use crate::ci_commands::{CommandFree, Escapes};
 use crate::report::Judgement;
 
 impl Judgement {
-    /// Writes it as `-o` does into a file: whole, and without colour.
+    /// Writes the report as `-o` does into a file: whole, and without colour.
     pub fn write(&self, format: Format, out: &mut dyn Write) -> io::Result<()> {
         let style = Style {
             utf8: true,
@@ -19,9 +19,9 @@ impl Judgement {
         self.write_styled(format, &style, out)
     }
 
-    /// Writes it with a chosen width, colour, order and choice of rows.
+    /// Writes the report with a chosen width, colour, order and choice of rows.
     pub fn write_styled(&self, format: Format, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-        let mut masked = self.masker.lines(out);
+        let mut masked = self.masker.masking_writer(out);
         let mut out = CommandFree::new(&mut masked, escapes_of(format));
         write(self, format, style, &mut out)?;
         out.finish()
@@ -61,7 +61,7 @@ pub(super) fn write(
     }
 }
 
-/// A warning if `-l` or `--only` is given and one of these formats has the whole cluster all the same.
+/// A warning if `-l` or `--only` is given, but one of these formats always shows all nodes.
 pub(crate) fn ignored_selection(formats: impl Iterator<Item = Format>, style: &Style) -> Option<String> {
     let whole: BTreeSet<&str> = formats
         .filter(|format| !format.selects_rows())
@@ -83,14 +83,14 @@ pub fn notes(report: &Judgement, format: Format, style: &Style) -> Vec<String> {
     let causes = lacks_gate_causes(format, style).then(|| {
         [
             sentences::gate_causes(report),
-            sentences::preflight::what_to_do(report),
+            sentences::preflight::advice_after_stop(report),
         ]
         .concat()
     });
     summary.into_iter().chain(causes).flatten().collect()
 }
 
-/// Whether the form of the output is promised to programs, and has no place for why the gate fails.
+/// Whether the output has no place for why the gate fails, because programs rely on its form.
 pub(super) const fn lacks_gate_causes(format: Format, style: &Style) -> bool {
     match format {
         Format::Name | Format::Csv => true,

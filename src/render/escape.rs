@@ -6,7 +6,7 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-use crate::text::rewritten;
+use crate::text::escape_chars_where;
 pub use crate::text::{is_hostile, visible};
 
 /// Converts `text` to ASCII, for other locales than UTF-8. Our own signs become words or ASCII signs; other characters
@@ -32,7 +32,7 @@ pub(crate) fn ascii(text: &str) -> String {
 
 /// Replaces unsafe characters in a JSON text by `\uXXXX`. The value is unchanged.
 pub fn json(text: &str) -> Cow<'_, str> {
-    rewritten(text, is_hostile_in_document, |c, out| {
+    escape_chars_where(text, is_hostile_in_document, |c, out| {
         for unit in c.encode_utf16(&mut [0; 2]) {
             write!(out, "\\u{unit:04x}").expect("a string takes every write");
         }
@@ -41,15 +41,15 @@ pub fn json(text: &str) -> Cow<'_, str> {
 
 /// Writes a value as a JSON document without building its text in memory.
 pub(crate) fn write_json(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
-    let mut out = escaping(json, out);
+    let mut out = escaping_writer(json, out);
     serde_json::to_writer_pretty(&mut out, value)?;
     out.write_all(b"\n")?;
     out.flush()
 }
 
-/// Escapes what a serializer writes. Each of its writes is a whole string, or a piece of one between two escapes. The
-/// buffer never splits one write, so no character is split.
-pub(crate) fn escaping(escape: fn(&str) -> Cow<'_, str>, out: &mut dyn Write) -> impl Write {
+/// A writer that applies `escape` to what a serializer writes. Each write of the serializer is a whole string, or a
+/// piece of one between two escapes. The buffer never splits one write, so no character is split.
+pub(crate) fn escaping_writer(escape: fn(&str) -> Cow<'_, str>, out: &mut dyn Write) -> impl Write {
     io::BufWriter::new(Escaping(out, escape))
 }
 
@@ -57,7 +57,7 @@ struct Escaping<'a>(&'a mut dyn Write, fn(&str) -> Cow<'_, str>);
 
 impl Write for Escaping<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        // Nearly all of a report is printable ASCII. Without an early end, this looks at many bytes at once.
+        // Nearly all of a report is printable ASCII. `fold` does not stop early, so it can test many bytes at once.
         if (bytes.iter()).fold(true, |is_plain, byte| {
             is_plain & matches!(byte, b' '..=b'~' | b'\n')
         }) {
@@ -73,14 +73,14 @@ impl Write for Escaping<'_> {
     }
 }
 
-/// Replaces unsafe characters in a YAML text by `\UXXXXXXXX`. They must all be in double quotes.
+/// Replaces unsafe characters in a YAML text by `\UXXXXXXXX`. The serializer must have put all of them in double quotes.
 pub(crate) fn yaml(text: &str) -> Cow<'_, str> {
-    rewritten(text, is_hostile_in_document, |c, out| {
+    escape_chars_where(text, is_hostile_in_document, |c, out| {
         write!(out, "\\U{:08X}", u32::from(c)).expect("a string takes every write");
     })
 }
 
-/// The line breaks of the document itself stay; those in values are already escaped.
+/// Whether a character of a serialized document must be escaped. Line breaks stay: those in values are already escaped.
 fn is_hostile_in_document(c: char) -> bool {
     is_hostile(c) && c != '\n'
 }

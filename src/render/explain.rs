@@ -19,7 +19,7 @@ pub fn list(style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
     for rule in rules::ALL {
         let key = theme.paint(&theme.plain(rule.name), Paint::Strong);
-        writeln!(out, "{key}  {}", severities(rule, theme))?;
+        writeln!(out, "{key}  {}", painted_severities(rule, theme))?;
         writeln!(out, "{}", theme.wrapped(&theme.plain(rule.what), 4, 0))?;
     }
     for check in CHECKS {
@@ -55,18 +55,18 @@ pub(crate) fn platform(name: &str, style: &Style, out: &mut dyn Write) -> io::Re
     writeln!(out, "{}\n", theme.paint(&name, Paint::Strong))?;
     match LIMITS.iter().find(|platform| platform.name == name) {
         Some(platform) => {
-            labelled(
+            write_labelled_line(
                 theme,
                 "policy",
                 &format!("{}: {}", platform.title, platform.note),
                 out,
             )?;
             for row in platform.rows {
-                labelled(theme, "limit", &platform_limit(row), out)?;
+                write_labelled_line(theme, "limit", &platform_limit(row), out)?;
             }
             writeln!(out, "{:LABEL$}{} ({})", "source", platform.source, platform.date)?;
         }
-        None => labelled(
+        None => write_labelled_line(
             theme,
             "policy",
             "no limit of its own is known, so upstream's apply",
@@ -75,11 +75,11 @@ pub(crate) fn platform(name: &str, style: &Style, out: &mut dyn Write) -> io::Re
     }
     let spec = platforms::ALL.iter().find(|spec| spec.name == name);
     if let Some(way) = spec.and_then(|spec| spec.way_back) {
-        labelled(theme, "rollback", &way.to_string(), out)?;
+        write_labelled_line(theme, "rollback", &way.to_string(), out)?;
         writeln!(out, "{:LABEL$}{} ({})", "source", way.source, way.date)?;
     }
     if spec.is_some_and(|spec| spec.has_control_nodes) {
-        labelled(theme, "reads", K0S_CONTROLLERS, out)?;
+        write_labelled_line(theme, "reads", K0S_CONTROLLERS, out)?;
         for command in K0S_LISTS {
             writeln!(out, "{:LABEL$}{command}", "")?;
         }
@@ -144,9 +144,9 @@ pub(crate) fn policy_file(style: &Style, out: &mut dyn Write) -> io::Result<()> 
     writeln!(out, "{}\n", theme.paint("policy-file", Paint::Strong))?;
     let what = "A custom policy, in YAML or JSON. Give the file with --policy-file FILE. It applies together with \
                 upstream's policy and in place of the platform's; where two limits meet, the stricter one counts.";
-    labelled(theme, "what", what, out)?;
+    write_labelled_line(theme, "what", what, out)?;
     writeln!(out, "\n{POLICY_EXAMPLE}")?;
-    labelled(
+    write_labelled_line(
         theme,
         "schema",
         "src/policy/policy_file.schema.json in the repository",
@@ -154,7 +154,7 @@ pub(crate) fn policy_file(style: &Style, out: &mut dyn Write) -> io::Result<()> 
     )
 }
 
-/// An example with every field.
+/// An example of a policy file, with every field.
 const POLICY_EXAMPLE: &str = r#"name: acme                     # shown in findings
 source: https://example.com    # optional; a limit may have its own
 limits:
@@ -199,10 +199,10 @@ pub fn waivers(style: &Style, out: &mut dyn Write) -> io::Result<()> {
              --check-drains, and fails the gate with --fail-on-risk.",
         ),
     ] {
-        labelled(theme, label, text, out)?;
+        write_labelled_line(theme, label, text, out)?;
     }
     writeln!(out, "\n{WAIVER_EXAMPLE}")?;
-    labelled(
+    write_labelled_line(
         theme,
         "schema",
         "src/policy/waiver_file.schema.json in the repository",
@@ -236,19 +236,19 @@ pub(crate) fn rule(
 ) -> io::Result<()> {
     let theme = TerminalStyle::new(style);
     let key = theme.paint(&theme.plain(rule.name), Paint::Strong);
-    writeln!(out, "{key}  {}\n", severities(rule, theme))?;
+    writeln!(out, "{key}  {}\n", painted_severities(rule, theme))?;
     for (label, text) in [
         ("checks", rule.what),
         ("why", rule.why),
         ("limit", sentences::allowed(rule).as_str()),
         ("fix", rule.remedy),
     ] {
-        labelled(theme, label, text, out)?;
+        write_labelled_line(theme, label, text, out)?;
     }
     writeln!(out, "{:LABEL$}{}", "source", rule.source)?;
     if let Some(report) = report {
         writeln!(out)?;
-        numbers(rule, report, theme, out)?;
+        write_findings(rule, report, theme, out)?;
     }
     Ok(())
 }
@@ -268,10 +268,10 @@ pub(crate) fn risk(
     for (label, text) in [
         ("checks", check.what),
         ("why", check.why),
-        ("fix", sentences::risk::check_remedy(check, risks)),
+        ("fix", sentences::risk::remedy_for_check(check, risks)),
         ("gate", gate),
     ] {
-        labelled(theme, label, text, out)?;
+        write_labelled_line(theme, label, text, out)?;
     }
     let mut sources = (check.sources)();
     sources.dedup_by_key(|source| source.url);
@@ -299,7 +299,7 @@ pub(crate) fn risk(
     }
     lines
         .iter()
-        .try_for_each(|line| labelled(theme, "here", line, out))
+        .try_for_each(|line| write_labelled_line(theme, "here", line, out))
 }
 
 /// The table of rules in the documentation. Rules that only differ in their component share a row.
@@ -321,7 +321,7 @@ pub fn rule_table() -> String {
     std::iter::once(head).chain(rows.map(row)).collect()
 }
 
-fn severities(rule: &Rule, theme: TerminalStyle) -> String {
+fn painted_severities(rule: &Rule, theme: TerminalStyle) -> String {
     let words = rule
         .severities
         .iter()
@@ -329,20 +329,20 @@ fn severities(rule: &Rule, theme: TerminalStyle) -> String {
     words.collect::<Vec<_>>().join(" or ")
 }
 
-fn labelled(theme: TerminalStyle, label: &str, text: &str, out: &mut dyn Write) -> io::Result<()> {
+fn write_labelled_line(theme: TerminalStyle, label: &str, text: &str, out: &mut dyn Write) -> io::Result<()> {
     let text = theme.plain(&format!("{label:LABEL$}{text}"));
     writeln!(out, "{}", theme.wrapped(&text, 0, LABEL))
 }
 
-/// The findings of the rule in this cluster.
-fn numbers(rule: &Rule, report: &Report, theme: TerminalStyle, out: &mut dyn Write) -> io::Result<()> {
+/// Writes what the rule finds in this cluster.
+fn write_findings(rule: &Rule, report: &Report, theme: TerminalStyle, out: &mut dyn Write) -> io::Result<()> {
     let span = sentences::span(report.control_plane.oldest, report.control_plane.newest);
     let apiservers = span.unwrap_or_else(|| "of unknown version".to_owned());
     let target = report
         .target
         .as_ref()
         .map_or_default(|target| format!(", target {}", target.text));
-    labelled(
+    write_labelled_line(
         theme,
         "here",
         &format!("apiservers {apiservers}{target}, policy {}", report.policy.name),
@@ -351,9 +351,9 @@ fn numbers(rule: &Rule, report: &Report, theme: TerminalStyle, out: &mut dyn Wri
     let findings = report.findings.iter();
     let findings: Vec<&FindingRow> = findings.filter(|finding| finding.rule == rule).collect();
     if findings.is_empty() {
-        let unread = sentences::missing(report);
+        let unread = sentences::gap_counts(report);
         let unread = unread.map_or_default(|missing| format!(" (not assessed: {missing})"));
-        labelled(theme, "", &format!("no finding of this rule{unread}"), out)?;
+        write_labelled_line(theme, "", &format!("no finding of this rule{unread}"), out)?;
     }
     for finding in findings {
         let FindingRow {
@@ -370,11 +370,11 @@ fn numbers(rule: &Rule, report: &Report, theme: TerminalStyle, out: &mut dyn Wri
             citations: _,
             fails_gate: _,
         } = finding;
-        labelled(theme, severity.name(), &sentences::title(evidence), out)?;
-        labelled(theme, "", &sentences::detail(evidence), out)?;
+        write_labelled_line(theme, severity.name(), &sentences::title(evidence), out)?;
+        write_labelled_line(theme, "", &sentences::detail(evidence), out)?;
         for (label, names) in [("nodes", nodes), ("pools", pools), ("versions", versions)] {
             if !names.is_empty() {
-                labelled(theme, label, &sentences::names(names, NAMES), out)?;
+                write_labelled_line(theme, label, &sentences::names(names, NAMES), out)?;
             }
         }
     }
@@ -385,7 +385,7 @@ fn numbers(rule: &Rule, report: &Report, theme: TerminalStyle, out: &mut dyn Wri
 mod tests {
     use super::*;
 
-    fn plain() -> Style {
+    fn plain_style() -> Style {
         Style {
             utf8: true,
             ..Style::default()
@@ -395,7 +395,7 @@ mod tests {
     #[test]
     fn the_list_and_the_table_hold_every_rule_and_its_source() {
         let mut out = Vec::new();
-        list(&plain(), &mut out).unwrap();
+        list(&plain_style(), &mut out).unwrap();
         let listed = String::from_utf8(out).unwrap();
         let table = rule_table();
         for rule in rules::ALL {
@@ -411,7 +411,7 @@ mod tests {
     fn a_rule_is_explained_in_its_own_words() {
         let rule = rules::named("kubelet-post-upgrade").unwrap();
         let mut out = Vec::new();
-        super::rule(rule, None, &plain(), &mut out).unwrap();
+        super::rule(rule, None, &plain_style(), &mut out).unwrap();
         let text = String::from_utf8(out).unwrap();
         for part in [
             rule.name,

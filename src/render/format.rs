@@ -9,13 +9,13 @@ use crate::typed_words::nearest;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Format {
-    /// For people, in the width of the terminal.
+    /// A table for people, in the width of the terminal.
     Table,
     /// The table with all columns.
     Wide,
     /// Every field, for programs.
     Json,
-    /// The same as JSON, in YAML.
+    /// The fields of the JSON report, in YAML.
     Yaml,
     /// `JUnit` XML, for test reports in CI.
     Junit,
@@ -25,7 +25,7 @@ pub enum Format {
     Markdown,
     /// The matrix, for spreadsheets.
     Csv,
-    /// One page that needs no other file.
+    /// An HTML page that needs no other file.
     Html,
     /// `node/NAME` of each node that must be upgraded first.
     Name,
@@ -49,7 +49,8 @@ impl Format {
         Self::Runbook,
     ];
 
-    /// Whether `-l` and `--only` choose its nodes. The other formats always have the whole cluster.
+    /// Whether `-l` and `--only` choose the nodes that this format shows. The other formats always have the whole
+    /// cluster.
     pub(crate) const fn selects_rows(self) -> bool {
         match self {
             Self::Table | Self::Wide | Self::Markdown | Self::Csv | Self::Html | Self::Name => true,
@@ -83,7 +84,7 @@ impl fmt::Display for Format {
 
 /// A value of `-o` that is not a format.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("unknown output format \"{}\"{}; the formats are {}", .given.escape_debug(), hint(.nearest.as_deref()), all_names(&Format::ALL.map(Format::name)))]
+#[error("unknown output format \"{}\"{}; the formats are {}", .given.escape_debug(), did_you_mean(.nearest.as_deref()), comma_separated(&Format::ALL.map(Format::name)))]
 pub struct UnknownFormat {
     pub given: String,
     /// The most similar format, if there is one.
@@ -93,7 +94,7 @@ pub struct UnknownFormat {
 impl FromStr for Format {
     type Err = UnknownFormat;
 
-    /// Upper and lower case are equal, as in kubectl.
+    /// Parses the name of a format. Case is ignored, as in kubectl.
     fn from_str(word: &str) -> Result<Self, UnknownFormat> {
         let lower = word.to_lowercase();
         Self::ALL
@@ -106,11 +107,11 @@ impl FromStr for Format {
     }
 }
 
-fn hint(nearest: Option<&str>) -> String {
+fn did_you_mean(nearest: Option<&str>) -> String {
     nearest.map_or_default(|name| format!(", did you mean \"{name}\"?"))
 }
 
-fn all_names(names: &[&str]) -> String {
+fn comma_separated(names: &[&str]) -> String {
     names.join(", ")
 }
 

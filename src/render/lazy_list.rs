@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Serialize, Serializer};
 
-/// Written like a `Vec<T>`.
+/// A list that is serialized like a `Vec<T>`, but makes each item only when it is written.
 pub(crate) struct LazyList<'a, T> {
     len: usize,
     item: Box<dyn Fn(usize) -> T + 'a>,
@@ -19,7 +19,7 @@ impl<'a, T> LazyList<'a, T> {
         }
     }
 
-    pub(super) fn owning<S: 'a>(sources: Vec<S>, item: impl Fn(&S) -> T + 'a) -> Self {
+    pub(super) fn from_owned<S: 'a>(sources: Vec<S>, item: impl Fn(&S) -> T + 'a) -> Self {
         Self {
             len: sources.len(),
             item: Box::new(move |index| item(&sources[index])),

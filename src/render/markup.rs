@@ -1,14 +1,14 @@
 //! The Markdown in our own instructions, for the formats that are not Markdown: code, bold text and `https://` links.
 //!
-//! Give it no other text. A name gets into an instruction only if it has none of these signs. It may have `_`, which is why
-//! this is no full parser.
+//! Pass no other text to this module. A name gets into an instruction only if it has no character of this markup. A
+//! name may have `_`, which is why this is not a full parser.
 
 pub(crate) enum Span<'a> {
     Text(&'a str),
     Code(&'a str),
-    /// It may have code.
+    /// Bold text, which may contain code.
     Bold(&'a str),
-    /// The label may have code.
+    /// A link, whose label may contain code.
     Link {
         label: &'a str,
         url: &'a str,
@@ -16,7 +16,7 @@ pub(crate) enum Span<'a> {
 }
 
 impl Span<'_> {
-    /// For a terminal, where code keeps its backticks to show where a command ends.
+    /// The text of the span for a terminal. Code keeps its backticks, to show where a command ends.
     pub(crate) fn plain(&self) -> String {
         match self {
             Self::Text(text) | Self::Bold(text) => (*text).to_owned(),
@@ -32,8 +32,8 @@ impl Span<'_> {
 
 pub(crate) fn spans(mut text: &str) -> Vec<Span<'_>> {
     let mut spans = Vec::new();
-    while let Some((at, (span, rest))) =
-        (text.match_indices(['`', '*', '['])).find_map(|(at, _)| Some((at, marked(&text[at..])?)))
+    while let Some((at, (span, rest))) = (text.match_indices(['`', '*', '[']))
+        .find_map(|(at, _)| Some((at, split_leading_markup(&text[at..])?)))
     {
         spans.extend((at > 0).then(|| Span::Text(&text[..at])));
         spans.push(span);
@@ -44,7 +44,7 @@ pub(crate) fn spans(mut text: &str) -> Vec<Span<'_>> {
 }
 
 /// The markup at the start of a text, and what follows it.
-fn marked(text: &str) -> Option<(Span<'_>, &str)> {
+fn split_leading_markup(text: &str) -> Option<(Span<'_>, &str)> {
     let between = |open: &str, close: &str| text.strip_prefix(open)?.split_once(close);
     if let Some((code, rest)) = between("`", "`") {
         return Some((Span::Code(code), rest));

@@ -15,7 +15,7 @@ use crate::report::Report;
 pub(super) fn write(report: &Report, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let nodes = match report.target {
         None => report.out_today.nodes.iter().map(String::as_str).collect(),
-        Some(_) => Blockers::first(report).0,
+        Some(_) => Blockers::nodes_to_move_first(report).0,
     };
     // Only the selected rows, not the rest of their pools: these names are drained.
     let selected: Option<HashSet<&str>> = style.selects_rows().then(|| {

@@ -26,14 +26,15 @@ pub(crate) struct Shown<'a> {
     scope: Option<Scope<'a>>,
 }
 
-/// The pools of the selected rows with all their nodes, and selected nodes without a pool.
+/// What a selection of rows covers: the pools of the selected rows with all their nodes, and selected nodes without a
+/// pool.
 struct Scope<'a> {
     pools: BTreeSet<Option<&'a str>>,
     nodes: BTreeSet<&'a str>,
 }
 
 pub(crate) struct Group<'a> {
-    /// The common property.
+    /// What the rows of the group share, and their number: "pool gpu · 2 nodes". `None` without grouping.
     pub(crate) heading: Option<String>,
     pub(crate) rows: Vec<&'a NodeRow>,
 }
@@ -41,15 +42,16 @@ pub(crate) struct Group<'a> {
 impl<'a> Shown<'a> {
     /// The rows that the style selects.
     pub(crate) fn new(report: &'a Judgement, style: &Style) -> Self {
-        Self::with(report, style, &report.good_until)
+        Self::select_and_sort(report, style, &report.good_until)
     }
 
-    /// The same where GOOD UNTIL is [`good_until_field`], which is never `any`.
+    /// The rows that the style selects, for output that programs read. GOOD UNTIL is sorted as in
+    /// [`good_until_field`], which is never `any`.
     pub(crate) fn for_programs(report: &'a Report, style: &Style) -> Self {
-        Self::with(report, style, &GoodUntil::default())
+        Self::select_and_sort(report, style, &GoodUntil::default())
     }
 
-    fn with(report: &'a Report, style: &Style, until: &GoodUntil) -> Self {
+    fn select_and_sort(report: &'a Report, style: &Style, until: &GoodUntil) -> Self {
         let unpooled = unpooled(&report.nodes);
         let mut rows: Vec<&NodeRow> = report
             .nodes
@@ -75,31 +77,31 @@ impl<'a> Shown<'a> {
         Self {
             count: rows.len(),
             total: report.nodes.len(),
-            scope: (rows.len() < report.nodes.len()).then(|| scope(report, &rows)),
+            scope: (rows.len() < report.nodes.len()).then(|| scope_of_rows(report, &rows)),
             // In a pipe, programs may read the headings.
-            groups: with_headings(rows, style.group_by, style.width.map_or("no pool", |_| unpooled)),
+            groups: group_with_headings(rows, style.group_by, style.width.map_or("no pool", |_| unpooled)),
             unpooled,
         }
     }
 
-    /// Whether path, plan and findings include that node.
-    pub(crate) fn covers(&self, node: &str) -> bool {
+    /// Whether the path, the plan and the findings that are shown include this node.
+    pub(crate) fn covers_node(&self, node: &str) -> bool {
         self.scope.as_ref().is_none_or(|scope| scope.nodes.contains(node))
     }
 
-    /// Whether path, plan and findings include that pool.
+    /// Whether the path, the plan and the findings that are shown include this pool.
     pub(crate) fn covers_pool(&self, pool: Option<&str>) -> bool {
         self.scope
             .as_ref()
             .is_none_or(|scope| scope.pools.contains(&pool))
     }
 
-    /// Those of these nodes that path, plan and findings include.
-    pub(crate) fn covered<'n>(&self, nodes: &'n [String]) -> Vec<&'n str> {
+    /// Filters `nodes` to those that the shown path, plan and findings include.
+    pub(crate) fn covered_nodes<'n>(&self, nodes: &'n [String]) -> Vec<&'n str> {
         nodes
             .iter()
             .map(String::as_str)
-            .filter(|node| self.covers(node))
+            .filter(|node| self.covers_node(node))
             .collect()
     }
 
@@ -108,8 +110,8 @@ impl<'a> Shown<'a> {
         self.groups.iter().flat_map(|group| group.rows.iter().copied())
     }
 
-    /// "12 of 5,000 nodes shown", if some are hidden.
-    pub(crate) fn partial(&self) -> Option<String> {
+    /// A note that some rows are hidden: "12 of 5,000 nodes shown". `None` if all are shown.
+    pub(crate) fn shown_count_note(&self) -> Option<String> {
         (self.count < self.total).then(|| {
             format!(
                 "{} of {} shown",
@@ -120,7 +122,7 @@ impl<'a> Shown<'a> {
     }
 }
 
-fn scope<'a>(report: &'a Report, rows: &[&'a NodeRow]) -> Scope<'a> {
+fn scope_of_rows<'a>(report: &'a Report, rows: &[&'a NodeRow]) -> Scope<'a> {
     let pools: BTreeSet<Option<&str>> = rows.iter().map(|row| row.pool.as_deref()).collect();
     let of_pools = report.nodes.iter();
     let of_pools = of_pools.filter(|row| row.pool.is_some() && pools.contains(&row.pool.as_deref()));
@@ -129,7 +131,7 @@ fn scope<'a>(report: &'a Report, rows: &[&'a NodeRow]) -> Scope<'a> {
     Scope { pools, nodes }
 }
 
-fn with_headings<'a>(rows: Vec<&'a NodeRow>, by: Option<GroupBy>, unpooled: &str) -> Vec<Group<'a>> {
+fn group_with_headings<'a>(rows: Vec<&'a NodeRow>, by: Option<GroupBy>, unpooled: &str) -> Vec<Group<'a>> {
     let Some(by) = by else {
         return vec![Group { heading: None, rows }];
     };
@@ -165,7 +167,7 @@ fn with_headings<'a>(rows: Vec<&'a NodeRow>, by: Option<GroupBy>, unpooled: &str
         .collect()
 }
 
-/// The name for people of the nodes without a pool.
+/// The pool name that people see for the nodes without a pool.
 pub(crate) fn unpooled(rows: &[NodeRow]) -> &'static str {
     unpooled_name(rows.iter().map(|row| {
         let is_marked = |(key, value): &(String, String)| key == COMPUTE_TYPE && value == "fargate";
@@ -216,8 +218,8 @@ pub(crate) fn kube_proxy(row: &NodeRow) -> Cow<'_, str> {
     }
 }
 
-/// The distance between kubelet and kube-proxy.
-pub(crate) fn pair(row: &NodeRow) -> String {
+/// How many minor versions the kubelet and kube-proxy of a node are apart, or `-`.
+pub(crate) fn pair_distance(row: &NodeRow) -> String {
     row.pair_distance
         .map_or_else(|| "-".to_owned(), |distance| distance.to_string())
 }
@@ -234,7 +236,7 @@ pub(crate) fn good_until(row: &NodeRow, report: &Judgement) -> String {
 /// The word for a virtual or excluded node, in the columns that programs read.
 pub(crate) const NOT_JUDGED: &str = "not judged";
 
-/// [`good_until`] for programs.
+/// The GOOD UNTIL cell of a node for programs. Unlike [`good_until`], it is never `any`.
 pub(crate) fn good_until_field(row: &NodeRow) -> String {
     match row.good_until {
         _ if !is_judged(row) => NOT_JUDGED.to_owned(),
@@ -245,7 +247,7 @@ pub(crate) fn good_until_field(row: &NodeRow) -> String {
     }
 }
 
-/// The distances of kubelet and kube-proxy: `3/4`, `1/-`, `?/2`; `None` if not judged.
+/// How many minor versions the kubelet and kube-proxy are behind: `3/4`, `1/-`, `?/2`. `None` if the node is not judged.
 pub(crate) fn distances(cell: &Cell) -> Option<String> {
     if cell.state == CellState::NotJudged {
         return None;
@@ -271,7 +273,7 @@ pub(crate) const fn sign(state: CellState) -> &'static str {
 }
 
 /// The word for a state, for terminals without signs.
-pub(crate) const fn word(state: CellState) -> &'static str {
+pub(crate) const fn state_word(state: CellState) -> &'static str {
     match state {
         CellState::Ok => "ok",
         CellState::AtLimit => "limit",
@@ -282,7 +284,7 @@ pub(crate) const fn word(state: CellState) -> &'static str {
     }
 }
 
-/// The states in these rows, best first, for a legend.
+/// The states that occur in these rows, best first, for a legend.
 pub(crate) fn states<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> impl Iterator<Item = CellState> {
     let cells = rows.flat_map(|row| std::iter::once(&row.now).chain(row.hops.iter()));
     let mut states = BTreeSet::new();
@@ -291,7 +293,7 @@ pub(crate) fn states<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> impl Iterat
     states.into_iter().rev().chain(not_checked)
 }
 
-/// Explains the two numbers of a cell by one of these rows: one with two different numbers, if there is any.
+/// Explains the two numbers of a cell with an example from these rows. A cell with two different numbers is preferred.
 pub(crate) fn distances_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> Option<String> {
     let cells = rows.flat_map(|row| std::iter::once(&row.now).chain(row.hops.iter()));
     let pairs = cells.filter_map(|cell| Some((cell.kubelet.filter(|behind| *behind >= 0)?, cell)));
@@ -314,8 +316,8 @@ pub(crate) fn distances_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> O
     Some(format!("{}: {meaning}", distances(cell)?))
 }
 
-/// Explains why the kubelets of some of these rows never fall behind.
-pub(crate) fn moving_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> Option<String> {
+/// The legend for control plane nodes whose kubelet is upgraded with the control plane, and so never falls behind.
+pub(crate) fn control_plane_kubelet_legend<'a>(rows: impl Iterator<Item = &'a NodeRow>) -> Option<String> {
     let moving = rows.filter(|row| row.bound && is_judged(row)).count();
     let nodes = sentences::count(moving, "control plane node");
     (moving > 0).then(|| format!("on {nodes} the kubelet is upgraded with the control plane"))
@@ -348,7 +350,7 @@ pub(crate) fn release(version: &str) -> &str {
     }
 }
 
-/// The common end of all names from a dot on: a domain.
+/// The domain in which all these names end, with its leading dot. Empty if they share none.
 pub(crate) fn common_domain<'a>(mut names: impl Iterator<Item = &'a str>) -> &'a str {
     let from_dot = |name: &'a str| {
         let dot = name.match_indices('.').find(|(at, _)| *at > 0);

@@ -11,7 +11,8 @@ use crate::report::{Judgement, NodeRow, PoolRow};
 pub(crate) struct Patch<'a>(&'a Rest);
 
 impl<'a> Patch<'a> {
-    /// `None` unless the target is a patch of a minor that the control plane runs: before that, all nodes are below it.
+    /// The patch that the report has as its target. `None` unless the control plane already runs that minor version:
+    /// before that, all nodes are below the patch.
     pub(crate) fn of(report: &'a Judgement) -> Option<Self> {
         let rest = report
             .rest
@@ -24,7 +25,7 @@ impl<'a> Patch<'a> {
         self.0.goal.release.to_string()
     }
 
-    /// Whether its kubelet is below the patch, or a component on it that must get the patch.
+    /// Whether the node's kubelet is below the patch, or a component on the node still needs the patch.
     pub(crate) fn is_below(self, node: &NodeRow) -> bool {
         node.is_judged() && (self.0.short.binary_search(&node.name).is_ok() || self.0.is_left(&node.name))
     }
@@ -33,7 +34,7 @@ impl<'a> Patch<'a> {
         self.0.goal.release.has_build()
     }
 
-    fn kubelet(self, node: &NodeRow) -> Option<Release> {
+    fn kubelet_release(self, node: &NodeRow) -> Option<Release> {
         let version = node.kubelet.version.as_ref()?.parse().ok()?;
         Some(Release::of_kubelet(&version, &node.labels).as_precise_as(self.0.goal.release))
     }
@@ -45,12 +46,13 @@ impl<'a> Patch<'a> {
     ) -> BTreeMap<Option<Release>, usize> {
         let mut counts = BTreeMap::new();
         for node in nodes.filter(|node| node.is_judged()) {
-            *counts.entry(self.kubelet(node)).or_default() += 1;
+            *counts.entry(self.kubelet_release(node)).or_default() += 1;
         }
         counts
     }
 
-    /// The cell of some nodes, and whether one is below: "below", "2 below", "done", "?" or "-".
+    /// The text of the patch column for these nodes ("below", "2 below", "done", "?" or "-"), and whether any is
+    /// below the patch.
     pub(crate) fn cell<'n>(self, nodes: impl Iterator<Item = &'n NodeRow>) -> (String, bool) {
         let judged: Vec<&NodeRow> = nodes.filter(|node| node.is_judged()).collect();
         let below = judged.iter().filter(|node| self.is_below(node)).count();
@@ -59,7 +61,7 @@ impl<'a> Patch<'a> {
             0 if judged.iter().any(|node| {
                 node.has_unread_version()
                     || self
-                        .kubelet(node)
+                        .kubelet_release(node)
                         .is_some_and(|it| it.compare(self.0.goal.release) == Order::Unknown)
             }) =>
             {

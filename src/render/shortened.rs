@@ -10,14 +10,17 @@ pub(crate) fn shortened(text: impl Into<String>, width: usize, dots: &str) -> St
         return text;
     }
     let room = width.saturating_sub(dots.width());
-    let head = taken(text.chars(), room.div_ceil(2));
-    let tail: String = taken(text.chars().rev(), room / 2).chars().rev().collect();
+    let head = take_within_width(text.chars(), room.div_ceil(2));
+    let tail: String = take_within_width(text.chars().rev(), room / 2)
+        .chars()
+        .rev()
+        .collect();
     // A combining mark without its letter would be combined with the dots.
     let tail = tail.trim_start_matches(|c: char| c.width() == Some(0));
     format!("{head}{dots}{tail}")
 }
 
-fn taken(chars: impl Iterator<Item = char>, room: usize) -> String {
+fn take_within_width(chars: impl Iterator<Item = char>, room: usize) -> String {
     let mut used = 0;
     chars
         .take_while(|c| {

@@ -10,7 +10,7 @@ pub struct Style {
     pub width: Option<usize>,
     pub height: Option<usize>,
     pub color: bool,
-    /// Whether signs beyond ASCII may be used.
+    /// Whether characters beyond ASCII may be used.
     pub utf8: bool,
     /// Whether identical rows of a pool are folded into one; `None` folds them on a terminal.
     pub fold: Option<bool>,
@@ -33,7 +33,7 @@ impl Style {
         self.selector.is_some() || self.only_problems
     }
 
-    /// These flags as typed: `-l pool/gpu --only problems`.
+    /// The flags that select rows, as they were typed: `-l pool/gpu --only problems`.
     pub(crate) fn row_flags(&self) -> String {
         let selector = self.selector.as_ref().map(|selector| format!("-l {selector}"));
         let only = self.only_problems.then(|| "--only problems".to_owned());

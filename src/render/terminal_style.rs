@@ -34,7 +34,7 @@ impl Paint {
         }
     }
 
-    fn ink(self) -> Ink {
+    fn ansi_style(self) -> Ink {
         let ink = Ink::new();
         let ink = match self.color() {
             Some(color) => ink.color(color),
@@ -64,7 +64,7 @@ impl Paint {
         }
     }
 
-    /// The colour of the first line. Without a target it is about today.
+    /// The colour of the first line of a report. Without a target it shows today's state.
     pub(crate) fn of_headline(report: &Judgement) -> Self {
         match report.preflight() {
             Some(Preflight::Stop) => return Self::Bad,
@@ -106,7 +106,7 @@ impl Paint {
 pub(crate) struct TerminalStyle {
     color: bool,
     utf8: bool,
-    /// Its columns; `None` if lines may have any length.
+    /// The columns of the terminal; `None` if lines may have any length.
     pub(crate) width: Option<usize>,
 }
 
@@ -119,8 +119,8 @@ impl TerminalStyle {
         }
     }
 
-    /// The same without a limit for the width.
-    pub(crate) const fn unbounded(self) -> Self {
+    /// This style without a limit for the width.
+    pub(crate) const fn without_width_limit(self) -> Self {
         Self { width: None, ..self }
     }
 
@@ -139,7 +139,9 @@ impl TerminalStyle {
         if !self.color || text.is_empty() {
             return text.to_owned();
         }
-        let lines = text.split('\n').map(|line| line.style(paint.ink()).to_string());
+        let lines = text
+            .split('\n')
+            .map(|line| line.style(paint.ansi_style()).to_string());
         lines.collect::<Vec<_>>().join("\n")
     }
 
@@ -147,7 +149,7 @@ impl TerminalStyle {
         self.utf8
     }
 
-    /// The sign for text that was left out.
+    /// The ellipsis that replaces text which was left out.
     pub(crate) const fn dots(self) -> &'static str {
         if self.utf8 { "…" } else { "..." }
     }
@@ -156,7 +158,7 @@ impl TerminalStyle {
         if self.utf8 {
             node_rows::sign(state)
         } else {
-            node_rows::word(state)
+            node_rows::state_word(state)
         }
     }
 
@@ -175,7 +177,7 @@ impl TerminalStyle {
         let Some(width) = self.width else {
             return format!("{first}{text}");
         };
-        let text = &joined(text);
+        let text = &mark_unbreakable_blanks(text);
         let rest = " ".repeat(margin + hanging);
         let options = textwrap::Options::new(width.max(margin + hanging + 20))
             .initial_indent(&first)
@@ -191,7 +193,7 @@ impl TerminalStyle {
 const NO_BREAK: char = '\u{fffe}';
 
 /// Marks the blanks in phrases that belong together: a pool and its size (`gpu (2 nodes)`), a step and its number.
-fn joined(text: &str) -> String {
+fn mark_unbreakable_blanks(text: &str) -> String {
     let mut joined = String::with_capacity(text.len());
     let mut words = text.split(' ').peekable();
     while let Some(word) = words.next() {

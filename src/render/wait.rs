@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::sentences::health::{
-    LEFT_AND_LEAVING, START_CONTROLLER, log_command, missing, node_command, unwell,
+    LEFT_AND_LEAVING, START_CONTROLLER, container_trouble, describe_node_command, log_command,
+    missing_components,
 };
-use super::sentences::{asking_for_json, count, gap_reason, list, names, risk, thousands};
+use super::sentences::{count, gap_reason, list, names, reason_asking_for_json_version, risk, thousands};
 use crate::inventory::Inventory;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{GapReason, Grant};
@@ -18,10 +19,11 @@ use crate::wait::{Alarm, Condition, Doubt, Match, Progress, State, Subject, Wait
 
 /// How many objects a line names.
 const NAMED: usize = 5;
-/// How many of those that are left it names.
+/// How many of the pending objects the "waiting for" part names.
 const AWAITED: usize = 3;
 
-/// `pool gpu: 1 of 2 nodes run 1.35`, and whatever else keeps the condition from holding.
+/// The line that shows how far a condition is: `pool gpu: 1 of 2 nodes run 1.35`, and whatever else keeps it from
+/// holding.
 pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> String {
     let Progress {
         condition, matches, ..
@@ -35,7 +37,7 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
     let number = |is: &dyn Fn(&State) -> bool| matches.iter().filter(|it| is(&it.state)).count();
     let not_running = matches
         .iter()
-        .filter(|it| it.state == State::Reached && !it.has_arrived())
+        .filter(|it| it.state == State::Reached && !it.runs_goal_version())
         .count();
     // The version of a pod is not read until it has started. On a node that is joining, the node is given as the cause.
     let not_started = matches.iter().filter(|it| {
@@ -47,7 +49,7 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
     let not_started = not_started.count();
     let counted = matches
         .iter()
-        .filter(|it| it.has_arrived() || it.state == State::NotReady);
+        .filter(|it| it.runs_goal_version() || it.state == State::NotReady);
     let beyond = match (counted.clone().any(|it| it.is_beyond), progress.is_rollback) {
         (false, _) => "",
         (true, false) => " or newer",
@@ -91,10 +93,10 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
         Doubt::Unread(GapReason::NoPods { namespace, is_live: true }) => format!(
             "the cluster lists no pod in namespace {namespace}: a proxy may filter the list, so use a role that sees all \
              pods, or if there are none, {}",
-            without_pods(progress)
+            advice_without_pods(progress)
         ),
         Doubt::Unread(reason) => {
-            asking_for_json(reason, mode, platform).unwrap_or_else(|| gap_reason(reason))
+            reason_asking_for_json_version(reason, mode, platform).unwrap_or_else(|| gap_reason(reason))
         }
         Doubt::Controllers(unchecked) => risk::unchecked(unchecked),
         Doubt::Fewer {
@@ -111,11 +113,11 @@ pub(crate) fn progress(progress: &Progress, mode: Mode, platform: &Spec) -> Stri
             .more_at_start
             .map(|then| format!("{} matched when the wait began", count(then, noun))),
     );
-    format!("{}: {}", title(condition), parts.join("; "))
+    format!("{}: {}", condition_title(condition), parts.join("; "))
 }
 
-/// What to ask instead of a condition that needs pods.
-fn without_pods(progress: &Progress) -> String {
+/// What to run instead of a condition that needs pods, for a cluster that lists none.
+fn advice_without_pods(progress: &Progress) -> String {
     let Condition { nodes, goal, .. } = &progress.condition;
     if progress.condition.is_about_control_plane() {
         let back = if progress.is_rollback { " --rollback" } else { "" };
@@ -126,8 +128,9 @@ fn without_pods(progress: &Progress) -> String {
     format!("wait for {}", shell_word(&condition))
 }
 
-/// `waiting for gpu-2 (cordoned)`: the last few of what is left, else the first. Among many nodes, a stuck drain is on
-/// a cordoned one. `None` also for one node, which the title names.
+/// Names what is still pending: `waiting for gpu-2 (cordoned)`. A few objects are all named. Among many, the cordoned
+/// nodes are named, because a stuck drain is on one of them, or else the first object. `None` if nothing is pending,
+/// and for a single node, which the title names.
 pub(crate) fn awaited(progress: &Progress, inventory: &Inventory) -> Option<String> {
     let is_about_nodes = progress.condition.is_about_nodes();
     if is_about_nodes && progress.condition.is_about_one_node() {
@@ -163,7 +166,7 @@ pub(crate) fn awaited(progress: &Progress, inventory: &Inventory) -> Option<Stri
     ))
 }
 
-fn title(condition: &Condition) -> String {
+fn condition_title(condition: &Condition) -> String {
     let nodes = condition.nodes.iter().map(|term| match term {
         NodeSelector::Node(name) => format!("node {name}"),
         NodeSelector::Pool(name) => format!("pool {name}"),
@@ -191,7 +194,7 @@ pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String 
         if let (Some(down), State::Reached | State::Unread(_) | State::Missing | State::Stopped(_)) =
             (&it.down, &it.state)
         {
-            return not_running(it, down);
+            return not_running_text(it, down);
         }
         match &it.state {
             State::Runs {
@@ -219,20 +222,23 @@ pub(crate) fn not_reached(progress: &Progress, inventory: &Inventory) -> String 
     let why = match &progress.doubt {
         _ if !pending.is_empty() => names(&pending, NAMED),
         Some(Doubt::Unread(reason)) if let Some(grant) = reason.grant() => {
-            format!("something that could match was not read; {}", permission(&grant))
+            format!(
+                "something that could match was not read; {}",
+                needed_permission(&grant)
+            )
         }
         Some(Doubt::Unread(_) | Doubt::Controllers(_)) => {
             "something that could match was not read".to_owned()
         }
         Some(Doubt::Fewer { component, .. }) => format!("a {component} has not come back"),
         None if !progress.leaving.is_empty() => "only leaving nodes match".to_owned(),
-        None => no_match(&progress.condition, inventory),
+        None => no_match_message(&progress.condition, inventory),
     };
     format!("{} is not reached: {why}", progress.condition)
 }
 
-/// `that needs the permission to list daemonsets.apps`
-fn permission(grant: &Grant) -> String {
+/// Names the permission that is missing: `that needs the permission to list daemonsets.apps`.
+fn needed_permission(grant: &Grant) -> String {
     let dot = if grant.group.is_empty() { "" } else { "." };
     let within = (grant.namespace.as_ref()).map_or_default(|it| format!(" in namespace {it}"));
     format!(
@@ -264,24 +270,24 @@ pub(crate) fn too_new(all: &[Progress], inventory: &Inventory, source: &Source) 
     lines
 }
 
-fn not_running(it: &Match, down: &Down) -> String {
+fn not_running_text(it: &Match, down: &Down) -> String {
     match down {
         Down::Node(node) if *node == it.name => format!("{node} is not Ready"),
         Down::Node(node) => format!("{} is on {node}, which is NotReady", it.name),
-        Down::Container(container) => format!("{} {}", container.pod, unwell(container)),
+        Down::Container(container) => format!("{} {}", container.pod, container_trouble(container)),
         Down::Controller(name) => format!("controller {name} does not run"),
-        Down::Missing(node, own) if *node == it.name => format!("{} on {node}", missing(own)),
+        Down::Missing(node, own) if *node == it.name => format!("{} on {node}", missing_components(own)),
         Down::Missing(node, _) => format!("{} is missing on {node}", it.name),
     }
 }
 
-/// What waiting will probably not mend, each with what to look at.
+/// The alarms for problems that waiting will probably not fix, each with what to look at.
 pub(crate) fn stuck(progress: &Progress, wait: &Wait, inventory: &Inventory, flags: &str) -> Vec<Alarm> {
     let condition = &progress.condition;
     let is_unmatched = progress.matches.is_empty() && progress.leaving.is_empty() && progress.doubt.is_none();
     let unmatched = is_unmatched.then(|| Alarm {
         object: condition.to_string(),
-        line: format!("{condition}: {}", no_match(condition, inventory)),
+        line: format!("{condition}: {}", no_match_message(condition, inventory)),
         may_pass: false,
     });
     let stalling = progress.stalling.iter().map(|node| Alarm {
@@ -289,18 +295,22 @@ pub(crate) fn stuck(progress: &Progress, wait: &Wait, inventory: &Inventory, fla
         line: format!(
             "node {node} is NotReady and can stall the update of kube-proxy on all nodes, until it is repaired or its \
              Node is removed; see: {}",
-            node_command(node, flags)
+            describe_node_command(node, flags)
         ),
-        may_pass: wait.comes_or_goes(node),
+        may_pass: wait.is_joining_or_being_replaced(node),
     });
     let down = progress.pending().filter_map(|it| {
         let down = it.down.as_ref()?;
         let may_pass = match down {
             Down::Node(node) if progress.stalling.binary_search(node).is_ok() => return None,
-            Down::Node(node) => wait.comes_or_goes(node),
+            Down::Node(node) => wait.is_joining_or_being_replaced(node),
             Down::Container(container) if !container.has_failed() => return None,
             Down::Container(container) => {
-                !container.is_stuck() && it.node.as_ref().is_some_and(|node| wait.comes_or_goes(node))
+                !container.is_stuck()
+                    && it
+                        .node
+                        .as_ref()
+                        .is_some_and(|node| wait.is_joining_or_being_replaced(node))
             }
             Down::Missing(..) | Down::Controller(_) => false,
         };
@@ -310,7 +320,7 @@ pub(crate) fn stuck(progress: &Progress, wait: &Wait, inventory: &Inventory, fla
         .collect::<BTreeMap<_, _>>()
         .into_iter()
         .map(|(down, may_pass)| {
-            let (object, line) = warning(down, progress, inventory, flags);
+            let (object, line) = alarm_object_and_line(down, progress, inventory, flags);
             Alarm {
                 object,
                 line,
@@ -321,7 +331,12 @@ pub(crate) fn stuck(progress: &Progress, wait: &Wait, inventory: &Inventory, fla
 }
 
 /// The object and the line of an [`Alarm`].
-fn warning(down: &Down, progress: &Progress, inventory: &Inventory, flags: &str) -> (String, String) {
+fn alarm_object_and_line(
+    down: &Down,
+    progress: &Progress,
+    inventory: &Inventory,
+    flags: &str,
+) -> (String, String) {
     let way_out = |node: &str| {
         let is_worker = inventory.node(node).is_some_and(|it| !it.is_server());
         if progress.condition.is_about_nodes() && is_worker && progress.matches.len() > 1 {
@@ -339,7 +354,7 @@ fn warning(down: &Down, progress: &Progress, inventory: &Inventory, flags: &str)
             format!(
                 "node {node} is NotReady{}; see: {}",
                 way_out(node),
-                node_command(node, flags)
+                describe_node_command(node, flags)
             ),
         ),
         Down::Controller(name) => (
@@ -350,7 +365,7 @@ fn warning(down: &Down, progress: &Progress, inventory: &Inventory, flags: &str)
             format!("node/{node} {:?}", own.components),
             format!(
                 "{} on {node}; unless it is just restarting, look there at {}",
-                missing(own),
+                missing_components(own),
                 own.look_at
             ),
         ),
@@ -359,14 +374,14 @@ fn warning(down: &Down, progress: &Progress, inventory: &Inventory, flags: &str)
             format!(
                 "{} {}; see: {}",
                 container.pod,
-                unwell(container),
+                container_trouble(container),
                 log_command(container, flags)
             ),
         ),
     }
 }
 
-fn no_match(condition: &Condition, inventory: &Inventory) -> String {
+fn no_match_message(condition: &Condition, inventory: &Inventory) -> String {
     let pools = pool_names(&inventory.nodes);
     if pools.is_empty()
         || !condition

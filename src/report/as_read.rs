@@ -12,7 +12,7 @@ use crate::policy::verdict::Severity;
 /// What the answer would be without `--assume`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AsRead {
-    /// Its target, which differs where `next` counts from an assumed control plane.
+    /// The target for the real cluster, which differs where `next` counts from an assumed control plane.
     target: Option<TargetAsked>,
     blocking: usize,
     out_of_policy: usize,
@@ -21,24 +21,28 @@ pub struct AsRead {
 impl AsRead {
     pub(crate) fn of(assessment: Assessment) -> Self {
         let findings = || assessment.findings.iter();
-        let blocking = findings().filter(|finding| blocks(finding.rule, finding.severity));
+        let blocking = findings().filter(|finding| is_node_blocker(finding.rule, finding.severity));
         let out =
             findings().filter(|finding| finding.is_out_of_policy_today() && is_about_nodes(finding.rule));
         Self {
-            blocking: nodes(blocking.map(|finding| &finding.evidence)),
-            out_of_policy: nodes(out.map(|finding| &finding.evidence)),
+            blocking: count_distinct_nodes(blocking.map(|finding| &finding.evidence)),
+            out_of_policy: count_distinct_nodes(out.map(|finding| &finding.evidence)),
             target: assessment.target,
         }
     }
 
-    /// How many nodes block the target as they are, and how many in this report. `None` if the targets differ.
+    /// How many nodes block the target in the real cluster, and how many in this report. `None` if the targets differ.
     pub(crate) fn blocking(&self, hypothetical: &Report) -> Option<(usize, usize)> {
         let blocking = hypothetical
             .findings
             .iter()
-            .filter(|finding| blocks(finding.rule, finding.severity));
-        (self.target == hypothetical.target)
-            .then(|| (self.blocking, nodes(blocking.map(|finding| &finding.evidence))))
+            .filter(|finding| is_node_blocker(finding.rule, finding.severity));
+        (self.target == hypothetical.target).then(|| {
+            (
+                self.blocking,
+                count_distinct_nodes(blocking.map(|finding| &finding.evidence)),
+            )
+        })
     }
 
     /// How many nodes are out of policy today.
@@ -47,7 +51,7 @@ impl AsRead {
     }
 }
 
-fn blocks(rule: &Rule, severity: Severity) -> bool {
+fn is_node_blocker(rule: &Rule, severity: Severity) -> bool {
     rule.about == About::Target && severity == Severity::Blocker && is_about_nodes(rule)
 }
 
@@ -55,6 +59,6 @@ fn is_about_nodes(rule: &Rule) -> bool {
     matches!(rule.component, Some(Component::Kubelet | Component::KubeProxy))
 }
 
-fn nodes<'a>(evidence: impl Iterator<Item = &'a Evidence>) -> usize {
+fn count_distinct_nodes<'a>(evidence: impl Iterator<Item = &'a Evidence>) -> usize {
     evidence.flat_map(Evidence::nodes).collect::<BTreeSet<_>>().len()
 }

@@ -6,7 +6,7 @@ use foldhash::HashMap;
 
 use super::controllers::with_controllers;
 use super::good_until::rounded_down;
-use super::rows::{rows, stray};
+use super::rows::{rows, stray_proxy_row};
 use super::{
     ControlPlane, Expects, FindingRow, InstanceRow, OutToday, PolicyInForce, ReadVersion, Report, Severity,
     Source,
@@ -26,7 +26,7 @@ use crate::policy::waivers::Accepted;
 
 /// The parts of a report.
 pub struct ReportParts<'a> {
-    /// The rows take its text without a copy.
+    /// The cluster, which is owned so that the rows can take its text without a copy.
     pub inventory: Inventory,
     pub assessment: Assessment,
     pub policy: &'a Policy,
@@ -37,8 +37,8 @@ pub struct ReportParts<'a> {
     pub mending: Vec<Vec<usize>>,
     /// Whether something on the node with this name has not reached the goal.
     pub is_left: &'a dyn Fn(&str) -> bool,
-    /// With `--verify`: the keys of the findings that would fail the gate without a target. They fail this one too.
-    pub failing_today: BTreeSet<String>,
+    /// The keys of the findings that would fail the gate without a target. With `--verify`, they fail this gate too.
+    pub keys_failing_today: BTreeSet<String>,
     /// Whether a path over several minors fails the gate.
     pub fail_on_skip: bool,
     pub expects: Expects,
@@ -51,12 +51,12 @@ pub struct ReportParts<'a> {
 /// Puts the report together, whatever the order of the input.
 pub fn assemble(parts: ReportParts<'_>) -> Report {
     let (inventory, assessment) = (parts.inventory, parts.assessment);
-    let control_plane = control_plane(&inventory, &assessment);
+    let control_plane = control_plane_summary(&inventory, &assessment);
     let out_today = OutToday::of(&assessment.findings);
     let findings = finding_rows(&inventory, assessment.findings, parts.mending, |it| {
         let is_skip = parts.fail_on_skip && matches!(it.evidence, Evidence::Path(_));
         (is_skip || assessment.gate.fails_on(it.severity)) && !assessment.accepted.covers(it)
-            || it.severity > Severity::Info && parts.failing_today.contains(&*it.key())
+            || it.severity > Severity::Info && parts.keys_failing_today.contains(&*it.key())
     });
     // Before a move between minors the problems are what blocks it. After that, and for a patch, they are what is left.
     let kind = assessment.target.as_ref().map(|it| it.kind);
@@ -78,9 +78,9 @@ pub fn assemble(parts: ReportParts<'_>) -> Report {
         out_today,
         gate: assessment.gate,
         control_plane,
-        kubectl: inventory.kubectl.as_ref().map(read),
+        kubectl: inventory.kubectl.as_ref().map(read_version),
         columns: assessment.columns,
-        stray_kube_proxies: inventory.stray_proxies.iter().map(stray).collect(),
+        stray_kube_proxies: inventory.stray_proxies.iter().map(stray_proxy_row).collect(),
         nodes: rows(inventory, &assessment.rows, &findings, &assessment.gaps, is_left),
         path: parts.path,
         plan: parts.plan,
@@ -160,27 +160,27 @@ impl OutToday {
     }
 }
 
-fn read(version: &Version) -> ReadVersion {
+fn read_version(version: &Version) -> ReadVersion {
     ReadVersion {
         version: Some(version.raw().to_owned()),
         minor: Some(version.minor()),
     }
 }
 
-fn control_plane(inventory: &Inventory, assessment: &Assessment) -> ControlPlane {
-    let mut instances: Vec<InstanceRow> = inventory.instances.iter().map(instance).collect();
+fn control_plane_summary(inventory: &Inventory, assessment: &Assessment) -> ControlPlane {
+    let mut instances: Vec<InstanceRow> = inventory.instances.iter().map(instance_row).collect();
     instances.sort_by_cached_key(|it| (it.component, it.name.clone(), it.node.clone(), it.version.clone()));
     ControlPlane {
         oldest: assessment.apiservers.map(|apiservers| apiservers.lo),
         newest: assessment.apiservers.map(|apiservers| apiservers.hi),
         running: inventory.running,
         min_compatibility: inventory.min_compatibility,
-        answers: answers(inventory),
+        answers: describe_apiserver_answers(inventory),
         instances: with_controllers(instances, inventory),
     }
 }
 
-fn instance(instance: &Instance) -> InstanceRow {
+fn instance_row(instance: &Instance) -> InstanceRow {
     InstanceRow {
         component: instance.component,
         name: instance.name.clone(),
@@ -195,7 +195,7 @@ fn instance(instance: &Instance) -> InstanceRow {
 }
 
 /// The result of asking several apiservers for their version.
-fn answers(inventory: &Inventory) -> Option<String> {
+fn describe_apiserver_answers(inventory: &Inventory) -> Option<String> {
     let connections = inventory.connections?;
     let running = inventory.running.filter(|running| *running > 1)?;
     let mut versions: Vec<&Version> = inventory

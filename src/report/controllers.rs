@@ -8,13 +8,13 @@ use crate::inventory::{InstanceSource, Inventory};
 /// The source of the version of a k0s controller, in [`InstanceRow::from`].
 const CONTROL_NODE: &str = "controlNode";
 
-/// Names the source of the controllers that were judged, and lists the others. Those stay out of the inventory, so that
-/// no rule and no step can take a removed controller for a running one.
+/// Adds the k0s controllers to the rows: judged ones get their source, and the others get a row of their own. Those stay
+/// out of the inventory, so that no rule and no step can take a removed controller for a running one.
 pub(super) fn with_controllers(mut rows: Vec<InstanceRow>, inventory: &Inventory) -> Vec<InstanceRow> {
     let controllers = &inventory.extras.controllers;
     for controller in controllers.iter().filter(|_| inventory.hosted.is_none()) {
         let version = controller.parsed_version();
-        if controller.is_among(&inventory.instances) {
+        if controller.has_apiserver_among(&inventory.instances) {
             let is_own =
                 |row: &&mut InstanceRow| row.name == controller.name && row.version == controller.version;
             for row in rows.iter_mut().filter(is_own) {

@@ -6,7 +6,7 @@ use super::{Judgement, Verdict};
 #[derive(Clone, Debug)]
 pub struct Fleet {
     pub rows: Vec<FleetRow>,
-    /// 0, or 2 if a cluster fails its gate or could not be judged.
+    /// The exit code of the whole run: 0, or 2 if a cluster fails its gate or could not be judged.
     pub exit_code: u8,
 }
 
@@ -14,11 +14,11 @@ pub struct Fleet {
 pub struct FleetRow {
     /// The contexts of the cluster, beginning with the one that was used to read it; or its dump.
     pub names: Vec<String>,
-    /// Whether nothing is left of its upgrade to the target.
+    /// Whether nothing is left of the cluster's upgrade to the target.
     pub is_done: bool,
-    /// Why it could not be judged.
+    /// Why the cluster could not be judged; `None` if it was judged.
     pub unjudged: Option<String>,
-    /// The same as for this cluster alone.
+    /// The judgement of the cluster, as a run for it alone would give.
     pub report: Judgement,
 }
 

@@ -14,13 +14,13 @@ pub(crate) enum GateCause<'a> {
     Finding(&'a FindingRow),
     Gap(&'a Gap),
     Risk(&'a Risk),
-    /// With `--verify`: something is left.
+    /// `--verify` has found something that has not reached the goal.
     Left(&'a Rest),
-    /// With `--verify`: the patch of something is unknown.
+    /// `--verify` cannot confirm the goal, because the patch of a component is unknown.
     UnknownPatch(&'a Rest),
-    /// With `--verify`: the goal includes nodes, and none of them stays.
+    /// `--verify` has found that all nodes which the goal includes are leaving the cluster.
     AllLeaving,
-    /// A step drains a node, and the check that was asked for was not made.
+    /// A step drains a node, and the check of drains that was asked for was not made.
     Drains(&'a Unchecked),
 }
 
@@ -52,8 +52,9 @@ impl<'a> GateCause<'a> {
 }
 
 impl Report {
-    /// The path of this finding, if `--fail-on-skip` makes it fail the gate.
-    pub(crate) fn skip_of<'a>(&self, finding: &'a FindingRow) -> Option<&'a Path> {
+    /// The minors on the way to the target, if this finding lists them and fails the gate only because of
+    /// `--fail-on-skip`.
+    pub(crate) fn failing_skip_in<'a>(&self, finding: &'a FindingRow) -> Option<&'a Path> {
         match &finding.evidence {
             Evidence::Path(path) if finding.fails_gate && !self.gate.fails_on(finding.severity) => Some(path),
             _ => None,
@@ -62,7 +63,9 @@ impl Report {
 
     /// The path to the target, if `--fail-on-skip` is among the reasons why the gate fails.
     pub(crate) fn failing_skip(&self) -> Option<&Path> {
-        self.findings.iter().find_map(|finding| self.skip_of(finding))
+        self.findings
+            .iter()
+            .find_map(|finding| self.failing_skip_in(finding))
     }
 }
 
@@ -91,19 +94,19 @@ impl Judgement {
             .chain(gaps.map(GateCause::Gap))
             .chain(unknown.map(GateCause::UnknownPatch))
             .chain(risks.map(GateCause::Risk))
-            .chain(self.required_unchecked().map(GateCause::Drains))
+            .chain(self.unchecked_that_fail_gate().map(GateCause::Drains))
     }
 
-    /// Whether the gate fails because this was not checked.
+    /// Whether the gate fails because the check in `unchecked` was not made.
     pub(crate) fn is_required(&self, unchecked: &Unchecked) -> bool {
         self.requires_drain_check && unchecked.is_about_drains()
     }
 
-    pub(crate) fn required_unchecked(&self) -> impl Iterator<Item = &Unchecked> {
+    pub(crate) fn unchecked_that_fail_gate(&self) -> impl Iterator<Item = &Unchecked> {
         self.unchecked.iter().filter(|it| self.is_required(it))
     }
 
-    /// `None` without `--verify`.
+    /// The answer of `--verify`, or `None` if that was not asked.
     pub(crate) fn verified(&self) -> Option<Verified> {
         let is_seen = |cause| {
             !matches!(
@@ -141,7 +144,7 @@ impl Judgement {
         }
     }
 
-    /// Whether `--fail-on-risk` is among the reasons.
+    /// Whether `--fail-on-risk` is among the reasons why the gate fails.
     pub(crate) fn fails_on_risk(&self) -> bool {
         self.gate_causes().any(|cause| match cause {
             GateCause::Risk(risk) => !(self.asks_preflight && risk.stops_preflight()),
@@ -149,8 +152,8 @@ impl Judgement {
         })
     }
 
-    /// The last stage: the gate passes exactly if there is no cause.
-    pub(crate) fn gated(mut self) -> Self {
+    /// Decides the gate as the last stage: it passes exactly if there is no cause for it to fail.
+    pub(crate) fn with_gate_decided(mut self) -> Self {
         let passed = self.gate_causes().next().is_none();
         self.report.gate = self.gate.with_result(passed);
         self

@@ -1,5 +1,5 @@
-//! How long a node lasts whose kubelet moves with the control plane. The screens show this. The `goodUntil` of its row in
-//! JSON is that of a kubelet that stays.
+//! The newest control plane minor that a node supports if its kubelet is upgraded with the control plane. The screens
+//! show this. The `goodUntil` of its row in JSON is that of a kubelet that is not upgraded.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -24,22 +24,24 @@ impl fmt::Display for Until {
     }
 }
 
-/// The last minor up to a given one that the control plane can run. Before 1.31, ACK has only every second one.
-fn offered(report: &Report) -> impl Fn(Minor) -> Minor + use<> {
+/// A function that rounds a minor down to one that the platform's control plane can run. Before 1.31, ACK has only every
+/// second minor.
+fn rounding_to_offered_minor(report: &Report) -> impl Fn(Minor) -> Minor + use<> {
     let (platform, runs) = (report.spec(), report.control_plane.newest);
     move |minor| minor.older_by(u16::from(!platform.has_release(minor) && runs != Some(minor)))
 }
 
 /// Lowers the `good_until` of each row to a minor that the platform has.
 pub(super) fn rounded_down(mut report: Report) -> Report {
-    let offered = offered(&report);
+    let offered = rounding_to_offered_minor(&report);
     for row in &mut report.nodes {
         row.good_until = row.good_until.map(&offered);
     }
     report
 }
 
-/// Such nodes and their pools, by name. One with an unread version, or that is out of policy today, is not here.
+/// The newest supported control plane minor of the nodes that are upgraded with the control plane, and of their pools, by
+/// name. A node with an unread version, or that is out of policy today, is left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct GoodUntil {
     pub(crate) nodes: BTreeMap<String, Until>,
@@ -48,7 +50,7 @@ pub(crate) struct GoodUntil {
 
 impl GoodUntil {
     pub(crate) fn of(report: &Report, policy: &Policy) -> Self {
-        let (rows, offered) = (&report.nodes, offered(report));
+        let (rows, offered) = (&report.nodes, rounding_to_offered_minor(report));
         let until = |row: &NodeRow| {
             let own = row.good_until.filter(|_| !row.half_unread && !row.is_out_today)?;
             if !row.bound {
@@ -78,7 +80,7 @@ impl GoodUntil {
         all
     }
 
-    /// For any node.
+    /// The newest control plane minor that a node supports, whether or not it is upgraded with the control plane.
     pub(crate) fn of_node(&self, row: &NodeRow) -> Option<Until> {
         self.nodes
             .get(&row.name)
@@ -86,8 +88,8 @@ impl GoodUntil {
             .or(row.good_until.map(Until::Minor))
     }
 
-    /// For the whole cluster: its worst node, or today's minor if a component of the control plane blocks the next one.
-    /// `None` if no kubelet version was read.
+    /// The newest control plane minor that the whole cluster supports: that of its worst node, or today's minor if a
+    /// component of the control plane blocks the next one. `None` if no kubelet version was read.
     pub(crate) fn of_cluster(&self, report: &Report) -> Option<Until> {
         let newest = report.control_plane.newest;
         let held = newest.filter(|it| !report.managers_blocking(it.next()).is_empty());
@@ -95,7 +97,8 @@ impl GoodUntil {
         nodes.chain(held.map(Until::Minor)).min()
     }
 
-    /// For any pool, whose row has the minor `own`.
+    /// The newest control plane minor that a pool supports. `own`, the minor in its row, applies unless this has an entry
+    /// for the pool.
     pub(crate) fn of_pool(&self, pool: &PoolRow, own: Minor) -> Until {
         self.pools.get(&pool.name).copied().unwrap_or(Until::Minor(own))
     }

@@ -18,11 +18,11 @@ use crate::risks::{Risk, Unchecked};
 pub(crate) enum Outcome {
     /// There is no target, or it is below the control plane.
     NoGoal,
-    /// One of many clusters, which is past the target.
+    /// The cluster is one of many, and is past the target.
     Beyond,
-    /// Something is left.
+    /// Something that the goal includes has not reached it.
     Unfinished,
-    /// Nothing that was read is left, but a required version or a patch is unknown.
+    /// Everything that was read has reached the goal, but a required version or a patch is unknown.
     Unconfirmed,
     Done,
 }
@@ -33,18 +33,19 @@ impl Outcome {
     }
 }
 
-/// Where the question takes the cluster to be.
+/// Where the question expects the cluster to be, relative to the target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expects {
-    /// Before the target.
+    /// The cluster has not reached the target yet.
     Move,
-    /// Before it or at it: `--allow-reached`.
+    /// The cluster may be before the target or at it: `--allow-reached`.
     Either,
-    /// At it: `--verify`.
+    /// The cluster must be at the target: `--verify`.
     End,
 }
 
-/// When a live cluster was read. All are equal, because a later read of the same state is no change for `--until changed`.
+/// When a live cluster was read. All values compare as equal, because a later read of the same state is no change for
+/// `--until changed`.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct ReadAt(pub(crate) Option<jiff::Timestamp>);
 
@@ -70,28 +71,29 @@ pub struct Judgement {
     pub(crate) unchecked: Vec<Unchecked>,
     /// Whether the plan drains nodes, and the disruption budgets were not read in full.
     pub(crate) lacks_drain_check: bool,
-    /// Whether the gate fails if so: `--check-drains` was typed beside `--fail-on-risk`.
+    /// Whether a missing check of drains fails the gate: `--check-drains` was typed beside `--fail-on-risk`.
     pub(crate) requires_drain_check: bool,
     /// Whether `--check-drains` was typed.
     pub(crate) asks_for_drains: bool,
     /// Whether the question is that of `--preflight`.
     pub(crate) asks_preflight: bool,
-    /// Whether a row of a table counts as a node.
+    /// Whether a node was read from a row of a printed table, and not from a Node object.
     pub(crate) has_table_rows: bool,
     /// Whether a dump has the pods of OpenShift's control plane, and not the ClusterOperators with their versions.
     pub(crate) lacks_operators: bool,
     pub(crate) reached: Option<String>,
     /// The goal and what is left of it; `None` if there is no goal.
     pub(crate) rest: Option<Rest>,
-    /// For one of many clusters that is past the target, and so has no goal: what is still below that target.
+    /// What is still below the target in a cluster that is one of many and whose control plane is past the target. Such a
+    /// cluster has no goal.
     pub(crate) behind: Option<Rest>,
     pub(crate) outcome: Outcome,
     /// The selectors of `--exclude` whose nodes may be gone by now.
     pub(crate) unmatched_excludes: Vec<String>,
     pub(crate) cordoned_hosts: Vec<String>,
-    /// The judged workers that need not run, sorted.
+    /// The judged workers that need not run, such as those that are being removed; sorted.
     pub(crate) leaving: Vec<String>,
-    /// The nodes that are no workers, sorted.
+    /// The nodes that host the control plane or etcd, sorted.
     pub(crate) servers: Vec<String>,
     pub(crate) as_read: Option<AsRead>,
     pub(crate) read_at: ReadAt,
@@ -103,13 +105,13 @@ impl Judgement {
         not(any(feature = "live", feature = "tui")),
         expect(dead_code, reason = "nothing follows a cluster")
     )]
-    pub(crate) fn fix_target(&self, target: &mut Option<Target>) {
+    pub(crate) fn pin_relative_target(&self, target: &mut Option<Target>) {
         if let (None | Some(Target::Next | Target::Plus(_)), Some(rest)) = (&target, &self.rest) {
             *target = Some(Target::Minor(rest.goal.minor()));
         }
     }
 
-    /// All steps that there are, as people are shown them.
+    /// The plan as people are shown it, including the steps that install a patch.
     pub(crate) fn whole_plan(&self) -> Option<&Plan> {
         self.patched.as_ref().or(self.plan.as_ref())
     }
@@ -141,7 +143,7 @@ impl Judgement {
         &self.unchecked
     }
 
-    /// With `--assume`: what the answer is for the real cluster.
+    /// The answer for the real cluster, if `--assume` makes this one hypothetical.
     pub fn as_read(&self) -> Option<&AsRead> {
         self.as_read.as_ref()
     }

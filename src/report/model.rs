@@ -87,13 +87,13 @@ pub struct FindingRow {
     pub evidence: Evidence,
     /// All affected nodes, sorted by name.
     pub nodes: Vec<String>,
-    /// The pools of those nodes, sorted by name.
+    /// The pools of the affected nodes, sorted by name.
     pub pools: Vec<String>,
     /// All affected versions as reported, sorted by release.
     pub versions: Vec<String>,
     /// The allowed number of minors, if a limit is broken.
     pub limit: Option<u16>,
-    /// The number that upstream allows.
+    /// The number of minors that the upstream policy allows, if a limit is broken.
     pub upstream_limit: Option<u16>,
     /// The numbers of the plan steps that resolve the finding.
     pub steps: Vec<usize>,
@@ -101,7 +101,7 @@ pub struct FindingRow {
     pub fails_gate: bool,
 }
 
-/// The source of a report.
+/// Where the cluster of a report was read from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Source {
@@ -120,7 +120,7 @@ pub struct Source {
     pub skipped: usize,
     /// When the dump was taken, in RFC 3339, if that is known.
     pub captured_at: Option<String>,
-    /// How long ago that was, in seconds.
+    /// The age of the dump in seconds.
     pub age_seconds: Option<i64>,
     /// The place of each object, for formats that link to it.
     pub locations: Vec<Location>,
@@ -134,13 +134,13 @@ impl Report {
         managers.map(|it| it.name()).collect()
     }
 
-    /// The same for the target.
-    pub(crate) fn blocking_managers(&self) -> Vec<&'static str> {
+    /// The schedulers and controller managers that must be upgraded before kube-apiserver reaches the target.
+    pub(crate) fn managers_blocking_target(&self) -> Vec<&'static str> {
         let target = self.target.as_ref().and_then(TargetAsked::hop);
         target.map_or_default(|minor| self.managers_blocking(minor))
     }
 
-    /// What upgrades the control plane.
+    /// The description of the platform that upgrades the control plane.
     pub(crate) fn spec(&self) -> &'static Spec {
         self.product.spec(self.platform.as_ref())
     }
@@ -209,7 +209,7 @@ pub enum Mode {
 pub struct PolicyInForce {
     pub name: String,
     pub source: String,
-    /// The evidence for its platform; `None` if the user named it, or for the default.
+    /// The evidence for the platform whose policy this is; `None` if the user named the policy, or for the default.
     pub detected_from: Option<Mark>,
 }
 
@@ -221,7 +221,7 @@ pub struct ControlPlane {
     /// How many apiservers have a live Lease.
     pub running: Option<usize>,
     pub min_compatibility: Option<Minor>,
-    /// "3 live, 3 answers, all 1.36.4", if several apiservers were asked.
+    /// A summary such as "3 live, 3 answers, all 1.36.4", if several apiservers were asked for their version.
     pub answers: Option<String>,
     pub instances: Vec<InstanceRow>,
 }
@@ -249,7 +249,7 @@ pub struct ReadVersion {
     pub minor: Option<Minor>,
 }
 
-/// A row of the matrix.
+/// A node with its versions, and its state today and at each later minor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(
     clippy::struct_excessive_bools,
@@ -261,18 +261,18 @@ pub struct NodeRow {
     pub pool: Option<String>,
     pub zone: Option<String>,
     pub roles: Vec<String>,
-    /// Whether it is Ready; `None` without such a condition.
+    /// Whether the node is Ready; `None` without such a condition.
     pub ready: Option<bool>,
     pub cordoned: bool,
-    /// Whether its kubelet does not belong to this cluster.
+    /// Whether the node is virtual: its kubelet does not belong to this cluster.
     pub is_virtual: bool,
     pub excluded: bool,
-    /// Whether its kubelet is upgraded together with its kube-apiserver.
+    /// Whether the node's kubelet is upgraded together with its kube-apiserver.
     pub bound: bool,
     pub os: Option<String>,
-    /// Whether its kubelet is below the target.
+    /// Whether the node's kubelet is below the target.
     pub lagging: bool,
-    /// Whether its kubelet is lagging and the rollout does not list it.
+    /// Whether the node's kubelet is below the target, and the rollout does not list the node.
     pub left_behind: bool,
     /// The labels that `-l` needs.
     pub labels: Vec<(String, String)>,
@@ -280,13 +280,14 @@ pub struct NodeRow {
     pub kube_proxy: Vec<ProxyRow>,
     /// The distance between kubelet and kube-proxy.
     pub pair_distance: Option<u16>,
-    /// The newest control-plane minor that it supports.
+    /// The newest control-plane minor that the node supports.
     pub good_until: Option<Minor>,
-    /// Whether something that runs on it is too old for today's newest apiserver.
+    /// Whether something that runs on the node is too old for today's newest apiserver.
     pub is_out_today: bool,
-    /// Whether a blocker, a warning or a gap names it, or one of its cells is out of policy or unread.
+    /// Whether a blocker, a warning or a gap names the node, or one of its cells is out of policy or unread.
     pub is_problem: bool,
-    /// Whether a version is unread or its kube-proxy may be, so that `good_until` is only an upper limit.
+    /// Whether a version on the node is unread, or a kube-proxy may have been missed, so that `good_until` is only an
+    /// upper limit.
     pub half_unread: bool,
     pub now: Cell,
     /// One cell for each of [`Report::columns`]. Nodes with the same minors share them.
@@ -300,14 +301,15 @@ pub struct ProxyRow {
     pub version: Option<String>,
     pub minor: Option<Minor>,
     pub image: Option<String>,
-    /// `None` for a static pod.
+    /// The workload that owns the pod; `None` for a static pod.
     pub workload: Option<Workload>,
-    /// Its tag, while it is only starting.
+    /// The version in the pod's image tag, while the pod is only starting.
     pub(crate) starting: Option<Version>,
 }
 
 impl ProxyRow {
-    /// The minor and the version by which a finding judges it. One about a later minor `is_ahead`.
+    /// The minor and the version by which a finding judges this kube-proxy. A pod that is only starting counts if
+    /// `is_ahead`: in a finding about a later minor.
     pub(crate) fn judged(&self, is_ahead: bool) -> Option<(Minor, &str)> {
         let starting = self.starting.as_ref().filter(|_| is_ahead);
         (self.minor.zip(self.version.as_deref())).or(starting.map(|it| (it.minor(), it.raw())))
@@ -329,18 +331,18 @@ pub struct Summary {
     pub nodes: usize,
     /// How many nodes the policy judges.
     pub judged: usize,
-    /// Nodes that are out of policy today.
+    /// The number of nodes that are out of policy today.
     pub out_today: usize,
-    /// Nodes whose kubelet must be upgraded before the control plane reaches the target.
+    /// The number of nodes whose kubelet must be upgraded before the control plane reaches the target.
     pub move_first: usize,
-    /// Nodes on which only the kube-proxy must be updated.
+    /// The number of nodes on which only the kube-proxy must be updated.
     pub move_first_proxy_only: usize,
     /// The number of gaps.
     pub not_assessed: usize,
 }
 
 impl Report {
-    /// The gate without `--fail-on`.
+    /// The result that the gate would have without `--fail-on`.
     pub fn default_gate(&self) -> Gate {
         Gate::new(
             Some(Gate::default_threshold(self.target.is_some())),
@@ -377,10 +379,10 @@ impl Report {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PoolRow {
-    /// The name; `None` for nodes without a pool.
+    /// The name of the pool; `None` for nodes without a pool.
     pub name: Option<String>,
     pub nodes: usize,
-    /// How many of its nodes the policy judges.
+    /// How many of the pool's nodes the policy judges.
     pub judged: usize,
     pub ready: usize,
     pub cordoned: usize,
@@ -388,16 +390,16 @@ pub struct PoolRow {
     pub kubelets: BTreeMap<Option<Minor>, usize>,
     /// The number of judged nodes for each kube-proxy minor; `None` if it is unread.
     pub kube_proxies: BTreeMap<Option<Minor>, usize>,
-    /// The worst state of its nodes today.
+    /// The worst state of the pool's nodes today.
     pub now: CellState,
-    /// The worst state of its nodes at each of [`Report::columns`].
+    /// The worst state of the pool's nodes at each of [`Report::columns`].
     pub hops: Vec<CellState>,
-    /// The newest control-plane minor that all of its nodes support; `None` if one is unknown.
+    /// The newest control-plane minor that all nodes of the pool support; `None` if one is unknown.
     pub good_until: Option<Minor>,
     pub(crate) is_out_today: bool,
     /// Whether a version is unread, so that `good_until` is only an upper limit.
     pub half_unread: bool,
-    /// The numbers of the plan steps that move its nodes.
+    /// The numbers of the plan steps that move the pool's nodes.
     pub steps: Vec<usize>,
 }
 
@@ -406,7 +408,7 @@ impl NodeRow {
         !self.is_virtual && !self.excluded
     }
 
-    /// Whether the version of its kubelet, or of a kube-proxy that was seen, is unread.
+    /// Whether the version of the node's kubelet, or of a kube-proxy that was seen, is unread.
     pub(crate) fn has_unread_version(&self) -> bool {
         self.half_unread && (self.kubelet.minor.is_none() || !self.kube_proxy.is_empty())
     }
@@ -428,11 +430,11 @@ impl Report {
         }
         by_name
             .into_iter()
-            .map(|((_, name), rows)| self.pool(name, &rows, steps.remove(&name).unwrap_or_default()))
+            .map(|((_, name), rows)| self.pool_row(name, &rows, steps.remove(&name).unwrap_or_default()))
             .collect()
     }
 
-    fn pool(&self, name: Option<&str>, rows: &[&NodeRow], steps: Vec<usize>) -> PoolRow {
+    fn pool_row(&self, name: Option<&str>, rows: &[&NodeRow], steps: Vec<usize>) -> PoolRow {
         let judged: Vec<&NodeRow> = rows.iter().copied().filter(|row| row.is_judged()).collect();
         let worst = |state: &dyn Fn(&NodeRow) -> Option<CellState>| {
             let states = rows.iter().filter_map(|row| state(row));

@@ -19,7 +19,7 @@ impl FindingRow {
         )
     }
 
-    /// The part about these nodes; `None` if there is none.
+    /// The part of the finding about these nodes; `None` if there is none.
     #[must_use]
     pub fn of_nodes(&self, rows: &[&NodeRow]) -> Option<Self> {
         let is_named = |row: &&&NodeRow| self.nodes.binary_search(&row.name).is_ok();
@@ -36,10 +36,10 @@ impl FindingRow {
         nodes.sort_unstable();
         let pools: BTreeSet<&String> = named.iter().filter_map(|row| row.pool.as_ref()).collect();
         let pools = pools.into_iter().cloned().collect();
-        Some(self.with(part.evidence(&self.evidence), nodes, pools))
+        Some(self.with_evidence(part.narrow_evidence(&self.evidence), nodes, pools))
     }
 
-    /// The part about this instance of the control plane; `None` if there is none.
+    /// The part of the finding about this instance of the control plane; `None` if there is none.
     #[must_use]
     pub fn of_instance(&self, row: &InstanceRow) -> Option<Self> {
         if self.rule.component != Some(row.component) {
@@ -65,18 +65,18 @@ impl FindingRow {
         };
         let evidence = match &self.evidence {
             Evidence::Behind(behind) => Evidence::Behind(Behind {
-                groups: some(narrowed(&behind.groups))?,
+                groups: non_empty(narrowed(&behind.groups))?,
                 judged: 1,
                 fargate: Vec::new(),
                 ..*behind
             }),
             Evidence::Newer(newer) => Evidence::Newer(Newer {
-                groups: some(narrowed(&newer.groups))?,
+                groups: non_empty(narrowed(&newer.groups))?,
                 judged: 1,
                 ..*newer
             }),
             Evidence::MustGoFirst(first) => Evidence::MustGoFirst(first.with(Newer {
-                groups: some(narrowed(&first.newer.groups))?,
+                groups: non_empty(narrowed(&first.newer.groups))?,
                 judged: 1,
                 ..first.newer
             })),
@@ -84,36 +84,36 @@ impl FindingRow {
             _ => return None,
         };
         let nodes = evidence.nodes();
-        Some(self.with(evidence, nodes, self.pools.clone()))
+        Some(self.with_evidence(evidence, nodes, self.pools.clone()))
     }
 
-    /// The part about no listed node: kube-proxies on unlisted nodes, names that match no node, or the cluster as a
-    /// whole. `listed` has the names of all nodes.
+    /// The part of the finding that is about no listed node: kube-proxies on unlisted nodes, names that match no node, or
+    /// the cluster as a whole. `listed` has the names of all nodes.
     #[must_use]
     pub fn of_unlisted(&self, listed: &BTreeSet<&str>) -> Option<Self> {
         let is_listed = |subject: &Subject| subject.node().is_some_and(|node| listed.contains(node));
-        let unlisted = |groups: &[Group]| with_only(groups, |subject| !is_listed(subject));
+        let unlisted = |groups: &[Group]| groups_with_subjects(groups, |subject| !is_listed(subject));
         let evidence = match &self.evidence {
             Evidence::Behind(behind) => Evidence::Behind(Behind {
-                groups: some(unlisted(&behind.groups))?,
+                groups: non_empty(unlisted(&behind.groups))?,
                 ..behind.clone()
             }),
             Evidence::Newer(newer) => Evidence::Newer(Newer {
-                groups: some(unlisted(&newer.groups))?,
+                groups: non_empty(unlisted(&newer.groups))?,
                 ..*newer
             }),
             Evidence::MustGoFirst(first) => Evidence::MustGoFirst(first.with(Newer {
-                groups: some(unlisted(&first.newer.groups))?,
+                groups: non_empty(unlisted(&first.newer.groups))?,
                 ..first.newer
             })),
             _ if self.nodes.iter().any(|node| listed.contains(node.as_str())) => return None,
             whole => whole.clone(),
         };
         let nodes = evidence.nodes();
-        Some(self.with(evidence, nodes, Vec::new()))
+        Some(self.with_evidence(evidence, nodes, Vec::new()))
     }
 
-    fn with(&self, evidence: Evidence, nodes: Vec<String>, pools: Vec<String>) -> Self {
+    fn with_evidence(&self, evidence: Evidence, nodes: Vec<String>, pools: Vec<String>) -> Self {
         let (limit, upstream_limit) = limits(&evidence);
         Self {
             versions: evidence.versions(),
@@ -130,8 +130,8 @@ impl FindingRow {
     }
 }
 
-/// The groups with only such subjects; one that has none is left out.
-fn with_only(groups: &[Group], is_such: impl Fn(&Subject) -> bool) -> Vec<Group> {
+/// The groups with only the subjects that pass `is_such`. A group without any is left out.
+fn groups_with_subjects(groups: &[Group], is_such: impl Fn(&Subject) -> bool) -> Vec<Group> {
     let groups = groups.iter().cloned().filter_map(|mut group| {
         group.subjects.retain(&is_such);
         group.count = group.subjects.len();
@@ -141,7 +141,7 @@ fn with_only(groups: &[Group], is_such: impl Fn(&Subject) -> bool) -> Vec<Group>
 }
 
 /// `list`, or `None` if it is empty.
-fn some<T>(list: Vec<T>) -> Option<Vec<T>> {
+fn non_empty<T>(list: Vec<T>) -> Option<Vec<T>> {
     (!list.is_empty()).then_some(list)
 }
 
@@ -153,50 +153,50 @@ struct NodeSubset<'a> {
 }
 
 impl NodeSubset<'_> {
-    fn evidence(&self, evidence: &Evidence) -> Evidence {
+    fn narrow_evidence(&self, evidence: &Evidence) -> Evidence {
         match evidence {
             Evidence::Behind(behind) => Evidence::Behind(Behind {
-                groups: self.groups(behind.component, &behind.groups),
-                judged: self.judged(behind.component, behind.judged),
-                fargate: self.names(&behind.fargate),
+                groups: self.narrow_groups(behind.component, &behind.groups),
+                judged: self.count_judged(behind.component, behind.judged),
+                fargate: self.names_in_subset(&behind.fargate),
                 ..*behind
             }),
             Evidence::Newer(newer) => Evidence::Newer(Newer {
-                groups: self.groups(newer.component, &newer.groups),
-                judged: self.judged(newer.component, newer.judged),
+                groups: self.narrow_groups(newer.component, &newer.groups),
+                judged: self.count_judged(newer.component, newer.judged),
                 ..*newer
             }),
             Evidence::MustGoFirst(first) => Evidence::MustGoFirst(MustGoFirst {
                 newer: Newer {
-                    groups: self.groups(first.newer.component, &first.newer.groups),
-                    judged: self.judged(first.newer.component, first.newer.judged),
+                    groups: self.narrow_groups(first.newer.component, &first.newer.groups),
+                    judged: self.count_judged(first.newer.component, first.newer.judged),
                     ..first.newer
                 },
-                fargate: self.names(&first.fargate),
+                fargate: self.names_in_subset(&first.fargate),
             }),
             Evidence::Runtime(runtime) => Evidence::Runtime(Runtime {
                 ends: runtime
                     .ends
                     .iter()
-                    .map(|(end, nodes)| (*end, self.names(nodes)))
+                    .map(|(end, nodes)| (*end, self.names_in_subset(nodes)))
                     .filter(|(_, nodes)| !nodes.is_empty())
                     .collect(),
                 // It is unknown which node reports which version.
                 versions: Vec::new(),
                 ..*runtime
             }),
-            Evidence::UnreadableKubelets(nodes) => Evidence::UnreadableKubelets(self.nodes(nodes)),
-            Evidence::VirtualNodes(nodes) => Evidence::VirtualNodes(self.nodes(nodes)),
-            Evidence::WithoutKubeProxy(nodes) => Evidence::WithoutKubeProxy(self.nodes(nodes)),
+            Evidence::UnreadableKubelets(nodes) => Evidence::UnreadableKubelets(self.narrow_nodes(nodes)),
+            Evidence::VirtualNodes(nodes) => Evidence::VirtualNodes(self.narrow_nodes(nodes)),
+            Evidence::WithoutKubeProxy(nodes) => Evidence::WithoutKubeProxy(self.narrow_nodes(nodes)),
             Evidence::LeftBehind(left) => Evidence::LeftBehind(LeftBehind {
                 refused: left
                     .refused
                     .iter()
-                    .map(|(minor, nodes)| (*minor, self.names(nodes)))
+                    .map(|(minor, nodes)| (*minor, self.names_in_subset(nodes)))
                     .filter(|(_, nodes)| !nodes.is_empty())
                     .collect(),
-                versions: versions(Component::Kubelet, self.named, &left.versions),
-                judged: self.judged(Component::Kubelet, left.judged),
+                versions: versions_reported_by(Component::Kubelet, self.named, &left.versions),
+                judged: self.count_judged(Component::Kubelet, left.judged),
                 set_by: left.set_by.clone(),
                 source: left.source.clone(),
                 ..*left
@@ -213,9 +213,9 @@ impl NodeSubset<'_> {
         }
     }
 
-    fn groups(&self, component: Component, groups: &[Group]) -> Vec<Group> {
+    fn narrow_groups(&self, component: Component, groups: &[Group]) -> Vec<Group> {
         if component.is_manager() {
-            return with_only(groups, |it| {
+            return groups_with_subjects(groups, |it| {
                 self.named.iter().any(|row| it.node() == Some(&row.name))
             });
         }
@@ -231,7 +231,7 @@ impl NodeSubset<'_> {
         }
         let own = by_minor.into_iter().filter_map(|(minor, mut members)| {
             let group = &groups[groups.binary_search_by_key(&minor, |group| group.minor).ok()?];
-            members.retain(|row| holds(group, row));
+            members.retain(|row| group_contains_node(group, row));
             let proxies = members.iter().flat_map(|row| &row.kube_proxy);
             let proxies = proxies.filter_map(|proxy| proxy.judged(self.is_ahead));
             let mut subjects: Vec<Subject> = members
@@ -245,7 +245,7 @@ impl NodeSubset<'_> {
                     _ => subjects.len(),
                 },
                 subjects,
-                versions: versions(component, &members, &group.versions),
+                versions: versions_reported_by(component, &members, &group.versions),
                 limit: group.limit.clone(),
                 ..*group
             })
@@ -254,7 +254,7 @@ impl NodeSubset<'_> {
     }
 
     /// How many instances of the component are judged on these nodes. A manager counts among all of the `whole` cluster.
-    fn judged(&self, component: Component, whole: usize) -> usize {
+    fn count_judged(&self, component: Component, whole: usize) -> usize {
         let judged = self.all.iter().filter(|row| row.is_judged());
         match component {
             _ if component.is_manager() => whole,
@@ -266,17 +266,17 @@ impl NodeSubset<'_> {
         }
     }
 
-    fn nodes(&self, nodes: &Nodes) -> Nodes {
-        let names = self.names(&nodes.nodes);
+    fn narrow_nodes(&self, nodes: &Nodes) -> Nodes {
+        let names = self.names_in_subset(&nodes.nodes);
         Nodes {
-            versions: versions(Component::Kubelet, self.named, &nodes.versions),
+            versions: versions_reported_by(Component::Kubelet, self.named, &nodes.versions),
             of: self.all.len().max(names.len()),
             nodes: names,
         }
     }
 
     /// The given names that are among these nodes; both lists are sorted.
-    fn names(&self, names: &[String]) -> Vec<String> {
+    fn names_in_subset(&self, names: &[String]) -> Vec<String> {
         let here = self.named.iter().map(|row| &row.name);
         let mut here: Vec<String> = here
             .filter(|name| names.binary_search(name).is_ok())
@@ -287,8 +287,8 @@ impl NodeSubset<'_> {
     }
 }
 
-/// Those of the sorted `versions` that these nodes report for the component.
-fn versions(component: Component, members: &[&NodeRow], versions: &[String]) -> Vec<String> {
+/// The entries of the sorted `versions` that these nodes report for the component.
+fn versions_reported_by(component: Component, members: &[&NodeRow], versions: &[String]) -> Vec<String> {
     let reported: BTreeSet<&str> = match component {
         Component::KubeProxy => {
             let proxies = members.iter().flat_map(|row| &row.kube_proxy);
@@ -306,7 +306,7 @@ fn versions(component: Component, members: &[&NodeRow], versions: &[String]) -> 
 }
 
 /// Whether a group, whose subjects are sorted, contains the node.
-fn holds(group: &Group, row: &NodeRow) -> bool {
+fn group_contains_node(group: &Group, row: &NodeRow) -> bool {
     let place = group.subjects.binary_search_by(|subject| match subject {
         Subject::Node(name) => name.cmp(&row.name),
         Subject::Instance { .. } => Ordering::Greater,

@@ -14,7 +14,7 @@ pub(crate) enum Objection<'a> {
     ControlPlaneDown(&'a Risk),
     /// The first risk `node/kube-proxy`.
     KubeProxyDown(&'a Risk),
-    /// NotReady nodes that neither of those risks names, and that are not leaving.
+    /// NotReady nodes that no risk about the control plane or kube-proxy names, and that are not leaving.
     NotReady(Vec<&'a String>),
     OutOfPolicyToday,
     /// Hosts that are still cordoned.
@@ -24,15 +24,15 @@ pub(crate) enum Objection<'a> {
 }
 
 impl Judgement {
-    /// The objections to the answer, the most important first. A control plane that does not run is one in any case.
-    /// The health of workers counts only once the upgrade is done, because nodes restart while it runs.
+    /// The objections to the answer, the most important first. A control plane that does not run is an objection in any
+    /// case. The health of workers counts only once the upgrade is done, because nodes restart while it runs.
     pub(crate) fn objections(&self) -> Vec<Objection<'_>> {
         let out_today = (self.in_policy == Some(false)).then_some(Objection::OutOfPolicyToday);
         if self.is_done() {
             let hosts = &self.cordoned_hosts;
             let cordoned = (!hosts.is_empty()).then_some(Objection::Cordoned(hosts));
-            let not_running = self.not_running().into_iter();
-            return not_running.chain(out_today).chain(cordoned).collect();
+            let objections_about_health = self.objections_about_health().into_iter();
+            return objections_about_health.chain(out_today).chain(cordoned).collect();
         }
         let mut objections = Vec::from_iter(self.control_plane_down().map(Objection::ControlPlaneDown));
         if self.target.is_some() && self.verdict == Verdict::Ready && self.verified().is_none() {
@@ -48,7 +48,7 @@ impl Judgement {
     }
 
     /// What the versions do not show: components that do not run, and NotReady nodes.
-    pub(crate) fn not_running(&self) -> Vec<Objection<'_>> {
+    pub(crate) fn objections_about_health(&self) -> Vec<Objection<'_>> {
         let control_plane = self.control_plane_down();
         let kube_proxy = self.risks.iter().find(|risk| risk.is_kube_proxy_down());
         let named = control_plane.into_iter().chain(kube_proxy).flat_map(Risk::nodes);

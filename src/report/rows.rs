@@ -25,7 +25,7 @@ pub(super) fn rows(
     let named: HashSet<&str> = by_findings.chain(by_gaps).collect();
     // Nodes are many and kinds of rows are few, so names are compared only within a kind.
     let mut kinds = grouped(inventory.nodes.iter().enumerate().map(|(at, node)| {
-        let states: SmallVec<CellState, 8> = states(&assessed[at]).collect();
+        let states: SmallVec<CellState, 8> = cell_states(&assessed[at]).collect();
         let kind = (
             states.iter().min().copied(),
             states,
@@ -45,21 +45,21 @@ pub(super) fn rows(
     let lacks_pods = inventory.leaves_out(Resource::Pods);
     let rows = order.into_iter().map(|(at, is_named)| {
         let node = std::mem::take(&mut inventory.nodes[at]);
-        row(node, &assessed[at], is_named, lacks_pods)
+        node_row(node, &assessed[at], is_named, lacks_pods)
     });
     rows.collect()
 }
 
-fn states(row: &AssessedNode) -> impl Iterator<Item = CellState> {
+fn cell_states(row: &AssessedNode) -> impl Iterator<Item = CellState> {
     std::iter::once(row.now.state).chain(row.hops.iter().map(|cell| cell.state))
 }
 
-fn row(node: Node, judgement: &AssessedNode, is_named: bool, lacks_pods: bool) -> NodeRow {
+fn node_row(node: Node, judgement: &AssessedNode, is_named: bool, lacks_pods: bool) -> NodeRow {
     let half_unread = node.kubelet.version.is_none()
         || node.proxies.iter().any(|proxy| proxy.version.is_none())
         || lacks_pods && node.proxies.is_empty() && !node.fargate;
     let (half_unread, bound) = (node.is_judged() && half_unread, node.is_bound());
-    let mut kube_proxy: Vec<ProxyRow> = node.proxies.into_iter().map(proxy).collect();
+    let mut kube_proxy: Vec<ProxyRow> = node.proxies.into_iter().map(proxy_row).collect();
     kube_proxy.sort_by(|a, b| a.pod.cmp(&b.pod).then_with(|| a.version.cmp(&b.version)));
     let is_bad =
         |state: CellState| matches!(state, CellState::Behind | CellState::Newer | CellState::Unknown);
@@ -85,21 +85,21 @@ fn row(node: Node, judgement: &AssessedNode, is_named: bool, lacks_pods: bool) -
         pair_distance: judgement.pair_distance,
         good_until: judgement.good_until,
         is_out_today: judgement.is_out_today,
-        is_problem: is_named || states(judgement).any(is_bad),
+        is_problem: is_named || cell_states(judgement).any(is_bad),
         half_unread,
         now: judgement.now.clone(),
         hops: judgement.hops.clone(),
     }
 }
 
-pub(super) fn stray(stray: &KubeProxy) -> StrayProxy {
+pub(super) fn stray_proxy_row(kube_proxy: &KubeProxy) -> StrayProxy {
     StrayProxy {
-        proxy: proxy(stray.clone()),
-        node: stray.node.clone(),
+        proxy: proxy_row(kube_proxy.clone()),
+        node: kube_proxy.node.clone(),
     }
 }
 
-fn proxy(proxy: KubeProxy) -> ProxyRow {
+fn proxy_row(proxy: KubeProxy) -> ProxyRow {
     ProxyRow {
         workload: proxy.workload(),
         pod: proxy.pod,

@@ -1,4 +1,4 @@
-//! Which waivers accept a finding or a risk of a report, and which would if they had not run out.
+//! Which waivers accept a finding or a risk of a report, and which would if they had not expired.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -10,19 +10,19 @@ use crate::policy::waiver_index::Candidates;
 use crate::policy::waivers::{Accepted, WaiverState};
 use crate::risks::Risk;
 
-/// What a report among many needs to list the waivers that it does not keep itself.
+/// What the report of one of many clusters needs to list the waivers that it does not keep itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SharedWaivers {
     /// The result of each waiver in a cluster where it matches nothing.
     unmatched: Arc<[Accepted]>,
-    /// The places of those in [`Report::accepted`], sorted.
+    /// The position among all waivers of each one that [`Report::accepted`] keeps, sorted.
     kept: Vec<usize>,
 }
 
 impl Judgement {
     /// Keeps only the waivers that concern this cluster, so that many clusters share the others.
     pub(crate) fn share_waivers(&mut self, unmatched: &Arc<[Accepted]>) {
-        let run_out = self.run_out_places(self.gate_causes());
+        let run_out = self.expired_waiver_positions(self.gate_causes());
         let report = &mut self.report;
         let all = std::mem::take(&mut report.accepted).into_iter().enumerate();
         let own = all.filter(|(place, it)| it.state == WaiverState::Accepted || run_out.contains(place));
@@ -59,12 +59,13 @@ impl Report {
         self.waivers_of_all([finding]).into_iter()
     }
 
-    /// The same for several findings: each waiver once, in the order of the files.
+    /// The waivers that accept any of these findings: each waiver once, in the order of the files.
     pub(crate) fn waivers_of_all<'a>(
         &self,
         findings: impl IntoIterator<Item = &'a FindingRow>,
     ) -> Vec<&Accepted> {
-        let places = (findings.into_iter()).flat_map(|it| self.candidates(it).on_any(&it.nodes, &[]));
+        let places = (findings.into_iter())
+            .flat_map(|it| self.candidate_waivers(it).applying_to_any_of(&it.nodes, &[]));
         let places: BTreeSet<usize> = places.collect();
         self.waivers_at(places, WaiverState::Accepted).collect()
     }
@@ -73,22 +74,25 @@ impl Report {
     pub(crate) fn waivers_of_risk(&self, risk: &Risk) -> Vec<&Accepted> {
         let places = self
             .waiver_index
-            .of_risk(risk.key())
-            .on_any(risk.nodes(), &risk.budgets());
+            .candidates_for_risk(risk.key())
+            .applying_to_any_of(risk.nodes(), &risk.budgets());
         self.waivers_at(places, WaiverState::Accepted).collect()
     }
 
     pub fn is_accepted_on(&self, finding: &FindingRow, node: &str) -> bool {
-        let own = self.candidates(finding);
-        let mut valid = self.waivers_at(own.whole().chain(own.on_node(node)), WaiverState::Accepted);
+        let own = self.candidate_waivers(finding);
+        let mut valid = self.waivers_at(
+            own.without_scope().chain(own.naming_node(node)),
+            WaiverState::Accepted,
+        );
         valid.any(|it| it.is_whole() || it.nodes.binary_search_by(|it| it.as_str().cmp(node)).is_ok())
     }
 
     /// Whether waivers cover all of a finding, which may be narrowed to some of its nodes.
     pub(crate) fn is_accepted(&self, finding: &FindingRow) -> bool {
-        let own = self.candidates(finding);
+        let own = self.candidate_waivers(finding);
         let is_whole = self
-            .waivers_at(own.whole(), WaiverState::Accepted)
+            .waivers_at(own.without_scope(), WaiverState::Accepted)
             .next()
             .is_some();
         // An instance of the control plane may be on no node.
@@ -101,28 +105,31 @@ impl Report {
                     .all(|node| self.is_accepted_on(finding, node))
     }
 
-    /// The waivers that have run out, and would otherwise accept a part of these causes that no other one does.
-    pub(crate) fn run_out_on<'a>(&self, causes: impl Iterator<Item = GateCause<'a>>) -> Vec<&Accepted> {
-        self.waivers_at(self.run_out_places(causes), WaiverState::Expired)
+    /// The waivers that have expired, and would otherwise accept a part of these causes that no other one does.
+    pub(crate) fn expired_waivers_for<'a>(
+        &self,
+        causes: impl Iterator<Item = GateCause<'a>>,
+    ) -> Vec<&Accepted> {
+        self.waivers_at(self.expired_waiver_positions(causes), WaiverState::Expired)
             .collect()
     }
 
-    fn run_out_places<'a>(&self, causes: impl Iterator<Item = GateCause<'a>>) -> BTreeSet<usize> {
+    fn expired_waiver_positions<'a>(&self, causes: impl Iterator<Item = GateCause<'a>>) -> BTreeSet<usize> {
         let places = causes.flat_map(|cause| match cause {
             GateCause::Finding(finding) => {
                 let open = (finding.nodes.iter()).filter(|node| !self.is_accepted_on(finding, node));
-                self.candidates(finding).on_any(open, &[])
+                self.candidate_waivers(finding).applying_to_any_of(open, &[])
             }
-            GateCause::Risk(risk) => {
-                (self.waiver_index.of_risk(risk.key())).on_any(&risk.open_nodes, &risk.budgets())
-            }
+            GateCause::Risk(risk) => (self.waiver_index.candidates_for_risk(risk.key()))
+                .applying_to_any_of(&risk.open_nodes, &risk.budgets()),
             _ => BTreeSet::new(),
         });
         places.collect()
     }
 
-    fn candidates(&self, finding: &FindingRow) -> Candidates<'_> {
-        self.waiver_index.of_finding(finding.rule, &finding.key)
+    fn candidate_waivers(&self, finding: &FindingRow) -> Candidates<'_> {
+        self.waiver_index
+            .candidates_for_finding(finding.rule, &finding.key)
     }
 
     fn waivers_at(

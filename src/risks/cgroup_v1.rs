@@ -2,7 +2,7 @@
 //! refuses the control plane step for it.
 
 use super::last_minor;
-use super::risk::{CgroupSign, Check, Context, Evidence, Found, Source};
+use super::risk::{CgroupEvidence, Check, Context, Evidence, Found, Source};
 use crate::inventory::Node;
 use crate::inventory::labels::ACK_CGROUP;
 use crate::inventory::os_image::{Release, System};
@@ -32,7 +32,7 @@ pub(super) static CHECK: Check = Check {
 };
 
 /// The last minor whose kubelet starts on cgroup v1 by default.
-const LAST: Minor = Minor::new(34);
+const LAST_WITH_CGROUP_V1: Minor = Minor::new(34);
 
 const KUBERNETES: Source = Source {
     url: "https://kubernetes.io/docs/concepts/architecture/cgroups/",
@@ -65,7 +65,7 @@ const V2_FROM: [(System, (u16, Option<u16>), Source); 6] = [
     (System::Ubuntu, (21, Some(10)), KUBERNETES),
 ];
 
-/// runc does not support cgroup v2 on an older kernel.
+/// The oldest kernel on which runc supports cgroup v2.
 const V2_KERNEL: Release = Release::new(4, 15);
 
 fn find(context: &Context<'_>, found: &mut Found) {
@@ -73,12 +73,12 @@ fn find(context: &Context<'_>, found: &mut Found) {
         return;
     }
     let platforms = context.platforms();
-    for node in context.machines() {
-        // A node whose image ends is replaced anyway, which the other risk says.
-        if let Some((sign, source)) = sign(node)
+    for node in context.non_virtual_nodes() {
+        // A node whose image ends is replaced anyway, which the risk `node-image/last-minor` reports.
+        if let Some((sign, source)) = cgroup_v1_evidence(node)
             && !node.fargate
-            && last_minor::end_of(platforms, node).is_none()
-            && let Some(steps) = stopped(context, node, sign)
+            && last_minor::image_end_of(platforms, node).is_none()
+            && let Some(steps) = steps_stopped_by_node(context, node, sign)
         {
             let refusal = context.platform.refuses_cgroup_v1;
             let installer = refusal.map(|it| it.text);
@@ -95,48 +95,57 @@ fn find(context: &Context<'_>, found: &mut Found) {
 }
 
 /// The steps that the node would stop. ACK reads its label before the control plane goes to 1.35, and refuses that.
-fn stopped(context: &Context<'_>, node: &Node, sign: CgroupSign) -> Option<Vec<usize>> {
-    let hop = context.hop_to(LAST.next()).filter(|_| sign == CgroupSign::Label);
-    hop.or_else(|| refused_hops(context, node))
-        .or_else(|| context.moves_above(node, LAST))
+fn steps_stopped_by_node(context: &Context<'_>, node: &Node, sign: CgroupEvidence) -> Option<Vec<usize>> {
+    let hop = context
+        .control_plane_step_to(LAST_WITH_CGROUP_V1.next())
+        .filter(|_| sign == CgroupEvidence::Label);
+    hop.or_else(|| steps_refused_by_kubeadm(context, node))
+        .or_else(|| context.steps_taking_kubelet_above(node, LAST_WITH_CGROUP_V1))
 }
 
-/// kubeadm judges a control-plane host as if its kubelet were one minor newer. One that is beyond 1.34 today has passed
-/// that check before.
-fn refused_hops(context: &Context<'_>, node: &Node) -> Option<Vec<usize>> {
+/// The first step that kubeadm refuses because this control-plane host has cgroup v1. kubeadm judges such a host as if
+/// its kubelet were one minor newer. A host that is beyond 1.34 today has passed that check before.
+fn steps_refused_by_kubeadm(context: &Context<'_>, node: &Node) -> Option<Vec<usize>> {
     context.platform.refuses_cgroup_v1?;
     let today = node
         .kubelet_minor()
-        .filter(|own| *own <= LAST && node.has_apiserver)?;
-    let mut moves = context.moves(node);
-    let from = if today == LAST {
+        .filter(|own| *own <= LAST_WITH_CGROUP_V1 && node.has_apiserver)?;
+    let mut moves = context.steps_moving_kubelet(node);
+    let from = if today == LAST_WITH_CGROUP_V1 {
         0
     } else {
-        moves.find(|step| step.to >= LAST)?.number
+        moves.find(|step| step.to >= LAST_WITH_CGROUP_V1)?.number
     };
-    let mut hops = context.hops_up();
+    let mut hops = context.control_plane_upgrades();
     let hop = hops
-        .find(|hop| hop.to > LAST && hop.number > from)
+        .find(|hop| hop.to > LAST_WITH_CGROUP_V1 && hop.number > from)
         .map(|hop| vec![hop.number]);
     // The host's own kubelet may be the first to go beyond 1.34.
-    let first = hop.into_iter().chain(context.moves_above(node, LAST)).min();
-    first.or_else(|| context.hop_to(LAST.next()).filter(|_| today == LAST))
+    let first = hop
+        .into_iter()
+        .chain(context.steps_taking_kubelet_above(node, LAST_WITH_CGROUP_V1))
+        .min();
+    first.or_else(|| {
+        context
+            .control_plane_step_to(LAST_WITH_CGROUP_V1.next())
+            .filter(|_| today == LAST_WITH_CGROUP_V1)
+    })
 }
 
-fn sign(node: &Node) -> Option<(CgroupSign, Source)> {
+fn cgroup_v1_evidence(node: &Node) -> Option<(CgroupEvidence, Source)> {
     match node.label(ACK_CGROUP) {
-        Some("v1") => return Some((CgroupSign::Label, ACK)),
+        Some("v1") => return Some((CgroupEvidence::Label, ACK)),
         Some("v2") => return None,
         _ => {}
     }
     let by_system = node.machine.image.and_then(|image| {
         let &(_, (major, minor), source) = V2_FROM.iter().find(|(system, ..)| *system == image.system)?;
-        (image.release < Release { major, minor }).then_some((CgroupSign::System(image), source))
+        (image.release < Release { major, minor }).then_some((CgroupEvidence::System(image), source))
     });
     let is_linux = node.os.as_deref().is_none_or(|os| os == "linux");
     let kernel = node
         .machine
         .kernel
         .filter(|kernel| is_linux && *kernel < V2_KERNEL);
-    by_system.or(kernel.map(|kernel| (CgroupSign::Kernel(kernel), RUNC)))
+    by_system.or(kernel.map(|kernel| (CgroupEvidence::Kernel(kernel), RUNC)))
 }

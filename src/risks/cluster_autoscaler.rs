@@ -1,4 +1,4 @@
-//! `add-on/cluster-autoscaler`: its minor is too far from that of the control plane.
+//! `add-on/cluster-autoscaler`: the minor of cluster-autoscaler is too far from that of the control plane.
 
 use super::risk::{Check, Context, Evidence, Found, Mismatch, Source};
 use crate::inventory::apiservers::Apiservers;
@@ -43,7 +43,9 @@ fn find(context: &Context<'_>, found: &mut Found) {
             (_, Some(target)) if target > last => Mismatch::BehindTarget(target),
             _ => continue,
         };
-        let first = context.hops_above(last).and_then(|steps| steps.first().copied());
+        let first = context
+            .steps_taking_control_plane_above(last)
+            .and_then(|steps| steps.first().copied());
         let first = first.filter(|_| !matches!(mismatch, Mismatch::Newer(_)));
         found.add(Evidence::Autoscaler { minor, mismatch }, SOURCE, None, first);
     }

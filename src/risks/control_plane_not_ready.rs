@@ -41,21 +41,31 @@ fn find(context: &Context<'_>, found: &mut Found) {
                 Evidence::ControllerDown,
                 CONTROLLERS,
                 &controller.name,
-                context.first_steps(),
+                context.steps_needing_healthy_control_plane(),
             );
         }
     }
-    let mut add = |evidence, source, node| found.add(evidence, source, node, context.first_steps());
+    let mut add = |evidence, source, node| {
+        found.add(
+            evidence,
+            source,
+            node,
+            context.steps_needing_healthy_control_plane(),
+        );
+    };
     // `--exclude` does not apply: the node belongs to the control plane all the same.
     for node in inventory.nodes.iter().filter(|node| is_dead_server(node)) {
         add(Evidence::ControlPlaneNodeNotReady, SOURCE, Some(node));
     }
-    for (node, missing) in runs.missing() {
+    for (node, missing) in runs.hosts_with_missing_pods() {
         add(Evidence::Missing(missing.clone()), missing.source, Some(node));
     }
     let components = inventory.instances.iter();
-    let components = components.filter_map(|it| Some((it.component.name(), &it.node, runs.instance(it)?)));
-    let members = runs.etcd().map(|(it, down)| ("etcd", &it.node, down));
+    let components =
+        components.filter_map(|it| Some((it.component.name(), &it.node, runs.why_instance_is_down(it)?)));
+    let members = runs
+        .down_etcd_members()
+        .map(|(it, down)| ("etcd", &it.node, down));
     for (name, node, down) in components.chain(members) {
         let node = node.as_deref().and_then(|name| inventory.node(name));
         let container = match down {

@@ -14,7 +14,8 @@ pub(super) static CHECK: Check = Check {
     find,
 };
 
-/// A block can stop between CRI-O and the kubelet, and CRI-O must not go back then.
+/// The remedy for a CRI-O of another minor. A block of commands can stop after it has upgraded CRI-O and before the
+/// kubelet, and CRI-O must not be downgraded then.
 pub(crate) const REMEDY: &str = "A node needs the CRI-O of its kubelet's minor version, or of the one that its next step \
     installs. If it already has the CRI-O for its next step, go on with that step. Otherwise change CRI-O on one drained \
     node at a time, because that restarts all pods of the node, also those of a control plane.";
@@ -29,17 +30,17 @@ fn find(context: &Context<'_>, found: &mut Found) {
         return;
     }
     for node in context
-        .machines()
+        .non_virtual_nodes()
         .filter(|node| node.is_judged() && !platforms::oke::is_in_node_pool(node))
     {
-        // The runtime beside an assumed kubelet is unknown.
+        // If `--assume` has changed a kubelet, the runtime that the node would have is unknown.
         if let Some(runtime) = node.cri_o_minor()
             && let Some(kubelet) = node
                 .kubelet_minor()
                 .filter(|minor| Some(*minor) == node.machine.kubelet)
             && runtime != kubelet
         {
-            let first = context.moves(node).next().map(|step| step.number);
+            let first = context.steps_moving_kubelet(node).next().map(|step| step.number);
             found.add(Evidence::CriO { runtime, kubelet }, SOURCE, Some(node), first);
         }
     }

@@ -24,7 +24,7 @@ pub(super) static CHECK: Check = Check {
     sources: || {
         let held = platforms::ALL
             .iter()
-            .filter_map(|spec| Some(spec.held_drain?.source));
+            .filter_map(|spec| Some(spec.blocked_drain_hint?.source));
         [SOURCE, EVICTION, CONTROLLER, LONGHORN, CLOUD_NATIVE_PG]
             .into_iter()
             .chain(held)
@@ -54,12 +54,19 @@ const CLOUD_NATIVE_PG: Source = Source {
     date: "2026-12-26",
 };
 
-/// The nodes of a budget, each with the number of a step that drains it.
-type Drains<'a> = Vec<(&'a Node, usize)>;
+/// A drain that a budget blocks.
+struct Drain<'a> {
+    node: &'a Node,
+    /// The number of the step that drains the node.
+    step: usize,
+}
+
+type Drains<'a> = Vec<Drain<'a>>;
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let held = context.platform.held_drain.map(|it| it.text);
-    // What the platform does holds only where it drains: not for Karpenter's nodes, or the operator's own.
+    let held = context.platform.blocked_drain_hint.map(|it| it.text);
+    // The platform's handling of a blocked drain applies only to nodes that it drains: not to Karpenter's, or to
+    // self-managed ones.
     let is_of_platform = |node: &Node| {
         let upgrader = node.upgraders.own;
         context.platform.upgraders.contains(&upgrader) && *upgrader != platforms::eks::OWN_NODES
@@ -67,7 +74,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
     let cordoned: Vec<&Node> = context.cordoned_workers().collect();
     let mut of_operators: BTreeMap<BudgetOperator, (BTreeSet<String>, Drains<'_>)> = BTreeMap::new();
     for budget in context.inventory.extras.budgets.iter().flatten() {
-        let drains = drains(context, budget);
+        let drains = drains_blocked_by(context, budget);
         let (namespace, name) = (budget.namespace.clone(), budget.name.clone());
         match budget.operator() {
             _ if drains.is_empty() => {}
@@ -83,13 +90,13 @@ fn find(context: &Context<'_>, found: &mut Found) {
                     name,
                     is_uncounted: budget.is_uncounted,
                     cordoned: cordoned.map(|node| node.name.clone()).collect(),
-                    then: held.filter(|_| drains.iter().any(|it| is_of_platform(it.0))),
+                    then: held.filter(|_| drains.iter().any(|it| is_of_platform(it.node))),
                 };
-                add(found, evidence, SOURCE, &drains);
+                add_risk_for_drains(found, evidence, SOURCE, &drains);
             }
             None => {
                 let names = [&[name], &budget.overlaps[..]].concat();
-                add(
+                add_risk_for_drains(
                     found,
                     Evidence::SeveralBudgets { namespace, names },
                     EVICTION,
@@ -104,7 +111,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
             BudgetOperator::CloudNativePg => CLOUD_NATIVE_PG,
         };
         let budgets = budgets.into_iter().collect();
-        add(
+        add_risk_for_drains(
             found,
             Evidence::OperatorBudgets { operator, budgets },
             source,
@@ -113,21 +120,26 @@ fn find(context: &Context<'_>, found: &mut Found) {
     }
 }
 
-fn add(found: &mut Found, evidence: Evidence, source: Source, drains: &Drains<'_>) {
+fn add_risk_for_drains(found: &mut Found, evidence: Evidence, source: Source, drains: &Drains<'_>) {
     found.add_all(
         evidence,
         source,
-        drains.iter().map(|it| it.0),
-        drains.iter().map(|it| it.1),
+        drains.iter().map(|it| it.node),
+        drains.iter().map(|it| it.step),
     );
 }
 
-fn drains<'a>(context: &Context<'a>, budget: &Budget) -> Drains<'a> {
+fn drains_blocked_by<'a>(context: &Context<'a>, budget: &Budget) -> Drains<'a> {
     let nodes = budget
         .nodes
         .iter()
         .filter_map(|name| context.inventory.node(name));
     nodes
-        .flat_map(|node| context.drains(node).map(move |step| (node, step.number)))
+        .flat_map(|node| {
+            context.steps_draining(node).map(move |step| Drain {
+                node,
+                step: step.number,
+            })
+        })
         .collect()
 }

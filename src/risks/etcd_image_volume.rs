@@ -20,8 +20,8 @@ pub(super) static CHECK: Check = Check {
 };
 
 /// The last minor for which no kOps uses an image volume.
-const LAST: Minor = Minor::new(31);
-const CONTAINERD: Release = Release::new(2, 1);
+const LAST_WITHOUT_IMAGE_VOLUME: Minor = Minor::new(31);
+const MIN_CONTAINERD: Release = Release::new(2, 1);
 
 const SOURCES: [Source; 3] = [
     Source {
@@ -42,13 +42,28 @@ fn find(context: &Context<'_>, found: &mut Found) {
     if context.platform.name != kops::SPEC.name {
         return;
     }
-    let step = context.hops_up().find(|hop| hop.to > LAST).map(|hop| hop.number);
-    if step.is_none() && context.hops_above(LAST).is_none() {
+    let step = context
+        .control_plane_upgrades()
+        .find(|hop| hop.to > LAST_WITHOUT_IMAGE_VOLUME)
+        .map(|hop| hop.number);
+    if step.is_none()
+        && context
+            .steps_taking_control_plane_above(LAST_WITHOUT_IMAGE_VOLUME)
+            .is_none()
+    {
         return;
     }
-    let highest = context.hops_up().map(|hop| hop.to).chain(context.target).max();
-    let kops = Minor::new(if highest > Some(LAST.next()) { 34 } else { 37 });
-    for node in context.machines().filter(|node| node.has_apiserver) {
+    let highest = context
+        .control_plane_upgrades()
+        .map(|hop| hop.to)
+        .chain(context.target)
+        .max();
+    let kops = Minor::new(if highest > Some(LAST_WITHOUT_IMAGE_VOLUME.next()) {
+        34
+    } else {
+        37
+    });
+    for node in context.non_virtual_nodes().filter(|node| node.has_apiserver) {
         let has_own = node
             .machine
             .image
@@ -59,7 +74,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
             .and_then(|it| it.strip_prefix("containerd://"));
         if let Some(containerd) = version
             .and_then(Release::parse)
-            .filter(|it| has_own && *it < CONTAINERD)
+            .filter(|it| has_own && *it < MIN_CONTAINERD)
         {
             for source in SOURCES {
                 found.add(

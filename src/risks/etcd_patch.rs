@@ -30,12 +30,12 @@ pub(super) static CHECK: Check = Check {
         sources.into_iter().collect()
     },
     find: |context, found| {
-        on_kubeadm(context, found);
-        in_distribution(context, found);
+        find_on_kubeadm(context, found);
+        find_in_embedded_etcd(context, found);
     },
 };
 
-fn on_kubeadm(context: &Context<'_>, found: &mut Found) {
+fn find_on_kubeadm(context: &Context<'_>, found: &mut Found) {
     let members = context.inventory.details.static_pods.etcd.iter();
     let members: Vec<_> = members
         .filter_map(|it| Some((&it.node, it.version.as_ref()?)))
@@ -66,7 +66,7 @@ fn on_kubeadm(context: &Context<'_>, found: &mut Found) {
     }
 }
 
-fn in_distribution(context: &Context<'_>, found: &mut Found) {
+fn find_in_embedded_etcd(context: &Context<'_>, found: &mut Found) {
     let Some(distribution) = context
         .platforms()
         .into_iter()
@@ -76,10 +76,10 @@ fn in_distribution(context: &Context<'_>, found: &mut Found) {
     };
     let chosen_by = context.platform.picks_release.then_some(context.platform.title);
     for etcd in distribution.embedded_etcd {
-        let (Some(steps), Some(&needed)) = (steps(context, etcd), etcd.first.last()) else {
+        let (Some(steps), Some(&needed)) = (steps_bringing_new_etcd(context, etcd), etcd.first.last()) else {
             continue;
         };
-        let has_newer_server = servers(context).any(|it| it.is_above(release(needed)));
+        let has_newer_server = server_releases(context).any(|it| it.is_above(parse_release(needed)));
         let evidence = |version: &Version| Evidence::EtcdPatch {
             etcd,
             release: version.to_string(),
@@ -88,14 +88,14 @@ fn in_distribution(context: &Context<'_>, found: &mut Found) {
             has_newer_server,
         };
         if distribution.has_control_nodes {
-            for (host, version) in controllers(context) {
-                if lacks(etcd, Release::of(version)) {
+            for (host, version) in running_k0s_controllers(context) {
+                if lacks_etcd_fix(etcd, Release::of(version)) {
                     found.add_host(evidence(version), etcd.source, host, steps.iter().copied());
                 }
             }
         }
-        for node in members(context) {
-            let is_such = |own: Release| own.has_build() && lacks(etcd, own);
+        for node in nodes_with_etcd_role(context) {
+            let is_such = |own: Release| own.has_build() && lacks_etcd_fix(etcd, own);
             if let Some(version) = node
                 .kubelet
                 .version
@@ -109,7 +109,7 @@ fn in_distribution(context: &Context<'_>, found: &mut Found) {
 }
 
 /// The releases of all servers, also of those that are stopped or have only etcd.
-fn servers(context: &Context<'_>) -> impl Iterator<Item = Release> {
+fn server_releases(context: &Context<'_>) -> impl Iterator<Item = Release> {
     let nodes = context.inventory.nodes.iter();
     let hosts = nodes.filter(|node| node.is_server());
     let running = Running::apiservers(context.inventory).chain(hosts.filter_map(Running::kubelet));
@@ -119,7 +119,7 @@ fn servers(context: &Context<'_>) -> impl Iterator<Item = Release> {
 }
 
 /// The running controllers of k0s, if it has several. A single one often has no etcd.
-fn controllers<'a>(context: &Context<'a>) -> Vec<(&'a str, &'a Version)> {
+fn running_k0s_controllers<'a>(context: &Context<'a>) -> Vec<(&'a str, &'a Version)> {
     let instances = context
         .inventory
         .instances
@@ -135,54 +135,64 @@ fn controllers<'a>(context: &Context<'a>) -> Vec<(&'a str, &'a Version)> {
     }
 }
 
-fn release(name: &str) -> Release {
+fn parse_release(name: &str) -> Release {
     Release::of(&name.parse().expect("the file of a platform names a release"))
 }
 
 /// The steps that may bring the new etcd, if the upgrade does.
-fn steps(context: &Context<'_>, etcd: &EmbeddedEtcd) -> Option<Vec<usize>> {
+fn steps_bringing_new_etcd(context: &Context<'_>, etcd: &EmbeddedEtcd) -> Option<Vec<usize>> {
     let joined = |one: Option<Vec<usize>>, other: Option<Vec<usize>>| {
         one.into_iter()
             .chain(other)
             .reduce(|one, other| [one, other].concat())
     };
     let next = Minor::new(etcd.upgrade.from);
-    let certain = joined(context.hop_to(next), members_to(context, next));
-    let Some(backported) = etcd.backported.map(release) else {
+    let certain = joined(
+        context.control_plane_step_to(next),
+        steps_taking_etcd_hosts_to(context, next),
+    );
+    let Some(backported) = etcd.backported.map(parse_release) else {
         return certain;
     };
-    // The step to the minor before must already choose the right patch. A member that follows gets that of the servers.
+    // The step to the preceding minor must already choose the right patch. An etcd host that is upgraded later gets the
+    // patch of the servers.
     let is_installed = Running::apiservers(context.inventory).any(|it| !it.release.is_below(backported));
-    let following = members_to(context, backported.minor).filter(|_| is_installed);
-    let earlier = joined(context.hop_to(backported.minor), following);
+    let following = steps_taking_etcd_hosts_to(context, backported.minor).filter(|_| is_installed);
+    let earlier = joined(context.control_plane_step_to(backported.minor), following);
     let typed = context.patch.filter(|it| it.minor == backported.minor);
     match (certain, typed) {
         (certain @ Some(_), _) => joined(earlier, certain),
         (None, Some(typed)) => (!typed.is_below(backported)).then(|| {
-            let moves = members(context).flat_map(|node| context.moves(node));
-            earlier.unwrap_or_else(|| context.hops_up().chain(moves).map(|step| step.number).collect())
+            let moves = nodes_with_etcd_role(context).flat_map(|node| context.steps_moving_kubelet(node));
+            earlier.unwrap_or_else(|| {
+                context
+                    .control_plane_upgrades()
+                    .chain(moves)
+                    .map(|step| step.number)
+                    .collect()
+            })
         }),
-        // Whoever types no patch will take the latest.
+        // If the target has no patch, the user will install the latest one.
         (None, None) => earlier.filter(|_| !context.platform.picks_release),
     }
 }
 
-fn members<'a>(context: &Context<'a>) -> impl Iterator<Item = &'a Node> {
-    context.machines().filter(|node| node.has_etcd_role())
+fn nodes_with_etcd_role<'a>(context: &Context<'a>) -> impl Iterator<Item = &'a Node> {
+    context.non_virtual_nodes().filter(|node| node.has_etcd_role())
 }
 
 /// The steps that take a server with only etcd to this minor or beyond. They come after those of the kube-apiservers.
-fn members_to(context: &Context<'_>, minor: Minor) -> Option<Vec<usize>> {
-    let apart = members(context).filter(|node| !node.has_apiserver);
-    let steps = apart.filter_map(|node| context.moves_above(node, minor.older_by(1)));
+fn steps_taking_etcd_hosts_to(context: &Context<'_>, minor: Minor) -> Option<Vec<usize>> {
+    let apart = nodes_with_etcd_role(context).filter(|node| !node.has_apiserver);
+    let steps = apart.filter_map(|node| context.steps_taking_kubelet_above(node, minor.older_by(1)));
     steps.reduce(|one, other| [one, other].concat())
 }
 
-/// Whether this release is from before the fix.
-fn lacks(etcd: &EmbeddedEtcd, own: Release) -> bool {
+/// Whether the release `own` is older than the one with the etcd patch that must run first.
+fn lacks_etcd_fix(etcd: &EmbeddedEtcd, own: Release) -> bool {
     // From an older minor, the latest patch of the next one has the fix, unless it has the new etcd already.
     let is_on_the_way =
         |it: &Release| it.minor == own.minor || it.minor > own.minor && etcd.backported.is_some();
-    let first = etcd.first.iter().copied().map(release).find(is_on_the_way);
+    let first = etcd.first.iter().copied().map(parse_release).find(is_on_the_way);
     first.is_some_and(|first| own.is_below(first))
 }

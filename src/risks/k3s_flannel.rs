@@ -20,9 +20,9 @@ pub(super) static CHECK: Check = Check {
 };
 
 /// The first minor with the feature gate `AuthorizeNodeWithSelectors` on.
-const REFUSES: Minor = Minor::new(32);
+const FIRST_REFUSING_MINOR: Minor = Minor::new(32);
 /// The older minors that got the fix, each with its first such patch.
-const FIXED: [(u16, u64); 3] = [(29, 13), (30, 9), (31, 5)];
+const FIRST_FIXED_PATCHES: [(u16, u64); 3] = [(29, 13), (30, 9), (31, 5)];
 
 const SOURCE: Source = Source {
     url: "https://github.com/k3s-io/k3s/issues/11551",
@@ -34,31 +34,38 @@ fn find(context: &Context<'_>, found: &mut Found) {
     if rest.is_some_and(|it| it.is_rollback) || Spec::local(inventory).is_some() {
         return;
     }
-    let hop = context.hop_to(REFUSES);
+    let hop = context.control_plane_step_to(FIRST_REFUSING_MINOR);
     let (servers, steps) = match (Apiservers::of(inventory), &hop) {
-        (Some(today), _) if today.hi >= REFUSES => (today.hi, context.first_steps().take(1).collect()),
-        (_, Some(steps)) => (REFUSES, steps.clone()),
+        (Some(today), _) if today.hi >= FIRST_REFUSING_MINOR => (
+            today.hi,
+            context.steps_needing_healthy_control_plane().take(1).collect(),
+        ),
+        (_, Some(steps)) => (FIRST_REFUSING_MINOR, steps.clone()),
         _ => return,
     };
-    let beyond = context.hops_up().find(|step| step.to > servers);
+    let beyond = context.control_plane_upgrades().find(|step| step.to > servers);
     let is_cured = |node: &Node| {
-        let cure = context.moves(node).find(|step| step.to >= REFUSES);
+        let cure = context
+            .steps_moving_kubelet(node)
+            .find(|step| step.to >= FIRST_REFUSING_MINOR);
         // A pasted table has no steps, and a patch leaves those of the agents to the next runbook.
         cure.is_some_and(|cure| beyond.is_none_or(|it| cure.number < it.number))
             || rest.is_some_and(|it| it.goal.minor() == servers && it.includes(&node.name))
             || hop.is_some() && node.upgraders.own.follows == Follows::Always
     };
     for node in &inventory.nodes {
-        if node.is_judged() && lacks_fix(node) && !node.is_server() && !is_cured(node) {
+        if node.is_judged() && lacks_flannel_fix(node) && !node.is_server() && !is_cured(node) {
             let evidence = Evidence::K3sFlannel { servers };
             found.add(evidence, SOURCE, Some(node), steps.iter().copied());
         }
     }
 }
 
-fn lacks_fix(node: &Node) -> bool {
+fn lacks_flannel_fix(node: &Node) -> bool {
     node.kubelet.version.as_ref().is_some_and(|version| {
         let has = |&(minor, patch)| version.minor().number() == minor && version.patch() >= Some(patch);
-        version.suffix().contains(k3s::BUILD) && version.minor() < REFUSES && !FIXED.iter().any(has)
+        version.suffix().contains(k3s::BUILD)
+            && version.minor() < FIRST_REFUSING_MINOR
+            && !FIRST_FIXED_PATCHES.iter().any(has)
     })
 }

@@ -43,15 +43,17 @@ pub(super) static CHECK: Check = Check {
 
 fn find(context: &Context<'_>, found: &mut Found) {
     // Workers with Talos may have joined a control plane that Talos does not upgrade.
-    let mut control_plane = context.machines().filter(|node| node.has_apiserver);
-    let talos_upgrades = context.is_on(Platform::Talos) || control_plane.any(|it| talos(it).is_some());
+    let mut control_plane = context.non_virtual_nodes().filter(|node| node.has_apiserver);
+    let talos_upgrades =
+        context.runs_on_platform(Platform::Talos) || control_plane.any(|it| talos_minor(it).is_some());
     let platforms = context.platforms();
-    // Only the nodes that the plan lists change the command for their pool, and for those that it takes along.
+    // Only a node that the plan lists changes the command for its pool, and so for the other nodes that this command
+    // upgrades too.
     let listed = LazyCell::new(|| {
         let mut listed = BTreeSet::new();
         for step in context.steps.iter().filter(|step| step.moves_kubelets()) {
             for node in step.nodes.iter().filter_map(|name| context.inventory.node(name)) {
-                let end = end_of(platforms, node);
+                let end = image_end_of(platforms, node);
                 listed.extend(end.map(|end| (step.number, node.pool.as_deref(), end.image)));
             }
         }
@@ -62,12 +64,12 @@ fn find(context: &Context<'_>, found: &mut Found) {
             .iter()
             .any(|&step| listed.contains(&(step, node.pool.as_deref(), end.image)))
     };
-    for node in context.machines() {
-        let (evidence, source, steps) = if let Some(end) = end_of(platforms, node) {
+    for node in context.non_virtual_nodes() {
+        let (evidence, source, steps) = if let Some(end) = image_end_of(platforms, node) {
             let (image, last) = (end.image, Minor::new(end.last));
-            let is_karpenters = karpenter::made(node);
+            let is_karpenters = karpenter::made_node(node);
             if let Some(hint) = end.stops_karpenter.filter(|_| is_karpenters)
-                && let Some(steps) = context.hop_to(last.next())
+                && let Some(steps) = context.control_plane_step_to(last.next())
             {
                 found.add(
                     Evidence::KarpenterStops {
@@ -82,8 +84,10 @@ fn find(context: &Context<'_>, found: &mut Found) {
                 continue;
             }
             let for_karpenter = end.for_karpenter.filter(|_| is_karpenters);
-            let moves = context.moves_above(node, last);
-            let hop = end.stops_control_plane.and_then(|_| context.hop_to(last.next()));
+            let moves = context.steps_taking_kubelet_above(node, last);
+            let hop = end
+                .stops_control_plane
+                .and_then(|_| context.control_plane_step_to(last.next()));
             let refusal = hop.as_ref().and(end.stops_control_plane);
             // A node class gets another image in place, so there is no old pool and no new one.
             let is_in_pool = for_karpenter.is_none();
@@ -99,15 +103,21 @@ fn find(context: &Context<'_>, found: &mut Found) {
                         .is_some_and(|steps| steps.is_empty() || is_listed_in(steps, node, end)),
             };
             (evidence, end.source, [moves, hop])
-        } else if let Some(minor) = talos(node) {
+        } else if let Some(minor) = talos_minor(node) {
             let last = Minor::new(minor).newer_by(SUPPORT.offset);
-            let hops = context.hops_above(last).filter(|_| talos_upgrades);
+            let hops = context
+                .steps_taking_control_plane_above(last)
+                .filter(|_| talos_upgrades);
             let evidence = Evidence::TalosEnds {
                 talos: Release::new(1, minor),
                 last,
                 is_guess: !SUPPORT.known.contains(&minor),
             };
-            (evidence, SUPPORT.source, [context.moves_above(node, last), hops])
+            (
+                evidence,
+                SUPPORT.source,
+                [context.steps_taking_kubelet_above(node, last), hops],
+            )
         } else if let Some(system) = kops::dropped_system(node).filter(|_| *context.platform == kops::SPEC) {
             let steps = steps_with_new_kops(context, node);
             (Evidence::KopsDrops { system }, kops::NOTES_OF_1_36, [steps, None])
@@ -130,18 +140,20 @@ fn steps_with_new_kops(context: &Context<'_>, node: &Node) -> Option<Vec<usize>>
         if is_hop {
             control_plane = Some(step.to);
         }
-        let concerns_node =
-            is_hop && step.to >= step.from || context.moves(node).any(|it| it.number == step.number);
+        let concerns_node = is_hop && step.to >= step.from
+            || context
+                .steps_moving_kubelet(node)
+                .any(|it| it.number == step.number);
         if concerns_node && control_plane >= Some(kops::DROPS_SYSTEMS) {
             steps.push(step.number);
         }
     }
-    let without_plan = || context.hops_above(kops::DROPS_SYSTEMS.older_by(1));
+    let without_plan = || context.steps_taking_control_plane_above(kops::DROPS_SYSTEMS.older_by(1));
     Some(steps).filter(|it| !it.is_empty()).or_else(without_plan)
 }
 
 /// The end of the node's image, if one of these platforms stops offering it.
-pub(super) fn end_of(platforms: [&Spec; 2], node: &Node) -> Option<&'static ImageEnd> {
+pub(super) fn image_end_of(platforms: [&Spec; 2], node: &Node) -> Option<&'static ImageEnd> {
     // Fargate reports Amazon Linux 2, and is offered with every minor.
     let image = node.machine.image.filter(|_| !node.fargate);
     let mut ends = platforms.into_iter().flat_map(|spec| spec.image_ends);
@@ -153,8 +165,8 @@ pub(super) fn end_of(platforms: [&Spec; 2], node: &Node) -> Option<&'static Imag
     })
 }
 
-/// The minor of Talos 1.
-fn talos(node: &Node) -> Option<u16> {
+/// The N of Talos 1.N; `None` if the node runs another system.
+fn talos_minor(node: &Node) -> Option<u16> {
     let image = node.machine.image?;
     image
         .release

@@ -27,7 +27,7 @@ const SOURCE: Source = Source {
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let (inventory, takers) = (context.inventory, context.takers);
+    let (inventory, pod_hosts) = (context.inventory, context.pod_hosts);
     let cordoned = || context.cordoned_workers().filter(|node| !node.is_leaving());
     if cordoned().next().is_none() {
         return;
@@ -36,7 +36,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
     let first_drain = |node: &Node| {
         let upgrader = node.upgraders.own;
         let by_hand = |to| upgrader.is_drained_by_hand() || upgrader.stranded.is_some() && Some(to) < newest;
-        let mut drains = context.drains(node);
+        let mut drains = context.steps_draining(node);
         let drain = drains.find(|step| by_hand(step.to) && step.kind == StepKind::Kubelets);
         drain.map(|step| step.number)
     };
@@ -53,7 +53,11 @@ fn find(context: &Context<'_>, found: &mut Found) {
             );
         }
     };
-    let workers = || context.machines().filter(|node| takers.is_worker(node));
+    let workers = || {
+        context
+            .non_virtual_nodes()
+            .filter(|node| pod_hosts.is_worker(node))
+    };
     if workers().all(|node| node.cordoned) {
         return add(
             NoRoom::AtAll,
@@ -62,22 +66,23 @@ fn find(context: &Context<'_>, found: &mut Found) {
         );
     }
     let open = Room::of(inventory, |it| {
-        takers.takes_pods(it) && !it.cordoned && !it.is_not_ready()
+        pod_hosts.takes_pods(it) && !it.cordoned && !it.is_not_ready()
     });
     let is_ordinary = |node: &Node| !node.is_windows() && node.machine.repelling.is_empty();
     // The step that moves a worker ends its cordon, or replaces it.
-    let stays = |node: &Node| context.verifies || context.moves(node).next().is_none();
-    let unserved = cordoned().filter(|it| is_ordinary(it) && !it.excluded && !open.admits(it) && stays(it));
+    let stays = |node: &Node| context.verifies || context.steps_moving_kubelet(node).next().is_none();
+    let unserved =
+        cordoned().filter(|it| is_ordinary(it) && !it.excluded && !open.admits_pods_of(it) && stays(it));
     add(NoRoom::Ordinary, unserved.collect(), None);
 
-    let closed = Room::of(inventory, |it| takers.is_worker(it) && it.cordoned);
+    let closed = Room::of(inventory, |it| pod_hosts.is_worker(it) && it.cordoned);
     let stranded = context
-        .machines()
-        .filter(|it| takers.takes_pods(it) && !open.admits(it) && closed.admits(it));
+        .non_virtual_nodes()
+        .filter(|it| pod_hosts.takes_pods(it) && !open.admits_pods_of(it) && closed.admits_pods_of(it));
     let (stranded, steps): (Vec<_>, Vec<_>) = stranded.filter_map(|it| Some((it, first_drain(it)?))).unzip();
     add(
         NoRoom::Drained,
-        closed.for_any(stranded.into_iter()).collect(),
+        closed.nodes_for_pods_of_any(stranded.into_iter()).collect(),
         steps.into_iter().min(),
     );
 }

@@ -42,7 +42,7 @@ fn find(context: &Context<'_>, found: &mut Found) {
         .stray_proxies
         .iter()
         .filter(|it| it.node.is_none() && context.verifies);
-    for down in nodeless.filter_map(|it| runs.kube_proxy(it)) {
+    for down in nodeless.filter_map(|it| runs.why_proxy_is_down(it)) {
         if let Down::Container(first) = down {
             let evidence = Evidence::KubeProxy {
                 first,
@@ -52,15 +52,15 @@ fn find(context: &Context<'_>, found: &mut Found) {
             found.add(evidence, SOURCE, None, None);
         }
     }
-    let has_one = |node: &Node| !node.proxies.is_empty() || runs.ended_kube_proxy(node).is_some();
+    let has_one = |node: &Node| !node.proxies.is_empty() || runs.why_ended_proxy_is_down(node).is_some();
     let nodes = context
         .inventory
         .nodes
         .iter()
         .filter(|node| node.is_judged() && has_one(node));
     let unwell = |node: &Node| {
-        let down = node.proxies.iter().filter_map(|it| runs.kube_proxy(it));
-        down.chain(runs.ended_kube_proxy(node))
+        let down = node.proxies.iter().filter_map(|it| runs.why_proxy_is_down(it));
+        down.chain(runs.why_ended_proxy_is_down(node))
             .find_map(|down| match down {
                 Down::Container(it)
                     if context.verifies
@@ -88,5 +88,10 @@ fn find(context: &Context<'_>, found: &mut Found) {
         of: nodes.count(),
     };
     let nodes = down.iter().map(|(node, _)| *node);
-    found.add_all(evidence, SOURCE, nodes, context.first_steps().take(1));
+    found.add_all(
+        evidence,
+        SOURCE,
+        nodes,
+        context.steps_needing_healthy_control_plane().take(1),
+    );
 }

@@ -38,19 +38,19 @@ const DAEMON_SETS: Source = Source {
 };
 
 fn find(context: &Context<'_>, found: &mut Found) {
-    let mixed = LazyCell::new(|| with_several_versions(context));
-    let left = LazyCell::new(|| with_pods_left(context));
+    let mixed = LazyCell::new(|| daemon_sets_with_mixed_versions(context));
+    let left = LazyCell::new(|| daemon_sets_short_of_goal(context));
     let is_due = |node: &Node| {
         context.verifies || context.is_done && context.rest.is_some_and(|it| it.includes(&node.name))
     };
-    let is_all = context.machines().all(Node::is_not_ready);
+    let is_all = context.non_virtual_nodes().all(Node::is_not_ready);
     for node in context
-        .machines()
+        .non_virtual_nodes()
         .filter(|node| node.is_not_ready() && !node.is_server())
     {
         let mut reasons = Vec::new();
         // After its own step the node is Ready or replaced, or the runbook has stopped.
-        let first = context.moves_and_drains(node).next();
+        let first = context.kubelet_steps_with_drain(node).next();
         let upgrade = first.map(|(step, _)| step.number);
         let before = |step: &&Step| upgrade.is_none_or(|upgrade| step.number < upgrade);
         let earlier = || context.steps.iter().take_while(before);
@@ -63,14 +63,22 @@ fn find(context: &Context<'_>, found: &mut Found) {
             let wait = earlier().find(|step| moves_pool_of(step, node));
             reasons.extend(wait.map(|step| (NotReady::HoldsWait, Some(step.number))));
         }
-        // `--exclude` binds neither the platform nor a DaemonSet.
+        // Excluded nodes count too, because neither the platform nor a DaemonSet skips them.
         if context.platform.needs_ready_nodes.is_some() {
-            let hop = context.hops_up().next().filter(before).map(|step| step.number);
+            let hop = context
+                .control_plane_upgrades()
+                .next()
+                .filter(before)
+                .map(|step| step.number);
             if hop.is_some() || context.unplanned.is_some() && context.target.is_some() {
                 reasons.push((NotReady::RefusedBy(context.platform.title), hop));
             }
         }
-        for (proxy, name) in node.proxies.iter().filter_map(|it| Some((it, daemon_set(it)?))) {
+        for (proxy, name) in node
+            .proxies
+            .iter()
+            .filter_map(|it| Some((it, daemon_set_name(it)?)))
+        {
             let is_own = |workload: &Workload| workload.is_one_of(&[name]);
             let update = earlier().find(|step| step.workloads.iter().any(is_own));
             let is_under_way = || match context.rest {
@@ -88,7 +96,10 @@ fn find(context: &Context<'_>, found: &mut Found) {
             }
         }
         if is_all {
-            reasons = vec![(NotReady::All, context.first_steps().next())];
+            reasons = vec![(
+                NotReady::All,
+                context.steps_needing_healthy_control_plane().next(),
+            )];
         } else if reasons.is_empty() && node.must_run() && is_due(node) {
             reasons.push((NotReady::AfterUpgrade, None));
         }
@@ -107,7 +118,7 @@ fn moves_pool_of(step: &Step, node: &Node) -> bool {
     step.moves_kubelets() && step.pools.iter().any(|it| it.name == node.pool)
 }
 
-fn daemon_set(proxy: &KubeProxy) -> Option<&str> {
+fn daemon_set_name(proxy: &KubeProxy) -> Option<&str> {
     match &proxy.unit {
         ProxyUnit::Workload(owner) if owner.kind == "DaemonSet" => Some(&owner.name),
         ProxyUnit::Outside(own) => Some(&own.name),
@@ -116,7 +127,7 @@ fn daemon_set(proxy: &KubeProxy) -> Option<&str> {
 }
 
 /// The DaemonSets on the nodes that must run, and whose kube-proxy has not met the goal.
-fn with_pods_left<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
+fn daemon_sets_short_of_goal<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
     let left = context.rest.iter().flat_map(|rest| &rest.left);
     let names = left
         .filter(|(lag, _)| lag.component == Component::KubeProxy)
@@ -126,16 +137,16 @@ fn with_pods_left<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
         .filter(|node| node.must_run());
     nodes
         .flat_map(|node| &node.proxies)
-        .filter_map(daemon_set)
+        .filter_map(daemon_set_name)
         .collect()
 }
 
 /// The DaemonSets that have several versions on the nodes that must run.
-fn with_several_versions<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
+fn daemon_sets_with_mixed_versions<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
     let nodes = context.inventory.nodes.iter().filter(|node| node.must_run());
     let mut versions: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for proxy in nodes.flat_map(|node| &node.proxies) {
-        if let Some(name) = daemon_set(proxy) {
+        if let Some(name) = daemon_set_name(proxy) {
             versions
                 .entry(name)
                 .or_default()

@@ -11,7 +11,7 @@ pub(super) static CHECK: Check = Check {
           --upgrade-kubelet=false. It stops at a node that does not answer, and cannot leave one out.",
     remedy: "Keep --upgrade-kubelet=false, and upgrade the kubelets node by node.",
     sources: || {
-        let own = platforms::ALL.iter().filter_map(|spec| spec.foreign_nodes);
+        let own = platforms::ALL.iter().filter_map(|spec| spec.foreign_node_hint);
         own.map(|it| it.source).collect()
     },
     find,
@@ -19,20 +19,24 @@ pub(super) static CHECK: Check = Check {
 
 fn find(context: &Context<'_>, found: &mut Found) {
     let platform = context.platform;
-    let Some(hint) = platform.foreign_nodes else {
+    let Some(hint) = platform.foreign_node_hint else {
         return;
     };
     // `--exclude` does not hide a node from the platform.
     let nodes = |is_foreign| {
         context
-            .machines()
+            .non_virtual_nodes()
             .filter(move |it| platform.is_foreign(it) == is_foreign)
     };
     if nodes(true).next().is_none() {
         return;
     }
-    let kubelets = nodes(false).filter_map(|node| context.moves(node).find(|step| step.to >= step.from));
-    let hop = context.hops_up().next();
+    let kubelets = nodes(false).filter_map(|node| {
+        context
+            .steps_moving_kubelet(node)
+            .find(|step| step.to >= step.from)
+    });
+    let hop = context.control_plane_upgrades().next();
     let hop = hop.filter(|_| nodes(true).any(|node| node.has_apiserver));
     if let Some(step) = kubelets.chain(hop).map(|step| step.number).min() {
         let evidence = Evidence::Unmanaged {

@@ -17,15 +17,16 @@ pub(super) static CHECK: Check = Check {
     find,
 };
 
-/// A reboot is the worse cure: its drain moves pods while other nodes still have the chains.
+/// The remedy for old iptables chains. A reboot is only the second choice: its drain moves pods while other nodes still
+/// have the chains.
 pub(crate) const REMEDY: &str = "First run kube-proxy 1.25 on these nodes, until 'iptables-save -t nat' shows no \
     KUBE-XLB chain on any of them. Where the platform owns the image, as with an add-on, replace or reboot each node right \
     after the update of kube-proxy instead; Services can fail until then.";
 
-/// The last minor that writes the chains.
-const WRITES: Minor = Minor::new(23);
-/// The first minor that does not remove them.
-const LEAVES: Minor = Minor::new(28);
+/// The last minor of kube-proxy that writes the chains `KUBE-XLB-*`.
+const LAST_WRITING_CHAINS: Minor = Minor::new(23);
+/// The first minor of kube-proxy that does not remove the chains `KUBE-XLB-*`.
+const FIRST_LEAVING_CHAINS: Minor = Minor::new(28);
 
 const SOURCE: Source = Source {
     url: "https://github.com/kubernetes/kubernetes/issues/132516",
@@ -34,10 +35,11 @@ const SOURCE: Source = Source {
 
 fn find(context: &Context<'_>, found: &mut Found) {
     let inventory = context.inventory;
-    if Apiservers::of(inventory).is_none_or(|it| it.hi < LEAVES) {
+    if Apiservers::of(inventory).is_none_or(|it| it.hi < FIRST_LEAVING_CHAINS) {
         return;
     }
-    // `--exclude` binds neither the platform nor a DaemonSet, but no update follows `--verify`.
+    // Excluded nodes count too, because neither the platform nor a DaemonSet skips them. After `--verify` no update
+    // follows, so there they do not count.
     let counts = |node: &&Node| has_iptables(node) && !(context.verifies && node.excluded);
     let listed = inventory.nodes.iter().filter(counts);
     let listed = listed.flat_map(|node| node.proxies.iter().map(move |proxy| (proxy, Some(node))));
@@ -46,11 +48,14 @@ fn find(context: &Context<'_>, found: &mut Found) {
         let is_replaced =
             |node: &Node| proxy.unit == ProxyUnit::Static && node.upgraders.own.replaces_nodes();
         if let Some(minor) = proxy.version.as_ref().map(Version::minor)
-            && minor <= WRITES
+            && minor <= LAST_WRITING_CHAINS
             && !node.is_some_and(is_replaced)
         {
             let evidence = Evidence::OldChains(minor);
-            let steps = context.first_steps().take(1).chain(direct_update(context, proxy));
+            let steps = context
+                .steps_needing_healthy_control_plane()
+                .take(1)
+                .chain(step_skipping_chain_cleanup(context, proxy));
             match (node, &proxy.node) {
                 (None, Some(host)) => found.add_host(evidence, SOURCE, host, steps),
                 _ => found.add(evidence, SOURCE, node, steps),
@@ -60,15 +65,15 @@ fn find(context: &Context<'_>, found: &mut Found) {
 }
 
 /// The step that takes this kube-proxy past all minors that remove the chains.
-fn direct_update(context: &Context<'_>, proxy: &KubeProxy) -> Option<usize> {
+fn step_skipping_chain_cleanup(context: &Context<'_>, proxy: &KubeProxy) -> Option<usize> {
     let workload = proxy.workload();
-    let mut steps = context.steps.iter().filter(|step| step.to > WRITES);
+    let mut steps = context.steps.iter().filter(|step| step.to > LAST_WRITING_CHAINS);
     let update = steps.find(|step| match (&workload, &proxy.node) {
         (Some(workload), _) => step.workloads.contains(workload),
         (None, Some(node)) => step.kube_proxy_of.binary_search(node).is_ok(),
         (None, None) => false,
     })?;
-    (update.to >= LEAVES).then_some(update.number)
+    (update.to >= FIRST_LEAVING_CHAINS).then_some(update.number)
 }
 
 fn has_iptables(node: &Node) -> bool {

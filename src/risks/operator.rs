@@ -25,8 +25,10 @@ const SOURCE: Source = Source {
 fn find(context: &Context<'_>, found: &mut Found) {
     for operator in &context.inventory.details.operators {
         let steps: Vec<usize> = match operator.state {
-            OperatorState::Unavailable | OperatorState::Degraded => context.first_steps().collect(),
-            // An upgrade that is under way is not held, only the next one.
+            OperatorState::Unavailable | OperatorState::Degraded => {
+                context.steps_needing_healthy_control_plane().collect()
+            }
+            // `Upgradeable=False` does not stop an upgrade that is under way, only the next one.
             OperatorState::NotUpgradeable => {
                 let newest = context
                     .inventory

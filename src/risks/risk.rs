@@ -12,7 +12,7 @@ use crate::inventory::health::{Unwell, UnwellOperator};
 use crate::inventory::os_image::{self, OsImage};
 use crate::inventory::platform::Platform;
 use crate::inventory::release::Release;
-use crate::inventory::runs::Runs;
+use crate::inventory::runs::RunningState;
 use crate::inventory::selector::NodeSelector;
 use crate::inventory::static_pods::Missing;
 use crate::inventory::version::Minor;
@@ -20,9 +20,9 @@ use crate::inventory::{Inventory, Node};
 use crate::plan::rest::Rest;
 use crate::plan::steps::{Step, StepKind};
 pub(super) use crate::platforms::Source;
-use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, Spec, Takers};
+use crate::platforms::{EmbeddedEtcd, EtcdUpgrade, PodHosts, Spec};
 
-/// One kind of risk, with the texts of `explain`.
+/// The check for one kind of risk, with the texts of `explain`.
 #[derive(Debug)]
 pub(crate) struct Check {
     pub(crate) key: &'static str,
@@ -34,21 +34,21 @@ pub(crate) struct Check {
 }
 
 impl Check {
-    /// Whether it needs `--check-drains`.
+    /// Whether this check needs `--check-drains`.
     pub(crate) fn is_about_drains(&self) -> bool {
         self.key == super::disruption_budget::CHECK.key
     }
 }
 
-/// What was seen. Nodes with equal evidence share one risk.
+/// The facts in a cluster that show a risk. Nodes with equal evidence share one risk.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Evidence {
-    /// The platform has no such image above `last`.
+    /// The platform does not offer the nodes' `image` for a minor above `last`.
     ImageEnds {
         image: &'static str,
         last: Minor,
         instead: &'static str,
-        /// That the platform may refuse the control plane's step, if the upgrade has that step.
+        /// The warning that the platform may refuse the control plane's step; `None` unless the upgrade has that step.
         refusal: Option<&'static str>,
         /// Whether a step moves these nodes, and cannot do so in their pool.
         needs_new_pool: bool,
@@ -70,10 +70,10 @@ pub(crate) enum Evidence {
         needed: &'static str,
         /// The platform that chooses the release, if the operator cannot.
         chosen_by: Option<&'static str>,
-        /// Whether a server is beyond `needed`, so that this target would take it back.
+        /// Whether a server is beyond `needed`, so that `needed` as a target would downgrade it.
         has_newer_server: bool,
     },
-    /// Members on kubeadm run `version`, which is older than the patch that the upgrade needs.
+    /// Members of etcd on kubeadm run `version`, which is older than the patch that the upgrade needs.
     KubeadmEtcd {
         upgrade: &'static EtcdUpgrade,
         version: semver::Version,
@@ -82,18 +82,18 @@ pub(crate) enum Evidence {
     /// The hosts have the containerd of their image, which has no image volumes.
     EtcdImageVolume {
         containerd: os_image::Release,
-        /// The first kOps that uses one on the way to the target.
+        /// The first release of kOps that uses an image volume on the way to the target.
         kops: Minor,
     },
     TalosEnds {
         talos: os_image::Release,
         last: Minor,
-        /// Whether the release is newer than the known ones.
+        /// Whether `last` is a guess, because this release of Talos is not among the known ones.
         is_guess: bool,
     },
     CgroupV1 {
-        sign: CgroupSign,
-        /// What else the installer needs to stay on it, if that refuses it too.
+        sign: CgroupEvidence,
+        /// What the installer needs in addition to stay on cgroup v1; `None` unless the installer refuses cgroup v1 too.
         installer: Option<&'static str>,
     },
     CriO {
@@ -107,11 +107,11 @@ pub(crate) enum Evidence {
     Budget {
         namespace: String,
         name: String,
-        /// Whether the controller cannot count its pods.
+        /// Whether the disruption controller cannot count the budget's pods.
         is_uncounted: bool,
-        /// The cordoned workers without a pod of it. Its other pods may be waiting for one of them.
+        /// The cordoned workers without a pod of this budget. The budget's other pods may be waiting for one of them.
         cordoned: Vec<String>,
-        /// What the platform does with a drain that the budget holds.
+        /// What the platform does with a drain that the budget blocks.
         then: Option<&'static str>,
     },
     /// These budgets select the same pods.
@@ -119,7 +119,7 @@ pub(crate) enum Evidence {
         namespace: String,
         names: Vec<String>,
     },
-    /// Each budget is `NAMESPACE/NAME`.
+    /// Budgets that their operator releases by itself during a drain, each as `NAMESPACE/NAME`.
     OperatorBudgets {
         operator: BudgetOperator,
         budgets: Vec<String>,
@@ -128,7 +128,8 @@ pub(crate) enum Evidence {
     /// The Lease of a k0s controller is released or stale.
     ControllerDown,
     Missing(Missing),
-    /// A component or etcd. Without `container`, the pod is on a worker that is NotReady.
+    /// A control plane component or a member of etcd does not run. Without `container`, the pod is on a worker that is
+    /// NotReady.
     NotRunning {
         name: &'static str,
         container: Option<Unwell>,
@@ -137,12 +138,12 @@ pub(crate) enum Evidence {
     NotReady(NotReady),
     KubeProxy {
         first: Unwell,
-        /// Those of all these pods, sorted.
+        /// The reasons why the kube-proxy pods do not run, sorted.
         reasons: Vec<String>,
         /// How many nodes have a kube-proxy.
         of: usize,
     },
-    /// Most other nodes of the pool have a kube-proxy.
+    /// A node has no kube-proxy, although most other nodes of its pool have one.
     NoKubeProxy,
     /// A kube-proxy of this minor writes iptables chains that the control plane's minor does not remove.
     OldChains(Minor),
@@ -157,7 +158,7 @@ pub(crate) enum Evidence {
     },
     Cordoned {
         lack: NoRoom,
-        /// Whether one of these nodes is a worker that is too new today.
+        /// Whether one of these nodes is a worker that is newer than today's oldest kube-apiserver.
         has_too_new: bool,
     },
 }
@@ -167,9 +168,9 @@ pub(crate) enum Evidence {
 pub(crate) enum NoRoom {
     /// Every worker is cordoned.
     AtAll,
-    /// Those that need Linux and tolerate no taint.
+    /// No schedulable node can run the pods that need Linux and tolerate no taint.
     Ordinary,
-    /// Those of a node that a step drains.
+    /// Only cordoned workers can run the pods of a node that a step drains.
     Drained,
 }
 
@@ -178,21 +179,21 @@ pub(crate) enum NoRoom {
 pub(crate) enum NotReady {
     /// No node is Ready.
     All,
-    /// A step upgrades the host.
+    /// A step upgrades the node in place.
     Upgraded { is_drained: bool },
-    /// It has a pod of this DaemonSet.
+    /// The node has a pod of this DaemonSet, which stalls the DaemonSet's update.
     StallsDaemonSet(String),
     /// This platform upgrades its control plane only while all nodes are Ready.
     RefusedBy(&'static str),
-    /// A step waits for its pool, and does not replace it.
+    /// A step waits for the node's pool, and does not replace the node.
     HoldsWait,
-    /// The upgrade is done and included it, or `--verify` asks for all nodes.
+    /// The upgrade is done and included the node, or `--verify` asks for all nodes.
     AfterUpgrade,
 }
 
 /// What shows that a node uses cgroup v1. Only the label is certain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum CgroupSign {
+pub(crate) enum CgroupEvidence {
     Label,
     System(OsImage),
     Kernel(os_image::Release),
@@ -212,10 +213,10 @@ pub struct Risk {
     pub(super) key: &'static str,
     pub(crate) evidence: Evidence,
     pub(super) nodes: Vec<String>,
-    /// Those that no waiver covers.
+    /// The affected nodes that no waiver covers.
     pub(crate) open_nodes: Vec<String>,
     pub(super) pools: Vec<String>,
-    /// How many of the nodes are in no pool.
+    /// How many of the affected nodes are in no pool.
     pub(crate) without_pool: usize,
     pub(super) steps: Vec<usize>,
     pub(super) citations: Vec<String>,
@@ -234,12 +235,12 @@ impl Risk {
         &self.nodes
     }
 
-    /// The pools of those nodes, sorted.
+    /// The pools of the affected nodes, sorted.
     pub fn pools(&self) -> &[String] {
         &self.pools
     }
 
-    /// The numbers of the steps that it concerns, ascending. Empty if it concerns no particular step.
+    /// The numbers of the steps that this risk concerns, ascending. Empty if it concerns no particular step.
     pub fn steps(&self) -> &[usize] {
         &self.steps
     }
@@ -248,12 +249,12 @@ impl Risk {
         &self.citations
     }
 
-    /// Whether waivers cover all of it.
+    /// Whether waivers cover this risk completely.
     pub fn is_accepted(&self) -> bool {
         self.is_accepted
     }
 
-    /// Whether it fails the gate, which needs `--fail-on-risk` or, for an unhealthy control plane, `--preflight`.
+    /// Whether this risk fails the gate, which needs `--fail-on-risk` or, for an unhealthy control plane, `--preflight`.
     pub fn fails_gate(&self) -> bool {
         self.fails_gate
     }
@@ -274,7 +275,7 @@ impl Risk {
         self.is_control_plane_down() || self.key == super::operator::CHECK.key
     }
 
-    /// Whether it is ordinary for a moment, and so counts only with `--verify`.
+    /// Whether this risk is a state that is normal for a short time, and so counts only with `--verify`.
     pub(crate) const fn is_only_for_verify(&self) -> bool {
         match &self.evidence {
             Evidence::Operator(operator) => operator.may_be_deploying,
@@ -283,7 +284,7 @@ impl Risk {
         }
     }
 
-    /// Its disruption budgets, each as `NAMESPACE/NAME`.
+    /// The disruption budgets that cause this risk, each as `NAMESPACE/NAME`.
     pub(crate) fn budgets(&self) -> Vec<String> {
         match &self.evidence {
             Evidence::Budget { namespace, name, .. } => vec![format!("{namespace}/{name}")],
@@ -295,9 +296,9 @@ impl Risk {
         }
     }
 
-    /// Whether the usual command that upgrades its nodes cannot succeed, so that the remedy takes its place. The control
-    /// plane keeps its command. The remedy of any other risk comes before the command, as does that of a risk that
-    /// waivers accept.
+    /// Whether the usual command that upgrades the affected nodes cannot succeed, so that the remedy takes its place. The
+    /// control plane keeps its command. The remedy of any other risk comes before the command, as does that of a risk
+    /// that waivers accept.
     pub fn replaces_commands(&self) -> bool {
         !self.is_accepted
             && matches!(
@@ -310,30 +311,32 @@ impl Risk {
     }
 }
 
-/// What every check looks at.
+/// The input of every check for risks: the cluster, the plan and the flags.
 pub(crate) struct Context<'a> {
     pub(crate) inventory: &'a Inventory,
-    pub(crate) runs: Runs<'a>,
+    pub(crate) runs: RunningState<'a>,
     pub(crate) exclude: &'a [NodeSelector],
     /// The steps of the plan, if there is one.
     pub(crate) steps: &'a [Step],
-    /// How they are carried out. It is still empty for the checks in [`BEFORE_ADVICE`](super::BEFORE_ADVICE).
+    /// The advice on how to carry out the steps. It is still empty for the checks in
+    /// [`BEFORE_ADVICE`](super::BEFORE_ADVICE).
     pub(crate) advice: &'a Advice,
     /// The minor that the control plane is upgraded to.
     pub(crate) target: Option<Minor>,
     /// The target, if it was typed with a patch.
     pub(crate) patch: Option<Release>,
     pub(crate) unplanned: Option<Unplanned<'a>>,
-    /// What upgrades the control plane.
+    /// The platform that upgrades the control plane.
     pub(crate) platform: &'static Spec,
-    pub(crate) takers: Takers,
-    /// The goal, and what is left of it.
+    pub(crate) pod_hosts: PodHosts,
+    /// The goal of the upgrade, and what has not reached it yet.
     pub(crate) rest: Option<&'a Rest>,
-    /// Whether nothing is left, so that the nodes of the goal must be Ready by now.
+    /// Whether the upgrade is complete, so that the nodes of the goal must be Ready by now.
     pub(crate) is_done: bool,
-    /// `--verify`: nodes and components must run by now, also what is only joining or starting.
+    /// Whether `--verify` was given. Then all nodes and components must run by now, also those that are only joining or
+    /// starting.
     pub(crate) verifies: bool,
-    /// The nodes of `version-skew/kube-proxy-missing`.
+    /// The nodes in the finding `version-skew/kube-proxy-missing`.
     pub(crate) without_kube_proxy: &'a [String],
     /// The steps that move the kubelet of each node, and whether they drain it. Most clusters have no risk, so it is
     /// made on first use.
@@ -351,38 +354,39 @@ pub(crate) enum Unplanned<'a> {
 
 impl<'a> Context<'a> {
     /// The nodes that are not virtual.
-    pub(super) fn machines(&self) -> impl Iterator<Item = &'a Node> + use<'a> {
+    pub(super) fn non_virtual_nodes(&self) -> impl Iterator<Item = &'a Node> + use<'a> {
         let nodes = self.inventory.nodes.iter();
         nodes.filter(|node| node.virtual_node.is_none())
     }
 
     /// The workers that are cordoned, excluded ones too.
     pub(super) fn cordoned_workers(&self) -> impl Iterator<Item = &'a Node> {
-        self.machines()
-            .filter(|node| node.cordoned && self.takers.is_worker(node))
+        self.non_virtual_nodes()
+            .filter(|node| node.cordoned && self.pod_hosts.is_worker(node))
     }
 
     /// The steps that upgrade the control plane, to a minor or to a patch.
-    pub(super) fn hops_up(&self) -> impl Iterator<Item = &'a Step> + use<'a> {
+    pub(super) fn control_plane_upgrades(&self) -> impl Iterator<Item = &'a Step> + use<'a> {
         let steps = self.steps.iter();
         steps.filter(|step| step.kind == StepKind::Hop && step.to >= step.from)
     }
 
     /// Whether the cluster runs on that platform, whichever tool upgrades it.
-    pub(super) fn is_on(&self, platform: Platform) -> bool {
+    pub(super) fn runs_on_platform(&self, platform: Platform) -> bool {
         let detected = [&self.inventory.distribution, &self.inventory.platform];
         detected.into_iter().flatten().any(|it| it.platform == platform)
     }
 
-    /// The platform that it runs on, and the one that upgrades it. They are often the same.
+    /// The platform that the cluster runs on, and the one that upgrades it. They are often the same.
     pub(super) fn platforms(&self) -> [&'static Spec; 2] {
         let own = self.platform;
         let distribution = self.inventory.distribution.as_ref();
         [distribution.map_or(own, |it| it.platform.spec()), own]
     }
 
-    /// Whether the upgrade takes the control plane to exactly this minor, and in which step; without a plan in none.
-    pub(super) fn hop_to(&self, minor: Minor) -> Option<Vec<usize>> {
+    /// The number of the step that takes the control plane to exactly this minor. The list is empty if an upgrade without
+    /// a plan does that, and `None` means that the upgrade does not.
+    pub(super) fn control_plane_step_to(&self, minor: Minor) -> Option<Vec<usize>> {
         let mut hops = self.steps.iter().filter(|step| step.kind == StepKind::Hop);
         if let Some(hop) = hops.find(|hop| hop.to == minor && hop.from < minor) {
             return Some(vec![hop.number]);
@@ -398,7 +402,7 @@ impl<'a> Context<'a> {
 
     /// The steps that move the kubelet of a node, in their order, and whether each drains it. Until there is advice,
     /// only the plan's own nodes are known, and no drain.
-    pub(super) fn moves_and_drains(&self, node: &Node) -> impl Iterator<Item = (&'a Step, bool)> {
+    pub(super) fn kubelet_steps_with_drain(&self, node: &Node) -> impl Iterator<Item = (&'a Step, bool)> {
         let moves = self.moves.get_or_init(|| {
             let mut moves: HashMap<&str, Vec<_>> = HashMap::default();
             for step in self.steps {
@@ -417,18 +421,19 @@ impl<'a> Context<'a> {
         moves.get(node.name.as_str()).into_iter().flatten().copied()
     }
 
-    pub(super) fn moves(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
-        self.moves_and_drains(node).map(|(step, _)| step)
+    pub(super) fn steps_moving_kubelet(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
+        self.kubelet_steps_with_drain(node).map(|(step, _)| step)
     }
 
-    pub(super) fn drains(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
-        self.moves_and_drains(node)
+    pub(super) fn steps_draining(&self, node: &Node) -> impl Iterator<Item = &'a Step> {
+        self.kubelet_steps_with_drain(node)
             .filter_map(|(step, is_drained)| is_drained.then_some(step))
     }
 
-    /// Whether the upgrade takes a kubelet above `last`, and in which steps; without a plan there are none. A kubelet
-    /// that is above it today has shown that it can be.
-    pub(super) fn moves_above(&self, node: &Node, last: Minor) -> Option<Vec<usize>> {
+    /// The numbers of the steps that take a node's kubelet above `last`. The list is empty if an upgrade without a plan
+    /// does that. `None` if the upgrade does not, or if the kubelet is above `last` today and so has shown that it can
+    /// be.
+    pub(super) fn steps_taking_kubelet_above(&self, node: &Node, last: Minor) -> Option<Vec<usize>> {
         node.kubelet_minor().filter(|kubelet| *kubelet <= last)?;
         let is_above = match self.unplanned {
             Some(Unplanned::First(nodes, target)) => {
@@ -437,13 +442,14 @@ impl<'a> Context<'a> {
             Some(Unplanned::All(target)) => target > last && node.is_judged(),
             None => false,
         };
-        let above = self.moves(node).filter(|step| step.to > last);
+        let above = self.steps_moving_kubelet(node).filter(|step| step.to > last);
         let steps: Vec<usize> = above.map(|step| step.number).collect();
         (is_above || !steps.is_empty()).then_some(steps)
     }
 
-    /// The same for the control plane.
-    pub(super) fn hops_above(&self, last: Minor) -> Option<Vec<usize>> {
+    /// The numbers of the steps that take the control plane above `last`. The list is empty if an upgrade without a plan
+    /// does that, and `None` means that the upgrade does not.
+    pub(super) fn steps_taking_control_plane_above(&self, last: Minor) -> Option<Vec<usize>> {
         let hops = self.steps.iter().filter(|step| step.kind == StepKind::Hop);
         let above = hops.filter(|hop| hop.to > last.max(hop.from));
         let steps: Vec<usize> = above.map(|hop| hop.number).collect();
@@ -451,8 +457,9 @@ impl<'a> Context<'a> {
         (is_above || !steps.is_empty()).then_some(steps)
     }
 
-    /// The first step, and the first that changes the control plane. Neither may begin while that is not well.
-    pub(super) fn first_steps(&self) -> impl Iterator<Item = usize> {
+    /// The first step, and the first that changes the control plane. Neither may begin while the control plane is
+    /// unhealthy.
+    pub(super) fn steps_needing_healthy_control_plane(&self) -> impl Iterator<Item = usize> {
         let mut steps = self.steps.iter();
         let own = steps.find(|step| !matches!(step.kind, StepKind::Kubelets | StepKind::KubeProxy));
         self.steps.first().into_iter().chain(own).map(|step| step.number)
@@ -461,11 +468,11 @@ impl<'a> Context<'a> {
 
 /// What a check has found so far.
 #[derive(Default)]
-pub(super) struct Found(BTreeMap<Evidence, Places>);
+pub(super) struct Found(BTreeMap<Evidence, Occurrences>);
 
 #[derive(Default)]
-struct Places {
-    /// Each with its pool.
+struct Occurrences {
+    /// The names of the affected nodes, each with its pool.
     nodes: BTreeMap<String, Option<String>>,
     steps: BTreeSet<usize>,
     sources: BTreeSet<&'static str>,
@@ -482,7 +489,7 @@ impl Found {
         self.add_all(evidence, source, node.into_iter(), steps);
     }
 
-    /// For a host that may have no Node.
+    /// Adds evidence for a host by its name, because it may have no Node.
     pub(super) fn add_host(
         &mut self,
         evidence: Evidence,

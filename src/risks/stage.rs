@@ -45,8 +45,9 @@ pub(crate) fn find(checks: &[&Check], context: &Context<'_>) -> Vec<Risk> {
     risks
 }
 
-/// Settles which risks fail the gate, and returns all waivers with those settled that have the key of a risk.
-pub(crate) fn accept(
+/// Applies the waivers to the risks, and decides which risks fail the gate. Returns all waivers, with the state updated
+/// for each that has the key of a risk.
+pub(crate) fn apply_waivers(
     risks: &mut [Risk],
     of_findings: &Acceptance,
     today: jiff::civil::Date,
@@ -61,8 +62,8 @@ pub(crate) fn accept(
     }
     let mut matching = Matching::of(&mut waivers);
     for risk in risks {
-        let own = of_findings.index.of_risk(risk.key);
-        let Coverage { is_whole, nodes } = matching.cover(&own, &risk.nodes, &risk.budgets());
+        let own = of_findings.index.candidates_for_risk(risk.key);
+        let Coverage { is_whole, nodes } = matching.accepted_part(&own, &risk.nodes, &risk.budgets());
         let open = risk
             .nodes
             .iter()
@@ -71,6 +72,6 @@ pub(crate) fn accept(
         let is_accepted = is_whole || !risk.nodes.is_empty() && risk.open_nodes.is_empty();
         (risk.is_accepted, risk.fails_gate) = (is_accepted, fails_on(risk) && !is_accepted);
     }
-    matching.settle();
+    matching.record_matches();
     waivers
 }

@@ -12,11 +12,12 @@ pub struct Unchecked(pub(crate) Why);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Why {
     Failed(ExtraList, ReadFault),
-    /// So many budgets were not followed to their pods. Only a saved file of an earlier release has this and the next.
+    /// This many budgets were not matched with their pods. Only a saved file of an earlier release has this reason.
     TooManyBudgets(usize),
-    /// So many namespaces with several budgets were not searched for pods that two select.
+    /// This many namespaces with several budgets were not searched for pods that two budgets select. Only a saved file of
+    /// an earlier release has this reason.
     TooManyNamespaces(usize),
-    /// Drains were asked about, and the input is a dump.
+    /// The check of drains was requested, and the input is a dump without budgets.
     NoBudgets,
     NoControlNodes,
     /// There are several `ControlNode`s, and no Lease shows which of them run.
@@ -26,7 +27,7 @@ pub(crate) enum Why {
 }
 
 impl Unchecked {
-    /// `drains` or `k0sControllers`.
+    /// What was not checked: `drains` or `k0sControllers`.
     pub fn subject(&self) -> &'static str {
         if self.is_about_drains() {
             "drains"
@@ -52,24 +53,24 @@ impl Unchecked {
     }
 }
 
-/// Everything that was not checked. `needs_drains` is whether the user asked for their check.
+/// Everything that was not checked. `needs_drains` is whether the user asked for the check of drains.
 pub(crate) fn unchecked(inventory: &Inventory, needs_drains: bool) -> Vec<Unchecked> {
     let extras = &inventory.extras;
-    let mut all = unread(extras, needs_drains);
+    let mut all = unchecked_in_extras(extras, needs_drains);
     if all.iter().all(Unchecked::is_about_drains) {
-        all.extend(unseen_controllers(inventory, &extras.controllers).map(Unchecked));
+        all.extend(why_controllers_are_unchecked(inventory, &extras.controllers).map(Unchecked));
     }
     all
 }
 
 /// Why drains cannot be checked in full; empty if they can.
 pub(crate) fn unchecked_drains(extras: &Extras) -> impl Iterator<Item = Unchecked> {
-    unread(extras, true)
+    unchecked_in_extras(extras, true)
         .into_iter()
         .filter(Unchecked::is_about_drains)
 }
 
-fn unread(extras: &Extras, needs_drains: bool) -> Vec<Unchecked> {
+fn unchecked_in_extras(extras: &Extras, needs_drains: bool) -> Vec<Unchecked> {
     let failed = extras
         .failed
         .iter()
@@ -85,7 +86,7 @@ fn unread(extras: &Extras, needs_drains: bool) -> Vec<Unchecked> {
         .collect()
 }
 
-fn unseen_controllers(inventory: &Inventory, controllers: &[Controller]) -> Option<Why> {
+fn why_controllers_are_unchecked(inventory: &Inventory, controllers: &[Controller]) -> Option<Why> {
     if inventory.hosted.is_some() {
         return None;
     }
@@ -103,7 +104,7 @@ fn unseen_controllers(inventory: &Inventory, controllers: &[Controller]) -> Opti
     }
     let unknown = controllers
         .iter()
-        .filter(|it| it.is_live == Some(true) && !it.is_among(&inventory.instances));
+        .filter(|it| it.is_live == Some(true) && !it.has_apiserver_among(&inventory.instances));
     let names: Vec<String> = unknown.map(|it| it.name.clone()).collect();
     (!names.is_empty()).then_some(Why::NoControllerVersion(names))
 }

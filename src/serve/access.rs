@@ -14,10 +14,10 @@ use super::answer::Problem;
 use crate::collect::masking::SecretString;
 use crate::collect::small_file;
 
-/// A shorter token could be guessed.
+/// The length of the shortest accepted token. A shorter one could be guessed.
 const SHORTEST_TOKEN: usize = 16;
 
-/// The allowed callers.
+/// Which callers may use the gate server.
 pub(super) enum Access {
     Tokens(RwLock<Arc<Vec<SecretString>>>),
     /// Callers with a certificate that the handshake has verified.
@@ -62,10 +62,10 @@ impl Access {
         }
     }
 
-    fn check(&self, headers: &HeaderMap) -> Result<(), Problem> {
+    fn authorize(&self, headers: &HeaderMap) -> Result<(), Problem> {
         match self {
             Self::Certificate => Ok(()),
-            Self::Loopback => check_local(headers),
+            Self::Loopback => require_local_caller(headers),
             Self::Tokens(tokens) => {
                 let known = Arc::clone(&tokens.read().unwrap_or_else(PoisonError::into_inner));
                 let shown = headers.get(AUTHORIZATION).and_then(|value| {
@@ -74,7 +74,7 @@ impl Access {
                 });
                 let Some(shown) = shown else {
                     return Err(Problem::new(StatusCode::UNAUTHORIZED, "a token is needed")
-                        .hint("send -H \"Authorization: Bearer $TOKEN\""));
+                        .with_hint("send -H \"Authorization: Bearer $TOKEN\""));
                 };
                 // Every token is compared, so that the duration reveals nothing about them.
                 let is_known = known.iter().fold(Choice::from(0), |found, token| {
@@ -91,7 +91,7 @@ impl Access {
 }
 
 /// Rejects requests from pages of other sites, also those whose name was made to resolve to this machine.
-fn check_local(headers: &HeaderMap) -> Result<(), Problem> {
+fn require_local_caller(headers: &HeaderMap) -> Result<(), Problem> {
     let host = headers.get(HOST).and_then(|value| value.to_str().ok());
     let is_local = host.is_some_and(|host| {
         let name = host.rsplit_once(':').map_or(host, |(name, _)| name);
@@ -109,12 +109,16 @@ fn check_local(headers: &HeaderMap) -> Result<(), Problem> {
         StatusCode::FORBIDDEN,
         "without a token only programs on this machine may ask, by localhost",
     )
-    .hint("start the server with --token-file FILE"))
+    .with_hint("start the server with --token-file FILE"))
 }
 
 /// Rejects callers who are not allowed.
-pub(super) async fn guard(State(access): State<Arc<Access>>, request: Request, next: Next) -> Response {
-    match access.check(request.headers()) {
+pub(super) async fn reject_unauthorized(
+    State(access): State<Arc<Access>>,
+    request: Request,
+    next: Next,
+) -> Response {
+    match access.authorize(request.headers()) {
         Ok(()) => next.run(request).await,
         Err(problem) => problem.into_response(),
     }
@@ -142,7 +146,7 @@ mod tests {
             .unwrap();
         let status = |value: &'static str| {
             access
-                .check(&headers([("authorization", value)]))
+                .authorize(&headers([("authorization", value)]))
                 .err()
                 .map(|it| it.status)
         };
@@ -157,7 +161,7 @@ mod tests {
         ] {
             assert_eq!(status(wrong), Some(StatusCode::UNAUTHORIZED), "{wrong}");
         }
-        assert!(access.check(&HeaderMap::new()).is_err());
+        assert!(access.authorize(&HeaderMap::new()).is_err());
     }
 
     #[test]
@@ -170,12 +174,18 @@ mod tests {
             "[::1]",
             "LOCALHOST",
         ] {
-            assert_eq!(check_local(&headers([("host", host)])), Ok(()), "{host}");
+            assert_eq!(require_local_caller(&headers([("host", host)])), Ok(()), "{host}");
         }
         for host in ["example.com", "127.0.0.1.example.com:80", "10.0.0.1:8080", ""] {
-            assert!(check_local(&headers([("host", host)])).is_err(), "{host}");
+            assert!(
+                require_local_caller(&headers([("host", host)])).is_err(),
+                "{host}"
+            );
         }
         let page = headers([("host", "localhost:8080"), ("origin", "https://example.com")]);
-        assert_eq!(check_local(&page).unwrap_err().status, StatusCode::FORBIDDEN);
+        assert_eq!(
+            require_local_caller(&page).unwrap_err().status,
+            StatusCode::FORBIDDEN
+        );
     }
 }

@@ -25,10 +25,11 @@ pub(super) const EXIT_CODE: HeaderName = HeaderName::from_static("x-kubectl-skew
 
 /// The default for Retry-After.
 const RETRY_SECONDS: u64 = 5;
-/// The size of the pieces of a response.
-const PIECE: usize = 64 << 10;
+/// The size in bytes of the pieces in which a large response body is sent.
+const PIECE_SIZE: usize = 64 << 10;
 
-/// 200 if the gate passes, else 422. The verdict `unknown` passes only with `allow-incomplete`.
+/// The HTTP status for a report: 200 if the gate passes, else 422. The verdict `unknown` passes only with
+/// `allow-incomplete`.
 pub(super) fn status_of(report: &Report) -> StatusCode {
     let is_incomplete = report.verdict == Verdict::Unknown && !report.gate.allow_incomplete;
     if report.gate.passed && !is_incomplete {
@@ -64,8 +65,8 @@ pub(super) const fn media_type(format: Format) -> &'static str {
     }
 }
 
-/// The format in `Accept` with the highest weight, the first of several; JSON if every format is accepted.
-pub(super) fn accepted(headers: &HeaderMap) -> Format {
+/// The format with the highest weight in `Accept`; the first one if several have that weight. The default is JSON.
+pub(super) fn accepted_format(headers: &HeaderMap) -> Format {
     let accept = headers.get(ACCEPT).and_then(|value| value.to_str().ok());
     let mut best = (0.0, Format::Json);
     for range in accept.unwrap_or_default().split(',') {
@@ -90,10 +91,10 @@ pub(super) fn accepted(headers: &HeaderMap) -> Format {
     best.1
 }
 
-/// A response with this body. It is dropped if it is not read in time.
-pub(super) fn deliver(bytes: Bytes, within: Duration) -> Response {
+/// A response that sends `bytes` as its body. A large body is aborted if the caller does not read it `within` this time.
+pub(super) fn response_with_deadline(bytes: Bytes, within: Duration) -> Response {
     let length = bytes.len();
-    if length <= PIECE {
+    if length <= PIECE_SIZE {
         return Response::new(Body::from(bytes));
     }
     let (mut sender, body) = Channel::<Bytes, io::Error>::new(1);
@@ -101,7 +102,7 @@ pub(super) fn deliver(bytes: Bytes, within: Duration) -> Response {
     tokio::spawn(async move {
         let mut bytes = bytes;
         while bytes.has_remaining() {
-            let piece = bytes.split_to(PIECE.min(bytes.len()));
+            let piece = bytes.split_to(PIECE_SIZE.min(bytes.len()));
             match timeout_at(deadline, sender.send_data(piece)).await {
                 Ok(Ok(())) => {}
                 Ok(Err(_)) => return,
@@ -137,14 +138,14 @@ impl Problem {
         }
     }
 
-    /// The request is invalid.
-    pub(super) fn request(error: impl Into<String>) -> Self {
+    /// A problem with the status 400, for an invalid request.
+    pub(super) fn bad_request(error: impl Into<String>) -> Self {
         Self::new(StatusCode::BAD_REQUEST, error)
     }
 
-    /// Adds what to do next.
+    /// Adds a hint that says what to do next.
     #[must_use]
-    pub(super) fn hint(mut self, hint: impl Into<String>) -> Self {
+    pub(super) fn with_hint(mut self, hint: impl Into<String>) -> Self {
         self.hint = Some(hint.into());
         self
     }
@@ -213,7 +214,7 @@ mod tests {
             ("application/xml;q=0, text/html;q=0.1", Format::Html),
         ] {
             let headers = HeaderMap::from_iter([(ACCEPT, HeaderValue::from_static(accept))]);
-            assert_eq!(accepted(&headers), format, "{accept}");
+            assert_eq!(accepted_format(&headers), format, "{accept}");
         }
     }
 }

@@ -8,17 +8,17 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::answer::Problem;
-use super::gate::{Gate, Shape};
+use super::gate::{AnswerForm, Gate};
 use super::request;
-use super::unseen::with_unseen;
+use super::unseen::with_unseen_controllers;
 use crate::inventory::component::Component;
 use crate::render::sentences;
 use crate::report::{Evidence, Judgement, PathHop, Report, Verdict};
 
-/// Enough for thousands of names.
+/// The most bytes of a request body, which is enough for thousands of node names.
 const LONGEST_BODY: u64 = 1 << 20;
-/// At most so many hosts are named in the reason.
-const HOSTS: usize = 9;
+/// The most hosts of kube-apiservers that the `reason` of an answer names.
+const MOST_NAMED_HOSTS: usize = 9;
 
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -54,22 +54,23 @@ struct Lagging<'a> {
 }
 
 /// The first control plane upgrade, if the target takes more than one.
-fn skipped(report: &Report) -> Option<&PathHop> {
+fn first_of_several_upgrades(report: &Report) -> Option<&PathHop> {
     let target = report.target.as_ref()?.hop()?;
     report.path.first().filter(|first| first.to < target)
 }
 
-/// A report is ready if a plan leads to the target. This caller gets no plan, and would go there in one move.
+/// Changes the verdict to blocked if the target needs more than one control plane upgrade. A report is ready if a plan
+/// leads to the target, but the caller of this endpoint gets no plan and would upgrade in one step.
 pub(super) fn refuse_skipped_minor(report: &mut Report) {
-    if skipped(report).is_some() {
+    if first_of_several_upgrades(report).is_some() {
         report.verdict = Verdict::Blocked;
         (report.gate.passed, report.gate.exit_code) = (false, 2);
     }
 }
 
-fn reason(report: &Judgement) -> String {
+fn reason_line(report: &Judgement) -> String {
     let verdict = sentences::verdict_with_causes(report);
-    let Some(PathHop { from, to, .. }) = skipped(report) else {
+    let Some(PathHop { from, to, .. }) = first_of_several_upgrades(report) else {
         return verdict;
     };
     let hosts: Vec<&str> = (report.control_plane.instances.iter())
@@ -80,13 +81,13 @@ fn reason(report: &Judgement) -> String {
     let on = if hosts.is_empty() {
         String::new()
     } else {
-        format!(" on {}", sentences::names(&hosts, HOSTS))
+        format!(" on {}", sentences::names(&hosts, MOST_NAMED_HOSTS))
     };
     format!("{verdict} · kube-apiserver {from}{on} cannot skip a minor version: upgrade it to {to} first")
 }
 
-/// The answer for a report.
-pub(super) fn answer(report: &Judgement) -> Vec<u8> {
+/// The JSON body of `/v1/kubernetes/check` for a report.
+pub(super) fn response_body(report: &Judgement) -> Vec<u8> {
     let evidence = report.findings.iter().map(|finding| &finding.evidence);
     let left_behind = evidence.filter(|it| matches!(it, Evidence::LeftBehind(_)));
     let lagging = report.lagging_kubelets.iter().map(|kubelet| Lagging {
@@ -96,7 +97,7 @@ pub(super) fn answer(report: &Judgement) -> Vec<u8> {
     let answer = CheckAnswer {
         allowed: super::answer::status_of(report).is_success(),
         verdict: report.verdict.name(),
-        reason: with_unseen(&reason(report), report),
+        reason: with_unseen_controllers(&reason_line(report), report),
         lagging_kubelets: lagging.collect(),
         left_behind: left_behind.flat_map(Evidence::nodes).collect(),
         move_first: (report.path.last())
@@ -115,33 +116,32 @@ pub(super) async fn post(State(gate): State<Arc<Gate>>, request: Request) -> Res
         .find(|(name, _)| matches!(name.as_str(), "target" | "rollout" | "output"))
     {
         return Err(
-            Problem::request(format!("a check does not take the parameter {name}"))
-                .hint("the body is {\"version\": \"v1.37.0\", \"nodes\": [\"NAME\", …]}"),
+            Problem::bad_request(format!("a check does not take the parameter {name}"))
+                .with_hint("the body is {\"version\": \"v1.37.0\", \"nodes\": [\"NAME\", …]}"),
         );
     }
-    request::check_json(request.headers(), LONGEST_BODY)?;
-    let body = request::whole(request.into_body(), LONGEST_BODY, gate.options.body_within).await?;
+    request::check_json_headers(request.headers(), LONGEST_BODY)?;
+    let body = request::read_whole_body(request.into_body(), LONGEST_BODY, gate.options.body_within).await?;
     let CheckRequest { version, nodes } = serde_json::from_slice(&body).map_err(|error| {
-        Problem::request(format!("invalid body: {error}")).hint(
+        Problem::bad_request(format!("invalid body: {error}")).with_hint(
             "send {\"version\": \"v1.37.0\", \"nodes\": [\"NAME\", …]}, the version quoted: a number 1.40 reads as 1.4",
         )
     })?;
     pairs.push(("target".to_owned(), version));
     if let Some(nodes) = nodes {
         if nodes.is_empty() {
-            return Err(
-                Problem::request("nodes is empty").hint("leave it out if the rollout upgrades every node")
-            );
+            return Err(Problem::bad_request("nodes is empty")
+                .with_hint("leave it out if the rollout upgrades every node"));
         }
         if let Some(name) = nodes
             .iter()
             .find(|name| name.contains(',') || name.trim().is_empty())
         {
             let name = name.escape_debug();
-            return Err(Problem::request(format!("invalid node name \"{name}\"")));
+            return Err(Problem::bad_request(format!("invalid node name \"{name}\"")));
         }
         pairs.extend(nodes.into_iter().map(|name| ("rollout".to_owned(), name)));
     }
-    let asked = gate.asked(pairs)?;
-    gate.about_cluster(asked, Shape::Check).await
+    let asked = gate.parse_request(pairs)?;
+    gate.answer_for_live_cluster(asked, AnswerForm::Check).await
 }

@@ -1,7 +1,7 @@
 //! The runtime extension for Cluster API: two lifecycle hooks that delay an upgrade until the gate passes.
 //!
 //! Every answer has the HTTP status 200. "Not now" is `Success` with `retryAfterSeconds`; `Failure` is only for a wrong
-//! configuration. A message becomes a condition of the Cluster, so it is the same for the same state.
+//! configuration. A message becomes a condition of the Cluster, so the same state must always give the same message.
 //! Source: <https://cluster-api.sigs.k8s.io/developer/runtime-extensions/implement-lifecycle-hooks>
 
 use std::collections::BTreeMap;
@@ -18,23 +18,36 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::answer::{Problem, status_of};
-use super::gate::{Gate, Shape};
+use super::gate::{AnswerForm, Gate};
 use super::request;
-use super::unseen::with_unseen;
+use super::unseen::with_unseen_controllers;
 use crate::render::sentences;
 use crate::report::Judgement;
 
 const API_VERSION: &str = "hooks.runtime.cluster.x-k8s.io/v1alpha1";
 pub(super) const DISCOVERY: &str = "/hooks.runtime.cluster.x-k8s.io/v1alpha1/discovery";
-/// The hooks, each with the name of its handler.
-pub(super) const HOOKS: [(&str, &str); 2] = [
-    ("BeforeClusterUpgrade", "cluster-skew"),
-    ("BeforeControlPlaneUpgrade", "control-plane-skew"),
+/// A lifecycle hook of Cluster API that the gate server implements.
+#[derive(Clone, Copy)]
+pub(super) struct Hook {
+    pub(super) name: &'static str,
+    /// The name under which the hook's handler is registered.
+    handler: &'static str,
+}
+
+pub(super) const HOOKS: [Hook; 2] = [
+    Hook {
+        name: "BeforeClusterUpgrade",
+        handler: "cluster-skew",
+    },
+    Hook {
+        name: "BeforeControlPlaneUpgrade",
+        handler: "control-plane-skew",
+    },
 ];
 /// How long Cluster API waits for an answer.
 const TIMEOUT_SECONDS: u64 = 10;
 const RETRY_SECONDS: u32 = 30;
-/// The request contains the Cluster, which etcd limits to less than this.
+/// The most bytes of a request body. The body contains the Cluster object, which etcd limits to less than this.
 const LONGEST_BODY: u64 = 2 << 20;
 
 #[derive(Deserialize)]
@@ -44,7 +57,7 @@ struct HookRequest {
     settings: Option<BTreeMap<String, String>>,
     cluster: Cluster,
     to_kubernetes_version: String,
-    /// The remaining hops.
+    /// The control plane upgrades that remain until the target.
     control_plane_upgrades: Option<Vec<Hop>>,
 }
 
@@ -64,50 +77,50 @@ struct Hop {
     version: String,
 }
 
-pub(super) fn path((hook, name): (&str, &str)) -> String {
-    format!("/{API_VERSION}/{}/{name}", hook.to_lowercase())
+pub(super) fn hook_path(Hook { name, handler }: Hook) -> String {
+    format!("/{API_VERSION}/{}/{handler}", name.to_lowercase())
 }
 
 pub(super) fn routes() -> Router<Arc<Gate>> {
-    let mut router = Router::new().route(DISCOVERY, post(async || discovery()));
-    for (hook, name) in HOOKS {
-        let handler = move |State(gate), request| handle(gate, hook, request);
-        router = router.route(&path((hook, name)), post(handler));
+    let mut router = Router::new().route(DISCOVERY, post(async || discovery_response()));
+    for hook in HOOKS {
+        let handler = move |State(gate), request| handle_hook(gate, hook.name, request);
+        router = router.route(&hook_path(hook), post(handler));
     }
     router
 }
 
-fn discovery() -> Response {
-    let handlers = HOOKS.map(|(hook, name)| {
-        json!({"name": name, "requestHook": {"apiVersion": API_VERSION, "hook": hook},
+fn discovery_response() -> Response {
+    let handlers = HOOKS.map(|Hook { name, handler }| {
+        json!({"name": handler, "requestHook": {"apiVersion": API_VERSION, "hook": name},
                "timeoutSeconds": TIMEOUT_SECONDS, "failurePolicy": "Fail"})
     });
     let body = json!({"apiVersion": API_VERSION, "kind": "DiscoveryResponse", "status": "Success", "handlers": handlers});
     ([(CONTENT_TYPE, "application/json")], body.to_string()).into_response()
 }
 
-async fn handle(gate: Arc<Gate>, hook: &'static str, request: Request) -> Response {
+async fn handle_hook(gate: Arc<Gate>, hook: &'static str, request: Request) -> Response {
     let within = Duration::from_secs(TIMEOUT_SECONDS - 2);
-    let body = match tokio::time::timeout(within, judge(&gate, hook, request)).await {
+    let body = match tokio::time::timeout(within, judge_hook_request(&gate, hook, request)).await {
         Ok(Ok(response)) => return (StatusCode::OK, response).into_response(),
         Ok(Err(problem))
             if problem.status.is_client_error() && problem.status != StatusCode::TOO_MANY_REQUESTS =>
         {
             let hint = problem.hint.map_or_default(|hint| format!("; {hint}"));
-            answer(hook, "Failure", &(problem.error + &hint), 0)
+            hook_response_body(hook, "Failure", &(problem.error + &hint), 0)
         }
         Ok(Err(_)) | Err(_) => {
             let message = "the cluster cannot be judged now; see the log of kubectl-skew serve";
-            answer(hook, "Success", message, RETRY_SECONDS)
+            hook_response_body(hook, "Success", message, RETRY_SECONDS)
         }
     };
     ([(CONTENT_TYPE, "application/json")], body).into_response()
 }
 
-async fn judge(gate: &Gate, hook: &'static str, request: Request) -> Result<Response, Problem> {
-    let body = request::whole(request.into_body(), LONGEST_BODY, gate.options.body_within).await?;
-    let request: HookRequest =
-        serde_json::from_slice(&body).map_err(|error| Problem::request(format!("invalid body: {error}")))?;
+async fn judge_hook_request(gate: &Gate, hook: &'static str, request: Request) -> Result<Response, Problem> {
+    let body = request::read_whole_body(request.into_body(), LONGEST_BODY, gate.options.body_within).await?;
+    let request: HookRequest = serde_json::from_slice(&body)
+        .map_err(|error| Problem::bad_request(format!("invalid body: {error}")))?;
     // Cluster API upgrades the workers between hops, and calls the second hook before each, so only the next one counts.
     let next = request.control_plane_upgrades.into_iter().flatten().next();
     let target = next.map_or(request.to_kubernetes_version, |hop| hop.version);
@@ -118,31 +131,33 @@ async fn judge(gate: &Gate, hook: &'static str, request: Request) -> Result<Resp
         ("target".to_owned(), target),
         ("context".to_owned(), context.clone()),
     ]);
-    let asked = gate.asked(pairs).map_err(|problem| match problem.status {
-        StatusCode::NOT_FOUND => problem.hint(format!(
-            "start the server with --allow-context {}",
-            context.escape_debug()
-        )),
-        _ => problem,
-    })?;
-    gate.about_cluster(asked, Shape::Hook(hook)).await
+    let asked = gate
+        .parse_request(pairs)
+        .map_err(|problem| match problem.status {
+            StatusCode::NOT_FOUND => problem.with_hint(format!(
+                "start the server with --allow-context {}",
+                context.escape_debug()
+            )),
+            _ => problem,
+        })?;
+    gate.answer_for_live_cluster(asked, AnswerForm::Hook(hook)).await
 }
 
-pub(super) fn of_report(hook: &str, report: &Judgement) -> Vec<u8> {
+pub(super) fn response_body_for_report(hook: &str, report: &Judgement) -> Vec<u8> {
     let retry = if status_of(report).is_success() {
         0
     } else {
         RETRY_SECONDS
     };
-    answer(
+    hook_response_body(
         hook,
         "Success",
-        &with_unseen(&sentences::verdict_with_causes(report), report),
+        &with_unseen_controllers(&sentences::verdict_with_causes(report), report),
         retry,
     )
 }
 
-fn answer(hook: &str, status: &str, message: &str, retry_seconds: u32) -> Vec<u8> {
+fn hook_response_body(hook: &str, status: &str, message: &str, retry_seconds: u32) -> Vec<u8> {
     let body = json!({"apiVersion": API_VERSION, "kind": format!("{hook}Response"), "status": status,
                       "message": message, "retryAfterSeconds": retry_seconds});
     body.to_string().into_bytes()

@@ -24,19 +24,19 @@ use tokio_rustls::TlsAcceptor;
 use crate::collect::connect::crypto_provider;
 
 /// The time limit for a handshake.
-const HANDSHAKE: Duration = Duration::from_secs(5);
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 const LONGEST_HEAD: usize = 64 << 10;
-/// After this time a connection is asked to end, and after the same time again it is closed.
+/// The age at which a connection is asked to end. It is closed after the same time again.
 const LIFETIME: Duration = Duration::from_secs(120);
 
 /// A listener with everything that its connections need.
 pub(super) struct Listening {
     pub(super) listener: TcpListener,
     pub(super) router: Router,
-    /// `None` for plain HTTP.
+    /// The TLS configuration; `None` for plain HTTP.
     pub(super) tls: Option<Arc<Tls>>,
     pub(super) max_connections: u32,
-    /// The time limit for the headers of a request. It also ends an idle connection.
+    /// The time limit for the headers of a request. This limit also ends an idle connection.
     pub(super) header_timeout: Duration,
     pub(super) open: Gauge,
 }
@@ -69,7 +69,7 @@ impl Listening {
             let (router, tls, open, stop) = (router.clone(), tls.clone(), open.clone(), stop.clone());
             tokio::spawn(async move {
                 open.inc();
-                accept(stream, router, tls.as_deref(), header_timeout, stop).await;
+                handshake_and_serve(stream, router, tls.as_deref(), header_timeout, stop).await;
                 open.dec();
                 drop(permit);
             });
@@ -79,7 +79,7 @@ impl Listening {
     }
 }
 
-async fn accept(
+async fn handshake_and_serve(
     stream: TcpStream,
     router: Router,
     tls: Option<&Tls>,
@@ -88,16 +88,16 @@ async fn accept(
 ) {
     let _ = stream.set_nodelay(true);
     let Some(tls) = tls else {
-        return answer(stream, router, header_timeout, stop).await;
+        return serve_http(stream, router, header_timeout, stop).await;
     };
     let Some(config) = tls.config() else { return };
     // A failed handshake is reported to the peer by a TLS alert, and is not logged.
-    if let Ok(Ok(stream)) = timeout(HANDSHAKE, TlsAcceptor::from(config).accept(stream)).await {
-        answer(stream, router, header_timeout, stop).await;
+    if let Ok(Ok(stream)) = timeout(HANDSHAKE_TIMEOUT, TlsAcceptor::from(config).accept(stream)).await {
+        serve_http(stream, router, header_timeout, stop).await;
     }
 }
 
-async fn answer<S>(stream: S, router: Router, header_timeout: Duration, mut stop: watch::Receiver<bool>)
+async fn serve_http<S>(stream: S, router: Router, header_timeout: Duration, mut stop: watch::Receiver<bool>)
 where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
@@ -119,26 +119,26 @@ where
 /// The certificate, its key, and the authorities of client certificates. All can be replaced while the server runs.
 #[derive(Default)]
 pub(super) struct Tls {
-    parts: Mutex<Parts>,
+    parts: Mutex<TlsState>,
 }
 
 #[derive(Default)]
-struct Parts {
+struct TlsState {
     certified: Option<Arc<CertifiedKey>>,
-    callers: Option<Arc<dyn ClientCertVerifier>>,
+    client_verifier: Option<Arc<dyn ClientCertVerifier>>,
     admits_nobody: bool,
     config: Option<Arc<ServerConfig>>,
 }
 
 impl Tls {
-    /// The configuration for the next handshake; `None` refuses it.
+    /// The configuration for the next handshake; `None` if the handshake must be refused.
     fn config(&self) -> Option<Arc<ServerConfig>> {
         let parts = self.parts.lock().unwrap_or_else(PoisonError::into_inner);
         parts.config.clone().filter(|_| !parts.admits_nobody)
     }
 
     /// Refuses every handshake until authorities are set again.
-    pub(super) fn revoke_callers(&self) {
+    pub(super) fn revoke_client_authorities(&self) {
         self.parts
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
@@ -147,28 +147,30 @@ impl Tls {
 
     /// Sets the certificate chain and its key, PEM.
     pub(super) fn set_certificate(&self, chain: &[u8], key: &[u8]) -> Result<(), String> {
-        let chain = certificates(chain)?;
+        let chain = parse_certificates(chain)?;
         let key = PrivateKeyDer::from_pem_slice(key).map_err(|error| format!("no key: {error}"))?;
         let certified =
             CertifiedKey::from_der(chain, key, &crypto_provider()).map_err(|error| error.to_string())?;
-        self.change(|parts| parts.certified = Some(Arc::new(certified)))
+        self.update_config(|parts| parts.certified = Some(Arc::new(certified)))
     }
 
     /// Requires client certificates from these authorities, PEM.
-    pub(super) fn set_callers(&self, authorities: &[u8]) -> Result<(), String> {
+    pub(super) fn set_client_authorities(&self, authorities: &[u8]) -> Result<(), String> {
         let mut roots = RootCertStore::empty();
-        for authority in certificates(authorities)? {
+        for authority in parse_certificates(authorities)? {
             roots.add(authority).map_err(|error| error.to_string())?;
         }
         let provider = Arc::new(crypto_provider());
-        let callers = WebPkiClientVerifier::builder_with_provider(Arc::new(roots), provider)
+        let client_verifier = WebPkiClientVerifier::builder_with_provider(Arc::new(roots), provider)
             .build()
             .map_err(|error| error.to_string())?;
-        self.change(|parts| (parts.callers, parts.admits_nobody) = (Some(callers), false))
+        self.update_config(|parts| {
+            (parts.client_verifier, parts.admits_nobody) = (Some(client_verifier), false);
+        })
     }
 
-    /// A new configuration does not resume earlier sessions.
-    fn change(&self, change: impl FnOnce(&mut Parts)) -> Result<(), String> {
+    /// Applies a change and builds a new TLS configuration. The new configuration does not resume earlier sessions.
+    fn update_config(&self, change: impl FnOnce(&mut TlsState)) -> Result<(), String> {
         let mut parts = self.parts.lock().unwrap_or_else(PoisonError::into_inner);
         change(&mut parts);
         let Some(certified) = &parts.certified else {
@@ -177,8 +179,8 @@ impl Tls {
         let builder = ServerConfig::builder_with_provider(Arc::new(crypto_provider()))
             .with_safe_default_protocol_versions()
             .map_err(|error| error.to_string())?;
-        let builder = match &parts.callers {
-            Some(callers) => builder.with_client_cert_verifier(Arc::clone(callers)),
+        let builder = match &parts.client_verifier {
+            Some(client_verifier) => builder.with_client_cert_verifier(Arc::clone(client_verifier)),
             None => builder.with_no_client_auth(),
         };
         let mut config = builder.with_cert_resolver(Arc::new(SingleCertAndKey::from(Arc::clone(certified))));
@@ -188,7 +190,7 @@ impl Tls {
     }
 }
 
-fn certificates(pem: &[u8]) -> Result<Vec<CertificateDer<'static>>, String> {
+fn parse_certificates(pem: &[u8]) -> Result<Vec<CertificateDer<'static>>, String> {
     let read: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem).collect();
     match read {
         Ok(found) if found.is_empty() => Err("it holds no certificate".to_owned()),

@@ -12,7 +12,7 @@ use bytes::Bytes;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::timeout;
 
-use super::answer::{Problem, accepted, deliver, headers_of, media_type, status_of};
+use super::answer::{Problem, accepted_format, headers_of, media_type, response_with_deadline, status_of};
 use super::inventories::{Inventories, Inventory};
 use super::options::ServeOptions;
 use super::probes::Metrics;
@@ -22,12 +22,12 @@ use crate::judge::Snapshot;
 use crate::render::Format;
 use crate::typed_words::duration;
 
-/// How long a request waits before it is answered with 429.
-const TURN: Duration = Duration::from_secs(1);
-/// The number of cached answers, and their total size. Callers often repeat a request, and for a large
-/// cluster a cached answer takes a small fraction of the time.
-const KEPT_ANSWERS: usize = 32;
-const KEPT_BYTES: usize = 16 << 20;
+/// How long a request waits for a free judgement slot before it is answered with 429.
+const SLOT_TIMEOUT: Duration = Duration::from_secs(1);
+/// The most answers that are cached; [`CACHED_BYTES`] limits their total size. Callers often repeat a request, and for a
+/// large cluster a cached answer takes a small fraction of the time.
+const CACHED_ANSWERS: usize = 32;
+const CACHED_BYTES: usize = 16 << 20;
 
 /// The state that all requests share.
 pub(super) struct Gate {
@@ -36,15 +36,22 @@ pub(super) struct Gate {
     pub(super) metrics: Arc<Metrics>,
     inventories: Inventories,
     answers: Mutex<VecDeque<(AnswerKey, Answer)>>,
-    /// Separate limits for live clusters and for dumps, so that neither blocks the other.
+    /// Limits the concurrent judgements of live clusters. Dumps have their own limit, so that neither kind blocks the
+    /// other.
     live: Arc<Semaphore>,
     dumps: Arc<Semaphore>,
 }
 
-/// The number of the inventory, and the request.
-type AnswerKey = (u64, String);
+/// The key of a cached answer.
+#[derive(PartialEq, Eq)]
+struct AnswerKey {
+    /// The number of the cluster state that was judged.
+    inventory: u64,
+    /// The answer form, options and style of the request, as text.
+    request: String,
+}
 
-/// A complete answer.
+/// The status, headers and body of a response, in the form that is cached.
 #[derive(Clone)]
 struct Answer {
     status: StatusCode,
@@ -53,7 +60,7 @@ struct Answer {
 }
 
 /// A parsed request.
-pub(super) struct Asked {
+pub(super) struct ParsedRequest {
     pub(super) question: Question,
     pub(super) context: Option<String>,
     pub(super) max_age: Duration,
@@ -61,7 +68,7 @@ pub(super) struct Asked {
 
 /// The form of the answer.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Shape {
+pub(super) enum AnswerForm {
     Report(Format),
     /// The answer of `/v1/kubernetes/check`.
     Check,
@@ -82,21 +89,23 @@ impl Gate {
         }
     }
 
-    /// Parses a request.
-    pub(super) fn asked(&self, mut pairs: Vec<(String, String)>) -> Result<Asked, Problem> {
+    /// Parses the query parameters of a request, and checks that its context is allowed.
+    pub(super) fn parse_request(&self, mut pairs: Vec<(String, String)>) -> Result<ParsedRequest, Problem> {
         let context = request::take_parameter(&mut pairs, "context");
         if let Some(name) = &context
             && !self.options.contexts.contains(name)
         {
             return Err(Problem::new(StatusCode::NOT_FOUND, "unknown cluster")
-                .hint("start the server with --allow-context NAME for each context"));
+                .with_hint("start the server with --allow-context NAME for each context"));
         }
         let max_age = match request::take_parameter(&mut pairs, "maxAge") {
             None => self.options.max_age,
-            Some(text) => duration(&text).map_err(|error| Problem::request(format!("maxAge: {error}")))?,
+            Some(text) => {
+                duration(&text).map_err(|error| Problem::bad_request(format!("maxAge: {error}")))?
+            }
         };
-        let question = self.program.question(&pairs, context.as_deref())?;
-        Ok(Asked {
+        let question = self.program.parse_question(&pairs, context.as_deref())?;
+        Ok(ParsedRequest {
             question,
             context,
             max_age,
@@ -104,73 +113,84 @@ impl Gate {
     }
 
     /// The answer for a live cluster.
-    pub(super) async fn about_cluster(&self, asked: Asked, shape: Shape) -> Result<Response, Problem> {
+    pub(super) async fn answer_for_live_cluster(
+        &self,
+        asked: ParsedRequest,
+        shape: AnswerForm,
+    ) -> Result<Response, Problem> {
         let within = self.options.answer_within;
         let inventory = self
             .inventories
-            .get(&asked.question, asked.context.as_deref(), asked.max_age, within)
+            .get_or_read(&asked.question, asked.context.as_deref(), asked.max_age, within)
             .await?;
-        let key = (
-            inventory.number,
-            format!(
+        let key = AnswerKey {
+            inventory: inventory.number,
+            request: format!(
                 "{shape:?} {:?} {:?}",
                 asked.question.options, asked.question.style
             ),
-        );
+        };
         let mut permit = None;
         // Another caller may have asked the same while this one waited for its turn.
         let answer = loop {
-            match (self.kept(&key), permit.take()) {
+            match (self.cached_answer(&key), permit.take()) {
                 (Some(answer), _) => break answer,
-                (None, None) => permit = Some(turn(&self.live).await?),
+                (None, None) => permit = Some(wait_for_slot(&self.live).await?),
                 (None, Some(permit)) => {
-                    let answer = self.judged(permit, &inventory, asked.question, shape).await?;
-                    self.keep(key, &answer);
+                    let answer = self
+                        .judge_in_background(permit, &inventory, asked.question, shape)
+                        .await?;
+                    self.cache_answer(key, &answer);
                     break answer;
                 }
             }
         };
-        self.metrics.judged(&answer.headers);
-        let mut response = self.send(answer);
+        self.metrics.count_judgement(&answer.headers);
+        let mut response = self.build_response(answer);
         let age = HeaderValue::from(inventory.as_of.elapsed().as_secs());
         response.headers_mut().insert(AGE, age);
         Ok(response)
     }
 
-    async fn judged(
+    async fn judge_in_background(
         &self,
         permit: OwnedSemaphorePermit,
         inventory: &Inventory,
         question: Question,
-        shape: Shape,
+        shape: AnswerForm,
     ) -> Result<Answer, Problem> {
         let inventory = inventory.clone();
         let job = tokio::task::spawn_blocking(move || {
             let _permit = permit;
-            answer(Snapshot::clone(&inventory.cluster), &question, shape)
+            judge_and_render(Snapshot::clone(&inventory.cluster), &question, shape)
         });
-        self.finished(job).await
+        self.wait_for_judgement(job).await
     }
 
     /// The answer for a dump.
-    async fn about_dump(&self, asked: Asked, format: Format, request: Request) -> Result<Response, Problem> {
+    async fn answer_for_dump(
+        &self,
+        asked: ParsedRequest,
+        format: Format,
+        request: Request,
+    ) -> Result<Response, Problem> {
         let (limit, within) = (self.options.max_body, self.options.body_within);
-        request::check_dump(request.headers(), limit)?;
-        let permit = turn(&self.dumps).await?;
-        let (reader, feeding) = request::feed(request.into_body(), limit, within);
+        request::check_dump_headers(request.headers(), limit)?;
+        let permit = wait_for_slot(&self.dumps).await?;
+        let (reader, feeding) = request::stream_body(request.into_body(), limit, within);
         let job = tokio::task::spawn_blocking(move || {
             let _permit = permit;
             let cluster = asked.question.read_dump(Box::new(reader))?;
-            answer(cluster, &asked.question, Shape::Report(format))
+            judge_and_render(cluster, &asked.question, AnswerForm::Report(format))
         });
         feeding.await?;
-        let answer = self.finished(job).await?;
-        self.metrics.judged(&answer.headers);
-        Ok(self.send(answer))
+        let answer = self.wait_for_judgement(job).await?;
+        self.metrics.count_judgement(&answer.headers);
+        Ok(self.build_response(answer))
     }
 
     /// The result of a job, or an error if it takes too long.
-    async fn finished(
+    async fn wait_for_judgement(
         &self,
         job: tokio::task::JoinHandle<Result<Answer, Refusal>>,
     ) -> Result<Answer, Problem> {
@@ -187,14 +207,14 @@ impl Gate {
         }
     }
 
-    fn send(&self, answer: Answer) -> Response {
-        let mut response = deliver(answer.bytes, self.options.answer_within);
+    fn build_response(&self, answer: Answer) -> Response {
+        let mut response = response_with_deadline(answer.bytes, self.options.answer_within);
         *response.status_mut() = answer.status;
         response.headers_mut().extend(answer.headers);
         response
     }
 
-    fn kept(&self, key: &AnswerKey) -> Option<Answer> {
+    fn cached_answer(&self, key: &AnswerKey) -> Option<Answer> {
         let answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         answers
             .iter()
@@ -202,21 +222,21 @@ impl Gate {
             .map(|(_, answer)| answer.clone())
     }
 
-    fn keep(&self, key: AnswerKey, answer: &Answer) {
+    fn cache_answer(&self, key: AnswerKey, answer: &Answer) {
         let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         answers.push_front((key, answer.clone()));
         let mut bytes = 0;
-        answers.retain(|((_, key), answer)| {
-            bytes += key.len() + answer.bytes.len();
-            bytes <= KEPT_BYTES
+        answers.retain(|(key, answer)| {
+            bytes += key.request.len() + answer.bytes.len();
+            bytes <= CACHED_BYTES
         });
-        answers.truncate(KEPT_ANSWERS);
+        answers.truncate(CACHED_ANSWERS);
     }
 }
 
 /// Waits until fewer than `--max-judgements` are running, or returns 429.
-async fn turn(turns: &Arc<Semaphore>) -> Result<OwnedSemaphorePermit, Problem> {
-    match timeout(TURN, Arc::clone(turns).acquire_owned()).await {
+async fn wait_for_slot(turns: &Arc<Semaphore>) -> Result<OwnedSemaphorePermit, Problem> {
+    match timeout(SLOT_TIMEOUT, Arc::clone(turns).acquire_owned()).await {
         Ok(Ok(permit)) => Ok(permit),
         Ok(Err(_)) | Err(_) => Err(Problem::new(
             StatusCode::TOO_MANY_REQUESTS,
@@ -225,16 +245,16 @@ async fn turn(turns: &Arc<Semaphore>) -> Result<OwnedSemaphorePermit, Problem> {
     }
 }
 
-fn answer(cluster: Snapshot, question: &Question, shape: Shape) -> Result<Answer, Refusal> {
+fn judge_and_render(cluster: Snapshot, question: &Question, shape: AnswerForm) -> Result<Answer, Refusal> {
     let mut report = question.judge(cluster)?;
-    if matches!(shape, Shape::Check) {
+    if matches!(shape, AnswerForm::Check) {
         check::refuse_skipped_minor(&mut report.report);
     }
     let json = |bytes| (report.masker.mask_report(bytes), media_type(Format::Json));
     let (bytes, kind) = match shape {
-        Shape::Report(format) => (question.render(&report, format)?, media_type(format)),
-        Shape::Check => json(check::answer(&report)),
-        Shape::Hook(hook) => json(cluster_api::of_report(hook, &report)),
+        AnswerForm::Report(format) => (question.render(&report, format)?, media_type(format)),
+        AnswerForm::Check => json(check::response_body(&report)),
+        AnswerForm::Hook(hook) => json(cluster_api::response_body_for_report(hook, &report)),
     };
     let mut headers = headers_of(&report);
     headers.insert(CONTENT_TYPE, HeaderValue::from_static(kind));
@@ -247,12 +267,13 @@ fn answer(cluster: Snapshot, question: &Question, shape: Shape) -> Result<Answer
 
 /// `GET /v1/gate`.
 pub(super) async fn get(State(gate): State<Arc<Gate>>, request: Request) -> Result<Response, Problem> {
-    let asked = gate.asked(request::query_pairs(request.uri().query())?)?;
+    let asked = gate.parse_request(request::query_pairs(request.uri().query())?)?;
     let format = asked
         .question
         .format
-        .unwrap_or_else(|| accepted(request.headers()));
-    gate.about_cluster(asked, Shape::Report(format)).await
+        .unwrap_or_else(|| accepted_format(request.headers()));
+    gate.answer_for_live_cluster(asked, AnswerForm::Report(format))
+        .await
 }
 
 /// `POST /v1/gate`.
@@ -263,14 +284,14 @@ pub(super) async fn post(State(gate): State<Arc<Gate>>, request: Request) -> Res
         .find(|(name, _)| name == "context" || name == "maxAge")
     {
         return Err(
-            Problem::request(format!("{name} is for a live cluster, and the body is a dump"))
-                .hint("leave it out, or use GET"),
+            Problem::bad_request(format!("{name} is for a live cluster, and the body is a dump"))
+                .with_hint("leave it out, or use GET"),
         );
     }
-    let asked = gate.asked(pairs)?;
+    let asked = gate.parse_request(pairs)?;
     let format = asked
         .question
         .format
-        .unwrap_or_else(|| accepted(request.headers()));
-    gate.about_dump(asked, format, request).await
+        .unwrap_or_else(|| accepted_format(request.headers()));
+    gate.answer_for_dump(asked, format, request).await
 }

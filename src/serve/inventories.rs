@@ -16,39 +16,39 @@ use tokio::time::timeout_at;
 use super::answer::Problem;
 use super::probes::Metrics;
 use super::question::{Program, Question, Refusal};
-use super::unseen::failed_lists;
+use super::unseen::controller_list_failures;
 use crate::collect::update::Update;
-use crate::inventory::observed::{Meta, Observed, lease_hosts, live_leases};
+use crate::inventory::observed::{Meta, Observed, count_live_leases, lease_hosts};
 use crate::inventory::read_gap::ReadGap;
 use crate::judge::{Snapshot, Updates};
 
-/// A request can ask for other labels or another namespace, which needs a read of its own. This is how many
-/// such reads are cached, and how many run at a time. They are never watched.
-const CUSTOM: usize = 3;
+/// The most custom reads that are cached, and that run at a time. A read is custom if its request asks for other labels
+/// or another namespace than the server's flags do. Custom reads are never watched.
+const MOST_CUSTOM_READS: usize = 3;
 /// A cluster that could not be read is not read again for this time.
-const PAUSE: Duration = Duration::from_secs(5);
+const PAUSE_AFTER_FAILURE: Duration = Duration::from_secs(5);
 /// The watches of a cluster end if nobody has asked for it for this time.
-const IDLE: Duration = Duration::from_secs(3600);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(3600);
 
-/// One state of a cluster.
+/// A live cluster as it was at one time.
 #[derive(Clone)]
 pub(super) struct Inventory {
-    /// Unique for each state.
+    /// A number that identifies this state among all states of all clusters.
     pub(super) number: u64,
     pub(super) cluster: Arc<Snapshot>,
-    /// No change before this time is missing.
+    /// The time up to which all changes of the cluster are included.
     pub(super) as_of: Instant,
 }
 
 pub(super) struct Inventories {
     program: Arc<Program>,
     metrics: Arc<Metrics>,
-    /// The most recently used first.
+    /// One slot for each distinct read, the most recently used first.
     slots: Mutex<VecDeque<Arc<Slot>>>,
     custom_reads: Arc<Semaphore>,
 }
 
-/// The inventories for all requests that need the same read.
+/// The cached state of one cluster, shared by all requests that need the same read.
 struct Slot {
     program: Arc<Program>,
     metrics: Arc<Metrics>,
@@ -56,20 +56,20 @@ struct Slot {
     is_custom: bool,
     state: Mutex<State>,
     changed: Notify,
-    /// The failed lists of the last inventory, so that the log has each once.
+    /// The failed lists of the last inventory, so that each is logged only once.
     logged: Mutex<Vec<String>>,
 }
 
 struct State {
-    /// Exists while the watches run.
+    /// The state that the watches keep up to date; `None` while no watches run.
     watched: Option<Inventory>,
     /// Counts the times that watches were given up, so that their thread notices it.
     watch_number: u64,
-    /// The last read without watches.
+    /// The result of the last read that did not use watches.
     read: Option<Inventory>,
     failed: Option<(Instant, Refusal)>,
     is_reading: bool,
-    asked: Instant,
+    last_requested: Instant,
 }
 
 impl Inventories {
@@ -78,19 +78,19 @@ impl Inventories {
             program,
             metrics,
             slots: Mutex::default(),
-            custom_reads: Arc::new(Semaphore::new(CUSTOM)),
+            custom_reads: Arc::new(Semaphore::new(MOST_CUSTOM_READS)),
         }
     }
 
     /// The cluster of a request, not older than `max_age`; it is read if there is no such result.
-    pub(super) async fn get(
+    pub(super) async fn get_or_read(
         &self,
         question: &Question,
         context: Option<&str>,
         max_age: Duration,
         within: Duration,
     ) -> Result<Inventory, Problem> {
-        let slot = self.slot(question, context)?;
+        let slot = self.find_or_add_slot(question, context)?;
         let asked = Instant::now();
         loop {
             let changed = slot.changed.notified();
@@ -98,13 +98,13 @@ impl Inventories {
             changed.as_mut().enable();
             {
                 let mut state = slot.state();
-                state.asked = asked;
+                state.last_requested = asked;
                 let mut known = state.watched.iter().chain(&state.read);
                 if let Some(fresh) = known.find(|it| it.as_of >= asked || it.as_of.elapsed() <= max_age) {
                     return Ok(fresh.clone());
                 }
                 if let Some((at, refusal)) = &state.failed
-                    && (*at >= asked || at.elapsed() < PAUSE)
+                    && (*at >= asked || at.elapsed() < PAUSE_AFTER_FAILURE)
                 {
                     return Err(refusal.clone().into());
                 }
@@ -122,7 +122,7 @@ impl Inventories {
         }
     }
 
-    /// The read continues even if the caller who started it has gone.
+    /// Starts to read the cluster on a new thread. The read continues even if the caller who started it has gone.
     fn start_read(&self, slot: &Arc<Slot>, question: Question, is_watched: bool) -> Result<(), Problem> {
         let permit = slot
             .is_custom
@@ -133,31 +133,36 @@ impl Inventories {
         let slot = Arc::clone(slot);
         std::thread::spawn(move || {
             if slot.is_custom || is_watched {
-                slot.read(&question, permit);
+                slot.read_once(&question, permit);
             } else {
-                slot.follow(&question);
+                slot.read_and_watch(&question);
             }
         });
         Ok(())
     }
 
-    fn slot(&self, question: &Question, context: Option<&str>) -> Result<Arc<Slot>, Refusal> {
+    fn find_or_add_slot(&self, question: &Question, context: Option<&str>) -> Result<Arc<Slot>, Refusal> {
         let mut slots = self.slots.lock().unwrap_or_else(PoisonError::into_inner);
-        let found = slots.iter().position(|slot| slot.question.reads_like(question));
+        let found = slots
+            .iter()
+            .position(|slot| slot.question.needs_same_data(question));
         let slot = match found.and_then(|index| slots.remove(index)) {
             Some(slot) => slot,
             None => Arc::new(Slot {
                 program: Arc::clone(&self.program),
                 metrics: Arc::clone(&self.metrics),
                 question: question.clone(),
-                is_custom: !self.program.question(&[], context)?.reads_like(question),
+                is_custom: !self
+                    .program
+                    .parse_question(&[], context)?
+                    .needs_same_data(question),
                 state: Mutex::new(State {
                     watched: None,
                     watch_number: 0,
                     read: None,
                     failed: None,
                     is_reading: false,
-                    asked: Instant::now(),
+                    last_requested: Instant::now(),
                 }),
                 changed: Notify::new(),
                 logged: Mutex::default(),
@@ -167,7 +172,7 @@ impl Inventories {
         let mut custom = 0;
         slots.retain(|slot| {
             custom += usize::from(slot.is_custom);
-            !slot.is_custom || custom <= CUSTOM
+            !slot.is_custom || custom <= MOST_CUSTOM_READS
         });
         Ok(slot)
     }
@@ -178,9 +183,9 @@ impl Slot {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn inventory(&self, cluster: Snapshot, as_of: Instant) -> Inventory {
+    fn new_inventory(&self, cluster: Snapshot, as_of: Instant) -> Inventory {
         static NUMBER: AtomicU64 = AtomicU64::new(0);
-        let failed = failed_lists(&cluster);
+        let failed = controller_list_failures(&cluster);
         let mut logged = self.logged.lock().unwrap_or_else(PoisonError::into_inner);
         for line in failed.iter().filter(|line| !logged.contains(line)) {
             self.program.log(line);
@@ -193,31 +198,31 @@ impl Slot {
         }
     }
 
-    fn read(&self, question: &Question, permit: Option<OwnedSemaphorePermit>) {
+    fn read_once(&self, question: &Question, permit: Option<OwnedSemaphorePermit>) {
         let begun = Instant::now();
         let outcome = question.read_cluster();
         drop(permit);
         let read = match outcome {
-            Ok(cluster) => self.inventory(cluster, begun),
+            Ok(cluster) => self.new_inventory(cluster, begun),
             Err(refusal) => return self.finish_read(Err(refusal)),
         };
         let watched = self.state().watched.clone();
-        if watched.is_none_or(|watched| is_same(&watched.cluster.observed, &read.cluster.observed)) {
+        if watched.is_none_or(|watched| has_same_objects(&watched.cluster.observed, &read.cluster.observed)) {
             self.state().read = Some(read);
             return self.finish_read(Ok(()));
         }
-        self.metrics.cluster_read(true);
+        self.metrics.record_cluster_read(true);
         {
             let mut state = self.state();
             state.watch_number += 1;
             (state.watched, state.read) = (None, Some(read));
         }
         self.changed.notify_waiters();
-        self.follow(question);
+        self.read_and_watch(question);
     }
 
     /// Reads the cluster and watches it until a watch fails. The next request starts again.
-    fn follow(&self, question: &Question) {
+    fn read_and_watch(&self, question: &Question) {
         let mut updates = Updates::of(&question.reading).expect("a server takes no -f");
         let (cluster, as_of) = match updates.first() {
             Ok(first) => first,
@@ -225,7 +230,7 @@ impl Slot {
         };
         let watch_number = {
             let mut state = self.state();
-            (state.watched, state.read) = (Some(self.inventory(cluster, as_of)), None);
+            (state.watched, state.read) = (Some(self.new_inventory(cluster, as_of)), None);
             state.watch_number
         };
         self.finish_read(Ok(()));
@@ -237,7 +242,7 @@ impl Slot {
             }
             match (update, &mut state.watched) {
                 (Update::Changed(cluster, as_of), _) => {
-                    (state.watched, state.read) = (Some(self.inventory(cluster, as_of)), None);
+                    (state.watched, state.read) = (Some(self.new_inventory(cluster, as_of)), None);
                 }
                 (Update::Unchanged(as_of), Some(watched)) => watched.as_of = as_of,
                 (Update::Unchanged(_), None) => {}
@@ -253,8 +258,8 @@ impl Slot {
                     break;
                 }
             }
-            self.metrics.up_to_date();
-            if state.asked.elapsed() > IDLE {
+            self.metrics.record_success_time();
+            if state.last_requested.elapsed() > IDLE_TIMEOUT {
                 break;
             }
         }
@@ -265,7 +270,7 @@ impl Slot {
     }
 
     fn finish_read(&self, outcome: Result<(), Refusal>) {
-        self.metrics.cluster_read(outcome.is_ok());
+        self.metrics.record_cluster_read(outcome.is_ok());
         if let Err(refusal) = &outcome {
             self.program
                 .log(&format!("the cluster was not read: {}", refusal.error));
@@ -278,8 +283,8 @@ impl Slot {
 }
 
 /// Whether two reads have the same objects and versions. Their order, heartbeats and renewals do not count.
-fn is_same(one: &Observed, other: &Observed) -> bool {
-    fn comparable<T: Clone>(
+fn has_same_objects(one: &Observed, other: &Observed) -> bool {
+    fn by_name_without_versions<T: Clone>(
         objects: &[T],
         meta: fn(&mut T) -> &mut Meta,
     ) -> BTreeMap<(Option<String>, String), T> {
@@ -290,14 +295,14 @@ fn is_same(one: &Observed, other: &Observed) -> bool {
         });
         keyed.collect()
     }
-    let nodes = |read: &Observed| comparable(read.nodes.items(), |node| &mut node.meta);
-    let pods = |read: &Observed| comparable(read.pods.items(), |pod| &mut pod.meta);
+    let nodes = |read: &Observed| by_name_without_versions(read.nodes.items(), |node| &mut node.meta);
+    let pods = |read: &Observed| by_name_without_versions(read.pods.items(), |pod| &mut pod.meta);
     let templates =
         |read: &Observed| Vec::from_iter(read.gaps.iter().filter_map(ReadGap::daemon_set).cloned());
     one.versions == other.versions
         && templates(one) == templates(other)
         && lease_hosts(one.leases.items()) == lease_hosts(other.leases.items())
-        && live_leases(one.leases.items()) == live_leases(other.leases.items())
+        && count_live_leases(one.leases.items()) == count_live_leases(other.leases.items())
         && nodes(one) == nodes(other)
         && pods(one) == pods(other)
 }

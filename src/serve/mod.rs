@@ -6,7 +6,7 @@
 //!   signals)    deadlines)     host)           inventories ◄─┘ shared, watched clusters
 //! ```
 //!
-//! It has no database and no history. [`server`] starts and drains, [`connection`] limits what a caller may use,
+//! The server has no database and no history. [`server`] starts and drains, [`connection`] limits what a caller may use,
 //! [`reload`] reads certificates and tokens again when they change, and [`probes`] has its own listener, so that an
 //! attack on the gate does not affect it. [`cluster_api`] is the same gate as a runtime extension, and [`openapi`]
 //! describes all of it. [`question`] is a parsed request.
@@ -28,5 +28,5 @@ mod server;
 pub(crate) mod unseen;
 
 pub(crate) use options::{ServeOptions, TlsFiles};
-pub(crate) use probes::{Probed, Probes, new_registry, text_of};
-pub(crate) use server::{serve, signalled};
+pub(crate) use probes::{Probed, Probes, encode_registry, new_registry};
+pub(crate) use server::{serve, wait_for_stop_signal};

@@ -14,12 +14,12 @@ use crate::render::Format;
 pub(crate) struct Parameter {
     pub(crate) name: String,
     pub(crate) description: String,
-    /// Empty if it takes any text.
+    /// The values that the flag accepts. Empty if it takes any text.
     pub(crate) values: Vec<String>,
     pub(crate) is_repeatable: bool,
 }
 
-const PROBLEMS: [(&str, &str); 9] = [
+const ERROR_RESPONSES: [(&str, &str); 9] = [
     ("400", "The request is invalid"),
     ("401", "The token is missing or unknown"),
     (
@@ -35,7 +35,7 @@ const PROBLEMS: [(&str, &str); 9] = [
 ];
 
 /// The parameters for a live cluster that are not flags.
-const LIVE: [(&str, &str); 2] = [
+const LIVE_PARAMETERS: [(&str, &str); 2] = [
     (
         "context",
         "The kubeconfig context to check. The server must allow it with --allow-context",
@@ -46,39 +46,45 @@ const LIVE: [(&str, &str); 2] = [
     ),
 ];
 
-/// The document in YAML.
+/// The `OpenAPI` document of the gate server, in YAML.
 pub(crate) fn document(flags: &[Parameter]) -> String {
     let mut parameters: Map<String, Value> = flags
         .iter()
-        .map(|flag| parameter(&flag.name, &flag.description, &values(flag)))
+        .map(|flag| query_parameter(&flag.name, &flag.description, &flag_schema(flag)))
         .collect();
-    parameters.extend(LIVE.map(|(name, text)| parameter(name, text, &json!({"type": "string"}))));
+    parameters
+        .extend(LIVE_PARAMETERS.map(|(name, text)| query_parameter(name, text, &json!({"type": "string"}))));
     let operation = |id: &str, summary: &str, answer: &str, without: &[&str]| {
         let names = parameters.keys().filter(|name| !without.contains(&name.as_str()));
-        let codes = PROBLEMS
+        let codes = ERROR_RESPONSES
             .map(|(code, _)| (code, code))
             .into_iter()
             .chain([("200", answer), ("422", answer)]);
         json!({"operationId": id, "summary": summary,
-               "parameters": names.map(|name| reference("parameters", name)).collect::<Value>(),
-               "responses": codes.map(|(code, name)| (code, reference("responses", name))).collect::<Value>()})
+               "parameters": names.map(|name| component_reference("parameters", name)).collect::<Value>(),
+               "responses": codes.map(|(code, name)| (code, component_reference("responses", name))).collect::<Value>()})
     };
-    let mut dump = operation("judgeDump", "Check a dump", "Report", &LIVE.map(|(name, _)| name));
-    dump["requestBody"] = json!({"required": true, "content": untyped(DUMP_TYPES)});
+    let mut dump = operation(
+        "judgeDump",
+        "Check a dump",
+        "Report",
+        &LIVE_PARAMETERS.map(|(name, _)| name),
+    );
+    dump["requestBody"] = json!({"required": true, "content": content_without_schema(DUMP_TYPES)});
     let mut check = operation(
         "check",
         "Check a rollout of a version to a list of nodes",
         "Check",
         &["target", "rollout", "output"],
     );
-    check["requestBody"] = json!({"required": true, "content": content("CheckRequest")});
+    check["requestBody"] = json!({"required": true, "content": json_content("CheckRequest")});
     let mut paths = json!({
         "/v1/gate": {"get": operation("judgeCluster", "Check a live cluster", "Report", &[]), "post": dump},
         "/v1/kubernetes/check": {"post": check},
-        DISCOVERY: hook("Discovery"),
+        DISCOVERY: hook_operation("Discovery"),
     });
     for handler in HOOKS {
-        paths[cluster_api::path(handler)] = hook(handler.0);
+        paths[cluster_api::hook_path(handler)] = hook_operation(handler.name);
     }
     let document = json!({
         "openapi": "3.1.0",
@@ -106,30 +112,37 @@ fn responses() -> Value {
         "age": {"description": "The age of a live cluster's data, in seconds", "schema": {"type": "integer"}},
     });
     let judged = |content: Value| json!({"description": "200: the gate passes. 422: it fails", "headers": headers, "content": content});
-    let problems =
-        PROBLEMS.map(|(code, text)| (code, json!({"description": text, "content": content("Problem")})));
+    let problems = ERROR_RESPONSES.map(|(code, text)| {
+        (
+            code,
+            json!({"description": text, "content": json_content("Problem")}),
+        )
+    });
     let answers = [
-        ("Report", judged(untyped(Format::ALL.map(media_type)))),
-        ("Check", judged(content("CheckAnswer"))),
+        (
+            "Report",
+            judged(content_without_schema(Format::ALL.map(media_type))),
+        ),
+        ("Check", judged(json_content("CheckAnswer"))),
     ];
     problems.into_iter().chain(answers).collect()
 }
 
-fn hook(name: &str) -> Value {
-    let content = untyped(["application/json"]);
+fn hook_operation(name: &str) -> Value {
+    let content = content_without_schema(["application/json"]);
     json!({"post": {"operationId": name, "summary": format!("The {name} hook of Cluster API"),
                     "requestBody": {"content": content},
                     "responses": {"200": {"description": format!("{name}Response"), "content": content}}}})
 }
 
-fn parameter(name: &str, description: &str, schema: &Value) -> (String, Value) {
+fn query_parameter(name: &str, description: &str, schema: &Value) -> (String, Value) {
     (
         name.to_owned(),
         json!({"name": name, "in": "query", "description": description, "schema": schema}),
     )
 }
 
-fn values(flag: &Parameter) -> Value {
+fn flag_schema(flag: &Parameter) -> Value {
     match flag.values.first().map(String::as_str) {
         Some("true") => json!({"type": "boolean"}),
         Some(_) => json!({"type": "string", "enum": flag.values}),
@@ -143,14 +156,14 @@ fn schema<T: JsonSchema>() -> Value {
     settings.into_generator().subschema_for::<T>().into()
 }
 
-fn reference(section: &str, name: &str) -> Value {
+fn component_reference(section: &str, name: &str) -> Value {
     json!({"$ref": format!("#/components/{section}/{name}")})
 }
 
-fn content(schema: &str) -> Value {
-    json!({"application/json": {"schema": reference("schemas", schema)}})
+fn json_content(schema: &str) -> Value {
+    json!({"application/json": {"schema": component_reference("schemas", schema)}})
 }
 
-fn untyped(media_types: impl IntoIterator<Item = &'static str>) -> Value {
+fn content_without_schema(media_types: impl IntoIterator<Item = &'static str>) -> Value {
     media_types.into_iter().map(|name| (name, json!({}))).collect()
 }

@@ -17,10 +17,10 @@ pub(crate) struct ServeOptions {
     pub(crate) tokens: Option<PathBuf>,
     /// Contexts that a request may select.
     pub(crate) contexts: Vec<String>,
-    /// The highest accepted age of an inventory.
+    /// The highest accepted age of the data of a live cluster.
     pub(crate) max_age: Duration,
     pub(crate) max_body: u64,
-    /// The number of judgements at the same time.
+    /// The most judgements that run at the same time, for live clusters and for dumps each.
     pub(crate) max_judging: usize,
     /// The time limit for receiving a body.
     pub(crate) body_within: Duration,
@@ -61,16 +61,16 @@ impl OptionsError {
 
 impl ServeOptions {
     /// Whether callers must authenticate.
-    pub(crate) fn is_guarded(&self) -> bool {
+    pub(crate) fn requires_authentication(&self) -> bool {
         self.tokens.is_some() || self.client_ca.is_some()
     }
 
     /// Rejects options that would open the server to everybody.
-    pub(crate) fn check(&self) -> Result<(), OptionsError> {
+    pub(crate) fn validate(&self) -> Result<(), OptionsError> {
         if self.client_ca.is_some() && self.tls.is_none() {
             return Err(OptionsError::ClientCaWithoutTls);
         }
-        if !self.listen.ip().is_loopback() && !self.is_guarded() {
+        if !self.listen.ip().is_loopback() && !self.requires_authentication() {
             return Err(OptionsError::Open(self.listen));
         }
         Ok(())

@@ -28,8 +28,8 @@ use super::answer::VERDICT;
 use super::connection::Listening;
 
 const MEDIA_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
-/// This port needs no credentials, so idle connections must not keep the kubelet's probes waiting: many are allowed, and
-/// each is closed soon.
+/// The most connections to the probes' port. This port needs no credentials, so idle connections must not keep the
+/// kubelet's probes waiting: many are allowed, and each is closed soon.
 const MAX_CONNECTIONS: u32 = 256;
 const HEADER_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -90,43 +90,43 @@ async fn metrics(State(probed): State<Arc<dyn Probed>>) -> impl IntoResponse {
 }
 
 /// The limits of the histogram's buckets, in seconds.
-const SECONDS: [f64; 10] = [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 15.0, 60.0];
+const DURATION_BUCKETS: [f64; 10] = [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 15.0, 60.0];
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct Answered {
+struct RequestLabels {
     path: &'static str,
     code: u16,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct OfPath {
+struct PathLabel {
     path: &'static str,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct OfVerdict {
+struct VerdictLabel {
     verdict: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct OfResult {
+struct ResultLabel {
     result: &'static str,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct OfFile {
+struct FileLabel {
     file: &'static str,
 }
 
 /// The metrics and the readiness of the gate.
 pub(super) struct Metrics {
     registry: Registry,
-    requests: Family<Answered, Counter>,
-    durations: Family<OfPath, Histogram, fn() -> Histogram>,
-    judgements: Family<OfVerdict, Counter>,
-    reads: Family<OfResult, Counter>,
+    requests: Family<RequestLabels, Counter>,
+    durations: Family<PathLabel, Histogram, fn() -> Histogram>,
+    judgements: Family<VerdictLabel, Counter>,
+    reads: Family<ResultLabel, Counter>,
     last_success: Gauge<f64, AtomicU64>,
-    reload_failed: Family<OfFile, Gauge>,
+    reload_failed: Family<FileLabel, Gauge>,
     pub(super) connections: Gauge,
     is_stopping: AtomicBool,
 }
@@ -137,7 +137,7 @@ impl Metrics {
         let requests = Family::default();
         registry.register("http_requests", "Requests, by path and status", requests.clone());
         let durations: Family<_, _, fn() -> Histogram> =
-            Family::new_with_constructor(|| Histogram::new(SECONDS));
+            Family::new_with_constructor(|| Histogram::new(DURATION_BUCKETS));
         registry.register_with_unit(
             "http_request_duration",
             "The time until the headers of the response",
@@ -176,43 +176,43 @@ impl Metrics {
         }
     }
 
-    pub(super) fn answered(&self, path: &'static str, code: u16, took: Duration) {
-        self.requests.get_or_create(&Answered { path, code }).inc();
+    pub(super) fn record_request(&self, path: &'static str, code: u16, took: Duration) {
+        self.requests.get_or_create(&RequestLabels { path, code }).inc();
         self.durations
-            .get_or_create(&OfPath { path })
+            .get_or_create(&PathLabel { path })
             .observe(took.as_secs_f64());
     }
 
     /// Counts a judgement by the verdict in its headers.
-    pub(super) fn judged(&self, headers: &HeaderMap) {
+    pub(super) fn count_judgement(&self, headers: &HeaderMap) {
         if let Some(verdict) = headers.get(VERDICT).and_then(|value| value.to_str().ok()) {
             let verdict = verdict.to_owned();
-            self.judgements.get_or_create(&OfVerdict { verdict }).inc();
+            self.judgements.get_or_create(&VerdictLabel { verdict }).inc();
         }
     }
 
-    pub(super) fn cluster_read(&self, is_read: bool) {
+    pub(super) fn record_cluster_read(&self, is_read: bool) {
         let result = if is_read { "success" } else { "failure" };
-        self.reads.get_or_create(&OfResult { result }).inc();
+        self.reads.get_or_create(&ResultLabel { result }).inc();
         if is_read {
-            self.up_to_date();
+            self.record_success_time();
         }
     }
 
-    pub(super) fn up_to_date(&self) {
+    pub(super) fn record_success_time(&self) {
         let now = jiff::Timestamp::now().as_duration().as_secs_f64();
         self.last_success.set(now);
     }
 
     /// Records whether a changed file could be used.
-    pub(super) fn reloaded(&self, file: &'static str, is_used: bool) {
+    pub(super) fn record_reload(&self, file: &'static str, is_used: bool) {
         self.reload_failed
-            .get_or_create(&OfFile { file })
+            .get_or_create(&FileLabel { file })
             .set(i64::from(!is_used));
     }
 
     /// Makes `/readyz` fail from now on.
-    pub(super) fn stopping(&self) {
+    pub(super) fn mark_stopping(&self) {
         self.is_stopping.store(true, Ordering::Relaxed);
     }
 }
@@ -223,7 +223,7 @@ impl Probed for Metrics {
     }
 
     fn metrics(&self) -> String {
-        text_of(&self.registry)
+        encode_registry(&self.registry)
     }
 }
 
@@ -235,7 +235,7 @@ pub(crate) fn new_registry() -> Registry {
     registry
 }
 
-pub(crate) fn text_of(registry: &Registry) -> String {
+pub(crate) fn encode_registry(registry: &Registry) -> String {
     let mut text = String::new();
     // Writing to a String never fails.
     let _ = encode(&mut text, registry);

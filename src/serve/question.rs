@@ -1,4 +1,4 @@
-//! A request as the server and the agent understand it, and its way through [`judge`].
+//! A parsed request of the gate server or the agent, and the steps that answer it: read, [`judge`] and render.
 
 use std::io::Read;
 
@@ -10,14 +10,15 @@ use crate::report::Judgement;
 /// Parses the names and values of a query, for a context or for the default cluster.
 type Parse = dyn Fn(&[(String, String)], Option<&str>) -> Result<Question, Error> + Send + Sync;
 
-/// What the command line lends to the server and the agent: its flags, which name the parameters of a query, and its log.
+/// The functions that the command line gives to the server and the agent: a parser for queries, whose parameters are
+/// named after its flags, and the log.
 pub(crate) struct Program {
     pub(crate) parse: Box<Parse>,
     pub(crate) log: fn(&str),
 }
 
 impl Program {
-    pub(crate) fn question(
+    pub(crate) fn parse_question(
         &self,
         query: &[(String, String)],
         context: Option<&str>,
@@ -42,8 +43,8 @@ pub(crate) struct Question {
 
 impl Question {
     /// Whether two requests need the same data, so that one read is enough for both.
-    pub(crate) fn reads_like(&self, other: &Self) -> bool {
-        // Of the connection flags, a request can choose only the context.
+    pub(crate) fn needs_same_data(&self, other: &Self) -> bool {
+        // The context is the only connection flag that a request can set.
         let context = |question: &Self| match &question.reading.origin {
             Origin::Live { connect, .. } => connect.context.clone(),
             Origin::Files(_) | Origin::Example(_) => None,
@@ -104,7 +105,7 @@ impl From<Unread> for Refusal {
     }
 }
 
-/// The cause of an error.
+/// Why a request has no report, in the categories that decide its HTTP status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RefusalKind {
     /// The request is invalid: a wrong target, an unknown name, or an unreadable dump.

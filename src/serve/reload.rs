@@ -10,39 +10,40 @@ use std::{fs, io};
 use super::probes::Metrics;
 
 /// How often the files are checked.
-const EVERY: Duration = Duration::from_secs(2);
-/// Certificates and lists of tokens are smaller.
+const CHECK_INTERVAL: Duration = Duration::from_secs(2);
+/// The most bytes that a watched file may have. Certificates and lists of tokens are smaller.
 const LARGEST: u64 = 4 << 20;
 
-/// Uses the contents of the files.
-type Use = Box<dyn Fn(&[Vec<u8>]) -> Result<(), String> + Send>;
+/// A function that applies the contents of the watched files to the server, or says why they cannot be used.
+type ApplyContents = Box<dyn Fn(&[Vec<u8>]) -> Result<(), String> + Send>;
 
-/// Files that are used together.
-pub(super) struct Watched {
+/// A group of files that are reloaded together, such as a certificate and its key.
+pub(super) struct WatchedFiles {
     name: &'static str,
     files: Vec<PathBuf>,
-    use_them: Use,
-    /// For a list of callers: makes the server admit nobody.
+    apply: ApplyContents,
+    /// Makes the server reject every caller. It is set only for a token file or a client CA.
     revoke: Option<Box<dyn Fn() + Send>>,
-    /// The contents in use, and the last ones that could not be used.
+    /// The contents of the files that are in use.
     used: Vec<Vec<u8>>,
+    /// The last contents that could not be used, or the error of reading them, so that each is logged only once.
     refused: Option<Result<Vec<Vec<u8>>, String>>,
 }
 
-impl Watched {
+impl WatchedFiles {
     /// Reads and uses the files for the first time.
     pub(super) fn start(
         name: &'static str,
         files: Vec<PathBuf>,
-        use_them: impl Fn(&[Vec<u8>]) -> Result<(), String> + Send + 'static,
+        apply: impl Fn(&[Vec<u8>]) -> Result<(), String> + Send + 'static,
     ) -> Result<Self, String> {
-        let used = contents(&files, false)?;
-        let names: Vec<_> = files.iter().map(|file| shown(file)).collect();
-        use_them(&used).map_err(|error| format!("{} cannot be used: {error}", names.join(" and ")))?;
+        let used = read_files(&files, false)?;
+        let names: Vec<_> = files.iter().map(|file| escaped_path(file)).collect();
+        apply(&used).map_err(|error| format!("{} cannot be used: {error}", names.join(" and ")))?;
         Ok(Self {
             name,
             files,
-            use_them: Box::new(use_them),
+            apply: Box::new(apply),
             revoke: None,
             used,
             refused: None,
@@ -51,39 +52,39 @@ impl Watched {
 
     /// Calls `revoke` when the file is removed, or has nothing but comments left.
     #[must_use]
-    pub(super) fn revoked_by(mut self, revoke: impl Fn() + Send + 'static) -> Self {
+    pub(super) fn revoke_when_empty(mut self, revoke: impl Fn() + Send + 'static) -> Self {
         self.revoke = Some(Box::new(revoke));
         self
     }
 
     /// Checks the files; returns a line for the log if something changed.
-    fn check(&mut self, metrics: &Metrics) -> Option<String> {
-        let found = contents(&self.files, self.revoke.is_some());
+    fn reload_if_changed(&mut self, metrics: &Metrics) -> Option<String> {
+        let found = read_files(&self.files, self.revoke.is_some());
         if found.as_ref().is_ok_and(|found| *found == self.used) {
             self.refused = None;
-            metrics.reloaded(self.name, true);
+            metrics.record_reload(self.name, true);
             return None;
         }
         if self.refused.as_ref() == Some(&found) {
             return None;
         }
         if let (Some(revoke), Ok(contents)) = (&self.revoke, &found)
-            && contents.iter().all(|content| is_blank(content))
+            && contents.iter().all(|content| has_only_comments(content))
         {
             revoke();
             (self.used, self.refused) = (Vec::new(), Some(found));
-            metrics.reloaded(self.name, false);
+            metrics.record_reload(self.name, false);
             return Some(format!(
                 "the {} is empty or missing: nobody is admitted",
                 self.name
             ));
         }
         let outcome = found.clone().and_then(|found| {
-            (self.use_them)(&found)?;
+            (self.apply)(&found)?;
             self.used = found;
             Ok(())
         });
-        metrics.reloaded(self.name, outcome.is_ok());
+        metrics.record_reload(self.name, outcome.is_ok());
         Some(match outcome {
             Ok(()) => {
                 self.refused = None;
@@ -100,47 +101,47 @@ impl Watched {
     }
 }
 
-fn contents(files: &[PathBuf], missing_is_empty: bool) -> Result<Vec<Vec<u8>>, String> {
+fn read_files(files: &[PathBuf], missing_is_empty: bool) -> Result<Vec<Vec<u8>>, String> {
     let read = |file: &PathBuf| {
         let content = match fs::metadata(file) {
             Ok(metadata) if metadata.len() > LARGEST => {
-                return Err(format!("{} is larger than 4 MiB", shown(file)));
+                return Err(format!("{} is larger than 4 MiB", escaped_path(file)));
             }
             Ok(_) => fs::read(file),
             Err(error) if missing_is_empty && error.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
             Err(error) => Err(error),
         };
-        content.map_err(|error| format!("{} cannot be read: {error}", shown(file)))
+        content.map_err(|error| format!("{} cannot be read: {error}", escaped_path(file)))
     };
     files.iter().map(read).collect()
 }
 
-fn is_blank(content: &[u8]) -> bool {
+fn has_only_comments(content: &[u8]) -> bool {
     let text = String::from_utf8_lossy(content);
     (text.lines().map(str::trim)).all(|line| line.is_empty() || line.starts_with('#'))
 }
 
 /// The form of a path in messages.
-fn shown(path: &Path) -> String {
+fn escaped_path(path: &Path) -> String {
     path.display().to_string().escape_debug().to_string()
 }
 
 /// Checks the files until the server ends.
-pub(super) async fn watch(
-    mut watched: Vec<Watched>,
+pub(super) async fn reload_periodically(
+    mut watched: Vec<WatchedFiles>,
     metrics: Arc<Metrics>,
     log: impl Fn(&str) + Send + 'static,
 ) {
     for group in &watched {
-        metrics.reloaded(group.name, true);
+        metrics.record_reload(group.name, true);
     }
     loop {
-        tokio::time::sleep(EVERY).await;
+        tokio::time::sleep(CHECK_INTERVAL).await;
         let metrics = Arc::clone(&metrics);
         let checked = tokio::task::spawn_blocking(move || {
             let lines: Vec<_> = watched
                 .iter_mut()
-                .filter_map(|group| group.check(&metrics))
+                .filter_map(|group| group.reload_if_changed(&metrics))
                 .collect();
             (watched, lines)
         });

@@ -16,8 +16,8 @@ use tokio::time::{Instant, timeout, timeout_at};
 use super::answer::Problem;
 use crate::collect::error_chain::chain;
 
-/// How many pieces of a body wait for the parser.
-const WAITING: usize = 2;
+/// How many pieces of a body may be queued for the parser.
+const QUEUED_PIECES: usize = 2;
 
 /// Accepted media types for a dump. Its compression is recognised by its first bytes. The last type is curl's default.
 pub(super) const DUMP_TYPES: [&str; 12] = [
@@ -36,27 +36,27 @@ pub(super) const DUMP_TYPES: [&str; 12] = [
 ];
 
 /// Rejects a body whose headers show that it is not a dump.
-pub(super) fn check_dump(headers: &HeaderMap, limit: u64) -> Result<(), Problem> {
-    check_type(
+pub(super) fn check_dump_headers(headers: &HeaderMap, limit: u64) -> Result<(), Problem> {
+    check_content_type(
         headers,
         &DUMP_TYPES,
         "a dump is JSON or YAML, or tar, zip or gzip of these",
     )?;
-    check_length(headers, limit)
+    check_content_length(headers, limit)
 }
 
 /// Rejects a body whose headers show that it is not JSON.
-pub(super) fn check_json(headers: &HeaderMap, limit: u64) -> Result<(), Problem> {
-    check_type(
+pub(super) fn check_json_headers(headers: &HeaderMap, limit: u64) -> Result<(), Problem> {
+    check_content_type(
         headers,
         &["application/json"],
         "send -H 'Content-Type: application/json'",
     )?;
-    check_length(headers, limit)
+    check_content_length(headers, limit)
 }
 
-fn check_type(headers: &HeaderMap, known: &[&str], hint: &str) -> Result<(), Problem> {
-    let unsupported = |error: String| Problem::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, error).hint(hint);
+fn check_content_type(headers: &HeaderMap, known: &[&str], hint: &str) -> Result<(), Problem> {
+    let unsupported = |error: String| Problem::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, error).with_hint(hint);
     let text = |name| {
         headers
             .get(name)
@@ -80,23 +80,23 @@ fn check_type(headers: &HeaderMap, known: &[&str], hint: &str) -> Result<(), Pro
     }
 }
 
-fn check_length(headers: &HeaderMap, limit: u64) -> Result<(), Problem> {
+fn check_content_length(headers: &HeaderMap, limit: u64) -> Result<(), Problem> {
     let length = headers
         .get(CONTENT_LENGTH)
         .and_then(|value| value.to_str().ok()?.parse().ok());
     match length {
-        Some(length) if limit < length => Err(too_large(limit)),
+        Some(length) if limit < length => Err(body_too_large(limit)),
         _ => Ok(()),
     }
 }
 
-fn too_large(limit: u64) -> Problem {
+fn body_too_large(limit: u64) -> Problem {
     let error = format!("the body is larger than {} MiB", limit >> 20);
     Problem::new(StatusCode::PAYLOAD_TOO_LARGE, error)
-        .hint("post what \"kubectl skew save -\" writes, which holds only what is checked")
+        .with_hint("post what \"kubectl skew save -\" writes, which holds only what is checked")
 }
 
-fn too_slow(within: Duration) -> Problem {
+fn body_too_slow(within: Duration) -> Problem {
     let error = format!("the body did not arrive within {} s", within.as_secs());
     Problem::new(StatusCode::REQUEST_TIMEOUT, error)
 }
@@ -123,18 +123,18 @@ impl Read for BodyReader {
 
 /// A reader for the parser, and the task that feeds it. The task ends with the body, when the parser stops, or with the
 /// reason why the body is rejected.
-pub(super) fn feed(
+pub(super) fn stream_body(
     body: Body,
     limit: u64,
     within: Duration,
 ) -> (BodyReader, impl Future<Output = Result<(), Problem>>) {
-    let (sender, pieces) = mpsc::channel(WAITING);
+    let (sender, pieces) = mpsc::channel(QUEUED_PIECES);
     let reader = BodyReader {
         pieces,
         piece: Bytes::new(),
     };
     (reader, async move {
-        let outcome = forward(body, limit, within, &sender).await;
+        let outcome = forward_body(body, limit, within, &sender).await;
         if outcome.is_err() {
             // The parser may have stopped already.
             let _ = sender.send(Err(io::ErrorKind::ConnectionAborted.into())).await;
@@ -143,27 +143,27 @@ pub(super) fn feed(
     })
 }
 
-async fn forward(
+async fn forward_body(
     mut body: Body,
     limit: u64,
     within: Duration,
     sender: &mpsc::Sender<io::Result<Bytes>>,
 ) -> Result<(), Problem> {
     let deadline = Instant::now() + within;
-    let late = |_| too_slow(within);
+    let late = |_| body_too_slow(within);
     let mut left = limit;
     loop {
         let frame = tokio::select! {
             frame = timeout_at(deadline, body.frame()) => frame.map_err(late)?,
-            // The parser needs no more.
+            // The parser has stopped reading, so the rest of the body is not needed.
             () = sender.closed() => return Ok(()),
         };
         let Some(frame) = frame else { return Ok(()) };
-        let frame = frame.map_err(|_| Problem::request("the body was cut"))?;
+        let frame = frame.map_err(|_| Problem::bad_request("the body was cut"))?;
         let Ok(piece) = frame.into_data() else { continue };
         left = left
             .checked_sub(piece.len() as u64)
-            .ok_or_else(|| too_large(limit))?;
+            .ok_or_else(|| body_too_large(limit))?;
         if timeout_at(deadline, sender.send(Ok(piece)))
             .await
             .map_err(late)?
@@ -175,14 +175,16 @@ async fn forward(
 }
 
 /// Reads a small body as a whole.
-pub(super) async fn whole(body: Body, limit: u64, within: Duration) -> Result<Bytes, Problem> {
+pub(super) async fn read_whole_body(body: Body, limit: u64, within: Duration) -> Result<Bytes, Problem> {
     let reading = axum::body::to_bytes(body, usize::try_from(limit).unwrap_or(usize::MAX));
-    let read = timeout(within, reading).await.map_err(|_| too_slow(within))?;
+    let read = timeout(within, reading)
+        .await
+        .map_err(|_| body_too_slow(within))?;
     read.map_err(|error| {
         if chain(&error).any(<dyn Error>::is::<LengthLimitError>) {
-            too_large(limit)
+            body_too_large(limit)
         } else {
-            Problem::request("the body was cut")
+            Problem::bad_request("the body was cut")
         }
     })
 }
@@ -190,27 +192,27 @@ pub(super) async fn whole(body: Body, limit: u64, within: Duration) -> Result<By
 /// The longest query. A rollout with thousands of nodes uses the body of `/v1/kubernetes/check`.
 const LONGEST_QUERY: usize = 16 << 10;
 
-/// Names and values. A `+` is not a blank here, so that `target=+1` works.
+/// Splits a query into decoded names and values. A `+` is not a space here, so that `target=+1` works.
 pub(super) fn query_pairs(query: Option<&str>) -> Result<Vec<(String, String)>, Problem> {
     let query = query.unwrap_or_default();
     if query.len() > LONGEST_QUERY {
-        return Err(Problem::request("the query is longer than 16 KiB"));
+        return Err(Problem::bad_request("the query is longer than 16 KiB"));
     }
     query
         .split('&')
         .filter(|pair| !pair.is_empty())
         .map(|pair| {
             let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-            Ok((decoded(name)?, decoded(value)?))
+            Ok((percent_decoded(name)?, percent_decoded(value)?))
         })
         .collect()
 }
 
-fn decoded(text: &str) -> Result<String, Problem> {
+fn percent_decoded(text: &str) -> Result<String, Problem> {
     percent_decode_str(text)
         .decode_utf8()
         .map(std::borrow::Cow::into_owned)
-        .map_err(|_| Problem::request("the query is not UTF-8"))
+        .map_err(|_| Problem::bad_request("the query is not UTF-8"))
 }
 
 /// Removes and returns the value of a parameter that is not a flag. As with flags, the last one counts.

@@ -22,10 +22,10 @@ use super::gate::{self, Gate};
 use super::options::{OptionsError, ServeOptions};
 use super::probes::{Metrics, Probed, Probes};
 use super::question::Program;
-use super::reload::{self, Watched};
+use super::reload::{self, WatchedFiles};
 use super::{check, cluster_api};
 
-/// The number of simultaneous connections. Others wait.
+/// The most connections that the gate serves at the same time. Further ones wait.
 const MAX_CONNECTIONS: u32 = 512;
 const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -54,7 +54,7 @@ impl ServeError {
 
 /// Runs the server until a signal ends it.
 pub(crate) fn serve(program: Program, options: ServeOptions) -> Result<(), ServeError> {
-    options.check()?;
+    options.validate()?;
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
         .enable_all()
@@ -68,7 +68,7 @@ pub(crate) fn serve(program: Program, options: ServeOptions) -> Result<(), Serve
 
 async fn run(program: Arc<Program>, options: ServeOptions) -> Result<(), ServeError> {
     let metrics = Arc::new(Metrics::new());
-    let (access, tls, watched) = guards(&options)?;
+    let Security { access, tls, watched } = load_security(&options)?;
     let listener = bind(options.listen).await?;
     let probes = Probes::bind(options.probes, Arc::clone(&metrics) as Arc<dyn Probed>)
         .await
@@ -94,24 +94,32 @@ async fn run(program: Arc<Program>, options: ServeOptions) -> Result<(), ServeEr
         );
     }
     let logged = Arc::clone(&program);
-    tokio::spawn(reload::watch(watched, Arc::clone(&metrics), move |line| {
-        logged.log(line);
-    }));
+    tokio::spawn(reload::reload_periodically(
+        watched,
+        Arc::clone(&metrics),
+        move |line| {
+            logged.log(line);
+        },
+    ));
     let (stop, stopped) = watch::channel(false);
     let gate = tokio::spawn(gate.run(stopped));
     tokio::spawn(probes.run());
-    signalled().await;
+    wait_for_stop_signal().await;
     program.log("stopping: running requests are finished first");
-    metrics.stopping();
+    metrics.mark_stopping();
     let _ = stop.send(true);
     let _ = timeout(options.drain_within, gate).await;
     Ok(())
 }
 
-/// The allowed callers, the TLS configuration, and the files of both.
-type Guards = (Arc<Access>, Arc<Tls>, Vec<Watched>);
+/// The allowed callers, the TLS configuration, and the files from which both are reloaded.
+struct Security {
+    access: Arc<Access>,
+    tls: Arc<Tls>,
+    watched: Vec<WatchedFiles>,
+}
 
-fn guards(options: &ServeOptions) -> Result<Guards, ServeError> {
+fn load_security(options: &ServeOptions) -> Result<Security, ServeError> {
     let tls = Arc::new(Tls::default());
     let access = Arc::new(match (&options.tokens, &options.client_ca) {
         (Some(_), _) => Access::Tokens(RwLock::default()),
@@ -121,7 +129,7 @@ fn guards(options: &ServeOptions) -> Result<Guards, ServeError> {
     let mut watched = Vec::new();
     if let Some(files) = &options.tls {
         let tls = Arc::clone(&tls);
-        watched.push(Watched::start(
+        watched.push(WatchedFiles::start(
             "certificate",
             vec![files.certificate.clone(), files.key.clone()],
             move |contents| tls.set_certificate(&contents[0], &contents[1]),
@@ -129,20 +137,24 @@ fn guards(options: &ServeOptions) -> Result<Guards, ServeError> {
     }
     if let Some(file) = &options.client_ca {
         let (set, revoked) = (Arc::clone(&tls), Arc::clone(&tls));
-        let started = Watched::start("client CA", vec![file.clone()], move |contents| {
-            set.set_callers(&contents[0])
+        let started = WatchedFiles::start("client CA", vec![file.clone()], move |contents| {
+            set.set_client_authorities(&contents[0])
         });
-        watched.push(started.map(|file| file.revoked_by(move || revoked.revoke_callers())));
+        watched.push(started.map(|file| file.revoke_when_empty(move || revoked.revoke_client_authorities())));
     }
     if let Some(file) = &options.tokens {
         let (set, revoked) = (Arc::clone(&access), Arc::clone(&access));
-        let started = Watched::start("token file", vec![file.clone()], move |contents| {
+        let started = WatchedFiles::start("token file", vec![file.clone()], move |contents| {
             set.set_tokens(&contents[0])
         });
-        watched.push(started.map(|file| file.revoked_by(move || revoked.revoke_tokens())));
+        watched.push(started.map(|file| file.revoke_when_empty(move || revoked.revoke_tokens())));
     }
     let watched: Result<_, _> = watched.into_iter().collect();
-    Ok((access, tls, watched.map_err(ServeError::File)?))
+    Ok(Security {
+        access,
+        tls,
+        watched: watched.map_err(ServeError::File)?,
+    })
 }
 
 async fn bind(address: SocketAddr) -> Result<TcpListener, ServeError> {
@@ -167,15 +179,15 @@ fn routes(
         .route("/v1/kubernetes/check", post(check::post))
         .merge(cluster_api::routes())
         .fallback(async || {
-            Problem::new(axum::http::StatusCode::NOT_FOUND, "no such path").hint("ask /v1/gate")
+            Problem::new(axum::http::StatusCode::NOT_FOUND, "no such path").with_hint("ask /v1/gate")
         })
         .with_state(gate)
-        .layer(from_fn_with_state(access, access::guard))
-        .layer(from_fn_with_state(Arc::clone(metrics), counted))
+        .layer(from_fn_with_state(access, access::reject_unauthorized))
+        .layer(from_fn_with_state(Arc::clone(metrics), count_request))
 }
 
 /// Counts every request.
-async fn counted(State(metrics): State<Arc<Metrics>>, request: Request, next: Next) -> Response {
+async fn count_request(State(metrics): State<Arc<Metrics>>, request: Request, next: Next) -> Response {
     let begun = Instant::now();
     let path = match request.uri().path() {
         "/v1/gate" => "/v1/gate",
@@ -184,13 +196,13 @@ async fn counted(State(metrics): State<Arc<Metrics>>, request: Request, next: Ne
         _ => "other",
     };
     let response = next.run(request).await;
-    metrics.answered(path, response.status().as_u16(), begun.elapsed());
+    metrics.record_request(path, response.status().as_u16(), begun.elapsed());
     response
 }
 
 /// Waits for a signal to stop.
 #[cfg(unix)]
-pub(crate) async fn signalled() {
+pub(crate) async fn wait_for_stop_signal() {
     use tokio::signal::unix::{SignalKind, signal};
     let terminated = async {
         match signal(SignalKind::terminate()) {
@@ -207,6 +219,6 @@ pub(crate) async fn signalled() {
 
 /// Waits for a signal to stop.
 #[cfg(not(unix))]
-pub(crate) async fn signalled() {
+pub(crate) async fn wait_for_stop_signal() {
     let _ = tokio::signal::ctrl_c().await;
 }

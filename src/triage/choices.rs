@@ -4,8 +4,8 @@ use crate::inventory::version::{Minor, Version};
 use crate::policy::question::{FURTHEST_TARGET, OLDEST_TARGET, Target};
 use crate::report::{Report, TargetAsked};
 
-/// Today, then every possible target.
-pub(super) fn targets(report: &Report) -> Vec<Option<Minor>> {
+/// The choices for the target: `None` for today's cluster, then every possible minor.
+pub(super) fn target_choices(report: &Report) -> Vec<Option<Minor>> {
     let plane = &report.control_plane;
     let (first, furthest) = match (plane.oldest, plane.newest) {
         // While the apiservers differ, the newest minor is a target too: it completes the running upgrade.
@@ -21,22 +21,22 @@ pub(super) fn targets(report: &Report) -> Vec<Option<Minor>> {
     std::iter::once(None).chain(minors.map(Some)).collect()
 }
 
-pub(super) fn minor(report: &Report) -> Option<Minor> {
+pub(super) fn target_minor(report: &Report) -> Option<Minor> {
     let asked = report.target.as_ref()?;
     TargetAsked::hop(asked).or_else(|| asked.text.parse::<Version>().ok().map(|version| version.minor()))
 }
 
-/// The neighbour of the current target.
+/// The next higher or lower choice from the current target.
 pub(super) enum Next {
-    /// A target, or today.
+    /// The next target; `None` for today's cluster without a target.
     Target(Option<Target>),
-    /// There is none in that direction.
+    /// There is no further target in that direction.
     End,
 }
 
 pub(super) fn next_target(report: &Report, up: bool) -> Next {
-    let now = minor(report);
-    let targets = targets(report);
+    let now = target_minor(report);
+    let targets = target_choices(report);
     let next = if up {
         targets.into_iter().find(|target| *target > now)
     } else {

@@ -7,14 +7,15 @@ use std::time::{Duration, Instant};
 
 use crate::collect::program::{self, ProcessGroup};
 
-/// The time for one program.
-const LIMIT: Duration = Duration::from_secs(1);
+/// The time limit for one clipboard program.
+const TIME_LIMIT: Duration = Duration::from_secs(1);
 
-/// Returns whether the desktop's clipboard has the text. tmux does not tell whether it got beyond its own buffer.
-pub(super) fn give(text: &str) -> bool {
+/// Sends a text to the clipboard programs, and returns whether the desktop's clipboard has it. tmux does not report
+/// whether the text got beyond its own buffer.
+pub(super) fn copy_to_clipboard(text: &str) -> bool {
     let is_set = |name| std::env::var_os(name).is_some_and(|value| !value.is_empty());
     if is_set("TMUX") {
-        run("tmux load-buffer -w -", text);
+        run_with_input("tmux load-buffer -w -", text);
     }
     let programs = [
         ("pbcopy", !is_set("SSH_CONNECTION")),
@@ -22,11 +23,11 @@ pub(super) fn give(text: &str) -> bool {
         ("xclip -selection clipboard", is_set("DISPLAY")),
         ("xsel --input --clipboard", is_set("DISPLAY")),
     ];
-    (programs.into_iter()).any(|(words, applies)| applies && run(words, text).is_some())
+    (programs.into_iter()).any(|(words, applies)| applies && run_with_input(words, text).is_some())
 }
 
-/// `None` if the program is missing, fails or hangs.
-fn run(words: &str, text: &str) -> Option<()> {
+/// Runs the command in `words` with `text` as its input; `None` if the program is missing, fails or hangs.
+fn run_with_input(words: &str, text: &str) -> Option<()> {
     let mut words = words.split(' ');
     let mut command = Command::new(program::find(words.next()?.as_ref()).ok()?);
     command.args(words).stdin(Stdio::piped());
@@ -39,7 +40,7 @@ fn run(words: &str, text: &str) -> Option<()> {
     let (mut input, text) = (child.stdin.take()?, text.to_owned());
     // A long text fills the pipe of a program that does not read.
     thread::spawn(move || input.write_all(text.as_bytes()));
-    while begun.elapsed() < LIMIT {
+    while begun.elapsed() < TIME_LIMIT {
         thread::sleep(Duration::from_millis(5));
         if let Some(status) = child.try_wait().ok()? {
             group.release();

@@ -15,11 +15,11 @@ use crate::report::fleet::{Fleet, FleetRow};
 #[derive(Debug)]
 pub struct Clusters {
     fleet: Fleet,
-    /// For each cluster, a cell for each of [`Column::ALL`].
+    /// The cells of each cluster, in the order of [`Column::ALL`].
     cells: Vec<Cells>,
     /// The indexes of the clusters, the worst first, each with whether it has a problem.
     order: Vec<(usize, bool)>,
-    /// A position among the rows that pass the filter.
+    /// The cursor's position among the rows that pass the filter.
     cursor: usize,
     filter: String,
     is_filtering: bool,
@@ -32,8 +32,8 @@ pub struct Clusters {
 impl Clusters {
     pub fn of(fleet: Fleet, only_problems: bool) -> Self {
         Self {
-            cells: fleet.rows.iter().map(cells).collect(),
-            order: order(&fleet),
+            cells: fleet.rows.iter().map(cells_of_cluster).collect(),
+            order: order_worst_first(&fleet),
             fleet,
             cursor: 0,
             filter: String::new(),
@@ -51,15 +51,15 @@ impl Clusters {
             Ok(new) => *cluster = new,
             Err(why) => cluster.unjudged = Some(why),
         }
-        self.cells[index] = cells(cluster);
-        self.order = order(&self.fleet);
+        self.cells[index] = cells_of_cluster(cluster);
+        self.order = order_worst_first(&self.fleet);
         // The cursor stays on the cluster that was open.
-        let place = self.shown().iter().position(|it| *it == index);
+        let place = self.filtered_rows().iter().position(|it| *it == index);
         self.cursor = place.unwrap_or(self.cursor);
     }
 
     /// The indexes of the rows that pass the filter. Keeps the cursor within them.
-    fn shown(&mut self) -> Vec<usize> {
+    fn filtered_rows(&mut self) -> Vec<usize> {
         let filter = self.filter.to_lowercase();
         let is_shown = |(index, is_problem): &&(usize, bool)| {
             let cluster = &self.fleet.rows[*index];
@@ -78,7 +78,7 @@ impl Clusters {
         shown
     }
 
-    fn foot(&self, shown: usize) -> String {
+    fn footer_text(&self, shown: usize) -> String {
         let shown = sentences::of(shown, self.cells.len(), "cluster");
         match self.last {
             Some(Action::Help) => "any key closes this help".to_owned(),
@@ -92,19 +92,19 @@ impl Clusters {
     }
 }
 
-fn order(fleet: &Fleet) -> Vec<(usize, bool)> {
+fn order_worst_first(fleet: &Fleet) -> Vec<(usize, bool)> {
     let order = row::worst_first(fleet).into_iter();
     order.map(|at| (at, row::is_problem(&fleet.rows[at]))).collect()
 }
 
-fn cells(cluster: &FleetRow) -> Cells {
+fn cells_of_cluster(cluster: &FleetRow) -> Cells {
     Column::ALL.map(|column| column.cell(cluster))
 }
 
 impl<F> FullScreen<F> for Clusters {
     fn press(&mut self, key: KeyEvent) -> Effect {
-        let (last, shown) = (self.last.take(), self.shown());
-        match keys::action(key) {
+        let (last, shown) = (self.last.take(), self.filtered_rows());
+        match keys::action_of_key(key) {
             Some(Action::Interrupt) => return Effect::Interrupt,
             Some(Action::Suspend) => return Effect::Suspend,
             _ if last == Some(Action::Help) => {}
@@ -136,13 +136,13 @@ impl<F> FullScreen<F> for Clusters {
 
     fn show(&mut self, theme: &Theme, buffer: &mut Buffer) {
         self.page = usize::from(buffer.area.height).saturating_sub(9).max(1);
-        let shown = self.shown();
+        let shown = self.filtered_rows();
         let view = ClustersView {
             fleet: &self.fleet,
             cells: &self.cells,
             shown: &shown,
             cursor: self.cursor,
-            foot: self.foot(shown.len()),
+            foot: self.footer_text(shown.len()),
             shows_help: self.last == Some(Action::Help),
         };
         draw_clusters(&view, theme, buffer);

@@ -1,37 +1,37 @@
-//! What `y` copies.
+//! Chooses the text that the key `y` copies from the row under the cursor.
 
 use super::app::App;
 use super::host::Host;
 use super::prompts;
 use super::rows::Rows;
 use super::session::Effect;
-use super::update::names;
+use super::update::node_names_at_cursor;
 use super::work::{self, Work};
 use crate::render::sentences;
 
-/// How the message begins until a clipboard program has taken the text.
+/// The start of the message about a copy, until a clipboard program has taken the text.
 pub(super) const SENT: &str = "sent to the terminal";
 
 /// Copies the text of the row to the clipboard.
-pub(super) fn copy<H: Host>(app: &mut App<H>) -> Effect {
+pub(super) fn copy_row<H: Host>(app: &mut App<H>) -> Effect {
     let cursor = app.state.list().cursor;
-    let work = of_row(app, cursor);
-    let blocks = work.iter().flatten().flat_map(Work::blocks);
+    let work = work_of_row(app, cursor);
+    let blocks = work.iter().flatten().flat_map(Work::command_blocks);
     let commands = blocks.map(|(_, text)| text.to_owned()).collect();
-    let reason = work.iter().flatten().find_map(Work::out_of_turn);
-    let command = work.map(|work| block(app, &work?));
+    let reason = work.iter().flatten().find_map(Work::reason_not_to_run_now);
+    let command = work.map(|work| next_command_block(app, &work?));
     // A live update can put another step under the cursor, or take commands out of this one.
     let before = app.state.commands.replace(commands);
     if before != app.state.commands && (before.is_some() || reason.is_some()) {
         app.state.copies = 0;
         match reason {
-            Some(reason) => app.fail(format!("nothing copied: {reason}. y copies anyway")),
-            None => app.fail("nothing copied: the plan has changed. Read the step, then press y"),
+            Some(reason) => app.show_error(format!("nothing copied: {reason}. y copies anyway")),
+            None => app.show_error("nothing copied: the plan has changed. Read the step, then press y"),
         }
         return Effect::None;
     }
     if let Some(command) = command {
-        return next_command(app, command);
+        return copy_next_command(app, command);
     }
     let text = match &app.rows {
         _ if !app.state.selected.is_empty() => {
@@ -39,68 +39,72 @@ pub(super) fn copy<H: Host>(app: &mut App<H>) -> Effect {
             names.join("\n")
         }
         Rows::Gaps(_) => {
-            let report = &app.shown().report;
+            let report = &app.shown_report().report;
             let gap = report.not_assessed.get(cursor);
             let text = gap.map(|gap| sentences::gap_in(gap, report));
             text.and_then(|text| text.verify).unwrap_or_default()
         }
-        Rows::Nodes(_) | Rows::Pairs(..) => names(app).join("\n"),
-        rows => rows.key(app.shown(), cursor).unwrap_or_default(),
+        Rows::Nodes(_) | Rows::Pairs(..) => node_names_at_cursor(app).join("\n"),
+        rows => rows.key(app.shown_report(), cursor).unwrap_or_default(),
     };
     if text.is_empty() {
-        app.fail("there is nothing to copy in this row");
+        app.show_error("there is nothing to copy in this row");
         return Effect::None;
     }
-    prompts::copied(app, text)
+    prompts::copy_with_message(app, text)
 }
 
-/// A command with its description, or why there is none.
-type Copied = Result<(String, String), String>;
+/// A block of commands for the clipboard.
+struct CommandToCopy {
+    text: String,
+    /// Which command of which step this is, for the message after the copy.
+    description: String,
+}
 
-fn next_command<H: Host>(app: &mut App<H>, command: Copied) -> Effect {
+fn copy_next_command<H: Host>(app: &mut App<H>, command: Result<CommandToCopy, String>) -> Effect {
     match command {
-        Ok((text, description)) => {
+        Ok(CommandToCopy { text, description }) => {
             app.state.copies += 1;
-            app.say(format!("{SENT}: {description}"));
+            app.show_message(format!("{SENT}: {description}"));
             Effect::Copy(text)
         }
         Err(why) => {
-            app.fail(why);
+            app.show_error(why);
             Effect::None
         }
     }
 }
 
 /// The step whose commands `y` copies in this row, or why there is none. `None` if `y` copies something else there.
-fn of_row<H: Host>(app: &App<H>, cursor: usize) -> Option<Result<Work<'_>, String>> {
+fn work_of_row<H: Host>(app: &App<H>, cursor: usize) -> Option<Result<Work<'_>, String>> {
     match &app.rows {
         _ if !app.state.selected.is_empty() => None,
-        Rows::Pools(rows) => rows.get(cursor).map(|row| of_pool(app, row.0)),
-        Rows::Steps(_) if cursor > 0 => Some(of_step(app, cursor)),
+        Rows::Pools(rows) => rows.get(cursor).map(|row| work_of_pool(app, row.0)),
+        Rows::Steps(_) if cursor > 0 => Some(work_of_step(app, cursor)),
         _ => None,
     }
 }
 
-fn of_pool<H: Host>(app: &App<H>, place: usize) -> Result<Work<'_>, String> {
-    let pool = &app.shown().pools[place];
-    if let Some(work) = work::for_what_if((&app.real, &app.base), pool, &app.state) {
+fn work_of_pool<H: Host>(app: &App<H>, place: usize) -> Result<Work<'_>, String> {
+    let pool = &app.shown_report().pools[place];
+    if let Some(work) = work::step_for_what_if((&app.real, &app.base), pool, &app.state) {
         return work;
     }
-    let next = work::of_pool(&app.base.report, pool.row.name.as_deref(), app.state.walk).next();
+    let next = work::steps_for_pool(&app.base.report, pool.row.name.as_deref(), app.state.walk).next();
     let name = &pool.name;
     next.ok_or_else(|| format!("no step of the plan is for pool {name}, so there is no command"))
 }
 
-fn of_step<H: Host>(app: &App<H>, number: usize) -> Result<Work<'_>, String> {
+fn work_of_step<H: Host>(app: &App<H>, number: usize) -> Result<Work<'_>, String> {
     let report = &app.base.report;
     let step = report.whole_plan().and_then(|plan| plan.steps.get(number - 1));
-    Ok(Work::whole(report, step.ok_or("there is no such step")?))
+    Ok(Work::of_whole_step(report, step.ok_or("there is no such step")?))
 }
 
-/// One block of a step, and the next block each time. Between two of them there may be work by hand, and between two
-/// steps a control plane upgrade, so they are never pasted together.
-fn block<H: Host>(app: &App<H>, work: &Work<'_>) -> Copied {
-    let (step, blocks) = (work.step.number, work.blocks());
+/// The block of a step's commands to copy now; each `y` takes the next block. Between two blocks there may be work by
+/// hand, and between two steps a control plane upgrade, so they are never pasted together.
+fn next_command_block<H: Host>(app: &App<H>, work: &Work<'_>) -> Result<CommandToCopy, String> {
+    let (step, blocks) = (work.step.number, work.command_blocks());
     if blocks.is_empty() {
         return Err(format!(
             "step {step} has an instruction and no command: i shows it"
@@ -118,14 +122,15 @@ fn block<H: Host>(app: &App<H>, work: &Work<'_>) -> Copied {
     } else {
         " of the what-if"
     };
-    let subject = work::subject(task, app.base.unpooled).map_or_default(|name| format!(" for {name}"));
+    let subject =
+        work::task_subject_name(task, app.base.unpooled).map_or_default(|name| format!(" for {name}"));
     let more = if place + 1 < all {
         "; y copies the next"
     } else {
         ""
     };
-    Ok((
-        text.to_owned(),
-        format!("{which} of step {step}{plan}{subject}{more}"),
-    ))
+    Ok(CommandToCopy {
+        text: text.to_owned(),
+        description: format!("{which} of step {step}{plan}{subject}{more}"),
+    })
 }

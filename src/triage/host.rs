@@ -31,12 +31,12 @@ pub enum Written {
     Exists,
 }
 
-/// The surrounding program.
+/// The program around the full-screen view, which judges the cluster and writes files for it.
 pub trait Host {
-    /// The result of a new read.
+    /// The result of reading the cluster again.
     type Fresh: Send + 'static;
 
-    /// The engine for the cluster as it is now.
+    /// The function that judges the cluster as it was last read.
     fn judging(&self) -> Judging;
 
     /// Writes a judgement to a file, whole or not at all.
@@ -48,7 +48,7 @@ pub trait Host {
         replace: bool,
     ) -> Result<Written, String>;
 
-    /// The same for names of nodes, one on each line, as for `--rollout-file`.
+    /// Writes names of nodes to a file, whole or not at all: one on each line, as for `--rollout-file`.
     fn export_names(&mut self, names: &[String], path: &Path, replace: bool) -> Result<Written, String>;
 
     /// Uses the result of a new read from now on.

@@ -66,12 +66,12 @@ type Key = (KeyCode, KeyModifiers);
 
 const CTRL: KeyModifiers = KeyModifiers::CONTROL;
 
-const fn named(code: KeyCode) -> Key {
+const fn unmodified_key(code: KeyCode) -> Key {
     (code, KeyModifiers::NONE)
 }
 
 const fn key(c: char) -> Key {
-    named(KeyCode::Char(c))
+    unmodified_key(KeyCode::Char(c))
 }
 
 const fn ctrl(c: char) -> Key {
@@ -88,12 +88,12 @@ macro_rules! bind {
 #[rustfmt::skip]
 pub(super) const TASKS: [(&str, &[Binding]); 5] = [
     ("See why", &[
-        bind!("Enter", "open the row: its versions, its nodes, one node": named(KeyCode::Enter) => Open),
+        bind!("Enter", "open the row: its versions, its nodes, one node": unmodified_key(KeyCode::Enter) => Open),
         bind!("i", "all details of the row": key('i') => Detail),
-        bind!("Esc", "go back": named(KeyCode::Esc), named(KeyCode::Backspace) => Back),
+        bind!("Esc", "go back": unmodified_key(KeyCode::Esc), unmodified_key(KeyCode::Backspace) => Back),
         bind!("Left h [ <", "a lower target; below the first: today":
-            named(KeyCode::Left), key('h'), key('['), key('<') => TargetDown),
-        bind!("Right l ] >", "a higher target": named(KeyCode::Right), key('l'), key(']'), key('>') => TargetUp),
+            unmodified_key(KeyCode::Left), key('h'), key('['), key('<') => TargetDown),
+        bind!("Right l ] >", "a higher target": unmodified_key(KeyCode::Right), key('l'), key(']'), key('>') => TargetUp),
     ]),
     ("What if", &[
         bind!("w", "what if this row ran another minor version": key('w') => WhatIf),
@@ -113,19 +113,19 @@ pub(super) const TASKS: [(&str, &[Binding]); 5] = [
         bind!("p", "only problems, or all rows": key('p') => Problems),
         bind!("s S", "sort by the next column; reverse the order": key('s') => Sort; key('S') => Reverse),
         bind!("Up Down k j", "the row above, or below":
-            named(KeyCode::Up), key('k') => Up; named(KeyCode::Down), key('j') => Down),
+            unmodified_key(KeyCode::Up), key('k') => Up; unmodified_key(KeyCode::Down), key('j') => Down),
         bind!("PgUp PgDn", "a page up, or down":
-            named(KeyCode::PageUp), ctrl('b') => PageUp; named(KeyCode::PageDown), ctrl('f') => PageDown),
+            unmodified_key(KeyCode::PageUp), ctrl('b') => PageUp; unmodified_key(KeyCode::PageDown), ctrl('f') => PageDown),
         bind!("Ctrl-U Ctrl-D", "half a page up, or down": ctrl('u') => HalfUp; ctrl('d') => HalfDown),
         bind!("Home End g G", "the first row, or the last":
-            named(KeyCode::Home), key('g') => First; named(KeyCode::End), key('G') => Last),
+            unmodified_key(KeyCode::Home), key('g') => First; unmodified_key(KeyCode::End), key('G') => Last),
         bind!("1 2 3 4 5", "pools, nodes, plan, control plane, not assessed":
             key('1') => Tab(0); key('2') => Tab(1); key('3') => Tab(2); key('4') => Tab(3); key('5') => Tab(4)),
         bind!("Tab Shift-Tab", "the next pane, or the previous":
-            named(KeyCode::Tab) => NextTab; named(KeyCode::BackTab) => PreviousTab),
+            unmodified_key(KeyCode::Tab) => NextTab; unmodified_key(KeyCode::BackTab) => PreviousTab),
     ]),
     ("Leave", &[
-        bind!("?", "show or hide this help": key('?'), named(KeyCode::F(1)) => Help),
+        bind!("?", "show or hide this help": key('?'), unmodified_key(KeyCode::F(1)) => Help),
         bind!("q", "quit": key('q') => Quit),
         bind!("Ctrl-C", "quit with exit code 130": ctrl('c') => Interrupt),
         bind!("Ctrl-Z", "back to the shell; fg returns": ctrl('z') => Suspend),
@@ -148,14 +148,14 @@ pub fn key_lists() -> String {
 }
 
 /// The action of a key.
-pub(super) fn action(event: KeyEvent) -> Option<Action> {
-    let pressed = typed(event).map_or((event.code, event.modifiers & CTRL), key);
+pub(super) fn action_of_key(event: KeyEvent) -> Option<Action> {
+    let pressed = typed_character(event).map_or((event.code, event.modifiers & CTRL), key);
     let mut keys = bindings().flat_map(|binding| binding.keys);
     keys.find(|(key, _)| *key == pressed).map(|(_, action)| *action)
 }
 
 /// The character that a key types. Windows reports `AltGr` as Ctrl and Alt; with a letter or digit they are a shortcut.
-fn typed(event: KeyEvent) -> Option<char> {
+fn typed_character(event: KeyEvent) -> Option<char> {
     let character = event.code.as_char()?;
     let [ctrl, alt] = [CTRL, KeyModifiers::ALT].map(|held| event.modifiers.contains(held));
     let is_alt_gr = ctrl && alt && !character.is_ascii_alphanumeric();
@@ -163,8 +163,8 @@ fn typed(event: KeyEvent) -> Option<char> {
 }
 
 /// Handles a key that changes a line of text; returns whether it was one.
-pub(super) fn edit(text: &mut String, key: KeyEvent) -> bool {
-    match (key.code, typed(key)) {
+pub(super) fn edit_text(text: &mut String, key: KeyEvent) -> bool {
+    match (key.code, typed_character(key)) {
         (_, Some(character)) => text.push(character),
         (KeyCode::Backspace, _) => {
             text.pop();
@@ -184,7 +184,7 @@ pub(super) fn edit_filter(filter: &mut String, is_filtering: &mut bool, key: Key
             filter.clear();
         }
         KeyCode::Backspace if filter.is_empty() => *is_filtering = false,
-        _ => return edit(filter, key),
+        _ => return edit_text(filter, key),
     }
     true
 }
@@ -201,7 +201,7 @@ mod tests {
                 assert!(!seen.contains(key), "{key:?}");
                 seen.push(*key);
                 let event = KeyEvent::new(key.0, key.1);
-                assert_eq!(action(event), Some(*its), "{key:?}");
+                assert_eq!(action_of_key(event), Some(*its), "{key:?}");
             }
         }
     }

@@ -1,4 +1,4 @@
-//! The progress of node rolls: how each pool has changed since the view was opened.
+//! The progress of node upgrades: how each pool has changed since the view was opened.
 
 use std::collections::BTreeMap;
 
@@ -10,19 +10,19 @@ use crate::report::{CellState, NodeRow, Report};
 pub(super) struct Progress {
     /// The pool and the kubelet version of each node at the start.
     start: BTreeMap<String, (Option<String>, Option<String>)>,
-    pools: BTreeMap<Option<String>, Roll>,
-    pub(super) total: Roll,
+    pools: BTreeMap<Option<String>, NodeChanges>,
+    pub(super) total: NodeChanges,
 }
 
-/// Numbers of nodes.
+/// How many nodes have changed in each way since the view was opened.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Roll {
+pub(super) struct NodeChanges {
     upgraded: usize,
     downgraded: usize,
     joined: usize,
-    /// Those that joined and are too far behind today's control plane.
+    /// The nodes that joined and are too far behind today's control plane.
     too_old: usize,
-    /// Those that joined and are newer than it.
+    /// The nodes that joined and are newer than today's control plane.
     too_new: usize,
     removed: usize,
 }
@@ -38,15 +38,15 @@ impl Progress {
         Self {
             start: report.nodes.iter().map(node).collect(),
             pools: BTreeMap::new(),
-            total: Roll::default(),
+            total: NodeChanges::default(),
         }
     }
 
     /// Compares a report without assumptions with the start.
-    pub(super) fn count(&mut self, report: &Report) {
+    pub(super) fn count_changes(&mut self, report: &Report) {
         let Self { start, pools, total } = self;
         (*pools, *total) = Default::default();
-        let mut add = |pool: &Option<String>, number: fn(&mut Roll) -> &mut usize| {
+        let mut add = |pool: &Option<String>, number: fn(&mut NodeChanges) -> &mut usize| {
             *number(pools.entry(pool.clone()).or_default()) += 1;
             *number(total) += 1;
         };
@@ -55,8 +55,8 @@ impl Progress {
             match removed.remove(&node.name) {
                 Some((_, before)) if *before == node.kubelet.version => {}
                 Some((_, before)) => match (
-                    release(before.as_deref()),
-                    release(node.kubelet.version.as_deref()),
+                    parse_release(before.as_deref()),
+                    parse_release(node.kubelet.version.as_deref()),
                 ) {
                     (Some(before), Some(now)) if now < before => add(&node.pool, |roll| &mut roll.downgraded),
                     (Some(_), Some(_)) => add(&node.pool, |roll| &mut roll.upgraded),
@@ -77,23 +77,24 @@ impl Progress {
         }
     }
 
-    /// `None` if the pool has not changed.
-    pub(super) fn of(&self, pool: Option<&String>) -> Option<Roll> {
+    /// The changes in a pool since the view was opened; `None` if there are none.
+    pub(super) fn changes_in_pool(&self, pool: Option<&String>) -> Option<NodeChanges> {
         self.pools.get(&pool.cloned()).copied()
     }
 }
 
-fn release(version: Option<&str>) -> Option<semver::Version> {
+fn parse_release(version: Option<&str>) -> Option<semver::Version> {
     Some(version?.parse::<Version>().ok()?.release())
 }
 
-impl Roll {
+impl NodeChanges {
     /// Whether a node joined out of policy.
     pub(super) const fn is_problem(&self) -> bool {
         self.too_old + self.too_new > 0
     }
 
-    /// "2 upgraded, 1 joined too old"; empty without changes. Problems come first, because the end may be cut off.
+    /// The changes as text, such as "1 joined too old, 2 upgraded"; empty without changes. Problems come first, because
+    /// the end may be cut off.
     pub(super) fn text(&self) -> String {
         let counts = [
             (self.too_old, "joined too old"),

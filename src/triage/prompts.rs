@@ -10,32 +10,35 @@ use super::host::{Host, Written};
 use super::keys::{self, Action};
 use super::session::Effect;
 use super::state::{Export, Overlay};
-use super::what_if::{Mark, flags};
+use super::what_if::{WhatIf, assume_flags};
 use crate::inventory::version::Minor;
 use crate::policy::question::FURTHEST_TARGET;
 use crate::render::Format;
 
 /// Handles a key in the open dialog.
-pub(super) fn press<H: Host>(app: &mut App<H>, key: KeyEvent, action: Option<Action>) -> Effect {
+pub(super) fn handle_dialog_key<H: Host>(app: &mut App<H>, key: KeyEvent, action: Option<Action>) -> Effect {
     let Some(overlay) = app.state.overlay.take() else {
         return Effect::None;
     };
     let (kept, effect) = match overlay {
-        Overlay::Help { scroll } => (help(scroll, action), Effect::None),
-        Overlay::Marks { cursor } => marks(app, cursor, key, action),
+        Overlay::Help { scroll } => (handle_help_key(scroll, action), Effect::None),
+        Overlay::Marks { cursor } => handle_what_if_list_key(app, cursor, key, action),
         Overlay::Formats { cursor, is_imagined } => {
             let is_switched = action == Some(Action::NextTab) && app.state.is_imagined();
-            (formats(cursor, is_imagined != is_switched, action), Effect::None)
+            (
+                handle_format_key(cursor, is_imagined != is_switched, action),
+                Effect::None,
+            )
         }
-        Overlay::Minor { of } => (minor(app, of, action), Effect::None),
-        Overlay::Path { what, text } => (path(app, what, text, key), Effect::None),
-        Overlay::Replace { what, text } => (replace(app, what, text, key), Effect::None),
+        Overlay::Minor { of } => (handle_minor_key(app, of, action), Effect::None),
+        Overlay::Path { what, text } => (handle_path_key(app, what, text, key), Effect::None),
+        Overlay::Replace { what, text } => (handle_replace_key(app, what, text, key), Effect::None),
     };
     app.state.overlay = kept;
     effect
 }
 
-fn help(scroll: usize, action: Option<Action>) -> Option<Overlay> {
+fn handle_help_key(scroll: usize, action: Option<Action>) -> Option<Overlay> {
     let last = keys::bindings().count();
     let scroll = match action {
         Some(Action::Up) => scroll.saturating_sub(1),
@@ -50,7 +53,7 @@ fn help(scroll: usize, action: Option<Action>) -> Option<Overlay> {
 }
 
 /// Moves the cursor in a list.
-fn choose(cursor: usize, count: usize, action: Option<Action>) -> usize {
+fn moved_cursor(cursor: usize, count: usize, action: Option<Action>) -> usize {
     match action {
         Some(Action::Up) => cursor.saturating_sub(1),
         Some(Action::Down) => (cursor + 1).min(count.saturating_sub(1)),
@@ -60,7 +63,7 @@ fn choose(cursor: usize, count: usize, action: Option<Action>) -> usize {
     }
 }
 
-fn marks<H: Host>(
+fn handle_what_if_list_key<H: Host>(
     app: &mut App<H>,
     cursor: usize,
     key: KeyEvent,
@@ -69,13 +72,13 @@ fn marks<H: Host>(
     match (action, key.code) {
         (Some(Action::Back | Action::Marks | Action::Open | Action::Quit), _) => (None, Effect::None),
         (Some(Action::Yank), _) if !app.state.marks.is_empty() => {
-            let effect = copied(app, flags(&app.state.marks));
+            let effect = copy_with_message(app, assume_flags(&app.state.marks));
             (None, effect)
         }
         (Some(Action::Undo), _) | (_, KeyCode::Char('d') | KeyCode::Delete) => {
             if cursor < app.state.marks.len() {
                 let mark = app.state.marks.remove(cursor);
-                if !app.ask() {
+                if !app.request_reports() {
                     app.state.marks.insert(cursor, mark);
                 }
             }
@@ -83,13 +86,13 @@ fn marks<H: Host>(
             (Some(Overlay::Marks { cursor }), Effect::None)
         }
         _ => {
-            let cursor = choose(cursor, app.state.marks.len(), action);
+            let cursor = moved_cursor(cursor, app.state.marks.len(), action);
             (Some(Overlay::Marks { cursor }), Effect::None)
         }
     }
 }
 
-fn formats(cursor: usize, is_imagined: bool, action: Option<Action>) -> Option<Overlay> {
+fn handle_format_key(cursor: usize, is_imagined: bool, action: Option<Action>) -> Option<Overlay> {
     match action {
         Some(Action::Back | Action::Quit | Action::Export) => None,
         Some(Action::Open) => {
@@ -100,7 +103,7 @@ fn formats(cursor: usize, is_imagined: bool, action: Option<Action>) -> Option<O
             })
         }
         _ => Some(Overlay::Formats {
-            cursor: choose(cursor, Format::ALL.len(), action),
+            cursor: moved_cursor(cursor, Format::ALL.len(), action),
             is_imagined,
         }),
     }
@@ -120,7 +123,7 @@ const fn extension(format: Format) -> &'static str {
     }
 }
 
-fn minor<H: Host>(app: &mut App<H>, mut of: Mark, action: Option<Action>) -> Option<Overlay> {
+fn handle_minor_key<H: Host>(app: &mut App<H>, mut of: WhatIf, action: Option<Action>) -> Option<Overlay> {
     let newest = app.base.report.control_plane.newest.unwrap_or(of.minor);
     match action {
         Some(Action::Back | Action::Quit) => return None,
@@ -131,8 +134,8 @@ fn minor<H: Host>(app: &mut App<H>, mut of: Mark, action: Option<Action>) -> Opt
         Some(Action::Open) => {
             let text = format!("what if: {} ran {} (u undoes it)", of.what, of.minor);
             app.state.marks.push(of);
-            if app.ask() {
-                app.say(text);
+            if app.request_reports() {
+                app.show_message(text);
             } else {
                 app.state.marks.pop();
             }
@@ -143,30 +146,40 @@ fn minor<H: Host>(app: &mut App<H>, mut of: Mark, action: Option<Action>) -> Opt
     Some(Overlay::Minor { of })
 }
 
-fn path<H: Host>(app: &mut App<H>, what: Export, mut text: String, key: KeyEvent) -> Option<Overlay> {
+fn handle_path_key<H: Host>(
+    app: &mut App<H>,
+    what: Export,
+    mut text: String,
+    key: KeyEvent,
+) -> Option<Overlay> {
     match key.code {
         KeyCode::Esc => return None,
         KeyCode::Enter if text.trim().is_empty() => {}
-        KeyCode::Enter => return write(app, what, text, false),
+        KeyCode::Enter => return write_export(app, what, text, false),
         _ => {
-            keys::edit(&mut text, key);
+            keys::edit_text(&mut text, key);
         }
     }
     Some(Overlay::Path { what, text })
 }
 
-fn replace<H: Host>(app: &mut App<H>, what: Export, text: String, key: KeyEvent) -> Option<Overlay> {
+fn handle_replace_key<H: Host>(
+    app: &mut App<H>,
+    what: Export,
+    text: String,
+    key: KeyEvent,
+) -> Option<Overlay> {
     match key.code {
-        KeyCode::Char('y') => write(app, what, text, true),
+        KeyCode::Char('y') => write_export(app, what, text, true),
         KeyCode::Char('n') | KeyCode::Esc => Some(Overlay::Path { what, text }),
         _ => Some(Overlay::Replace { what, text }),
     }
 }
 
-fn write<H: Host>(app: &mut App<H>, what: Export, text: String, replace: bool) -> Option<Overlay> {
+fn write_export<H: Host>(app: &mut App<H>, what: Export, text: String, replace: bool) -> Option<Overlay> {
     let path = Path::new(text.trim());
     let written = match what {
-        Export::Report { format, is_imagined } => (app.exported(is_imagined))
+        Export::Report { format, is_imagined } => (app.report_to_export(is_imagined))
             .and_then(|tables| app.host.export(&tables.report, format, path, replace)),
         Export::Selected => {
             let names: Vec<String> = app.state.selected.iter().cloned().collect();
@@ -175,23 +188,23 @@ fn write<H: Host>(app: &mut App<H>, what: Export, text: String, replace: bool) -
     };
     match written {
         Ok(Written::Done) => {
-            app.say(format!("written: {}", text.trim()));
+            app.show_message(format!("written: {}", text.trim()));
             None
         }
         Ok(Written::Exists) => Some(Overlay::Replace { what, text }),
         Err(why) => {
-            app.fail(why);
+            app.show_error(why);
             Some(Overlay::Path { what, text })
         }
     }
 }
 
-pub(super) fn copied<H: Host>(app: &mut App<H>, text: String) -> Effect {
+pub(super) fn copy_with_message<H: Host>(app: &mut App<H>, text: String) -> Effect {
     let lines = text.lines().count();
     let what = match lines {
         1 => text.clone(),
         lines => crate::render::sentences::count(lines, "line"),
     };
-    app.say(format!("{SENT}: {what}"));
+    app.show_message(format!("{SENT}: {what}"));
     Effect::Copy(text)
 }

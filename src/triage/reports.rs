@@ -11,7 +11,7 @@ use crate::report::TargetKind;
 
 /// Identifies a report.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Wanted {
+pub(super) struct ReportKey {
     pub(super) target: Option<Target>,
     pub(super) assume: Vec<Assumption>,
     /// How many steps of the plan count as done.
@@ -24,8 +24,8 @@ pub(super) struct Reports {
 }
 
 struct Entry {
-    wanted: Wanted,
-    /// With finished steps, the report that has their plan.
+    wanted: ReportKey,
+    /// The report whose plan has the finished steps; `None` if no step counts as done.
     base: Option<Arc<Entry>>,
     tables: OnceLock<Result<Arc<Tables>, String>>,
 }
@@ -39,17 +39,17 @@ impl Reports {
     }
 
     /// Returns a report: at once if it is prepared, else when it is made.
-    pub(super) fn get(&mut self, wanted: Wanted) -> Result<Arc<Tables>, String> {
-        self.entry(wanted).tables(&self.judge)
+    pub(super) fn get(&mut self, wanted: ReportKey) -> Result<Arc<Tables>, String> {
+        self.find_or_add_entry(wanted).get_or_make_tables(&self.judge)
     }
 
     /// Prepares these reports in this order, and drops all others.
-    pub(super) fn prepare(&mut self, wanted: Vec<Wanted>) {
+    pub(super) fn prepare(&mut self, wanted: Vec<ReportKey>) {
         let known = self.entries.len();
         let mut kept: Vec<Arc<Entry>> = Vec::new();
         for wanted in wanted {
             if kept.iter().all(|entry| entry.wanted != wanted) {
-                kept.push(self.entry(wanted));
+                kept.push(self.find_or_add_entry(wanted));
             }
         }
         if self.entries.len() == known && kept.len() == known {
@@ -64,17 +64,17 @@ impl Reports {
         std::thread::spawn(move || {
             drop(old);
             for entry in queue.iter().filter_map(Weak::upgrade) {
-                let _ = entry.tables(&judge);
+                let _ = entry.get_or_make_tables(&judge);
             }
         });
     }
 
-    fn entry(&mut self, wanted: Wanted) -> Arc<Entry> {
+    fn find_or_add_entry(&mut self, wanted: ReportKey) -> Arc<Entry> {
         if let Some(entry) = self.entries.iter().find(|entry| entry.wanted == wanted) {
             return Arc::clone(entry);
         }
         let base = (wanted.steps > 0).then(|| {
-            self.entry(Wanted {
+            self.find_or_add_entry(ReportKey {
                 steps: 0,
                 ..wanted.clone()
             })
@@ -90,12 +90,16 @@ impl Reports {
 }
 
 impl Entry {
-    fn tables(&self, judge: &Judging) -> Result<Arc<Tables>, String> {
-        self.tables.get_or_init(|| self.make(judge)).clone()
+    fn get_or_make_tables(&self, judge: &Judging) -> Result<Arc<Tables>, String> {
+        self.tables.get_or_init(|| self.make_tables(judge)).clone()
     }
 
-    fn make(&self, judge: &Judging) -> Result<Arc<Tables>, String> {
-        let base = self.base.as_ref().map(|base| base.tables(judge)).transpose()?;
+    fn make_tables(&self, judge: &Judging) -> Result<Arc<Tables>, String> {
+        let base = self
+            .base
+            .as_ref()
+            .map(|base| base.get_or_make_tables(judge))
+            .transpose()?;
         let plan = base.as_ref().and_then(|base| base.report.plan.as_ref());
         let steps = plan.map_or(&[][..], |plan| &plan.steps);
         let done = &steps[..self.wanted.steps.min(steps.len())];
@@ -105,7 +109,7 @@ impl Entry {
             done,
         };
         let mut report = judge(&ask)?;
-        // After the last hop the control plane already runs the target, so only that day's state is judged.
+        // After its last upgrade the control plane already runs the target, so that state is judged without a target.
         if !done.is_empty()
             && report
                 .target
@@ -115,7 +119,7 @@ impl Entry {
             report = judge(&Ask { target: None, ..ask })?;
         }
         let mut tables = Tables::new(report);
-        // The new report has a plan of its own, which starts at 1 again. The screen lists the first one.
+        // The new report has a plan of its own, which starts at 1 again. The screen lists the steps of the original plan.
         if let Some(base) = &base {
             for pool in &mut tables.pools {
                 let steps = base

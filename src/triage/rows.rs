@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::state::{Screen, Sort, State};
-use super::tables::{Pair, Pool, Tables};
+use super::tables::{Pair, PairVersions, Pool, Tables};
 use super::why::Why;
 use crate::inventory::version::{Minor, Version};
 use crate::render::node_rows;
@@ -12,11 +12,11 @@ use crate::report::{CellState, NodeRow, Report};
 
 #[derive(Debug)]
 pub(super) enum Rows {
-    /// Indexes in [`Tables::pools`], each with the number of its nodes that pass the filter.
+    /// Indexes in [`Tables::pool_rows`], each with the number of its nodes that pass the filter.
     Pools(Vec<(usize, usize)>),
     Pairs(Option<String>, Vec<Pair>),
     Nodes(Vec<usize>),
-    /// The cluster as it is, then after each step of the plan.
+    /// The number of rows of the plan: one for the cluster as it is, and one for each step.
     Steps(usize),
     Instances(usize),
     Gaps(usize),
@@ -41,7 +41,7 @@ impl Rows {
             }
             Self::Pairs(_, rows) => rows
                 .get(row)
-                .map(|pair| format!("{} {}", pair.versions.0, pair.versions.1)),
+                .map(|pair| format!("{} {}", pair.versions.kubelet, pair.versions.kube_proxy)),
             Self::Nodes(rows) => rows.get(row).map(|node| tables.report.nodes[*node].name.clone()),
             Self::Instances(_) => {
                 let instance = tables.report.control_plane.instances.get(row)?;
@@ -74,19 +74,20 @@ impl Rows {
     pub(super) fn new(state: &State, base: &Tables, tables: &Tables) -> Self {
         let filter = Filter::new(state, tables);
         let screen = &state.list().screen;
-        let sort = sort_place(screen).and_then(|place| state.sorts[place]);
+        let sort = sort_index(screen).and_then(|place| state.sorts[place]);
         let by = sort.map(|sort| (sort.column, sort));
         match screen {
-            Screen::Pools => Self::Pools(pools(&filter, tables, by)),
+            Screen::Pools => Self::Pools(pool_rows(&filter, tables, by)),
             Screen::Versions(name) => {
                 let pool = tables.pool(name.as_deref());
-                let mut pairs = pool.map_or_default(|pool| tables.pairs(pool, |node| filter.takes(node)));
+                let mut pairs =
+                    pool.map_or_default(|pool| tables.pairs(pool, |node| filter.matches_node(node)));
                 if let Some((column, sort)) = by {
-                    sort_by(&mut pairs, sort, |pair| pair_key(tables, pair, column));
+                    sort_by(&mut pairs, sort, |pair| pair_sort_key(tables, pair, column));
                 }
                 Self::Pairs(name.clone(), pairs)
             }
-            Screen::Nodes(scope) => Self::Nodes(nodes(scope.as_ref(), &filter, tables, by)),
+            Screen::Nodes(scope) => Self::Nodes(node_indexes(scope.as_ref(), &filter, tables, by)),
             Screen::Plan => Self::Steps(base.report.whole_plan().map_or(0, |plan| plan.steps.len() + 1)),
             Screen::ControlPlane => Self::Instances(tables.report.control_plane.instances.len()),
             Screen::NotAssessed => Self::Gaps(tables.report.not_assessed.len()),
@@ -95,40 +96,43 @@ impl Rows {
     }
 }
 
-fn pools(filter: &Filter<'_>, tables: &Tables, by: Option<(Column, Sort)>) -> Vec<(usize, usize)> {
+fn pool_rows(filter: &Filter<'_>, tables: &Tables, by: Option<(Column, Sort)>) -> Vec<(usize, usize)> {
     let pools = tables.pools.iter().enumerate();
     let mut rows: Vec<(usize, usize)> = pools
         .map(|(place, pool)| {
             let nodes = pool.nodes.iter().map(|index| &tables.report.nodes[*index]);
-            (place, nodes.filter(|node| filter.takes(node)).count())
+            (place, nodes.filter(|node| filter.matches_node(node)).count())
         })
         .filter(|(_, shown)| *shown > 0)
         .collect();
-    keep_order(&mut rows, filter.state, tables);
+    sort_pools_as_in_real_cluster(&mut rows, filter.state, tables);
     if let Some((column, sort)) = by {
-        sort_by(&mut rows, sort, |(place, _)| pool_key(tables, *place, column));
+        sort_by(&mut rows, sort, |(place, _)| {
+            pool_sort_key(tables, *place, column)
+        });
     }
     rows
 }
 
 /// Puts rows of pools in the order that they have in the real cluster.
-pub(super) fn keep_order(rows: &mut [(usize, usize)], state: &State, tables: &Tables) {
+pub(super) fn sort_pools_as_in_real_cluster(rows: &mut [(usize, usize)], state: &State, tables: &Tables) {
     rows.sort_by_cached_key(|(place, _)| state.pool_order.get(&tables.pools[*place].row.name));
 }
 
-fn nodes(
-    scope: Option<&(Option<String>, (String, String))>,
+fn node_indexes(
+    scope: Option<&(Option<String>, PairVersions)>,
     filter: &Filter<'_>,
     tables: &Tables,
     by: Option<(Column, Sort)>,
 ) -> Vec<usize> {
     let all = &tables.report.nodes;
-    let takes = |index: &usize| filter.takes(&all[*index]);
+    let takes = |index: &usize| filter.matches_node(&all[*index]);
     let mut rows: Vec<usize> = match scope {
         None => tables.order.iter().copied().filter(takes).collect(),
         Some((name, versions)) => {
             let of_pair = |node: &NodeRow| {
-                node_rows::kubelet(node) == versions.0 && node_rows::kube_proxy(node) == versions.1
+                node_rows::kubelet(node) == versions.kubelet
+                    && node_rows::kube_proxy(node) == versions.kube_proxy
             };
             let pool = tables.pool(name.as_deref());
             let nodes = pool.map_or(&[][..], |pool| &pool.nodes).iter().copied();
@@ -139,13 +143,15 @@ fn nodes(
         }
     };
     if let Some((column, sort)) = by {
-        sort_by(&mut rows, sort, |index| node_key(tables, &all[*index], column));
+        sort_by(&mut rows, sort, |index| {
+            node_sort_key(tables, &all[*index], column)
+        });
     }
     rows
 }
 
-/// The index of a screen's order in the state.
-pub(super) const fn sort_place(screen: &Screen) -> Option<usize> {
+/// The index of a screen's sort order in `State::sorts`; `None` if the screen cannot be sorted.
+pub(super) const fn sort_index(screen: &Screen) -> Option<usize> {
     match screen {
         Screen::Pools => Some(0),
         Screen::Versions(_) => Some(1),
@@ -171,7 +177,7 @@ impl<'a> Filter<'a> {
     }
 
     /// Whether every word of the filter occurs in the node's name, pool, zone, versions or state.
-    fn takes(&self, node: &NodeRow) -> bool {
+    fn matches_node(&self, node: &NodeRow) -> bool {
         if self.state.only_problems && !node.is_problem {
             return false;
         }
@@ -183,12 +189,12 @@ impl<'a> Filter<'a> {
                 || has(node_rows::kubelet(node))
                 || has(&node_rows::kube_proxy(node))
                 || has(node_rows::status(node))
-                || states(node).any(|state| has(node_rows::word(state)))
+                || cell_states(node).any(|state| has(node_rows::state_word(state)))
         })
     }
 }
 
-fn states(node: &NodeRow) -> impl Iterator<Item = CellState> + '_ {
+fn cell_states(node: &NodeRow) -> impl Iterator<Item = CellState> + '_ {
     std::iter::once(node.now.state).chain(node.hops.iter().map(|cell| cell.state))
 }
 
@@ -200,7 +206,7 @@ pub(super) enum Column {
     Nodes,
     /// How many nodes run each kubelet minor.
     Kubelets,
-    /// The same for kube-proxy.
+    /// The minors that the kube-proxies run.
     KubeProxies,
     /// Why a pool blocks.
     Why,
@@ -283,7 +289,7 @@ pub(super) fn columns(screen: &Screen, tables: &Tables) -> Vec<Column> {
 
 /// The value that rows are sorted by.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Key {
+enum SortKey {
     State(Option<CellState>),
     Number(usize),
     Why(Reverse<Why>),
@@ -294,7 +300,7 @@ enum Key {
     Text(bool, String),
 }
 
-fn sort_by<T>(rows: &mut [T], sort: Sort, key: impl Fn(&T) -> Key) {
+fn sort_by<T>(rows: &mut [T], sort: Sort, key: impl Fn(&T) -> SortKey) {
     if sort.descending {
         rows.sort_by_cached_key(|row| Reverse(key(row)));
     } else {
@@ -302,74 +308,76 @@ fn sort_by<T>(rows: &mut [T], sort: Sort, key: impl Fn(&T) -> Key) {
     }
 }
 
-fn text(text: Option<&str>) -> Key {
-    Key::Text(text.is_none(), text.unwrap_or_default().to_owned())
+fn text_key(text: Option<&str>) -> SortKey {
+    SortKey::Text(text.is_none(), text.unwrap_or_default().to_owned())
 }
 
-fn release(raw: &str) -> Key {
+fn release_key(raw: &str) -> SortKey {
     let version = raw.parse::<Version>().ok();
-    Key::Release(version.map(|version| version.release()), raw.to_owned())
+    SortKey::Release(version.map(|version| version.release()), raw.to_owned())
 }
 
-fn node_key(tables: &Tables, node: &NodeRow, column: Column) -> Key {
+fn node_sort_key(tables: &Tables, node: &NodeRow, column: Column) -> SortKey {
     match column {
-        Column::Pool => text(node.pool.as_deref()),
-        Column::Zone => text(node.zone.as_deref()),
-        Column::Status => text(Some(node_rows::status(node))),
-        Column::Kubelet | Column::Kubelets | Column::Patch => release(node_rows::kubelet(node)),
-        Column::KubeProxy | Column::KubeProxies => release(&node_rows::kube_proxy(node)),
-        Column::Pair => Key::Number(node.pair_distance.map_or(0, usize::from)),
-        Column::Now => Key::State(Some(node.now.state)),
-        Column::Hop(place) => Key::State(node.hops.get(place).map(|cell| cell.state)),
-        Column::GoodUntil => Key::Until(tables.report.good_until.of_node(node)),
-        Column::Cordoned => Key::Number(usize::from(node.cordoned)),
-        Column::NotReady => Key::Number(usize::from(node.ready == Some(false))),
+        Column::Pool => text_key(node.pool.as_deref()),
+        Column::Zone => text_key(node.zone.as_deref()),
+        Column::Status => text_key(Some(node_rows::status(node))),
+        Column::Kubelet | Column::Kubelets | Column::Patch => release_key(node_rows::kubelet(node)),
+        Column::KubeProxy | Column::KubeProxies => release_key(&node_rows::kube_proxy(node)),
+        Column::Pair => SortKey::Number(node.pair_distance.map_or(0, usize::from)),
+        Column::Now => SortKey::State(Some(node.now.state)),
+        Column::Hop(place) => SortKey::State(node.hops.get(place).map(|cell| cell.state)),
+        Column::GoodUntil => SortKey::Until(tables.report.good_until.of_node(node)),
+        Column::Cordoned => SortKey::Number(usize::from(node.cordoned)),
+        Column::NotReady => SortKey::Number(usize::from(node.ready == Some(false))),
         Column::Node | Column::Nodes | Column::ToUpgrade | Column::Steps | Column::Why => {
-            text(Some(&node.name))
+            text_key(Some(&node.name))
         }
     }
 }
 
-fn pool_key(tables: &Tables, place: usize, column: Column) -> Key {
+fn pool_sort_key(tables: &Tables, place: usize, column: Column) -> SortKey {
     let pool = &tables.pools[place];
     match column {
-        Column::Nodes => Key::Number(pool.row.nodes),
-        Column::Kubelet | Column::Kubelets => Key::Minor(pool.row.kubelets.keys().next().copied().flatten()),
-        Column::KubeProxies => Key::Minor(pool.row.kube_proxies.keys().next().copied().flatten()),
-        Column::Why => Key::Why(Reverse(pool.why)),
-        Column::Now => Key::State(Some(pool.row.now)),
-        Column::Hop(hop) => Key::State(pool.row.hops.get(hop).copied()),
-        Column::GoodUntil => Key::Until(
+        Column::Nodes => SortKey::Number(pool.row.nodes),
+        Column::Kubelet | Column::Kubelets => {
+            SortKey::Minor(pool.row.kubelets.keys().next().copied().flatten())
+        }
+        Column::KubeProxies => SortKey::Minor(pool.row.kube_proxies.keys().next().copied().flatten()),
+        Column::Why => SortKey::Why(Reverse(pool.why)),
+        Column::Now => SortKey::State(Some(pool.row.now)),
+        Column::Hop(hop) => SortKey::State(pool.row.hops.get(hop).copied()),
+        Column::GoodUntil => SortKey::Until(
             pool.row
                 .good_until
                 .map(|own| tables.report.good_until.of_pool(&pool.row, own)),
         ),
-        Column::Patch => Key::Number(tables.below_patch(&pool.nodes).len()),
-        Column::ToUpgrade => Key::Number(pool.to_upgrade),
-        Column::Cordoned => Key::Number(pool.row.cordoned),
-        Column::NotReady => Key::Number(pool.not_ready),
-        Column::Steps => Key::Number(pool.row.steps.first().copied().unwrap_or(usize::MAX)),
-        _ => text(Some(&pool.name)),
+        Column::Patch => SortKey::Number(tables.nodes_below_patch(&pool.nodes).len()),
+        Column::ToUpgrade => SortKey::Number(pool.to_upgrade),
+        Column::Cordoned => SortKey::Number(pool.row.cordoned),
+        Column::NotReady => SortKey::Number(pool.not_ready),
+        Column::Steps => SortKey::Number(pool.row.steps.first().copied().unwrap_or(usize::MAX)),
+        _ => text_key(Some(&pool.name)),
     }
 }
 
-fn pair_key(tables: &Tables, pair: &Pair, column: Column) -> Key {
+fn pair_sort_key(tables: &Tables, pair: &Pair, column: Column) -> SortKey {
     let all = &tables.report.nodes;
-    let count = |is: fn(&NodeRow) -> bool| Key::Number(pair.nodes.iter().filter(|&&it| is(&all[it])).count());
+    let count =
+        |is: fn(&NodeRow) -> bool| SortKey::Number(pair.nodes.iter().filter(|&&it| is(&all[it])).count());
     match column {
-        Column::Nodes => Key::Number(pair.nodes.len()),
+        Column::Nodes => SortKey::Number(pair.nodes.len()),
         Column::Cordoned => count(|node| node.cordoned),
         Column::NotReady => count(|node| node.ready == Some(false)),
         // All nodes with the same versions have the same cells.
-        _ => pair
-            .nodes
-            .first()
-            .map_or(Key::Number(0), |first| node_key(tables, &all[*first], column)),
+        _ => pair.nodes.first().map_or(SortKey::Number(0), |first| {
+            node_sort_key(tables, &all[*first], column)
+        }),
     }
 }
 
 /// The worst state of some nodes today, and at each minor of the report.
-pub(super) fn worst(report: &Report, nodes: &[usize]) -> (CellState, Vec<CellState>) {
+pub(super) fn worst_states(report: &Report, nodes: &[usize]) -> (CellState, Vec<CellState>) {
     let rows = || nodes.iter().map(|index| &report.nodes[*index]);
     let now = rows().map(|row| row.now.state).min();
     let hop = |place: usize| {

@@ -12,11 +12,11 @@ use ratatui::buffer::Buffer;
 
 use super::clipboard;
 use super::draw::Theme;
-use super::terminal::{Screen, copy};
+use super::terminal::{Screen, copy_through_terminal};
 use crate::collect::update::Update;
 
 /// How many events may wait. An update contains a whole cluster, so a blocked terminal must not collect many.
-const WAITING: usize = 4;
+const MAX_QUEUED_EVENTS: usize = 4;
 
 /// A view that fills the screen; `F` is the content of an update.
 pub trait FullScreen<F> {
@@ -24,10 +24,10 @@ pub trait FullScreen<F> {
     fn receive(&mut self, update: Update<F>);
     fn show(&mut self, theme: &Theme, buffer: &mut Buffer);
 
-    /// Gives it the time, before it is shown.
+    /// Gives the view the current time, before each time that it is drawn.
     fn tick(&mut self, _now: Instant) {}
 
-    /// Follows an [`Effect::Copy`] if a clipboard program has taken the text.
+    /// Is called after an [`Effect::Copy`] if a clipboard program has taken the text.
     fn confirm_copy(&mut self) {}
 }
 
@@ -53,12 +53,12 @@ pub enum Effect {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
     Quit,
-    /// To open the cluster with this index.
+    /// The user opens the cluster with this index.
     Open(usize),
-    /// To return to the list of clusters.
+    /// The user returns to the list of clusters.
     Back,
     Interrupted,
-    /// By a signal with this number.
+    /// The program received the signal with this number.
     Signal(i32),
 }
 
@@ -81,7 +81,7 @@ pub(crate) struct Feed<F> {
 }
 
 impl<F> Feed<F> {
-    /// Returns false if the view has been closed.
+    /// Sends an update to the view. Returns false if the view has been closed.
     pub(crate) fn send(&self, update: Update<F>) -> bool {
         self.view.strong_count() > 0 && self.sender.send(Event::Update(self.view.clone(), update)).is_ok()
     }
@@ -99,8 +99,8 @@ pub struct Session<F> {
 
 impl<F: Send + 'static> Session<F> {
     pub fn start(theme: Theme) -> io::Result<Self> {
-        let (sender, events) = sync_channel(WAITING);
-        let screen = Screen::take()?;
+        let (sender, events) = sync_channel(MAX_QUEUED_EVENTS);
+        let screen = Screen::enter()?;
         #[cfg(unix)]
         listen_to_signals(sender.clone())?;
         listen_to_terminal(sender.clone());
@@ -133,8 +133,11 @@ impl<F: Send + 'static> Session<F> {
             })?;
             // The age of a stale cluster changes every second.
             let first = self.events.recv_timeout(Duration::from_secs(1));
-            for event in first.into_iter().chain(self.events.try_iter().take(WAITING)) {
-                if let Some(end) = handle(event, view, &mut self.screen)? {
+            for event in first
+                .into_iter()
+                .chain(self.events.try_iter().take(MAX_QUEUED_EVENTS))
+            {
+                if let Some(end) = handle_event(event, view, &mut self.screen)? {
                     return Ok(end);
                 }
             }
@@ -142,13 +145,17 @@ impl<F: Send + 'static> Session<F> {
     }
 }
 
-fn handle<F>(event: Event<F>, view: &mut dyn FullScreen<F>, screen: &mut Screen) -> io::Result<Option<End>> {
+fn handle_event<F>(
+    event: Event<F>,
+    view: &mut dyn FullScreen<F>,
+    screen: &mut Screen,
+) -> io::Result<Option<End>> {
     match event {
         Event::Key(key) => match view.press(key) {
             Effect::None => {}
             Effect::Copy(text) => {
-                copy(&text)?;
-                if clipboard::give(&text) {
+                copy_through_terminal(&text)?;
+                if clipboard::copy_to_clipboard(&text) {
                     view.confirm_copy();
                 }
             }
@@ -161,7 +168,7 @@ fn handle<F>(event: Event<F>, view: &mut dyn FullScreen<F>, screen: &mut Screen)
         #[cfg(unix)]
         Event::Signal(signal_hook::consts::SIGTSTP) => suspend(screen)?,
         #[cfg(unix)]
-        Event::Signal(signal_hook::consts::SIGCONT) => screen.retake()?,
+        Event::Signal(signal_hook::consts::SIGCONT) => screen.reenter()?,
         #[cfg(unix)]
         Event::Signal(signal) => return Ok(Some(End::Signal(signal))),
         Event::Update(of, update) if of.strong_count() > 0 => view.receive(update),
@@ -174,9 +181,9 @@ fn handle<F>(event: Event<F>, view: &mut dyn FullScreen<F>, screen: &mut Screen)
 /// Stops the program after Ctrl-Z, and restores the screen when the shell continues it.
 #[cfg(unix)]
 fn suspend(screen: &mut Screen) -> io::Result<()> {
-    super::terminal::give_back();
+    super::terminal::restore_terminal();
     signal_hook::low_level::emulate_default_handler(signal_hook::consts::SIGTSTP)?;
-    screen.retake()
+    screen.reenter()
 }
 
 #[cfg(not(unix))]

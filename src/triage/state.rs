@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::progress::Progress;
 use super::rows::Column;
-use super::what_if::Mark;
+use super::tables::PairVersions;
+use super::what_if::WhatIf;
 use crate::policy::question::Target;
 use crate::render::Format;
 
@@ -49,7 +50,7 @@ pub(super) enum Screen {
     /// The versions in a pool.
     Versions(Option<String>),
     /// The nodes of a pool with one pair of versions, or all nodes.
-    Nodes(Option<(Option<String>, (String, String))>),
+    Nodes(Option<(Option<String>, PairVersions)>),
     Plan,
     ControlPlane,
     NotAssessed,
@@ -63,12 +64,12 @@ pub(super) struct Level {
     pub(super) screen: Screen,
     /// The index of the row under the cursor.
     pub(super) cursor: usize,
-    /// Identifies that row, so that the cursor stays on it when the rows change.
+    /// Identifies the row under the cursor, so that the cursor stays on it when the rows change.
     pub(super) key: Option<String>,
-    /// In details: the number of lines above the visible part.
+    /// How far the details are scrolled: the number of lines above the visible part.
     pub(super) scroll: usize,
-    /// Whether it had one row, which was opened at once. Going back skips it too.
-    pub(super) is_passed: bool,
+    /// Whether this screen had only one row, which was opened at once. Going back skips it too.
+    pub(super) is_skipped: bool,
 }
 
 impl Level {
@@ -78,7 +79,7 @@ impl Level {
             cursor: 0,
             key: None,
             scroll: 0,
-            is_passed: false,
+            is_skipped: false,
         }
     }
 }
@@ -103,15 +104,15 @@ pub(super) enum Overlay {
         /// Whether the cluster with the what-ifs and the walked steps was chosen instead of today's.
         is_imagined: bool,
     },
-    /// The minor for an assumption.
+    /// The dialog that asks for the minor of an assumption.
     Minor {
-        of: Mark,
+        of: WhatIf,
     },
     Path {
         what: Export,
         text: String,
     },
-    /// Whether to replace an existing file.
+    /// The dialog that asks whether to replace an existing file.
     Replace {
         what: Export,
         text: String,
@@ -127,10 +128,10 @@ pub(super) enum Export {
 /// Whether the data is up to date.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Freshness {
-    /// Read once: a dump or the example.
+    /// The cluster was read once: a dump or the example.
     #[default]
     Once,
-    /// A live cluster without missing changes.
+    /// A live cluster is followed, and no change is missing.
     Followed,
     Stale {
         seconds: u64,
@@ -152,29 +153,29 @@ pub struct Start {
     pub is_in_fleet: bool,
 }
 
-/// Everything except the reports.
+/// The whole state of the view, except the reports.
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
 pub(super) struct State {
     pub(super) target: Option<Target>,
     /// The assumptions. They can be undone, the last one first.
-    pub(super) marks: Vec<Mark>,
+    pub(super) marks: Vec<WhatIf>,
     /// How many plan steps count as done.
     pub(super) walk: usize,
     pub(super) tab: Tab,
     /// The opened screens of each pane; never empty.
     pub(super) levels: [Vec<Level>; 5],
     pub(super) filter: String,
-    /// Whether keys are added to the filter.
+    /// Whether the user is typing the filter, so that keys are added to it.
     pub(super) is_filtering: bool,
     pub(super) only_problems: bool,
-    /// The order of pools, versions and nodes; by default the worst first.
+    /// The sort order of the lists of pools, versions and nodes; by default the worst first.
     pub(super) sorts: [Option<Sort>; 3],
     /// The place of each pool of the real cluster. A what-if or a walk through the plan does not move the rows.
     pub(super) pool_order: BTreeMap<Option<String>, usize>,
     /// The commands that the row had at the last key, if that key was `y`.
     pub(super) commands: Option<Vec<String>>,
-    /// How often `y` has copied one of them. Each time it copies the next.
+    /// How often `y` has copied one of the row's commands. Each time it copies the next.
     pub(super) copies: usize,
     /// The names of the selected nodes.
     pub(super) selected: BTreeSet<String>,
@@ -184,10 +185,10 @@ pub(super) struct State {
     pub(super) freshness: Freshness,
     /// Whether the cluster is listed repeatedly, because it cannot be watched.
     pub(super) is_polled: bool,
-    /// `None` until the cluster changes.
+    /// How the nodes have changed since the view was opened; `None` until the cluster changes.
     pub(super) progress: Option<Progress>,
     pub(super) is_in_fleet: bool,
-    /// The clusters of the fleet, from which a shortened name must tell this one.
+    /// The names of the clusters in the fleet. A shortened name of this cluster must differ from the others.
     pub(super) fleet: Vec<String>,
     pub(super) size: (u16, u16),
 }
@@ -196,7 +197,7 @@ pub(super) struct State {
 pub(super) struct Message {
     pub(super) text: String,
     pub(super) is_error: bool,
-    /// When it gives way to the key hints; `None` if it stays until the next key.
+    /// When the key hints replace the message; `None` if it stays until the next key.
     pub(super) until: Option<std::time::Instant>,
 }
 
@@ -205,7 +206,7 @@ impl State {
         let level = |screen| vec![Level::new(screen)];
         Self {
             target: start.target,
-            marks: start.assume.into_iter().map(Mark::typed).collect(),
+            marks: start.assume.into_iter().map(WhatIf::from_assumption).collect(),
             walk: 0,
             tab: Tab::Pools,
             levels: [

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use foldhash::{HashMap, HashSet};
 use unicode_width::UnicodeWidthStr as _;
 
-use super::why::{Named, Why};
+use super::why::{FlaggedNodes, Why};
 use crate::inventory::release::Release;
 use crate::inventory::version::{Minor, Version};
 use crate::plan::steps::StepKind;
@@ -15,39 +15,39 @@ use crate::render::{node_rows, sentences};
 use crate::report::{CellState, Judgement, NodeRow, PoolRow};
 
 pub(super) const NAMES: usize = 8;
-/// Up to this many nodes are named in a reason.
-pub(super) const FEW: usize = 3;
+/// The most nodes, waivers or pairs that are listed one by one in a reason. More are only counted.
+pub(super) const MAX_NAMED: usize = 3;
 
 #[derive(Debug)]
 pub(super) struct Tables {
     pub(super) report: Judgement,
     /// The pools: the worst signs first, then the oldest kubelets, then by name.
     pub(super) pools: Vec<Pool>,
-    /// The indexes of the nodes, in the same kind of order.
+    /// The indexes of the nodes, the worst signs first, and then the oldest kubelets.
     pub(super) order: Vec<usize>,
     pub(super) widths: Widths,
     /// The name of the nodes without a pool.
     pub(super) unpooled: &'static str,
-    /// The end of all names of nodes, which the lists leave out.
+    /// The domain that the names of all nodes share, which the lists leave out.
     domain: String,
 }
 
 #[derive(Debug)]
 pub(super) struct Pool {
     pub(super) row: PoolRow,
-    /// Its name for people; the nodes without a pool have one too.
+    /// The pool's name as it is shown; the nodes without a pool have one too.
     pub(super) name: String,
     pub(super) why: Why,
-    /// Its nodes, as indexes in the report.
+    /// The nodes of this row, as indexes in the report.
     pub(super) nodes: Vec<usize>,
     pub(super) not_ready: usize,
-    /// For the target of a patch: how many of its kubelets run each release.
+    /// How many of the pool's kubelets run each release; `None` unless the target is a patch.
     pub(super) patches: Option<BTreeMap<Option<Release>, usize>>,
     /// The most frequent kubelet minor; if two are equally frequent, the newer.
     pub(super) majority: Option<Minor>,
-    /// How many nodes run an older one.
+    /// How many nodes run an older kubelet minor than `majority`.
     pub(super) stragglers: usize,
-    /// How many of its nodes need an upgrade for the target.
+    /// How many of the pool's nodes need an upgrade for the target.
     pub(super) to_upgrade: usize,
 }
 
@@ -74,15 +74,15 @@ impl Tables {
         let unpooled = node_rows::unpooled(&report.nodes);
         let domain = node_rows::common_domain(report.nodes.iter().map(|node| node.name.as_str())).to_owned();
         let mut widths = Widths::default();
-        let order = worst_first(&report.nodes);
+        let order = node_indexes_worst_first(&report.nodes);
         for &index in &order {
             let node = &report.nodes[index];
             if let Some(place) = places.get(&node.pool.as_deref()) {
                 members[*place].push(index);
             }
-            widths.hold(node, &domain, unpooled);
+            widths.widen_for_node(node, &domain, unpooled);
         }
-        let (upgraded, named) = (upgraded(&report), Named::of(&report));
+        let (upgraded, named) = (nodes_to_upgrade(&report), FlaggedNodes::of(&report));
         let pools = rows.into_iter().zip(members);
         let mut pools: Vec<Pool> = pools
             .map(|(row, nodes)| {
@@ -124,8 +124,8 @@ impl Tables {
         Patch::of(&self.report).filter(|_| self.report.assumed.is_empty())
     }
 
-    /// The names of those nodes that are below it.
-    pub(super) fn below_patch(&self, nodes: &[usize]) -> Vec<&str> {
+    /// The names of those of `nodes` that are below the patch of the target.
+    pub(super) fn nodes_below_patch(&self, nodes: &[usize]) -> Vec<&str> {
         let (patch, rows) = (self.patch(), nodes.iter().map(|index| &self.report.nodes[*index]));
         let below = rows.filter(|row| patch.is_some_and(|patch| patch.is_below(row)));
         below.map(|row| row.name.as_str()).collect()
@@ -136,9 +136,9 @@ impl Tables {
         node.name.strip_suffix(&self.domain).unwrap_or(&node.name)
     }
 
-    /// "a, b, c" without their domain, or "4 nodes".
-    pub(super) fn few(&self, nodes: &[&str]) -> String {
-        if nodes.len() > FEW {
+    /// The names of a few nodes without their domain ("a, b, c"), or the number of more nodes ("4 nodes").
+    pub(super) fn names_or_count(&self, nodes: &[&str]) -> String {
+        if nodes.len() > MAX_NAMED {
             return sentences::count(nodes.len(), "node");
         }
         let short = nodes
@@ -154,16 +154,16 @@ impl Tables {
     /// The pairs of versions in a pool with their nodes, in the order of the worst node of each.
     pub(super) fn pairs(&self, pool: &Pool, is_shown: impl Fn(&NodeRow) -> bool) -> Vec<Pair> {
         let mut pairs: Vec<Pair> = Vec::new();
-        let mut places: BTreeMap<(String, String), usize> = BTreeMap::new();
+        let mut places: BTreeMap<PairVersions, usize> = BTreeMap::new();
         for &index in &pool.nodes {
             let node = &self.report.nodes[index];
             if !is_shown(node) {
                 continue;
             }
-            let key = (
-                node_rows::kubelet(node).to_owned(),
-                node_rows::kube_proxy(node).into_owned(),
-            );
+            let key = PairVersions {
+                kubelet: node_rows::kubelet(node).to_owned(),
+                kube_proxy: node_rows::kube_proxy(node).into_owned(),
+            };
             let place = *places.entry(key.clone()).or_insert_with(|| {
                 pairs.push(Pair {
                     versions: key,
@@ -177,8 +177,9 @@ impl Tables {
     }
 }
 
-/// The report sorts by signs and then by pool and name, which hides a straggler among nodes with the same signs.
-fn worst_first(nodes: &[NodeRow]) -> Vec<usize> {
+/// The indexes of the nodes, with the oldest versions first among nodes with the same signs. The report sorts by signs
+/// and then by pool and name, which hides a straggler among nodes with the same signs.
+fn node_indexes_worst_first(nodes: &[NodeRow]) -> Vec<usize> {
     let states = |index: &usize| {
         let node = &nodes[*index];
         std::iter::once(&node.now)
@@ -202,7 +203,7 @@ fn worst_first(nodes: &[NodeRow]) -> Vec<usize> {
 }
 
 /// The nodes that the plan upgrades; without a plan, those that must be upgraded first.
-fn upgraded(report: &Judgement) -> HashSet<&str> {
+fn nodes_to_upgrade(report: &Judgement) -> HashSet<&str> {
     let lists: Vec<&[String]> = match report.whole_plan() {
         Some(plan) => {
             let steps = plan.steps.iter().filter(|step| step.kind == StepKind::Kubelets);
@@ -257,23 +258,29 @@ impl Pool {
     }
 }
 
+/// The versions of a node's kubelet and kube-proxy, as they are shown.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct PairVersions {
+    pub(super) kubelet: String,
+    pub(super) kube_proxy: String,
+}
+
 /// Nodes of a pool with the same versions of kubelet and kube-proxy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Pair {
-    /// The version of the kubelet and that of the kube-proxy, as shown.
-    pub(super) versions: (String, String),
-    /// Its nodes, as indexes in the report.
+    pub(super) versions: PairVersions,
+    /// The nodes of this row, as indexes in the report.
     pub(super) nodes: Vec<usize>,
 }
 
 /// The versions of a cell without the suffixes of vendors. The details of a node have them whole.
-pub(super) fn releases(versions: &str) -> String {
+pub(super) fn without_vendor_suffixes(versions: &str) -> String {
     let releases: Vec<&str> = versions.split(',').map(node_rows::release).collect();
     releases.join(",")
 }
 
 impl Widths {
-    fn hold(&mut self, node: &NodeRow, domain: &str, unpooled: &str) {
+    fn widen_for_node(&mut self, node: &NodeRow, domain: &str, unpooled: &str) {
         let grow = |width: &mut usize, text: &str| *width = (*width).max(visible(text).width());
         grow(
             &mut self.node,
@@ -281,8 +288,14 @@ impl Widths {
         );
         grow(&mut self.pool, node.pool.as_deref().unwrap_or(unpooled));
         grow(&mut self.status, node_rows::status(node));
-        grow(&mut self.kubelet, releases(node_rows::kubelet(node)).as_str());
-        grow(&mut self.kube_proxy, &releases(&node_rows::kube_proxy(node)));
+        grow(
+            &mut self.kubelet,
+            without_vendor_suffixes(node_rows::kubelet(node)).as_str(),
+        );
+        grow(
+            &mut self.kube_proxy,
+            &without_vendor_suffixes(&node_rows::kube_proxy(node)),
+        );
         grow(&mut self.zone, node.zone.as_deref().unwrap_or("-"));
     }
 }

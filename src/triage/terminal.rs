@@ -21,13 +21,13 @@ pub(super) struct Screen {
 }
 
 impl Screen {
-    pub(super) fn take() -> io::Result<Self> {
-        give_back_in_a_panic();
-        take()?;
+    pub(super) fn enter() -> io::Result<Self> {
+        restore_terminal_on_panic();
+        enter_full_screen()?;
         match Terminal::new(CrosstermBackend::new(stdout())) {
             Ok(terminal) => Ok(Self { terminal }),
             Err(error) => {
-                give_back();
+                restore_terminal();
                 Err(error)
             }
         }
@@ -35,9 +35,9 @@ impl Screen {
 
     /// Sets the terminal up again after another program has used it.
     #[cfg(unix)]
-    pub(super) fn retake(&mut self) -> io::Result<()> {
-        give_back();
-        take()?;
+    pub(super) fn reenter(&mut self) -> io::Result<()> {
+        restore_terminal();
+        enter_full_screen()?;
         // `clear` would ask the terminal for the cursor's position, and the answer would arrive among the keys.
         let size = self.terminal.size()?;
         self.terminal.resize(size.into())
@@ -46,42 +46,43 @@ impl Screen {
 
 impl Drop for Screen {
     fn drop(&mut self) {
-        give_back();
+        restore_terminal();
     }
 }
 
-fn take() -> io::Result<()> {
+fn enter_full_screen() -> io::Result<()> {
     enable_raw_mode()?;
     IS_TAKEN.store(true, Ordering::SeqCst);
     let taken = execute!(stdout(), EnterAlternateScreen, Hide);
     if taken.is_err() {
-        give_back();
+        restore_terminal();
     }
     taken
 }
 
 /// Restores the terminal if the view uses it. Errors are ignored, because then the terminal has been closed.
-pub(super) fn give_back() {
+pub(super) fn restore_terminal() {
     if IS_TAKEN.swap(false, Ordering::SeqCst) {
         let _ = disable_raw_mode();
         let _ = execute!(stdout(), Show, LeaveAlternateScreen);
     }
 }
 
-/// Restores the terminal before the panic's message is written. With `panic = "abort"`, nothing is dropped.
-fn give_back_in_a_panic() {
+/// Restores the terminal before the panic's message is written. `Drop` cannot do that, because nothing is dropped with
+/// `panic = "abort"`.
+fn restore_terminal_on_panic() {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
         let before = std::panic::take_hook();
         std::panic::set_hook(Box::new(move |panic| {
-            give_back();
+            restore_terminal();
             before(panic);
         }));
     });
 }
 
 /// Asks the user's own terminal to copy a text, also over SSH.
-pub(super) fn copy(text: &str) -> io::Result<()> {
+pub(super) fn copy_through_terminal(text: &str) -> io::Result<()> {
     let text = base64::engine::general_purpose::STANDARD.encode(text);
     let mut out = stdout().lock();
     write!(out, "\u{1b}]52;c;{text}\u{7}")?;

@@ -8,10 +8,10 @@ use super::draw::{self, Theme};
 use super::host::Host;
 use super::keys::{self, Action};
 use super::prompts;
-use super::rows::{Rows, columns, sort_place};
+use super::rows::{Rows, columns, sort_index};
 use super::session::{Effect, FullScreen};
 use super::state::{Export, Level, Overlay, Screen, Sort, Tab};
-use super::what_if::Mark;
+use super::what_if::WhatIf;
 use super::{choices, copy};
 use crate::collect::update::Update;
 use crate::inventory::component::Component;
@@ -20,8 +20,8 @@ use crate::inventory::version::Minor;
 
 impl<H: Host> FullScreen<H::Fresh> for App<H> {
     fn press(&mut self, key: KeyEvent) -> Effect {
-        let effect = press(self, key);
-        self.prepare();
+        let effect = handle_key(self, key);
+        self.prefetch_reports();
         effect
     }
 
@@ -35,7 +35,7 @@ impl<H: Host> FullScreen<H::Fresh> for App<H> {
     }
 
     fn tick(&mut self, now: std::time::Instant) {
-        self.age(now);
+        self.advance_time(now);
     }
 
     fn confirm_copy(&mut self) {
@@ -45,9 +45,9 @@ impl<H: Host> FullScreen<H::Fresh> for App<H> {
     }
 }
 
-fn press<H: Host>(app: &mut App<H>, key: KeyEvent) -> Effect {
+fn handle_key<H: Host>(app: &mut App<H>, key: KeyEvent) -> Effect {
     app.state.message = None;
-    let action = keys::action(key);
+    let action = keys::action_of_key(key);
     if action != Some(Action::Yank) {
         (app.state.commands, app.state.copies) = (None, 0);
     }
@@ -57,57 +57,57 @@ fn press<H: Host>(app: &mut App<H>, key: KeyEvent) -> Effect {
         _ => {}
     }
     if app.state.overlay.is_some() {
-        return prompts::press(app, key, action);
+        return prompts::handle_dialog_key(app, key, action);
     }
     if app.state.is_filtering && keys::edit_filter(&mut app.state.filter, &mut app.state.is_filtering, key) {
         app.refilter();
         return Effect::None;
     }
-    action.map_or(Effect::None, |action| act(app, action))
+    action.map_or(Effect::None, |action| perform_action(app, action))
 }
 
-fn act<H: Host>(app: &mut App<H>, action: Action) -> Effect {
+fn perform_action<H: Host>(app: &mut App<H>, action: Action) -> Effect {
     match action {
-        Action::Up => go(app, -1),
-        Action::Down => go(app, 1),
-        Action::PageUp => go(app, -page(app)),
-        Action::PageDown => go(app, page(app)),
-        Action::HalfUp => go(app, -(page(app) + 1) / 2),
-        Action::HalfDown => go(app, (page(app) + 1) / 2),
-        Action::First => go(app, isize::MIN),
-        Action::Last => go(app, isize::MAX),
-        Action::Open => open(app),
-        Action::Detail => detail(app),
-        Action::Back => return back(app),
-        Action::NextTab => tab(app, (app.state.tab.index() + 1) % Tab::ALL.len()),
-        Action::PreviousTab => tab(app, (app.state.tab.index() + Tab::ALL.len() - 1) % Tab::ALL.len()),
-        Action::Tab(place) => tab(app, place),
-        Action::TargetDown => target(app, false),
-        Action::TargetUp => target(app, true),
-        Action::WhatIf => what_if(app),
-        Action::WhatIfProxies => ask_minor(app, |minor| {
-            Mark::one(NodeSelector::Component(Component::KubeProxy), minor)
+        Action::Up => move_cursor_or_scroll(app, -1),
+        Action::Down => move_cursor_or_scroll(app, 1),
+        Action::PageUp => move_cursor_or_scroll(app, -rows_per_page(app)),
+        Action::PageDown => move_cursor_or_scroll(app, rows_per_page(app)),
+        Action::HalfUp => move_cursor_or_scroll(app, -(rows_per_page(app) + 1) / 2),
+        Action::HalfDown => move_cursor_or_scroll(app, (rows_per_page(app) + 1) / 2),
+        Action::First => move_cursor_or_scroll(app, isize::MIN),
+        Action::Last => move_cursor_or_scroll(app, isize::MAX),
+        Action::Open => open_row(app),
+        Action::Detail => open_details(app),
+        Action::Back => return go_back(app),
+        Action::NextTab => switch_tab(app, (app.state.tab.index() + 1) % Tab::ALL.len()),
+        Action::PreviousTab => switch_tab(app, (app.state.tab.index() + Tab::ALL.len() - 1) % Tab::ALL.len()),
+        Action::Tab(place) => switch_tab(app, place),
+        Action::TargetDown => change_target(app, false),
+        Action::TargetUp => change_target(app, true),
+        Action::WhatIf => start_what_if(app),
+        Action::WhatIfProxies => open_minor_dialog(app, |minor| {
+            WhatIf::for_selector(NodeSelector::Component(Component::KubeProxy), minor)
         }),
-        Action::Undo => undo(app),
+        Action::Undo => undo_last_what_if(app),
         Action::Marks => app.state.overlay = Some(Overlay::Marks { cursor: 0 }),
-        Action::StepOn => step(app, app.state.walk + 1),
-        Action::StepBack => step(app, app.state.walk.saturating_sub(1)),
+        Action::StepOn => walk_to_step(app, app.state.walk + 1),
+        Action::StepBack => walk_to_step(app, app.state.walk.saturating_sub(1)),
         Action::Filter => {
             app.state.is_filtering = true;
             if !matches!(app.state.tab, Tab::Pools | Tab::Nodes) {
-                tab(app, Tab::Nodes.index());
+                switch_tab(app, Tab::Nodes.index());
             }
         }
         Action::Problems => {
             app.state.only_problems = !app.state.only_problems;
             app.refilter();
         }
-        Action::Sort => sort(app),
-        Action::Reverse => reverse(app),
-        Action::Select => select(app),
-        Action::Yank => return copy::copy(app),
+        Action::Sort => sort_by_next_column(app),
+        Action::Reverse => reverse_sort_order(app),
+        Action::Select => toggle_row_selection(app),
+        Action::Yank => return copy::copy_row(app),
         Action::Rollout if app.state.selected.is_empty() => {
-            app.fail("no node is selected: Space selects the nodes of a row");
+            app.show_error("no node is selected: Space selects the nodes of a row");
         }
         Action::Rollout => {
             app.state.overlay = Some(Overlay::Path {
@@ -129,9 +129,9 @@ fn act<H: Host>(app: &mut App<H>, action: Action) -> Effect {
     Effect::None
 }
 
-fn page<H: Host>(app: &App<H>) -> isize {
+fn rows_per_page<H: Host>(app: &App<H>) -> isize {
     isize::try_from(
-        draw::rows_shown(&app.view(Theme::new(false, true)))
+        draw::rows_in_page(&app.view(Theme::new(false, true)))
             .saturating_sub(1)
             .max(1),
     )
@@ -139,9 +139,9 @@ fn page<H: Host>(app: &App<H>) -> isize {
 }
 
 /// Moves the cursor, or scrolls details.
-fn go<H: Host>(app: &mut App<H>, by: isize) {
+fn move_cursor_or_scroll<H: Host>(app: &mut App<H>, by: isize) {
     if app.state.level().screen == Screen::Detail {
-        let last = draw::last_scroll(&app.view(Theme::new(false, true)));
+        let last = draw::max_detail_scroll(&app.view(Theme::new(false, true)));
         let level = app.state.level_mut();
         level.scroll = level.scroll.saturating_add_signed(by).min(last);
         return;
@@ -150,43 +150,43 @@ fn go<H: Host>(app: &mut App<H>, by: isize) {
     let level = app.state.level_mut();
     level.cursor = level.cursor.saturating_add_signed(by).min(last);
     let cursor = level.cursor;
-    app.settle();
+    app.clamp_and_remember_cursor();
     if app.state.tab == Tab::Plan {
-        step(app, cursor);
+        walk_to_step(app, cursor);
     }
 }
 
 /// Shows the cluster after this many steps of the plan.
-fn step<H: Host>(app: &mut App<H>, walk: usize) {
+fn walk_to_step<H: Host>(app: &mut App<H>, walk: usize) {
     let Some(plan) = app.base.report.whole_plan() else {
-        app.fail("there is no plan to walk: choose a target with Right");
+        app.show_error("there is no plan to walk: choose a target with Right");
         return;
     };
     let steps = plan.steps.len();
     if walk > steps {
-        app.say(format!("that was the last of {steps} steps"));
+        app.show_message(format!("that was the last of {steps} steps"));
         return;
     }
     // The steps of a patch change no skew, so they are listed and not applied.
     let planned = app.base.report.plan.as_ref().map_or(0, |plan| plan.steps.len());
     if walk > planned && app.state.tab != Tab::Plan {
-        app.say(format!(
+        app.show_message(format!(
             "step {walk} installs a patch, which changes no skew: see pane 3"
         ));
     }
     app.state.walk = walk.min(planned);
     app.state.levels[Tab::Plan.index()][0].cursor = walk;
-    app.walk();
+    app.request_walked_report();
 }
 
-fn open<H: Host>(app: &mut App<H>) {
+fn open_row<H: Host>(app: &mut App<H>) {
     let cursor = app.state.level().cursor;
     if app.rows.len() == 0 {
         return;
     }
     let next = match (&app.state.level().screen, &app.rows) {
         (Screen::Pools, Rows::Pools(rows)) => {
-            Screen::Versions(app.shown().pools[rows[cursor].0].row.name.clone())
+            Screen::Versions(app.shown_report().pools[rows[cursor].0].row.name.clone())
         }
         (Screen::Versions(pool), Rows::Pairs(_, pairs)) => {
             Screen::Nodes(Some((pool.clone(), pairs[cursor].versions.clone())))
@@ -195,61 +195,61 @@ fn open<H: Host>(app: &mut App<H>) {
         _ => Screen::Detail,
     };
     let is_list = next != Screen::Detail;
-    go_into(app, next);
+    push_screen(app, next);
     if is_list && app.rows.len() == 1 {
-        app.state.level_mut().is_passed = true;
-        open(app);
+        app.state.level_mut().is_skipped = true;
+        open_row(app);
     }
 }
 
-fn detail<H: Host>(app: &mut App<H>) {
+fn open_details<H: Host>(app: &mut App<H>) {
     if app.rows.len() > 0 && app.state.level().screen != Screen::Detail {
-        go_into(app, Screen::Detail);
+        push_screen(app, Screen::Detail);
     }
 }
 
-fn go_into<H: Host>(app: &mut App<H>, screen: Screen) {
+fn push_screen<H: Host>(app: &mut App<H>, screen: Screen) {
     app.state.levels[app.state.tab.index()].push(Level::new(screen));
-    app.refresh();
+    app.refresh_rows();
 }
 
 /// Goes back to the previous screen. On the first screen, it removes the filter, the problems-only mode or the walked
 /// steps instead.
-fn back<H: Host>(app: &mut App<H>) -> Effect {
+fn go_back<H: Host>(app: &mut App<H>) -> Effect {
     let levels = &mut app.state.levels[app.state.tab.index()];
     if levels.len() > 1 {
         levels.pop();
-        while levels.pop_if(|level| level.is_passed).is_some() {}
+        while levels.pop_if(|level| level.is_skipped).is_some() {}
     } else if !app.state.filter.is_empty() {
         app.state.filter.clear();
     } else if app.state.only_problems {
         app.state.only_problems = false;
     } else if app.state.walk > 0 {
-        step(app, 0);
+        walk_to_step(app, 0);
     } else if app.state.tab != Tab::Pools {
         app.state.tab = Tab::Pools;
     } else if app.state.is_in_fleet {
         return Effect::Back;
     } else {
-        app.say("q quits");
+        app.show_message("q quits");
     }
-    app.refresh();
+    app.refresh_rows();
     Effect::None
 }
 
-fn tab<H: Host>(app: &mut App<H>, place: usize) {
+fn switch_tab<H: Host>(app: &mut App<H>, place: usize) {
     let leaves_plan = app.state.tab == Tab::Plan && Tab::ALL[place] != Tab::Plan;
     app.state.tab = Tab::ALL[place];
     if leaves_plan && app.state.walk > 0 {
         app.state.levels[Tab::Plan.index()].truncate(1);
-        step(app, 0);
+        walk_to_step(app, 0);
     }
-    app.refresh();
+    app.refresh_rows();
 }
 
-fn target<H: Host>(app: &mut App<H>, up: bool) {
+fn change_target<H: Host>(app: &mut App<H>, up: bool) {
     let choices::Next::Target(next) = choices::next_target(&app.base.report, up) else {
-        app.say(if up {
+        app.show_message(if up {
             "no target further up"
         } else {
             "today is already shown, without a target"
@@ -261,40 +261,40 @@ fn target<H: Host>(app: &mut App<H>, up: bool) {
     app.state.walk = 0;
     app.state.levels[Tab::Plan.index()].truncate(1);
     app.state.levels[Tab::Plan.index()][0].cursor = 0;
-    if !app.ask() {
+    if !app.request_reports() {
         app.state.target = before;
         app.state.walk = walk;
     }
 }
 
-/// The names of the nodes in the row under the cursor, without virtual nodes, which cannot be upgraded.
-pub(super) fn names<H: Host>(app: &App<H>) -> Vec<String> {
-    let nodes = app.rows.nodes(app.shown(), app.state.list().cursor);
-    let all = &app.shown().report.nodes;
+/// The names of the nodes in the row under the cursor, sorted.
+pub(super) fn node_names_at_cursor<H: Host>(app: &App<H>) -> Vec<String> {
+    let nodes = app.rows.nodes(app.shown_report(), app.state.list().cursor);
+    let all = &app.shown_report().report.nodes;
     let mut names: Vec<String> = nodes.iter().map(|index| all[*index].name.clone()).collect();
     names.sort();
     names
 }
 
 /// Adds an assumption for the selected nodes, or for the row under the cursor.
-fn what_if<H: Host>(app: &mut App<H>) {
+fn start_what_if<H: Host>(app: &mut App<H>) {
     let cursor = app.state.list().cursor;
     if !app.state.selected.is_empty() {
         let names: Vec<String> = app.state.selected.iter().cloned().collect();
-        return ask_minor(app, move |minor| Mark::nodes(names, minor));
+        return open_minor_dialog(app, move |minor| WhatIf::for_nodes(names, minor));
     }
     let selector = match &app.rows {
         Rows::Pools(rows) => rows.get(cursor).map(|(pool, _)| {
-            let pool = &app.shown().pools[*pool];
+            let pool = &app.shown_report().pools[*pool];
             // An upgrade of its nodes would change nothing.
-            if pool.why.is_daemon_set_alone() {
+            if pool.why.is_only_daemon_set_proxy() {
                 NodeSelector::Component(Component::KubeProxy)
             } else {
                 NodeSelector::Pool(pool.name.clone())
             }
         }),
         Rows::Instances(_) => {
-            let instances = &app.shown().report.control_plane.instances;
+            let instances = &app.shown_report().report.control_plane.instances;
             instances
                 .get(cursor)
                 .map(|one| NodeSelector::Component(one.component))
@@ -302,64 +302,69 @@ fn what_if<H: Host>(app: &mut App<H>) {
         _ => None,
     };
     if let Some(selector) = selector {
-        return ask_minor(app, move |minor| Mark::one(selector, minor));
+        return open_minor_dialog(app, move |minor| WhatIf::for_selector(selector, minor));
     }
-    let names = names(app);
+    let names = node_names_at_cursor(app);
     if names.is_empty() {
-        app.fail("this row has no version to change: go to a pool, a version, a node or the control plane");
+        app.show_error(
+            "this row has no version to change: go to a pool, a version, a node or the control plane",
+        );
         return;
     }
-    ask_minor(app, move |minor| Mark::nodes(names, minor));
+    open_minor_dialog(app, move |minor| WhatIf::for_nodes(names, minor));
 }
 
 /// Opens the input of a minor, with that of the newest apiserver as the default.
-fn ask_minor<H: Host>(app: &mut App<H>, mark: impl FnOnce(Minor) -> Mark) {
-    let report = &app.shown().report;
-    let first = report.control_plane.newest.or_else(|| choices::minor(report));
+fn open_minor_dialog<H: Host>(app: &mut App<H>, mark: impl FnOnce(Minor) -> WhatIf) {
+    let report = &app.shown_report().report;
+    let first = report
+        .control_plane
+        .newest
+        .or_else(|| choices::target_minor(report));
     let kubelets = report.nodes.iter().filter_map(|node| node.kubelet.minor);
     let Some(minor) = first.or_else(|| kubelets.max()) else {
-        app.fail("no version could be read, so there is no minor to assume");
+        app.show_error("no version could be read, so there is no minor to assume");
         return;
     };
     app.state.overlay = Some(Overlay::Minor { of: mark(minor) });
 }
 
-fn undo<H: Host>(app: &mut App<H>) {
+fn undo_last_what_if<H: Host>(app: &mut App<H>) {
     let Some(last) = app.state.marks.pop() else {
-        app.say("there is no what-if to undo");
+        app.show_message("there is no what-if to undo");
         return;
     };
-    if app.ask() {
-        app.say(format!("undone: {}={}", last.what, last.minor));
+    if app.request_reports() {
+        app.show_message(format!("undone: {}={}", last.what, last.minor));
     }
 }
 
-fn sort<H: Host>(app: &mut App<H>) {
+fn sort_by_next_column<H: Host>(app: &mut App<H>) {
     let screen = app.state.list().screen.clone();
-    let Some(place) = sort_place(&screen) else { return };
-    let columns = columns(&screen, app.shown());
+    let Some(place) = sort_index(&screen) else { return };
+    let columns = columns(&screen, app.shown_report());
     let now = app.state.sorts[place].and_then(|sort| columns.iter().position(|it| *it == sort.column));
     let next = columns.get(now.map_or(0, |now| now + 1));
     app.state.sorts[place] = next.map(|&column| Sort {
         column,
         descending: false,
     });
-    app.refresh();
+    app.refresh_rows();
 }
 
-fn reverse<H: Host>(app: &mut App<H>) {
-    let Some(place) = sort_place(&app.state.list().screen) else {
+fn reverse_sort_order<H: Host>(app: &mut App<H>) {
+    let Some(place) = sort_index(&app.state.list().screen) else {
         return;
     };
     match &mut app.state.sorts[place] {
         Some(sort) => sort.descending = !sort.descending,
-        None => app.say("the worst come first; s sorts by a column"),
+        None => app.show_message("the worst come first; s sorts by a column"),
     }
-    app.refresh();
+    app.refresh_rows();
 }
 
-fn select<H: Host>(app: &mut App<H>) {
-    let names = names(app);
+fn toggle_row_selection<H: Host>(app: &mut App<H>) {
+    let names = node_names_at_cursor(app);
     if names.is_empty() {
         return;
     }
@@ -371,5 +376,5 @@ fn select<H: Host>(app: &mut App<H>) {
     } else {
         selected.extend(names);
     }
-    go(app, 1);
+    move_cursor_or_scroll(app, 1);
 }

@@ -1,4 +1,4 @@
-//! Assumptions in the view, and the same as command-line flags.
+//! The what-ifs of the view, and the `--assume` flags that give the same assumptions.
 
 use crate::inventory::assumption::Assumption;
 use crate::inventory::selector::NodeSelector;
@@ -6,18 +6,18 @@ use crate::inventory::version::Minor;
 use crate::render::sentences;
 use crate::typed_words::shell_word;
 
-/// An assumption.
+/// A what-if: the assumption that some nodes, or a component, run another minor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Mark {
-    /// Its name for people.
+pub(super) struct WhatIf {
+    /// What the assumption is about, as it is shown: "pool/gpu" or "3 nodes".
     pub(super) what: String,
-    /// Its selectors for the engine.
+    /// The selectors that match what the assumption is about.
     pub(super) selectors: Vec<NodeSelector>,
     pub(super) minor: Minor,
 }
 
-impl Mark {
-    pub(super) fn typed(assumption: Assumption) -> Self {
+impl WhatIf {
+    pub(super) fn from_assumption(assumption: Assumption) -> Self {
         Self {
             what: assumption.selector.to_string(),
             selectors: vec![assumption.selector],
@@ -25,7 +25,7 @@ impl Mark {
         }
     }
 
-    pub(super) fn nodes(names: Vec<String>, minor: Minor) -> Self {
+    pub(super) fn for_nodes(names: Vec<String>, minor: Minor) -> Self {
         let what = match names.as_slice() {
             [one] => format!("node/{one}"),
             many => sentences::count(many.len(), "node"),
@@ -37,7 +37,7 @@ impl Mark {
         }
     }
 
-    pub(super) fn one(selector: NodeSelector, minor: Minor) -> Self {
+    pub(super) fn for_selector(selector: NodeSelector, minor: Minor) -> Self {
         Self {
             what: selector.to_string(),
             selectors: vec![selector],
@@ -53,12 +53,12 @@ impl Mark {
     }
 }
 
-pub(super) fn assumptions(marks: &[Mark]) -> Vec<Assumption> {
-    marks.iter().flat_map(Mark::assumptions).collect()
+pub(super) fn assumptions(marks: &[WhatIf]) -> Vec<Assumption> {
+    marks.iter().flat_map(WhatIf::assumptions).collect()
 }
 
-/// The same assumptions as flags.
-pub(super) fn flags(marks: &[Mark]) -> String {
+/// The what-ifs as `--assume` flags.
+pub(super) fn assume_flags(marks: &[WhatIf]) -> String {
     // The minor and most selectors need no quotes.
     let flag = |one: Assumption| format!("--assume {}={}", shell_word(&one.selector.to_string()), one.minor);
     let flags: Vec<String> = assumptions(marks).into_iter().map(flag).collect();

@@ -19,12 +19,12 @@ pub(super) struct Why {
 }
 
 /// The nodes with a pair finding or a risk.
-pub(super) struct Named<'a> {
+pub(super) struct FlaggedNodes<'a> {
     apart: HashSet<&'a str>,
     at_risk: HashSet<&'a str>,
 }
 
-impl<'a> Named<'a> {
+impl<'a> FlaggedNodes<'a> {
     pub(super) fn of(report: &'a Judgement) -> Self {
         let pairs = report
             .findings
@@ -39,11 +39,12 @@ impl<'a> Named<'a> {
 }
 
 impl Why {
-    /// It is about today and the way to the target. Without a target it is about the next minor, as the first line is.
+    /// Finds why these nodes hold up the upgrade, today and on the way to the target. Without a target it checks the next
+    /// minor, as the verdict line does.
     pub(super) fn of<'a>(
         report: &Judgement,
         nodes: impl Iterator<Item = &'a NodeRow>,
-        named: &Named<'_>,
+        named: &FlaggedNodes<'_>,
     ) -> Self {
         let columns = if report.target.is_some() { usize::MAX } else { 1 };
         let (mut why, mut keys) = (Self::default(), HashSet::default());
@@ -63,21 +64,21 @@ impl Why {
         why
     }
 
-    /// Whether its kubelets are fine, and its kube-proxies are not and belong to a DaemonSet.
-    pub(super) fn is_daemon_set_alone(self) -> bool {
+    /// Whether the pool's kubelets are fine, and its kube-proxies are not and belong to a DaemonSet.
+    pub(super) fn is_only_daemon_set_proxy(self) -> bool {
         self.kube_proxy && !self.kubelet && !self.has_static_proxy
     }
 
-    pub(super) fn is_kube_proxy(self) -> bool {
+    pub(super) fn involves_kube_proxy(self) -> bool {
         self.kube_proxy || self.pair
     }
 
-    /// Whether a version is the reason.
+    /// Whether the pool holds up the upgrade because of a version, and not only because of a risk.
     pub(super) fn is_skew(self) -> bool {
-        self.kubelet || self.is_kube_proxy()
+        self.kubelet || self.involves_kube_proxy()
     }
 
-    /// "kubelet, risk"; empty if there is no reason.
+    /// The reasons as text, such as "kubelet, risk"; empty if there is no reason.
     pub(super) fn text(self) -> String {
         let skew = match (self.kubelet, self.kube_proxy) {
             (true, true) => Some("kubelet, proxy"),

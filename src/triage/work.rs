@@ -21,7 +21,7 @@ pub(super) struct Work<'a> {
 }
 
 impl<'a> Work<'a> {
-    pub(super) fn whole(report: &'a Judgement, step: &'a Step) -> Self {
+    pub(super) fn of_whole_step(report: &'a Judgement, step: &'a Step) -> Self {
         let advice = report.advice().step(step.number);
         Self {
             report,
@@ -32,12 +32,12 @@ impl<'a> Work<'a> {
         }
     }
 
-    /// `None` for the pool means the nodes without one.
+    /// What a step does to one pool. `None` for the pool means the nodes without one.
     pub(super) fn of(report: &'a Judgement, step: &'a Step, pool: Option<&str>) -> Self {
-        let mut work = Self::whole(report, step);
+        let mut work = Self::of_whole_step(report, step);
         // A DaemonSet or a control plane is upgraded for all pools at once, and a task without nodes is for all of them.
         if step.kind == StepKind::Kubelets {
-            work.tasks.retain(|task| task.is_for(pool) != Some(false));
+            work.tasks.retain(|task| task.moves_pool(pool) != Some(false));
         }
         let mut shown: BTreeSet<&String> = BTreeSet::new();
         for (_, part) in work.parts() {
@@ -53,21 +53,21 @@ impl<'a> Work<'a> {
         work
     }
 
-    /// Its instructions and commands, in order.
+    /// The instructions and commands of the tasks, in order.
     pub(super) fn parts(&self) -> impl Iterator<Item = (&'a Task, &'a Part)> {
         self.tasks
             .iter()
             .flat_map(|&task| task.parts().iter().map(move |part| (task, part)))
     }
 
-    /// What to do if one of its tasks fails.
+    /// What to do if one of the tasks fails.
     pub(super) fn recovery(&self) -> impl Iterator<Item = &'a String> {
         let advice = self.report.advice().step(self.step.number);
         let all = advice.into_iter().flat_map(StepAdvice::recovery);
         all.filter(|line| self.tasks.iter().any(|task| task.recovery.contains(line)))
     }
 
-    pub(super) fn blocks(&self) -> Vec<(&'a Task, &'a str)> {
+    pub(super) fn command_blocks(&self) -> Vec<(&'a Task, &'a str)> {
         let blocks = self.parts().filter_map(|(task, part)| match part {
             Part::Block(block) => Some((task, block.as_str())),
             Part::Instruction(_) => None,
@@ -75,9 +75,10 @@ impl<'a> Work<'a> {
         blocks.collect()
     }
 
-    /// Why its commands may be wrong, or today's runbook may put something else before them, if it has any.
-    pub(super) fn out_of_turn(&self) -> Option<&'static str> {
-        let blocks = self.blocks();
+    /// Why the commands should not be run now: they may be wrong, or today's runbook may put something else before them.
+    /// `None` if there is no such reason, or no command.
+    pub(super) fn reason_not_to_run_now(&self) -> Option<&'static str> {
+        let blocks = self.command_blocks();
         let drains = || blocks.iter().any(|(_, block)| block.contains("kubectl drain "));
         if blocks.is_empty() {
             None
@@ -89,7 +90,7 @@ impl<'a> Work<'a> {
             // The evicted pods may need that host, and its uncordon may be in the checklist, which no pane has.
             Some("a host is cordoned; follow a new -o runbook")
         } else if self.report.has_table_rows {
-            // It holds for every row, so it would hide any reason after it.
+            // This reason applies to every row, so it comes last: it would hide any reason after it.
             Some("a table of nodes can give wrong commands")
         } else {
             None
@@ -98,7 +99,7 @@ impl<'a> Work<'a> {
 }
 
 /// The name of the pool or node that a task is for.
-pub(super) fn subject<'a>(task: &'a Task, unpooled: &'a str) -> Option<&'a str> {
+pub(super) fn task_subject_name<'a>(task: &'a Task, unpooled: &'a str) -> Option<&'a str> {
     match task.subject() {
         Subject::Node(name) => Some(name),
         Subject::Pool => task.pool().or(Some(unpooled)),
@@ -114,7 +115,7 @@ pub(super) fn only_waits(block: &str) -> bool {
 }
 
 /// The steps for a pool, after the first `done` steps of the plan.
-pub(super) fn of_pool<'a>(
+pub(super) fn steps_for_pool<'a>(
     report: &'a Judgement,
     pool: Option<&'a str>,
     done: usize,
@@ -128,9 +129,9 @@ pub(super) fn of_pool<'a>(
     own.map(move |step| Work::of(report, step, pool))
 }
 
-/// For a pool with a what-if: the step of the real cluster that makes it true, or why there is none. Only the pool's
-/// next step counts, because the command of a later one would break the order of the plan.
-pub(super) fn for_what_if<'a>(
+/// The step of the real cluster that makes a pool's what-if true, or why there is none; `None` if the pool has no
+/// what-if. Only the pool's next step counts, because the command of a later one would break the order of the plan.
+pub(super) fn step_for_what_if<'a>(
     (real, base): (&'a Tables, &Tables),
     pool: &Pool,
     state: &State,
@@ -140,14 +141,14 @@ pub(super) fn for_what_if<'a>(
     let assumed = base.report.assumed.iter().rfind(|assumed| {
         let mut names = pool.nodes.iter().map(|index| &real.report.nodes[*index].name);
         names.any(|name| assumed.nodes.binary_search(name).is_ok())
-            && (!is_of_proxies(assumed) || pool.why.is_daemon_set_alone())
+            && (!is_of_proxies(assumed) || pool.why.is_only_daemon_set_proxy())
     })?;
     let (what, minor) = if is_of_proxies(assumed) {
         ("kube-proxy".to_owned(), assumed.minor)
     } else {
         (format!("pool {}", pool.name), assumed.minor)
     };
-    let mut steps = of_pool(&real.report, pool.row.name.as_deref(), 0);
+    let mut steps = steps_for_pool(&real.report, pool.row.name.as_deref(), 0);
     let next = steps.find(|work| is_of_proxies(assumed) || work.step.kind != StepKind::KubeProxy);
     Some(match next {
         Some(work) if work.step.to == minor => Ok(work),

@@ -1,25 +1,26 @@
-//! When something that is stuck is named: once, and at once, unless it is also a part of every healthy replacement.
+//! Decides when `wait` warns about something that is stuck. Each warning is given once, and immediately, unless the
+//! state is also a normal part of replacing a node.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-/// How long a worker that comes or goes may be NotReady.
+/// How long a worker that is joining or being replaced may be NotReady before there is a warning.
 const PATIENCE: Duration = Duration::from_mins(5);
-/// If a condition has more alarms than this at one time, the others are only counted by its line.
+/// How many alarms of one condition are shown at one time. The progress line only counts the others.
 const AT_A_TIME: usize = 10;
 
 pub(crate) struct Alarm {
-    /// It stays the same while the object is stuck.
+    /// The key that identifies the stuck object. It does not change while the object is stuck.
     pub(crate) object: String,
     pub(crate) line: String,
-    /// Whether it usually ends by itself.
+    /// Whether the problem usually ends by itself.
     pub(crate) may_pass: bool,
 }
 
-/// Times count from the beginning of the wait.
+/// The alarms of a wait, and which of them were already shown. Times count from the beginning of the wait.
 #[derive(Default)]
 pub(crate) struct Alarms {
-    /// What is stuck now in each condition, with the time since when.
+    /// The current alarms of each condition, each with the time at which it began.
     current: Vec<Vec<(Alarm, Duration)>>,
     named: BTreeSet<String>,
 }

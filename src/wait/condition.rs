@@ -15,7 +15,7 @@ use crate::typed_words::nearest;
 pub(crate) struct Condition {
     text: String,
     pub(crate) subject: Subject,
-    /// A node must match all of these. None of them is a component.
+    /// The selectors that a node must all match. None of them is a component.
     pub(crate) nodes: Vec<NodeSelector>,
     pub(crate) goal: Release,
 }
@@ -40,7 +40,7 @@ pub(crate) enum ConditionError {
     Version(String),
     #[error("{0} is too old to wait for; an unquoted YAML {0}0 reads as {0}, so quote it: \"{0}0\"")]
     LostZero(Minor),
-    #[error("\"{}\" is not a selector: {}", .term.escape_debug(), instead(.term))]
+    #[error("\"{}\" is not a selector: {}", .term.escape_debug(), selector_hint(.term))]
     Selector { term: String },
     #[error(transparent)]
     Label(SelectorError),
@@ -50,7 +50,7 @@ pub(crate) enum ConditionError {
     Several(String),
 }
 
-fn instead(term: &str) -> String {
+fn selector_hint(term: &str) -> String {
     match nearest(term, Subject::words()) {
         Some(near) if !term.contains('/') => format!("did you mean {near}? For a pool write pool/NAME"),
         _ => {
@@ -61,7 +61,7 @@ fn instead(term: &str) -> String {
 }
 
 impl Subject {
-    /// The subjects that are one word.
+    /// The names of the subjects that are written as one word, such as `control-plane`.
     pub(crate) fn words() -> impl Iterator<Item = &'static str> {
         let components = Component::PODS.into_iter().chain([Component::Kubelet]);
         ["control-plane", "nodes"]
@@ -69,7 +69,7 @@ impl Subject {
             .chain(components.map(Component::name))
     }
 
-    fn named(term: &str) -> Option<Self> {
+    fn parse_term(term: &str) -> Option<Self> {
         match term.split_once('/') {
             Some(("daemonset" | "daemonsets" | "ds", name)) if !name.is_empty() && !name.contains('=') => {
                 Some(Self::DaemonSet(name.to_owned()))
@@ -89,7 +89,7 @@ impl FromStr for Condition {
     fn from_str(text: &str) -> Result<Self, ConditionError> {
         let parts = text.rsplit_once('=');
         let (selector, goal) = parts
-            .and_then(|(selector, version)| Some((selector, goal(version)?)))
+            .and_then(|(selector, version)| Some((selector, parse_goal(version)?)))
             .ok_or_else(|| ConditionError::Version(text.to_owned()))?;
         // YAML turns an unquoted 1.40 into 1.4, which every cluster has passed.
         if !goal.has_patch() && goal.minor < Minor::new(5) {
@@ -100,7 +100,7 @@ impl FromStr for Condition {
             if term.strip_suffix('*').unwrap_or(term).contains('*') {
                 return Err(ConditionError::Wildcard(term.to_owned()));
             }
-            match (Subject::named(term), term.parse()) {
+            match (Subject::parse_term(term), term.parse()) {
                 (Some(subject), _) => subjects.push(subject),
                 (None, Ok(NodeSelector::Component(_)) | Err(SelectorError::NodeSelector(_))) => {
                     return Err(ConditionError::Selector {
@@ -148,17 +148,17 @@ impl Condition {
     pub(crate) fn is_about_control_plane(&self) -> bool {
         Component::PODS
             .into_iter()
-            .any(|it| it != Component::KubeProxy && self.covers(it))
+            .any(|it| it != Component::KubeProxy && self.covers_component(it))
     }
 
-    /// Whether it names one node, and not a group.
+    /// Whether the condition names one node, and not a group.
     pub(crate) fn is_about_one_node(&self) -> bool {
         let is_name = |term: &NodeSelector| matches!(term, NodeSelector::Node(name) if !name.ends_with('*'));
         self.nodes.iter().any(is_name)
     }
 
-    /// Whether it is about this component of the control plane.
-    pub(super) fn covers(&self, component: Component) -> bool {
+    /// Whether the condition is about this component of the control plane.
+    pub(super) fn covers_component(&self, component: Component) -> bool {
         match self.subject {
             Subject::Component(own) => own == component,
             // A cloud-controller-manager is a workload, which the upgrade of one host does not change.
@@ -169,24 +169,26 @@ impl Condition {
     }
 }
 
-/// Whether a name is `pattern`, or begins like one that ends with `*`.
-pub(super) fn is_named(name: &str, pattern: &str) -> bool {
+/// Whether a name is equal to `pattern`. A pattern that ends with `*` matches as a prefix.
+pub(super) fn matches_name_pattern(name: &str, pattern: &str) -> bool {
     pattern
         .strip_suffix('*')
         .map_or(name == pattern, |prefix| name.starts_with(prefix))
 }
 
-/// `unpooled` is the name of the nodes without a pool.
-pub(super) fn selects(selector: &NodeSelector, node: &Node, unpooled: &str) -> bool {
+/// Whether the selector matches the node. `unpooled` is the pool name of the nodes without a pool.
+pub(super) fn selects_node(selector: &NodeSelector, node: &Node, unpooled: &str) -> bool {
     match selector {
-        NodeSelector::Node(pattern) => is_named(&node.name, pattern),
-        NodeSelector::Pool(pattern) => is_named(node.pool.as_deref().unwrap_or(unpooled), pattern),
+        NodeSelector::Node(pattern) => matches_name_pattern(&node.name, pattern),
+        NodeSelector::Pool(pattern) => {
+            matches_name_pattern(node.pool.as_deref().unwrap_or(unpooled), pattern)
+        }
         NodeSelector::Label(..) | NodeSelector::Component(_) => selector.matches(node),
     }
 }
 
-/// Before its suffix a version has only numbers: `1.36.x` is none.
-fn goal(text: &str) -> Option<Release> {
+/// Parses the version of a condition. Before its suffix it must have only numbers, so `1.36.x` is refused.
+fn parse_goal(text: &str) -> Option<Release> {
     let version: Version = text.parse().ok()?;
     let mut numbers = text
         .trim_start_matches('v')

@@ -1,10 +1,10 @@
 //! The objects that a condition is about, each with its state. `progress` adds what was not read or has disappeared.
 
-use super::condition::{Condition, Subject, is_named, selects};
+use super::condition::{Condition, Subject, matches_name_pattern, selects_node};
 use crate::inventory::component::{Component, Outside};
 use crate::inventory::extras::Controller;
 use crate::inventory::release::Order;
-use crate::inventory::runs::{Down, Runs};
+use crate::inventory::runs::{Down, RunningState};
 use crate::inventory::selector::NodeSelector;
 use crate::inventory::version::Minor;
 use crate::inventory::{BindingKind, Instance, Inventory, KubeProxy, Node, ProxyUnit, Workload};
@@ -16,14 +16,14 @@ pub(crate) struct Match {
     pub(crate) name: String,
     pub(crate) node: Option<String>,
     pub(crate) state: State,
-    /// Why it does not run, whatever its version is.
+    /// Why the object does not run, whatever its version is.
     pub(crate) down: Option<Down>,
-    /// Whether its version is newer than the goal, or in a rollback older.
+    /// Whether the object's version is newer than the goal, or in a rollback older.
     pub(crate) is_beyond: bool,
 }
 
 impl Match {
-    pub(crate) fn has_arrived(&self) -> bool {
+    pub(crate) fn runs_goal_version(&self) -> bool {
         self.state == State::Reached && self.down.is_none()
     }
 }
@@ -35,7 +35,7 @@ pub(crate) enum State {
     NotReady,
     Runs {
         component: Component,
-        /// As it was read, or with the build that only a label shows.
+        /// The version as it was read, or with the build that only a label shows.
         version: String,
         emulated: Option<Minor>,
     },
@@ -44,8 +44,8 @@ pub(crate) enum State {
     LacksProxy,
     /// A control-plane node has no pod of the component, or a controller no Lease.
     Missing,
-    /// This part of the control plane does not run, and its version is not asked for. It is not counted, so that the
-    /// whole stays the same.
+    /// This part of the control plane does not run, and the condition does not ask for its version. It is left out of
+    /// the count, so that the total stays the same.
     Stopped(&'static str),
 }
 
@@ -57,7 +57,7 @@ pub(super) struct Matcher<'a> {
     /// The cluster when the wait began.
     pub(super) start: &'a Inventory,
     pub(super) now: &'a Inventory,
-    pub(super) runs: &'a Runs<'a>,
+    pub(super) runs: &'a RunningState<'a>,
     pub(super) controllers: &'a [Controller],
     /// The name of the nodes without a pool when the wait began. A pool that disappears does not pass its name to them.
     pub(super) unpooled: &'a str,
@@ -67,11 +67,11 @@ impl Matcher<'_> {
     pub(super) fn matches(&self) -> Vec<Match> {
         match self.condition.subject {
             Subject::Nodes | Subject::Component(Component::Kubelet) => {
-                let nodes = self.nodes();
-                nodes.map(|node| self.of_node(node)).collect()
+                let nodes = self.selected_nodes();
+                nodes.map(|node| self.match_node(node)).collect()
             }
-            Subject::DaemonSet(_) | Subject::Component(Component::KubeProxy) => self.proxies(),
-            Subject::ControlPlane | Subject::Component(_) => self.instances(),
+            Subject::DaemonSet(_) | Subject::Component(Component::KubeProxy) => self.match_proxies(),
+            Subject::ControlPlane | Subject::Component(_) => self.match_control_plane(),
         }
     }
 
@@ -79,18 +79,21 @@ impl Matcher<'_> {
         self.condition
             .nodes
             .iter()
-            .all(|term| selects(term, node, self.unpooled))
+            .all(|term| selects_node(term, node, self.unpooled))
     }
 
-    fn nodes(&self) -> impl Iterator<Item = &Node> {
+    fn selected_nodes(&self) -> impl Iterator<Item = &Node> {
         self.now.nodes.iter().filter(|node| {
             node.is_judged()
                 && self.is_selected(node)
-                && !self.exclude.iter().any(|term| selects(term, node, self.unpooled))
+                && !self
+                    .exclude
+                    .iter()
+                    .any(|term| selects_node(term, node, self.unpooled))
         })
     }
 
-    fn state(&self, component: Component, running: Option<Running<'_>>) -> State {
+    fn version_state(&self, component: Component, running: Option<Running<'_>>) -> State {
         match running {
             None => State::Unread(component),
             Some(running) if running.meets(self.condition.goal, self.rollback) == Some(true) => {
@@ -108,40 +111,40 @@ impl Matcher<'_> {
         }
     }
 
-    fn is_beyond(&self, running: Option<Running<'_>>) -> bool {
+    fn is_beyond_goal(&self, running: Option<Running<'_>>) -> bool {
         let beyond = if self.rollback { Order::Below } else { Order::Above };
         running.is_some_and(|it| it.release.compare(self.condition.goal) == beyond)
     }
 
     fn kubelet_state(&self, node: &Node) -> State {
-        self.state(Component::Kubelet, Running::kubelet(node))
+        self.version_state(Component::Kubelet, Running::kubelet(node))
     }
 
     fn proxy_state(&self, proxy: &KubeProxy) -> State {
-        self.state(Component::KubeProxy, proxy.version.as_ref().map(Running::image))
+        self.version_state(Component::KubeProxy, proxy.version.as_ref().map(Running::image))
     }
 
-    fn of_node(&self, node: &Node) -> Match {
-        let mut own = Self::on_node(node, self.node_state(node));
+    fn match_node(&self, node: &Node) -> Match {
+        let mut own = Self::match_with_state(node, self.node_state(node));
         let proxies = self
-            .proxies_of(node)
+            .awaited_proxies_on(node)
             .map(|it| it.version.as_ref().map(Running::image));
         own.is_beyond = proxies
             .chain([Running::kubelet(node)])
-            .any(|it| self.is_beyond(it));
+            .any(|it| self.is_beyond_goal(it));
         own.down = match own.down {
-            // It was broken before the step.
+            // The node was already NotReady before the step.
             Some(_) if own.state == State::Reached => None,
             None => (self
-                .proxies_of(node)
-                .find_map(|proxy| self.runs.kube_proxy(proxy)))
-            .or_else(|| self.dedicated_etcd(node)),
+                .awaited_proxies_on(node)
+                .find_map(|proxy| self.runs.why_proxy_is_down(proxy)))
+            .or_else(|| self.dedicated_etcd_down(node)),
             down => down,
         };
         own
     }
 
-    fn on_node(node: &Node, state: State) -> Match {
+    fn match_with_state(node: &Node, state: State) -> Match {
         Match {
             name: node.name.clone(),
             node: Some(node.name.clone()),
@@ -151,38 +154,39 @@ impl Matcher<'_> {
         }
     }
 
-    /// A host with only etcd has no control plane to wait for, so the wait for its node needs the member.
-    fn dedicated_etcd(&self, node: &Node) -> Option<Down> {
+    /// Why the etcd member on a host with only etcd does not run. Such a host has no control plane to wait for, so
+    /// the wait for its node includes the member.
+    fn dedicated_etcd_down(&self, node: &Node) -> Option<Down> {
         let is_awaited = self.condition.subject == Subject::Nodes && !node.has_apiserver;
-        self.runs.etcd_on(node).filter(|_| is_awaited)
+        self.runs.why_etcd_is_down_on(node).filter(|_| is_awaited)
     }
 
     /// The leaving workers that the condition is about, sorted.
-    pub(super) fn leaving(&self) -> impl Iterator<Item = &Node> {
-        self.nodes().filter(|node| {
+    pub(super) fn leaving_nodes(&self) -> impl Iterator<Item = &Node> {
+        self.selected_nodes().filter(|node| {
             node.is_leaving()
-                && (self.condition.is_about_nodes() || node.proxies.iter().any(|it| self.is_about(it)))
+                && (self.condition.is_about_nodes() || node.proxies.iter().any(|it| self.covers_proxy(it)))
         })
     }
 
     pub(super) fn names_ready_node(&self) -> bool {
         self.condition.is_about_nodes()
             && self.condition.is_about_one_node()
-            && self.nodes().any(|node| !node.is_not_ready())
+            && self.selected_nodes().any(|node| !node.is_not_ready())
     }
 
     /// The NotReady nodes with a pod of a DaemonSet that the condition is about. They stall its update, also if they
     /// are excluded or in another pool.
-    pub(super) fn stalling(&self) -> impl Iterator<Item = &Node> {
+    pub(super) fn nodes_stalling_update(&self) -> impl Iterator<Item = &Node> {
         let is_daemon = |proxy: &KubeProxy| {
-            matches!(proxy.unit, ProxyUnit::Workload(_) | ProxyUnit::Outside(_)) && self.is_about(proxy)
+            matches!(proxy.unit, ProxyUnit::Workload(_) | ProxyUnit::Outside(_)) && self.covers_proxy(proxy)
         };
         let down = self.now.nodes.iter().filter(|node| node.is_not_ready());
         down.filter(move |node| node.proxies.iter().any(is_daemon))
     }
 
     fn node_state(&self, node: &Node) -> State {
-        let proxies = self.proxies_of(node).map(|proxy| self.proxy_state(proxy));
+        let proxies = self.awaited_proxies_on(node).map(|proxy| self.proxy_state(proxy));
         let lost = self.has_lost_proxy(node).then_some(State::LacksProxy);
         let not_ready = (Down::of(node).is_some() && !self.was_not_ready(node)).then_some(State::NotReady);
         let mut states = [self.kubelet_state(node)]
@@ -203,54 +207,55 @@ impl Matcher<'_> {
             })
     }
 
-    fn is_about(&self, proxy: &KubeProxy) -> bool {
+    fn covers_proxy(&self, proxy: &KubeProxy) -> bool {
         match (&self.condition.subject, proxy.workload()) {
             (Subject::Nodes, _) => proxy.unit == ProxyUnit::Static,
             (Subject::Component(Component::KubeProxy), _) => true,
             (Subject::DaemonSet(pattern), Some(Workload::Owned(owner))) => {
-                owner.kind == "DaemonSet" && is_named(&owner.name, pattern)
+                owner.kind == "DaemonSet" && matches_name_pattern(&owner.name, pattern)
             }
             (
                 Subject::DaemonSet(pattern),
                 Some(Workload::Stem(name) | Workload::Outside(Outside { name, .. })),
-            ) => is_named(&name, pattern),
+            ) => matches_name_pattern(&name, pattern),
             _ => false,
         }
     }
 
-    fn proxies_of<'n>(&'n self, node: &'n Node) -> impl Iterator<Item = &'n KubeProxy> {
+    fn awaited_proxies_on<'n>(&'n self, node: &'n Node) -> impl Iterator<Item = &'n KubeProxy> {
         node.proxies
             .iter()
-            .filter(|proxy| self.is_about(proxy) && self.runs.awaits(proxy))
+            .filter(|proxy| self.covers_proxy(proxy) && self.runs.needs_version_of(proxy))
     }
 
-    /// A rolling update deletes a pod before it creates the next one. A kube-proxy of another workload replaces it too.
+    /// Whether the node had an awaited kube-proxy when the wait began, and has none now. A rolling update deletes a
+    /// pod before it creates the next one. A kube-proxy of another workload counts as a replacement too.
     fn has_lost_proxy(&self, node: &Node) -> bool {
         node.proxies.is_empty()
             && !node.is_leaving()
             && self
                 .start
                 .node(&node.name)
-                .is_some_and(|before| self.proxies_of(before).next().is_some())
+                .is_some_and(|before| self.awaited_proxies_on(before).next().is_some())
     }
 
-    fn proxies(&self) -> Vec<Match> {
+    fn match_proxies(&self) -> Vec<Match> {
         let of_proxy = |proxy: &KubeProxy| Match {
             name: proxy.pod.clone(),
             node: proxy.node.clone(),
             state: self.proxy_state(proxy),
-            down: self.runs.kube_proxy(proxy),
-            is_beyond: self.is_beyond(proxy.version.as_ref().map(Running::image)),
+            down: self.runs.why_proxy_is_down(proxy),
+            is_beyond: self.is_beyond_goal(proxy.version.as_ref().map(Running::image)),
         };
         let mut matches = Vec::new();
-        for node in self.nodes() {
-            matches.extend(self.proxies_of(node).map(of_proxy));
+        for node in self.selected_nodes() {
+            matches.extend(self.awaited_proxies_on(node).map(of_proxy));
             if self.has_lost_proxy(node) {
-                matches.push(Self::on_node(node, State::LacksProxy));
-            } else if let down @ Some(_) = self.runs.ended_kube_proxy(node) {
+                matches.push(Self::match_with_state(node, State::LacksProxy));
+            } else if let down @ Some(_) = self.runs.why_ended_proxy_is_down(node) {
                 matches.push(Match {
                     down,
-                    ..Self::on_node(node, State::Unread(Component::KubeProxy))
+                    ..Self::match_with_state(node, State::Unread(Component::KubeProxy))
                 });
             }
         }
@@ -258,29 +263,32 @@ impl Matcher<'_> {
             let strays = self.now.stray_proxies.iter();
             matches.extend(
                 strays
-                    .filter(|proxy| self.is_about(proxy) && self.runs.awaits(proxy))
+                    .filter(|proxy| self.covers_proxy(proxy) && self.runs.needs_version_of(proxy))
                     .map(of_proxy),
             );
         }
         matches
     }
 
-    /// As in a report, `--exclude` does not apply to the control plane, but for a k0s controller that is down.
-    fn instances(&self) -> Vec<Match> {
+    /// The matches among the components of the control plane. As in a report, `--exclude` does not apply to them,
+    /// except to a k0s controller that is down.
+    fn match_control_plane(&self) -> Vec<Match> {
         let is_on_selected_node = |node: &Option<String>| {
             let node = node.as_ref().and_then(|name| self.now.node(name));
             self.condition.nodes.is_empty() || node.is_some_and(|node| self.is_selected(node))
         };
         let instances = self.now.instances.iter();
-        let instances =
-            instances.filter(|it| self.condition.covers(it.component) && is_on_selected_node(&it.node));
+        let instances = instances
+            .filter(|it| self.condition.covers_component(it.component) && is_on_selected_node(&it.node));
         let mut matches: Vec<Match> = instances
-            .filter_map(|instance| self.of_instance(instance))
+            .filter_map(|instance| self.match_instance(instance))
             .collect();
-        if self.condition.covers(Component::KubeApiserver) {
+        if self.condition.covers_component(Component::KubeApiserver) {
             let servers = self.now.nodes.iter();
-            let servers = servers.filter(|node| self.is_selected(node) && self.hides_apiserver(node));
-            matches.extend(servers.map(|node| Self::on_node(node, State::Unread(Component::KubeApiserver))));
+            let servers = servers.filter(|node| self.is_selected(node) && self.hides_apiserver_version(node));
+            matches.extend(
+                servers.map(|node| Self::match_with_state(node, State::Unread(Component::KubeApiserver))),
+            );
             let down = self
                 .controllers
                 .iter()
@@ -298,7 +306,10 @@ impl Matcher<'_> {
         }
         if self.condition.subject == Subject::ControlPlane {
             // The version of etcd is not judged, so a member is a match only while it does not run.
-            let members = self.runs.etcd().filter(|(it, _)| is_on_selected_node(&it.node));
+            let members = self
+                .runs
+                .down_etcd_members()
+                .filter(|(it, _)| is_on_selected_node(&it.node));
             matches.extend(members.map(|(member, down)| Match {
                 name: member.pod.clone(),
                 node: member.node.clone(),
@@ -307,15 +318,18 @@ impl Matcher<'_> {
                 is_beyond: false,
             }));
         }
-        matches.extend(self.missing());
+        matches.extend(self.match_missing_components());
         matches
     }
 
-    /// One match for each component that a selected host lacks.
-    fn missing(&self) -> Vec<Match> {
+    /// A match for each component that a selected host lacks.
+    fn match_missing_components(&self) -> Vec<Match> {
         let mut matches = Vec::new();
-        for (node, missing) in self.runs.missing() {
-            let awaited = missing.components.iter().filter(|it| self.condition.covers(**it));
+        for (node, missing) in self.runs.hosts_with_missing_pods() {
+            let awaited = missing
+                .components
+                .iter()
+                .filter(|it| self.condition.covers_component(**it));
             let etcd = (missing.etcd && self.condition.subject == Subject::ControlPlane).then_some("etcd");
             let awaited = awaited.map(|it| it.name()).chain(etcd);
             matches.extend(awaited.filter(|_| self.is_selected(node)).map(|name| Match {
@@ -329,9 +343,10 @@ impl Matcher<'_> {
         matches
     }
 
-    /// `None` for a cloud-controller-manager with version numbers of its own, and for one that runs while an upgrade
-    /// waits for the control plane: it is an add-on, and may stay behind.
-    fn of_instance(&self, instance: &Instance) -> Option<Match> {
+    /// The match for an instance of the control plane. `None` for a cloud-controller-manager with version numbers of
+    /// its own, and for one that runs while an upgrade waits for the control plane: it is an add-on, and may stay
+    /// behind.
+    fn match_instance(&self, instance: &Instance) -> Option<Match> {
         let mut unread = self.now.unread.iter();
         let is_unread = unread.any(|pod| pod.component == instance.component && pod.pod == instance.name);
         if instance.component == Component::CloudControllerManager && !instance.judged && !is_unread {
@@ -339,24 +354,25 @@ impl Matcher<'_> {
         }
         let running = Running::instance(instance, self.now).filter(|_| !is_unread);
         let is_named = self.condition.subject != Subject::ControlPlane;
-        let running = running.map(|it| if is_named { it.by_patch() } else { it });
+        let running = running.map(|it| if is_named { it.compared_by_patch() } else { it });
         let is_awaited = is_named || self.rollback || instance.component != Component::CloudControllerManager;
-        let down = self.runs.instance(instance);
+        let down = self.runs.why_instance_is_down(instance);
         (is_awaited || down.is_some()).then(|| Match {
             name: instance.name.clone(),
             node: instance.node.clone(),
             state: if is_awaited {
-                self.state(instance.component, running)
+                self.version_state(instance.component, running)
             } else {
                 State::Stopped(instance.component.name())
             },
             down,
-            is_beyond: self.is_beyond(running),
+            is_beyond: self.is_beyond_goal(running),
         })
     }
 
-    /// A server of k3s and its like shows the version of its kube-apiserver only while it is Ready.
-    fn hides_apiserver(&self, node: &Node) -> bool {
+    /// Whether the version of this server's kube-apiserver cannot be seen. A server of k3s or a similar distribution
+    /// shows it only while the node is Ready.
+    fn hides_apiserver_version(&self, node: &Node) -> bool {
         node.binding
             .is_some_and(|binding| binding.kind == BindingKind::OneBinary)
             && node.is_not_ready()

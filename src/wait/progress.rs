@@ -1,19 +1,19 @@
-//! Whether a condition holds: something that stays matches, all matches have the version and run, and nothing that
-//! could match is unread or has disappeared since the wait began.
+//! Decides whether a condition holds: at least one match is not leaving, all matches have the version and run, and
+//! nothing that could match is unread or has disappeared since the wait began.
 
 use std::collections::BTreeSet;
 
-use super::condition::{Condition, Subject, is_named};
+use super::condition::{Condition, Subject, matches_name_pattern};
 use super::matches::{Match, Matcher, State, runs_apiserver};
 use crate::inventory::component::{Component, Outside};
 use crate::inventory::gap::{Counted, Gap, GapReason};
 use crate::inventory::read_gap::{ReadGap, Resource};
-use crate::inventory::runs::Runs;
-use crate::inventory::selector::{NodeSelector, unpooled, whole_name};
+use crate::inventory::runs::RunningState;
+use crate::inventory::selector::{NodeSelector, full_node_name, unpooled};
 use crate::inventory::{Instance, Inventory, Node, ProxyUnit, unlisted};
 use crate::risks::Unchecked;
 
-/// One state of the cluster.
+/// The cluster as it was read at one moment of the wait.
 #[derive(Clone, Copy)]
 pub(crate) struct Cluster<'a> {
     pub(crate) inventory: &'a Inventory,
@@ -27,9 +27,9 @@ pub(crate) struct Wait {
     exclude: Vec<NodeSelector>,
     rollback: bool,
     start: Option<Inventory>,
-    /// How many objects each condition matched then.
+    /// How many objects each condition matched when the wait began.
     matched: Vec<usize>,
-    /// The nodes that have been there since then, and that nothing has begun to replace.
+    /// The nodes that have existed since the wait began, and that nothing has begun to replace.
     steady: BTreeSet<String>,
 }
 
@@ -40,19 +40,19 @@ pub(crate) struct Progress {
     pub(crate) is_rollback: bool,
     pub(crate) matches: Vec<Match>,
     pub(crate) doubt: Option<Doubt>,
-    /// How many nodes matched when the wait began, if they were more. An autoscaler may have removed them, so the
-    /// condition holds all the same.
+    /// How many nodes matched when the wait began, if that is more than now. An autoscaler may have removed some, so
+    /// the condition can still hold.
     pub(crate) more_at_start: Option<usize>,
     /// While kube-proxies have another version: the NotReady nodes that can stall their update.
     pub(crate) stalling: Vec<String>,
-    /// The workers that need not run, sorted.
+    /// The workers that are being removed and need not run, sorted.
     pub(crate) leaving: Vec<String>,
-    /// Whether the condition is for one node by its name, and that is Ready. It then counts although it is marked as
-    /// leaving: the autoscaler can forget its taint on a host that stays.
+    /// Whether the condition names one node, and that node is Ready. The node then counts although it is marked as
+    /// leaving: the autoscaler can leave its taint on a host that stays.
     names_ready_node: bool,
 }
 
-/// Why the matches may not be all that count.
+/// Why the list of matches may be incomplete.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Doubt {
     Unread(GapReason),
@@ -78,7 +78,7 @@ impl Progress {
     }
 
     pub(crate) fn pending(&self) -> impl Iterator<Item = &Match> {
-        self.matches.iter().filter(|it| !it.has_arrived())
+        self.matches.iter().filter(|it| !it.runs_goal_version())
     }
 
     /// The awaited nodes whose kubelet runs a newer minor than the condition, whether they are Ready or not.
@@ -123,14 +123,14 @@ impl Wait {
                 .flat_map(|condition| &mut condition.nodes);
             for term in terms.chain(&mut self.exclude) {
                 if let NodeSelector::Node(name) = term
-                    && let Some(whole) = whole_name(&now.nodes, name)
+                    && let Some(whole) = full_node_name(&now.nodes, name)
                 {
                     whole.clone_into(name);
                 }
             }
         }
-        let runs = Runs::of(now);
-        self.follow_nodes(cluster);
+        let runs = RunningState::of(now);
+        self.update_steady_nodes(cluster);
         let start = self.start.as_ref().unwrap_or(now);
         let unpooled = unpooled(&start.nodes);
         let mut all = Vec::new();
@@ -151,7 +151,7 @@ impl Wait {
             }
 
             let is_updating = matches.iter().any(|it| matches!(it.state, State::Runs { .. }));
-            let stalling = matcher.stalling().filter(|_| is_updating);
+            let stalling = matcher.nodes_stalling_update().filter(|_| is_updating);
             let gaps = now
                 .gaps
                 .iter()
@@ -164,21 +164,21 @@ impl Wait {
                 });
             let unread = gaps
                 .cloned()
-                .find_map(|gap| unlisted::without(gap, &self.exclude));
+                .find_map(|gap| unlisted::without_excluded_nodes(gap, &self.exclude));
             // A controller that a condition names by its node has a kubelet, which shows its version.
-            let controllers = cluster
-                .unread_controllers
-                .filter(|_| condition.covers(Component::KubeApiserver) && condition.nodes.is_empty());
+            let controllers = cluster.unread_controllers.filter(|_| {
+                condition.covers_component(Component::KubeApiserver) && condition.nodes.is_empty()
+            });
             all.push(Progress {
                 condition: condition.clone(),
                 is_rollback: self.rollback,
                 doubt: (unread.map(|gap| Doubt::Unread(gap.reason)))
                     .or_else(|| controllers.cloned().map(Doubt::Controllers))
-                    .or_else(|| fewer(&matcher)),
+                    .or_else(|| lost_instances(&matcher)),
                 more_at_start: Some(self.matched[index])
                     .filter(|then| condition.is_about_nodes() && *then > matches.len()),
                 stalling: stalling.map(|node| node.name.clone()).collect(),
-                leaving: matcher.leaving().map(|node| node.name.clone()).collect(),
+                leaving: matcher.leaving_nodes().map(|node| node.name.clone()).collect(),
                 names_ready_node: matcher.names_ready_node(),
                 matches,
             });
@@ -187,12 +187,13 @@ impl Wait {
     }
 
     /// Whether this worker is expected to be NotReady for a while: it has joined during the wait, or is being replaced.
-    pub(crate) fn comes_or_goes(&self, node: &str) -> bool {
+    pub(crate) fn is_joining_or_being_replaced(&self, node: &str) -> bool {
         !self.steady.contains(node)
     }
 
-    /// A replacement may have the name of the old node, so a worker never becomes steady again.
-    fn follow_nodes(&mut self, Cluster { inventory, .. }: Cluster<'_>) {
+    /// Removes the workers that are gone or being replaced from the steady nodes. A replacement may have the name of
+    /// the old node, so a worker never becomes steady again.
+    fn update_steady_nodes(&mut self, Cluster { inventory, .. }: Cluster<'_>) {
         self.steady.retain(|name| {
             let Some(node) = inventory.node(name) else {
                 return inventory.leaves_out(Resource::Nodes);
@@ -221,8 +222,8 @@ fn could_hide_match(gap: &Gap, condition: &Condition, now: &Inventory) -> bool {
     }
 }
 
-/// For a gap of the DaemonSets outside kube-system. One that leaves the verdict alone keeps a wait from ending only if
-/// something suggests that such a DaemonSet is awaited.
+/// Whether a gap in the DaemonSets outside kube-system could hide a match. A gap that does not change the verdict
+/// keeps a wait from ending only if something suggests that such a DaemonSet is awaited.
 fn could_hide_daemon_set(gap: &Gap, read: &ReadGap, matcher: &Matcher<'_>, matches: &[Match]) -> bool {
     let Matcher {
         condition,
@@ -235,10 +236,11 @@ fn could_hide_daemon_set(gap: &Gap, read: &ReadGap, matcher: &Matcher<'_>, match
     let is_about = match &condition.subject {
         Subject::Component(Component::KubeProxy) => may_run(Component::KubeProxy),
         Subject::DaemonSet(pattern) => {
-            may_run(Component::KubeProxy) && unread.is_none_or(|it| is_named(&it.name, pattern))
+            may_run(Component::KubeProxy) && unread.is_none_or(|it| matches_name_pattern(&it.name, pattern))
         }
         _ => {
-            condition.covers(Component::CloudControllerManager) && may_run(Component::CloudControllerManager)
+            condition.covers_component(Component::CloudControllerManager)
+                && may_run(Component::CloudControllerManager)
         }
     };
     if !is_about || now.hosted.is_some() {
@@ -249,13 +251,16 @@ fn could_hide_daemon_set(gap: &Gap, read: &ReadGap, matcher: &Matcher<'_>, match
         || matches.is_empty()
         || match unread {
             // A template that counts does not show on which nodes its pods run.
-            Some(own) => !condition.nodes.is_empty() && has_outside(now, |it| it.name == own.name),
-            None => has_outside(start, |_| true),
+            Some(own) => {
+                !condition.nodes.is_empty()
+                    && has_daemon_set_outside_kube_system(now, |it| it.name == own.name)
+            }
+            None => has_daemon_set_outside_kube_system(start, |_| true),
         }
 }
 
-/// Whether a component that counts belongs to such a DaemonSet outside kube-system.
-fn has_outside(inventory: &Inventory, is_such: impl Fn(&Outside) -> bool) -> bool {
+/// Whether a kube-proxy or an instance belongs to a DaemonSet outside kube-system that `is_such` accepts.
+fn has_daemon_set_outside_kube_system(inventory: &Inventory, is_such: impl Fn(&Outside) -> bool) -> bool {
     let proxies = inventory.nodes.iter().flat_map(|node| &node.proxies);
     let mut proxies = proxies.chain(&inventory.stray_proxies);
     let mut managers = inventory
@@ -269,7 +274,9 @@ fn could_hide_instance(reason: &GapReason, condition: &Condition, now: &Inventor
     match reason {
         // These pods are among the matches, if they are on the right nodes.
         GapReason::PodsUnread { .. } | GapReason::KubeletsUnread { .. } => false,
-        GapReason::Read(ReadGap::SeveralServerVersions { .. }) => condition.covers(Component::KubeApiserver),
+        GapReason::Read(ReadGap::SeveralServerVersions { .. }) => {
+            condition.covers_component(Component::KubeApiserver)
+        }
         GapReason::Read(_) if reason.leaves_out(Resource::ClusterOperators) => true,
         // A provider's kube-apiservers are never in a dump, so no later dump could end the wait.
         GapReason::FewerApiservers {
@@ -279,16 +286,17 @@ fn could_hide_instance(reason: &GapReason, condition: &Condition, now: &Inventor
         // Without pods, only the Leases and the server nodes of k3s show that there are more kube-apiservers.
         GapReason::Read(_) if reason.leaves_out(Resource::Nodes) || reason.leaves_out(Resource::Leases) => {
             let is_pod = |it: &Instance| it.component == Component::KubeApiserver && it.image.is_some();
-            condition.covers(Component::KubeApiserver) && !now.instances.iter().any(is_pod)
+            condition.covers_component(Component::KubeApiserver) && !now.instances.iter().any(is_pod)
         }
         _ => reason
             .component()
-            .is_some_and(|component| condition.covers(component)),
+            .is_some_and(|component| condition.covers_component(component)),
     }
 }
 
-/// An instance that is down has no version, so the others alone must not end the wait.
-fn fewer(matcher: &Matcher<'_>) -> Option<Doubt> {
+/// The doubt if fewer instances of a component are seen than when the wait began. An instance that is down has no
+/// version, so the others alone must not end the wait.
+fn lost_instances(matcher: &Matcher<'_>) -> Option<Doubt> {
     let Matcher {
         condition,
         start,
@@ -311,22 +319,21 @@ fn fewer(matcher: &Matcher<'_>) -> Option<Doubt> {
     ];
     components.into_iter().find_map(|component| {
         let is_apiserver = component == Component::KubeApiserver;
-        let (now, at_start) = match visible(start, component) {
+        let (now, at_start) = match count_visible_instances(start, component) {
             0 if is_apiserver => (now.running.unwrap_or(0), start.running.unwrap_or(0)),
-            at_start => (visible(now, component), at_start),
+            at_start => (count_visible_instances(now, component), at_start),
         };
-        (now < at_start && (condition.covers(component) || is_apiserver && is_about_servers())).then_some(
-            Doubt::Fewer {
+        (now < at_start && (condition.covers_component(component) || is_apiserver && is_about_servers()))
+            .then_some(Doubt::Fewer {
                 component,
                 now,
                 at_start,
-            },
-        )
+            })
     })
 }
 
-/// The instances that have a pod or a node; an answer of `/version` may come from any number of them.
-fn visible(inventory: &Inventory, component: Component) -> usize {
+/// Counts the instances that have a pod or a node. An answer of `/version` may come from any number of instances.
+fn count_visible_instances(inventory: &Inventory, component: Component) -> usize {
     let instances = inventory.instances.iter();
     instances
         .filter(|it| it.component == component && (it.node.is_some() || it.image.is_some()))

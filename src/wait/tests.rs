@@ -15,7 +15,7 @@ const OLD: &str = "v1.35.0";
 const NEW: &str = "v1.36.0";
 
 /// The progress at the last of these states.
-fn after(condition: &str, states: impl IntoIterator<Item = Observed>) -> Progress {
+fn progress_after(condition: &str, states: impl IntoIterator<Item = Observed>) -> Progress {
     let mut wait = Wait::new(vec![condition.parse().unwrap()], Vec::new(), false);
     let mut last = Vec::new();
     for state in states {
@@ -28,7 +28,7 @@ fn after(condition: &str, states: impl IntoIterator<Item = Observed>) -> Progres
 }
 
 #[track_caller]
-fn shows(progress: &Progress, holds: bool, line: &str) {
+fn assert_progress_line(progress: &Progress, holds: bool, line: &str) {
     assert_eq!(
         (
             progress.holds(),
@@ -38,8 +38,8 @@ fn shows(progress: &Progress, holds: bool, line: &str) {
     );
 }
 
-/// A managed cluster. One pod shows that kube-system was read.
-fn managed(nodes: impl IntoIterator<Item = ObservedNode>) -> Observed {
+/// A managed cluster with these nodes. Its single pod shows that kube-system was read.
+fn managed_cluster(nodes: impl IntoIterator<Item = ObservedNode>) -> Observed {
     cluster(NEW, nodes.into_iter().collect(), vec![pod("coredns")])
 }
 
@@ -64,8 +64,8 @@ fn hosts_without(gone: &str) -> Observed {
 
 #[test]
 fn a_control_plane_that_has_lost_an_instance_has_not_arrived() {
-    let lost = |condition, pod| after(condition, [hosts_without(""), hosts_without(pod)]);
-    shows(
+    let lost = |condition, pod| progress_after(condition, [hosts_without(""), hosts_without(pod)]);
+    assert_progress_line(
         &lost("control-plane=1.36", "kube-scheduler-cp-2"),
         false,
         "control plane: 5 of 5 components run 1.36; 1 kube-scheduler now, 2 when the wait began",
@@ -93,15 +93,15 @@ fn hidden_apiservers_are_counted_by_their_leases() {
             tried: count,
             answered: count,
         }),
-        ..managed([node("a", NEW)])
+        ..managed_cluster([node("a", NEW)])
     };
-    shows(
-        &after("control-plane=1.36", [running(3), running(1)]),
+    assert_progress_line(
+        &progress_after("control-plane=1.36", [running(3), running(1)]),
         false,
         "control plane: 1 of 1 component runs 1.36; 1 kube-apiserver now, 3 when the wait began",
     );
-    assert!(after("control-plane=1.36", [running(3), running(1), running(3)]).holds());
-    assert!(after("kubelet=1.36", [running(3), running(1)]).holds());
+    assert!(progress_after("control-plane=1.36", [running(3), running(1), running(3)]).holds());
+    assert!(progress_after("kubelet=1.36", [running(3), running(1)]).holds());
 }
 
 #[test]
@@ -110,14 +110,17 @@ fn only_a_node_of_a_group_that_was_broken_at_an_old_version_may_stay_not_ready()
         ("nodes=1.36", not_ready(node("a", OLD)), true),
         ("node/a*=1.36", not_ready(node("a", OLD)), true),
         ("node/a=1.36", not_ready(node("a", OLD)), false),
-        // The step broke it.
+        // The node became NotReady during the step.
         ("nodes=1.36", node("a", OLD), false),
         ("nodes=1.36", not_ready(node("a", NEW)), false),
         ("nodes=1.36", not_ready(node("replaced", OLD)), false),
     ] {
         let case = format!("{condition} after {before:?}");
-        let states = [managed([before]), managed([not_ready(node("a", NEW))])];
-        assert_eq!(after(condition, states).holds(), holds, "{case}");
+        let states = [
+            managed_cluster([before]),
+            managed_cluster([not_ready(node("a", NEW))]),
+        ];
+        assert_eq!(progress_after(condition, states).holds(), holds, "{case}");
     }
 }
 
@@ -132,28 +135,28 @@ fn a_node_between_two_kube_proxy_pods_has_not_arrived() {
         cluster(NEW, vec![node("a", NEW), node("b", NEW)], pods.collect())
     };
     let (old, new) = (|| with(Some(proxy_on("b", OLD))), with(Some(proxy_on("b", NEW))));
-    shows(
-        &after("ds/kube-proxy=1.36", [old(), with(None)]),
+    assert_progress_line(
+        &progress_after("ds/kube-proxy=1.36", [old(), with(None)]),
         false,
         "DaemonSet kube-proxy: 1 of 2 kube-proxies run 1.36; 1 without a kube-proxy pod",
     );
-    assert!(after("ds/kube-proxy=1.36", [old(), with(None), new]).holds());
-    assert!(after("ds/kube-proxy=1.36", [with(None), with(None)]).holds());
+    assert!(progress_after("ds/kube-proxy=1.36", [old(), with(None), new]).holds());
+    assert!(progress_after("ds/kube-proxy=1.36", [with(None), with(None)]).holds());
     // The pod of a DaemonSet is no part of a node's upgrade.
-    assert!(after("nodes=1.36", [old(), with(None)]).holds());
+    assert!(progress_after("nodes=1.36", [old(), with(None)]).holds());
 }
 
 #[test]
 fn a_pool_may_shrink_and_the_line_says_so() {
-    let two = || managed([node("a", NEW), node("b", OLD)]);
-    let one = || managed([node("a", NEW)]);
-    shows(
-        &after("nodes=1.36", [two(), one()]),
+    let two = || managed_cluster([node("a", NEW), node("b", OLD)]);
+    let one = || managed_cluster([node("a", NEW)]);
+    assert_progress_line(
+        &progress_after("nodes=1.36", [two(), one()]),
         true,
         "all nodes: 1 of 1 node runs 1.36; 2 nodes matched when the wait began",
     );
-    shows(
-        &after("nodes=1.36", [one(), two(), one()]),
+    assert_progress_line(
+        &progress_after("nodes=1.36", [one(), two(), one()]),
         true,
         "all nodes: 1 of 1 node runs 1.36",
     );
@@ -166,19 +169,19 @@ fn a_failed_read_is_not_the_start() {
         ..hosts_without("")
     };
     let states = [failed, hosts_without(""), hosts_without("kube-apiserver-cp-2")];
-    shows(
-        &after("kube-apiserver=1.36", states),
+    assert_progress_line(
+        &progress_after("kube-apiserver=1.36", states),
         false,
         "kube-apiserver: 1 of 1 kube-apiserver runs 1.36; 1 kube-apiserver now, 2 when the wait began",
     );
 }
 
 /// The minutes at which a wait for all nodes warns, if node `b` has each of these states for three minutes.
-fn warnings(states: &[Option<&ObservedNode>]) -> Vec<u64> {
+fn warning_minutes(states: &[Option<&ObservedNode>]) -> Vec<u64> {
     let mut wait = Wait::new(vec!["nodes=1.36".parse().unwrap()], Vec::new(), false);
     let (mut alarms, mut minutes) = (Alarms::default(), Vec::new());
     for (minute, own) in (0..).step_by(3).zip(states) {
-        let state = managed([node("a", OLD)].into_iter().chain(own.cloned()));
+        let state = managed_cluster([node("a", OLD)].into_iter().chain(own.cloned()));
         let inventory = &inventory(state);
         let all = wait.check(Cluster {
             inventory,
@@ -223,11 +226,11 @@ fn a_worker_that_comes_or_goes_is_named_only_after_five_minutes() {
         (&[ready, host], &[3]),
         (&[None, server], &[3]),
     ] {
-        assert_eq!(warnings(states), minutes, "{states:?}");
+        assert_eq!(warning_minutes(states), minutes, "{states:?}");
     }
 }
 
-/// docs/troubleshooting.md quotes these messages.
+/// The messages of a timeout are quoted in docs/troubleshooting.md.
 #[test]
 fn the_timeout_names_what_has_disappeared() {
     let proxied = cluster(NEW, vec![node("a", NEW)], vec![proxy_on("a", OLD)]);
@@ -239,13 +242,13 @@ fn the_timeout_names_what_has_disappeared() {
         ),
         (
             "kube-proxy=1.36",
-            [proxied, managed([node("a", NEW)])],
+            [proxied, managed_cluster([node("a", NEW)])],
             "a has no kube-proxy pod",
         ),
     ] {
         let now = inventory(states[1].clone());
         assert_eq!(
-            render::wait::not_reached(&after(condition, states), &now),
+            render::wait::not_reached(&progress_after(condition, states), &now),
             format!("{condition} is not reached: {message}")
         );
     }

@@ -18,9 +18,9 @@ use crate::policy::rules;
 use crate::render::Format;
 use crate::wait::Subject;
 
-/// Cobra's directives, as bits: do not add a space …
+/// The bit of Cobra's completion directive that tells the shell not to add a space after the word.
 const NO_SPACE: u8 = 2;
-/// … and do not complete file names.
+/// The bit of Cobra's completion directive that tells the shell not to complete file names.
 const NO_FILES: u8 = 4;
 
 /// Prints the candidates for the last of `words`. Errors are never printed, because the output goes to the shell.
@@ -44,14 +44,14 @@ pub(in crate::cli) fn complete(words: &[OsString]) -> ExitCode {
     if is_new && !candidates.iter().all(is_flag) {
         candidates.retain(|candidate| !is_flag(candidate));
     }
-    match output::stdout(lines(&candidates).as_bytes()) {
+    match output::write_stdout(format_candidates(&candidates).as_bytes()) {
         Ok(_) => ExitCode::SUCCESS,
         Err(_) => ExitCode::FAILURE,
     }
 }
 
 /// The candidates as kubectl reads them: on each line a value, a tab and its help; then the directive.
-fn lines(candidates: &[CompletionCandidate]) -> String {
+fn format_candidates(candidates: &[CompletionCandidate]) -> String {
     let mut text = String::new();
     let mut all_directories = !candidates.is_empty();
     for candidate in candidates.iter().filter(|candidate| !candidate.is_hide_set()) {
@@ -87,24 +87,27 @@ fn with_candidates(command: Command, words: &[OsString]) -> Command {
         .iter()
         .map(|word| word.to_string_lossy().into_owned())
         .collect();
-    let config = kubeconfig::Names::read(value_of(&flags, "--kubeconfig"));
-    let contexts = candidates(config.contexts.clone());
-    let clusters = candidates(config.clusters.clone());
-    let users = candidates(config.users.clone());
-    let minors = candidates(minors(Timestamp::now().as_second()));
+    let config = kubeconfig::Names::read(flag_value(&flags, "--kubeconfig"));
+    let contexts = fixed_candidates(config.contexts.clone());
+    let clusters = fixed_candidates(config.clusters.clone());
+    let users = fixed_candidates(config.users.clone());
+    let minors = fixed_candidates(likely_minors_at(Timestamp::now().as_second()));
     let mut targets = vec![
         "next".to_owned(),
         "+1".to_owned(),
         "+2".to_owned(),
         "+3".to_owned(),
     ];
-    targets.extend(minors_now());
-    let targets = candidates(targets);
+    targets.extend(likely_minors_now());
+    let targets = fixed_candidates(targets);
     let namespaces = ArgValueCandidates::new(move || {
-        kubeconfig::namespaces(value_of(&flags, "--kubeconfig"), value_of(&flags, "--context"))
-            .into_iter()
-            .map(CompletionCandidate::new)
-            .collect()
+        kubeconfig::list_namespaces(
+            flag_value(&flags, "--kubeconfig"),
+            flag_value(&flags, "--context"),
+        )
+        .into_iter()
+        .map(CompletionCandidate::new)
+        .collect()
     });
     let add = |command: Command, id: &'static str, values: ArgValueCandidates| {
         let add_to = |command: Command| {
@@ -123,21 +126,25 @@ fn with_candidates(command: Command, words: &[OsString]) -> Command {
     let command = add(command, "server_version", minors.clone());
     let command = add(command, "kubectl_version", minors);
     let command = add(command, "namespace", namespaces);
-    let command = add(command, "assume", candidates(assumable()));
-    let command = add(command, "exclude", candidates(SELECTORS.map(ToOwned::to_owned)));
-    let command = add(command, "conditions", candidates(awaitable()));
+    let command = add(command, "assume", fixed_candidates(assumption_prefixes()));
+    let command = add(
+        command,
+        "exclude",
+        fixed_candidates(SELECTORS.map(ToOwned::to_owned)),
+    );
+    let command = add(command, "conditions", fixed_candidates(condition_prefixes()));
     let formats = Format::ALL.map(|format| format!("{format}="));
-    let command = add(command, "output_file", candidates(formats));
-    add(command, "key", candidates(keys()))
+    let command = add(command, "output_file", fixed_candidates(formats));
+    add(command, "key", fixed_candidates(rule_keys()))
 }
 
-fn candidates(values: impl IntoIterator<Item = String>) -> ArgValueCandidates {
+fn fixed_candidates(values: impl IntoIterator<Item = String>) -> ArgValueCandidates {
     let values: Vec<String> = values.into_iter().collect();
     ArgValueCandidates::new(move || values.iter().map(CompletionCandidate::new).collect())
 }
 
 /// The keys of the rules, without those parts that differ from finding to finding.
-fn keys() -> impl Iterator<Item = String> {
+fn rule_keys() -> impl Iterator<Item = String> {
     rules::ALL
         .iter()
         .map(|rule| rule.stem().trim_end_matches('/').to_owned())
@@ -146,8 +153,8 @@ fn keys() -> impl Iterator<Item = String> {
 /// The prefixes of a node selector.
 const SELECTORS: [&str; 2] = ["node/", "pool/"];
 
-/// What can be typed before the minor of an assumption, up to where names of the cluster begin.
-fn assumable() -> impl Iterator<Item = String> {
+/// The texts that can begin a value of `--assume`, such as `pool/` or `kubelet=`. Names from the cluster are not offered.
+fn assumption_prefixes() -> impl Iterator<Item = String> {
     let components = Component::ALL
         .iter()
         .filter(|component| **component != Component::Kubectl)
@@ -155,19 +162,19 @@ fn assumable() -> impl Iterator<Item = String> {
     SELECTORS.iter().map(ToString::to_string).chain(components)
 }
 
-/// The same for a condition of `wait`.
-fn awaitable() -> impl Iterator<Item = String> {
+/// The texts that can begin a condition of `wait`, such as `pool/` or `kubelet=`.
+fn condition_prefixes() -> impl Iterator<Item = String> {
     let prefixes = SELECTORS.into_iter().chain(["daemonset/"]).map(str::to_owned);
     prefixes.chain(Subject::words().map(|word| format!("{word}=")))
 }
 
-fn minors_now() -> Vec<String> {
-    minors(Timestamp::now().as_second())
+fn likely_minors_now() -> Vec<String> {
+    likely_minors_at(Timestamp::now().as_second())
 }
 
-/// The minors that a cluster is likely to run or to be upgraded to at that time, newest first. 1.35 was released in
+/// The minors that a cluster is likely to run or to be upgraded to at this Unix time, newest first. 1.35 was released in
 /// December 2025, and three more follow each year. These are suggestions: any other minor is accepted.
-fn minors(second: i64) -> Vec<String> {
+fn likely_minors_at(second: i64) -> Vec<String> {
     const DECEMBER_2025: i64 = 1_764_547_200;
     const SECONDS_A_MINOR: i64 = 365 * 86_400 / 3;
     let newest = 35 + ((second - DECEMBER_2025) / SECONDS_A_MINOR).clamp(0, 1_000);
@@ -178,7 +185,7 @@ fn minors(second: i64) -> Vec<String> {
 }
 
 /// The value of a flag among the words, separated by a space or a `=`.
-fn value_of<'a>(words: &'a [String], flag: &str) -> Option<&'a str> {
+fn flag_value<'a>(words: &'a [String], flag: &str) -> Option<&'a str> {
     let behind = words
         .iter()
         .position(|word| word == flag)
@@ -197,8 +204,8 @@ mod tests {
 
     #[test]
     fn minors_follow_the_calendar() {
-        // 30 November 2026.
-        let minors = minors(1_796_000_000);
+        // This Unix time is on 30 November 2026.
+        let minors = likely_minors_at(1_796_000_000);
         assert_eq!(minors.first().map(String::as_str), Some("1.38"));
         assert!(minors.contains(&"1.37".to_owned()));
         assert!(minors.contains(&"1.32".to_owned()));
@@ -206,7 +213,7 @@ mod tests {
 
     #[test]
     fn what_is_offered_for_an_assumption_begins_one() {
-        for text in assumable() {
+        for text in assumption_prefixes() {
             let whole = if text.ends_with('/') {
                 format!("{text}a=1.36")
             } else {
@@ -222,19 +229,22 @@ mod tests {
     #[test]
     fn a_flag_has_its_value_behind_a_space_or_an_equals_sign() {
         let words = ["--context", "a", "--kubeconfig=b"].map(String::from);
-        assert_eq!(value_of(&words, "--context"), Some("a"));
-        assert_eq!(value_of(&words, "--kubeconfig"), Some("b"));
-        assert_eq!(value_of(&words, "--user"), None);
+        assert_eq!(flag_value(&words, "--context"), Some("a"));
+        assert_eq!(flag_value(&words, "--kubeconfig"), Some("b"));
+        assert_eq!(flag_value(&words, "--user"), None);
     }
 
     #[test]
     fn candidates_are_lines_and_a_directive() {
         let plain = CompletionCandidate::new("--target").help(Some("Where to".into()));
-        assert_eq!(lines(&[plain]), "--target\tWhere to\n:4\n");
-        assert_eq!(lines(&[CompletionCandidate::new("dumps/")]), "dumps/\n:6\n");
+        assert_eq!(format_candidates(&[plain]), "--target\tWhere to\n:4\n");
+        assert_eq!(
+            format_candidates(&[CompletionCandidate::new("dumps/")]),
+            "dumps/\n:6\n"
+        );
         for odd in ["a\nb", ":2", ":0+x[$(touch pwned)]"] {
-            assert_eq!(lines(&[CompletionCandidate::new(odd)]), ":4\n");
+            assert_eq!(format_candidates(&[CompletionCandidate::new(odd)]), ":4\n");
         }
-        assert_eq!(lines(&[]), ":4\n");
+        assert_eq!(format_candidates(&[]), ":4\n");
     }
 }

@@ -11,8 +11,8 @@ use std::time::{Duration, Instant};
 use crate::collect::kubeconfig::{Kubeconfig, files_of_this_run};
 use crate::collect::program::{self, ProcessGroup};
 
-/// How long completion waits for the cluster.
-const PATIENCE: Duration = Duration::from_secs(2);
+/// How long completion waits for kubectl to list the namespaces.
+const KUBECTL_TIMEOUT: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Names {
@@ -39,12 +39,16 @@ impl Names {
 }
 
 /// The namespaces of the cluster, as kubectl lists them; none if it does not answer in time.
-pub(super) fn namespaces(kubeconfig: Option<&str>, context: Option<&str>) -> Vec<String> {
+pub(super) fn list_namespaces(kubeconfig: Option<&str>, context: Option<&str>) -> Vec<String> {
     let kubectl = std::env::var_os("KUBECTL_PATH").unwrap_or_else(|| OsString::from("kubectl"));
-    listed(&kubectl, kubeconfig, context).unwrap_or_default()
+    list_namespaces_with_kubectl(&kubectl, kubeconfig, context).unwrap_or_default()
 }
 
-fn listed(kubectl: &OsStr, kubeconfig: Option<&str>, context: Option<&str>) -> Option<Vec<String>> {
+fn list_namespaces_with_kubectl(
+    kubectl: &OsStr,
+    kubeconfig: Option<&str>,
+    context: Option<&str>,
+) -> Option<Vec<String>> {
     let mut command = Command::new(program::find(kubectl).ok()?);
     command.args(["get", "namespaces", "--output=name", "--request-timeout=2s"]);
     for (flag, value) in [("--kubeconfig", kubeconfig), ("--context", context)] {
@@ -70,7 +74,7 @@ fn listed(kubectl: &OsStr, kubeconfig: Option<&str>, context: Option<&str>) -> O
     let status = loop {
         match child.try_wait().ok()? {
             Some(status) => break status,
-            None if started.elapsed() < PATIENCE => std::thread::sleep(Duration::from_millis(10)),
+            None if started.elapsed() < KUBECTL_TIMEOUT => std::thread::sleep(Duration::from_millis(10)),
             None => {
                 drop(group);
                 // In case the group could not be ended.

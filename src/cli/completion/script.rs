@@ -6,7 +6,7 @@ use crate::cli::output;
 use crate::cli::values::ShellName;
 
 /// Prints the script of a shell, or installs the one for kubectl.
-pub(in crate::cli) fn script(shell: ShellName, install: bool) -> Result<u8, Failure> {
+pub(in crate::cli) fn print_or_install_script(shell: ShellName, install: bool) -> Result<u8, Failure> {
     let text = match shell {
         ShellName::Bash => include_str!("kubectl-skew.bash"),
         ShellName::Zsh => include_str!("kubectl-skew.zsh"),
@@ -16,7 +16,7 @@ pub(in crate::cli) fn script(shell: ShellName, install: bool) -> Result<u8, Fail
         ShellName::Kubectl => shim::TEXT,
     };
     if install {
-        return Err(crate::cli::usage::usage(
+        return Err(crate::cli::usage::usage_error(
             "--install is for 'kubectl skew completion kubectl'; a shell's script goes where the shell reads it"
                 .to_owned(),
         ));

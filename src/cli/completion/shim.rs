@@ -15,7 +15,7 @@ exec kubectl-skew __complete \"$@\"
 
 /// Writes the script into the directory of the plugin that kubectl runs.
 pub(super) fn install() -> Result<u8, Failure> {
-    // There kubectl takes the plugin's name for `skew.exe`, and never asks the script about `skew`.
+    // On Windows, kubectl takes the plugin's name for `skew.exe`, and never asks the script about `skew`.
     if cfg!(windows) {
         return Err(Failure::new("kubectl cannot complete plugins on Windows").hint(
             "type kubectl-skew instead, and complete it with: kubectl skew completion powershell | Out-String | Invoke-Expression",
@@ -39,7 +39,7 @@ pub(super) fn install() -> Result<u8, Failure> {
         ))
         .hint("remove it first, or put the script elsewhere in PATH"));
     }
-    output::file(&path, TEXT.as_bytes()).map_err(|error| Failure::from_error(&error))?;
+    output::write_file(&path, TEXT.as_bytes()).map_err(|error| Failure::from_error(&error))?;
     #[cfg(unix)]
     {
         use std::os::unix::fs::PermissionsExt as _;

@@ -23,39 +23,41 @@ use crate::report::{Mode, Source};
 
 /// Judges the clusters that the flags name, shows the reports and returns the exit code.
 pub(in crate::cli) fn judge(flags: &CommandLine, matches: &ArgMatches) -> Result<u8, Failure> {
-    let options = request::options(flags)?;
-    let showing = request::showing(flags);
+    let options = request::options_from_flags(flags)?;
+    let showing = request::showing_from_flags(flags);
     showing.check_files()?;
     for format in std::iter::once(showing.format).chain(showing.files.iter().map(|file| file.format)) {
-        fleet::check(format).map_err(|error| crate::cli::usage::usage(error.to_string()))?;
+        fleet::check(format).map_err(|error| crate::cli::usage::usage_error(error.to_string()))?;
     }
     warn_of_ignored_flags(&showing);
     let members = members(flags, matches)?;
-    let Some(Judged { fleet, masker, .. }) = judge_all(flags, &members, &options)? else {
+    let Some(JudgedFleet { fleet, masker, .. }) = judge_all(flags, &members, &options)? else {
         return Ok(sources::INTERRUPTED);
     };
     for note in sentences::waiver_notes(fleet.rows.iter().map(|row| &*row.report)) {
         message::warn(&masker.mask(&note));
     }
     for row in &fleet.rows {
-        for note in crate::cli::show::unmatched_excludes(&row.report) {
+        for note in crate::cli::show::unmatched_exclude_warnings(&row.report) {
             message::warn(&masker.mask(&format!("{}: {note}", row.names[0])));
         }
     }
     let (fleet, masker, file_style) = (&fleet, &masker, showing.file_style());
     let content = |format, style| {
-        move |out: &mut dyn std::io::Write| fleet::write(fleet, format, style, &mut masker.lines(out))
+        move |out: &mut dyn std::io::Write| {
+            fleet::write(fleet, format, style, &mut masker.masking_writer(out))
+        }
     };
     let files = showing.files.iter();
-    output::files(files.map(|file| (file.path.as_path(), content(file.format, &file_style))))?;
+    output::write_files(files.map(|file| (file.path.as_path(), content(file.format, &file_style))))?;
     for line in fleet::notes(fleet, showing.format, &showing.style) {
-        message::note(&masker.mask(&line), showing.style.utf8);
+        message::print_note(&masker.mask(&line), showing.style.utf8);
     }
-    output::stream(&content(showing.format, &showing.style))?;
+    output::stream_to_stdout(&content(showing.format, &showing.style))?;
     Ok(fleet.exit_code)
 }
 
-/// The flags that choose and order nodes have no effect on a list of clusters.
+/// Warns if flags that select or sort nodes were given, but no output shows nodes.
 fn warn_of_ignored_flags(showing: &Showing) {
     let (style, file_style) = (&showing.style, showing.file_style());
     let mut files = showing.files.iter();
@@ -72,20 +74,21 @@ fn warn_of_ignored_flags(showing: &Showing) {
     }
 }
 
-pub(in crate::cli) struct Judged {
+pub(in crate::cli) struct JudgedFleet {
     pub(in crate::cli) fleet: Fleet,
-    /// The credentials of all clusters.
+    /// Masks the credentials of all clusters in the output.
     pub(in crate::cli) masker: Masker,
-    /// With `-i`, the objects of each cluster that was judged.
+    /// The snapshot of each cluster, which `-i` needs to open it. `None` without `-i`, or if the cluster could not be
+    /// judged.
     pub(in crate::cli) kept: Vec<Option<Snapshot>>,
 }
 
-/// Judges all members; `None` after Ctrl-C.
+/// Reads and judges all clusters, several at a time. Returns `None` after Ctrl-C.
 pub(in crate::cli) fn judge_all(
     flags: &CommandLine,
     members: &[Member],
     options: &Options,
-) -> Result<Option<Judged>, Failure> {
+) -> Result<Option<JudgedFleet>, Failure> {
     #[cfg(feature = "live")]
     sources::exit_on_interrupt();
     let done = AtomicUsize::new(0);
@@ -94,15 +97,19 @@ pub(in crate::cli) fn judge_all(
         row.report.share_waivers(&unmatched);
         row
     };
-    let results = side_by_side(members, flags.fleet.max_parallel, |member| {
-        let result = match collect(member) {
+    let results = map_in_parallel(members, flags.fleet.max_parallel, |member| {
+        let result = match read_member(member) {
             Ok(snapshot) => {
-                sources::warn_of_drains(&snapshot, options.check_drains, &format!("{}: ", member.names[0]));
+                sources::warn_of_unchecked_drains(
+                    &snapshot,
+                    options.check_drains,
+                    &format!("{}: ", member.names[0]),
+                );
                 let kept = flags.output.interactive.then(|| snapshot.clone());
                 (
                     snapshot.masker.clone(),
                     kept,
-                    row(member, options, snapshot).map(shared),
+                    judge_member(member, options, snapshot).map(shared),
                 )
             }
             Err(Unread::Failed(failure) | Unread::Unreachable(failure)) => {
@@ -125,14 +132,15 @@ pub(in crate::cli) fn judge_all(
     for (member, (credentials, snapshot, row)) in members.iter().zip(results) {
         masker.add(credentials.secrets());
         kept.push(snapshot.filter(|_| row.is_ok()));
-        rows.push(row.or_else(|failure| unjudged(member, options, &failure).map(shared))?);
+        rows.push(row.or_else(|failure| row_for_failure(member, options, &failure).map(shared))?);
     }
     let fleet = Fleet::new(rows, options.question.fail_on == Some(FailOn::Never));
-    Ok(Some(Judged { fleet, masker, kept }))
+    Ok(Some(JudgedFleet { fleet, masker, kept }))
 }
 
-/// The result of each member, in their order; `None` after Ctrl-C.
-fn side_by_side<T: Send>(
+/// Runs `work` for each cluster on up to `at_a_time` threads, and returns the results in the order of `members`. Returns
+/// `None` after Ctrl-C.
+fn map_in_parallel<T: Send>(
     members: &[Member],
     at_a_time: u8,
     work: impl Fn(&Member) -> Option<T> + Sync,
@@ -161,8 +169,8 @@ fn side_by_side<T: Send>(
         .collect()
 }
 
-/// Takes one cluster through all stages.
-pub(in crate::cli) fn row(
+/// Judges the snapshot of one cluster, and returns its row in the list of clusters.
+pub(in crate::cli) fn judge_member(
     member: &Member,
     options: &Options,
     snapshot: Snapshot,
@@ -176,17 +184,17 @@ pub(in crate::cli) fn row(
     })
 }
 
-fn collect(member: &Member) -> Result<Snapshot, Unread> {
+fn read_member(member: &Member) -> Result<Snapshot, Unread> {
     #[cfg(feature = "live")]
     if let Origin::Live { connect, .. } = &member.reading.origin {
         let stderr = Box::new(message::Prefixed::new(&member.names[0]));
         return (member.reading).read_with(crate::collect::connect::Console::to(connect.verbosity, stderr));
     }
-    member.reading.read().inspect(sources::warn)
+    member.reading.read().inspect(sources::print_snapshot_warnings)
 }
 
 /// The row of a cluster that could not be judged. Its report says that nothing was read.
-fn unjudged(member: &Member, options: &Options, failure: &Failure) -> Result<FleetRow, Failure> {
+fn row_for_failure(member: &Member, options: &Options, failure: &Failure) -> Result<FleetRow, Failure> {
     message::warn(&format!("{}: {}", member.names[0], failure.with_hint()));
     let fault = ReadFault::NoConnection {
         detail: Some(failure.line()),

@@ -2,11 +2,11 @@
 
 use clap::ArgMatches;
 
-use crate::cli::definition::typed_of;
+use crate::cli::definition::typed_flags_in_groups;
 use crate::cli::flags::{CommandLine, group};
 use crate::cli::message::{self, Failure};
 use crate::cli::request;
-use crate::cli::usage::usage;
+use crate::cli::usage::usage_error;
 #[cfg(feature = "live")]
 use crate::collect::connect::Contexts;
 use crate::collect::dump::Input;
@@ -15,13 +15,14 @@ use crate::judge::{Origin, Reading};
 use crate::typed_words::{nearest, shell_word};
 
 pub(in crate::cli) struct Member {
-    /// The contexts of the cluster, beginning with the one that is used to read it; or its dump.
+    /// The kubeconfig contexts of the cluster, beginning with the context that is used to read it. For a dump, the name
+    /// of the dump.
     pub(in crate::cli) names: Vec<String>,
     pub(in crate::cli) reading: Reading,
 }
 
-/// Flags that name a single cluster.
-const OF_ONE_CLUSTER: [&str; 6] = [
+/// The flags that apply to a single cluster, and so are rejected when many are checked.
+const SINGLE_CLUSTER_FLAGS: [&str; 6] = [
     "--context",
     "--cluster",
     "--server",
@@ -31,30 +32,33 @@ const OF_ONE_CLUSTER: [&str; 6] = [
 ];
 
 pub(in crate::cli) fn members(flags: &CommandLine, matches: &ArgMatches) -> Result<Vec<Member>, Failure> {
-    let typed = typed_of(matches, &[group::CONNECTION, group::READING, group::GATE]);
-    if let Some(flag) = typed.iter().find(|flag| OF_ONE_CLUSTER.contains(&flag.as_str())) {
-        return Err(usage(format!(
+    let typed = typed_flags_in_groups(matches, &[group::CONNECTION, group::READING, group::GATE]);
+    if let Some(flag) = typed
+        .iter()
+        .find(|flag| SINGLE_CLUSTER_FLAGS.contains(&flag.as_str()))
+    {
+        return Err(usage_error(format!(
             "{flag} names a single cluster and cannot be used for many"
         )));
     }
     if typed.iter().any(|flag| flag == "--best-effort") {
-        return Err(usage(
+        return Err(usage_error(
             "--best-effort is for a single cluster; for many use --fail-on never".to_owned(),
         ));
     }
-    let reading = request::reading(flags, matches, false)?;
+    let reading = request::reading_from_flags(flags, matches, false)?;
     let wants_contexts = flags.fleet.all_contexts || !flags.fleet.contexts.is_empty();
     match (&reading.origin, wants_contexts) {
-        (Origin::Files(_), true) => Err(usage(
+        (Origin::Files(_), true) => Err(usage_error(
             "--contexts and --all-contexts read live clusters and cannot be used together with -f".to_owned(),
         )),
-        (Origin::Files(inputs), false) => Ok(dumps(inputs, &reading)),
-        (_, false) => Err(usage("--each needs dumps: give each by -f".to_owned())),
-        (_, true) => contexts(flags, &reading),
+        (Origin::Files(inputs), false) => Ok(members_from_dumps(inputs, &reading)),
+        (_, false) => Err(usage_error("--each needs dumps: give each by -f".to_owned())),
+        (_, true) => members_from_contexts(flags, &reading),
     }
 }
 
-fn dumps(inputs: &[Input], reading: &Reading) -> Vec<Member> {
+fn members_from_dumps(inputs: &[Input], reading: &Reading) -> Vec<Member> {
     if let [Input::Path(path)] = inputs
         && path.is_dir()
     {
@@ -81,7 +85,7 @@ fn dumps(inputs: &[Input], reading: &Reading) -> Vec<Member> {
 }
 
 #[cfg(not(feature = "live"))]
-fn contexts(_: &CommandLine, _: &Reading) -> Result<Vec<Member>, Failure> {
+fn members_from_contexts(_: &CommandLine, _: &Reading) -> Result<Vec<Member>, Failure> {
     Err(
         Failure::new("this kubectl skew was built without the feature that reads live clusters")
             .hint("give it dumps by -f A -f B --each"),
@@ -89,7 +93,7 @@ fn contexts(_: &CommandLine, _: &Reading) -> Result<Vec<Member>, Failure> {
 }
 
 #[cfg(feature = "live")]
-fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failure> {
+fn members_from_contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failure> {
     use std::collections::BTreeMap;
 
     let Origin::Live { connect, chunk_size } = &reading.origin else {
@@ -100,15 +104,15 @@ fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failu
     let names: Vec<&str> = contexts.names().collect();
     let patterns = match flags.fleet.all_contexts {
         true if !flags.fleet.contexts.is_empty() => {
-            return Err(usage(
+            return Err(usage_error(
                 "--contexts cannot be used together with --all-contexts".to_owned(),
             ));
         }
         true => &[],
         false => flags.fleet.contexts.as_slice(),
     };
-    let chosen = crate::cli::pattern::chosen(patterns, &names).map_err(|pattern| {
-        let failure = usage(format!(
+    let chosen = crate::cli::pattern::select_names(patterns, &names).map_err(|pattern| {
+        let failure = usage_error(format!(
             "no context matches --contexts {}",
             pattern.typed.escape_debug()
         ));
@@ -119,7 +123,7 @@ fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failu
         }
     })?;
     if chosen.is_empty() {
-        return Err(usage(
+        return Err(usage_error(
             "no context is left: the kubeconfig has none, or all are left out".to_owned(),
         ));
     }
@@ -130,7 +134,7 @@ fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failu
         if let Some(hidden) = contexts.hidden_cluster_of(connect, name, &chosen) {
             return Err(Failure::from_error(&hidden).hint(format!(
                 "rename {} in {}, or leave its context out with --contexts {}{}",
-                hidden.to_rename(),
+                hidden.entries_to_rename(),
                 hidden.file.display(),
                 shell_word(&format!("^{name}")),
                 if flags.fleet.all_contexts {
@@ -140,7 +144,7 @@ fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failu
                 }
             )));
         }
-        let cluster = contexts.cluster_of(name);
+        let cluster = contexts.cluster_key(name);
         if let Some(index) = cluster.as_ref().and_then(|cluster| known.get(cluster)) {
             let member: &mut Member = &mut members[*index];
             member.names.push(name.to_owned());
@@ -151,7 +155,7 @@ fn contexts(flags: &CommandLine, reading: &Reading) -> Result<Vec<Member>, Failu
             names: vec![name.to_owned()],
             reading: Reading {
                 origin: Origin::Live {
-                    connect: Box::new(contexts.options(connect, name)),
+                    connect: Box::new(contexts.options_for_context(connect, name)),
                     chunk_size: *chunk_size,
                 },
                 ..reading.clone()

@@ -1,11 +1,11 @@
-//! Follows a live cluster for `wait`, and keeps the time.
+//! Watches a live cluster for `wait`, and applies `--timeout` and `--settle`.
 
 use std::sync::mpsc::{Receiver, sync_channel};
 use std::time::{Duration, Instant};
 
 use jiff::Timestamp;
 
-use super::{Found, NOT_REACHED, Printer};
+use super::{CheckOutcome, NOT_REACHED, Printer};
 use crate::cli::message::{self, Failure};
 use crate::cli::sources::{self, INTERRUPTED};
 use crate::cli::wait_flags::WaitFlags;
@@ -14,19 +14,24 @@ use crate::collect::update::Update;
 use crate::judge::{Origin, Reading, Snapshot, Unread, Updates};
 
 /// The time that the first read gets even if the timeout is shorter.
-const FIRST_READ: Duration = Duration::from_secs(10);
+const MIN_FIRST_READ_TIME: Duration = Duration::from_secs(10);
 
-/// A cluster that is out of reach is tried again from the start, because the step may have restarted its
-/// kube-apiserver already. Any other failure ends the wait only if nothing was read yet.
-pub(super) fn watch(reading: Reading, flags: &WaitFlags, printer: &mut Printer) -> Result<u8, Failure> {
+/// Watches the cluster until the conditions hold or the time is over, and returns the exit code. An unreachable cluster
+/// is retried even before the first read, because the upgrade may have restarted its kube-apiserver already. Any other
+/// failure ends the wait only if nothing was read yet.
+pub(super) fn watch_until_conditions_hold(
+    reading: Reading,
+    flags: &WaitFlags,
+    printer: &mut Printer,
+) -> Result<u8, Failure> {
     sources::exit_on_interrupt();
     let connection = match &reading.origin {
         Origin::Live { connect, .. } => connect.kubectl_flags(),
         Origin::Files(_) | Origin::Example(_) => String::new(),
     };
     let hint = format!("check it with \"kubectl version{connection}\"");
-    let (begun, updates) = (Instant::now(), in_background(reading));
-    let mut limit = flags.timeout.max(FIRST_READ);
+    let (begun, updates) = (Instant::now(), read_updates_in_background(reading));
+    let mut limit = flags.timeout.max(MIN_FIRST_READ_TIME);
     let mut never_read = Some(Failure::new("the cluster did not answer in time").hint(hint));
     // Since when the cluster cannot be read, and the last reason.
     let mut lost: Option<(Timestamp, String)> = None;
@@ -35,27 +40,28 @@ pub(super) fn watch(reading: Reading, flags: &WaitFlags, printer: &mut Printer) 
         && let Ok((update, login)) = updates.recv_timeout(left)
     {
         limit = flags.timeout;
-        // Nothing is watched during a login, so the clock stops.
+        // Nothing is watched during a login, so that time does not count for `--settle`.
         held_since = held_since.map(|since| since + login);
-        // Silence may be a dead connection, so the time to settle counts only as far as no change can be missing.
+        // A connection without events may be dead, so `--settle` counts only up to `as_of`, the last time at which the
+        // data is known to be current.
         let is_settled =
             |since: Instant, as_of: Instant| as_of.saturating_duration_since(since) >= flags.settle;
         let why = match update {
             Ok(Update::Changed(cluster, as_of)) => {
                 never_read = None;
                 if lost.take().is_some() && cluster.is_listed() {
-                    message::note("the cluster can be read again", true);
+                    message::print_note("the cluster can be read again", true);
                 }
-                let holds = match printer.check(cluster)? {
-                    Found::Holds => true,
-                    Found::Pending => false,
-                    Found::TooNew => return Ok(NOT_REACHED),
+                let holds = match printer.check_and_print_progress(cluster)? {
+                    CheckOutcome::Holds => true,
+                    CheckOutcome::Pending => false,
+                    CheckOutcome::TooNew => return Ok(NOT_REACHED),
                 };
                 if holds && held_since.is_none() && !flags.settle.is_zero() {
-                    message::note(
+                    message::print_note(
                         &format!(
                             "all conditions hold; waiting {} for them to settle",
-                            written(flags.settle)
+                            format_duration(flags.settle)
                         ),
                         true,
                     );
@@ -70,7 +76,7 @@ pub(super) fn watch(reading: Reading, flags: &WaitFlags, printer: &mut Printer) 
                 return Ok(0);
             }
             Ok(Update::Unchanged(_) | Update::Polling(_)) => {
-                printer.warn();
+                printer.print_due_warnings();
                 continue;
             }
             Ok(Update::Stale(why)) => why,
@@ -95,33 +101,36 @@ pub(super) fn watch(reading: Reading, flags: &WaitFlags, printer: &mut Printer) 
     if let Some(failure) = never_read {
         return Err(failure);
     }
-    let code = printer.give_up();
+    let code = printer.report_not_reached();
     if let Some((since, why)) = lost {
         let since = since.strftime("%H:%M:%S UTC");
-        message::note(
+        message::print_note(
             &format!("the cluster could not be read since {since}, and may have changed: {why}"),
             true,
         );
     } else if held_since.is_some() {
-        message::note(
-            &format!("the conditions hold, but not yet for {}", written(flags.settle)),
+        message::print_note(
+            &format!(
+                "the conditions hold, but not yet for {}",
+                format_duration(flags.settle)
+            ),
             true,
         );
     }
     Ok(code)
 }
 
-/// `1m 30s`
-fn written(duration: Duration) -> String {
+/// A duration as text, such as `1m 30s`.
+fn format_duration(duration: Duration) -> String {
     format!(
         "{:#}",
         jiff::SignedDuration::try_from(duration).unwrap_or(jiff::SignedDuration::MAX)
     )
 }
 
-/// A read blocks for many seconds, so it has a thread of its own and cannot delay the timeout. Each update comes with
-/// the time of its login.
-fn in_background(reading: Reading) -> Receiver<(Result<Update<Snapshot>, Unread>, Duration)> {
+/// Reads the updates of the cluster in a thread, because a read can block for many seconds and must not delay the
+/// timeout. Each update comes with the time that a credential plugin took to log in.
+fn read_updates_in_background(reading: Reading) -> Receiver<(Result<Update<Snapshot>, Unread>, Duration)> {
     let (sender, receiver) = sync_channel(0);
     std::thread::spawn(move || {
         let mut updates = Updates::of(&reading).expect("the cluster is live");

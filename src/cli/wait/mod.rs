@@ -9,7 +9,7 @@ use clap::ArgMatches;
 
 use super::flags::CommandLine;
 use super::message::{self, Failure};
-use super::usage::usage;
+use super::usage::usage_error;
 use super::wait_flags::WaitFlags;
 use super::{memory, output, request, sources};
 use crate::ci_commands::{Escapes, without_commands};
@@ -26,13 +26,13 @@ const NOT_REACHED: u8 = 2;
 
 pub(super) fn wait(flags: &CommandLine, matches: &ArgMatches, typed: &WaitFlags) -> Result<u8, Failure> {
     if typed.fail_on_newer && flags.target.rollback {
-        return Err(usage(
+        return Err(usage_error(
             "--fail-on-newer cannot be used together with --rollback, which begins at a newer version"
                 .to_owned(),
         ));
     }
-    let conditions = conditions(&typed.conditions)?;
-    let mut reading = reading(flags, matches, &conditions)?;
+    let conditions = parse_conditions(&typed.conditions)?;
+    let mut reading = reading_for_conditions(flags, matches, &conditions)?;
     let exclude = flags.what_if.exclude.clone();
     let mut printer = Printer {
         wait: Wait::new(conditions, exclude, flags.target.rollback),
@@ -49,28 +49,28 @@ pub(super) fn wait(flags: &CommandLine, matches: &ArgMatches, typed: &WaitFlags)
     #[cfg(feature = "live")]
     if !typed.timeout.is_zero() && matches!(reading.origin, Origin::Live { .. }) {
         if typed.settle >= typed.timeout {
-            return Err(usage(
+            return Err(usage_error(
                 "--settle must be shorter than --timeout, or the wait could never end in time".to_owned(),
             ));
         }
         printer.is_watching = true;
-        return live::watch(reading, typed, &mut printer);
+        return live::watch_until_conditions_hold(reading, typed, &mut printer);
     }
     if !typed.settle.is_zero() {
         message::warn("--settle is ignored, because -f and --timeout 0 look only once");
     }
-    memory::limit_run(&mut reading);
-    match sources::collect(&reading) {
-        Ok(cluster) => Ok(match printer.check(cluster)? {
-            Found::Holds => 0,
-            Found::Pending => printer.give_up(),
-            Found::TooNew => NOT_REACHED,
+    memory::replace_object_cap_with_memory_limit(&mut reading);
+    match sources::read_cluster(&reading) {
+        Ok(cluster) => Ok(match printer.check_and_print_progress(cluster)? {
+            CheckOutcome::Holds => 0,
+            CheckOutcome::Pending => printer.report_not_reached(),
+            CheckOutcome::TooNew => NOT_REACHED,
         }),
-        Err(unread) => sources::end(unread),
+        Err(unread) => sources::exit_code_or_failure(unread),
     }
 }
 
-fn conditions(typed: &[String]) -> Result<Vec<Condition>, Failure> {
+fn parse_conditions(typed: &[String]) -> Result<Vec<Condition>, Failure> {
     let parsed = if typed.is_empty() {
         Err(Failure::new(
             "no condition: name what to wait for, such as pool/gpu=1.35",
@@ -82,15 +82,21 @@ fn conditions(typed: &[String]) -> Result<Vec<Condition>, Failure> {
     parsed.map_err(|failure| failure.hint("see 'kubectl skew wait --help'"))
 }
 
-fn reading(flags: &CommandLine, matches: &ArgMatches, conditions: &[Condition]) -> Result<Reading, Failure> {
+fn reading_for_conditions(
+    flags: &CommandLine,
+    matches: &ArgMatches,
+    conditions: &[Condition],
+) -> Result<Reading, Failure> {
     for selector in &flags.what_if.exclude {
         if let NodeSelector::Component(component) = selector {
-            return Err(usage("--exclude".to_owned()).because(AssumeError::NotNodes(*component).to_string()));
+            return Err(
+                usage_error("--exclude".to_owned()).because(AssumeError::NotNodes(*component).to_string())
+            );
         }
     }
-    let mut reading = request::reading(flags, matches, false)?;
+    let mut reading = request::reading_from_flags(flags, matches, false)?;
     if reading.scope.server_version.is_some() && !matches!(reading.origin, Origin::Files(_)) {
-        return Err(usage(
+        return Err(usage_error(
             "--server-version would hide the version that is awaited; use it only with -f".to_owned(),
         ));
     }
@@ -104,7 +110,7 @@ fn reading(flags: &CommandLine, matches: &ArgMatches, conditions: &[Condition]) 
 struct Printer {
     wait: Wait,
     options: ReadOptions,
-    /// The last line of each condition.
+    /// The progress line that was last printed for each condition.
     lines: Vec<String>,
     /// Why the conditions did not hold at the last check.
     not_reached: Vec<String>,
@@ -114,17 +120,17 @@ struct Printer {
     fails_on_newer: bool,
 }
 
-/// What one state of the cluster shows of all conditions.
-enum Found {
+/// The result of checking all conditions against one state of the cluster.
+enum CheckOutcome {
     Holds,
     Pending,
-    /// `--fail-on-newer` ends the wait.
+    /// A kubelet is newer than the awaited version, and `--fail-on-newer` ends the wait.
     TooNew,
 }
 
 impl Printer {
-    /// Prints the lines that have changed, and any kubelet that is too new.
-    fn check(&mut self, cluster: Snapshot) -> Result<Found, Failure> {
+    /// Checks the conditions, and prints the progress lines that have changed, and any kubelet that is too new.
+    fn check_and_print_progress(&mut self, cluster: Snapshot) -> Result<CheckOutcome, Failure> {
         let masker = cluster.masker;
         let inventory = inventory::read(cluster.observed, &self.options);
         let unchecked = risks::unchecked(&inventory, false);
@@ -140,11 +146,12 @@ impl Printer {
             let line = format!("{}\n", visible(&masker.mask(&parts.join("; "))));
             if line != *last {
                 // A closed pipe does not end the wait: the exit code is what the next command depends on.
-                output::stdout(without_commands(&line, Escapes::SHOWN).as_bytes())?;
+                output::write_stdout(without_commands(&line, Escapes::SHOWN).as_bytes())?;
                 *last = line;
             }
         }
-        // After a single look, the last line says that nothing matches.
+        // If the cluster is read only once, a condition that matches nothing needs no warning: the final message reports
+        // that.
         let stuck = (all.iter().filter(|it| self.is_watching || !it.matches.is_empty()))
             .map(|it| render::wait::stuck(it, &self.wait, &inventory, &cluster.source.kubectl_flags))
             .map(|own| {
@@ -154,32 +161,32 @@ impl Printer {
                 })
             });
         self.alarms.set(stuck, self.begun.elapsed());
-        self.warn();
+        self.print_due_warnings();
         if self.fails_on_newer
             && let lines @ [_, ..] = &render::wait::too_new(&all, &inventory, &cluster.source)[..]
         {
             for line in lines {
-                message::note(&masker.mask(line), true);
+                message::print_note(&masker.mask(line), true);
             }
-            return Ok(Found::TooNew);
+            return Ok(CheckOutcome::TooNew);
         }
         let why = |progress: &Progress| masker.mask(&render::wait::not_reached(progress, &inventory));
         self.not_reached = all.iter().filter(|it| !it.holds()).map(why).collect();
         Ok(if self.not_reached.is_empty() {
-            Found::Holds
+            CheckOutcome::Holds
         } else {
-            Found::Pending
+            CheckOutcome::Pending
         })
     }
 
-    fn warn(&mut self) {
+    fn print_due_warnings(&mut self) {
         self.alarms.due(self.begun.elapsed()).for_each(message::warn);
     }
 
-    fn give_up(&mut self) -> u8 {
+    fn report_not_reached(&mut self) -> u8 {
         self.alarms.due(Duration::MAX).for_each(message::warn);
         for line in &self.not_reached {
-            message::note(line, true);
+            message::print_note(line, true);
         }
         NOT_REACHED
     }

@@ -1,6 +1,6 @@
-//! Reads `server:` as client-go does: a URL, or a host and port without a scheme, which means plain HTTP. A path is
-//! kept as a prefix, and a user name and a password may precede the host. kube 5.3 panics on an address without a
-//! scheme, so it always gets one.
+//! Reads `server:` as client-go does: a URL, or a host and port without a scheme, which means plain HTTP. A path is kept
+//! as a prefix, and a user name and a password may precede the host. kube 5.3 panics on an address without a scheme, so a
+//! scheme is always added.
 
 use std::net::Ipv6Addr;
 
@@ -23,7 +23,7 @@ pub enum AddressError {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Address {
-    /// With a scheme and a trailing slash, without a query.
+    /// The server's URL, with a scheme and a trailing slash, and without a query.
     pub(crate) uri: Uri,
     /// User name and password before the host. Go sends them in preference to all other credentials.
     pub(crate) login: Option<Login>,
@@ -51,7 +51,7 @@ impl Address {
             return Err(shape());
         }
         let (login, host) = Login::split(authority).ok_or_else(shape)?;
-        decoded(path).ok_or_else(shape)?;
+        percent_decoded(path).ok_or_else(shape)?;
         let path = path.replace('#', "%23");
         let parts = path.split('/').filter(|part| !part.is_empty());
         let path: String = parts.flat_map(|part| ["/", part]).collect();
@@ -89,12 +89,12 @@ impl Address {
         self.uri.port_u16().unwrap_or(usual)
     }
 
-    /// The address in a form that can be typed.
+    /// The address as it can be given to `--server`, without user name and password.
     pub(crate) fn without_login(&self) -> String {
         self.uri.to_string().trim_end_matches('/').to_owned()
     }
 
-    /// A form that is the same for all spellings of one address.
+    /// The address in a normal form, which is equal for all its spellings.
     pub(super) fn normalized(&self) -> String {
         self.origin().to_ascii_lowercase() + self.uri.path().trim_end_matches('/')
     }
@@ -114,7 +114,7 @@ impl Address {
 pub(crate) struct Login {
     pub(crate) user: String,
     pub(crate) password: SecretString,
-    /// As written in the address, with its escapes.
+    /// The user name and password as they are written in the address, with their percent escapes.
     written: Option<SecretString>,
 }
 
@@ -137,7 +137,7 @@ impl Login {
         if !written.bytes().all(allowed) {
             return None;
         }
-        let text = |part| Some(String::from_utf8_lossy(&decoded(part)?).into_owned());
+        let text = |part| Some(String::from_utf8_lossy(&percent_decoded(part)?).into_owned());
         let (user, password) = written.split_once(':').unwrap_or((written, ""));
         let login = Self {
             user: text(user)?,
@@ -147,28 +147,31 @@ impl Login {
         Some((Some(login), host))
     }
 
-    pub(crate) fn basic(&self) -> SecretString {
-        SecretString::new(format!("Basic {}", self.pair()))
+    pub(crate) fn basic_authorization(&self) -> SecretString {
+        SecretString::new(format!("Basic {}", self.base64_user_and_password()))
     }
 
-    fn pair(&self) -> String {
+    fn base64_user_and_password(&self) -> String {
         STANDARD.encode(format!("{}:{}", self.user, self.password.expose()))
     }
 
-    /// Everything that must be masked.
+    /// The password in every form that must be masked in messages.
     pub(crate) fn secrets(&self) -> impl Iterator<Item = SecretString> {
         let written = self.written.clone();
         let password = written.as_ref().and_then(|it| it.expose().split_once(':'));
         let password = password.map(|(_, password)| SecretString::new(password));
-        [self.password.clone(), SecretString::new(self.pair())]
-            .into_iter()
-            .chain(password)
-            .chain(written)
+        [
+            self.password.clone(),
+            SecretString::new(self.base64_user_and_password()),
+        ]
+        .into_iter()
+        .chain(password)
+        .chain(written)
     }
 }
 
-/// The decoded bytes; `None` if a `%` is not followed by two hex digits, which Go rejects.
-fn decoded(text: &str) -> Option<Vec<u8>> {
+/// Decodes the percent escapes of a part of a URL; `None` if a `%` is not followed by two hex digits, which Go rejects.
+fn percent_decoded(text: &str) -> Option<Vec<u8>> {
     let is_escape = |rest: &str| rest.len() >= 2 && rest.as_bytes()[..2].iter().all(u8::is_ascii_hexdigit);
     let escapes = text.split('%').skip(1);
     escapes

@@ -1,5 +1,5 @@
 //! Builds kube's client from the prepared settings. The loader, retries, proxy rules, exec plugins and token files of
-//! kube 5.3 are not used, because each differs from kubectl; the modules beside this one replace them. Its connectors
+//! kube 5.3 are not used, because each differs from kubectl; the other modules of `connect` replace them. Its connectors
 //! are not used either: they support neither our verifier, nor client certificates that rustls cannot read, nor a SOCKS
 //! login.
 
@@ -27,11 +27,11 @@ use super::proxy::Proxy;
 use super::settings::Settings;
 use super::tls::{KeepAlert, Trust, client_config};
 
-/// How long it may take to connect, as in client-go.
-const CONNECT: Duration = Duration::from_secs(30);
+/// The time limit for opening a TCP connection, as in client-go.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Everything that a client is built from.
-pub(super) struct Prepared<'a> {
+/// The settings, address, proxy, certificate authority and credentials that a client is built from.
+pub(super) struct ClientSettings<'a> {
     pub(super) settings: &'a Settings,
     pub(super) address: &'a Address,
     pub(super) proxy: Option<&'a Proxy>,
@@ -39,16 +39,16 @@ pub(super) struct Prepared<'a> {
     pub(super) credentials: &'a Credentials,
 }
 
-/// Builds clients from one configuration. Each has its own connections.
-pub(crate) struct Clients {
+/// Builds clients from one configuration. Each client has its own connections.
+pub(crate) struct ClientFactory {
     config: Config,
     tls: ClientConfig,
     server_name: Option<ServerName<'static>>,
     proxy: Option<Proxy>,
 }
 
-impl Clients {
-    pub(super) fn new(prepared: &Prepared<'_>) -> Result<Self, ConnectError> {
+impl ClientFactory {
+    pub(super) fn new(prepared: &ClientSettings<'_>) -> Result<Self, ConnectError> {
         let cluster = &prepared.settings.cluster;
         let name = cluster
             .tls_server_name
@@ -56,8 +56,8 @@ impl Clients {
             .filter(|_| prepared.address.is_tls());
         let server_name = name.map(ServerName::try_from).transpose();
         Ok(Self {
-            config: config(prepared)?,
-            tls: client_config(&trust(prepared), prepared.credentials.identity.as_ref())?,
+            config: kube_config(prepared)?,
+            tls: client_config(&server_trust(prepared), prepared.credentials.identity.as_ref())?,
             server_name: server_name.map_err(|_| ConnectError::Header("tls-server-name"))?,
             proxy: prepared.proxy.cloned(),
         })
@@ -69,18 +69,18 @@ impl Clients {
     }
 
     /// A client that shares no connection with another.
-    pub(crate) fn client(&self) -> Result<Client, ConnectError> {
+    pub(crate) fn new_client(&self) -> Result<Client, ConnectError> {
         let mut tcp = HttpConnector::new();
         tcp.enforce_http(false);
         tcp.set_nodelay(true);
-        tcp.set_connect_timeout(Some(CONNECT));
+        tcp.set_connect_timeout(Some(CONNECT_TIMEOUT));
         let Some(proxy) = &self.proxy else {
-            return self.over(self.https(tcp));
+            return self.client_with_connector(self.wrap_in_tls(tcp));
         };
         let address = proxy.uri.clone();
         if proxy.is_socks() {
             let socks = SocksV5::new(address, tcp);
-            return self.over(self.https(match &proxy.login {
+            return self.client_with_connector(self.wrap_in_tls(match &proxy.login {
                 Some(login) => socks.with_auth(login.user.clone(), login.password.expose().to_owned()),
                 None => socks,
             }));
@@ -88,24 +88,24 @@ impl Clients {
         let login = proxy
             .login
             .as_ref()
-            .map(|login| value("the login of the proxy", login.basic().expose()));
+            .map(|login| header_value("the login of the proxy", login.basic_authorization().expose()));
         let login = login.transpose()?;
         if proxy.is_tls() {
-            let tunnel = Tunnel::new(address, self.https(tcp));
-            return self.over(self.https(match login {
+            let tunnel = Tunnel::new(address, self.wrap_in_tls(tcp));
+            return self.client_with_connector(self.wrap_in_tls(match login {
                 Some(login) => tunnel.with_auth(login),
                 None => tunnel,
             }));
         }
         let tunnel = Tunnel::new(address, tcp);
-        self.over(self.https(match login {
+        self.client_with_connector(self.wrap_in_tls(match login {
             Some(login) => tunnel.with_auth(login),
             None => tunnel,
         }))
     }
 
     /// Adds TLS to a connection if the address requires it.
-    fn https<C>(&self, connector: C) -> HttpsConnector<C> {
+    fn wrap_in_tls<C>(&self, connector: C) -> HttpsConnector<C> {
         let mut builder = HttpsConnectorBuilder::new()
             .with_tls_config(self.tls.clone())
             .https_or_http();
@@ -115,7 +115,7 @@ impl Clients {
         builder.enable_http1().wrap_connector(connector)
     }
 
-    fn over<C>(&self, connector: C) -> Result<Client, ConnectError>
+    fn client_with_connector<C>(&self, connector: C) -> Result<Client, ConnectError>
     where
         C: Service<Uri, Error = BoxError> + Clone + Send + Sync + 'static,
         C::Response: Read + Write + Connection + Unpin + Send + 'static,
@@ -135,7 +135,7 @@ impl Clients {
     }
 }
 
-fn config(prepared: &Prepared<'_>) -> Result<Config, ConnectError> {
+fn kube_config(prepared: &ClientSettings<'_>) -> Result<Config, ConnectError> {
     // Every request contains the path already. hyper-util's tunnel assumes TLS for an address without a port, whatever
     // its scheme.
     let uri = &prepared.address.uri;
@@ -150,42 +150,45 @@ fn config(prepared: &Prepared<'_>) -> Result<Config, ConnectError> {
         .map_err(|_| ConnectError::Header("the server's address"))?;
     let mut config = Config::new(origin);
     config.disable_compression = prepared.settings.cluster.disable_compression;
-    config.headers = headers(prepared)?;
+    config.headers = default_headers(prepared)?;
     Ok(config)
 }
 
 /// How to verify the server, and a proxy that is reached over TLS.
-fn trust<'a>(prepared: &Prepared<'a>) -> Trust<'a> {
+fn server_trust<'a>(prepared: &ClientSettings<'a>) -> Trust<'a> {
     let uses_tls = prepared.address.is_tls() || prepared.proxy.is_some_and(Proxy::is_tls);
     match prepared.authority {
         // Without TLS the system's authorities are not needed and may be missing.
         _ if prepared.settings.cluster.insecure_skip_tls_verify || !uses_tls => Trust::Everything,
-        Some(pem) => Trust::These(pem),
+        Some(pem) => Trust::Certificates(pem),
         None => Trust::System,
     }
 }
 
-fn value(what: &'static str, text: &str) -> Result<HeaderValue, ConnectError> {
+fn header_value(what: &'static str, text: &str) -> Result<HeaderValue, ConnectError> {
     // kubectl sends UTF-8, and `from_str` takes only ASCII.
     HeaderValue::from_bytes(text.as_bytes()).map_err(|_| ConnectError::Header(what))
 }
 
-fn headers(prepared: &Prepared<'_>) -> Result<Vec<(HeaderName, HeaderValue)>, ConnectError> {
+fn default_headers(prepared: &ClientSettings<'_>) -> Result<Vec<(HeaderName, HeaderValue)>, ConnectError> {
     let (name, version) = (env!("CARGO_PKG_NAME"), env!("CARGO_PKG_VERSION"));
     let agent = format!(
         "{name}/{version} ({}/{})",
         std::env::consts::OS,
         std::env::consts::ARCH
     );
-    let mut headers = vec![(USER_AGENT, value("the user agent", &agent)?)];
+    let mut headers = vec![(USER_AGENT, header_value("the user agent", &agent)?)];
     if let Some(authorization) = &prepared.credentials.authorization {
-        let mut value = value("the token", authorization.expose())?;
+        let mut value = header_value("the token", authorization.expose())?;
         value.set_sensitive(true);
         headers.push((AUTHORIZATION, value));
     }
     let user = &prepared.settings.user;
     let impersonate = |name: &'static str, text: &str| {
-        Ok::<_, ConnectError>((HeaderName::from_static(name), value("the name to act as", text)?))
+        Ok::<_, ConnectError>((
+            HeaderName::from_static(name),
+            header_value("the name to act as", text)?,
+        ))
     };
     if let Some(name) = &user.impersonate {
         headers.push(impersonate("impersonate-user", name)?);
@@ -197,17 +200,17 @@ fn headers(prepared: &Prepared<'_>) -> Result<Vec<(HeaderName, HeaderValue)>, Co
         headers.push(impersonate("impersonate-group", group)?);
     }
     for (key, values) in &user.impersonate_extra {
-        let name = HeaderName::try_from(format!("impersonate-extra-{}", header_key(key)))
+        let name = HeaderName::try_from(format!("impersonate-extra-{}", escape_extra_key(key)))
             .map_err(|_| ConnectError::Header("a key of --as-user-extra"))?;
         for text in values {
-            headers.push((name.clone(), value("a value of --as-user-extra", text)?));
+            headers.push((name.clone(), header_value("a value of --as-user-extra", text)?));
         }
     }
     Ok(headers)
 }
 
 /// The key of an extra attribute in a header, escaped as in a URL, as client-go does.
-fn header_key(key: &str) -> String {
+fn escape_extra_key(key: &str) -> String {
     const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
         .remove(b'!')
         .remove(b'#')
@@ -232,7 +235,7 @@ mod tests {
 
     #[test]
     fn keys_are_escaped_as_in_client_go() {
-        assert_eq!(header_key("Example.com/Scope"), "example.com%2Fscope");
-        assert_eq!(header_key("a%2f ü"), "a%252f%20%C3%BC");
+        assert_eq!(escape_extra_key("Example.com/Scope"), "example.com%2Fscope");
+        assert_eq!(escape_extra_key("a%2f ü"), "a%252f%20%C3%BC");
     }
 }

@@ -10,7 +10,7 @@ use rustls::pki_types::UnixTime;
 use tokio::runtime::Runtime;
 
 use super::address::{Address, Login};
-use super::client::{Clients, Prepared};
+use super::client::{ClientFactory, ClientSettings};
 use super::console::Console;
 use super::credentials::{self, Credentials};
 use super::endpoint::Endpoint;
@@ -30,16 +30,16 @@ pub struct Connection {
     pub(crate) runtime: Runtime,
     /// The client that the reads share, and the factory for more clients.
     pub(crate) client: Client,
-    pub(crate) clients: Clients,
+    pub(crate) clients: ClientFactory,
     pub(crate) console: Arc<Console>,
     pub(crate) limits: ReadLimits,
     /// The part of `--cluster-timeout` that is already used. The time of a prompt does not count.
-    pub(crate) spent: Duration,
+    pub(crate) time_spent: Duration,
     pub(crate) address: Address,
     pub(crate) context: Option<String>,
-    /// The name of its cluster in the kubeconfig.
+    /// The name of the connection's cluster in the kubeconfig.
     pub(crate) cluster_entry: Option<String>,
-    /// The cluster or address that a flag has put in place of the context's.
+    /// The value of `--cluster` or `--server`, if it selects another cluster than the context does.
     pub(crate) elsewhere: Option<String>,
     /// The connection flags, for the commands in a report.
     pub(crate) flags: RunFlags,
@@ -53,25 +53,26 @@ impl Connection {
         Self::open_with(options, Console::stderr(options.verbosity))
     }
 
-    /// The same, with another place than standard error for warnings and requests.
+    /// Like [`open`](Self::open), but writes warnings and the log of requests to `console`.
     pub fn open_with(
         options: &ConnectOptions,
         console: impl Into<Arc<Console>>,
     ) -> Result<Self, ConnectError> {
-        Self::open_at(options, console.into(), &mut None)
+        Self::open_at_same_endpoint(options, console.into(), &mut None)
     }
 
-    /// The same for a run that connects again and again. The first call sets `first`, and later ones must lead there.
-    pub(crate) fn open_at(
+    /// Like [`open_with`](Self::open_with), for a run that connects repeatedly. The first call stores its endpoint in
+    /// `first`, and a later call fails if the kubeconfig leads to another one.
+    pub(crate) fn open_at_same_endpoint(
         options: &ConnectOptions,
         console: Arc<Console>,
         first: &mut Option<Endpoint>,
     ) -> Result<Self, ConnectError> {
         let begun = Instant::now();
-        let options = options.clone().given();
+        let options = options.clone().without_empty_flags();
         let limits = ReadLimits::new(options.request_timeout.as_deref(), &options.shared)?;
-        let settings = settings(&options, &console)?;
-        let address = address(&settings, &options)?;
+        let settings = load_settings(&options, &console)?;
+        let address = server_address(&settings, &options)?;
         let cluster = &settings.cluster;
         let proxy = proxy::choose(&address, cluster.proxy_url.as_deref(), |name| {
             std::env::var(name).ok()
@@ -82,25 +83,27 @@ impl Connection {
         ]
         .map(Clone::clone);
         console.add_secrets(logins.iter().flatten().flat_map(Login::secrets));
-        let authority = tls::load(
+        let authority = tls::load_file_or_base64(
             "the certificate authority",
             cluster.certificate_authority.as_deref(),
             cluster.certificate_authority_data.as_deref(),
         )?;
         let endpoint = Endpoint {
             address: address.clone(),
-            authority: authority.as_deref().map(tls::bundle),
+            authority: authority.as_deref().map(tls::decode_bundle),
         };
-        first.get_or_insert_with(|| endpoint.clone()).check(&endpoint)?;
+        first
+            .get_or_insert_with(|| endpoint.clone())
+            .check_same_cluster(&endpoint)?;
         let runtime = tokio::runtime::Builder::new_current_thread()
             .enable_all()
             .build()
             .map_err(ConnectError::Runtime)?;
         let info = || ClusterInfo::new(cluster, authority.as_deref());
-        let gathered = credentials(&settings, &address, &options, &console, info);
-        let credentials = runtime.block_on(interruptible(gathered))?;
+        let gathered = credentials_to_send(&settings, &address, &options, &console, info);
+        let credentials = runtime.block_on(run_until_ctrl_c(gathered))?;
         console.add_secrets(credentials.secrets.iter().cloned());
-        let clients = Clients::new(&Prepared {
+        let clients = ClientFactory::new(&ClientSettings {
             settings: &settings,
             address: &address,
             proxy: proxy.as_ref(),
@@ -109,15 +112,15 @@ impl Connection {
         })?;
         let client = {
             let _guard = runtime.enter();
-            clients.client()?
+            clients.new_client()?
         };
-        let counts = options.shared.longest.is_some() && !credentials.is_prompted;
+        let counts = options.shared.cluster_timeout.is_some() && !credentials.is_prompted;
         Ok(Self {
             client,
             runtime,
             clients,
             console,
-            spent: if counts { begun.elapsed() } else { Duration::ZERO },
+            time_spent: if counts { begun.elapsed() } else { Duration::ZERO },
             limits,
             address,
             context: settings.context,
@@ -137,7 +140,7 @@ impl Connection {
         self.address.origin()
     }
 
-    /// Masks the credentials in use, which no report may show.
+    /// A masker for the credentials of this connection, which no report may show.
     pub(crate) fn masker(&self) -> Masker {
         self.console.masker()
     }
@@ -146,12 +149,16 @@ impl Connection {
 #[cfg(feature = "server")]
 impl ConnectOptions {
     /// Selects the cluster as a connection would. No plugin runs, and nothing is printed.
-    pub(crate) fn select(&self) -> Result<(), ConnectError> {
-        settings(&self.clone().given(), &Console::to(0, Box::new(std::io::sink()))).map(drop)
+    pub(crate) fn check_cluster_selection(&self) -> Result<(), ConnectError> {
+        load_settings(
+            &self.clone().without_empty_flags(),
+            &Console::to(0, Box::new(std::io::sink())),
+        )
+        .map(drop)
     }
 }
 
-fn settings(options: &ConnectOptions, console: &Console) -> Result<Settings, ConnectError> {
+fn load_settings(options: &ConnectOptions, console: &Console) -> Result<Settings, ConnectError> {
     let mut kubeconfig = match &options.shared.kubeconfig {
         Some(read) => Arc::clone(read),
         None => Arc::new(Kubeconfig::of_this_run(options.kubeconfig.as_deref())?),
@@ -175,7 +182,8 @@ fn settings(options: &ConnectOptions, console: &Console) -> Result<Settings, Con
         console.warn(&format!("no file of KUBECONFIG exists: {}", names.join(", ")));
     }
     if let Some(settings) = Settings::choose(&kubeconfig, options)? {
-        for hidden in (settings.cluster_name.iter()).flat_map(|name| HiddenCluster::named(&kubeconfig, name))
+        for hidden in
+            (settings.cluster_name.iter()).flat_map(|name| HiddenCluster::all_named(&kubeconfig, name))
         {
             console.warn(&format!(
                 "{hidden}. To check the hidden one, give its file with --kubeconfig"
@@ -190,11 +198,11 @@ fn settings(options: &ConnectOptions, console: &Console) -> Result<Settings, Con
             }
             Ok(settings?)
         }
-        None => Err(Settings::missing(&kubeconfig, options).into()),
+        None => Err(Settings::no_server_error(&kubeconfig, options).into()),
     }
 }
 
-fn address(settings: &Settings, options: &ConnectOptions) -> Result<Address, ConnectError> {
+fn server_address(settings: &Settings, options: &ConnectOptions) -> Result<Address, ConnectError> {
     let origin = match (&options.server, &settings.cluster_name) {
         (None, Some(name)) => format!("the server address of cluster \"{}\"", name.escape_debug()),
         (None, None) => "the server address of this pod".to_owned(),
@@ -204,7 +212,7 @@ fn address(settings: &Settings, options: &ConnectOptions) -> Result<Address, Con
     Ok(Address::parse(server, &origin)?)
 }
 
-async fn credentials(
+async fn credentials_to_send(
     settings: &Settings,
     address: &Address,
     options: &ConnectOptions,
@@ -226,7 +234,7 @@ async fn credentials(
         return Ok(Credentials::default());
     }
     let name = settings.user_name.as_deref().unwrap_or_default();
-    let found = credentials::gather(
+    let found = credentials::collect_for_user(
         user,
         name,
         login,
@@ -236,7 +244,7 @@ async fn credentials(
     )
     .await?;
     if let Some(identity) = &found.identity
-        && let Err(error) = identity.certificate.check_time(UnixTime::now())
+        && let Err(error) = identity.certificate.check_validity_period(UnixTime::now())
     {
         // API servers answer an expired certificate with 401 and give no reason.
         console.warn(&format!(
@@ -246,8 +254,8 @@ async fn credentials(
     Ok(found)
 }
 
-/// Runs to the end, or until Ctrl-C is pressed.
-pub(crate) async fn interruptible<T>(
+/// Runs `work` until it ends, or until Ctrl-C is pressed.
+pub(crate) async fn run_until_ctrl_c<T>(
     work: impl Future<Output = Result<T, ConnectError>>,
 ) -> Result<T, ConnectError> {
     tokio::select! {
@@ -269,14 +277,14 @@ pub(crate) struct Contexts {
 
 impl Contexts {
     /// Reads the kubeconfig; no cluster is contacted.
-    pub(crate) fn read(kubeconfig: Option<&Path>, longest: Duration) -> Result<Self, ConnectError> {
+    pub(crate) fn read(kubeconfig: Option<&Path>, cluster_timeout: Duration) -> Result<Self, ConnectError> {
         let kubeconfig = Arc::new(Kubeconfig::of_this_run(kubeconfig)?);
         let shared = Shared {
             cap: Cap::default(),
             kubeconfig: Some(Arc::clone(&kubeconfig)),
             kept_context: None,
-            plugins: PluginRuns::within(longest),
-            longest: Some(longest),
+            plugins: PluginRuns::with_timeout(cluster_timeout),
+            cluster_timeout: Some(cluster_timeout),
         };
         Ok(Self { kubeconfig, shared })
     }
@@ -287,37 +295,38 @@ impl Contexts {
 
     /// A key that is equal only for contexts of the same cluster. It includes the content of the user entry, because a
     /// proxy may choose the cluster by the credential. `None` if the context names no server.
-    pub(crate) fn cluster_of(&self, context: &str) -> Option<impl Ord + use<>> {
+    pub(crate) fn cluster_key(&self, context: &str) -> Option<impl Ord + use<>> {
         let context = self.kubeconfig.contexts.get(context)?;
         let cluster = self.kubeconfig.clusters.get(context.cluster.as_ref()?)?;
         let address = Address::parse(cluster.server.as_deref()?, "the server").ok()?;
         Some((
             address.uri.to_string(),
-            hidden::authority(cluster),
+            hidden::embedded_authority(cluster),
             cluster.certificate_authority.clone(),
             cluster.tls_server_name.clone(),
             cluster.proxy_url.clone(),
-            cluster.for_plugins().map(ToString::to_string),
+            cluster.exec_extension().map(ToString::to_string),
             (context.user.as_ref()).map(|name| self.kubeconfig.users.get(name).cloned()),
         ))
     }
 
-    /// A cluster that has this context in its file, and that a run on the `checked` contexts would miss.
+    /// A cluster of a later kubeconfig file that has a context of this name, and that a run on the `checked` contexts
+    /// would miss because an earlier file hides it.
     pub(crate) fn hidden_cluster_of(
         &self,
         typed: &ConnectOptions,
         context: &str,
         checked: &[&str],
     ) -> Option<HiddenCluster> {
-        let typed = typed.clone().given();
-        HiddenCluster::meant_by(&self.kubeconfig, context, &typed)
-            .or_else(|| HiddenCluster::behind(&self.kubeconfig, context))
-            .or_else(|| HiddenCluster::left_out(&self.kubeconfig, context, checked))
-            .or_else(|| HiddenCluster::of_other_login(&self.kubeconfig, context, checked, &typed))
+        let typed = typed.clone().without_empty_flags();
+        HiddenCluster::intended_by_context(&self.kubeconfig, context, &typed)
+            .or_else(|| HiddenCluster::under_same_names(&self.kubeconfig, context))
+            .or_else(|| HiddenCluster::under_same_context_name(&self.kubeconfig, context, checked))
+            .or_else(|| HiddenCluster::with_other_credentials(&self.kubeconfig, context, checked, &typed))
     }
 
-    /// The connection flags for that context, with everything that the clusters share.
-    pub(crate) fn options(&self, typed: &ConnectOptions, context: &str) -> ConnectOptions {
+    /// The connection flags for one context, with the state that all clusters of the run share.
+    pub(crate) fn options_for_context(&self, typed: &ConnectOptions, context: &str) -> ConnectOptions {
         ConnectOptions {
             context: Some(context.to_owned()),
             shared: self.shared.clone(),

@@ -12,10 +12,10 @@ use crate::collect::masking::{Masker, SecretString};
 use crate::progress_line;
 use crate::text::excerpt;
 
-/// Limits the output if a server sends a different warning with every answer.
+/// The most warnings that are shown. A server may send a different warning with every answer.
 const MOST_WARNINGS: usize = 100;
 
-/// Standard error, shared by all reads.
+/// The output for warnings, logged requests and progress, shared by all reads. Usually it is standard error.
 pub struct Console {
     verbosity: i32,
     state: Mutex<ConsoleState>,
@@ -29,14 +29,14 @@ struct ConsoleState {
 }
 
 impl Console {
-    /// Writes to standard error.
+    /// A console that writes to standard error.
     pub fn stderr(verbosity: i32) -> Self {
         let console = Self::to(verbosity, Box::new(progress_line::Stderr));
         console.state().shows_progress = true;
         console
     }
 
-    /// Writes to this writer, and shows no progress.
+    /// A console that writes to `out`, and shows no progress.
     pub fn to(verbosity: i32, out: Box<dyn Write + Send>) -> Self {
         Self {
             verbosity,
@@ -59,7 +59,7 @@ impl Console {
         self.state().masker.add(secrets);
     }
 
-    /// Masks the credentials that are known so far.
+    /// A masker for the credentials that are known so far.
     pub(crate) fn masker(&self) -> Masker {
         self.state().masker.clone()
     }
@@ -74,34 +74,35 @@ impl Console {
         let mut state = self.state();
         let text = excerpt(&state.masker.mask(text));
         if state.warned.len() < MOST_WARNINGS && state.warned.insert(text.clone()) {
-            state.say(&format!("Warning: {text}"));
+            state.write_line(&format!("Warning: {text}"));
         }
     }
 
     /// Logs a line about a request if `-v` is at least this level.
     pub(crate) fn log(&self, verbosity: i32, text: &str) {
         if self.is_enabled(verbosity) {
-            self.state().say(&format!("[{:.3}] {text}", Timestamp::now()));
+            self.state()
+                .write_line(&format!("[{:.3}] {text}", Timestamp::now()));
         }
     }
 
     /// Shows the progress, on a terminal only.
-    pub(crate) fn progress(&self, text: String) {
+    pub(crate) fn show_progress(&self, text: String) {
         if self.state().shows_progress {
             progress_line::show(text);
         }
     }
 
-    /// Writes nothing more, because the full-screen view uses the terminal.
+    /// Discards all further output, because the full-screen view uses the terminal.
     pub(crate) fn silence(&self) {
-        self.done();
+        self.clear_progress();
         let mut state = self.state();
         state.out = Box::new(io::sink());
         state.shows_progress = false;
     }
 
     /// Removes the progress from the terminal.
-    pub(crate) fn done(&self) {
+    pub(crate) fn clear_progress(&self) {
         if self.state().shows_progress {
             progress_line::clear();
         }
@@ -113,7 +114,7 @@ impl Console {
 }
 
 impl ConsoleState {
-    fn say(&mut self, text: &str) {
+    fn write_line(&mut self, text: &str) {
         let text = self.masker.mask(text);
         let text = without_commands(&text, Escapes::SHOWN);
         // A closed stderr does not end the run.

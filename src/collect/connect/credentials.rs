@@ -50,26 +50,26 @@ impl CredentialError {
     }
 }
 
-/// Credentials that can be sent.
+/// The credentials for the server, loaded and ready to be sent.
 #[derive(Debug, Default)]
 pub(crate) struct Credentials {
     pub(crate) authorization: Option<SecretString>,
     pub(crate) identity: Option<Identity>,
-    /// Everything that must be masked.
+    /// The tokens, keys and passwords that must be masked in messages.
     pub(crate) secrets: Vec<SecretString>,
-    /// Whether a plugin could prompt the user for them.
+    /// Whether a plugin could prompt the user for these credentials.
     pub(crate) is_prompted: bool,
-    /// When those of a plugin expire.
+    /// When the credentials expire, if an exec plugin gave them with an expiry time.
     pub(crate) expires: Option<jiff::Timestamp>,
 }
 
 impl Credentials {
-    fn login(&mut self, login: &Login) {
-        self.authorization = Some(login.basic());
+    fn set_basic_auth(&mut self, login: &Login) {
+        self.authorization = Some(login.basic_authorization());
         self.secrets.extend(login.secrets());
     }
 
-    fn bearer(&mut self, token: SecretString, whose: &str) -> Result<(), CredentialError> {
+    fn set_bearer_token(&mut self, token: SecretString, whose: &str) -> Result<(), CredentialError> {
         let sendable = |byte: u8| byte == b'\t' || (byte >= 0x20 && byte != 0x7f);
         if !token.expose().bytes().all(sendable) {
             return Err(CredentialError::BadToken(whose.to_owned()));
@@ -81,7 +81,7 @@ impl Credentials {
 }
 
 /// Collects the credentials of a user for a server that is reached over TLS.
-pub(crate) async fn gather(
+pub(crate) async fn collect_for_user(
     user: &UserEntry,
     user_name: &str,
     login: Option<&Login>,
@@ -90,56 +90,59 @@ pub(crate) async fn gather(
     cluster: impl FnOnce() -> ClusterInfo,
 ) -> Result<Credentials, CredentialError> {
     let mut found = Credentials::default();
-    static_credentials(user, user_name, &mut found)?;
+    add_static_credentials(user, user_name, &mut found)?;
     // A login in the address replaces all other credentials in the `Authorization` header, and no plugin is run.
     if let Some(login) = login {
-        found.login(login);
+        found.set_basic_auth(login);
     }
     if found.authorization.is_some() {
         return Ok(found);
     }
     if let Some(provider) = &user.auth_provider {
         let token = provider_token(provider, user_name)?;
-        found.bearer(token, "the auth-provider")?;
+        found.set_bearer_token(token, "the auth-provider")?;
         return Ok(found);
     }
     // With a certificate in the kubeconfig, no plugin is run.
     if let Some(exec) = user.exec.as_ref().filter(|_| found.identity.is_none()) {
         let plugin = Plugin::new(exec, user_name, stdin_taken)?;
         found.is_prompted = plugin.interactive;
-        let given = plugins.credential(&plugin, cluster()).await?;
+        let given = plugins.cached_or_run(&plugin, cluster()).await?;
         found.expires = given.expires;
         if let Some((certificate, key)) = given.identity {
             found.identity = Some(Identity::new(certificate.as_bytes(), &key)?);
             found.secrets.push(key);
         }
         if let Some(token) = given.token {
-            found.bearer(token, "the exec plugin")?;
+            found.set_bearer_token(token, "the exec plugin")?;
         }
-        let secret = exec.env.iter().filter(|variable| is_secret(&variable.name));
+        let secret = exec
+            .env
+            .iter()
+            .filter(|variable| is_secret_variable(&variable.name));
         found.secrets.extend(secret.map(|it| it.value.clone()));
     }
     Ok(found)
 }
 
-/// Whether a plugin's variable holds a credential. Others, such as `AWS_PROFILE`, often have a part of the cluster's name,
-/// which must stay whole in commands.
-fn is_secret(variable: &str) -> bool {
+/// Whether a plugin's variable holds a credential. Other variables, such as `AWS_PROFILE`, often hold a part of the
+/// cluster's name, which must not be masked in commands.
+fn is_secret_variable(variable: &str) -> bool {
     let name = variable.to_ascii_uppercase();
     (["SECRET", "TOKEN", "PASSWORD", "KEY"].iter()).any(|end| name.ends_with(end))
 }
 
-fn static_credentials(
+fn add_static_credentials(
     user: &UserEntry,
     user_name: &str,
     found: &mut Credentials,
 ) -> Result<(), CredentialError> {
-    if let Some(certificate) = tls::load(
+    if let Some(certificate) = tls::load_file_or_base64(
         "the client certificate",
         user.client_certificate.as_deref(),
         user.client_certificate_data.as_deref(),
     )? {
-        let key = tls::load(
+        let key = tls::load_file_or_base64(
             "the client key",
             user.client_key.as_deref(),
             user.client_key_data.as_ref().map(SecretString::expose),
@@ -153,16 +156,18 @@ fn static_credentials(
     // A readable token file is preferred to a token in the kubeconfig, because something keeps the file up to date.
     match (&user.token_file, &user.token) {
         (Some(path), token) => match (read_token(Path::new(path)), token) {
-            (Ok(token), _) => found.bearer(token, &format!("the file {path}"))?,
-            (Err(_), Some(token)) => found.bearer(token.clone(), &format!("user \"{user_name}\""))?,
+            (Ok(token), _) => found.set_bearer_token(token, &format!("the file {path}"))?,
+            (Err(_), Some(token)) => {
+                found.set_bearer_token(token.clone(), &format!("user \"{user_name}\""))?;
+            }
             (Err(error), None) => return Err(error),
         },
-        (None, Some(token)) => found.bearer(token.clone(), &format!("user \"{user_name}\""))?,
+        (None, Some(token)) => found.set_bearer_token(token.clone(), &format!("user \"{user_name}\""))?,
         (None, None) => {}
     }
     if found.authorization.is_none() && (user.username.is_some() || user.password.is_some()) {
         let name = user.username.as_deref().unwrap_or_default();
-        found.login(&Login::new(name, user.password.clone().unwrap_or_default()));
+        found.set_basic_auth(&Login::new(name, user.password.clone().unwrap_or_default()));
     }
     Ok(())
 }
@@ -206,7 +211,7 @@ mod tests {
     #[test]
     fn a_token_that_no_header_can_hold_is_named_and_not_shown() {
         let error = Credentials::default()
-            .bearer(SecretString::new("s3c\nret"), "user \"ann\"")
+            .set_bearer_token(SecretString::new("s3c\nret"), "user \"ann\"")
             .unwrap_err();
         assert!(!format!("{error} {error:?}").contains("ret\""), "{error:?}");
         assert!(

@@ -1,5 +1,5 @@
-//! Where a long run has found its cluster. It reads the kubeconfig again for new credentials, and by then that file may
-//! be another cluster's.
+//! The server address and certificate authority with which a long run first connected. Such a run reads the kubeconfig
+//! again for new credentials, and by then that file may describe another cluster.
 
 use std::net::IpAddr;
 
@@ -15,8 +15,9 @@ pub(crate) struct Endpoint {
 }
 
 impl Endpoint {
-    /// Refuses another address. A local tunnel may come back on another port, where only the authority identifies it.
-    pub(super) fn check(&self, later: &Self) -> Result<(), SettingsError> {
+    /// Fails if `later` has another address. A local tunnel may be reopened on another port, so a change of the port
+    /// alone is accepted on loopback if the certificate authority is the same.
+    pub(super) fn check_same_cluster(&self, later: &Self) -> Result<(), SettingsError> {
         let host = self.address.host();
         let is_loopback =
             host.eq_ignore_ascii_case("localhost") || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback());
@@ -57,7 +58,7 @@ mod tests {
             (("127.0.0.1:1", one), ("k.example:1", one), false),
         ] {
             assert_eq!(
-                endpoint(first).check(&endpoint(later)).is_ok(),
+                endpoint(first).check_same_cluster(&endpoint(later)).is_ok(),
                 is_same,
                 "{first:?} {later:?}"
             );

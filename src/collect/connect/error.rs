@@ -70,7 +70,7 @@ impl ConnectError {
         self.hint_with(&ConnectOptions::default())
     }
 
-    /// The hint, whose command is about the cluster of these options.
+    /// The hint for this error, with the flags of `options` in its command, so that it reaches the same cluster.
     pub(crate) fn hint_with(&self, options: &ConnectOptions) -> Option<String> {
         // `--minify` shows the entries of the context, also if these flags have replaced them.
         let is_replaced = options.cluster.is_some() || options.server.is_some() || options.user.is_some();
@@ -101,7 +101,7 @@ impl ConnectError {
         }
     }
 
-    pub(crate) fn nothing_read(server: &str, source: RequestError) -> Self {
+    pub(crate) fn from_failed_read(server: &str, source: RequestError) -> Self {
         let server = server.to_owned();
         let unauthorized = source.code() == Some(401)
             || matches!(

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::io::{self, IsTerminal};
 use std::process::{ExitStatus, Stdio};
-use std::sync::{Arc, Mutex as Brief, PoisonError};
+use std::sync::{Arc, Mutex as BlockingMutex, PoisonError};
 use std::time::Duration;
 
 use base64::Engine;
@@ -27,27 +27,28 @@ use crate::collect::program::{self, LookupError};
 const V1: &str = "client.authentication.k8s.io/v1";
 const V1BETA1: &str = "client.authentication.k8s.io/v1beta1";
 
-/// The largest output that is read. No credential is that long.
-const LARGEST: u64 = 4 << 20;
+/// The most bytes that are read from a plugin's output. No credential is that long.
+const LARGEST_OUTPUT: u64 = 4 << 20;
 
-/// A plugin that can be started.
+/// An exec credential plugin whose entry in the kubeconfig has been validated.
 #[derive(Clone, Debug)]
 pub(crate) struct Plugin<'a> {
     exec: &'a Exec,
     command: String,
     version: &'static str,
     pub(crate) interactive: bool,
-    /// Whether its standard error is dropped.
+    /// Whether the plugin's standard error is dropped.
     is_silent: bool,
 }
 
 impl<'a> Plugin<'a> {
-    /// Checks an entry of the kubeconfig. `stdin_taken`: standard input is used for something else.
+    /// Validates the `exec` entry of a kubeconfig user. `stdin_taken` means that standard input is used for something
+    /// else.
     pub(crate) fn new(exec: &'a Exec, user: &str, stdin_taken: bool) -> Result<Self, ExecError> {
-        Self::check(exec, user, stdin_taken, io::stdin().is_terminal())
+        Self::validate(exec, user, stdin_taken, io::stdin().is_terminal())
     }
 
-    fn check(exec: &'a Exec, user: &str, stdin_taken: bool, terminal: bool) -> Result<Self, ExecError> {
+    fn validate(exec: &'a Exec, user: &str, stdin_taken: bool, terminal: bool) -> Result<Self, ExecError> {
         let user = || user.escape_debug().to_string();
         let incomplete = |what: &str| ExecError::Incomplete {
             user: user(),
@@ -93,7 +94,7 @@ impl<'a> Plugin<'a> {
         })
     }
 
-    /// The same plugin without access to the terminal.
+    /// A copy of this plugin that gets no access to the terminal. Fails if the plugin must always be interactive.
     fn without_terminal(&self) -> Result<Self, ExecError> {
         if self.exec.interactive_mode.as_deref() == Some("Always") {
             return Err(ExecError::NotInteractive {
@@ -108,8 +109,8 @@ impl<'a> Plugin<'a> {
         })
     }
 
-    /// Everything that the result depends on. Two plugins with the same identity are run once.
-    fn identity(&self, cluster: &ClusterInfo) -> Vec<String> {
+    /// The command, arguments, environment and input of the plugin. Plugins with an equal key are run only once.
+    fn cache_key(&self, cluster: &ClusterInfo) -> Vec<String> {
         let Exec {
             command, args, env, ..
         } = self.exec;
@@ -117,7 +118,7 @@ impl<'a> Plugin<'a> {
             .iter()
             .flat_map(|it| [it.name.clone(), it.value.expose().to_owned()]);
         let words = command.iter().chain(args).cloned();
-        let counts = [args.len().to_string(), self.info(cluster)];
+        let counts = [args.len().to_string(), self.exec_info_json(cluster)];
         counts.into_iter().chain(words).chain(environment).collect()
     }
 
@@ -127,10 +128,10 @@ impl<'a> Plugin<'a> {
         let work = async {
             let mut answer = Vec::new();
             if let Some(stdout) = child.stdout.take() {
-                stdout.take(LARGEST).read_to_end(&mut answer).await?;
+                stdout.take(LARGEST_OUTPUT).read_to_end(&mut answer).await?;
             }
             // A plugin that writes more than is read would block for ever.
-            let is_whole = (answer.len() as u64) < LARGEST;
+            let is_whole = (answer.len() as u64) < LARGEST_OUTPUT;
             Ok::<_, io::Error>((answer, if is_whole { Some(child.wait().await?) } else { None }))
         };
         let outcome = if self.interactive {
@@ -149,21 +150,21 @@ impl<'a> Plugin<'a> {
         let Some(status) = status else {
             return Err(ExecError::Answer {
                 command: command(),
-                what: format!("printed more than {} MiB", LARGEST >> 20),
+                what: format!("printed more than {} MiB", LARGEST_OUTPUT >> 20),
             });
         };
-        login.exited();
+        login.record_exit();
         if !status.success() {
             return Err(ExecError::Failed {
                 command: command(),
                 status,
             });
         }
-        let credential = credential(&answer, self.version).map_err(|what| ExecError::Answer {
+        let credential = parse_credential(&answer, self.version).map_err(|what| ExecError::Answer {
             command: command(),
             what,
         })?;
-        login.succeeded();
+        login.release_after_success();
         Ok(credential)
     }
 
@@ -171,9 +172,9 @@ impl<'a> Plugin<'a> {
         let not_found = |why| ExecError::NotFound {
             command: self.command.clone(),
             why,
-            hint: self.exec.install_hint.as_deref().map(lines_escaped),
+            hint: self.exec.install_hint.as_deref().map(escape_keeping_newlines),
         };
-        let name = kuberc::allowed(self.exec.command.as_deref().unwrap_or_default());
+        let name = kuberc::allowed_command(self.exec.command.as_deref().unwrap_or_default());
         let name = name.map_err(|source| ExecError::Forbidden {
             command: self.command.clone(),
             source,
@@ -194,7 +195,7 @@ impl<'a> Plugin<'a> {
         command
             .args(&self.exec.args)
             .envs(environment)
-            .env("KUBERNETES_EXEC_INFO", self.info(cluster))
+            .env("KUBERNETES_EXEC_INFO", self.exec_info_json(cluster))
             .stdin(stdin)
             .stdout(Stdio::piped())
             .stderr(if self.is_silent {
@@ -213,7 +214,7 @@ impl<'a> Plugin<'a> {
     }
 
     /// The value of `KUBERNETES_EXEC_INFO`.
-    fn info(&self, cluster: &ClusterInfo) -> String {
+    fn exec_info_json(&self, cluster: &ClusterInfo) -> String {
         let mut spec = serde_json::json!({ "interactive": self.interactive });
         if self.exec.provide_cluster_info {
             spec["cluster"] = serde_json::to_value(cluster).unwrap_or_default();
@@ -222,8 +223,8 @@ impl<'a> Plugin<'a> {
     }
 }
 
-/// An installation hint comes from a file: its line breaks stay, and every other control character is escaped.
-fn lines_escaped(hint: &str) -> String {
+/// Escapes all control characters in a plugin's `installHint` except line breaks, because it comes from a file.
+fn escape_keeping_newlines(hint: &str) -> String {
     let lines: Vec<_> = hint.split('\n').map(crate::text::visible).collect();
     lines.join("\n")
 }
@@ -256,7 +257,7 @@ impl ClusterInfo {
             certificate_authority_data: authority.map(|pem| STANDARD.encode(pem)),
             proxy_url: cluster.proxy_url.clone(),
             disable_compression: cluster.disable_compression,
-            config: cluster.for_plugins().cloned(),
+            config: cluster.exec_extension().cloned(),
         }
     }
 }
@@ -285,16 +286,17 @@ struct CredentialStatus {
     expiration_timestamp: Option<String>,
 }
 
-/// A plugin may write the last second of the year 9999 for "never", which is a day after the last [`Timestamp`].
-fn expiry(time: &str) -> Result<Timestamp, jiff::Error> {
+/// Parses a plugin's `expirationTimestamp`. A plugin may write the last second of the year 9999 for "never", which is a
+/// day after the last [`Timestamp`].
+fn parse_expiry(time: &str) -> Result<Timestamp, jiff::Error> {
     time.parse().or_else(|error| {
         let date = jiff::fmt::temporal::Pieces::parse(time)?.date();
         (date.year() == 9999).then_some(Timestamp::MAX).ok_or(error)
     })
 }
 
-/// Parses the output; the error never quotes it.
-fn credential(answer: &[u8], version: &str) -> Result<ExecCredential, String> {
+/// Parses the output of a plugin as an `ExecCredential`. An error never quotes the output.
+fn parse_credential(answer: &[u8], version: &str) -> Result<ExecCredential, String> {
     let text = str::from_utf8(answer).map_err(|_| "printed something that is not text")?;
     let answer: PluginOutput = serde_json::from_str(text)
         .ok()
@@ -317,7 +319,11 @@ fn credential(answer: &[u8], version: &str) -> Result<ExecCredential, String> {
         ));
     }
     let status = answer.status.ok_or("answered without a status")?;
-    let expires = status.expiration_timestamp.as_deref().map(expiry).transpose();
+    let expires = status
+        .expiration_timestamp
+        .as_deref()
+        .map(parse_expiry)
+        .transpose();
     let expires = expires.map_err(|_| "answered with an expirationTimestamp that is not a time")?;
     let filled = |text: Option<SecretString>| text.filter(|text| !text.expose().is_empty());
     let token = filled(status.token);
@@ -338,13 +344,13 @@ fn credential(answer: &[u8], version: &str) -> Result<ExecCredential, String> {
 }
 
 type PluginResult = Result<ExecCredential, Arc<ExecError>>;
-/// Locked while a plugin runs, so that others wait for its result.
+/// The cached result of one plugin. It is locked while the plugin runs, so that other clusters wait for that result.
 type SharedResult = Arc<Mutex<Option<PluginResult>>>;
 
-/// The runs so far. Clones share them.
+/// A cache of the results of exec plugins, so that each plugin runs once for all clusters. Clones share the cache.
 #[derive(Clone, Default)]
 pub(crate) struct PluginRuns {
-    slots: Arc<Brief<BTreeMap<Vec<String>, SharedResult>>>,
+    slots: Arc<BlockingMutex<BTreeMap<Vec<String>, SharedResult>>>,
     terminal: Arc<Mutex<()>>,
     /// The time limit for a plugin that does not prompt, instead of the usual one.
     limit: Option<Duration>,
@@ -353,15 +359,15 @@ pub(crate) struct PluginRuns {
 }
 
 impl PluginRuns {
-    pub(crate) fn within(limit: Duration) -> Self {
+    pub(crate) fn with_timeout(limit: Duration) -> Self {
         Self {
             limit: Some(limit),
             ..Self::default()
         }
     }
 
-    /// Forgets the results. Clones keep them.
-    pub(crate) fn forget(&mut self) {
+    /// Empties the cache of results. Earlier clones keep their results.
+    pub(crate) fn forget_results(&mut self) {
         self.slots = Arc::default();
     }
 
@@ -370,14 +376,14 @@ impl PluginRuns {
     }
 
     /// The plugin's result: from an earlier run of the same plugin, or by running it now.
-    pub(crate) async fn credential(
+    pub(crate) async fn cached_or_run(
         &self,
         plugin: &Plugin<'_>,
         cluster: ClusterInfo,
     ) -> Result<ExecCredential, ExecError> {
         let slot = {
             let mut slots = self.slots.lock().unwrap_or_else(PoisonError::into_inner);
-            Arc::clone(slots.entry(plugin.identity(&cluster)).or_default())
+            Arc::clone(slots.entry(plugin.cache_key(&cluster)).or_default())
         };
         let mut slot = slot.lock().await;
         if let Some(outcome) = &*slot {
@@ -394,14 +400,14 @@ impl PluginRuns {
             None
         };
         let outcome = plugin
-            .run(cluster, self.limit.unwrap_or(LIMIT))
+            .run(cluster, self.limit.unwrap_or(PLUGIN_TIMEOUT))
             .await
             .map_err(Arc::new);
         slot.insert(outcome).clone().map_err(ExecError::Shared)
     }
 }
 
-/// The keys contain environments, which may hold secrets.
+/// Shows no fields: the keys of the cache contain the plugins' environments, which may hold secrets.
 impl std::fmt::Debug for PluginRuns {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("PluginRuns").finish_non_exhaustive()
@@ -409,9 +415,9 @@ impl std::fmt::Debug for PluginRuns {
 }
 
 /// The time limit for a plugin that cannot ask the user anything.
-const LIMIT: Duration = Duration::from_secs(120);
+const PLUGIN_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Names come from the kubeconfig and are already escaped.
+/// Why an exec plugin gave no credential. The names in it come from the kubeconfig and are already escaped.
 #[derive(Debug, thiserror::Error)]
 pub enum ExecError {
     #[error("the exec plugin of user \"{user}\" needs {what}")]
@@ -439,7 +445,7 @@ pub enum ExecError {
     TimedOut { command: String, limit: Duration },
     #[error("the exec plugin {command} {what}")]
     Answer { command: String, what: String },
-    /// The failure of a run that several clusters share.
+    /// The cached failure of a plugin, which several clusters may share.
     #[error(transparent)]
     Shared(Arc<ExecError>),
 }
@@ -482,7 +488,7 @@ mod tests {
             interactive_mode: mode.map(str::to_owned),
             ..Exec::default()
         };
-        let plugin = Plugin::check(&exec, "ann", taken, terminal);
+        let plugin = Plugin::validate(&exec, "ann", taken, terminal);
         plugin
             .map(|plugin| plugin.interactive)
             .map_err(|error| error.to_string())
@@ -525,10 +531,10 @@ mod tests {
         let v1 =
             |status: &str| format!(r#"{{"kind":"ExecCredential","apiVersion":"{V1}","status":{status}}}"#);
         let both = v1(r#"{"token":"t","clientCertificateData":"C","clientKeyData":"K"}"#);
-        let both = credential(both.as_bytes(), V1).unwrap();
+        let both = parse_credential(both.as_bytes(), V1).unwrap();
         assert!(both.token.is_some() && both.identity.unwrap().0 == "C");
         let yaml = format!("kind: ExecCredential\napiVersion: {V1}\nstatus:\n  token: y\n");
-        let token = credential(yaml.as_bytes(), V1).unwrap().token.unwrap();
+        let token = parse_credential(yaml.as_bytes(), V1).unwrap().token.unwrap();
         assert_eq!(token.expose(), "y");
         for (answer, wanted) in [
             (v1(r#"{"clientCertificateData":"s3cret"}"#), "alone"),
@@ -548,16 +554,16 @@ mod tests {
                 "not an ExecCredential",
             ),
         ] {
-            let error = credential(answer.as_bytes(), V1).unwrap_err();
+            let error = parse_credential(answer.as_bytes(), V1).unwrap_err();
             assert!(error.contains(wanted) && !error.contains("s3cret"), "{error}");
         }
-        assert!(credential(b"\xff", V1).is_err());
+        assert!(parse_credential(b"\xff", V1).is_err());
     }
 
     #[test]
     fn a_hint_keeps_its_lines_and_loses_its_escapes() {
         assert_eq!(
-            lines_escaped("brew install x\n\u{1b}[1m"),
+            escape_keeping_newlines("brew install x\n\u{1b}[1m"),
             "brew install x\n\\u{1b}[1m"
         );
     }

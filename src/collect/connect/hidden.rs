@@ -1,4 +1,4 @@
-//! Clusters that the merge of kubeconfig files puts out of reach, because an earlier file has the same names. kubeadm and
+//! Clusters that the merge of kubeconfig files makes unreachable, because an earlier file has the same names. kubeadm and
 //! k3s give all clusters the same names.
 
 use std::path::{Path, PathBuf};
@@ -34,20 +34,27 @@ enum Cause {
 }
 
 impl HiddenCluster {
-    /// All that have this name and another server or authority.
-    pub(super) fn named(merged: &Kubeconfig, name: &str) -> impl Iterator<Item = Self> {
+    /// The clusters of this name in later kubeconfig files that have another server or certificate authority than the
+    /// merged entry.
+    pub(super) fn all_named(merged: &Kubeconfig, name: &str) -> impl Iterator<Item = Self> {
         let files = merged.unmerged.iter();
         files.filter_map(|(file, own)| Some(Self::new(name, file, why_hidden(merged, own, name)?)))
     }
 
-    /// The cluster that a context means, if it leads to that of another file and no flag overrides it.
-    pub(super) fn meant_by(merged: &Kubeconfig, context: &str, typed: &ConnectOptions) -> Option<Self> {
+    /// The cluster in the context's own file, if the merge makes the context lead to a cluster of another file instead.
+    /// `None` if `--cluster` or `--server` overrides the cluster.
+    pub(super) fn intended_by_context(
+        merged: &Kubeconfig,
+        context: &str,
+        typed: &ConnectOptions,
+    ) -> Option<Self> {
         if typed.cluster.is_some() || typed.server.is_some() {
             return None;
         }
         let entry = merged.contexts.get(context)?;
         let name = entry.cluster.as_ref()?;
-        // A tool such as kubesess repeats the context in a file of its own, so each file with the context may be its home.
+        // A tool such as kubesess repeats the context in a file of its own, so any file with the context may be the one
+        // that first defined it.
         let (mut others, mut is_repeated) = (Vec::new(), false);
         for (file, own) in &merged.unmerged {
             let Some(own_entry) = own.contexts.get(context) else {
@@ -58,11 +65,11 @@ impl HiddenCluster {
             let takes_cluster = |earlier: &&Kubeconfig| {
                 let has_context = earlier.contexts.values().any(|it| it.cluster == entry.cluster);
                 let is_its_own = if is_repeated {
-                    has_context && !hides(merged, earlier, name)
+                    has_context && !hides_cluster(merged, earlier, name)
                 } else {
                     has_context || hides_user(earlier, own, entry)
                 };
-                is_its_own && hides(earlier, own, name)
+                is_its_own && hides_cluster(earlier, own, name)
             };
             let takes_user = |earlier: &&Kubeconfig| {
                 let is_neighbour = |it: &ContextEntry| {
@@ -70,7 +77,9 @@ impl HiddenCluster {
                         .cluster
                         .as_ref()
                         .filter(|other| it.user == entry.user && *other != name);
-                    other.is_some_and(|other| server(merged, other) == server(merged, name))
+                    other.is_some_and(|other| {
+                        server_of_cluster(merged, other) == server_of_cluster(merged, name)
+                    })
                 };
                 hides_user(earlier, own, entry) && earlier.contexts.values().any(is_neighbour)
             };
@@ -80,7 +89,10 @@ impl HiddenCluster {
                 {
                     return Some(Self::new(name, file, cause));
                 }
-                if !has_own_login(typed) && hides_user(merged, own, entry) && others.iter().any(takes_user) {
+                if !flags_replace_credentials(typed)
+                    && hides_user(merged, own, entry)
+                    && others.iter().any(takes_user)
+                {
                     return Some(Self::new(name, file, Cause::User));
                 }
             }
@@ -89,9 +101,9 @@ impl HiddenCluster {
         None
     }
 
-    /// Another cluster that a later file has under all names of this context. No context leads there, so a run on many
-    /// clusters would leave it out.
-    pub(super) fn behind(merged: &Kubeconfig, context: &str) -> Option<Self> {
+    /// A different cluster that a later file defines with the same context name and the same cluster name. No merged
+    /// context leads to it, so a run on many clusters would leave it out.
+    pub(super) fn under_same_names(merged: &Kubeconfig, context: &str) -> Option<Self> {
         let name = merged.contexts.get(context)?.cluster.as_ref()?;
         let mut files = merged.unmerged.iter().filter(|(_, own)| {
             let named = own.contexts.get(context).and_then(|it| it.cluster.as_ref());
@@ -99,17 +111,22 @@ impl HiddenCluster {
         });
         let (_, first) = files.next()?;
         // A tunnel gives one cluster two addresses.
-        let is_other = |later: &Kubeconfig| match [first, later].map(|it| authority(&it.clusters[name])) {
-            [Some(one), Some(other)] => one != other,
-            _ => hides(first, later, name),
-        };
+        let is_other =
+            |later: &Kubeconfig| match [first, later].map(|it| embedded_authority(&it.clusters[name])) {
+                [Some(one), Some(other)] => one != other,
+                _ => hides_cluster(first, later, name),
+            };
         let (file, _) = files.find(|(_, later)| is_other(later))?;
         Some(Self::new(name, file, Cause::Context))
     }
 
-    /// A cluster of another name that a later file has under the name of this context, as with OpenShift's installer, and
-    /// that none of the `checked` contexts leads to.
-    pub(super) fn left_out(merged: &Kubeconfig, context: &str, checked: &[&str]) -> Option<Self> {
+    /// A cluster of another name that a later file defines under the same context name, as OpenShift's installer does.
+    /// `None` if one of the `checked` contexts leads to that cluster anyway.
+    pub(super) fn under_same_context_name(
+        merged: &Kubeconfig,
+        context: &str,
+        checked: &[&str],
+    ) -> Option<Self> {
         let cluster_of = |context: &str| merged.contexts.get(context)?.cluster.as_ref();
         merged.unmerged.iter().find_map(|(file, own)| {
             let name = own.contexts.get(context)?.cluster.as_ref();
@@ -118,28 +135,28 @@ impl HiddenCluster {
             let mut reached = checked
                 .iter()
                 .filter_map(|it| merged.clusters.get(cluster_of(it)?));
-            let is_left_out = reached.all(|it| difference(it, cluster).is_some());
+            let is_left_out = reached.all(|it| how_clusters_differ(it, cluster).is_some());
             is_left_out.then(|| Self::new(name, file, Cause::ContextName))
         })
     }
 
-    /// A later file that has this context at the same server, with credentials that none of the `checked` contexts uses
-    /// there. A proxy may choose the cluster by them.
-    pub(super) fn of_other_login(
+    /// The cluster of a later file that has this context at the same server, but with credentials that none of the
+    /// `checked` contexts uses there. A proxy may choose the cluster by the credentials.
+    pub(super) fn with_other_credentials(
         merged: &Kubeconfig,
         context: &str,
         checked: &[&str],
         typed: &ConnectOptions,
     ) -> Option<Self> {
         let (first_cluster, first_user) =
-            entries(merged, merged, context).filter(|_| !has_own_login(typed))?;
+            cluster_and_user_of(merged, merged, context).filter(|_| !flags_replace_credentials(typed))?;
         let files = merged.unmerged.iter();
         let files: Vec<_> = files
             .filter(|(_, own)| own.contexts.contains_key(context))
             .collect();
         files.iter().enumerate().find_map(|(place, (file, own))| {
             let entry = &own.contexts[context];
-            let (cluster, user) = entries(merged, own, context)?;
+            let (cluster, user) = cluster_and_user_of(merged, own, context)?;
             // A tool such as kubesess repeats the context without its user.
             let has_other_user = |(_, earlier): &&(PathBuf, Kubeconfig)| {
                 earlier.contexts[context].user != entry.user || hides_user(earlier, own, entry)
@@ -148,19 +165,21 @@ impl HiddenCluster {
             let is_renewed = [first_user, user]
                 .iter()
                 .all(|it| it.is_some_and(has_certificate));
-            let mut reached = checked.iter().filter_map(|it| entries(merged, merged, it));
+            let mut reached = checked
+                .iter()
+                .filter_map(|it| cluster_and_user_of(merged, merged, it));
             let is_left_out = user.is_some()
                 && files[..place].iter().any(has_other_user)
-                && difference(first_cluster, cluster).is_none()
+                && how_clusters_differ(first_cluster, cluster).is_none()
                 && !is_renewed
-                && !reached.any(|it| it.1 == user && difference(it.0, cluster).is_none());
+                && !reached.any(|it| it.1 == user && how_clusters_differ(it.0, cluster).is_none());
             let name = entry.cluster.as_ref().filter(|_| is_left_out)?;
             Some(Self::new(name, file, Cause::Login))
         })
     }
 
-    /// What to rename in its file.
-    pub(crate) const fn to_rename(&self) -> &'static str {
+    /// The entries that the user must rename in the hidden cluster's file, in words for a hint.
+    pub(crate) const fn entries_to_rename(&self) -> &'static str {
         match self.cause {
             Cause::Server | Cause::Authority => "the cluster and its user",
             Cause::User => "the user",
@@ -179,17 +198,17 @@ impl HiddenCluster {
 }
 
 /// The address of a cluster, the same in all its spellings.
-pub(super) fn address(cluster: &ClusterEntry) -> Option<String> {
+pub(super) fn normalized_address(cluster: &ClusterEntry) -> Option<String> {
     let text = cluster.server.as_deref()?;
     Some(Address::parse(text, "").map_or_else(|_| text.to_owned(), |it| it.normalized()))
 }
 
-fn server(file: &Kubeconfig, cluster: &str) -> Option<String> {
-    address(file.clusters.get(cluster)?)
+fn server_of_cluster(file: &Kubeconfig, cluster: &str) -> Option<String> {
+    normalized_address(file.clusters.get(cluster)?)
 }
 
 /// The cluster and the user that a context of the file `own` means: its own entries, or else the merged ones.
-fn entries<'a>(
+fn cluster_and_user_of<'a>(
     merged: &'a Kubeconfig,
     own: &'a Kubeconfig,
     context: &str,
@@ -203,7 +222,7 @@ fn entries<'a>(
 }
 
 /// Whether flags replace the credentials of every context.
-const fn has_own_login(typed: &ConnectOptions) -> bool {
+const fn flags_replace_credentials(typed: &ConnectOptions) -> bool {
     typed.user.is_some() || typed.token.is_some()
 }
 
@@ -211,30 +230,31 @@ const fn has_certificate(user: &UserEntry) -> bool {
     user.client_certificate.is_some() || user.client_certificate_data.is_some()
 }
 
-/// The embedded certificate authority. One that cannot be decoded has no certificates.
-pub(super) fn authority(cluster: &ClusterEntry) -> Option<tls::Bundle> {
-    let pem = tls::load("", None, cluster.certificate_authority_data.as_deref());
-    Some(tls::bundle(&pem.transpose()?.unwrap_or_default()))
+/// The certificates in a cluster entry's `certificate-authority-data`. The bundle is empty if the data cannot be decoded.
+pub(super) fn embedded_authority(cluster: &ClusterEntry) -> Option<tls::Bundle> {
+    let pem = tls::load_file_or_base64("", None, cluster.certificate_authority_data.as_deref());
+    Some(tls::decode_bundle(&pem.transpose()?.unwrap_or_default()))
 }
 
-/// What shows that `later` is another cluster. All files of k3s have the same address.
-fn difference(earlier: &ClusterEntry, later: &ClusterEntry) -> Option<Cause> {
-    if later.server.is_some() && address(later) != address(earlier) {
+/// The evidence that `later` is another cluster than `earlier`: its server or its certificate authority. The address
+/// alone is not enough, because all kubeconfig files of k3s have the same one.
+fn how_clusters_differ(earlier: &ClusterEntry, later: &ClusterEntry) -> Option<Cause> {
+    if later.server.is_some() && normalized_address(later) != normalized_address(earlier) {
         return Some(Cause::Server);
     }
-    (authority(earlier)? != authority(later)?).then_some(Cause::Authority)
+    (embedded_authority(earlier)? != embedded_authority(later)?).then_some(Cause::Authority)
 }
 
 fn why_hidden(earlier: &Kubeconfig, later: &Kubeconfig, name: &str) -> Option<Cause> {
-    difference(earlier.clusters.get(name)?, later.clusters.get(name)?)
+    how_clusters_differ(earlier.clusters.get(name)?, later.clusters.get(name)?)
 }
 
-/// Whether both have a cluster of this name, and `later` means another one.
-fn hides(earlier: &Kubeconfig, later: &Kubeconfig, name: &str) -> bool {
+/// Whether both files have a cluster entry of this name, and the two entries describe different clusters.
+fn hides_cluster(earlier: &Kubeconfig, later: &Kubeconfig, name: &str) -> bool {
     why_hidden(earlier, later, name).is_some()
 }
 
-/// Whether both have the user of this context, with other content.
+/// Whether both files have an entry for the user of this context, and the two entries differ.
 fn hides_user(earlier: &Kubeconfig, later: &Kubeconfig, context: &ContextEntry) -> bool {
     let users = (context.user.as_ref()).and_then(|user| earlier.users.get(user).zip(later.users.get(user)));
     users.is_some_and(|(one, other)| one != other)
@@ -259,7 +279,7 @@ mod tests {
             ("https://k.example/A", true),
         ] {
             assert_eq!(
-                hides(&file("https://k.example/a"), &file(server), "k"),
+                hides_cluster(&file("https://k.example/a"), &file(server), "k"),
                 is_other,
                 "{server}"
             );

@@ -8,18 +8,21 @@ use super::ConnectOptions;
 use super::settings::{Settings, SettingsError};
 use crate::collect::kubeconfig::{ClusterEntry, UserEntry};
 
-const ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
+const SERVICE_ACCOUNT_DIRECTORY: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 
 /// The settings of the pod, if the program runs in one.
 pub(crate) fn settings(
     options: &ConnectOptions,
     variable: impl Fn(&str) -> Option<String>,
 ) -> Option<Result<Settings, SettingsError>> {
-    let mut settings = from(Path::new(ACCOUNT), variable)?;
-    Some(settings.apply(options).map(|()| settings))
+    let mut settings = settings_from_service_account(Path::new(SERVICE_ACCOUNT_DIRECTORY), variable)?;
+    Some(settings.apply_flags(options).map(|()| settings))
 }
 
-fn from(account: &Path, variable: impl Fn(&str) -> Option<String>) -> Option<Settings> {
+fn settings_from_service_account(
+    account: &Path,
+    variable: impl Fn(&str) -> Option<String>,
+) -> Option<Settings> {
     let filled = |name| variable(name).filter(|value: &String| !value.is_empty());
     let (host, port) = (
         filled("KUBERNETES_SERVICE_HOST")?,
@@ -65,10 +68,10 @@ mod tests {
             "KUBERNETES_SERVICE_PORT" => Some("443".to_owned()),
             _ => None,
         };
-        assert_eq!(from(folder.path(), variable), None);
+        assert_eq!(settings_from_service_account(folder.path(), variable), None);
         std::fs::write(folder.path().join("token"), "t").unwrap();
-        assert_eq!(from(folder.path(), |_| None), None);
-        let settings = from(folder.path(), variable).unwrap();
+        assert_eq!(settings_from_service_account(folder.path(), |_| None), None);
+        let settings = settings_from_service_account(folder.path(), variable).unwrap();
         assert_eq!(settings.cluster.server.as_deref(), Some("https://[fd00::1]:443"));
         assert_eq!(settings.cluster.certificate_authority, None);
         assert_eq!(

@@ -1,5 +1,5 @@
-//! kubectl's policy for credential plugins, from its file of preferences. kubectl does not hand it to its plugins, and
-//! has already printed its warnings about that file.
+//! kubectl's policy for credential plugins, from its file of preferences. kubectl does not pass the policy on to kubectl
+//! plugins, and has already printed its warnings about that file.
 //!
 //! <https://github.com/kubernetes/kubectl/tree/master/pkg/kuberc>
 
@@ -8,11 +8,11 @@ use std::path::{Component, Path, PathBuf};
 use serde::Deserialize;
 use serde_saphyr::options::DuplicateKeyPolicy;
 
-use crate::collect::kubeconfig::{first_document, home, text};
+use crate::collect::kubeconfig::{first_document, home_directory, non_empty_text};
 use crate::collect::{program, small_file};
 use crate::yaml::Limit;
 
-/// Why no plugin may run, or not this one.
+/// Why kuberc forbids a credential plugin, or all of them.
 #[derive(Debug, thiserror::Error)]
 #[error("the kuberc file {} {why}", .file.display())]
 pub struct Forbidden {
@@ -20,18 +20,19 @@ pub struct Forbidden {
     why: String,
 }
 
-/// The command in the form that the policy allows.
-pub(super) fn allowed(command: &str) -> Result<PathBuf, Forbidden> {
+/// The command of a credential plugin as it must be run, or an error if the policy in kuberc forbids it.
+pub(super) fn allowed_command(command: &str) -> Result<PathBuf, Forbidden> {
     let named = std::env::var_os("KUBERC").filter(|file| !file.is_empty());
     let is_off = named.as_ref().is_some_and(|file| file == "off")
         || std::env::var_os("KUBECTL_KUBERC").is_some_and(|it| it.eq_ignore_ascii_case("false"));
-    let file = (named.as_ref().map(PathBuf::from)).or_else(|| Some(home()?.join(".kube").join("kuberc")));
+    let file =
+        (named.as_ref().map(PathBuf::from)).or_else(|| Some(home_directory()?.join(".kube").join("kuberc")));
     let Some(file) = file.filter(|_| !is_off) else {
         return Ok(command.into());
     };
     let read = small_file::read_text(&file).map_err(|error| format!("cannot be read: {error}"));
-    let outcome = match read.map(|text| Preference::first_in(&text)) {
-        Ok(Ok(Some(preference))) => preference.allowed(command),
+    let outcome = match read.map(|text| Preference::first_valid_in(&text)) {
+        Ok(Ok(Some(preference))) => preference.allowed_command(command),
         // kubectl has other limits, and may find a policy in this file.
         Ok(Err(limit)) => Err(limit.to_string()),
         _ if named.is_none() => Ok(command.into()),
@@ -44,46 +45,48 @@ pub(super) fn allowed(command: &str) -> Result<PathBuf, Forbidden> {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Preference {
-    #[serde(rename = "credentialPluginPolicy", deserialize_with = "text")]
+    #[serde(rename = "credentialPluginPolicy", deserialize_with = "non_empty_text")]
     policy: Option<String>,
     #[serde(rename = "credentialPluginAllowlist")]
     allowlist: Option<Vec<Option<Entry>>>,
-    aliases: Option<Vec<Option<Unused>>>,
-    defaults: Option<Vec<Option<Unused>>>,
+    aliases: Option<Vec<Option<TypeCheckedEntry>>>,
+    defaults: Option<Vec<Option<TypeCheckedEntry>>>,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Entry {
-    #[serde(deserialize_with = "text")]
+    #[serde(deserialize_with = "non_empty_text")]
     command: Option<String>,
-    /// What kubectl 1.35 calls the command.
-    #[serde(deserialize_with = "text")]
+    /// The command, under the key that kubectl 1.35 uses for it.
+    #[serde(deserialize_with = "non_empty_text")]
     name: Option<String>,
 }
 
-/// An alias, a default or one of their options. kubectl passes over a document in which any field has a wrong type.
+/// An alias, a default or one of their options in kuberc. They are parsed only to check their types, because kubectl
+/// skips a document in which any field has a wrong type.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-struct Unused {
+struct TypeCheckedEntry {
     name: Option<String>,
     command: Option<String>,
     default: Option<String>,
     prepend_args: Option<Vec<Option<String>>>,
     append_args: Option<Vec<Option<String>>>,
-    options: Option<Vec<Option<Unused>>>,
+    options: Option<Vec<Option<TypeCheckedEntry>>>,
 }
 
 impl Preference {
     /// The first document that is a valid Preference, if there is one.
-    fn first_in(mut text: &str) -> Result<Option<Self>, Limit> {
+    fn first_valid_in(mut text: &str) -> Result<Option<Self>, Limit> {
         if text.lines().all(|line| matches!(line.trim(), "" | "---")) {
             return Ok(Some(Self::default()));
         }
         while !text.is_empty() {
             let document = first_document(text);
             let options = crate::yaml::options(DuplicateKeyPolicy::LastWins);
-            // By way of JSON, as in kubectl, a number or a boolean is no text.
+            // The YAML is converted to JSON first, as in kubectl, so that a number or a boolean is not accepted as a
+            // string.
             let preference = match serde_saphyr::from_str_with_options(document, options) {
                 Ok(json) => Self::decode(&json),
                 Err(error) => Limit::of(&error).map_or(Ok(None), Err)?,
@@ -110,7 +113,7 @@ impl Preference {
         are_clear.then_some(own)
     }
 
-    fn allowed(self, command: &str) -> Result<PathBuf, String> {
+    fn allowed_command(self, command: &str) -> Result<PathBuf, String> {
         let policy = self.policy.unwrap_or_default();
         let refused = |why: &str| {
             Err(format!(
@@ -128,7 +131,7 @@ impl Preference {
         };
         let entries = entries.into_iter().map(|entry| {
             let path = entry.and_then(|it| it.command.or(it.name))?;
-            Some(shortest(Path::new(&path))).filter(|it| it.as_os_str() == path.as_str())
+            Some(clean_path(Path::new(&path))).filter(|it| it.as_os_str() == path.as_str())
         });
         let Some(entries) = entries.collect::<Option<Vec<_>>>() else {
             return refused(", and an entry that is empty or not the shortest form of its path");
@@ -137,9 +140,9 @@ impl Preference {
         let whole = std::path::absolute(command)
             .ok()
             .filter(|_| command.contains(std::path::is_separator));
-        let command = whole.map_or_else(|| command.into(), |path| shortest(&path));
+        let command = whole.map_or_else(|| command.into(), |path| clean_path(&path));
         let found = |name: &Path| {
-            program::find(name.as_os_str()).map_or_else(|_| name.to_owned(), |it| shortest(&it))
+            program::find(name.as_os_str()).map_or_else(|_| name.to_owned(), |it| clean_path(&it))
         };
         if entries.iter().any(|entry| found(entry) == found(&command)) {
             Ok(command)
@@ -149,8 +152,8 @@ impl Preference {
     }
 }
 
-/// As Go's `filepath.Clean`, which follows no link.
-fn shortest(path: &Path) -> PathBuf {
+/// Removes `.` and `..` from a path without following links, like Go's `filepath.Clean`.
+fn clean_path(path: &Path) -> PathBuf {
     let mut parts = Vec::new();
     for part in path.components() {
         match (part, parts.last()) {
@@ -172,7 +175,7 @@ mod tests {
             let text = format!(
                 "{first}\n---\napiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ncredentialPluginPolicy: DenyAll\n"
             );
-            Preference::first_in(&text).map(|found| found?.policy)
+            Preference::first_valid_in(&text).map(|found| found?.policy)
         };
         assert_eq!(policy("a: ["), Ok(Some("DenyAll".to_owned())));
         assert_eq!(

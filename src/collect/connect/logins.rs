@@ -1,5 +1,5 @@
-//! The credential plugins that run at the moment. The program can end while another thread waits for one, which must
-//! neither outlive it nor leave the terminal without echo.
+//! The credential plugins that run at the moment. The program can end while another thread waits for a plugin. The plugin
+//! must neither outlive the program nor leave the terminal without echo.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -8,22 +8,23 @@ use tokio::process::{Child, Command};
 
 use crate::collect::program::ProcessGroup;
 
-/// What ends each of them, by its process.
+/// The cleanup of each running credential plugin, by its process ID.
 static RUNNING: Mutex<BTreeMap<u32, Cleanup>> = Mutex::new(BTreeMap::new());
 
-fn running() -> MutexGuard<'static, BTreeMap<u32, Cleanup>> {
+fn lock_running() -> MutexGuard<'static, BTreeMap<u32, Cleanup>> {
     RUNNING.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Ends all of them, and returns whether there was one.
+/// Kills all running credential plugins, and returns whether there was one.
 pub(crate) fn end_logins() -> bool {
-    let mut running = running();
+    let mut running = lock_running();
     let is_any = !running.is_empty();
     running.clear();
     is_any
 }
 
-/// A plugin that is ended when this is dropped. Drop it before the child, whose number may then go to another process.
+/// A guard that kills a credential plugin when it is dropped. Drop it before the child handle, because the process ID may
+/// then be reused.
 pub(super) struct RunningLogin(u32);
 
 impl RunningLogin {
@@ -33,9 +34,9 @@ impl RunningLogin {
         if !interactive {
             command.process_group(0);
         }
-        let mut running = running();
+        let mut running = lock_running();
         #[cfg(unix)]
-        let modes = interactive.then(terminal::modes).flatten();
+        let modes = interactive.then(terminal::modes_to_restore).flatten();
         let child = command.spawn()?;
         let id = child.id().expect("nothing has waited for the child");
         let cleanup = Cleanup {
@@ -48,21 +49,22 @@ impl RunningLogin {
         Ok((child, Self(id)))
     }
 
-    /// The plugin has ended by itself, so what it has started may go on.
-    pub(super) fn exited(&self) {
-        running().entry(self.0).and_modify(|it| it.process = None);
+    /// Records that the plugin has exited by itself, so that the processes that it has started are not killed.
+    pub(super) fn record_exit(&self) {
+        lock_running().entry(self.0).and_modify(|it| it.process = None);
     }
 
-    /// After a good login the terminal is left alone: a pager may have changed its modes meanwhile.
-    pub(super) fn succeeded(self) {
-        std::mem::forget(running().remove(&self.0));
+    /// Drops the guard after a successful login without restoring the terminal, because a pager may have changed its
+    /// modes meanwhile.
+    pub(super) fn release_after_success(self) {
+        std::mem::forget(lock_running().remove(&self.0));
     }
 }
 
 impl Drop for RunningLogin {
     fn drop(&mut self) {
         // The lock is held until the terminal is restored, so that no other thread ends the program before.
-        let mut running = running();
+        let mut running = lock_running();
         running.remove(&self.0);
     }
 }
@@ -79,7 +81,7 @@ impl Drop for Cleanup {
         drop(ProcessGroup::new(self.process.filter(|_| !self.interactive)));
         #[cfg(unix)]
         if self.interactive {
-            terminal::take_back(self.process, self.modes.as_ref());
+            terminal::kill_and_restore(self.process, self.modes.as_ref());
         }
     }
 }
@@ -91,21 +93,24 @@ mod terminal {
     use rustix::process::{Pid, Signal, getpgrp, kill_process};
     use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcgetpgrp, tcsetattr};
 
-    /// In the background the modes are those of another program, and setting them would stop this one.
+    /// Whether this process is in the foreground of the terminal. In the background the terminal's modes belong to
+    /// another program, and setting them would stop this one.
     fn is_foreground() -> bool {
         tcgetpgrp(stdin()) == Ok(getpgrp())
     }
 
-    /// Modes without echo or line input are those of a program such as `watch`, which restores the terminal by itself.
-    pub(super) fn modes() -> Option<Termios> {
+    /// The terminal's modes, to be restored after a plugin. `None` in the background, and without echo or line input:
+    /// such modes belong to a program such as `watch`, which restores the terminal by itself.
+    pub(super) fn modes_to_restore() -> Option<Termios> {
         let is_plain = |it: &Termios| it.local_modes.contains(LocalModes::ECHO | LocalModes::ICANON);
         tcgetattr(stdin())
             .ok()
             .filter(|it| is_plain(it) && is_foreground())
     }
 
-    /// Errors are ignored: the plugin may have ended, or the terminal may be closed.
-    pub(super) fn take_back(plugin: Option<u32>, modes: Option<&Termios>) {
+    /// Kills the plugin and restores the terminal's modes. Errors are ignored: the plugin may have ended, or the terminal
+    /// may be closed.
+    pub(super) fn kill_and_restore(plugin: Option<u32>, modes: Option<&Termios>) {
         let mut when = OptionalActions::Now;
         if let Some(plugin) = plugin.and_then(|id| Pid::from_raw(id.cast_signed())) {
             let _ = kill_process(plugin, Signal::KILL);

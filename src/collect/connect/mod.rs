@@ -5,8 +5,8 @@
 //! (with [`exec`]) prepare what [`client`] is built from. Failures before a request are an [`error`], and of a request a
 //! [`request_error`]; [`console`] writes to standard error meanwhile. Requests are made in [`super::live`].
 //!
-//! [`hidden`] and [`endpoint`] refuse another cluster than was meant. [`kuberc`] says which plugins may run, and [`logins`]
-//! ends them.
+//! [`hidden`] and [`endpoint`] detect a kubeconfig that leads to another cluster than the intended one. [`kuberc`] says
+//! which plugins may run, and [`logins`] ends them.
 
 mod address;
 mod client;
@@ -26,10 +26,10 @@ pub(crate) mod request_error;
 pub(crate) mod settings;
 mod tls;
 
-pub(crate) use client::Clients;
+pub(crate) use client::ClientFactory;
 pub use connection::Connection;
 pub(crate) use connection::Contexts;
-pub(crate) use connection::interruptible;
+pub(crate) use connection::run_until_ctrl_c;
 pub use console::Console;
 pub(crate) use endpoint::Endpoint;
 pub use error::{ConnectError, ConnectErrorKind};

@@ -13,7 +13,7 @@ use crate::collect::kubeconfig::Kubeconfig;
 use crate::collect::small_file::is_pipe;
 use crate::run_flags::{Flag, RunFlags, Use};
 
-/// The connection flags as typed, by kubectl's names.
+/// The connection flags as the user typed them, named as in kubectl.
 #[derive(Clone, Debug, Default)]
 pub struct ConnectOptions {
     pub kubeconfig: Option<PathBuf>,
@@ -42,7 +42,7 @@ pub struct ConnectOptions {
 
 impl ConnectOptions {
     /// Removes empty flags, which kubectl ignores.
-    pub(crate) fn given(mut self) -> Self {
+    pub(crate) fn without_empty_flags(mut self) -> Self {
         for text in [
             &mut self.context,
             &mut self.cluster,
@@ -69,7 +69,7 @@ impl ConnectOptions {
 
     /// The flags with which another command connects to the same cluster as the same user.
     pub(crate) fn run_flags(&self) -> RunFlags {
-        let given = self.clone().given();
+        let given = self.clone().without_empty_flags();
         let mut flags = RunFlags::default();
         let add_file = |flags: &mut RunFlags, flag, path: Option<PathBuf>| {
             if let Some(path) = path {
@@ -115,34 +115,37 @@ impl ConnectOptions {
         self.run_flags().in_hint(Use::KubectlConfig).to_string()
     }
 
-    /// The flags for any other `kubectl` command in a hint. They contain no secret.
+    /// The flags for any other `kubectl` command in a hint. The flags contain no secret.
     pub(crate) fn kubectl_flags(&self) -> String {
         self.run_flags().in_hint(Use::Kubectl).to_string()
     }
 }
 
 /// The time limit for a run, unless `--request-timeout` sets a longer one.
-const LONGEST: Duration = Duration::from_secs(600);
+const LONGEST_RUN: Duration = Duration::from_secs(600);
 
-/// The limits for reading.
+/// The limits on time and on the number of objects for reading a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct ReadLimits {
-    /// For one request with its answer; `None` means no limit.
+    /// The time limit for one request and its answer; `None` means no limit.
     pub(crate) request: Option<Duration>,
     pub(crate) run: Duration,
     pub(crate) cap: Cap,
 }
 
 impl ReadLimits {
-    /// The limits from `--request-timeout`, or the defaults, and those of the whole run.
+    /// The limits that follow from `--request-timeout` or its default, and from the settings that all clusters of the run
+    /// share.
     pub(crate) fn new(request_timeout: Option<&str>, shared: &Shared) -> Result<Self, TimeoutError> {
-        let request = request_timeout.map_or(Ok(Some(DEFAULT)), timeout)?;
-        let run = request.map_or(LONGEST, |request| {
+        let request = request_timeout.map_or(Ok(Some(DEFAULT_REQUEST_TIMEOUT)), parse_timeout)?;
+        let run = request.map_or(LONGEST_RUN, |request| {
             (request * 10)
-                .clamp(Duration::from_secs(10), LONGEST)
+                .clamp(Duration::from_secs(10), LONGEST_RUN)
                 .max(request)
         });
-        let run = shared.longest.map_or(run, |longest| run.min(longest));
+        let run = shared
+            .cluster_timeout
+            .map_or(run, |cluster_timeout| run.min(cluster_timeout));
         Ok(Self {
             request,
             run,
@@ -151,16 +154,17 @@ impl ReadLimits {
     }
 }
 
-/// What the clusters of one run share. Clones share it too.
+/// The kubeconfig, plugin results and limits that all clusters of one run share. Clones share them too.
 #[derive(Clone, Debug, Default)]
 pub struct Shared {
     /// The kubeconfig, if it was already read.
     pub(super) kubeconfig: Option<Arc<Kubeconfig>>,
-    /// For `serve` and `agent`: the current context when a cluster was first selected, which a pod may lack.
+    /// The context that was current when `serve` or `agent` first selected a cluster, kept for later connections. The
+    /// inner value is `None` in a pod without a current context.
     pub(crate) kept_context: Option<Arc<OnceLock<Option<String>>>>,
     pub(super) plugins: PluginRuns,
     /// The time limit for one cluster.
-    pub(super) longest: Option<Duration>,
+    pub(super) cluster_timeout: Option<Duration>,
     pub(crate) cap: Cap,
 }
 
@@ -168,7 +172,7 @@ impl Shared {
     /// Makes the next connection read the kubeconfig and run its credential plugin again, because credentials expire.
     pub(crate) fn forget_credentials(&mut self) {
         self.kubeconfig = None;
-        self.plugins.forget();
+        self.plugins.forget_results();
     }
 
     /// From now on, a credential plugin that is started does not get the terminal.
@@ -186,11 +190,11 @@ impl Shared {
 #[error("\"{}\" is not a timeout: use seconds, or numbers with units such as 30s, 2m or 1h30m; 0 sets no limit", .0.escape_debug())]
 pub struct TimeoutError(pub String);
 
-/// The timeout of a request without the flag.
-pub(crate) const DEFAULT: Duration = Duration::from_secs(30);
+/// The time limit for a request if `--request-timeout` is not given.
+pub(crate) const DEFAULT_REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Parses a timeout; `None` is 0, which means no limit for a single request.
-pub(crate) fn timeout(text: &str) -> Result<Option<Duration>, TimeoutError> {
+pub(crate) fn parse_timeout(text: &str) -> Result<Option<Duration>, TimeoutError> {
     let duration = match text.parse() {
         Ok(seconds) => Some(Duration::from_secs(seconds)),
         Err(_) => text
@@ -248,10 +252,14 @@ mod tests {
             ("250ms", 250),
             ("1000000µs", 1_000),
         ] {
-            assert_eq!(timeout(text), Ok(Some(Duration::from_millis(millis))), "{text}");
+            assert_eq!(
+                parse_timeout(text),
+                Ok(Some(Duration::from_millis(millis))),
+                "{text}"
+            );
         }
         for text in ["0", "00", "0s", "0h0m"] {
-            assert_eq!(timeout(text), Ok(None), "{text}");
+            assert_eq!(parse_timeout(text), Ok(None), "{text}");
         }
     }
 
@@ -270,7 +278,7 @@ mod tests {
             "1e3s",
             "5ss",
         ] {
-            assert_eq!(timeout(text), Err(TimeoutError(text.to_owned())), "{text}");
+            assert_eq!(parse_timeout(text), Err(TimeoutError(text.to_owned())), "{text}");
         }
     }
 }

@@ -1,5 +1,5 @@
 //! Chooses the proxy for the API server: `proxy-url`, else the environment by Go's rules. Unlike Go, kube ignores
-//! `HTTP_PROXY` and applies `NO_PROXY` to `proxy-url` too, so it gets the final choice instead.
+//! `HTTP_PROXY` and applies `NO_PROXY` to `proxy-url` too, so the proxy is chosen here and passed to the client.
 
 use std::net::IpAddr;
 
@@ -105,10 +105,10 @@ fn uses_proxy(host: &str, port: u16, exempt: &str) -> bool {
     let host = host.to_ascii_lowercase();
     !exempt
         .split(',')
-        .any(|entry| exempts(&entry.trim().to_ascii_lowercase(), &host, ip, port))
+        .any(|entry| matches_no_proxy_entry(&entry.trim().to_ascii_lowercase(), &host, ip, port))
 }
 
-fn exempts(entry: &str, host: &str, ip: Option<IpAddr>, port: u16) -> bool {
+fn matches_no_proxy_entry(entry: &str, host: &str, ip: Option<IpAddr>, port: u16) -> bool {
     if entry.is_empty() {
         return false;
     }

@@ -6,11 +6,12 @@ use std::time::Duration;
 use std::{fmt, io};
 
 use super::tls::HandshakeError;
-use crate::collect::error_chain::{chain, innermost};
-use crate::inventory::read_gap::{ReadFault, bounded};
+use crate::collect::error_chain::{chain, innermost_message};
+use crate::inventory::read_gap::{ReadFault, bounded_text};
 use crate::text::{excerpt, visible};
 
-/// A [`ReadFault`] while the request is still being handled: with what retries and hints need, and with whole texts.
+/// Why a request failed. Unlike the [`ReadFault`] that it later becomes, it has what retries and hints need, and its
+/// texts are not shortened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RequestError {
     Status(StatusError),
@@ -53,11 +54,11 @@ impl From<&RequestError> for ReadFault {
         match fault {
             RequestError::Status(status) => Self::Status {
                 code: status.code,
-                reason: status.reason.as_deref().and_then(bounded).or_else(|| {
+                reason: status.reason.as_deref().and_then(bounded_text).or_else(|| {
                     let known = http::StatusCode::from_u16(status.code).ok()?;
                     known.canonical_reason().map(str::to_owned)
                 }),
-                message: status.message.as_deref().and_then(bounded),
+                message: status.message.as_deref().and_then(bounded_text),
                 user: status.user(),
             },
             RequestError::NotKubernetes {
@@ -66,22 +67,22 @@ impl From<&RequestError> for ReadFault {
                 title,
             } => Self::NotKubernetes {
                 code: *code,
-                content_type: bounded(content_type),
-                title: title.as_deref().and_then(bounded),
+                content_type: bounded_text(content_type),
+                title: title.as_deref().and_then(bounded_text),
             },
             RequestError::OtherServer { code, to } => Self::OtherServer {
                 code: *code,
-                to: bounded(to),
+                to: bounded_text(to),
             },
             RequestError::Garbled(detail) => Self::Garbled {
-                detail: bounded(detail),
+                detail: bounded_text(detail),
             },
             RequestError::Cut => Self::Cut,
             RequestError::TimedOut(within) => Self::TimedOut(*within),
             RequestError::RunTimedOut(within) => Self::RunTimedOut(*within),
             RequestError::Expired(times) => Self::Expired(*times),
             RequestError::NoConnection(fault) => Self::NoConnection {
-                detail: bounded(&fault.to_string()),
+                detail: bounded_text(&fault.to_string()),
             },
         }
     }
@@ -111,10 +112,10 @@ impl RequestError {
         }
     }
 
-    /// Whether the control plane itself is in trouble: no connection, no answer in time, or a 5xx. A rejected
+    /// Whether the control plane itself is unavailable: no connection, no answer in time, or a 5xx. A rejected
     /// certificate, a proxy that requires a login, a login page or a wrong address is a mistake that the user can
     /// correct.
-    pub(crate) fn is_out_of_reach(&self) -> bool {
+    pub(crate) fn is_server_unavailable(&self) -> bool {
         match self {
             Self::NoConnection(fault) => !matches!(
                 fault,
@@ -176,13 +177,13 @@ impl RequestError {
         })
     }
 
-    /// Classifies an error of the client.
-    pub(crate) fn of_client(error: &(dyn Error + 'static)) -> Self {
+    /// Classifies an error that the HTTP client returned instead of a response.
+    pub(crate) fn from_client_error(error: &(dyn Error + 'static)) -> Self {
         Self::NoConnection(TransportError::of(error))
     }
 
-    /// Distinguishes a body that ended early from one that cannot be decompressed.
-    pub(crate) fn of_body(error: &(dyn Error + 'static)) -> Self {
+    /// Classifies an error in reading a response body: the body ended early, or it cannot be decompressed.
+    pub(crate) fn from_body_error(error: &(dyn Error + 'static)) -> Self {
         let is_cut = |error: &&(dyn Error + 'static)| {
             let io = error.downcast_ref::<io::Error>().map(io::Error::kind);
             error.is::<hyper::Error>() || io == Some(io::ErrorKind::UnexpectedEof)
@@ -190,7 +191,7 @@ impl RequestError {
         if chain(error).any(|error| is_cut(&error)) {
             Self::Cut
         } else {
-            Self::Garbled(innermost(error))
+            Self::Garbled(innermost_message(error))
         }
     }
 
@@ -303,9 +304,9 @@ impl TransportError {
     fn of(error: &(dyn Error + 'static)) -> Self {
         for error in chain(error) {
             if let Some(tls) = error.downcast_ref::<rustls::Error>() {
-                return Self::of_tls(tls);
+                return Self::from_tls_error(tls);
             }
-            if let Some(known) = error.downcast_ref().and_then(Self::of_io) {
+            if let Some(known) = error.downcast_ref().and_then(Self::from_io_error) {
                 return known;
             }
             if let Some(http) = error.downcast_ref::<hyper::Error>() {
@@ -324,7 +325,7 @@ impl TransportError {
                 .iter()
                 .any(|word| text.contains(word))
             {
-                let text = innermost(error);
+                let text = innermost_message(error);
                 return match text {
                     _ if text.contains("authorization required") => Self::ProxyLogin,
                     _ if text.contains("tunnel error") => {
@@ -334,10 +335,10 @@ impl TransportError {
                 };
             }
         }
-        Self::Other(innermost(error))
+        Self::Other(innermost_message(error))
     }
 
-    fn of_io(error: &io::Error) -> Option<Self> {
+    fn from_io_error(error: &io::Error) -> Option<Self> {
         match error.kind() {
             io::ErrorKind::ConnectionRefused => Some(Self::Refused),
             io::ErrorKind::ConnectionReset | io::ErrorKind::ConnectionAborted | io::ErrorKind::BrokenPipe => {
@@ -351,7 +352,7 @@ impl TransportError {
         }
     }
 
-    fn of_tls(error: &rustls::Error) -> Self {
+    fn from_tls_error(error: &rustls::Error) -> Self {
         if matches!(error, rustls::Error::InvalidMessage(_)) {
             return Self::NoTls;
         }
@@ -387,12 +388,12 @@ mod tests {
         }
     }
 
-    fn told(error: io::Error) -> RequestError {
-        RequestError::of_client(&Wrapped(error))
+    fn classify_io_error(error: io::Error) -> RequestError {
+        RequestError::from_client_error(&Wrapped(error))
     }
 
-    fn tls(error: rustls::Error) -> RequestError {
-        told(io::Error::new(io::ErrorKind::InvalidData, error))
+    fn classify_tls_error(error: rustls::Error) -> RequestError {
+        classify_io_error(io::Error::new(io::ErrorKind::InvalidData, error))
     }
 
     #[test]
@@ -403,26 +404,30 @@ mod tests {
             (io::ErrorKind::UnexpectedEof, TransportError::Reset),
             (io::ErrorKind::TimedOut, TransportError::TimedOut),
         ] {
-            assert_eq!(told(kind.into()), RequestError::NoConnection(fault), "{kind:?}");
+            assert_eq!(
+                classify_io_error(kind.into()),
+                RequestError::NoConnection(fault),
+                "{kind:?}"
+            );
         }
         let name = io::Error::other("dns error: no such name");
         assert_eq!(
-            told(name),
+            classify_io_error(name),
             RequestError::NoConnection(TransportError::UnknownHost)
         );
-        let proxy = told(io::Error::other("tunnel error: proxy authorization required"));
+        let proxy = classify_io_error(io::Error::other("tunnel error: proxy authorization required"));
         assert_eq!(proxy, RequestError::NoConnection(TransportError::ProxyLogin));
-        let proxy = told(io::Error::other("tunnel error: unsuccessful"));
+        let proxy = classify_io_error(io::Error::other("tunnel error: unsuccessful"));
         assert_matches!(proxy, RequestError::NoConnection(TransportError::Proxy(why)) if why.contains("refused to connect"));
         assert_matches!(
-            told(io::Error::other("else")),
+            classify_io_error(io::Error::other("else")),
             RequestError::NoConnection(TransportError::Other(_))
         );
     }
 
     #[test]
     fn certificates_that_are_refused_say_why_and_what_to_do() {
-        let certificate = |error| tls(rustls::Error::InvalidCertificate(error));
+        let certificate = |error| classify_tls_error(rustls::Error::InvalidCertificate(error));
         for (fault, words) in [
             (certificate(CertificateError::UnknownIssuer), "unknown authority"),
             (certificate(CertificateError::BadSignature), "unknown authority"),
@@ -433,17 +438,17 @@ mod tests {
                 "not valid for the name",
             ),
             (
-                tls(rustls::Error::AlertReceived(AlertDescription::HandshakeFailure)),
+                classify_tls_error(rustls::Error::AlertReceived(AlertDescription::HandshakeFailure)),
                 "no key, cipher or key exchange",
             ),
             (
-                tls(rustls::Error::AlertReceived(
+                classify_tls_error(rustls::Error::AlertReceived(
                     AlertDescription::CertificateRequired,
                 )),
                 "requires a client certificate",
             ),
             (
-                tls(rustls::Error::InvalidMessage(
+                classify_tls_error(rustls::Error::InvalidMessage(
                     rustls::InvalidMessage::InvalidContentType,
                 )),
                 "does not use TLS",
@@ -502,7 +507,7 @@ mod tests {
             RequestError::NoConnection(TransportError::Reset),
             RequestError::NoConnection(TransportError::TimedOut),
         ] {
-            assert!(fault.is_out_of_reach(), "{fault}");
+            assert!(fault.is_server_unavailable(), "{fault}");
         }
         let page = |code| RequestError::NotKubernetes {
             code,
@@ -526,7 +531,7 @@ mod tests {
             RequestError::NoConnection(TransportError::ProxyLogin),
             RequestError::NoConnection(TransportError::Tls(HandshakeError::Name(None))),
         ] {
-            assert!(!fault.is_out_of_reach(), "{fault}");
+            assert!(!fault.is_server_unavailable(), "{fault}");
         }
     }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use super::ConnectOptions;
-use super::hidden::{HiddenCluster, address};
+use super::hidden::{HiddenCluster, normalized_address};
 use crate::collect::kubeconfig::{ClusterEntry, Kubeconfig, UserEntry};
 use crate::collect::masking::SecretString;
 use crate::typed_words::{nearest, shell_word};
@@ -38,12 +38,19 @@ impl Settings {
             // client-go looks up the empty name as well.
             None => kubeconfig.contexts.get(""),
             Some(name) => match kubeconfig.contexts.get(name) {
-                None => return Err(unknown(kubeconfig, "context", name, kubeconfig.contexts.keys())),
+                None => {
+                    return Err(unknown_name_error(
+                        kubeconfig,
+                        "context",
+                        name,
+                        kubeconfig.contexts.keys(),
+                    ));
+                }
                 found => found,
             },
         };
         if let Some(name) = &context_name
-            && let Some(source) = HiddenCluster::meant_by(kubeconfig, name, options)
+            && let Some(source) = HiddenCluster::intended_by_context(kubeconfig, name, options)
         {
             let context = name.clone();
             return Err(SettingsError::Hidden { context, source });
@@ -58,7 +65,12 @@ impl Settings {
             // A server from a flag needs no cluster, unless a flag names one.
             Some(_) if options.server.is_some() && options.cluster.is_none() => None,
             Some((name, None)) => {
-                return Err(unknown(kubeconfig, "cluster", name, kubeconfig.clusters.keys()));
+                return Err(unknown_name_error(
+                    kubeconfig,
+                    "cluster",
+                    name,
+                    kubeconfig.clusters.keys(),
+                ));
             }
         };
         // If the context's user does not exist, kubectl asks for a name and a password. Here it is an error, unless
@@ -70,7 +82,14 @@ impl Settings {
             Some(name) => match kubeconfig.users.get(name) {
                 Some(user) => user.clone(),
                 None if logged_in && options.user.is_none() => UserEntry::default(),
-                None => return Err(unknown(kubeconfig, "user", name, kubeconfig.users.keys())),
+                None => {
+                    return Err(unknown_name_error(
+                        kubeconfig,
+                        "user",
+                        name,
+                        kubeconfig.users.keys(),
+                    ));
+                }
             },
         };
         let named = cluster.unwrap_or_default();
@@ -82,34 +101,36 @@ impl Settings {
             user_name,
             user,
         };
-        settings.override_with(options)?;
+        settings.override_with_flags(options)?;
         if let Some(context) = context {
             let own = context
                 .cluster
                 .as_ref()
                 .and_then(|name| kubeconfig.clusters.get(name));
             // Behind one address, a proxy may route by the rest of the entry.
-            settings.elsewhere = match address(&settings.cluster) {
-                read if read == address(&named) => options.cluster.clone().filter(|_| own != Some(&named)),
-                read => read.filter(|read| own.and_then(address).as_ref() != Some(read)),
+            settings.elsewhere = match normalized_address(&settings.cluster) {
+                read if read == normalized_address(&named) => {
+                    options.cluster.clone().filter(|_| own != Some(&named))
+                }
+                read => read.filter(|read| own.and_then(normalized_address).as_ref() != Some(read)),
             };
         }
         match (&settings.cluster.server, &settings.cluster_name) {
             (None, Some(name)) => Err(SettingsError::NoServer(name.clone())),
             (None, None) => Ok(None),
-            (Some(_), _) => settings.check().map(|()| Some(settings)),
+            (Some(_), _) => settings.reject_invalid_combinations().map(|()| Some(settings)),
         }
     }
 
     /// Applies the flags, and rejects what client-go rejects.
-    pub(crate) fn apply(&mut self, options: &ConnectOptions) -> Result<(), SettingsError> {
-        self.override_with(options)?;
-        self.check()
+    pub(crate) fn apply_flags(&mut self, options: &ConnectOptions) -> Result<(), SettingsError> {
+        self.override_with_flags(options)?;
+        self.reject_invalid_combinations()
     }
 
     /// The error if nothing names a server and there is no in-cluster configuration.
-    pub(crate) fn missing(kubeconfig: &Kubeconfig, options: &ConnectOptions) -> SettingsError {
-        let place = files(kubeconfig);
+    pub(crate) fn no_server_error(kubeconfig: &Kubeconfig, options: &ConnectOptions) -> SettingsError {
+        let place = describe_files(kubeconfig);
         if let Some(name) = options.context.as_ref().or(kubeconfig.current_context.as_ref()) {
             let name = name.clone();
             return SettingsError::NoCluster { name, place };
@@ -122,13 +143,13 @@ impl Settings {
     }
 }
 
-fn unknown<'a>(
+fn unknown_name_error<'a>(
     kubeconfig: &Kubeconfig,
     kind: &'static str,
     name: &str,
     known: impl Iterator<Item = &'a String>,
 ) -> SettingsError {
-    let files = files(kubeconfig);
+    let files = describe_files(kubeconfig);
     let is_none = kubeconfig.all_missing || kubeconfig.files.is_empty();
     SettingsError::Unknown {
         kind,
@@ -142,7 +163,7 @@ fn unknown<'a>(
     }
 }
 
-fn files(kubeconfig: &Kubeconfig) -> String {
+fn describe_files(kubeconfig: &Kubeconfig) -> String {
     let names: Vec<_> = kubeconfig
         .files
         .iter()
@@ -156,45 +177,46 @@ fn files(kubeconfig: &Kubeconfig) -> String {
 }
 
 impl Settings {
-    fn override_with(&mut self, options: &ConnectOptions) -> Result<(), SettingsError> {
+    fn override_with_flags(&mut self, options: &ConnectOptions) -> Result<(), SettingsError> {
         self.override_cluster(options);
         self.override_user(options)
     }
 
-    /// Each trust setting on the command line replaces the one in the file, and with another server the file's server
-    /// name no longer applies.
+    /// Applies the flags to the cluster entry. A trust setting in a flag replaces the one in the file. With `--server`,
+    /// the file's `tls-server-name` no longer applies.
     fn override_cluster(&mut self, options: &ConnectOptions) {
         let cluster = &mut self.cluster;
         let insecure = options.insecure_skip_tls_verify == Some(true);
         if insecure || options.certificate_authority.is_some() {
             cluster.insecure_skip_tls_verify = insecure;
-            cluster.certificate_authority = options.certificate_authority.as_deref().map(name_of);
+            cluster.certificate_authority = options.certificate_authority.as_deref().map(path_to_string);
             cluster.certificate_authority_data = None;
         }
         if options.server.is_some() || options.tls_server_name.is_some() {
             cluster.tls_server_name.clone_from(&options.tls_server_name);
         }
-        replace(&mut cluster.server, options.server.as_ref());
+        override_if_given(&mut cluster.server, options.server.as_ref());
         cluster.disable_compression |= options.disable_compression;
     }
 
-    /// A certificate, a key or a token on the command line replaces the one in the file, in whichever form it is there.
+    /// Applies the flags to the user entry. A certificate, a key or a token on the command line replaces the one in the
+    /// file, in whichever form it is there.
     fn override_user(&mut self, options: &ConnectOptions) -> Result<(), SettingsError> {
         let user = &mut self.user;
         if let Some(certificate) = &options.client_certificate {
-            user.client_certificate = Some(name_of(certificate));
+            user.client_certificate = Some(path_to_string(certificate));
             user.client_certificate_data = None;
         }
         if let Some(key) = &options.client_key {
-            user.client_key = Some(name_of(key));
+            user.client_key = Some(path_to_string(key));
             user.client_key_data = None;
         }
         if let Some(token) = &options.token {
             user.token = Some(SecretString::new(token.clone()));
             user.token_file = None;
         }
-        replace(&mut user.impersonate, options.impersonate.as_ref());
-        replace(&mut user.impersonate_uid, options.impersonate_uid.as_ref());
+        override_if_given(&mut user.impersonate, options.impersonate.as_ref());
+        override_if_given(&mut user.impersonate_uid, options.impersonate_uid.as_ref());
         if !options.impersonate_groups.is_empty() {
             user.impersonate_groups.clone_from(&options.impersonate_groups);
         }
@@ -209,7 +231,7 @@ impl Settings {
         Ok(())
     }
 
-    fn check(&self) -> Result<(), SettingsError> {
+    fn reject_invalid_combinations(&self) -> Result<(), SettingsError> {
         let (cluster, user) = (&self.cluster, &self.user);
         let (authority, authority_data) = (
             cluster.certificate_authority.is_some(),
@@ -287,13 +309,13 @@ impl Settings {
     }
 }
 
-fn replace(setting: &mut Option<String>, flag: Option<&String>) {
+fn override_if_given(setting: &mut Option<String>, flag: Option<&String>) {
     if let Some(flag) = flag {
         *setting = Some(flag.clone());
     }
 }
 
-fn name_of(path: &Path) -> String {
+fn path_to_string(path: &Path) -> String {
     path.to_string_lossy().into_owned()
 }
 
@@ -343,11 +365,11 @@ impl SettingsError {
             } => {
                 let near = nearest(name, known.iter().map(String::as_str));
                 Some(match near {
-                    Some(near) => format!("did you mean --{kind} {}?", value(near)),
-                    None => list_hint(kind, known),
+                    Some(near) => format!("did you mean --{kind} {}?", quoted_for_shell(near)),
+                    None => hint_listing_names(kind, known),
                 })
             }
-            Self::NoContext { known, .. } => Some(list_hint("context", known)),
+            Self::NoContext { known, .. } => Some(hint_listing_names("context", known)),
             Self::NoCluster { .. } => {
                 Some("name one with --cluster NAME, or a server with --server URL".to_owned())
             }
@@ -358,8 +380,8 @@ impl SettingsError {
             ),
             Self::Hidden { source, .. } => Some(format!(
                 "add --kubeconfig {}, or rename {} in that file",
-                value(&name_of(&source.file)),
-                source.to_rename()
+                quoted_for_shell(&path_to_string(&source.file)),
+                source.entries_to_rename()
             )),
             Self::Moved { .. } => {
                 Some("restore the kubeconfig, or start again for the new server".to_owned())
@@ -371,16 +393,16 @@ impl SettingsError {
     }
 }
 
-/// A name as the value of a flag, on one line whatever it contains.
-fn value(name: &str) -> String {
+/// Quotes a name for use as the value of a flag in a shell, on one line whatever it contains.
+fn quoted_for_shell(name: &str) -> String {
     shell_word(&name.replace('\n', "\\n"))
 }
 
-fn list_hint(kind: &str, known: &[String]) -> String {
+fn hint_listing_names(kind: &str, known: &[String]) -> String {
     if known.is_empty() {
         return "\"kubectl config view{config}\" shows the kubeconfig".to_owned();
     }
-    let shown: Vec<_> = known.iter().take(10).map(|name| value(name)).collect();
+    let shown: Vec<_> = known.iter().take(10).map(|name| quoted_for_shell(name)).collect();
     let more = if known.len() > 10 { ", …" } else { "" };
     format!("choose one with --{kind}: {}{more}", shown.join(", "))
 }
@@ -410,7 +432,7 @@ users: [{name: u1, user: {token: t}}]
         read
     }
 
-    fn said(error: &SettingsError) -> String {
+    fn message_with_hint(error: &SettingsError) -> String {
         format!("{error}; {}", error.hint().unwrap_or_default())
     }
 
@@ -421,7 +443,7 @@ users: [{name: u1, user: {token: t}}]
                 context: Some(context.to_owned()),
                 ..ConnectOptions::default()
             };
-            said(&Settings::choose(&kubeconfig(TWO), &options).unwrap_err())
+            message_with_hint(&Settings::choose(&kubeconfig(TWO), &options).unwrap_err())
         };
         for (context, expected) in [
             (
@@ -447,9 +469,9 @@ users: [{name: u1, user: {token: t}}]
         for text in ["", "contexts: [{name: a}]"] {
             assert_eq!(Settings::choose(&kubeconfig(text), &options), Ok(None));
         }
-        let missing = Settings::missing(&kubeconfig("contexts: [{name: a}]"), &options);
+        let missing = Settings::no_server_error(&kubeconfig("contexts: [{name: a}]"), &options);
         assert!(
-            said(&missing).ends_with("choose one with --context: a"),
+            message_with_hint(&missing).ends_with("choose one with --context: a"),
             "{missing}"
         );
         let nothing = Kubeconfig {
@@ -457,7 +479,7 @@ users: [{name: u1, user: {token: t}}]
             files: vec![PathBuf::from("/x")],
             ..Kubeconfig::default()
         };
-        let missing = Settings::missing(&nothing, &options);
+        let missing = Settings::no_server_error(&nothing, &options);
         assert_eq!(missing.to_string(), "no kubeconfig was found: /x does not exist");
     }
 }

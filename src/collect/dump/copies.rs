@@ -38,28 +38,29 @@ named!(
     ControlNode
 );
 
-/// A controller of k0s, with what tells its copies apart.
+/// A controller of k0s, with the metadata that shows which of its copies is newest.
 #[derive(Debug, PartialEq)]
 pub(super) struct ControlNode {
     pub(super) meta: Meta,
     pub(super) controller: Controller,
 }
 
-enum Known {
-    /// The object at this index.
+enum NewestCopy {
+    /// The newest copy is kept, at this index of `Copies::objects`.
     Kept(usize),
-    /// The newest copy is an object that is not kept.
+    /// The newest copy is an object that is not kept. The fields are its resourceVersion and its place.
     PassedOver(Option<u64>, At),
 }
 
 pub(super) struct Copies<T> {
     kind: &'static str,
     hashes: RandomState,
-    /// By the hash of namespace and name. The objects themselves contain the names.
-    known: HashMap<u64, Known>,
+    /// The newest copy of each object, by the hash of its namespace and name. Only the kept objects store the names
+    /// themselves.
+    known: HashMap<u64, NewestCopy>,
     objects: Vec<Option<(T, At)>>,
     contradictions: Contradictions,
-    /// How many objects appeared again with differences, and the name of one.
+    /// How many objects appeared again with another resourceVersion, and the name of the first such object.
     repeated: Option<(usize, String)>,
 }
 
@@ -80,18 +81,18 @@ impl<T: Named> Copies<T> {
     }
 
     /// How many names were seen, also of objects that are not kept.
-    pub(super) fn names(&self) -> usize {
+    pub(super) fn name_count(&self) -> usize {
         self.known.len()
     }
 
-    pub(super) fn knows(&self, namespace: Option<&str>, name: &str) -> bool {
+    pub(super) fn has_seen(&self, namespace: Option<&str>, name: &str) -> bool {
         self.known.contains_key(&self.hashes.hash_one((namespace, name)))
     }
 
     pub(super) fn get(&self, namespace: Option<&str>, name: &str) -> Option<&T> {
         match self.known.get(&self.hashes.hash_one((namespace, name)))? {
-            Known::Kept(index) => self.objects[*index].as_ref().map(|(object, _)| object),
-            Known::PassedOver(..) => None,
+            NewestCopy::Kept(index) => self.objects[*index].as_ref().map(|(object, _)| object),
+            NewestCopy::PassedOver(..) => None,
         }
     }
 
@@ -99,45 +100,46 @@ impl<T: Named> Copies<T> {
         self.objects.iter().flatten()
     }
 
-    fn key(&self, meta: &Meta) -> u64 {
+    fn name_hash(&self, meta: &Meta) -> u64 {
         self.hashes
             .hash_one((meta.namespace.as_deref(), meta.name.as_str()))
     }
 
-    fn label(&self, meta: &Meta) -> String {
+    fn full_name_of(&self, meta: &Meta) -> String {
         full_name(self.kind, meta.namespace.as_deref(), &meta.name)
     }
 
-    /// Keeps an object, or the newer one of it and its copy.
+    /// Adds an object. If a copy of it was added before, the newer of the two is kept.
     pub(super) fn add(&mut self, object: T, at: At) -> Result<(), DumpError> {
-        let key = self.key(object.meta());
+        let key = self.name_hash(object.meta());
         let index = match self.known.get(&key) {
             None => {
                 self.keep(key, object, at);
                 return Ok(());
             }
-            Some(Known::PassedOver(version, first)) => {
-                // They differ: one may be a component's pod and the other not.
-                match newer(*version, number(object.meta())) {
+            Some(NewestCopy::PassedOver(version, first)) => {
+                // The earlier copy was ignored and this copy is not, so they differ: only one of them may be a
+                // component's pod.
+                match compare_second_to_first(*version, numeric_resource_version(object.meta())) {
                     Some(Ordering::Greater) => {
-                        self.note(object.meta());
+                        self.count_repeated(object.meta());
                         self.keep(key, object, at);
                         return Ok(());
                     }
                     Some(Ordering::Less) => {
-                        self.note(object.meta());
+                        self.count_repeated(object.meta());
                         return Ok(());
                     }
                     Some(Ordering::Equal) | None => {
                         return Err(DumpError::Ambiguous {
-                            object: self.label(object.meta()),
+                            object: self.full_name_of(object.meta()),
                             first: first.clone(),
                             second: at,
                         });
                     }
                 }
             }
-            Some(Known::Kept(index)) => *index,
+            Some(NewestCopy::Kept(index)) => *index,
         };
         let Some((first, first_at)) = &self.objects[index] else {
             self.keep(key, object, at);
@@ -145,8 +147,8 @@ impl<T: Named> Copies<T> {
         };
         let (old, new) = (first.meta(), object.meta());
         self.contradictions
-            .compare(self.kind, (old, first_at), (new, &at));
-        let order = newer(number(old), number(new));
+            .record_if_uids_differ(self.kind, (old, first_at), (new, &at));
+        let order = compare_second_to_first(numeric_resource_version(old), numeric_resource_version(new));
         match order {
             Some(Ordering::Equal) | None => {
                 if differs(first, object) {
@@ -159,43 +161,43 @@ impl<T: Named> Copies<T> {
                 }
             }
             Some(Ordering::Greater) => {
-                self.note(object.meta());
+                self.count_repeated(object.meta());
                 self.objects[index] = Some((object, at));
             }
             // The older copy is ignored.
-            Some(Ordering::Less) => self.note(object.meta()),
+            Some(Ordering::Less) => self.count_repeated(object.meta()),
         }
         Ok(())
     }
 
     /// Remembers an object that is not kept, because another copy of it may appear.
-    pub(super) fn pass_over(&mut self, meta: &Meta, at: At) -> Result<(), DumpError> {
-        let key = self.key(meta);
-        let version = number(meta);
+    pub(super) fn add_ignored(&mut self, meta: &Meta, at: At) -> Result<(), DumpError> {
+        let key = self.name_hash(meta);
+        let version = numeric_resource_version(meta);
         match self.known.get_mut(&key) {
             None => {
-                self.known.insert(key, Known::PassedOver(version, at));
+                self.known.insert(key, NewestCopy::PassedOver(version, at));
             }
-            Some(Known::PassedOver(known, first)) => {
-                if newer(*known, version) == Some(Ordering::Greater) {
+            Some(NewestCopy::PassedOver(known, first)) => {
+                if compare_second_to_first(*known, version) == Some(Ordering::Greater) {
                     (*known, *first) = (version, at);
                 }
             }
-            Some(Known::Kept(index)) => {
+            Some(NewestCopy::Kept(index)) => {
                 let index = *index;
                 let Some((first, first_at)) = &self.objects[index] else {
                     return Ok(());
                 };
-                match newer(number(first.meta()), version) {
+                match compare_second_to_first(numeric_resource_version(first.meta()), version) {
                     Some(Ordering::Greater) => {
-                        self.note(meta);
+                        self.count_repeated(meta);
                         self.objects[index] = None;
-                        self.known.insert(key, Known::PassedOver(version, at));
+                        self.known.insert(key, NewestCopy::PassedOver(version, at));
                     }
-                    Some(Ordering::Less) => self.note(meta),
+                    Some(Ordering::Less) => self.count_repeated(meta),
                     Some(Ordering::Equal) | None => {
                         return Err(DumpError::Ambiguous {
-                            object: self.label(meta),
+                            object: self.full_name_of(meta),
                             first: first_at.clone(),
                             second: at,
                         });
@@ -207,11 +209,11 @@ impl<T: Named> Copies<T> {
     }
 
     fn keep(&mut self, key: u64, object: T, at: At) {
-        self.known.insert(key, Known::Kept(self.objects.len()));
+        self.known.insert(key, NewestCopy::Kept(self.objects.len()));
         self.objects.push(Some((object, at)));
     }
 
-    fn note(&mut self, meta: &Meta) {
+    fn count_repeated(&mut self, meta: &Meta) {
         let kind = self.kind;
         let (count, _) = self
             .repeated
@@ -220,7 +222,7 @@ impl<T: Named> Copies<T> {
     }
 
     /// The warning about objects that appeared more than once.
-    pub(super) fn repeated(&self) -> Option<String> {
+    pub(super) fn duplicates_warning(&self) -> Option<String> {
         self.repeated.as_ref().map(|(count, example)| {
             let example = Escaped(example);
             match count {
@@ -232,18 +234,19 @@ impl<T: Named> Copies<T> {
         })
     }
 
-    /// Rejects a name with two uids.
+    /// Returns an error if two objects have the same name and different uids.
     pub(super) fn check_uids(&self) -> Result<(), DumpError> {
         let kept = self.objects.iter().flatten();
-        self.contradictions.check(&kept.map(|(object, _)| object.meta()))
+        self.contradictions
+            .reject_contradictions(&kept.map(|(object, _)| object.meta()))
     }
 
     /// Where each object is in its file.
-    pub(super) fn places(&self) -> impl Iterator<Item = Location> {
+    pub(super) fn locations(&self) -> impl Iterator<Item = Location> {
         self.objects
             .iter()
             .flatten()
-            .map(|(object, at)| Location::new(self.label(object.meta()), &*at.file, at.line))
+            .map(|(object, at)| Location::new(self.full_name_of(object.meta()), &*at.file, at.line))
     }
 
     pub(super) fn into_objects(self) -> Vec<T> {
@@ -267,12 +270,12 @@ fn differs<T: Named>(first: &T, mut second: T) -> bool {
 }
 
 /// The resourceVersion, if it is a number.
-fn number(meta: &Meta) -> Option<u64> {
+fn numeric_resource_version(meta: &Meta) -> Option<u64> {
     meta.resource_version.as_deref()?.parse().ok()
 }
 
 /// How the second resourceVersion compares with the first, if both are known.
-fn newer(first: Option<u64>, second: Option<u64>) -> Option<Ordering> {
+fn compare_second_to_first(first: Option<u64>, second: Option<u64>) -> Option<Ordering> {
     Some(second?.cmp(&first?))
 }
 
@@ -303,13 +306,13 @@ mod tests {
         }
     }
 
-    fn told(nodes: &[ObservedNode]) -> Result<(Vec<String>, bool), String> {
+    fn kept_versions_and_warning(nodes: &[ObservedNode]) -> Result<(Vec<String>, bool), String> {
         let mut once = Copies::new("node");
         for (line, node) in (1..).zip(nodes) {
             once.add(node.clone(), at(line))
                 .map_err(|error| error.to_string())?;
         }
-        let warned = once.repeated().is_some();
+        let warned = once.duplicates_warning().is_some();
         let versions = once
             .into_objects()
             .into_iter()
@@ -322,15 +325,18 @@ mod tests {
         let old = node("a", Some(UID), Some("99"), "v1.35.0");
         let new = node("a", Some(UID), Some("100"), "v1.36.0");
         let wanted = Ok((vec!["v1.36.0".to_owned()], true));
-        assert_eq!(told(&[old.clone(), new.clone()]), wanted);
-        assert_eq!(told(&[new.clone(), old.clone()]), wanted);
-        assert_eq!(told(&[old.clone(), new, old]), wanted);
+        assert_eq!(kept_versions_and_warning(&[old.clone(), new.clone()]), wanted);
+        assert_eq!(kept_versions_and_warning(&[new.clone(), old.clone()]), wanted);
+        assert_eq!(kept_versions_and_warning(&[old.clone(), new, old]), wanted);
     }
 
     #[test]
     fn equal_objects_are_one_without_a_word() {
         let one = node("a", None, None, "v1.36.0");
-        assert_eq!(told(&[one.clone(), one]), Ok((vec!["v1.36.0".to_owned()], false)));
+        assert_eq!(
+            kept_versions_and_warning(&[one.clone(), one]),
+            Ok((vec!["v1.36.0".to_owned()], false))
+        );
     }
 
     #[test]
@@ -341,7 +347,7 @@ mod tests {
             (Some("7"), Some("7")),
             (Some("a"), Some("b")),
         ] {
-            let error = told(&[
+            let error = kept_versions_and_warning(&[
                 node("a", None, first, "v1.35.0"),
                 node("a", None, second, "v1.36.0"),
             ]);

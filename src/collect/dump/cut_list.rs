@@ -1,12 +1,13 @@
-//! What the start of a list shows of its items. It decides whether a list that was cut early is a loss.
+//! Decides from the start of a list that was cut early whether Nodes or Pods may have been lost with it.
 
 use super::error::DumpError;
 
-/// Enough for the members of a list, and for the first members of its first item.
+/// How many bytes at the start of a text are examined: enough for the members of a list, and for the first members of its
+/// first item.
 pub(super) const HEAD: usize = 4096;
 
 /// Whether a text with this start and this error was cut, and may have held Nodes or Pods.
-pub(super) fn is_loss(head: &[u8], error: &DumpError) -> bool {
+pub(super) fn may_have_lost_objects(head: &[u8], error: &DumpError) -> bool {
     let is_cut = match error {
         DumpError::Cut { .. } => true,
         // In YAML, half a key is a mistake in the last line.

@@ -27,7 +27,7 @@ impl At {
         }
     }
 
-    /// The place, for the evidence of a gap.
+    /// This place in the form that a gap stores.
     pub(super) fn place(&self) -> FilePlace {
         let Self { file, line, column } = self;
         FilePlace {
@@ -47,7 +47,8 @@ impl fmt::Display for At {
 /// Shows a text from outside with its control characters escaped.
 pub(super) struct Escaped<'a>(pub(super) &'a str);
 
-/// At most this many characters are shown: no real name is longer, but a file may contain one of megabytes.
+/// An error shows at most this many characters of a text from the input: no real name is longer, but a file may contain
+/// one of megabytes.
 const LONGEST: usize = 1000;
 
 impl fmt::Display for Escaped<'_> {
@@ -56,7 +57,7 @@ impl fmt::Display for Escaped<'_> {
     }
 }
 
-/// The warnings so far, on a line each below the error.
+/// Formats the warnings that preceded an error as a suffix of its message, each after a semicolon.
 struct Notes<'a>(&'a [String]);
 
 impl fmt::Display for Notes<'_> {
@@ -65,8 +66,8 @@ impl fmt::Display for Notes<'_> {
     }
 }
 
-/// Where reading failed; the line is 0 outside a text.
-fn after(line: u64) -> String {
+/// The words " after line N" for an error message. Empty for line 0, which means that reading failed outside a text.
+fn after_line_suffix(line: u64) -> String {
     match line {
         0 => String::new(),
         line => format!(" after line {line}"),
@@ -79,7 +80,7 @@ pub enum DumpError {
     #[error("{} cannot be read", Escaped(file))]
     Unreadable { file: String, source: io::Error },
     /// Reading or decompressing failed in the middle of the file.
-    #[error("{} stops being readable{}", Escaped(file), after(*line))]
+    #[error("{} stops being readable{}", Escaped(file), after_line_suffix(*line))]
     Broken {
         file: String,
         line: u64,
@@ -103,7 +104,7 @@ pub enum DumpError {
     )]
     NotObjects {
         at: At,
-        /// What was found instead.
+        /// A description of what the file contains instead of objects.
         found: &'static str,
     },
     /// JSON or YAML with a syntax error.
@@ -118,13 +119,13 @@ pub enum DumpError {
     #[error("{at}: the file ends inside {inside}: it was cut, take the dump again")]
     Cut {
         at: At,
-        /// What is incomplete.
+        /// The thing in which the text ends, such as "an object".
         inside: String,
     },
     /// An object larger than a cluster can store.
     #[error("{at}: one object of more than {limit} MiB: too large for a Kubernetes object")]
     TooLarge { at: At, limit: usize },
-    /// An archive that unpacks to much more than the objects in it explain.
+    /// An archive that unpacks to far more than its own size, and has too few Nodes and Pods to account for that.
     #[error(
         "{} unpacks without end (more than {ratio} times its size, with few Nodes and Pods or none): if it is a \
          dump, unpack it and give the result with -f",
@@ -138,7 +139,7 @@ pub enum DumpError {
     )]
     Packed {
         file: String,
-        /// `xz`, `zstd` …
+        /// The name of the compression, such as `xz` or `zstd`.
         packing: &'static str,
     },
     /// `-f -` was given more than once.
@@ -151,7 +152,7 @@ pub enum DumpError {
         Escaped(object)
     )]
     Ambiguous {
-        /// `node/NAME` …
+        /// The kind and name of the object, such as `node/NAME`.
         object: String,
         first: At,
         second: At,
@@ -163,21 +164,21 @@ pub enum DumpError {
         Escaped(object)
     )]
     TwoObjects {
-        /// `node/NAME` …
+        /// The kind and name of the object, such as `node/NAME`.
         object: String,
         first: At,
         second: At,
     },
     /// Objects of two clusters.
     #[error(
-        "the input holds two clusters: {sign} ({first} and {second}); give the files of each alone: \
+        "the input holds two clusters: {clue} ({first} and {second}); give the files of each alone: \
          kubectl skew -f {alone_first}, then -f {alone_second}"
     )]
     TwoClusters {
-        sign: String,
-        /// What shows the first cluster.
+        clue: String,
+        /// The uid, version or directory that identifies the first cluster.
         first: String,
-        /// What shows the other cluster.
+        /// The uid, version or directory that identifies the second cluster.
         second: String,
         /// The files of the first cluster.
         alone_first: String,
@@ -208,7 +209,7 @@ pub enum DumpError {
 
 impl DumpError {
     /// Whether the error is about the content of one text, and not about reading it or about all texts together.
-    pub(super) fn is_of_text(&self) -> bool {
+    pub(super) fn is_content_error(&self) -> bool {
         matches!(
             self,
             Self::Syntax { .. } | Self::Cut { .. } | Self::TooLarge { .. } | Self::NotObjects { .. }

@@ -13,17 +13,17 @@ pub(super) enum FileKind {
     Other,
     /// A log. It is not even opened, because a container may log anything, also objects.
     Log,
-    /// A name without a known ending.
+    /// A file whose name has no known ending.
     Unknown,
 }
 
 /// Endings of files that contain no objects of a cluster: documents, programs, templates, settings, data.
-const OTHER: &str = "adoc asciidoc awk bat bash c cc cert cfg conf cpp crt cs css csv cue db diff dockerfile env erb exe gif \
+const OTHER_ENDINGS: &str = "adoc asciidoc awk bat bash c cc cert cfg conf cpp crt cs css csv cue db diff dockerfile env erb exe gif \
     go gotmpl gradle graphql groovy h hcl htm html ico ini ipynb j2 java jinja jinja2 jpeg jpg js jsonnet \
     jsx key kt libsonnet lock lua markdown md mk mod patch pem pdf php pl png prom proto properties ps1 \
     py rb rego rs rst scala service sh sql sum svg swift tf tfvars tmpl toml tpl ts tsx xml";
 
-/// Names of such files that have no ending.
+/// The names without an ending of files that contain no objects of a cluster, such as `README` and `Makefile`.
 const OTHER_NAMES: &str = "changelog codeowners containerfile contributing copying dockerfile jenkinsfile license makefile notice \
     owners readme";
 
@@ -34,7 +34,7 @@ pub(super) fn base_name(name: &str) -> String {
 }
 
 /// Whether macOS has added the file, for the attributes of another file or of a folder.
-pub(super) fn is_of_macos(name: &str) -> bool {
+pub(super) fn is_macos_metadata(name: &str) -> bool {
     let file = name.rsplit(['/', '\\']).next().unwrap_or(name);
     file.split(':')
         .any(|part| part.starts_with("._") || part == ".DS_Store")
@@ -42,21 +42,21 @@ pub(super) fn is_of_macos(name: &str) -> bool {
 }
 
 /// Whether the name begins with the word `nodes` or `pods`. Other texts, such as `failed-pods.txt`, are often empty.
-pub(super) fn begins_with_objects(name: &str) -> bool {
+pub(super) fn begins_with_nodes_or_pods(name: &str) -> bool {
     let base = base_name(name);
     let mut words = base.split(|c: char| !c.is_ascii_alphabetic());
     matches!(words.find(|word| !word.is_empty()), Some("nodes" | "pods"))
 }
 
-/// Whether it is a JSON or YAML file directly in `core/nodes`, where a must-gather has one for each Node.
-pub(super) fn is_file_of_node(name: &str) -> bool {
+/// Whether the path is a JSON or YAML file directly in `core/nodes`, where a must-gather has one for each Node.
+pub(super) fn is_must_gather_node_file(name: &str) -> bool {
     let folders = name.rsplit(['/', '\\', ':']).skip(1).take(2);
     folders.eq(["nodes", "core"]) && FileKind::of(name) == FileKind::Manifest
 }
 
-/// Whether it is a JSON or YAML file directly in a folder `nodes` at the top of this input, as a script writes one for
-/// each Node. Deeper in a bundle, such a folder is about something else.
-pub(super) fn is_in_top_nodes(name: &str, input: &str) -> bool {
+/// Whether the path is a JSON or YAML file directly in a folder `nodes` at the top of this input, as a script writes one
+/// for each Node. Deeper in a bundle, such a folder is about something else.
+pub(super) fn is_in_top_level_nodes_folder(name: &str, input: &str) -> bool {
     let parts = |path| str::split(path, ['/', '\\', ':']).filter(|part| !matches!(*part, "" | "."));
     let is_below = name
         .strip_prefix(input)
@@ -65,7 +65,7 @@ pub(super) fn is_in_top_nodes(name: &str, input: &str) -> bool {
 }
 
 /// Whether the name of a file says that it holds Nodes or Pods, and not something about them or another resource.
-pub(super) fn is_named_for_objects(name: &str) -> bool {
+pub(super) fn is_named_for_nodes_or_pods(name: &str) -> bool {
     let base = base_name(name);
     let has = |wanted: &str| {
         let mut words = base.split(|c: char| !c.is_ascii_alphabetic());
@@ -78,20 +78,23 @@ pub(super) fn is_named_for_objects(name: &str) -> bool {
     // Support bundles have `nodes-errors.json`, which holds `null` if all was read.
     let is_about_them =
         has("errors err stderr") || matches!(FileKind::of(name), FileKind::Other | FileKind::Log);
-    has("nodes pods") && !has_group && !is_about_them || is_file_of_node(name)
+    has("nodes pods") && !has_group && !is_about_them || is_must_gather_node_file(name)
 }
 
 /// The endings of compressed files.
-const PACKED: [&str; 4] = [".gz", ".xz", ".zst", ".bz2"];
+const COMPRESSION_ENDINGS: [&str; 4] = [".gz", ".xz", ".zst", ".bz2"];
 
-fn without_packing(name: &str) -> &str {
-    let unpacked = PACKED.iter().find_map(|ending| name.strip_suffix(ending));
+fn without_compression_ending(name: &str) -> &str {
+    let unpacked = COMPRESSION_ENDINGS
+        .iter()
+        .find_map(|ending| name.strip_suffix(ending));
     unpacked.unwrap_or(name)
 }
 
-/// Whether a collector writes this beside its lists of Nodes and Pods. Such a file may be empty or cut, or show the
-/// cluster at another time, so it counts as a log. `path` begins inside an archive, or a directory that `-f` names.
-pub(super) fn is_side_file(path: &str) -> bool {
+/// Whether this is an auxiliary file that a support bundle tool writes beside its lists of Nodes and Pods. Such a file
+/// may be empty or cut, or show the cluster at another time, so it counts as a log. `path` begins inside an archive, or a
+/// directory that `-f` names.
+pub(super) fn is_auxiliary_bundle_file(path: &str) -> bool {
     let parts: Vec<&str> = path.split(['/', '\\']).collect();
     let is_rotation = |c: char| c.is_ascii_digit() || matches!(c, '.' | '-');
     match parts[..] {
@@ -104,7 +107,7 @@ pub(super) fn is_side_file(path: &str) -> bool {
         // Longhorn and EKS Anywhere: the logs of a host, also as `syslog.2.gz` or `messages-20260301`.
         [.., file] => is_one_of(
             "syslog messages",
-            without_packing(file).trim_end_matches(is_rotation),
+            without_compression_ending(file).trim_end_matches(is_rotation),
         ),
         [] => false,
     }
@@ -113,11 +116,11 @@ pub(super) fn is_side_file(path: &str) -> bool {
 impl FileKind {
     /// The kind of a file by its name; a compression ending is ignored.
     pub(super) fn of(name: &str) -> Self {
-        if is_of_macos(name) {
+        if is_macos_metadata(name) {
             return Self::Other;
         }
         let name = base_name(name);
-        let name = without_packing(&name);
+        let name = without_compression_ending(&name);
         let Some(extension) = Path::new(name)
             .extension()
             .and_then(|extension| extension.to_str())
@@ -132,7 +135,7 @@ impl FileKind {
             "json" | "yaml" | "yml" => Self::Manifest,
             _ if extension == "log" || name.contains(".log.") || name.ends_with("logs.txt") => Self::Log,
             "txt" | "text" | "out" => Self::Text,
-            other if is_one_of(OTHER, other) => Self::Other,
+            other if is_one_of(OTHER_ENDINGS, other) => Self::Other,
             _ => Self::Unknown,
         }
     }

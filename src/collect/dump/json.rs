@@ -9,10 +9,10 @@ use serde::de::IgnoredAny;
 use serde_json::Deserializer;
 
 use super::error::DumpError;
-use super::objects::{ObjectCollector, TypeMeta, Undecided};
+use super::objects::{ObjectCollector, PendingItems, TypeMeta};
 use super::stray_bytes;
 use super::text_buffer::TextBuffer;
-use crate::collect::json_error::{bare, cause};
+use crate::collect::json_error::{describe_json_error, message_without_position};
 use crate::collect::save::{MEMBER, Saved};
 use crate::collect::wire::json::ListHead;
 use crate::collect::wire::parts::Parts;
@@ -35,7 +35,7 @@ pub(super) struct Documents<'w, 'r, 'g, 'q> {
 /// The members of a list other than its items, as far as they were read.
 #[derive(Default)]
 struct ListSoFar {
-    /// The members that show its kind, as the inside of an object.
+    /// The JSON text of the list's `kind`, `apiVersion` and `metadata`, without the braces around them.
     head: String,
     saved: Option<Saved>,
     keys: Vec<String>,
@@ -43,25 +43,25 @@ struct ListSoFar {
 
 impl Documents<'_, '_, '_, '_> {
     /// Reads only the document that starts at the buffer's first byte.
-    pub(super) fn document(&mut self) -> Result<(), DumpError> {
-        self.element(None, &mut Undecided::default(), 0)
+    pub(super) fn read_document(&mut self) -> Result<(), DumpError> {
+        self.read_element(None, &mut PendingItems::default(), 0)
     }
 
-    fn bad(&self, at: usize, expected: &str) -> DumpError {
-        unexpected(self.buffer, at, expected)
+    fn syntax_error_at(&self, at: usize, expected: &str) -> DumpError {
+        unexpected_text_error(self.buffer, at, expected)
     }
 
-    /// The decoder's error for the text that starts at an offset.
-    fn refused(&self, at: usize, error: &serde_json::Error) -> DumpError {
-        let at = at + offset(&self.buffer.rest()[at..], error);
+    /// Converts an error of `serde_json` to a syntax error with its place. `at` is the offset at which decoding began.
+    fn error_from_decoder(&self, at: usize, error: &serde_json::Error) -> DumpError {
+        let at = at + error_offset(&self.buffer.rest()[at..], error);
         if error.is_data() {
             return DumpError::Syntax {
-                at: self.buffer.at(at),
+                at: self.buffer.place_at(at),
                 expected: "a Kubernetes object".to_owned(),
-                found: cause(error),
+                found: describe_json_error(error),
             };
         }
-        let expected = match bare(error).as_str() {
+        let expected = match message_without_position(error).as_str() {
             "expected ident" => "true, false or null",
             "expected `:`" => "\":\"",
             "expected `,` or `}`" => "\",\" or \"}\"",
@@ -74,47 +74,47 @@ impl Documents<'_, '_, '_, '_> {
                 // The decoder may stop before the character or at it.
                 let rest = &self.buffer.rest()[at..];
                 let at = at + rest.iter().position(|byte| *byte < b' ').unwrap_or(0);
-                return self.bad(at, "the rest of a string");
+                return self.syntax_error_at(at, "the rest of a string");
             }
             _ => "a valid character or escape in a string",
         };
-        self.bad(at, expected)
+        self.syntax_error_at(at, expected)
     }
 
-    fn cut(&self, inside: &str) -> DumpError {
+    fn cut_error(&self, inside: &str) -> DumpError {
         DumpError::Cut {
-            at: self.buffer.at(self.buffer.rest().len()),
+            at: self.buffer.place_at(self.buffer.rest().len()),
             inside: inside.to_owned(),
         }
     }
 
-    fn more(&mut self, inside: &str) -> Result<(), DumpError> {
+    fn read_more(&mut self, inside: &str) -> Result<(), DumpError> {
         if self.buffer.rest().len() > MAX_OBJECT << 20 {
             return Err(DumpError::TooLarge {
-                at: self.buffer.at(0),
+                at: self.buffer.place_at(0),
                 limit: MAX_OBJECT,
             });
         }
-        match self.buffer.more() {
+        match self.buffer.read_more() {
             Ok(true) => Ok(()),
-            Ok(false) => Err(self.cut(inside)),
-            Err(error) => Err(super::unpack::failed(self.buffer, error)),
+            Ok(false) => Err(self.cut_error(inside)),
+            Err(error) => Err(super::unpack::read_error(self.buffer, error)),
         }
     }
 
     /// The next byte that is not white space, and its offset.
-    fn next(&mut self, mut at: usize, inside: &str) -> Result<(usize, u8), DumpError> {
+    fn next_non_space(&mut self, mut at: usize, inside: &str) -> Result<(usize, u8), DumpError> {
         loop {
             match self.buffer.rest().get(at) {
                 Some(b' ' | b'\n' | b'\r' | b'\t') => at += 1,
                 Some(byte) => return Ok((at, *byte)),
-                None => self.more(inside)?,
+                None => self.read_more(inside)?,
             }
         }
     }
 
     /// Decodes the value that starts at an offset; returns the offset after it.
-    fn value<T: for<'de> Deserialize<'de>>(
+    fn decode_value<T: for<'de> Deserialize<'de>>(
         &mut self,
         at: usize,
         inside: &str,
@@ -130,123 +130,130 @@ impl Documents<'_, '_, '_, '_> {
                     return Ok((value, end));
                 }
                 Some(Err(error)) if !ends_too_early(&rest[at..], &error) => {
-                    return Err(self.refused(at, &error));
+                    return Err(self.error_from_decoder(at, &error));
                 }
-                Some(_) | None => self.more(inside)?,
+                Some(_) | None => self.read_more(inside)?,
             }
         }
     }
 
     /// Reads the key that starts at an offset; returns the offset of its value.
-    fn key(&mut self, at: usize, inside: &str) -> Result<(String, usize), DumpError> {
+    fn read_key(&mut self, at: usize, inside: &str) -> Result<(String, usize), DumpError> {
         if self.buffer.rest()[at] != b'"' {
-            return Err(self.bad(at, "a key"));
+            return Err(self.syntax_error_at(at, "a key"));
         }
-        let (key, end) = self.value(at, inside)?;
-        let (colon, byte) = self.next(end, inside)?;
+        let (key, end) = self.decode_value(at, inside)?;
+        let (colon, byte) = self.next_non_space(end, inside)?;
         if byte != b':' {
-            return Err(self.bad(colon, "\":\""));
+            return Err(self.syntax_error_at(colon, "\":\""));
         }
-        let (value, _) = self.next(colon + 1, inside)?;
+        let (value, _) = self.next_non_space(colon + 1, inside)?;
         Ok((key, value))
     }
 
     /// Reads the element or document at the buffer's first byte.
-    fn element(
+    fn read_element(
         &mut self,
         list: Option<&TypeMeta>,
-        undecided: &mut Undecided,
+        undecided: &mut PendingItems,
         level: usize,
     ) -> Result<(), DumpError> {
         if level > MAX_LEVELS {
-            return Err(self.bad(0, "lists nested less deep"));
+            return Err(self.syntax_error_at(0, "lists nested less deep"));
         }
         match self.buffer.rest().first() {
-            Some(b'{') => self.object(list, undecided, level),
+            Some(b'{') => self.read_object(list, undecided, level),
             Some(b'[') if list.is_none() => {
-                self.buffer.pass(1);
-                self.elements(None, undecided, "an array", level)
+                self.buffer.consume(1);
+                self.read_elements(None, undecided, "an array", level)
             }
-            // The text may have been YAML, which has neither these quotation marks nor these brackets.
+            // The JSON may have been converted from YAML, where the user sees neither this quotation mark nor this
+            // bracket. So the error names the type.
             Some(first @ (b'"' | b'[')) if list.is_some() => Err(DumpError::Syntax {
-                at: self.buffer.at(0),
+                at: self.buffer.place_at(0),
                 expected: "objects as items".to_owned(),
                 found: if *first == b'[' { "a list" } else { "a string" }.to_owned(),
             }),
-            Some(byte) if list.is_some() && *byte != b'n' => Err(self.bad(0, "an object")),
+            Some(byte) if list.is_some() && *byte != b'n' => Err(self.syntax_error_at(0, "an object")),
             Some(_) | None => {
-                let (IgnoredAny, end) = self.value(0, "a list")?;
-                let text = utf8(self.buffer, 0..end)?;
-                self.objects.unknown_form(text, &self.buffer.at(0))?;
-                self.buffer.pass(end);
+                let (IgnoredAny, end) = self.decode_value(0, "a list")?;
+                let text = utf8_slice(self.buffer, 0..end)?;
+                self.objects
+                    .add_clues_from_unknown_form(text, &self.buffer.place_at(0))?;
+                self.buffer.consume(end);
                 Ok(())
             }
         }
     }
 
     /// Reads the elements of a list or an array after its opening bracket, up to the closing one.
-    fn elements(
+    fn read_elements(
         &mut self,
         list: Option<&TypeMeta>,
-        undecided: &mut Undecided,
+        undecided: &mut PendingItems,
         inside: &str,
         level: usize,
     ) -> Result<(), DumpError> {
-        let (at, first) = self.next(0, inside)?;
-        self.buffer.pass(at);
+        let (at, first) = self.next_non_space(0, inside)?;
+        self.buffer.consume(at);
         if first == b']' {
-            self.buffer.pass(1);
+            self.buffer.consume(1);
             return Ok(());
         }
         loop {
-            self.element(list, undecided, level + 1)?;
-            let (at, byte) = self.next(0, inside)?;
+            self.read_element(list, undecided, level + 1)?;
+            let (at, byte) = self.next_non_space(0, inside)?;
             match byte {
                 b',' => {
-                    let (at, _) = self.next(at + 1, inside)?;
-                    self.buffer.pass(at);
+                    let (at, _) = self.next_non_space(at + 1, inside)?;
+                    self.buffer.consume(at);
                 }
                 b']' => {
-                    self.buffer.pass(at + 1);
+                    self.buffer.consume(at + 1);
                     return Ok(());
                 }
-                _ => return Err(self.bad(at, "\",\" or \"]\"")),
+                _ => return Err(self.syntax_error_at(at, "\",\" or \"]\"")),
             }
         }
     }
 
     /// Reads the object at the buffer's first byte: as a whole, or item by item if it is a list.
-    fn object(
+    fn read_object(
         &mut self,
         list: Option<&TypeMeta>,
-        undecided: &mut Undecided,
+        undecided: &mut PendingItems,
         level: usize,
     ) -> Result<(), DumpError> {
         let inside = "an object";
         let mut members = Vec::new();
-        let (mut at, mut byte) = self.next(1, inside)?;
+        let (mut at, mut byte) = self.next_non_space(1, inside)?;
         while byte != b'}' {
-            let (key, start) = self.key(at, inside)?;
+            let (key, start) = self.read_key(at, inside)?;
             if key == "items" && self.buffer.rest()[start] == b'[' {
-                return self.list(&members, start, level);
+                return self.read_list(&members, start, level);
             }
-            let (IgnoredAny, end) = self.value(start, inside)?;
-            if Parts::KEYS.contains(&key.as_str()) || ListSoFar::holds(&key) || is_beside(&key) {
+            let (IgnoredAny, end) = self.decode_value(start, inside)?;
+            if Parts::KEYS.contains(&key.as_str())
+                || ListSoFar::is_kept_key(&key)
+                || is_server_version_key(&key)
+            {
                 members.push((key, start..end));
             }
-            (at, byte) = self.behind(end, inside)?;
+            (at, byte) = self.read_after_member(end, inside)?;
         }
-        let place = self.buffer.at(0);
-        let text = utf8(self.buffer, 0..at + 1)?;
+        let place = self.buffer.place_at(0);
+        let text = utf8_slice(self.buffer, 0..at + 1)?;
         let values = members
             .iter()
             .map(|(key, range)| (key.as_str(), &text[range.clone()]));
         let parts = Parts::of_members(values).map_err(|(value, error)| {
-            self.refused(text.substr_range(value).map_or(0, |it| it.start), &error)
+            self.error_from_decoder(text.substr_range(value).map_or(0, |it| it.start), &error)
         })?;
         match list {
-            Some(list) => self.objects.item(&parts, text, list, undecided, place)?,
-            None if parts.kind.is_none() && parts.is_version => self.objects.version(text, place)?,
+            Some(list) => self.objects.add_list_item(&parts, text, list, undecided, place)?,
+            None if parts.kind.is_none() && parts.is_version => {
+                self.objects.add_version_answer(text, place)?;
+            }
             None => {
                 let value = |wanted: &str| {
                     let found = members.iter().find(|(key, _)| key.eq_ignore_ascii_case(wanted));
@@ -255,93 +262,100 @@ impl Documents<'_, '_, '_, '_> {
                 // The metadata.yaml of the support bundles of Longhorn and Harvester.
                 let of_bundle = value(BUNDLE_VERSION).and(value(KUBERNETES_VERSION));
                 if let Some(Ok(version)) = of_bundle.map(serde_json::from_str::<String>) {
-                    self.objects.server_version(version, place.clone())?;
+                    self.objects.add_server_version(version, place.clone())?;
                 }
-                self.objects.alone(&parts, text, place)?;
+                self.objects.add_single_object(&parts, text, place)?;
             }
         }
-        self.buffer.pass(at + 1);
+        self.buffer.consume(at + 1);
         Ok(())
     }
 
     /// Reads what follows a member: the next key, or the brace that closes the object.
-    fn behind(&mut self, end: usize, inside: &str) -> Result<(usize, u8), DumpError> {
-        match self.next(end, inside)? {
+    fn read_after_member(&mut self, end: usize, inside: &str) -> Result<(usize, u8), DumpError> {
+        match self.next_non_space(end, inside)? {
             (at, b'}') => Ok((at, b'}')),
-            (at, b',') => match self.next(at + 1, inside)? {
-                (at, b'}') => Err(self.bad(at, "a key after the comma")),
+            (at, b',') => match self.next_non_space(at + 1, inside)? {
+                (at, b'}') => Err(self.syntax_error_at(at, "a key after the comma")),
                 next => Ok(next),
             },
-            (at, _) => Err(self.bad(at, "\",\" or \"}\"")),
+            (at, _) => Err(self.syntax_error_at(at, "\",\" or \"}\"")),
         }
     }
 
-    /// Reads a list from its `items` on, which open at `open`.
-    fn list(
+    /// Reads a list item by item, then its remaining members. `open` is the offset of the `[` of `items`, and `before`
+    /// has the members that precede it.
+    fn read_list(
         &mut self,
         before: &[(String, Range<usize>)],
         open: usize,
         level: usize,
     ) -> Result<(), DumpError> {
         let inside = "a list (its kind, which kubectl writes after the items, is missing)";
-        let place = self.buffer.at(0);
+        let place = self.buffer.place_at(0);
         let mut list = ListSoFar::default();
         for (key, range) in before {
-            self.list_member(&mut list, key, range.clone())?;
+            self.add_list_member(&mut list, key, range.clone())?;
         }
-        let text = utf8(self.buffer, 0..open)?;
+        let text = utf8_slice(self.buffer, 0..open)?;
         if list.saved.is_none() {
-            self.objects.unknown_form(text, &place)?;
+            self.objects.add_clues_from_unknown_form(text, &place)?;
         }
-        let head = self.head(&list)?;
-        self.buffer.pass(open + 1);
-        let mut undecided = Undecided::default();
+        let head = self.decode_list_head(&list)?;
+        self.buffer.consume(open + 1);
+        let mut undecided = PendingItems::default();
         let type_meta = TypeMeta {
             kind: head.kind,
             api_version: head.api_version,
             is_saved: list.saved.is_some(),
         };
-        self.elements(Some(&type_meta), &mut undecided, inside, level)?;
-        let (mut at, mut byte) = self.behind(0, inside)?;
+        self.read_elements(Some(&type_meta), &mut undecided, inside, level)?;
+        let (mut at, mut byte) = self.read_after_member(0, inside)?;
         while byte != b'}' {
-            let (key, start) = self.key(at, inside)?;
+            let (key, start) = self.read_key(at, inside)?;
             if key == "items" {
-                return Err(self.bad(start, "the members of a list once each"));
+                return Err(self.syntax_error_at(start, "the members of a list once each"));
             }
-            let (IgnoredAny, end) = self.value(start, inside)?;
-            let text = utf8(self.buffer, 0..end)?;
+            let (IgnoredAny, end) = self.decode_value(start, inside)?;
+            let text = utf8_slice(self.buffer, 0..end)?;
             if key != MEMBER {
-                self.objects.unknown_form(text, &self.buffer.at(start))?;
+                self.objects
+                    .add_clues_from_unknown_form(text, &self.buffer.place_at(start))?;
             }
-            self.list_member(&mut list, &key, start..end)?;
-            self.buffer.pass(end);
-            (at, byte) = self.behind(0, inside)?;
+            self.add_list_member(&mut list, &key, start..end)?;
+            self.buffer.consume(end);
+            (at, byte) = self.read_after_member(0, inside)?;
         }
-        let head = self.head(&list)?;
-        self.buffer.pass(at + 1);
-        self.objects.list_ends(&head, undecided, list.saved, &place)
+        let head = self.decode_list_head(&list)?;
+        self.buffer.consume(at + 1);
+        self.objects.end_list(&head, undecided, list.saved, &place)
     }
 
-    fn list_member(&mut self, list: &mut ListSoFar, key: &str, range: Range<usize>) -> Result<(), DumpError> {
+    fn add_list_member(
+        &mut self,
+        list: &mut ListSoFar,
+        key: &str,
+        range: Range<usize>,
+    ) -> Result<(), DumpError> {
         let start = range.start;
-        if !ListSoFar::holds(key) {
-            let (text, at) = (utf8(self.buffer, range)?, self.buffer.at(start));
+        if !ListSoFar::is_kept_key(key) {
+            let (text, at) = (utf8_slice(self.buffer, range)?, self.buffer.place_at(start));
             return match key {
                 // `kubectl version -o yaml` was appended to the list.
-                SERVER_VERSION => self.objects.version(text, at),
+                SERVER_VERSION => self.objects.add_version_answer(text, at),
                 _ => Ok(()),
             };
         }
         if list.keys.iter().any(|known| known == key) {
-            return Err(self.bad(start, "the members of a list once each"));
+            return Err(self.syntax_error_at(start, "the members of a list once each"));
         }
         list.keys.push(key.to_owned());
-        let text = utf8(self.buffer, range)?;
+        let text = utf8_slice(self.buffer, range)?;
         if key == MEMBER {
             list.saved = Some(Saved::parse(text).map_err(|error| DumpError::Syntax {
-                at: self.buffer.at(start),
+                at: self.buffer.place_at(start),
                 expected: "what kubectl skew save writes".to_owned(),
-                found: cause(&error),
+                found: describe_json_error(&error),
             })?);
         } else {
             let comma = if list.head.is_empty() { "" } else { "," };
@@ -352,24 +366,24 @@ impl Documents<'_, '_, '_, '_> {
         Ok(())
     }
 
-    fn head(&self, list: &ListSoFar) -> Result<ListHead, DumpError> {
+    fn decode_list_head(&self, list: &ListSoFar) -> Result<ListHead, DumpError> {
         ListHead::of(&format!("{{{}}}", list.head)).map_err(|error| DumpError::Syntax {
-            at: self.buffer.at(0),
+            at: self.buffer.place_at(0),
             expected: "a list's kind, apiVersion and metadata".to_owned(),
-            found: cause(&error),
+            found: describe_json_error(&error),
         })
     }
 }
 
 impl ListSoFar {
-    /// Whether this member of a list is read.
-    fn holds(key: &str) -> bool {
+    /// Whether the member of a list with this key is kept until the list ends.
+    fn is_kept_key(key: &str) -> bool {
         ["kind", "apiVersion", "metadata", MEMBER].contains(&key)
     }
 }
 
-/// Whether this member of a document can show the server's version.
-fn is_beside(key: &str) -> bool {
+/// Whether the member of a document with this key can show the server's version.
+fn is_server_version_key(key: &str) -> bool {
     [SERVER_VERSION, BUNDLE_VERSION, KUBERNETES_VERSION]
         .iter()
         .any(|known| key.eq_ignore_ascii_case(known))
@@ -379,12 +393,14 @@ fn is_beside(key: &str) -> bool {
 /// sign, its point or its `e`.
 pub(super) fn ends_too_early(text: &[u8], error: &serde_json::Error) -> bool {
     error.is_eof()
-        || matches!(text[offset(text, error)..], [b'-' | b'+' | b'.' | b'e' | b'E'])
-            && bare(error) == "invalid number"
+        || matches!(
+            text[error_offset(text, error)..],
+            [b'-' | b'+' | b'.' | b'e' | b'E']
+        ) && message_without_position(error) == "invalid number"
 }
 
 /// The offset at which the decoder stopped.
-fn offset(text: &[u8], error: &serde_json::Error) -> usize {
+fn error_offset(text: &[u8], error: &serde_json::Error) -> usize {
     let line = match error.line() {
         0 | 1 => 0,
         line => memchr::memchr_iter(b'\n', text)
@@ -394,18 +410,18 @@ fn offset(text: &[u8], error: &serde_json::Error) -> usize {
     (line + error.column()).saturating_sub(1).min(text.len())
 }
 
-/// The error for the text at an offset.
-pub(super) fn unexpected(buffer: &TextBuffer<'_>, at: usize, expected: &str) -> DumpError {
+/// The syntax error for unexpected text at an offset of the buffer.
+pub(super) fn unexpected_text_error(buffer: &TextBuffer<'_>, at: usize, expected: &str) -> DumpError {
     let rest = buffer.rest().get(at..).unwrap_or_default();
-    stray_bytes::cause(rest, buffer.at(at)).unwrap_or_else(|| DumpError::Syntax {
-        at: buffer.at(at),
+    stray_bytes::colour_or_utf16_error(rest, buffer.place_at(at)).unwrap_or_else(|| DumpError::Syntax {
+        at: buffer.place_at(at),
         expected: expected.to_owned(),
-        found: found(rest),
+        found: describe_first_character(rest),
     })
 }
 
-/// The start of a text, in words for an error.
-fn found(rest: &[u8]) -> String {
+/// Describes the first character of a text for an error message.
+fn describe_first_character(rest: &[u8]) -> String {
     let shown = String::from_utf8_lossy(&rest[..rest.len().min(16)]);
     match shown.chars().next() {
         None => "the end".to_owned(),
@@ -414,11 +430,11 @@ fn found(rest: &[u8]) -> String {
     }
 }
 
-/// A part of the remaining text.
-fn utf8<'w>(buffer: &'w TextBuffer<'_>, range: Range<usize>) -> Result<&'w str, DumpError> {
+/// A range of the buffer's unread bytes as a string, or an error if they are not UTF-8.
+fn utf8_slice<'w>(buffer: &'w TextBuffer<'_>, range: Range<usize>) -> Result<&'w str, DumpError> {
     let start = range.start;
     std::str::from_utf8(&buffer.rest()[range]).map_err(|error| {
         let at = start + error.valid_up_to();
-        stray_bytes::not_utf8(&buffer.rest()[at..], buffer.at(at))
+        stray_bytes::not_utf8_error(&buffer.rest()[at..], buffer.place_at(at))
     })
 }

@@ -12,8 +12,9 @@
 //! Texts are read through a [`text_buffer`], so that a dump of any size needs memory for one object only. The inventory
 //! reports what a dump does not contain; what cannot be read is a [`DumpError`] that names the place. `observe` runs
 //! these steps. The reader guards against accidents, not against disguise: whatever it skips gets the one test of
-//! [`signs`].
+//! [`clues`].
 
+mod clues;
 mod copies;
 mod cut_list;
 mod error;
@@ -22,7 +23,6 @@ mod json;
 mod objects;
 mod observe;
 mod request;
-mod signs;
 mod stray_bytes;
 mod stream;
 mod text_buffer;

@@ -9,9 +9,9 @@ use crate::inventory::labels::Wanted;
 
 #[derive(Clone, Debug)]
 pub struct DumpRequest {
-    /// `-f`, in the given order.
+    /// The dumps of `-f`, in the given order.
     pub inputs: Vec<Input>,
-    /// `-n`, if it is another namespace than kube-system.
+    /// The namespace of a hosted control plane, from `-n`. `None` for kube-system.
     pub hosted: Option<String>,
     /// Labels and annotations to keep.
     pub wanted: Wanted,

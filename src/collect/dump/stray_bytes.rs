@@ -8,7 +8,7 @@ const ESCAPE: u8 = 0x1b;
 
 /// The text without the sequences that colour it or set a terminal's title.
 pub(super) fn without_colours(text: &[u8]) -> Cow<'_, [u8]> {
-    // The library drops zero bytes too.
+    // anstream would also drop zero bytes, so a text without an escape character is returned unchanged.
     if !text.contains(&ESCAPE) {
         return Cow::Borrowed(text);
     }
@@ -24,7 +24,7 @@ fn is_utf16(bytes: &[u8]) -> bool {
 }
 
 /// The error for a text that starts as UTF-16 in either byte order, and so had no byte order mark.
-pub(super) fn unmarked(start: &[u8], at: At) -> Option<DumpError> {
+pub(super) fn utf16_without_bom_error(start: &[u8], at: At) -> Option<DumpError> {
     (is_utf16(start) || start.strip_prefix(&[0]).is_some_and(is_utf16)).then(|| DumpError::Syntax {
         at,
         expected: "UTF-8".to_owned(),
@@ -32,13 +32,14 @@ pub(super) fn unmarked(start: &[u8], at: At) -> Option<DumpError> {
     })
 }
 
-/// The error for a syntax error at the start of `rest`, if such bytes are its cause.
-pub(super) fn cause(rest: &[u8], at: At) -> Option<DumpError> {
+/// The error for a syntax error at the start of `rest`, if colour codes or UTF-16 cause it.
+pub(super) fn colour_or_utf16_error(rest: &[u8], at: At) -> Option<DumpError> {
     let near = &rest[..rest.len().min(64)];
     if near.first() == Some(&ESCAPE) {
-        return Some(colours(at));
+        return Some(colour_codes_error(at));
     }
-    // Its byte order mark has become two replacement characters.
+    // The byte order mark of appended UTF-16 has become two replacement characters, so the text may start a few bytes
+    // later.
     let is_wide = (0..near.len().min(8)).any(|start| is_utf16(&near[start..]));
     is_wide.then(|| DumpError::Syntax {
         at,
@@ -49,7 +50,7 @@ pub(super) fn cause(rest: &[u8], at: At) -> Option<DumpError> {
     })
 }
 
-pub(super) fn colours(at: At) -> DumpError {
+pub(super) fn colour_codes_error(at: At) -> DumpError {
     DumpError::Syntax {
         at,
         expected: "JSON or YAML".to_owned(),
@@ -58,9 +59,9 @@ pub(super) fn colours(at: At) -> DumpError {
     }
 }
 
-/// The error for the byte at the start of `rest`, which no text has.
-pub(super) fn not_utf8(rest: &[u8], at: At) -> DumpError {
-    cause(rest, at.clone()).unwrap_or_else(|| DumpError::Syntax {
+/// The error for the byte at the start of `rest`, which is not valid in a UTF-8 text.
+pub(super) fn not_utf8_error(rest: &[u8], at: At) -> DumpError {
+    colour_or_utf16_error(rest, at.clone()).unwrap_or_else(|| DumpError::Syntax {
         at,
         expected: "UTF-8 or UTF-16".to_owned(),
         found: format!(

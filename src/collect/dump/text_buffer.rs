@@ -15,35 +15,43 @@ const FIRST_STEP: usize = 4 * 1024;
 
 /// How positions in this text relate to the user's file.
 pub(super) enum Lines {
-    /// The text is the file itself, from this line on.
-    Own,
-    /// The text was converted from another one, which left marks.
-    Made(Marks),
+    /// The text is the file itself, so its own lines are counted.
+    Original,
+    /// The text is JSON that was converted from YAML. The marks give the lines and columns in the YAML.
+    Converted(Marks),
 }
 
-/// Positions in the original text: from each offset on, the line and the column there.
+/// Maps offsets in a converted text to places in the original.
 #[derive(Clone, Default)]
 #[cfg_attr(test, derive(Debug))]
-pub(super) struct Marks(Rc<RefCell<VecDeque<(u64, u64, u64)>>>);
+pub(super) struct Marks(Rc<RefCell<VecDeque<Mark>>>);
+
+/// The line and column in the original text that apply from an offset of the converted text on.
+#[cfg_attr(test, derive(Debug))]
+struct Mark {
+    offset: u64,
+    line: u64,
+    column: u64,
+}
 
 impl Marks {
     pub(super) fn add(&self, offset: u64, line: u64, column: u64) {
-        self.0.borrow_mut().push_back((offset, line, column));
+        self.0.borrow_mut().push_back(Mark { offset, line, column });
     }
 
     /// The line and column of an offset.
     pub(super) fn place(&self, offset: u64) -> (u64, u64) {
         let marks = self.0.borrow();
-        let behind = marks.partition_point(|(start, _, _)| *start <= offset);
+        let behind = marks.partition_point(|mark| mark.offset <= offset);
         behind
             .checked_sub(1)
-            .map_or((1, 1), |last| (marks[last].1, marks[last].2))
+            .map_or((1, 1), |last| (marks[last].line, marks[last].column))
     }
 
     /// Drops the marks before an offset.
-    fn pass(&self, offset: u64) {
+    fn drop_before(&self, offset: u64) {
         let mut marks = self.0.borrow_mut();
-        while marks.get(1).is_some_and(|(start, _, _)| *start <= offset) {
+        while marks.get(1).is_some_and(|mark| mark.offset <= offset) {
             marks.pop_front();
         }
     }
@@ -98,18 +106,18 @@ impl<'r> TextBuffer<'r> {
     }
 
     /// Treats the text as ended once this many bytes were consumed; `None` lifts that.
-    pub(super) fn end_after(&mut self, limit: Option<u64>) {
+    pub(super) fn set_limit(&mut self, limit: Option<u64>) {
         self.limit = limit;
     }
 
-    /// Whether the text was given up at the limit of [`end_after`](Self::end_after).
-    pub(super) fn is_given_up(&self) -> bool {
+    /// Whether reading stopped at the limit of [`set_limit`](Self::set_limit).
+    pub(super) fn has_reached_limit(&self) -> bool {
         self.limit.is_some_and(|limit| self.offset >= limit)
     }
 
     /// Reads more of the text; `false` at its end.
-    pub(super) fn more(&mut self) -> io::Result<bool> {
-        if self.ended || self.is_given_up() {
+    pub(super) fn read_more(&mut self) -> io::Result<bool> {
+        if self.ended || self.has_reached_limit() {
             return Ok(false);
         }
         if self.start > 0 {
@@ -117,7 +125,8 @@ impl<'r> TextBuffer<'r> {
             self.end -= self.start;
             self.start = 0;
         }
-        // At least one step, and at least as much as is already in the buffer, so that re-examining stays cheap.
+        // Read at least one step, and at least as much as is already in the buffer, so that examining it again stays
+        // cheap.
         let step = if self.offset == 0 && self.bytes.len() < STEP {
             FIRST_STEP.max(self.bytes.len())
         } else {
@@ -148,10 +157,10 @@ impl<'r> TextBuffer<'r> {
         Ok(self.end > before)
     }
 
-    /// The byte at an offset of the rest; `None` at the end of the text.
-    pub(super) fn byte(&mut self, at: usize) -> io::Result<Option<u8>> {
+    /// The byte at an offset of the unread text, reading more if needed; `None` at the end of the text.
+    pub(super) fn peek_byte(&mut self, at: usize) -> io::Result<Option<u8>> {
         while self.rest().len() <= at {
-            if !self.more()? {
+            if !self.read_more()? {
                 return Ok(None);
             }
         }
@@ -159,7 +168,7 @@ impl<'r> TextBuffer<'r> {
     }
 
     /// Consumes this many bytes.
-    pub(super) fn pass(&mut self, count: usize) {
+    pub(super) fn consume(&mut self, count: usize) {
         let passed = &self.bytes[self.start..self.start + count];
         if let Some(last) = memchr::memrchr(b'\n', passed) {
             self.line += memchr::memchr_iter(b'\n', passed).count() as u64;
@@ -167,8 +176,8 @@ impl<'r> TextBuffer<'r> {
         }
         self.start += count;
         self.offset += count as u64;
-        if let Lines::Made(marks) = &self.lines {
-            marks.pass(self.offset);
+        if let Lines::Converted(marks) = &self.lines {
+            marks.drop_before(self.offset);
         }
         // A buffer that grew for one large object shrinks again.
         if self.start == self.end && self.bytes.len() > 8 * STEP {
@@ -178,18 +187,18 @@ impl<'r> TextBuffer<'r> {
         }
     }
 
-    /// The place of an offset of the rest.
-    pub(super) fn at(&self, at: usize) -> At {
+    /// The file, line and column of an offset in the unread text.
+    pub(super) fn place_at(&self, at: usize) -> At {
         let offset = self.offset + at as u64;
         let (line, column) = match &self.lines {
-            Lines::Own => {
+            Lines::Original => {
                 let before = &self.rest()[..at.min(self.rest().len())];
                 let line = self.line + memchr::memchr_iter(b'\n', before).count() as u64;
                 let line_offset = memchr::memrchr(b'\n', before)
                     .map_or(self.line_offset, |last| self.offset + last as u64 + 1);
                 (line, offset - line_offset + 1)
             }
-            Lines::Made(marks) => marks.place(offset),
+            Lines::Converted(marks) => marks.place(offset),
         };
         At {
             file: Arc::clone(&self.file),
@@ -198,9 +207,9 @@ impl<'r> TextBuffer<'r> {
         }
     }
 
-    /// The current line.
+    /// The number of the line at which the unread text starts.
     pub(super) fn line(&self) -> u64 {
-        self.at(0).line
+        self.place_at(0).line
     }
 }
 
@@ -225,17 +234,17 @@ mod tests {
     #[test]
     fn lines_and_columns_are_those_of_the_whole_text() {
         let text = b"ab\ncdef\n\nxyz";
-        let mut buffer = TextBuffer::new(Box::new(Slow(text)), "f".into(), Lines::Own);
-        assert_eq!(buffer.byte(11).unwrap(), Some(b'z'));
-        assert_eq!(buffer.byte(12).unwrap(), None);
+        let mut buffer = TextBuffer::new(Box::new(Slow(text)), "f".into(), Lines::Original);
+        assert_eq!(buffer.peek_byte(11).unwrap(), Some(b'z'));
+        assert_eq!(buffer.peek_byte(12).unwrap(), None);
         let place = |at: &At| (at.line, at.column);
-        assert_eq!(place(&buffer.at(0)), (1, 1));
-        assert_eq!(place(&buffer.at(4)), (2, 2));
-        buffer.pass(4);
-        assert_eq!(place(&buffer.at(0)), (2, 2));
-        assert_eq!(place(&buffer.at(5)), (4, 1));
-        buffer.pass(5);
-        assert_eq!(place(&buffer.at(2)), (4, 3));
+        assert_eq!(place(&buffer.place_at(0)), (1, 1));
+        assert_eq!(place(&buffer.place_at(4)), (2, 2));
+        buffer.consume(4);
+        assert_eq!(place(&buffer.place_at(0)), (2, 2));
+        assert_eq!(place(&buffer.place_at(5)), (4, 1));
+        buffer.consume(5);
+        assert_eq!(place(&buffer.place_at(2)), (4, 3));
         assert_eq!(buffer.rest(), b"xyz");
     }
 
@@ -244,8 +253,8 @@ mod tests {
         let marks = Marks::default();
         marks.add(0, 3, 1);
         marks.add(10, 7, 5);
-        let buffer = TextBuffer::new(Box::new(io::empty()), "f".into(), Lines::Made(marks));
-        assert_eq!((buffer.at(9).line, buffer.at(9).column), (3, 1));
-        assert_eq!((buffer.at(10).line, buffer.at(10).column), (7, 5));
+        let buffer = TextBuffer::new(Box::new(io::empty()), "f".into(), Lines::Converted(marks));
+        assert_eq!((buffer.place_at(9).line, buffer.place_at(9).column), (3, 1));
+        assert_eq!((buffer.place_at(10).line, buffer.place_at(10).column), (7, 5));
     }
 }

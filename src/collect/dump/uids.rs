@@ -3,7 +3,7 @@
 use super::error::{At, DumpError};
 use crate::inventory::observed::Meta;
 
-/// At most this many are kept. They are checked after all objects were read.
+/// At most this many names with two uids are kept. They are checked after all objects were read.
 const MAX_CONTRADICTIONS: usize = 16;
 
 #[derive(Default)]
@@ -17,9 +17,9 @@ struct Contradiction {
 }
 
 impl Contradictions {
-    /// Compares two objects of one name.
-    pub(super) fn compare(&mut self, kind: &str, first: (&Meta, &At), second: (&Meta, &At)) {
-        if let (Some(old), Some(new)) = (uid(first.0), uid(second.0))
+    /// Records a contradiction if two objects of the same name have different uids.
+    pub(super) fn record_if_uids_differ(&mut self, kind: &str, first: (&Meta, &At), second: (&Meta, &At)) {
+        if let (Some(old), Some(new)) = (valid_uid(first.0), valid_uid(second.0))
             && old != new
             && self.0.len() < MAX_CONTRADICTIONS
         {
@@ -33,7 +33,10 @@ impl Contradictions {
     }
 
     /// Rejects the first contradiction. A uid that several objects share was written by hand and is ignored.
-    pub(super) fn check<'m>(&self, kept: &(impl Iterator<Item = &'m Meta> + Clone)) -> Result<(), DumpError> {
+    pub(super) fn reject_contradictions<'m>(
+        &self,
+        kept: &(impl Iterator<Item = &'m Meta> + Clone),
+    ) -> Result<(), DumpError> {
         for contradiction in &self.0 {
             let of = |uid: &String| kept.clone().filter(|meta| meta.uid.as_ref() == Some(uid)).count();
             if contradiction.uids.iter().all(|uid| of(uid) < 2) {
@@ -48,7 +51,7 @@ impl Contradictions {
     }
 }
 
-fn uid(meta: &Meta) -> Option<&str> {
+fn valid_uid(meta: &Meta) -> Option<&str> {
     meta.uid.as_deref().filter(|uid| is_uid(uid))
 }
 

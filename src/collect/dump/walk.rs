@@ -7,7 +7,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use super::error::DumpError;
-use super::file_kind::{FileKind, is_side_file};
+use super::file_kind::{FileKind, is_auxiliary_bundle_file};
 use super::request::Input;
 use super::unpack::{Unpacked, Unpacking, Unread};
 use crate::inventory::read_gap::Skipped;
@@ -20,15 +20,15 @@ pub(super) struct FoundFile<'r> {
 }
 
 pub(super) trait FileVisitor {
-    fn text(&mut self, found: FoundFile<'_>) -> Result<(), DumpError>;
+    fn read_text(&mut self, found: FoundFile<'_>) -> Result<(), DumpError>;
     /// Whether a file with this name in a directory or an archive is opened at all.
-    fn wants(&mut self, name: &str) -> bool;
-    /// Reports a side file of a collector, which is not opened.
-    fn side_file(&mut self, name: &str);
+    fn should_open(&mut self, name: &str) -> bool;
+    /// Reports an auxiliary file of a support bundle, which is not opened.
+    fn skip_auxiliary_file(&mut self, name: &str);
     /// Reports something that is neither a file nor a directory, or that could not be unpacked.
-    fn passed_over(&mut self, name: &str, skipped: Skipped, why: &str);
+    fn skip_unreadable_file(&mut self, name: &str, skipped: Skipped, why: &str);
     /// Reports an archive that other bytes follow.
-    fn has_rest(&mut self, archive: &str);
+    fn note_bytes_after_archive(&mut self, archive: &str);
 }
 
 /// Passes every text of the inputs to the visitor.
@@ -57,9 +57,11 @@ pub(super) fn walk(
     let mut stdin = Some(stdin);
     for input in inputs {
         match input {
-            Input::Stdin => walk.file("-", stdin.take().unwrap_or_else(|| Box::new(io::empty())), true)?,
-            Input::Bytes { name, bytes } => walk.file(name, Box::new(*bytes), true)?,
-            Input::Path(path) => walk.named(path)?,
+            Input::Stdin => {
+                walk.unpack_and_visit("-", stdin.take().unwrap_or_else(|| Box::new(io::empty())), true)?;
+            }
+            Input::Bytes { name, bytes } => walk.unpack_and_visit(name, Box::new(*bytes), true)?,
+            Input::Path(path) => walk.read_named_path(path)?,
         }
     }
     Ok(())
@@ -68,18 +70,18 @@ pub(super) fn walk(
 struct Walk<'w> {
     unpacking: &'w Unpacking,
     visitor: &'w mut dyn FileVisitor,
-    /// All files that `-f` names. Such a file is read as a named one, and is not missed in its directory.
+    /// All files that `-f` names. Such a file is read as a named one, and is not reported as skipped in its directory.
     wanted: BTreeSet<PathBuf>,
-    /// The files that `-f` named so far, and those found in directories.
+    /// The files that `-f` named and that were read so far. `found` has the files that were read from directories.
     named: BTreeSet<PathBuf>,
     found: BTreeSet<PathBuf>,
 }
 
 impl Walk<'_> {
-    fn named(&mut self, path: &Path) -> Result<(), DumpError> {
-        let metadata = fs::metadata(path).map_err(|error| unreadable(path, error))?;
+    fn read_named_path(&mut self, path: &Path) -> Result<(), DumpError> {
+        let metadata = fs::metadata(path).map_err(|error| unreadable_error(path, error))?;
         if metadata.is_dir() {
-            return self.directory(path);
+            return self.read_directory(path);
         }
         // A pipe has no path of its own, so it is never a duplicate.
         let real = if metadata.is_file() {
@@ -90,43 +92,48 @@ impl Walk<'_> {
         if real.is_some_and(|real| !self.named.insert(real)) {
             return Ok(());
         }
-        self.open(path, true)
+        self.open_and_read(path, true)
     }
 
-    /// All files below a directory, sorted by name.
-    fn directory(&mut self, named: &Path) -> Result<(), DumpError> {
-        let root = named.canonicalize().map_err(|error| unreadable(named, error))?;
+    /// Reads all files below a directory, sorted by name.
+    fn read_directory(&mut self, named: &Path) -> Result<(), DumpError> {
+        let root = named
+            .canonicalize()
+            .map_err(|error| unreadable_error(named, error))?;
         let mut files = 0;
         let mut open_directories = vec![named.to_owned()];
         while let Some(directory) = open_directories.pop() {
-            let entries = fs::read_dir(&directory).map_err(|error| unreadable(&directory, error))?;
+            let entries = fs::read_dir(&directory).map_err(|error| unreadable_error(&directory, error))?;
             let mut paths = Vec::new();
             for entry in entries {
-                paths.push(entry.map_err(|error| unreadable(&directory, error))?.path());
+                paths.push(entry.map_err(|error| unreadable_error(&directory, error))?.path());
             }
             paths.sort();
             let mut inner = Vec::new();
             for path in paths {
                 let name = path.display().to_string();
                 let below = path.strip_prefix(named).unwrap_or(&path);
-                match file_of(&path, &root) {
+                match classify_entry(&path, &root) {
                     Ok(Entry::Directory) => inner.push(path),
                     _ if path.canonicalize().is_ok_and(|real| self.wanted.contains(&real)) => files += 1,
-                    _ if is_side_file(&below.to_string_lossy()) => {
+                    _ if is_auxiliary_bundle_file(&below.to_string_lossy()) => {
                         files += 1;
-                        self.visitor.side_file(&name);
+                        self.visitor.skip_auxiliary_file(&name);
                     }
                     Ok(Entry::File(real)) => {
                         files += 1;
-                        if self.visitor.wants(&name) && self.found.insert(real) {
-                            self.found_file(&path, &name)?;
+                        if self.visitor.should_open(&name) && self.found.insert(real) {
+                            self.read_file_in_directory(&path, &name)?;
                         }
                     }
-                    Ok(Entry::Other(why)) => self.visitor.passed_over(&name, Skipped::NotRegular, why),
+                    Ok(Entry::Other(why)) => {
+                        self.visitor.skip_unreadable_file(&name, Skipped::NotRegular, why);
+                    }
                     // A broken or circular link.
-                    Err(error) => self
-                        .visitor
-                        .passed_over(&name, Skipped::NotRegular, &error.to_string()),
+                    Err(error) => {
+                        self.visitor
+                            .skip_unreadable_file(&name, Skipped::NotRegular, &error.to_string());
+                    }
                 }
             }
             open_directories.extend(inner.into_iter().rev());
@@ -139,24 +146,29 @@ impl Walk<'_> {
         Ok(())
     }
 
-    /// Opens a file of a directory. A document or a key is only searched for signs, so the user need not have access.
-    fn found_file(&mut self, path: &Path, name: &str) -> Result<(), DumpError> {
-        match self.open(path, false) {
+    /// Opens a file of a directory. A document or a key is only searched for clues, so the user need not have access.
+    fn read_file_in_directory(&mut self, path: &Path, name: &str) -> Result<(), DumpError> {
+        match self.open_and_read(path, false) {
             Err(DumpError::Unreadable { source, .. }) if FileKind::of(name) == FileKind::Other => {
                 self.visitor
-                    .passed_over(name, Skipped::Broken, &source.to_string());
+                    .skip_unreadable_file(name, Skipped::Broken, &source.to_string());
                 Ok(())
             }
             read => read,
         }
     }
 
-    fn open(&mut self, path: &Path, is_named: bool) -> Result<(), DumpError> {
-        let opened = File::open(path).map_err(|error| unreadable(path, error))?;
-        self.file(&path.display().to_string(), Box::new(opened), is_named)
+    fn open_and_read(&mut self, path: &Path, is_named: bool) -> Result<(), DumpError> {
+        let opened = File::open(path).map_err(|error| unreadable_error(path, error))?;
+        self.unpack_and_visit(&path.display().to_string(), Box::new(opened), is_named)
     }
 
-    fn file(&mut self, name: &str, source: Box<dyn Read + '_>, is_named: bool) -> Result<(), DumpError> {
+    fn unpack_and_visit(
+        &mut self,
+        name: &str,
+        source: Box<dyn Read + '_>,
+        is_named: bool,
+    ) -> Result<(), DumpError> {
         let visitor = &mut *self.visitor;
         self.unpacking.unpack(name, source, &mut |unpacked| {
             let Unpacked {
@@ -169,7 +181,7 @@ impl Walk<'_> {
             match unread {
                 Some(Unread::Packed(packing)) if is_named => Err(DumpError::Packed { file: name, packing }),
                 Some(Unread::Packed(packing)) => {
-                    visitor.passed_over(
+                    visitor.skip_unreadable_file(
                         &name,
                         Skipped::Packed,
                         &format!("it is packed with {packing}, which is not read"),
@@ -177,19 +189,19 @@ impl Walk<'_> {
                     Ok(())
                 }
                 Some(Unread::AfterEnd) => {
-                    visitor.has_rest(&name);
+                    visitor.note_bytes_after_archive(&name);
                     Ok(())
                 }
                 Some(Unread::SideFile) => {
-                    visitor.side_file(&name);
+                    visitor.skip_auxiliary_file(&name);
                     Ok(())
                 }
-                _ if is_member && !visitor.wants(&name) => Ok(()),
+                _ if is_member && !visitor.should_open(&name) => Ok(()),
                 Some(Unread::NotRegular) => {
-                    visitor.passed_over(&name, Skipped::NotRegular, NOT_REGULAR);
+                    visitor.skip_unreadable_file(&name, Skipped::NotRegular, NOT_REGULAR);
                     Ok(())
                 }
-                None => visitor.text(FoundFile { name, text, is_named }),
+                None => visitor.read_text(FoundFile { name, text, is_named }),
             }
         })
     }
@@ -204,7 +216,7 @@ enum Entry {
     Other(&'static str),
 }
 
-fn file_of(path: &Path, root: &Path) -> io::Result<Entry> {
+fn classify_entry(path: &Path, root: &Path) -> io::Result<Entry> {
     let metadata = fs::symlink_metadata(path)?;
     if metadata.is_dir() {
         return Ok(Entry::Directory);
@@ -223,7 +235,7 @@ fn file_of(path: &Path, root: &Path) -> io::Result<Entry> {
     })
 }
 
-fn unreadable(path: &Path, source: io::Error) -> DumpError {
+fn unreadable_error(path: &Path, source: io::Error) -> DumpError {
     DumpError::Unreadable {
         file: path.display().to_string(),
         source,

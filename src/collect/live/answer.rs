@@ -23,41 +23,43 @@ use crate::collect::connect::console::Console;
 use crate::collect::connect::request_error::{RequestError, StatusError};
 use crate::collect::wire::{json, proto};
 
-/// Errors of the API are short; a longer body is some web page.
-pub(super) const LARGEST_REFUSAL: usize = 1 << 20;
+/// The most bytes that are read of an error or of another small response. Errors of the API are short; a longer body is
+/// some web page.
+pub(super) const LARGEST_SMALL_BODY: usize = 1 << 20;
 
-/// Answers that each hold up to this much in memory are read side by side.
-const LARGE: usize = 2 << 20;
+/// The most bytes that an answer may hold in memory without the lock of [`LargeBodyBuffer`].
+const LARGEST_UNLOCKED_BODY: usize = 2 << 20;
 
-/// Only the answer that has this lock may hold more than [`LARGE`]. Large bodies share its buffer, because the allocator
-/// gives freed memory back only later.
-pub(super) type Turns = Arc<Mutex<Vec<u8>>>;
+/// The buffer for large bodies. Only the answer that has its lock may hold more than [`LARGEST_UNLOCKED_BODY`] in memory.
+/// The buffer is shared because the allocator gives freed memory back only later.
+pub(super) type LargeBodyBuffer = Arc<Mutex<Vec<u8>>>;
 
-/// When a request must be over, and the error after that.
+/// The time at which a request must have ended, and the error to return after that time.
 #[derive(Clone)]
 pub(super) struct Deadline {
     pub(super) until: Instant,
-    pub(super) too_long: RequestError,
+    pub(super) error: RequestError,
 }
 
 impl Deadline {
-    pub(super) async fn limit<T>(&self, work: impl Future<Output = T>) -> Result<T, RequestError> {
-        timeout_at(self.until, work)
-            .await
-            .map_err(|_| self.too_long.clone())
+    pub(super) async fn enforce<T>(&self, work: impl Future<Output = T>) -> Result<T, RequestError> {
+        timeout_at(self.until, work).await.map_err(|_| self.error.clone())
     }
 }
 
 /// The deadline of one request, if it has its own, and that of the whole read.
 pub(super) struct TimeLimit {
-    pub(super) own: Option<Deadline>,
-    pub(super) of_read: Deadline,
+    pub(super) this_request: Option<Deadline>,
+    pub(super) whole_read: Deadline,
 }
 
 impl TimeLimit {
-    pub(super) fn first(&self) -> &Deadline {
-        let own = self.own.as_ref().filter(|own| own.until < self.of_read.until);
-        own.unwrap_or(&self.of_read)
+    pub(super) fn earliest(&self) -> &Deadline {
+        let earlier = self
+            .this_request
+            .as_ref()
+            .filter(|it| it.until < self.whole_read.until);
+        earlier.unwrap_or(&self.whole_read)
     }
 }
 
@@ -66,20 +68,20 @@ pub(super) struct Answer {
     pub(super) encoding: Encoding,
     body: Body,
     limit: TimeLimit,
-    /// The body, until it needs a turn.
-    small: Vec<u8>,
-    large: Turns,
-    /// Taken once much of the body is in memory, and kept until the answer is dropped.
-    turn: Option<OwnedMutexGuard<Vec<u8>>>,
+    /// The body so far, while it is small enough not to need the shared buffer.
+    small_body: Vec<u8>,
+    shared_buffer: LargeBodyBuffer,
+    /// The lock on the shared buffer. It is taken once the body is large, and kept until the answer is dropped.
+    buffer_lock: Option<OwnedMutexGuard<Vec<u8>>>,
 }
 
 impl Answer {
     /// The next bytes of the body; `None` at its end.
-    pub(super) async fn chunk(&mut self) -> Result<Option<Bytes>, RequestError> {
+    pub(super) async fn next_chunk(&mut self) -> Result<Option<Bytes>, RequestError> {
         loop {
-            match self.limit.first().limit(self.body.frame()).await? {
+            match self.limit.earliest().enforce(self.body.frame()).await? {
                 None => return Ok(None),
-                Some(Err(error)) => return Err(RequestError::of_body(&error)),
+                Some(Err(error)) => return Err(RequestError::from_body_error(&error)),
                 Some(Ok(frame)) => {
                     if let Ok(data) = frame.into_data() {
                         return Ok(Some(data));
@@ -90,15 +92,15 @@ impl Answer {
     }
 
     /// The complete body; an error if it is longer than `longest`.
-    pub(super) async fn whole(&mut self, longest: usize) -> Result<&mut Vec<u8>, RequestError> {
-        while let Some(chunk) = self.chunk().await? {
+    pub(super) async fn read_to_end(&mut self, longest: usize) -> Result<&mut Vec<u8>, RequestError> {
+        while let Some(chunk) = self.next_chunk().await? {
             let length = self.buffer().len() + chunk.len();
             if length > longest {
                 return Err(RequestError::Garbled(format!(
                     "it is longer than {longest} bytes"
                 )));
             }
-            self.take_turn(length).await?;
+            self.lock_buffer_if_large(length).await?;
             let buffer = self.buffer();
             if length > buffer.capacity() {
                 buffer.reserve_exact(length.next_power_of_two().min(longest) - buffer.len());
@@ -108,36 +110,36 @@ impl Answer {
         Ok(self.buffer())
     }
 
-    /// Waits until `held` bytes of the body may be in memory. The wait is another answer's fault, so it does not count as
-    /// time of this request.
-    pub(super) async fn take_turn(&mut self, held: usize) -> Result<(), RequestError> {
-        if held > LARGE && self.turn.is_none() {
+    /// Waits until `held` bytes of the body may be in memory. Another answer causes the wait, so it does not count
+    /// against the time limit of this request.
+    pub(super) async fn lock_buffer_if_large(&mut self, held: usize) -> Result<(), RequestError> {
+        if held > LARGEST_UNLOCKED_BODY && self.buffer_lock.is_none() {
             let asked = Instant::now();
-            let mut turn = self
+            let mut buffer_lock = self
                 .limit
-                .of_read
-                .limit(Arc::clone(&self.large).lock_owned())
+                .whole_read
+                .enforce(Arc::clone(&self.shared_buffer).lock_owned())
                 .await?;
-            if let Some(own) = &mut self.limit.own {
-                own.until += asked.elapsed();
+            if let Some(this_request) = &mut self.limit.this_request {
+                this_request.until += asked.elapsed();
             }
-            turn.clear();
-            turn.append(&mut std::mem::take(&mut self.small));
-            self.turn = Some(turn);
+            buffer_lock.clear();
+            buffer_lock.append(&mut std::mem::take(&mut self.small_body));
+            self.buffer_lock = Some(buffer_lock);
         }
         Ok(())
     }
 
     fn buffer(&mut self) -> &mut Vec<u8> {
-        self.turn.as_deref_mut().unwrap_or(&mut self.small)
+        self.buffer_lock.as_deref_mut().unwrap_or(&mut self.small_body)
     }
 }
 
 /// Returns a successful response with its body unread, or reads an error to its end.
-pub(super) async fn of(
+pub(super) async fn from_response(
     response: Response<Body>,
     limit: TimeLimit,
-    large: &Turns,
+    shared_buffer: &LargeBodyBuffer,
     console: &Console,
 ) -> Result<Answer, RequestError> {
     let status = response.status();
@@ -155,24 +157,30 @@ pub(super) async fn of(
         encoding: encoding.unwrap_or(Encoding::Json),
         body: response.into_body(),
         limit,
-        small: Vec::new(),
-        large: Arc::clone(large),
-        turn: None,
+        small_body: Vec::new(),
+        shared_buffer: Arc::clone(shared_buffer),
+        buffer_lock: None,
     };
     if status == StatusCode::OK && encoding.is_some() {
         return Ok(answer);
     }
     // If the body of an error is cut or too long, its status is enough.
-    let body = match answer.whole(LARGEST_REFUSAL).await {
+    let body = match answer.read_to_end(LARGEST_SMALL_BODY).await {
         Ok(body) => std::mem::take(body),
         Err(fault @ (RequestError::TimedOut(_) | RequestError::RunTimedOut(_))) => return Err(fault),
         Err(_) => Vec::new(),
     };
     log::body(console, encoding, &content_type, &body);
-    Err(refusal(status.as_u16(), &content_type, encoding, wait, &body))
+    Err(error_from_response(
+        status.as_u16(),
+        &content_type,
+        encoding,
+        wait,
+        &body,
+    ))
 }
 
-fn refusal(
+fn error_from_response(
     code: u16,
     content_type: &str,
     encoding: Option<Encoding>,
@@ -205,19 +213,19 @@ fn refusal(
             }
             // An error page of a gateway counts as an error of the server behind it.
             if matches!(code, 401 | 403 | 429 | 500..) {
-                return status(None, title(&text));
+                return status(None, html_title(&text));
             }
             RequestError::NotKubernetes {
                 code,
                 content_type: content_type.to_owned(),
-                title: title(&text),
+                title: html_title(&text),
             }
         }
     }
 }
 
 /// The title of an HTML page.
-fn title(page: &str) -> Option<String> {
+fn html_title(page: &str) -> Option<String> {
     let lower = page.to_ascii_lowercase();
     let start = lower.find("<title")?;
     let start = start + lower[start..].find('>')? + 1;
@@ -231,19 +239,19 @@ fn title(page: &str) -> Option<String> {
 }
 
 /// The error for a redirect; `None` for every other response.
-pub(super) fn fault(status: StatusCode, headers: &HeaderMap, asked: &Uri) -> Option<RequestError> {
+pub(super) fn redirect_error(status: StatusCode, headers: &HeaderMap, asked: &Uri) -> Option<RequestError> {
     if !status.is_redirection() {
         return None;
     }
     let location = headers.get(LOCATION)?.to_str().ok()?;
     Some(RequestError::OtherServer {
         code: status.as_u16(),
-        to: target(location, asked)?,
+        to: redirect_origin(location, asked)?,
     })
 }
 
-/// Scheme, host and port of a location. The rest is left out, because it may contain a secret.
-fn target(location: &str, asked: &Uri) -> Option<String> {
+/// The scheme, host and port of a redirect's `Location`. The rest is left out, because it may contain a secret.
+fn redirect_origin(location: &str, asked: &Uri) -> Option<String> {
     let scheme = asked.scheme_str()?;
     let whole = match location {
         "" => return None,
@@ -257,7 +265,7 @@ fn target(location: &str, asked: &Uri) -> Option<String> {
 }
 
 /// The three ways to write a date in HTTP (RFC 9110, section 5.6.7); all mean UTC.
-const DATES: [&str; 3] = [
+const HTTP_DATE_FORMATS: [&str; 3] = [
     "%a, %d %b %Y %H:%M:%S GMT",
     "%A, %d-%b-%y %H:%M:%S GMT",
     "%a %b %e %H:%M:%S %Y",
@@ -270,7 +278,7 @@ pub(super) fn retry_after(value: &str, now: Timestamp) -> Option<Duration> {
         // A number that overflows is longer than any limit.
         return Some(Duration::from_secs(value.parse().unwrap_or(u64::MAX)));
     }
-    let date = DATES.iter().find_map(|format| {
+    let date = HTTP_DATE_FORMATS.iter().find_map(|format| {
         let date = BrokenDownTime::parse(format, value).ok()?.to_datetime().ok()?;
         date.to_zoned_datetime(TimeZone::UTC).ok()
     })?;
@@ -285,7 +293,8 @@ mod tests {
     fn refusals_read_in_every_encoding() {
         let json =
             br#"{"kind":"Status","reason":"Forbidden","message":"User \"ann\" cannot list","code":403}"#;
-        let RequestError::Status(status) = refusal(403, "application/json", Some(Encoding::Json), None, json)
+        let RequestError::Status(status) =
+            error_from_response(403, "application/json", Some(Encoding::Json), None, json)
         else {
             panic!("no status")
         };
@@ -298,13 +307,13 @@ mod tests {
         body.extend(b"Expired");
         let kind = Some(Encoding::Protobuf);
         let RequestError::Status(status) =
-            refusal(410, "application/vnd.kubernetes.protobuf", kind, None, &body)
+            error_from_response(410, "application/vnd.kubernetes.protobuf", kind, None, &body)
         else {
             panic!("no status")
         };
         assert_eq!((status.code, status.reason.as_deref()), (410, Some("Expired")));
 
-        let plain = refusal(
+        let plain = error_from_response(
             404,
             "text/plain; charset=utf-8",
             None,
@@ -320,12 +329,12 @@ mod tests {
     #[test]
     fn a_login_page_is_named_and_a_gateways_page_keeps_its_status() {
         let page = b"<html><head><TITLE>\n Sign in\x1b[2J </TITLE></head>";
-        let fault = refusal(200, "text/html; charset=utf-8", None, None, page);
+        let fault = error_from_response(200, "text/html; charset=utf-8", None, None, page);
         assert_eq!(
             fault.to_string(),
             "the server is not a Kubernetes API server: status 200, text/html; charset=utf-8 titled \"Sign in\\u{1b}[2J\""
         );
-        let gateway = refusal(502, "text/html", None, None, b"<title>502 Bad Gateway</title>");
+        let gateway = error_from_response(502, "text/html", None, None, b"<title>502 Bad Gateway</title>");
         assert!(gateway.is_transient());
         assert_eq!(
             gateway.to_string(),
@@ -336,15 +345,15 @@ mod tests {
     #[test]
     fn what_is_no_success_is_never_an_answer() {
         for code in [201, 204, 206, 301, 302, 304] {
-            let fault = refusal(code, "application/json", Some(Encoding::Json), None, b"{}");
+            let fault = error_from_response(code, "application/json", Some(Encoding::Json), None, b"{}");
             assert_eq!(fault.code(), Some(code));
         }
     }
 
-    fn target_of(status: StatusCode, location: &str) -> Option<String> {
+    fn redirect_target(status: StatusCode, location: &str) -> Option<String> {
         let asked = Uri::from_static("https://k.example:6443/api/v1/nodes?limit=500");
         let headers = HeaderMap::from_iter([(LOCATION, location.parse().unwrap())]);
-        fault(status, &headers, &asked).map(|fault| match fault {
+        redirect_error(status, &headers, &asked).map(|fault| match fault {
             RequestError::OtherServer { code, to } => format!("{code} {to}"),
             other => panic!("{other:?}"),
         })
@@ -360,7 +369,7 @@ mod tests {
             ("?limit=1", "302 https://k.example:6443"),
         ] {
             assert_eq!(
-                target_of(StatusCode::FOUND, location).as_deref(),
+                redirect_target(StatusCode::FOUND, location).as_deref(),
                 Some(to),
                 "{location}"
             );
@@ -374,11 +383,11 @@ mod tests {
             (StatusCode::FOUND, "https://"),
             (StatusCode::OK, "/x"),
         ] {
-            assert_eq!(target_of(status, location), None, "{status} {location}");
+            assert_eq!(redirect_target(status, location), None, "{status} {location}");
         }
     }
 
-    fn seconds(value: &str) -> Option<u64> {
+    fn retry_after_seconds(value: &str) -> Option<u64> {
         let now = "1994-11-06T08:49:00Z".parse().unwrap();
         retry_after(value, now).map(|wait| wait.as_secs())
     }
@@ -395,7 +404,7 @@ mod tests {
             ("Sun, 06 Nov 1994 08:48:37 GMT", 0),
             ("Mon, 07 Nov 1994 08:49:00 GMT", 86_400),
         ] {
-            assert_eq!(seconds(value), Some(wait), "{value}");
+            assert_eq!(retry_after_seconds(value), Some(wait), "{value}");
         }
     }
 
@@ -412,7 +421,7 @@ mod tests {
             "Sun, 32 Nov 1994 08:49:37 GMT",
             "Sun, 06 Nov 1994 08:49:37 CET",
         ] {
-            assert_eq!(seconds(value), None, "{value}");
+            assert_eq!(retry_after_seconds(value), None, "{value}");
         }
     }
 }

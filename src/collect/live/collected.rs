@@ -6,7 +6,7 @@ use crate::inventory::read_gap::{ReadFault, Sample, UnreadableObject};
 
 /// The result of reading a list.
 pub(super) struct Collected<T> {
-    /// The items kept.
+    /// The items that were decoded and not skipped.
     pub(super) items: Vec<T>,
     /// How many items the list held, those skipped included.
     pub(super) listed: usize,
@@ -16,6 +16,14 @@ pub(super) struct Collected<T> {
     pub(super) fault: Option<RequestError>,
     /// The resource version of the list, where a watch of it starts.
     pub(super) version: Option<String>,
+}
+
+/// The counts of a [`Collected`] before a page, to which it is reset if the page must be read again.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Checkpoint {
+    items: usize,
+    pub(super) listed: usize,
+    broken: usize,
 }
 
 impl<T> Default for Collected<T> {
@@ -40,19 +48,31 @@ impl<T> Collected<T> {
         }
     }
 
-    pub(super) fn mark(&self) -> (usize, usize, usize) {
-        (self.items.len(), self.listed, self.broken.total())
+    pub(super) fn checkpoint(&self) -> Checkpoint {
+        Checkpoint {
+            items: self.items.len(),
+            listed: self.listed,
+            broken: self.broken.total(),
+        }
     }
 
-    pub(super) fn back_to(&mut self, (items, listed, broken): (usize, usize, usize)) {
+    pub(super) fn roll_back_to(
+        &mut self,
+        Checkpoint {
+            items,
+            listed,
+            broken,
+        }: Checkpoint,
+    ) {
         self.items.truncate(items);
         self.listed = listed;
         self.broken.truncate(broken);
     }
 }
 
-/// Converts a collected list whose objects are in that namespace, if it is of one.
-pub(super) fn listing<T>(collected: Collected<T>, namespace: Option<&str>) -> Listing<T> {
+/// Converts a collected list to the inventory's form. If the list is of one `namespace`, that is recorded in its
+/// unreadable objects.
+pub(super) fn into_listing<T>(collected: Collected<T>, namespace: Option<&str>) -> Listing<T> {
     let Collected {
         items,
         listed,

@@ -5,10 +5,10 @@ use std::cell::Cell;
 
 use futures_util::stream::{StreamExt, iter};
 
-use super::collected::listing;
+use super::collected::into_listing;
 use super::encoding::PROTOBUF;
-use super::list::{JsonPage, Spec, list};
-use super::pods::pods_of;
+use super::list::{JsonPage, ListSpec, read_list};
+use super::pods::pods_path;
 use super::reader::ClusterReader;
 use super::selection::Query;
 use crate::collect::wire::daemon_set::SeenDaemonSet;
@@ -17,13 +17,13 @@ use crate::inventory::daemon_set::Rollout;
 use crate::inventory::observed::{Listing, Observed, ObservedPod, Owner};
 use crate::inventory::read_gap::{ReadGap, Resource};
 
-/// Objects in a page.
-const PAGE: u32 = 10_000;
+/// The page size for DaemonSets and for their pods.
+const PAGE_SIZE: u32 = 10_000;
 
 /// The pods of this many DaemonSets are listed at once.
 const AT_ONCE: usize = 4;
 
-/// What was read outside kube-system.
+/// The pods of components that were found outside kube-system, and the gaps of those reads.
 #[derive(Default)]
 pub(super) struct OutsidePods {
     pods: Vec<ObservedPod>,
@@ -42,21 +42,21 @@ impl OutsidePods {
 }
 
 impl ClusterReader<'_> {
-    pub(super) async fn outside_pods(&self) -> OutsidePods {
+    pub(super) async fn read_pods_outside_kube_system(&self) -> OutsidePods {
         let mut all = OutsidePods::default();
         if self.hosted.is_some() {
             return all;
         }
-        let spec = Spec {
+        let spec = ListSpec {
             path: "/apis/apps/v1/daemonsets".to_owned(),
             query: "fieldSelector=metadata.namespace%21%3Dkube-system".to_owned(),
             kind: "DaemonSetList",
             accept: PROTOBUF,
-            pages: self.pages(PAGE),
+            pages: self.page_sizes(PAGE_SIZE),
             protobuf: Box::new(|bytes| proto::members(bytes)?.daemon_set()),
             json: JsonPage::List(Box::new(|text| json::members(text)?.daemon_set())),
         };
-        let daemon_sets = listing(list(&self.requests, &spec, &Cell::default()).await, None);
+        let daemon_sets = into_listing(read_list(&self.requests, &spec, &Cell::default()).await, None);
         all.gaps = daemon_sets.unread(Resource::DaemonSets, None);
         let mut lists = iter(daemon_sets.items())
             .map(|it| self.pods_of_daemon_set(it))
@@ -75,32 +75,29 @@ impl ClusterReader<'_> {
         let (wanted, owner) = (&self.request.wanted, Owner::new("DaemonSet", &daemon_set.name));
         // The selectors of two DaemonSets may overlap.
         let own = |pod: SeenPod| pod.kept().filter(|it| it.meta.owner.as_ref() == Some(&owner));
-        let spec = Spec {
-            path: pods_of(&daemon_set.namespace),
-            query: Query::Labelled(selector.clone()).parameters(),
+        let spec = ListSpec {
+            path: pods_path(&daemon_set.namespace),
+            query: Query::Labelled(selector.clone()).url_parameters(),
             kind: "PodList",
             accept: PROTOBUF,
-            pages: self.pages(PAGE),
+            pages: self.page_sizes(PAGE_SIZE),
             protobuf: Box::new(|bytes| proto::pod(bytes, wanted, None).map(own)),
             json: JsonPage::List(Box::new(|text| json::pod(text, wanted, None).map(own))),
         };
-        let read = list(&self.requests, &spec, &self.pods_seen).await;
-        let (pods, gap) = match &read.fault {
-            Some(fault) => {
-                let gap = (daemon_set.rollout != Rollout::Empty).then(|| ReadGap::DaemonSetPods {
-                    daemon_set: daemon_set.clone(),
-                    fault: fault.into(),
-                });
-                (Vec::new(), gap)
-            }
-            None => {
-                let gap = (!read.broken.is_empty()).then(|| ReadGap::Unreadable {
-                    resource: Resource::Pods,
-                    namespace: Some(daemon_set.namespace.clone()),
-                    objects: read.broken,
-                });
-                (read.items, gap)
-            }
+        let read = read_list(&self.requests, &spec, &self.pods_seen).await;
+        let (pods, gap) = if let Some(fault) = &read.fault {
+            let gap = (daemon_set.rollout != Rollout::Empty).then(|| ReadGap::DaemonSetPods {
+                daemon_set: daemon_set.clone(),
+                fault: fault.into(),
+            });
+            (Vec::new(), gap)
+        } else {
+            let gap = (!read.broken.is_empty()).then(|| ReadGap::Unreadable {
+                resource: Resource::Pods,
+                namespace: Some(daemon_set.namespace.clone()),
+                objects: read.broken,
+            });
+            (read.items, gap)
         };
         OutsidePods {
             pods,

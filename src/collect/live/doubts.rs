@@ -1,5 +1,5 @@
-//! Whether a read that failed in part is the state of a followed cluster, or only a bad moment. A kube-apiserver that
-//! is starting answers 403 until it has loaded its roles, and one that is stopping lets lists time out.
+//! Decides whether a partly failed read shows the lasting state of a cluster, or a temporary failure. A kube-apiserver
+//! that is starting answers 403 until it has loaded its roles, and one that is stopping lets lists time out.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -8,24 +8,25 @@ use crate::inventory::daemon_set::reported_gaps;
 use crate::inventory::observed::Observed;
 use crate::inventory::read_gap::{ReadFault, ReadGap};
 
-/// How often a new refusal is asked about again. With the pauses between them, that takes about eight seconds.
-const ASKED_AGAIN: u32 = 5;
-/// The pause after the first failure. It doubles with each further one.
+/// How often a read is repeated after a new 403. With the pauses in between, that takes about eight seconds.
+const RETRIES_AFTER_REFUSAL: u32 = 5;
+/// The pause after the first failed read. It doubles with each further one.
 pub(super) const FIRST_PAUSE: Duration = Duration::from_millis(250);
 /// The pause before a first read that was refused is repeated.
-pub(super) const ASK_AGAIN: Duration = Duration::from_secs(1);
+pub(super) const FIRST_READ_RETRY_PAUSE: Duration = Duration::from_secs(1);
 
+/// Remembers which reads have failed before, so that a result with a new failure is held back and read again.
 #[derive(Default)]
 pub(crate) struct Doubts {
     /// The reads that were refused or that failed in the last result that was passed on; `None` before the first.
-    known: Option<BTreeSet<(Failure, String)>>,
-    asked_again: u32,
+    known_failures: Option<BTreeSet<(Failure, String)>>,
+    retries: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Failure {
     Refused,
-    Passing,
+    Temporary,
 }
 
 pub(super) struct Doubt {
@@ -35,9 +36,9 @@ pub(super) struct Doubt {
 }
 
 impl Doubts {
-    /// Why a result is not passed on yet. The first one is held back once, and only for a refusal: there is no earlier
-    /// one to show in its place.
-    pub(super) fn of(&mut self, observed: &Observed) -> Option<Doubt> {
+    /// The reason to hold back a result and read again; `None` if the result is passed on. The first result of a run is
+    /// held back only once, and only for a 403, because there is no earlier result to show in its place.
+    pub(super) fn reason_to_hold_back(&mut self, observed: &Observed) -> Option<Doubt> {
         let lists = reported_gaps(observed).into_iter().filter_map(|gap| match gap {
             ReadGap::Failed {
                 resource,
@@ -54,66 +55,70 @@ impl Doubts {
             .map(|(list, fault)| (format!("{list:?}"), fault.clone()));
         let failed: Vec<((Failure, String), ReadFault)> = lists
             .chain(others)
-            .filter_map(|(read, fault)| Some(((failure(&fault)?, read), fault)))
+            .filter_map(|(read, fault)| Some(((classify_fault(&fault)?, read), fault)))
             .collect();
-        let is_doubted = |read: &(Failure, String)| match (&self.known, read.0) {
-            (None, Failure::Refused) => self.asked_again == 0,
-            (None, Failure::Passing) => false,
-            (Some(known), Failure::Refused) => !known.contains(read) && self.asked_again < ASKED_AGAIN,
-            (Some(known), Failure::Passing) => !known.contains(read),
+        let is_doubted = |read: &(Failure, String)| match (&self.known_failures, read.0) {
+            (None, Failure::Refused) => self.retries == 0,
+            (None, Failure::Temporary) => false,
+            (Some(known_failures), Failure::Refused) => {
+                !known_failures.contains(read) && self.retries < RETRIES_AFTER_REFUSAL
+            }
+            (Some(known_failures), Failure::Temporary) => !known_failures.contains(read),
         };
         if let Some(((kind, _), fault)) = failed
             .iter()
             .filter(|(read, _)| is_doubted(read))
             .max_by_key(|it| it.0.0)
         {
-            self.asked_again += u32::from(*kind == Failure::Refused);
+            self.retries += u32::from(*kind == Failure::Refused);
             return Some(Doubt {
                 why: match kind {
                     Failure::Refused => {
                         "a read is forbidden, as it is while kube-apiserver starts".to_owned()
                     }
-                    Failure::Passing => format!("a read failed: {fault}"),
+                    Failure::Temporary => format!("a read failed: {fault}"),
                 },
                 is_unauthorized: matches!(fault, ReadFault::Status { code: 401, .. }),
             });
         }
         *self = Self {
-            known: Some(failed.into_iter().map(|(read, _)| read).collect()),
-            asked_again: 0,
+            known_failures: Some(failed.into_iter().map(|(read, _)| read).collect()),
+            retries: 0,
         };
         None
     }
 
-    /// For a caller that lists by itself: the pause before it asks again, if the result has a new refusal.
+    /// The pause before the cluster is read again if the result has a new 403, else `None`. This is for callers that use
+    /// no [`Follower`](super::Follower).
     #[cfg(feature = "server")]
-    pub(crate) fn pause_after(&mut self, observed: &Observed) -> Option<Duration> {
-        let asked = self.asked_again;
-        self.of(observed)?;
+    pub(crate) fn pause_before_retry(&mut self, observed: &Observed) -> Option<Duration> {
+        let asked = self.retries;
+        self.reason_to_hold_back(observed)?;
         // Any other failure is the result of this read.
-        (self.asked_again > asked).then(|| {
-            if self.is_first() {
-                ASK_AGAIN
+        (self.retries > asked).then(|| {
+            if self.has_no_result_yet() {
+                FIRST_READ_RETRY_PAUSE
             } else {
                 FIRST_PAUSE * 2_u32.pow(asked)
             }
         })
     }
 
-    pub(super) const fn is_first(&self) -> bool {
-        self.known.is_none()
+    pub(super) const fn has_no_result_yet(&self) -> bool {
+        self.known_failures.is_none()
     }
 
-    /// After the cluster was out of reach, only a result without such failures is up to date.
-    pub(super) fn lost_cluster(&mut self) {
-        if let Some(known) = &mut self.known {
-            known.retain(|(kind, _)| *kind == Failure::Refused);
+    /// Forgets the known temporary failures. After the cluster was unreachable, only a result without such failures is up
+    /// to date.
+    pub(super) fn forget_temporary_failures(&mut self) {
+        if let Some(known_failures) = &mut self.known_failures {
+            known_failures.retain(|(kind, _)| *kind == Failure::Refused);
         }
     }
 }
 
-/// `None` for what asking again would not change.
-const fn failure(fault: &ReadFault) -> Option<Failure> {
+/// Classifies a fault as a refusal or as temporary; `None` if a retry would not change it.
+const fn classify_fault(fault: &ReadFault) -> Option<Failure> {
     match fault {
         ReadFault::Status { code: 403, .. } => Some(Failure::Refused),
         ReadFault::Status {
@@ -124,7 +129,7 @@ const fn failure(fault: &ReadFault) -> Option<Failure> {
         | ReadFault::TimedOut(_)
         | ReadFault::RunTimedOut(_)
         | ReadFault::Expired(_)
-        | ReadFault::NoConnection { .. } => Some(Failure::Passing),
+        | ReadFault::NoConnection { .. } => Some(Failure::Temporary),
         ReadFault::Status { .. }
         | ReadFault::NotKubernetes { .. }
         | ReadFault::OtherServer { .. }

@@ -22,7 +22,7 @@ use crate::inventory::labels::MIRROR;
 
 /// The pods of this many namespaces are listed at once.
 const AT_ONCE: usize = 4;
-/// Pods in other phases are evicted whatever their budgets say.
+/// The field selector for the pods that budgets protect. Pods in other phases are evicted whatever their budgets say.
 const PROTECTED_PHASES: &str = "status.phase!=Pending,status.phase!=Succeeded,status.phase!=Failed";
 const LARGEST_PAGE: usize = 24 << 20;
 
@@ -40,40 +40,42 @@ struct PodStatus {
     conditions: Option<Vec<PodCondition>>,
 }
 
-/// A budget that selects pods.
-struct Listed {
+/// A PodDisruptionBudget that has a valid selector.
+struct ListedBudget {
     name: String,
     selector: Selector,
-    /// The whole object, if it allows no disruption.
-    strict: Option<PodDisruptionBudget>,
+    /// The whole budget if it allows no disruption, else `None`.
+    if_exhausted: Option<PodDisruptionBudget>,
 }
 
 impl ClusterReader<'_> {
     pub(super) async fn add_budgets(&self, extras: &mut Extras) {
         let client = self.typed_client();
-        let mut namespaces: BTreeMap<String, Vec<Listed>> = BTreeMap::new();
+        let mut namespaces: BTreeMap<String, Vec<ListedBudget>> = BTreeMap::new();
         let keep = |mut budget: PodDisruptionBudget| {
             budget.metadata.managed_fields = None;
-            if let Some(selector) = selector(&budget) {
+            if let Some(selector) = pod_selector(&budget) {
                 let own = namespaces
                     .entry(budget.namespace().unwrap_or_default())
                     .or_default();
-                own.push(Listed {
+                own.push(ListedBudget {
                     name: budget.name_any(),
                     selector,
-                    strict: allows_nothing(&budget).then_some(budget),
+                    if_exhausted: allows_no_disruption(&budget).then_some(budget),
                 });
             }
         };
         let listed = self
-            .each(&Api::all(client.clone()), ListParams::default(), keep)
+            .for_each_object(&Api::all(client.clone()), ListParams::default(), keep)
             .await;
         extras
             .failed
             .extend(listed.err().map(|fault| (ExtraList::Budgets, (&fault).into())));
-        namespaces.retain(|_, budgets| budgets.len() > 1 || budgets.iter().any(|it| it.strict.is_some()));
+        namespaces
+            .retain(|_, budgets| budgets.len() > 1 || budgets.iter().any(|it| it.if_exhausted.is_some()));
 
-        let followed = iter(&namespaces).map(|(namespace, budgets)| self.follow(&client, namespace, budgets));
+        let followed =
+            iter(&namespaces).map(|(namespace, budgets)| self.blocking_budgets(&client, namespace, budgets));
         let found: Vec<_> = followed.buffered(AT_ONCE).collect().await;
         let fault = found.iter().find_map(|budgets| budgets.as_ref().err());
         extras
@@ -84,12 +86,13 @@ impl ClusterReader<'_> {
         extras.budgets = Some(budgets);
     }
 
-    /// The budgets of one namespace that keep a pod, alone or because they select the same one, with the nodes of such pods.
-    async fn follow(
+    /// The budgets of one namespace that block the eviction of a pod, each with the nodes of such pods. A budget blocks
+    /// by allowing no disruption, or by selecting the same pod as another budget.
+    async fn blocking_budgets(
         &self,
         client: &Client,
         namespace: &str,
-        budgets: &[Listed],
+        budgets: &[ListedBudget],
     ) -> Result<Vec<Budget>, RequestError> {
         let mut held: BTreeMap<Vec<usize>, BTreeSet<String>> = BTreeMap::new();
         let keep = |pod: EvictedPod| {
@@ -99,7 +102,7 @@ impl ClusterReader<'_> {
                 .collect();
             let protects = |&&at: &&usize| {
                 budgets[at]
-                    .strict
+                    .if_exhausted
                     .as_ref()
                     .is_some_and(|it| is_protected(&pod, it))
             };
@@ -112,15 +115,16 @@ impl ClusterReader<'_> {
             [only] => &only.selector,
             _ => &Selector::default(),
         };
-        self.each_evicted(client, namespace, selector, keep).await?;
+        self.for_each_evicted_pod(client, namespace, selector, keep)
+            .await?;
         let budget = |(set, nodes): (Vec<usize>, BTreeSet<String>)| {
             let mut names: Vec<String> = set.iter().map(|&at| budgets[at].name.clone()).collect();
             names.sort();
-            let alone = budgets[set[0]].strict.as_ref().filter(|_| set.len() == 1);
+            let alone = budgets[set[0]].if_exhausted.as_ref().filter(|_| set.len() == 1);
             Budget {
                 is_plain: BudgetOperator::of_name(&names[0]).is_some()
-                    && alone.is_some_and(|it| operator(it).is_none()),
-                is_uncounted: alone.is_some_and(is_uncounted),
+                    && alone.is_some_and(|it| managing_operator(it).is_none()),
+                is_uncounted: alone.is_some_and(cannot_count_pods),
                 namespace: namespace.to_owned(),
                 name: names.remove(0),
                 nodes: nodes.into_iter().collect(),
@@ -130,35 +134,35 @@ impl ClusterReader<'_> {
         Ok(held.into_iter().map(budget).collect())
     }
 
-    /// Passes the selected pods to `keep` that a drain would ask the budgets about.
-    async fn each_evicted(
+    /// Calls `keep` for each selected pod that a drain would evict and that budgets apply to.
+    async fn for_each_evicted_pod(
         &self,
         client: &Client,
         namespace: &str,
         selector: &Selector,
         mut keep: impl FnMut(EvictedPod),
     ) -> Result<(), RequestError> {
-        let namespace = super::request::encoded(namespace);
+        let namespace = super::request::percent_encoded(namespace);
         let pods = Api::namespaced_with(client.clone(), &namespace, &ApiResource::erase::<Pod>(&()));
         let selected = ListParams::default()
             .labels_from(selector)
             .fields(PROTECTED_PHASES);
         let keep = |pod: EvictedPod| {
-            if !is_left(&pod) {
+            if !is_skipped_by_drain(&pod) {
                 keep(pod);
             }
         };
-        self.each(&pods, selected, keep).await
+        self.for_each_object(&pods, selected, keep).await
     }
 
     /// Passes every object of a list to `keep`, page by page.
-    async fn each<K: Clone + Debug + DeserializeOwned>(
+    async fn for_each_object<K: Clone + Debug + DeserializeOwned>(
         &self,
         api: &Api<K>,
         mut params: ListParams,
         mut keep: impl FnMut(K),
     ) -> Result<(), RequestError> {
-        params.limit = Some(self.pages(SMALL_PAGE).small).filter(|size| *size > 0);
+        params.limit = Some(self.page_sizes(SMALL_PAGE).small).filter(|size| *size > 0);
         let mut listed = 0;
         while listed < self.requests.cap().objects() {
             let page = api.list(&params).await.map_err(request_error)?;
@@ -178,7 +182,7 @@ impl ClusterReader<'_> {
         let send = move |request: http::Request<Body>| {
             let (requests, path) = (requests.clone(), request.uri().to_string());
             async move {
-                let page = requests.text_up_to(&path, LARGEST_PAGE).await?;
+                let page = requests.get_json_up_to(&path, LARGEST_PAGE).await?;
                 Ok::<_, RequestError>(http::Response::new(Body::from(page)))
             }
         };
@@ -197,38 +201,40 @@ fn request_error(error: kube::Error) -> RequestError {
     )
 }
 
-fn status(budget: &PodDisruptionBudget) -> PodDisruptionBudgetStatus {
+fn status_or_default(budget: &PodDisruptionBudget) -> PodDisruptionBudgetStatus {
     budget.status.clone().unwrap_or_default()
 }
 
-/// An empty selector selects every pod of the namespace. None, or an invalid one, selects no pod.
-fn selector(budget: &PodDisruptionBudget) -> Option<Selector> {
+/// The pod selector of a budget. An empty selector selects every pod of the namespace. A missing or invalid one selects
+/// no pod, and gives `None`.
+fn pod_selector(budget: &PodDisruptionBudget) -> Option<Selector> {
     Selector::try_from(budget.spec.as_ref()?.selector.clone()?).ok()
 }
 
-/// The operator that its name and the labels of its selector show.
-fn operator(budget: &PodDisruptionBudget) -> Option<BudgetOperator> {
+/// The operator that manages a budget, if both the budget's name and the labels of its selector show it.
+fn managing_operator(budget: &PodDisruptionBudget) -> Option<BudgetOperator> {
     let labels = budget.spec.as_ref()?.selector.as_ref()?.match_labels.as_ref()?;
     BudgetOperator::of_name(&budget.name_any())
         .filter(|it| labels.keys().any(|key| key.starts_with(it.domain())))
 }
 
-/// Whether the status belongs to an earlier spec.
-fn is_outdated(budget: &PodDisruptionBudget) -> bool {
-    status(budget).observed_generation.unwrap_or(0) < budget.metadata.generation.unwrap_or(0)
+/// Whether the budget's status belongs to an earlier spec.
+fn has_outdated_status(budget: &PodDisruptionBudget) -> bool {
+    status_or_default(budget).observed_generation.unwrap_or(0) < budget.metadata.generation.unwrap_or(0)
 }
 
-fn allows_nothing(budget: &PodDisruptionBudget) -> bool {
-    is_outdated(budget) || status(budget).disruptions_allowed <= Some(0)
+fn allows_no_disruption(budget: &PodDisruptionBudget) -> bool {
+    has_outdated_status(budget) || status_or_default(budget).disruptions_allowed <= Some(0)
 }
 
-/// Whether the budget needs the scale of its pods' owners, and the controller has found none: an owner has no scale, as
-/// a Job, or the pods have no owner. See `getExpectedPodCount` in pkg/controller/disruption/disruption.go of Kubernetes.
-fn is_uncounted(budget: &PodDisruptionBudget) -> bool {
+/// Whether the budget needs the scale of its pods' owners, and the controller has found none: an owner, such as a Job,
+/// has no scale, or the pods have no owner. See `getExpectedPodCount` in pkg/controller/disruption/disruption.go of
+/// Kubernetes.
+fn cannot_count_pods(budget: &PodDisruptionBudget) -> bool {
     let needs_scale = budget.spec.as_ref().is_some_and(|spec| {
         spec.max_unavailable.is_some() || matches!(spec.min_available, Some(IntOrString::String(_)))
     });
-    let status = status(budget);
+    let status = status_or_default(budget);
     let has_failed = status
         .conditions
         .iter()
@@ -237,8 +243,8 @@ fn is_uncounted(budget: &PodDisruptionBudget) -> bool {
     needs_scale && (has_failed || status.expected_pods <= Some(0) && status.current_healthy > Some(0))
 }
 
-/// Whether a drain leaves the pod alone, or it is going already.
-fn is_left(pod: &EvictedPod) -> bool {
+/// Whether a drain leaves the pod alone, or the pod is already being deleted.
+fn is_skipped_by_drain(pod: &EvictedPod) -> bool {
     pod.metadata.deletion_timestamp.is_some()
         || pod.annotations().contains_key(MIRROR)
         || pod
@@ -247,8 +253,8 @@ fn is_left(pod: &EvictedPod) -> bool {
             .any(|owner| owner.kind == "DaemonSet")
 }
 
-/// Whether a budget that allows no disruption keeps this pod. It may let one go that is not ready:
-/// <https://kubernetes.io/docs/tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy>.
+/// Whether a budget that allows no disruption blocks the eviction of this pod. A pod that is not ready may still be
+/// evicted: <https://kubernetes.io/docs/tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy>.
 fn is_protected(pod: &EvictedPod, budget: &PodDisruptionBudget) -> bool {
     let mut conditions = pod
         .status
@@ -259,7 +265,7 @@ fn is_protected(pod: &EvictedPod, budget: &PodDisruptionBudget) -> bool {
         .spec
         .as_ref()
         .and_then(|spec| spec.unhealthy_pod_eviction_policy.as_deref());
-    let status = status(budget);
+    let status = status_or_default(budget);
     let lets_unready_go = policy == Some("AlwaysAllow")
         || status.desired_healthy > Some(0) && status.current_healthy >= status.desired_healthy;
     is_ready || !lets_unready_go

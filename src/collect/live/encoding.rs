@@ -1,12 +1,12 @@
 //! The encodings of responses, and the `Accept` headers for them.
 
-/// For lists and watches: protobuf, else JSON.
+/// The `Accept` header for lists and watches: protobuf, else JSON.
 pub(super) const PROTOBUF: &str = "application/vnd.kubernetes.protobuf, application/json";
 
-/// For a table: the columns that kubectl prints, in JSON.
+/// The `Accept` header for a table with the columns that kubectl prints, in JSON.
 pub(super) const TABLE: &str = "application/json;as=Table;g=meta.k8s.io;v=v1";
 
-/// For everything else.
+/// The `Accept` header for requests that need plain JSON.
 pub(super) const JSON: &str = "application/json";
 
 /// The encoding of a response.

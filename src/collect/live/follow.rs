@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use jiff::Timestamp;
 
-use super::doubts::{ASK_AGAIN, Doubts, FIRST_PAUSE};
+use super::doubts::{Doubts, FIRST_PAUSE, FIRST_READ_RETRY_PAUSE};
 use super::reader::{LiveRequest, LiveSource, read};
 use super::store::Store;
 use super::watch::{WatchError, Watches};
@@ -19,14 +19,16 @@ use crate::inventory::observed::Observed;
 
 /// The longest pause after a failure.
 const LONGEST_PAUSE: Duration = Duration::from_secs(16);
-/// Without watches, the pause is ten times as long as the last read took, within these limits.
-const POLLING: (Duration, Duration) = (Duration::from_secs(3), Duration::from_secs(60));
+/// The shortest pause between two reads of a cluster that is polled. The pause is ten times as long as the last read
+/// took, up to [`LONGEST_POLL_PAUSE`].
+const SHORTEST_POLL_PAUSE: Duration = Duration::from_secs(3);
+const LONGEST_POLL_PAUSE: Duration = Duration::from_secs(60);
 /// After this many watches in a row have failed in their first round, the cluster is polled.
 const WATCH_TRIES: u32 = 3;
 /// How long a cluster is polled before a watch is tried again.
-const WATCH_AGAIN: Duration = Duration::from_secs(300);
+const WATCH_RETRY_PAUSE: Duration = Duration::from_secs(300);
 
-type NextStep = Update<(Observed, LiveSource)>;
+type ClusterUpdate = Update<(Observed, LiveSource)>;
 
 pub(crate) struct Follower {
     pub(crate) options: ConnectOptions,
@@ -42,7 +44,7 @@ pub(crate) struct Follower {
     /// The pause after the last failure; zero after a success.
     backoff: Duration,
     failed_watches: u32,
-    watch_from: Instant,
+    next_watch_attempt: Instant,
     is_polling: bool,
     poll_pause: Duration,
     doubts: Doubts,
@@ -51,15 +53,15 @@ pub(crate) struct Follower {
 }
 
 enum FollowState {
-    /// List after this pause.
+    /// The cluster is listed after this pause.
     List(Duration),
     Watch(Box<Watches>),
-    /// The last lists cannot be watched, which was not reported yet.
+    /// The last lists cannot be watched, and the switch to polling has not been reported yet.
     Incomplete,
 }
 
 impl Follower {
-    /// Contacts nothing before the first [`update`](Self::update).
+    /// Creates a follower. The cluster is not contacted before the first [`update`](Self::update).
     pub(crate) fn new(options: ConnectOptions, request: LiveRequest, console: Console) -> Self {
         Self {
             options,
@@ -72,9 +74,9 @@ impl Follower {
             source: None,
             backoff: Duration::ZERO,
             failed_watches: 0,
-            watch_from: Instant::now(),
+            next_watch_attempt: Instant::now(),
             is_polling: false,
-            poll_pause: POLLING.0,
+            poll_pause: SHORTEST_POLL_PAUSE,
             doubts: Doubts::default(),
             expires: None,
         }
@@ -82,21 +84,21 @@ impl Follower {
 
     /// Blocks until the next update; the first is always [`Update::Changed`]. After an error nothing could be read, and
     /// the next call tries again after a pause.
-    pub(crate) fn update(&mut self) -> Result<NextStep, ConnectError> {
+    pub(crate) fn update(&mut self) -> Result<ClusterUpdate, ConnectError> {
         self.login = Duration::ZERO;
         if is_past(self.expires) && matches!(self.state, FollowState::Watch(_)) {
             self.state = FollowState::List(Duration::ZERO);
         }
         match std::mem::replace(&mut self.state, FollowState::List(self.poll_pause)) {
-            FollowState::Watch(watches) => Ok(self.watch(watches)),
+            FollowState::Watch(watches) => Ok(self.wait_for_watch_update(watches)),
             FollowState::Incomplete => {
-                Ok(self.poll("a list is incomplete or has no resource version".to_owned()))
+                Ok(self.switch_to_polling("a list is incomplete or has no resource version".to_owned()))
             }
             FollowState::List(pause) => {
                 std::thread::sleep(pause);
-                self.list().inspect_err(|error| {
+                self.list_cluster().inspect_err(|error| {
                     self.back_off();
-                    self.doubts.lost_cluster();
+                    self.doubts.forget_temporary_failures();
                     if matches!(
                         error.kind(),
                         ConnectErrorKind::Unauthorized | ConnectErrorKind::Config
@@ -108,7 +110,7 @@ impl Follower {
         }
     }
 
-    /// Masks all credentials that were used so far.
+    /// A masker for all credentials that were used so far.
     pub(crate) fn masker(&self) -> Masker {
         self.console.masker()
     }
@@ -124,8 +126,9 @@ impl Follower {
         self.options.shared.forbid_prompts();
     }
 
-    /// A failed list drops the connection, so that the next one reads tokens and certificates again.
-    fn list(&mut self) -> Result<NextStep, ConnectError> {
+    /// Reads the whole cluster. A failed list drops the connection, so that the next one reads tokens and certificates
+    /// again.
+    fn list_cluster(&mut self) -> Result<ClusterUpdate, ConnectError> {
         if is_past(self.expires) {
             self.options.shared.forget_credentials();
             self.connection = None;
@@ -141,11 +144,11 @@ impl Follower {
         self.options.context.clone_from(&source.context);
         let begun = Instant::now();
         let read = read(&connection, &self.request, connection.limits.run)?;
-        if let Some(doubt) = self.doubts.of(&read.observed) {
-            if self.doubts.is_first() {
+        if let Some(doubt) = self.doubts.reason_to_hold_back(&read.observed) {
+            if self.doubts.has_no_result_yet() {
                 self.connection = Some(connection);
-                std::thread::sleep(ASK_AGAIN);
-                return self.list();
+                std::thread::sleep(FIRST_READ_RETRY_PAUSE);
+                return self.list_cluster();
             }
             if doubt.is_unauthorized {
                 self.options.shared.forget_credentials();
@@ -157,9 +160,9 @@ impl Follower {
         source.nodes_out_of_reach = read.nodes_out_of_reach;
         self.connection = Some(connection);
         self.backoff = Duration::ZERO;
-        self.poll_pause = (begun.elapsed() * 10).clamp(POLLING.0, POLLING.1);
+        self.poll_pause = (begun.elapsed() * 10).clamp(SHORTEST_POLL_PAUSE, LONGEST_POLL_PAUSE);
         self.state = match read.versions {
-            Some(versions) if begun >= self.watch_from => {
+            Some(versions) if begun >= self.next_watch_attempt => {
                 self.is_polling = false;
                 FollowState::Watch(Box::new(Watches::new(
                     Store::new(read.observed.clone(), read.other_pods),
@@ -177,19 +180,20 @@ impl Follower {
     fn connect(&mut self) -> Result<Connection, ConnectError> {
         self.expires = None;
         let begun = Instant::now();
-        let connection = Connection::open_at(&self.options, Arc::clone(&self.console), &mut self.endpoint)?;
+        let connection =
+            Connection::open_at_same_endpoint(&self.options, Arc::clone(&self.console), &mut self.endpoint)?;
         self.login += begun.elapsed();
         // If the plugin gives a credential that has expired already, running it again would not help.
         self.expires = connection.expires.filter(|_| !is_past(connection.expires));
         Ok(connection)
     }
 
-    fn watch(&mut self, mut watches: Box<Watches>) -> NextStep {
+    fn wait_for_watch_update(&mut self, mut watches: Box<Watches>) -> ClusterUpdate {
         let (connection, source) =
             (self.connection.as_ref().zip(self.source.clone())).expect("a list precedes a watch");
         let outcome = connection
             .runtime
-            .block_on(watches.next(connection, &self.request, || is_past(self.expires)));
+            .block_on(watches.wait_for_change(connection, &self.request, || is_past(self.expires)));
         if watches.rounds > 0 {
             self.failed_watches = 0;
         }
@@ -197,7 +201,7 @@ impl Follower {
         let update = match outcome {
             Ok(true) => Update::Changed((watches.store.observed(), source), as_of),
             Ok(false) => Update::Unchanged(as_of),
-            Err(error) => return self.failed(&error, watches.rounds == 0),
+            Err(error) => return self.handle_watch_failure(&error, watches.rounds == 0),
         };
         self.state = if watches.needs_list() {
             FollowState::List(Duration::ZERO)
@@ -207,7 +211,7 @@ impl Follower {
         update
     }
 
-    fn failed(&mut self, error: &WatchError, is_first_round: bool) -> NextStep {
+    fn handle_watch_failure(&mut self, error: &WatchError, is_first_round: bool) -> ClusterUpdate {
         self.failed_watches += 1;
         let is_refused = match error {
             WatchError::Request(error) => matches!(error.code(), Some(400 | 403..=406 | 501)),
@@ -217,14 +221,14 @@ impl Follower {
             }
         };
         if is_first_round && is_refused || self.failed_watches > WATCH_TRIES {
-            self.watch_from = Instant::now() + WATCH_AGAIN;
-            return self.poll(error.to_string());
+            self.next_watch_attempt = Instant::now() + WATCH_RETRY_PAUSE;
+            return self.switch_to_polling(error.to_string());
         }
         self.back_off();
         Update::Stale(error.to_string())
     }
 
-    fn poll(&mut self, why: String) -> NextStep {
+    fn switch_to_polling(&mut self, why: String) -> ClusterUpdate {
         self.is_polling = true;
         Update::Polling(why)
     }

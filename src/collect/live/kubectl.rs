@@ -1,5 +1,5 @@
-//! The version of the local kubectl: the one that runs this plugin, else the one on `PATH`. It runs beside the reads
-//! with a short time limit. A missing kubectl is not an error.
+//! The version of the local kubectl: the one that runs this plugin, else the one on `PATH`. kubectl runs at the same time
+//! as the reads, with a short time limit. A missing kubectl is not an error.
 
 use std::ffi::{OsStr, OsString};
 use std::process::Stdio;
@@ -11,7 +11,7 @@ use tokio::sync::OnceCell;
 use crate::collect::program::{self, ProcessGroup};
 
 /// The time limit for `kubectl version`.
-const LIMIT: Duration = Duration::from_secs(2);
+const VERSION_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Asks kubectl for its version, once for all clusters and reads.
 pub(super) async fn version() -> Option<String> {
@@ -19,17 +19,20 @@ pub(super) async fn version() -> Option<String> {
     // kubectl sets this for its plugins from 1.37 on.
     let path = std::env::var_os("KUBECTL_PATH").filter(|path| !path.is_empty());
     let program = path.unwrap_or_else(|| OsString::from("kubectl"));
-    VERSION.get_or_init(|| ask(&program, LIMIT)).await.clone()
+    VERSION
+        .get_or_init(|| run_kubectl_version(&program, VERSION_TIMEOUT))
+        .await
+        .clone()
 }
 
-async fn ask(program: &OsStr, limit: Duration) -> Option<String> {
+async fn run_kubectl_version(program: &OsStr, limit: Duration) -> Option<String> {
     let mut command = tokio::process::Command::new(program::find(program).ok()?);
     command
         .args(["version", "--client", "-o", "json"])
         // Some wrappers of kubectl ask the current context for its version first, which may be another cluster.
         .env("KUBECONFIG", if cfg!(windows) { "NUL" } else { "/dev/null" })
         .env_remove("KUBERNETES_SERVICE_HOST")
-        // A fifth of its time would go to collecting garbage.
+        // Without this, kubectl spends a fifth of its time on garbage collection.
         .env("GOGC", "off")
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
@@ -40,15 +43,18 @@ async fn ask(program: &OsStr, limit: Duration) -> Option<String> {
     let child = command.spawn().ok()?;
     let leader = child.id();
     let ended = std::pin::pin!(child.wait_with_output());
-    // It may be a script that starts other programs. All of them are ended at the time limit.
+    // kubectl may be a script that starts other programs. All of them are ended at the time limit.
     let group = ProcessGroup::new(leader);
     let output = tokio::time::timeout(limit, ended).await.ok()?;
     group.release();
     let output = output.ok()?;
-    output.status.success().then(|| client_version(&output.stdout))?
+    output
+        .status
+        .success()
+        .then(|| parse_client_version(&output.stdout))?
 }
 
-fn client_version(answer: &[u8]) -> Option<String> {
+fn parse_client_version(answer: &[u8]) -> Option<String> {
     #[derive(Deserialize)]
     #[serde(rename_all = "camelCase")]
     struct KubectlOutput {
@@ -68,27 +74,27 @@ mod tests {
     use super::*;
 
     #[cfg(unix)]
-    fn asked(program: &std::path::Path, limit: Duration) -> Option<String> {
+    fn version_from_program(program: &std::path::Path, limit: Duration) -> Option<String> {
         let runtime = tokio::runtime::Builder::new_current_thread()
             .enable_all()
             .build()
             .unwrap();
-        runtime.block_on(ask(program.as_os_str(), limit))
+        runtime.block_on(run_kubectl_version(program.as_os_str(), limit))
     }
 
     #[test]
     fn only_the_clients_version_counts() {
         let answer =
             br#"{"clientVersion":{"gitVersion":"v1.37.2"},"serverVersion":{"gitVersion":"v1.30.0"}}"#;
-        assert_eq!(client_version(answer).as_deref(), Some("v1.37.2"));
+        assert_eq!(parse_client_version(answer).as_deref(), Some("v1.37.2"));
         assert_eq!(
-            client_version(br#"{"serverVersion":{"gitVersion":"v1.30.0"}}"#),
+            parse_client_version(br#"{"serverVersion":{"gitVersion":"v1.30.0"}}"#),
             None
         );
-        assert_eq!(client_version(b"error: no"), None);
+        assert_eq!(parse_client_version(b"error: no"), None);
     }
 
-    #[cfg(unix)] // Its programs are scripts of sh.
+    #[cfg(unix)] // The test's programs are sh scripts.
     #[test]
     fn a_kubectl_that_is_missing_fails_or_hangs_is_no_version() {
         const LONG: Duration = Duration::from_secs(3600);
@@ -110,10 +116,16 @@ mod tests {
         };
         let version =
             r#"test "$KUBECONFIG" = /dev/null && echo '{"clientVersion":{"gitVersion":"v1.37.0"}}'"#;
-        assert_eq!(asked(&script("good", version), LONG).as_deref(), Some("v1.37.0"));
-        assert_eq!(asked(&script("bad", &format!("{version}; exit 1")), LONG), None);
-        assert_eq!(asked(&folder.path().join("none"), LONG), None);
+        assert_eq!(
+            version_from_program(&script("good", version), LONG).as_deref(),
+            Some("v1.37.0")
+        );
+        assert_eq!(
+            version_from_program(&script("bad", &format!("{version}; exit 1")), LONG),
+            None
+        );
+        assert_eq!(version_from_program(&folder.path().join("none"), LONG), None);
         let slow = script("slow", &format!("sleep 60; {version}"));
-        assert_eq!(asked(&slow, Duration::from_millis(50)), None);
+        assert_eq!(version_from_program(&slow, Duration::from_millis(50)), None);
     }
 }

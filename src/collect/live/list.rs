@@ -9,10 +9,10 @@ use tokio::sync::oneshot;
 use tokio::task::JoinSet;
 
 use super::answer::Answer;
-use super::collected::Collected;
+use super::collected::{Checkpoint, Collected};
 use super::encoding::Encoding;
 use super::log;
-use super::request::{Requests, Tries, encoded};
+use super::request::{Requests, Tries, percent_encoded};
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::wire::json;
 use crate::collect::wire::proto;
@@ -20,53 +20,56 @@ use crate::collect::wire::proto::list::{ListReader, Part};
 use crate::collect::wire::table::TableReader;
 use crate::inventory::read_gap::UnreadableObject;
 
-/// A page in JSON is held in memory. 500 objects are a few megabytes, so a larger page is an error.
+/// The most bytes of a page in JSON, which is held in memory. 500 objects are a few megabytes, so a larger page is an
+/// error.
 const LARGEST_PAGE: usize = 24 << 20;
 
-/// If a large page in JSON is longer than this, small pages are asked for.
-const SMALL_JSON: usize = 4 << 20;
+/// The most bytes of a page in JSON while the large page size is used. After a longer page, small pages are requested.
+const LARGEST_JSON_OF_LARGE_PAGE: usize = 4 << 20;
 
-/// A list with more unreadable objects than this yields nothing, and may have no end.
+/// The most unreadable objects in a list. Reading stops after that, because such a list yields nothing and may have no
+/// end.
 const MOST_UNREADABLE: usize = 200_000;
 
 /// The number of attempts for a list whose continue token expires.
-const BEGINNINGS: u32 = 3;
+const LIST_ATTEMPTS: u32 = 3;
 
-/// Decodes one item: `None` where it is skipped, the reason where it cannot be read.
-type Decode<'a, T> = Box<dyn Fn(Bytes) -> Result<Option<T>, Box<UnreadableObject>> + 'a>;
+/// Decodes one item of a list from protobuf. It returns `None` for an item that is skipped, and an error for one that
+/// cannot be read.
+type DecodeProtobuf<'a, T> = Box<dyn Fn(Bytes) -> Result<Option<T>, Box<UnreadableObject>> + 'a>;
 
-/// The same, from the text of an item.
-type DecodeText<'a, T> = Box<dyn Fn(&str) -> Result<Option<T>, Box<UnreadableObject>> + 'a>;
+/// Decodes one item of a list from its JSON text, like [`DecodeProtobuf`].
+type DecodeJson<'a, T> = Box<dyn Fn(&str) -> Result<Option<T>, Box<UnreadableObject>> + 'a>;
 
-/// Reads a page in JSON.
+/// How a page in JSON is decoded.
 pub(super) enum JsonPage<'a, T> {
-    /// A list, item by item.
-    List(DecodeText<'a, T>),
-    /// A table of pods, by name and node.
+    /// The page is a list, whose items are decoded one by one.
+    List(DecodeJson<'a, T>),
+    /// The page is a table of pods. The function makes an item from each row's name and node.
     Table(fn(&str, Option<&str>) -> T),
 }
 
 /// How many objects to ask for at a time; 0 asks for all. Pages are large: a server answers the first from its cache,
 /// but often reads further ones from etcd, which takes ten times as long.
 #[derive(Clone, Copy)]
-pub(super) struct Pages {
+pub(super) struct PageSizes {
     pub(super) large: u32,
-    /// After a page has timed out, or was too large to hold as JSON.
+    /// The page size to use after a page has timed out, or was too large to hold as JSON.
     pub(super) small: u32,
 }
 
 /// What to list, and how to decode its items.
-pub(super) struct Spec<'a, T> {
+pub(super) struct ListSpec<'a, T> {
     /// The path, without a query.
     pub(super) path: String,
     /// The encoded parameters besides those for paging.
     pub(super) query: String,
     /// The kind that the list must be of.
     pub(super) kind: &'static str,
-    /// The encodings asked for.
+    /// The `Accept` header of the requests.
     pub(super) accept: &'static str,
-    pub(super) pages: Pages,
-    pub(super) protobuf: Decode<'a, T>,
+    pub(super) pages: PageSizes,
+    pub(super) protobuf: DecodeProtobuf<'a, T>,
     pub(super) json: JsonPage<'a, T>,
 }
 
@@ -74,38 +77,42 @@ pub(super) struct Spec<'a, T> {
 #[derive(Default)]
 struct PageRequest {
     token: Option<String>,
-    asked: Option<JoinSet<Result<Answer, RequestError>>>,
+    running_request: Option<JoinSet<Result<Answer, RequestError>>>,
 }
 
 /// What to do when the head of a page shows that another one follows.
 enum NextPage {
-    /// It is requested.
+    /// The next page is requested at once.
     Ask,
-    /// It is not requested; the sender only reports that it exists.
+    /// The next page is not requested; the sender only reports that it exists.
     Announce(Option<oneshot::Sender<()>>),
 }
 
 /// A list that is being read.
 struct Pager<'a, T> {
     requests: &'a Requests,
-    spec: &'a Spec<'a, T>,
+    spec: &'a ListSpec<'a, T>,
     /// How many objects are asked for at a time.
     limit: u32,
     next_page: NextPage,
-    seen: &'a Cell<usize>,
+    progress_count: &'a Cell<usize>,
     collected: Collected<T>,
 }
 
-/// Reads a list, and counts its items in `seen`.
-pub(super) async fn list<T>(requests: &Requests, spec: &Spec<'_, T>, seen: &Cell<usize>) -> Collected<T> {
-    let mut pager = Pager::new(requests, spec, seen);
-    for beginning in 1..=BEGINNINGS {
-        pager.back_to((0, 0, 0));
-        match pager.every_page().await {
+/// Reads a list, and counts its items in `progress_count`.
+pub(super) async fn read_list<T>(
+    requests: &Requests,
+    spec: &ListSpec<'_, T>,
+    progress_count: &Cell<usize>,
+) -> Collected<T> {
+    let mut pager = Pager::new(requests, spec, progress_count);
+    for beginning in 1..=LIST_ATTEMPTS {
+        pager.roll_back_to(Checkpoint::default());
+        match pager.read_all_pages().await {
             Ok(()) => break,
             // The token has expired. The list starts again, the last time without pages, which cannot expire.
-            Err(RequestError::Expired(_)) if beginning < BEGINNINGS => {
-                if beginning + 1 == BEGINNINGS {
+            Err(RequestError::Expired(_)) if beginning < LIST_ATTEMPTS => {
+                if beginning + 1 == LIST_ATTEMPTS {
                     pager.limit = 0;
                 }
             }
@@ -122,43 +129,44 @@ pub(super) async fn list<T>(requests: &Requests, spec: &Spec<'_, T>, seen: &Cell
 
 /// Reads the first page of a list, and returns whether there are more. If so, `has_more` is notified as soon as
 /// the head of the page has arrived.
-pub(super) async fn first_page<T>(
+pub(super) async fn read_first_page<T>(
     requests: &Requests,
-    spec: &Spec<'_, T>,
-    seen: &Cell<usize>,
+    spec: &ListSpec<'_, T>,
+    progress_count: &Cell<usize>,
     has_more: oneshot::Sender<()>,
 ) -> (Collected<T>, bool) {
-    let mut pager = Pager::new(requests, spec, seen);
+    let mut pager = Pager::new(requests, spec, progress_count);
     pager.next_page = NextPage::Announce(Some(has_more));
-    let next = pager.page(PageRequest::default()).await;
+    let next = pager.read_page(PageRequest::default()).await;
     let has_more = matches!(next, Ok(Some(_)));
     pager.collected.fault = next.err();
     (pager.collected, has_more)
 }
 
 impl<'a, T> Pager<'a, T> {
-    fn new(requests: &'a Requests, spec: &'a Spec<'a, T>, seen: &'a Cell<usize>) -> Self {
+    fn new(requests: &'a Requests, spec: &'a ListSpec<'a, T>, progress_count: &'a Cell<usize>) -> Self {
         Self {
             requests,
             spec,
             limit: spec.pages.large,
             next_page: NextPage::Ask,
-            seen,
+            progress_count,
             collected: Collected::default(),
         }
     }
 
-    /// Removes the items after a mark, which will be read again.
-    fn back_to(&mut self, mark: (usize, usize, usize)) {
-        self.seen.set(self.seen.get() - (self.collected.listed - mark.1));
-        self.collected.back_to(mark);
+    /// Removes the items that were added after a checkpoint, which will be read again.
+    fn roll_back_to(&mut self, checkpoint: Checkpoint) {
+        self.progress_count
+            .set(self.progress_count.get() - (self.collected.listed - checkpoint.listed));
+        self.collected.roll_back_to(checkpoint);
     }
 
-    async fn every_page(&mut self) -> Result<(), RequestError> {
+    async fn read_all_pages(&mut self) -> Result<(), RequestError> {
         let mut next = Some(PageRequest::default());
         while let Some(page) = next {
             let has_token = page.token.is_some();
-            next = self.page(page).await.map_err(|fault| match fault.code() {
+            next = self.read_page(page).await.map_err(|fault| match fault.code() {
                 Some(410) if has_token => RequestError::Expired(1),
                 _ => fault,
             })?;
@@ -167,45 +175,49 @@ impl<'a, T> Pager<'a, T> {
     }
 
     /// Reads one page, with retries, and returns the next one.
-    async fn page(&mut self, mut page: PageRequest) -> Result<Option<PageRequest>, RequestError> {
-        let mut path = self.path(page.token.as_deref());
-        let mark = self.collected.mark();
+    async fn read_page(&mut self, mut page: PageRequest) -> Result<Option<PageRequest>, RequestError> {
+        let mut path = self.page_path(page.token.as_deref());
+        let checkpoint = self.collected.checkpoint();
         let mut tries = Tries::default();
         loop {
-            let answer = match page.asked.take() {
-                Some(mut asked) => match asked.join_next().await {
+            let answer = match page.running_request.take() {
+                Some(mut running_request) => match running_request.join_next().await {
                     Some(Ok(answer)) => answer?,
                     Some(Err(_)) | None => return Err(RequestError::Cut),
                 },
-                None => self.requests.get(&path, self.spec.accept, &mut tries).await?,
+                None => {
+                    self.requests
+                        .get_with_retries(&path, self.spec.accept, &mut tries)
+                        .await?
+                }
             };
             let token = page.token.as_deref();
             let is_held = answer.encoding == Encoding::Json && matches!(self.spec.json, JsonPage::List(_));
             let read = match (answer.encoding, &self.spec.json) {
-                (Encoding::Protobuf, _) => self.protobuf(answer, token).await,
-                (Encoding::Json, JsonPage::List(decode)) => self.json(answer, token, decode).await,
-                (Encoding::Json, JsonPage::Table(row)) => self.table(answer, token, *row).await,
+                (Encoding::Protobuf, _) => self.read_protobuf_page(answer, token).await,
+                (Encoding::Json, JsonPage::List(decode)) => self.read_json_page(answer, token, decode).await,
+                (Encoding::Json, JsonPage::Table(row)) => self.read_table_page(answer, token, *row).await,
             };
             match read {
                 Ok(next) => return Ok(next),
                 Err(fault) => {
-                    self.back_to(mark);
+                    self.roll_back_to(checkpoint);
                     let is_too_large = match fault {
                         RequestError::Garbled(_) => is_held,
                         _ => matches!(fault, RequestError::TimedOut(_)),
                     };
-                    if is_too_large && self.is_large() {
+                    if is_too_large && self.uses_large_pages() {
                         self.limit = self.spec.pages.small;
-                        path = self.path(page.token.as_deref());
+                        path = self.page_path(page.token.as_deref());
                     } else {
-                        self.requests.pause(fault, &mut tries).await?;
+                        self.requests.wait_before_retry(fault, &mut tries).await?;
                     }
                 }
             }
         }
     }
 
-    async fn protobuf(
+    async fn read_protobuf_page(
         &mut self,
         mut answer: Answer,
         token: Option<&str>,
@@ -213,51 +225,55 @@ impl<'a, T> Pager<'a, T> {
         let mut reader = ListReader::default();
         let mut next = None;
         let (mut bytes, listed) = (0, self.collected.listed);
-        while let Some(chunk) = answer.chunk().await? {
+        while let Some(chunk) = answer.next_chunk().await? {
             bytes += chunk.len();
-            answer.take_turn(reader.held()).await?;
+            answer.lock_buffer_if_large(reader.held()).await?;
             reader.push(&chunk);
-            while let Some(part) = reader.part().map_err(garbled)? {
+            while let Some(part) = reader.part().map_err(garbled_error)? {
                 match part {
                     Part::Kind(kind) => self.check_kind(Some(&String::from_utf8_lossy(&kind)))?,
                     Part::Meta(meta) => {
-                        let (more, version) = proto::list_meta(meta).map_err(garbled)?;
+                        let (more, version) = proto::list_meta(meta).map_err(garbled_error)?;
                         self.collected.version = version;
 
-                        next = self.ask_ahead(more, token)?;
+                        next = self.request_next_page(more, token)?;
                     }
                     Part::Item(item) => {
                         self.add((self.spec.protobuf)(item));
-                        self.check_length()?;
+                        self.check_object_limits()?;
                     }
                 }
             }
         }
         // A server or a proxy ended the body too early, which counts as a broken connection.
         reader.finish().map_err(|_| RequestError::Cut)?;
-        self.show_page(Encoding::Protobuf, bytes, listed);
+        self.log_page(Encoding::Protobuf, bytes, listed);
         Ok(next)
     }
 
-    async fn json(
+    async fn read_json_page(
         &mut self,
         mut answer: Answer,
         token: Option<&str>,
-        decode: &DecodeText<'_, T>,
+        decode: &DecodeJson<'_, T>,
     ) -> Result<Option<PageRequest>, RequestError> {
-        let largest = if self.is_large() { SMALL_JSON } else { LARGEST_PAGE };
-        let body = answer.whole(largest).await?;
+        let largest = if self.uses_large_pages() {
+            LARGEST_JSON_OF_LARGE_PAGE
+        } else {
+            LARGEST_PAGE
+        };
+        let body = answer.read_to_end(largest).await?;
         let listed = self.collected.listed;
         let read = json::list(body, |text: &str| self.add(decode(text)));
-        self.show_page(Encoding::Json, body.len(), listed);
-        let head = read.map_err(garbled)?;
+        self.log_page(Encoding::Json, body.len(), listed);
+        let head = read.map_err(garbled_error)?;
         self.check_kind(head.kind.as_deref())?;
         self.collected.version = head.resource_version;
-        self.check_length()?;
-        self.ask_ahead(head.next, token)
+        self.check_object_limits()?;
+        self.request_next_page(head.next, token)
     }
 
-    async fn table(
+    async fn read_table_page(
         &mut self,
         mut answer: Answer,
         token: Option<&str>,
@@ -266,47 +282,53 @@ impl<'a, T> Pager<'a, T> {
         let mut reader = TableReader::default();
         let mut next = None;
         let (mut bytes, listed) = (0, self.collected.listed);
-        while let Some(chunk) = answer.chunk().await? {
+        while let Some(chunk) = answer.next_chunk().await? {
             bytes += chunk.len();
             if bytes > LARGEST_PAGE {
-                return Err(garbled(format_args!("it is longer than {LARGEST_PAGE} bytes")));
+                return Err(garbled_error(format_args!(
+                    "it is longer than {LARGEST_PAGE} bytes"
+                )));
             }
             let more = reader.push(&chunk, |name, node| self.add(Ok(Some(row(name, node)))));
-            next = self.ask_ahead(more.map_err(garbled)?, token)?.or(next);
-            self.check_length()?;
+            next = self
+                .request_next_page(more.map_err(garbled_error)?, token)?
+                .or(next);
+            self.check_object_limits()?;
         }
-        reader.finish().map_err(garbled)?;
-        self.show_page(Encoding::Json, bytes, listed);
+        reader.finish().map_err(garbled_error)?;
+        self.log_page(Encoding::Json, bytes, listed);
         Ok(next)
     }
 
-    const fn is_large(&self) -> bool {
+    const fn uses_large_pages(&self) -> bool {
         self.limit > self.spec.pages.small
     }
 
     fn add(&mut self, item: Result<Option<T>, Box<UnreadableObject>>) {
         self.collected.add(item, self.requests.cap().objects());
-        self.seen.set(self.seen.get() + 1);
+        self.progress_count.set(self.progress_count.get() + 1);
     }
 
-    fn check_length(&self) -> Result<(), RequestError> {
+    fn check_object_limits(&self) -> Result<(), RequestError> {
         let cap = self.requests.cap();
         if self.collected.items.len() > cap.objects() {
-            return Err(garbled(format_args!(
+            return Err(garbled_error(format_args!(
                 "it holds more objects than fit into {} MiB; raise --max-memory",
                 cap.mebibytes()
             )));
         }
         if self.collected.broken.total() > MOST_UNREADABLE {
-            return Err(garbled("it holds more than 200,000 objects that cannot be read"));
+            return Err(garbled_error(
+                "it holds more than 200,000 objects that cannot be read",
+            ));
         }
         Ok(())
     }
 
     /// Logs the size of a page; `before` objects were listed before it.
-    fn show_page(&self, encoding: Encoding, bytes: usize, before: usize) {
+    fn log_page(&self, encoding: Encoding, bytes: usize, before: usize) {
         let items = self.collected.listed - before;
-        log::page(&self.requests.console, encoding, bytes, items);
+        log::page_size(&self.requests.console, encoding, bytes, items);
     }
 
     fn check_kind(&self, kind: Option<&str>) -> Result<(), RequestError> {
@@ -321,8 +343,8 @@ impl<'a, T> Pager<'a, T> {
         }
     }
 
-    /// Requests the next page.
-    fn ask_ahead(
+    /// Starts the request for the page of the continue token `next`, while the page of `token` is still being read.
+    fn request_next_page(
         &mut self,
         next: Option<String>,
         token: Option<&str>,
@@ -342,17 +364,21 @@ impl<'a, T> Pager<'a, T> {
             }
             return Ok(Some(PageRequest::default()));
         }
-        let path = self.path(Some(&next));
+        let path = self.page_path(Some(&next));
         let (requests, accept) = (self.requests.clone(), self.spec.accept);
-        let mut asked = JoinSet::new();
-        asked.spawn(async move { requests.get(&path, accept, &mut Tries::default()).await });
+        let mut running_request = JoinSet::new();
+        running_request.spawn(async move {
+            requests
+                .get_with_retries(&path, accept, &mut Tries::default())
+                .await
+        });
         Ok(Some(PageRequest {
             token: Some(next),
-            asked: Some(asked),
+            running_request: Some(running_request),
         }))
     }
 
-    fn path(&self, token: Option<&str>) -> String {
+    fn page_path(&self, token: Option<&str>) -> String {
         let mut query = Vec::new();
         if !self.spec.query.is_empty() {
             query.push(self.spec.query.clone());
@@ -361,7 +387,7 @@ impl<'a, T> Pager<'a, T> {
             query.push(format!("limit={}", self.limit));
         }
         if let Some(token) = token {
-            query.push(format!("continue={}", encoded(token)));
+            query.push(format!("continue={}", percent_encoded(token)));
         }
         if query.is_empty() {
             self.spec.path.clone()
@@ -371,6 +397,6 @@ impl<'a, T> Pager<'a, T> {
     }
 }
 
-fn garbled(why: impl std::fmt::Display) -> RequestError {
+fn garbled_error(why: impl std::fmt::Display) -> RequestError {
     RequestError::Garbled(why.to_string())
 }

@@ -14,7 +14,7 @@ use crate::collect::connect::request_error::RequestError;
 use crate::text::{excerpt, truncated, visible};
 
 /// Headers whose value is a credential, whatever a server or a proxy puts into them.
-const CREDENTIALS: [&str; 5] = [
+const CREDENTIAL_HEADERS: [&str; 5] = [
     "authorization",
     "proxy-authorization",
     "cookie",
@@ -28,14 +28,14 @@ const LONGEST_BODY: usize = 1_024;
 /// Schemes of `Authorization` that may be shown.
 const SCHEMES: [&str; 3] = ["bearer", "basic", "negotiate"];
 
-/// A request that is about to be sent.
+/// Logs a request that is about to be sent.
 pub(super) fn request(console: &Console, url: &str, accept: &str, headers: &[(HeaderName, HeaderValue)]) {
     if !console.is_enabled(7) {
         return;
     }
     let accept = HeaderValue::from_str(accept).ok();
     let accept = accept.iter().map(|value| (&http::header::ACCEPT, value));
-    let headers = shown(accept.chain(headers.iter().map(|(name, value)| (name, value))));
+    let headers = header_lines(accept.chain(headers.iter().map(|(name, value)| (name, value))));
     let url = visible(url);
     console.log(7, &format!("\"Request\" verb=\"GET\" url=\"{url}\"{headers}"));
 }
@@ -52,7 +52,7 @@ pub(super) fn response(
     }
     let (result, headers) = match outcome {
         Ok((status, headers)) if console.is_enabled(8) => {
-            (format!("status=\"{status}\""), shown(headers.iter()))
+            (format!("status=\"{status}\""), header_lines(headers.iter()))
         }
         Ok((status, _)) => (format!("status=\"{status}\""), String::new()),
         Err(fault) => (format!("error=\"{fault}\""), String::new()),
@@ -92,7 +92,7 @@ pub(super) fn body(console: &Console, encoding: Option<Encoding>, content_type: 
 }
 
 /// Logs the size of a page.
-pub(super) fn page(console: &Console, encoding: Encoding, bytes: usize, items: usize) {
+pub(super) fn page_size(console: &Console, encoding: Encoding, bytes: usize, items: usize) {
     let kind = match encoding {
         Encoding::Protobuf => "protobuf",
         Encoding::Json => "JSON",
@@ -103,13 +103,13 @@ pub(super) fn page(console: &Console, encoding: Encoding, bytes: usize, items: u
     );
 }
 
-/// One line for each header, sorted, with credentials masked.
-fn shown<'a>(headers: impl Iterator<Item = (&'a HeaderName, &'a HeaderValue)>) -> String {
+/// Formats headers for the log: one line for each, sorted, with credentials masked.
+fn header_lines<'a>(headers: impl Iterator<Item = (&'a HeaderName, &'a HeaderValue)>) -> String {
     let lines = headers.map(|(name, value)| {
         let text = String::from_utf8_lossy(value.as_bytes());
-        let is_hidden = value.is_sensitive() || CREDENTIALS.contains(&name.as_str());
+        let is_hidden = value.is_sensitive() || CREDENTIAL_HEADERS.contains(&name.as_str());
         let value = if is_hidden {
-            masked(name, &text)
+            masked_header_value(name, &text)
         } else {
             excerpt(&text)
         };
@@ -120,8 +120,8 @@ fn shown<'a>(headers: impl Iterator<Item = (&'a HeaderName, &'a HeaderValue)>) -
     lines.concat()
 }
 
-/// Only the scheme of a credential is shown.
-fn masked(name: &HeaderName, value: &str) -> String {
+/// Masks the value of a header that holds a credential. Only a known scheme of `Authorization` stays visible.
+fn masked_header_value(name: &HeaderName, value: &str) -> String {
     let scheme = value.split_once(' ').map(|(scheme, _)| scheme);
     let known = |scheme: &&str| SCHEMES.contains(&scheme.to_ascii_lowercase().as_str());
     match scheme.filter(known) {
@@ -165,7 +165,7 @@ mod tests {
     }
 
     fn shown_lines(headers: &[(HeaderName, HeaderValue)]) -> String {
-        shown(headers.iter().map(|(name, value)| (name, value)))
+        header_lines(headers.iter().map(|(name, value)| (name, value)))
     }
 
     #[test]
@@ -239,7 +239,7 @@ mod tests {
         );
         let plain = |console: &Console| body(console, None, "text/plain", b"no");
         assert_eq!(logged(8, plain), "\"Response Body\" body=no");
-        let list = |console: &Console| page(console, Encoding::Protobuf, 1_234, 5);
+        let list = |console: &Console| page_size(console, Encoding::Protobuf, 1_234, 5);
         assert_eq!(
             logged(8, list),
             "\"Response Body\" bytes=1234 encoding=\"protobuf\" items=5"

@@ -1,5 +1,6 @@
-//! The pods of kube-system that were read and are no component's. They show whether a proxy filters the lists: an empty
-//! namespace, or a `DaemonSet` on a node that is not listed. A large namespace is only [sampled](super::selection).
+//! The pods of kube-system that were read and belong to no component. They show whether a proxy filters the lists: the
+//! namespace is empty, or a `DaemonSet` has a pod on a node that is not listed. A large namespace is only
+//! [sampled](super::selection).
 
 use compact_str::CompactString;
 use foldhash::{HashMap, HashSet};
@@ -10,7 +11,7 @@ use crate::inventory::observed::{Listing, Observed};
 use crate::inventory::read_gap::ReadGap;
 use crate::inventory::unlisted;
 
-/// Each by its name, with the node that it shows.
+/// The pods that belong to no component, by name. The value is the pod's node, if it is a running pod of a `DaemonSet`.
 #[derive(Debug, Default)]
 pub(super) struct OtherPods(HashMap<CompactString, Option<CompactString>>);
 
@@ -36,7 +37,8 @@ impl OtherPods {
         self.0.get(name)?.clone()
     }
 
-    /// The gap for the nodes that only pods show. An incomplete or empty list of nodes is a gap by itself.
+    /// The gap for nodes that have pods but are missing from the list of nodes. An incomplete or empty list of nodes is a
+    /// gap by itself.
     pub(super) fn unlisted_nodes(&self, observed: &Observed) -> Option<ReadGap> {
         let Listing::Read {
             items,
@@ -52,7 +54,8 @@ impl OtherPods {
         }
         let listed: HashSet<&str> = items.iter().map(|node| node.meta.name.as_str()).collect();
         let shown = self.0.values().flatten().map(CompactString::as_str);
-        let nodes = unlisted::nodes(observed.pods.items().iter(), shown, |name| listed.contains(name));
-        unlisted::of_cluster(nodes, items.len())
+        let nodes =
+            unlisted::find_unlisted_nodes(observed.pods.items().iter(), shown, |name| listed.contains(name));
+        unlisted::unlisted_gap_of_cluster(nodes, items.len())
     }
 }

@@ -1,4 +1,4 @@
-//! The pods of a namespace: read whole where it is asked for or fits one page, else those that a
+//! Reads the pods of a namespace. All are read if that is requested or if they fit one page; otherwise only those that a
 //! [`Selection`](super::selection) asks for.
 
 use std::cell::Cell;
@@ -9,27 +9,27 @@ use tokio::sync::oneshot;
 
 use super::collected::Collected;
 use super::encoding::{PROTOBUF, TABLE};
-use super::list::{JsonPage, Pages, Spec, first_page, list};
+use super::list::{JsonPage, ListSpec, PageSizes, read_first_page, read_list};
 use super::reader::{ClusterReader, SMALL_PAGE};
-use super::request::encoded;
-use super::selection::{PodName, Query, Selection, Sighting, TooMany};
+use super::request::percent_encoded;
+use super::selection::{PodName, Query, ReadPod, Selection, TooManyQueries};
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::wire::{SeenPod, json, proto, undecodable};
 use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::observed::ObservedPod;
 
-/// Complete pods in a page.
-const PODS: u32 = 10_000;
+/// The page size for a list of complete pods.
+const POD_PAGE_SIZE: u32 = 10_000;
 
-/// Names in a page.
-const NAMES: u32 = 50_000;
+/// The page size for the table of pod names.
+const NAME_PAGE_SIZE: u32 = 50_000;
 
 /// The number of pods that are requested by name at once.
 const AT_ONCE: usize = 8;
 
-/// Why the whole list is read after all.
+/// Why a selection of pods is given up, and all pods of kube-system are read instead.
 #[derive(Debug, thiserror::Error)]
-enum ReadWhole {
+enum SelectionError {
     #[error("{0}")]
     Failed(RequestError),
     #[error("a pod cannot be read")]
@@ -38,59 +38,61 @@ enum ReadWhole {
     #[error("the table of names is incomplete")]
     NamesMissing,
     #[error(transparent)]
-    TooMany(#[from] TooMany),
+    TooManyQueries(#[from] TooManyQueries),
 }
 
 impl ClusterReader<'_> {
-    /// The pods that may be components': of kube-system, or of the namespace of `-n`.
-    pub(super) async fn component_pods(&self) -> Collected<ObservedPod> {
+    /// Reads the pods that may belong to components, from kube-system or from the namespace of `-n`.
+    pub(super) async fn read_component_pods(&self) -> Collected<ObservedPod> {
         match self.hosted {
-            Some(namespace) => self.whole_namespace(namespace).await,
-            None if self.request.chunk_size == Some(0) => self.whole_namespace(COMPONENT_NAMESPACE).await,
-            None => self.kube_system().await,
+            Some(namespace) => self.read_whole_namespace(namespace).await,
+            None if self.request.chunk_size == Some(0) => {
+                self.read_whole_namespace(COMPONENT_NAMESPACE).await
+            }
+            None => self.read_kube_system().await,
         }
     }
 
-    /// Every pod of a namespace, as far as it may be a component's.
-    pub(super) async fn whole_namespace(&self, namespace: &str) -> Collected<ObservedPod> {
+    /// Reads every pod of a namespace, and keeps those that may belong to a component.
+    pub(super) async fn read_whole_namespace(&self, namespace: &str) -> Collected<ObservedPod> {
         let (wanted, hosted) = (&self.request.wanted, self.hosted);
         let kept = |pod: SeenPod| {
             if namespace == COMPONENT_NAMESPACE {
-                self.note(&pod);
+                self.record_other_pod(&pod);
             }
             pod.kept()
         };
-        let spec = Spec {
-            path: pods_of(namespace),
-            query: Query::All.parameters(),
+        let spec = ListSpec {
+            path: pods_path(namespace),
+            query: Query::All.url_parameters(),
             kind: "PodList",
             accept: PROTOBUF,
-            pages: self.pages(PODS),
+            pages: self.page_sizes(POD_PAGE_SIZE),
             protobuf: Box::new(|bytes| proto::pod(bytes, wanted, hosted).map(kept)),
             json: JsonPage::List(Box::new(|text| json::pod(text, wanted, hosted).map(kept))),
         };
-        list(&self.requests, &spec, &self.pods_seen).await
+        read_list(&self.requests, &spec, &self.pods_seen).await
     }
 
-    /// A small cluster has only one page. If there are more, the names of all pods and the pods with known labels are
-    /// requested while the first page is still read.
-    async fn kube_system(&self) -> Collected<ObservedPod> {
-        let spec = self.sightings(&Query::All, self.pages(SMALL_PAGE));
+    /// Reads the pods of kube-system that may belong to components. A small cluster has only one page. If there are more,
+    /// the names of all pods and the pods with known labels are requested while the first page is still read.
+    async fn read_kube_system(&self) -> Collected<ObservedPod> {
+        let spec = self.pod_list_spec(&Query::All, self.page_sizes(SMALL_PAGE));
         let (has_more, told) = oneshot::channel();
         let others = async {
             told.await.ok()?;
-            let labelled = Query::of_component_labels();
-            let labelled = labelled.iter().map(|query| self.select(query));
-            Some(try_join(self.names(), try_join_all(labelled)).await)
+            let labelled = Query::for_component_labels();
+            let labelled = labelled.iter().map(|query| self.read_matching_pods(query));
+            Some(try_join(self.read_pod_names(), try_join_all(labelled)).await)
         };
-        let first = first_page(&self.requests, &spec, &self.pods_seen, has_more);
+        let first = read_first_page(&self.requests, &spec, &self.pods_seen, has_more);
         let ((first, has_more), others) = join(first, others).await;
         let Some(others) = others.filter(|_| has_more) else {
-            return components(first);
+            return only_component_pods(first);
         };
         let selected = match others {
-            Ok((names, _)) if names.len() < first.items.len().max(1) => Err(ReadWhole::NamesMissing),
-            Ok((names, labelled)) => self.selected(first, names, labelled).await,
+            Ok((names, _)) if names.len() < first.items.len().max(1) => Err(SelectionError::NamesMissing),
+            Ok((names, labelled)) => self.read_selection(first, names, labelled).await,
             Err(why) => Err(why),
         };
         match selected {
@@ -102,34 +104,34 @@ impl ClusterReader<'_> {
                     &format!("\"Reading every pod of kube-system\" because=\"{why}\""),
                 );
                 self.pods_seen.set(0);
-                self.whole_namespace(COMPONENT_NAMESPACE).await
+                self.read_whole_namespace(COMPONENT_NAMESPACE).await
             }
         }
     }
 
-    /// Asks for pods until nothing is left to ask for.
-    async fn selected(
+    /// Requests the pods that the [`Selection`] asks for, until it is complete.
+    async fn read_selection(
         &self,
-        first: Collected<Sighting>,
+        first: Collected<ReadPod>,
         names: Vec<PodName>,
-        labelled: Vec<Vec<Sighting>>,
-    ) -> Result<Collected<ObservedPod>, ReadWhole> {
+        labelled: Vec<Vec<ReadPod>>,
+    ) -> Result<Collected<ObservedPod>, SelectionError> {
         // The first page is the oldest of the reads, so a watch from its version misses no change.
         let version = first.version.clone();
         let mut selection = Selection::new(names);
-        for pods in labelled.into_iter().chain([whole(first)?]) {
+        for pods in labelled.into_iter().chain([items_if_complete(first)?]) {
             selection.add(pods);
         }
         loop {
-            let queries = selection.next()?;
+            let queries = selection.next_queries()?;
             if queries.is_empty() {
                 break;
             }
-            let answers = iter(&queries).map(|query| self.select(query));
+            let answers = iter(&queries).map(|query| self.read_matching_pods(query));
             selection.add(answers.buffer_unordered(AT_ONCE).try_concat().await?);
         }
-        self.watched_pods.set(selection.watched());
-        let (items, listed) = selection.finish();
+        self.watched_pods.set(selection.watch_query());
+        let (items, listed) = selection.into_components_and_count();
         Ok(Collected {
             items,
             listed,
@@ -139,41 +141,41 @@ impl ClusterReader<'_> {
     }
 
     /// The names of all pods.
-    async fn names(&self) -> Result<Vec<PodName>, ReadWhole> {
-        let spec = Spec {
-            path: pods_of(COMPONENT_NAMESPACE),
+    async fn read_pod_names(&self) -> Result<Vec<PodName>, SelectionError> {
+        let spec = ListSpec {
+            path: pods_path(COMPONENT_NAMESPACE),
             query: "includeObject=None".to_owned(),
             kind: "Table",
             accept: TABLE,
-            pages: self.pages(NAMES),
+            pages: self.page_sizes(NAME_PAGE_SIZE),
             protobuf: Box::new(|_| Err(undecodable(&"a table has no protobuf"))),
             json: JsonPage::Table(PodName::new),
         };
-        whole(list(&self.requests, &spec, &Cell::default()).await)
+        items_if_complete(read_list(&self.requests, &spec, &Cell::default()).await)
     }
 
-    async fn select(&self, query: &Query) -> Result<Vec<Sighting>, ReadWhole> {
-        let pages = self.pages(PODS);
-        whole(list(&self.requests, &self.sightings(query, pages), &self.pods_seen).await)
+    async fn read_matching_pods(&self, query: &Query) -> Result<Vec<ReadPod>, SelectionError> {
+        let pages = self.page_sizes(POD_PAGE_SIZE);
+        items_if_complete(read_list(&self.requests, &self.pod_list_spec(query, pages), &self.pods_seen).await)
     }
 
-    fn note(&self, pod: &SeenPod) {
+    fn record_other_pod(&self, pod: &SeenPod) {
         self.other_pods.borrow_mut().add(pod, self.connection.limits.cap);
     }
 
-    fn sightings(&self, query: &Query, pages: Pages) -> Spec<'_, Sighting> {
+    fn pod_list_spec(&self, query: &Query, pages: PageSizes) -> ListSpec<'_, ReadPod> {
         let wanted = &self.request.wanted;
         let sighting = |pod| {
-            self.note(&pod);
+            self.record_other_pod(&pod);
             match pod {
-                SeenPod::Kept(pod) => Some(Sighting::component(pod)),
-                SeenPod::PassedOver { meta, .. } => Some(Sighting::other(meta)),
+                SeenPod::Kept(pod) => Some(ReadPod::with_component(pod)),
+                SeenPod::PassedOver { meta, .. } => Some(ReadPod::without_component(meta)),
                 SeenPod::Elsewhere => None,
             }
         };
-        Spec {
-            path: pods_of(COMPONENT_NAMESPACE),
-            query: query.parameters(),
+        ListSpec {
+            path: pods_path(COMPONENT_NAMESPACE),
+            query: query.url_parameters(),
             kind: "PodList",
             accept: PROTOBUF,
             pages,
@@ -184,21 +186,21 @@ impl ClusterReader<'_> {
 }
 
 /// The path of a namespace's pods.
-pub(super) fn pods_of(namespace: &str) -> String {
-    format!("/api/v1/namespaces/{}/pods", encoded(namespace))
+pub(super) fn pods_path(namespace: &str) -> String {
+    format!("/api/v1/namespaces/{}/pods", percent_encoded(namespace))
 }
 
-/// The items of a complete list.
-fn whole<T>(collected: Collected<T>) -> Result<Vec<T>, ReadWhole> {
+/// The items of a list, or an error if the list is incomplete or has an unreadable item.
+fn items_if_complete<T>(collected: Collected<T>) -> Result<Vec<T>, SelectionError> {
     match collected.fault {
-        Some(fault) => Err(ReadWhole::Failed(fault)),
+        Some(fault) => Err(SelectionError::Failed(fault)),
         None if collected.broken.is_empty() => Ok(collected.items),
-        None => Err(ReadWhole::Unreadable),
+        None => Err(SelectionError::Unreadable),
     }
 }
 
 /// The pods that may belong to components.
-fn components(collected: Collected<Sighting>) -> Collected<ObservedPod> {
+fn only_component_pods(collected: Collected<ReadPod>) -> Collected<ObservedPod> {
     let Collected {
         items,
         listed,

@@ -6,28 +6,28 @@ use std::time::Duration;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};
 
-use super::collected::{Collected, listing};
+use super::collected::{Collected, into_listing};
 use super::daemon_sets::OutsidePods;
 use super::kubectl;
-use super::list::Pages;
+use super::list::PageSizes;
 use super::other_pods::OtherPods;
 use super::request::Requests;
 use super::selection::Query;
 use crate::collect::connect::request_error::RequestError;
-use crate::collect::connect::{ConnectError, Connection, interruptible};
+use crate::collect::connect::{ConnectError, Connection, run_until_ctrl_c};
 use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::inventory::k0s::is_k0s;
 use crate::inventory::labels::{OPENSHIFT, Wanted};
 use crate::inventory::observed::{Observed, ObservedLease, ObservedNode, ObservedPod, Origin, VersionAnswer};
 use crate::run_flags::RunFlags;
 
-/// Where the answers came from.
+/// The context, server and flags with which a live cluster was read.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LiveSource {
     pub context: Option<String>,
-    /// The cluster or address that a flag has put in place of the context's.
+    /// The value of `--cluster` or `--server`, if it selects another cluster than the context does.
     pub elsewhere: Option<String>,
-    /// Scheme, host and port.
+    /// The scheme, host and port of the API server.
     pub api_server: String,
     /// The flags with which another command connects to the same cluster.
     pub connection: RunFlags,
@@ -41,7 +41,7 @@ pub fn observe(
     connection: &Connection,
     request: &LiveRequest,
 ) -> Result<(Observed, LiveSource), ConnectError> {
-    let within = connection.limits.run.saturating_sub(connection.spent);
+    let within = connection.limits.run.saturating_sub(connection.time_spent);
     let read = read(connection, request, within)?;
     let source = LiveSource::of(connection, read.nodes_out_of_reach);
     Ok((read.observed, source))
@@ -51,8 +51,8 @@ pub(super) fn read(
     connection: &Connection,
     request: &LiveRequest,
     within: Duration,
-) -> Result<Read, ConnectError> {
-    let read = connection.runtime.block_on(interruptible(async {
+) -> Result<ClusterRead, ConnectError> {
+    let read = connection.runtime.block_on(run_until_ctrl_c(async {
         let requests = Requests::new(connection, Instant::now() + within);
         let reader = ClusterReader::new(connection, requests, request);
         tokio::select! {
@@ -60,7 +60,7 @@ pub(super) fn read(
             () = reader.show_progress() => unreachable!("progress is shown until the reading ends"),
         }
     }));
-    connection.console.done();
+    connection.console.clear_progress();
     read
 }
 
@@ -76,13 +76,13 @@ impl LiveSource {
     }
 }
 
-/// Enough for a small cluster, and small enough to hold in memory as JSON.
+/// A page size that is enough for a small cluster, and small enough to hold in memory as JSON.
 pub(super) const SMALL_PAGE: u32 = 500;
 
 /// What to read of the cluster.
 #[derive(Clone, Debug)]
 pub struct LiveRequest {
-    /// `-n`, where it is another namespace than kube-system.
+    /// The namespace of a hosted control plane: the value of `-n`, if that is not kube-system.
     pub hosted: Option<String>,
     /// `--chunk-size`: the size of every page; 0 asks for no pages.
     pub chunk_size: Option<u32>,
@@ -96,14 +96,14 @@ pub struct LiveRequest {
     pub check_drains: bool,
 }
 
-/// The result of one run of reads.
-pub(super) struct Read {
+/// The result of reading a cluster once, with what is needed to start watching it.
+pub(super) struct ClusterRead {
     pub(super) observed: Observed,
     /// Whether the server answered, but could not list its nodes.
     pub(super) nodes_out_of_reach: bool,
     /// The lists, each with its resource version; `None` if one is incomplete or has no version.
     pub(super) versions: Option<Vec<(List, String)>>,
-    /// The pods whose changes matter.
+    /// The query for the pods that must be watched.
     pub(super) watched_pods: Query,
     pub(super) other_pods: OtherPods,
 }
@@ -117,13 +117,13 @@ pub(super) enum List {
 }
 
 impl List {
-    fn with_version<T>(self, collected: &Collected<T>) -> Option<(Self, String)> {
+    fn with_version_if_complete<T>(self, collected: &Collected<T>) -> Option<(Self, String)> {
         let is_complete = collected.fault.is_none() && collected.broken.is_empty();
         Some((self, collected.version.clone().filter(|_| is_complete)?))
     }
 }
 
-/// One run of reads.
+/// Makes all requests for reading a cluster once.
 pub(super) struct ClusterReader<'a> {
     pub(super) connection: &'a Connection,
     pub(super) requests: Requests,
@@ -150,23 +150,31 @@ impl<'a> ClusterReader<'a> {
         }
     }
 
-    pub(super) async fn read(&self) -> Result<Read, ConnectError> {
-        let kubectl = self.ask_kubectl();
+    pub(super) async fn read(&self) -> Result<ClusterRead, ConnectError> {
+        let kubectl = self.spawn_kubectl_version();
         let (version, nodes, pods, leases, outside) = tokio::join!(
-            self.version(),
-            self.nodes(),
-            self.component_pods(),
-            self.leases(),
-            self.outside_pods(),
+            self.read_version(),
+            self.read_nodes(),
+            self.read_component_pods(),
+            self.read_leases(),
+            self.read_pods_outside_kube_system(),
         );
-        self.anything_read(version.as_ref(), nodes.as_ref(), &pods, leases.as_ref())?;
+        self.fail_if_nothing_read(version.as_ref(), nodes.as_ref(), &pods, leases.as_ref())?;
         let nodes_out_of_reach = nodes.as_ref().is_some_and(|nodes| {
-            nodes.listed == 0 && nodes.fault.as_ref().is_some_and(RequestError::is_out_of_reach)
+            nodes.listed == 0
+                && nodes
+                    .fault
+                    .as_ref()
+                    .is_some_and(RequestError::is_server_unavailable)
         });
         let versions = [
-            nodes.as_ref().map(|nodes| List::Nodes.with_version(nodes)),
-            Some(List::Pods.with_version(&pods)),
-            leases.as_ref().map(|leases| List::Leases.with_version(leases)),
+            nodes
+                .as_ref()
+                .map(|nodes| List::Nodes.with_version_if_complete(nodes)),
+            Some(List::Pods.with_version_if_complete(&pods)),
+            leases
+                .as_ref()
+                .map(|leases| List::Leases.with_version_if_complete(leases)),
         ];
         let mut observed = Observed {
             origin: Origin::Live,
@@ -175,17 +183,17 @@ impl<'a> ClusterReader<'a> {
             ..Observed::default()
         };
         if let Some(nodes) = nodes {
-            observed.nodes = listing(nodes, None);
+            observed.nodes = into_listing(nodes, None);
         }
-        observed.pods = listing(pods, Some(self.hosted.unwrap_or(COMPONENT_NAMESPACE)));
+        observed.pods = into_listing(pods, Some(self.hosted.unwrap_or(COMPONENT_NAMESPACE)));
         if let Some(leases) = leases {
-            observed.leases = listing(leases, Some(COMPONENT_NAMESPACE));
+            observed.leases = into_listing(leases, Some(COMPONENT_NAMESPACE));
         }
         self.add_unwatched(version, outside, &mut observed).await;
         observed.kubectl = kubectl.join_all().await.pop().flatten();
         let other_pods = self.other_pods.take();
         observed.gaps.extend(other_pods.unlisted_nodes(&observed));
-        Ok(Read {
+        Ok(ClusterRead {
             observed,
             other_pods,
             nodes_out_of_reach,
@@ -194,8 +202,8 @@ impl<'a> ClusterReader<'a> {
         })
     }
 
-    /// Adds what has no watch: the answers of `/version`, the pods of other namespaces, the
-    /// objects of OpenShift, the controllers of k0s, and the disruption budgets.
+    /// Adds the data that is not watched: the answers of `/version`, the pods of other namespaces, the objects of
+    /// OpenShift, the controllers of k0s, and the disruption budgets.
     pub(super) async fn add_unwatched(
         &self,
         version: Option<Result<VersionAnswer, RequestError>>,
@@ -208,10 +216,10 @@ impl<'a> ClusterReader<'a> {
         }
         let openshift = |node: &ObservedNode| node.meta.label(OPENSHIFT).is_some();
         if observed.nodes.items().iter().any(openshift) {
-            self.add_openshift(observed).await;
+            self.add_openshift_objects(observed).await;
         }
         if self.hosted.is_none() && is_k0s(observed) {
-            self.add_controllers(&mut observed.extras).await;
+            self.add_k0s_controllers(&mut observed.extras).await;
         }
         if self.hosted.is_none() && self.request.check_drains {
             self.add_budgets(&mut observed.extras).await;
@@ -219,7 +227,7 @@ impl<'a> ClusterReader<'a> {
     }
 
     /// An error if nothing was read and no request was forbidden: then there is no cluster to judge.
-    fn anything_read(
+    fn fail_if_nothing_read(
         &self,
         version: Option<&Result<VersionAnswer, RequestError>>,
         nodes: Option<&Collected<ObservedNode>>,
@@ -249,7 +257,7 @@ impl<'a> ClusterReader<'a> {
             RequestError::Garbled(_) | RequestError::Cut | RequestError::Expired(_) => 5,
         };
         match faults.iter().min_by_key(telling) {
-            Some(fault) => Err(ConnectError::nothing_read(
+            Some(fault) => Err(ConnectError::from_failed_read(
                 &self.connection.api_server(),
                 (*fault).clone(),
             )),
@@ -257,8 +265,9 @@ impl<'a> ClusterReader<'a> {
         }
     }
 
-    /// Asks the local kubectl beside the reads; a cluster that cannot be read does not wait for it.
-    fn ask_kubectl(&self) -> JoinSet<Option<String>> {
+    /// Starts to ask the local kubectl for its version in the background. If the cluster cannot be read, the answer is
+    /// not awaited.
+    fn spawn_kubectl_version(&self) -> JoinSet<Option<String>> {
         let told = self.request.kubectl_version.clone();
         let mut asked = JoinSet::new();
         asked.spawn(async move {
@@ -270,10 +279,10 @@ impl<'a> ClusterReader<'a> {
         asked
     }
 
-    /// The pages of a list: `--chunk-size`, else `large`.
-    pub(super) fn pages(&self, large: u32) -> Pages {
+    /// The page sizes of a list: `--chunk-size` if it is given, else `large` and [`SMALL_PAGE`].
+    pub(super) fn page_sizes(&self, large: u32) -> PageSizes {
         let [large, small] = [large, SMALL_PAGE].map(|own| self.request.chunk_size.unwrap_or(own));
-        Pages { large, small }
+        PageSizes { large, small }
     }
 
     /// Shows the progress after half a second.
@@ -284,7 +293,7 @@ impl<'a> ClusterReader<'a> {
             let server = self.connection.api_server();
             self.connection
                 .console
-                .progress(format!("reading {server}: {nodes} nodes, {pods} pods"));
+                .show_progress(format!("reading {server}: {nodes} nodes, {pods} pods"));
             sleep(Duration::from_millis(100)).await;
         }
     }

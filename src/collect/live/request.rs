@@ -1,4 +1,4 @@
-//! One GET with its headers, time limits and retries. [`answer`] reads the response.
+//! Sends a GET request with its headers, time limits and retries. [`answer`] reads the response.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -21,27 +21,27 @@ use crate::collect::connect::{Connection, ReadLimits};
 /// The number of attempts for one request.
 const TRIES: u32 = 4;
 
-/// The same while the server answers with a `Retry-After`: kubectl then asks ten times more.
+/// The number of attempts for one request while the server answers with a `Retry-After`. kubectl then retries ten times.
 const BUSY_TRIES: u32 = 11;
 
 /// A request with a longer `Retry-After` is not repeated. API Priority and Fairness asks for at most this.
 const LONGEST_PAUSE: Duration = Duration::from_secs(32);
 
-/// A longer pause gets a warning. Only a `Retry-After` leads to one.
-const LONGEST_SILENCE: Duration = Duration::from_secs(1);
+/// The longest pause before a retry that gets no warning. Only a `Retry-After` leads to a longer one.
+const LONGEST_PAUSE_WITHOUT_WARNING: Duration = Duration::from_secs(1);
 
-/// Everything that a request needs.
+/// Sends GET requests to one cluster, with time limits, retries and logging.
 #[derive(Clone)]
 pub(super) struct Requests {
     client: Client,
     pub(super) console: Arc<Console>,
     limits: ReadLimits,
-    /// When all requests must be over.
+    /// The time at which all requests must have ended.
     deadline: Deadline,
     /// The server's address, to be shown.
     base: String,
     headers: Arc<[(HeaderName, HeaderValue)]>,
-    large: answer::Turns,
+    shared_buffer: answer::LargeBodyBuffer,
 }
 
 /// Counts the attempts of one request.
@@ -53,7 +53,7 @@ pub(super) struct Tries {
 
 impl Tries {
     /// Counts a failed attempt. Returns the pause before the next one, if there is a next one.
-    fn pause_after(&mut self, fault: &RequestError) -> Option<Duration> {
+    fn pause_before_retry(&mut self, fault: &RequestError) -> Option<Duration> {
         let (made, most) = match fault.retry_after() {
             Some(_) => (&mut self.busy, BUSY_TRIES),
             None => (&mut self.other, TRIES),
@@ -73,7 +73,7 @@ impl Requests {
             limits: connection.limits,
             deadline: Deadline {
                 until: deadline,
-                too_long: RequestError::RunTimedOut(connection.limits.run),
+                error: RequestError::RunTimedOut(connection.limits.run),
             },
             base: connection
                 .address
@@ -82,7 +82,7 @@ impl Requests {
                 .trim_end_matches('/')
                 .to_owned(),
             headers: connection.clients.headers().into(),
-            large: Arc::default(),
+            shared_buffer: Arc::default(),
         }
     }
 
@@ -91,15 +91,15 @@ impl Requests {
     }
 
     /// Requests that may each take this long, and together twice as long, whatever `--request-timeout` is.
-    pub(super) fn within(connection: &Connection, limit: Duration) -> Self {
+    pub(super) fn with_timeout(connection: &Connection, limit: Duration) -> Self {
         let mut requests = Self::new(connection, Instant::now() + limit * 2);
         requests.limits.request = Some(limit);
-        requests.deadline.too_long = RequestError::TimedOut(limit * 2);
+        requests.deadline.error = RequestError::TimedOut(limit * 2);
         requests
     }
 
-    /// The same requests over connections of their own.
-    pub(super) fn over(&self, client: Client) -> Self {
+    /// A copy that sends its requests through `client`, and so over other connections.
+    pub(super) fn with_client(&self, client: Client) -> Self {
         Self {
             client,
             ..self.clone()
@@ -107,30 +107,30 @@ impl Requests {
     }
 
     /// Repeats a request until it succeeds, or until a retry cannot help.
-    pub(super) async fn get(
+    pub(super) async fn get_with_retries(
         &self,
         path: &str,
         accept: &'static str,
         tries: &mut Tries,
     ) -> Result<Answer, RequestError> {
         loop {
-            match self.attempt(path, accept).await {
+            match self.send_once(path, accept).await {
                 Ok(answer) => return Ok(answer),
-                Err(fault) => self.pause(fault, tries).await?,
+                Err(fault) => self.wait_before_retry(fault, tries).await?,
             }
         }
     }
 
-    /// Asks for something small and reads it whole.
-    pub(super) async fn text(&self, path: &str) -> Result<Vec<u8>, RequestError> {
-        self.text_up_to(path, answer::LARGEST_REFUSAL).await
+    /// Requests a small JSON document and returns its whole body.
+    pub(super) async fn get_small_json(&self, path: &str) -> Result<Vec<u8>, RequestError> {
+        self.get_json_up_to(path, answer::LARGEST_SMALL_BODY).await
     }
 
-    pub(super) async fn text_up_to(&self, path: &str, bytes: usize) -> Result<Vec<u8>, RequestError> {
+    pub(super) async fn get_json_up_to(&self, path: &str, bytes: usize) -> Result<Vec<u8>, RequestError> {
         let mut tries = Tries::default();
         loop {
-            let mut answer = self.get(path, JSON, &mut tries).await?;
-            match answer.whole(bytes).await.map(std::mem::take) {
+            let mut answer = self.get_with_retries(path, JSON, &mut tries).await?;
+            match answer.read_to_end(bytes).await.map(std::mem::take) {
                 Ok(_) if answer.encoding != Encoding::Json => {
                     return Err(RequestError::Garbled("it is protobuf instead of JSON".to_owned()));
                 }
@@ -138,18 +138,22 @@ impl Requests {
                     log::body(&self.console, Some(answer.encoding), JSON, &bytes);
                     return Ok(bytes);
                 }
-                Err(fault) => self.pause(fault, &mut tries).await?,
+                Err(fault) => self.wait_before_retry(fault, &mut tries).await?,
             }
         }
     }
 
     /// Waits before a retry, or returns the error if a retry cannot help.
-    pub(super) async fn pause(&self, fault: RequestError, tries: &mut Tries) -> Result<(), RequestError> {
+    pub(super) async fn wait_before_retry(
+        &self,
+        fault: RequestError,
+        tries: &mut Tries,
+    ) -> Result<(), RequestError> {
         let is_in_time = |pause: &Duration| Instant::now() + *pause < self.deadline.until;
-        let Some(pause) = tries.pause_after(&fault).filter(is_in_time) else {
+        let Some(pause) = tries.pause_before_retry(&fault).filter(is_in_time) else {
             return Err(fault);
         };
-        if pause > LONGEST_SILENCE {
+        if pause > LONGEST_PAUSE_WITHOUT_WARNING {
             self.console
                 .warn("the server is busy and asks to wait; trying again");
         }
@@ -161,14 +165,14 @@ impl Requests {
         Ok(())
     }
 
-    async fn attempt(&self, path: &str, accept: &'static str) -> Result<Answer, RequestError> {
+    async fn send_once(&self, path: &str, accept: &'static str) -> Result<Answer, RequestError> {
         let started = Instant::now();
         let limit = TimeLimit {
-            own: self.limits.request.map(|limit| Deadline {
+            this_request: self.limits.request.map(|limit| Deadline {
                 until: started + limit,
-                too_long: RequestError::TimedOut(limit),
+                error: RequestError::TimedOut(limit),
             }),
-            of_read: self.deadline.clone(),
+            whole_read: self.deadline.clone(),
         };
         let url: Uri = format!("{}{path}", self.base)
             .parse()
@@ -179,9 +183,11 @@ impl Requests {
             .header(ACCEPT, accept)
             .body(Body::empty())
             .map_err(|error| RequestError::Garbled(error.to_string()))?;
-        let sent = limit.first().limit(self.client.send(request)).await;
+        let sent = limit.earliest().enforce(self.client.send(request)).await;
         let response = sent.and_then(|sent| {
-            sent.map_err(|error| RequestError::of_client(&error).map_texts(|text| self.console.mask(text)))
+            sent.map_err(|error| {
+                RequestError::from_client_error(&error).map_texts(|text| self.console.mask(text))
+            })
         });
         let outcome = response
             .as_ref()
@@ -189,9 +195,9 @@ impl Requests {
         log::response(&self.console, &shown, outcome, started.elapsed());
         let response = response?;
         self.show_warnings(response.headers());
-        let answer = match answer::fault(response.status(), response.headers(), &url) {
+        let answer = match answer::redirect_error(response.status(), response.headers(), &url) {
             Some(fault) => Err(fault),
-            None => answer::of(response, limit, &self.large, &self.console).await,
+            None => answer::from_response(response, limit, &self.shared_buffer, &self.console).await,
         };
         answer.map_err(|fault| fault.map_texts(|text| self.console.mask(text)))
     }
@@ -205,8 +211,8 @@ impl Requests {
     }
 }
 
-/// A value of a query, or a segment of a path.
-pub(super) fn encoded(text: &str) -> String {
+/// Percent-encodes a value of a query, or a segment of a path.
+pub(super) fn percent_encoded(text: &str) -> String {
     const RESERVED: &AsciiSet = &NON_ALPHANUMERIC
         .remove(b'-')
         .remove(b'_')
@@ -244,7 +250,7 @@ mod tests {
             retry_after: retry_after.map(Duration::from_secs),
             ..StatusError::default()
         });
-        let pauses = std::iter::from_fn(|| tries.pause_after(&fault)).take(20);
+        let pauses = std::iter::from_fn(|| tries.pause_before_retry(&fault)).take(20);
         pauses.map(|pause| pause.as_millis()).collect()
     }
 
@@ -281,12 +287,12 @@ mod tests {
         let at_deadline = |requests: Requests| {
             let answer = connection.runtime.block_on(async {
                 tokio::time::sleep_until(requests.deadline.until).await;
-                requests.text("/version").await
+                requests.get_small_json("/version").await
             });
             answer.unwrap_err().to_string()
         };
         assert_eq!(
-            at_deadline(Requests::within(&connection, Duration::from_millis(10))),
+            at_deadline(Requests::with_timeout(&connection, Duration::from_millis(10))),
             "no complete answer within 20 ms"
         );
         assert_eq!(
@@ -297,7 +303,7 @@ mod tests {
 
     #[test]
     fn a_token_is_encoded_for_the_query() {
-        assert_eq!(encoded("a+b/c=~ü"), "a%2Bb%2Fc%3D~%C3%BC");
+        assert_eq!(percent_encoded("a+b/c=~ü"), "a%2Bb%2Fc%3D~%C3%BC");
     }
 
     #[test]

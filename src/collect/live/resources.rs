@@ -5,12 +5,12 @@ use std::cell::Cell;
 
 use tokio::task::JoinSet;
 
-use super::collected::{Collected, listing};
+use super::collected::{Collected, into_listing};
 use super::encoding::{JSON, PROTOBUF};
-use super::list::{JsonPage, Spec, list};
+use super::list::{JsonPage, ListSpec, read_list};
 use super::reader::{ClusterReader, SMALL_PAGE};
 use super::request::Requests;
-use crate::collect::connect::Clients;
+use crate::collect::connect::ClientFactory;
 use crate::collect::connect::request_error::RequestError;
 use crate::collect::wire::{json, proto, undecodable};
 use crate::inventory::component::{Component, OPENSHIFT_PROXY_NAMESPACE};
@@ -18,21 +18,22 @@ use crate::inventory::component_pod::claims;
 use crate::inventory::extras::{ExtraList, Extras};
 use crate::inventory::k0s::{self, LEASE_NAMESPACE};
 use crate::inventory::observed::{
-    Connections, Listing, Observed, ObservedLease, ObservedNode, ObservedOperator, VersionAnswer, live_leases,
+    Connections, Listing, Observed, ObservedLease, ObservedNode, ObservedOperator, VersionAnswer,
+    count_live_leases,
 };
 use crate::inventory::read_gap::{ReadFault, ReadGap, Resource};
 use crate::text::excerpt;
 
-/// The limit on additional connections.
-const MOST: usize = 8;
+/// The most new connections over which `/version` is requested again.
+const MOST_NEW_CONNECTIONS: usize = 8;
 
 impl ClusterReader<'_> {
-    pub(super) async fn version(&self) -> Option<Result<VersionAnswer, RequestError>> {
-        // A hosted control plane's apiserver is not the one that answers.
+    pub(super) async fn read_version(&self) -> Option<Result<VersionAnswer, RequestError>> {
+        // `/version` would be answered by the hosting cluster, and not by the hosted control plane.
         if self.hosted.is_some() || self.request.server_version.is_some() {
             return None;
         }
-        Some(ask(&self.requests).await)
+        Some(request_version(&self.requests).await)
     }
 
     /// Adds the answer of `/version`. If no apiserver pod is visible and several apiservers run, it adds the answers of
@@ -47,7 +48,7 @@ impl ClusterReader<'_> {
                 .iter()
                 .any(|claim| claim.component == Component::KubeApiserver)
         });
-        let living = live_leases(observed.leases.items()).unwrap_or(0);
+        let living = count_live_leases(observed.leases.items()).unwrap_or(0);
         match first {
             Ok(answer) => observed.versions.push(answer),
             Err(fault) => observed.gaps.push(ReadGap::Failed {
@@ -58,12 +59,13 @@ impl ClusterReader<'_> {
             }),
         }
         if !sees_apiserver && living > 1 {
-            let fresh = ask_afresh(&self.requests, &self.connection.clients, living).await;
+            let fresh =
+                request_version_on_new_connections(&self.requests, &self.connection.clients, living).await;
             observed.connections = Some(Connections {
                 tried: fresh.tried,
                 answered: fresh.answers.len().max(observed.versions.len()),
             });
-            // The first answer adds to them only where no fresh connection led to the same apiserver.
+            // The first answer is kept only if no new connection gave the same answer.
             observed.versions.retain(|first| !fresh.answers.contains(first));
             observed.versions.extend(fresh.answers);
             // The report must not depend on which apiserver answered first.
@@ -73,14 +75,13 @@ impl ClusterReader<'_> {
 }
 
 /// The answers of `/version` over new connections.
-struct Afresh {
+struct NewConnectionAnswers {
     answers: Vec<VersionAnswer>,
     tried: usize,
 }
 
-/// Asks for `/version`.
-async fn ask(requests: &Requests) -> Result<VersionAnswer, RequestError> {
-    let bytes = requests.text("/version").await?;
+async fn request_version(requests: &Requests) -> Result<VersionAnswer, RequestError> {
+    let bytes = requests.get_small_json("/version").await?;
     let garbled = |why: String| RequestError::Garbled(why);
     let text = std::str::from_utf8(&bytes).map_err(|_| garbled("it is not UTF-8".to_owned()))?;
     json::version(text)
@@ -90,79 +91,84 @@ async fn ask(requests: &Requests) -> Result<VersionAnswer, RequestError> {
 
 /// Requests `/version` over one new connection for each running apiserver. The first connection does not count: a
 /// round-robin load balancer has served the lists since, and may choose the same apiserver again.
-async fn ask_afresh(requests: &Requests, clients: &Clients, live: usize) -> Afresh {
-    let tried = live.min(MOST);
+async fn request_version_on_new_connections(
+    requests: &Requests,
+    clients: &ClientFactory,
+    live: usize,
+) -> NewConnectionAnswers {
+    let tried = live.min(MOST_NEW_CONNECTIONS);
     let mut asked = JoinSet::new();
     for _ in 0..tried {
-        if let Ok(client) = clients.client() {
-            let requests = requests.over(client);
-            asked.spawn(async move { ask(&requests).await });
+        if let Ok(client) = clients.new_client() {
+            let requests = requests.with_client(client);
+            asked.spawn(async move { request_version(&requests).await });
         }
     }
     let answers = asked.join_all().await.into_iter().flatten().collect();
-    Afresh { answers, tried }
+    NewConnectionAnswers { answers, tried }
 }
 
 pub(super) const NODES_PATH: &str = "/api/v1/nodes";
 pub(super) const LEASES_PATH: &str = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";
 pub(super) const LEASES_QUERY: &str = "labelSelector=apiserver.kubernetes.io%2Fidentity%3Dkube-apiserver";
 
-/// Nodes in a page. Each has about six kilobytes and is decoded while it arrives.
-const NODES: u32 = 10_000;
+/// The page size for Nodes. A Node has about six kilobytes and is decoded while it arrives.
+const NODE_PAGE_SIZE: u32 = 10_000;
 
-/// Each apiserver has one Lease.
-const LEASES: u32 = 500;
+/// The page size for the Leases of kube-apiservers. Each kube-apiserver has one.
+const LEASE_PAGE_SIZE: u32 = 500;
 
 impl ClusterReader<'_> {
-    pub(super) async fn nodes(&self) -> Option<Collected<ObservedNode>> {
+    pub(super) async fn read_nodes(&self) -> Option<Collected<ObservedNode>> {
         if self.hosted.is_some() {
             return None;
         }
         let wanted = &self.request.wanted;
-        let spec = Spec {
+        let spec = ListSpec {
             path: NODES_PATH.to_owned(),
             query: String::new(),
             kind: "NodeList",
             accept: PROTOBUF,
-            pages: self.pages(NODES),
+            pages: self.page_sizes(NODE_PAGE_SIZE),
             protobuf: Box::new(|bytes| proto::node(bytes, wanted).map(Some)),
             json: JsonPage::List(Box::new(|text| json::node(text, wanted).map(Some))),
         };
-        Some(list(&self.requests, &spec, &self.nodes_seen).await)
+        Some(read_list(&self.requests, &spec, &self.nodes_seen).await)
     }
 
-    pub(super) async fn leases(&self) -> Option<Collected<ObservedLease>> {
+    pub(super) async fn read_leases(&self) -> Option<Collected<ObservedLease>> {
         if self.hosted.is_some() {
             return None;
         }
-        let spec = Spec {
+        let spec = ListSpec {
             path: LEASES_PATH.to_owned(),
             query: LEASES_QUERY.to_owned(),
             kind: "LeaseList",
             accept: PROTOBUF,
-            pages: self.pages(LEASES),
+            pages: self.page_sizes(LEASE_PAGE_SIZE),
             protobuf: Box::new(proto::lease),
             json: JsonPage::List(Box::new(json::lease)),
         };
-        Some(list(&self.requests, &spec, &Cell::default()).await)
+        Some(read_list(&self.requests, &spec, &Cell::default()).await)
     }
 }
 
-/// A cluster has about thirty.
-const OPERATORS: u32 = 500;
+/// The page size for OpenShift's ClusterOperators. A cluster has about thirty.
+const OPERATOR_PAGE_SIZE: u32 = 500;
 
 impl ClusterReader<'_> {
     /// Adds the ClusterOperators, and the pods in the namespace of kube-proxy.
-    pub(super) async fn add_openshift(&self, observed: &mut Observed) {
+    pub(super) async fn add_openshift_objects(&self, observed: &mut Observed) {
         const PROXIES: &str = OPENSHIFT_PROXY_NAMESPACE;
-        let (operators, proxies) = tokio::join!(self.operators(), self.whole_namespace(PROXIES));
+        let (operators, proxies) =
+            tokio::join!(self.read_cluster_operators(), self.read_whole_namespace(PROXIES));
         // MicroShift has no ClusterOperators: its control plane is hidden, and nothing is missing.
         let absent = operators.listed == 0
             && matches!(&operators.fault, Some(RequestError::Status(status)) if status.code == 404);
         if !absent {
-            observed.operators = listing(operators, None);
+            observed.operators = into_listing(operators, None);
         }
-        let proxies = listing(proxies, Some(PROXIES));
+        let proxies = into_listing(proxies, Some(PROXIES));
         observed
             .gaps
             .extend(proxies.unread(Resource::Pods, Some(PROXIES)));
@@ -178,47 +184,47 @@ impl ClusterReader<'_> {
         }
     }
 
-    async fn operators(&self) -> Collected<ObservedOperator> {
-        let spec = Spec {
+    async fn read_cluster_operators(&self) -> Collected<ObservedOperator> {
+        let spec = ListSpec {
             path: "/apis/config.openshift.io/v1/clusteroperators".to_owned(),
             query: String::new(),
             kind: "ClusterOperatorList",
             accept: JSON,
-            pages: self.pages(OPERATORS),
+            pages: self.page_sizes(OPERATOR_PAGE_SIZE),
             protobuf: Box::new(|_| Err(undecodable(&"custom resources have no protobuf"))),
             json: JsonPage::List(Box::new(|text| json::operator(text).map(Some))),
         };
-        list(&self.requests, &spec, &Cell::default()).await
+        read_list(&self.requests, &spec, &Cell::default()).await
     }
 }
 
-/// The namespace also has a Lease for each node.
-const CONTROLLER_LEASES: u32 = 10_000;
+/// The page size for the Leases of k0s controllers. Their namespace also has a Lease for each node.
+const CONTROLLER_LEASE_PAGE_SIZE: u32 = 10_000;
 
 impl ClusterReader<'_> {
-    pub(super) async fn add_controllers(&self, extras: &mut Extras) {
-        let control_nodes = Spec {
+    pub(super) async fn add_k0s_controllers(&self, extras: &mut Extras) {
+        let control_nodes = ListSpec {
             path: "/apis/autopilot.k0sproject.io/v1beta2/controlnodes".to_owned(),
             query: String::new(),
             kind: "ControlNodeList",
             accept: JSON,
-            pages: self.pages(SMALL_PAGE),
+            pages: self.page_sizes(SMALL_PAGE),
             protobuf: Box::new(|_| Err(undecodable(&"custom resources have no protobuf"))),
             json: JsonPage::List(Box::new(|text| Ok(json::members(text)?.control_node()))),
         };
-        let leases = Spec {
+        let leases = ListSpec {
             path: format!("/apis/coordination.k8s.io/v1/namespaces/{LEASE_NAMESPACE}/leases"),
             query: String::new(),
             kind: "LeaseList",
             accept: PROTOBUF,
-            pages: self.pages(CONTROLLER_LEASES),
+            pages: self.page_sizes(CONTROLLER_LEASE_PAGE_SIZE),
             protobuf: Box::new(|bytes| Ok(proto::members(bytes)?.controller_lease())),
             json: JsonPage::List(Box::new(|text| Ok(json::members(text)?.controller_lease()))),
         };
         let seen = Cell::default();
         let (control_nodes, leases) = tokio::join!(
-            list(&self.requests, &control_nodes, &seen),
-            list(&self.requests, &leases, &seen)
+            read_list(&self.requests, &control_nodes, &seen),
+            read_list(&self.requests, &leases, &seen)
         );
         let mut objects = Vec::new();
         for (list, collected) in [

@@ -1,10 +1,10 @@
 //! Decides which pods of a large namespace are read completely: only those that can belong to a component. The next
-//! queries follow from the names of all pods and the answers so far; [`pods`](super::pods) sends them. Labels find
-//! most component pods. Of every other [stem](PodName) one pod is asked for by name, and where it turns out to
-//! run a component's image, all others of its stem too. What is found is what the whole list would have given, but for
-//! a pod whose siblings of the same stem run another image ([`super::pod_name`] says when that happens).
+//! queries follow from the names of all pods and the answers so far; [`pods`](super::pods) sends them. Labels find most
+//! component pods. For every other [stem](PodName), one pod is requested by name. If it runs a component's image, all
+//! other pods of its stem are requested too. The result equals that of the whole list, unless pods of one stem run
+//! different images (see below).
 //!
-//! The stem of a pod's name: the part that all pods of one template share. Pods with the same stem run the same images,
+//! The stem of a pod's name is the part that all pods of one template share. Pods with the same stem run the same images,
 //! so only one of them has to be read.
 //!
 //! A Deployment's pods keep their `ReplicaSet`'s hash, so two templates are two stems. `DaemonSet`s and `StatefulSet`s
@@ -16,18 +16,18 @@ use std::collections::BTreeSet;
 use compact_str::CompactString;
 use foldhash::HashMap;
 
-use super::request::encoded;
+use super::request::percent_encoded;
 use crate::inventory::component_pod::{is_only_for_risks, label_selectors};
 use crate::inventory::observed::{Meta, ObservedPod};
 
-/// With more stems than this to ask for, the whole list is quicker.
+/// The most stems (name prefixes of workloads) for which a pod is requested. With more, reading all pods is quicker.
 pub(super) const MOST_STEMS: usize = 50;
 
 /// The limit for pods that are requested by name.
 const MOST_NAMES: usize = 2 * MOST_STEMS;
 
-/// Up to this many pods of a stem are requested by name; more are requested by a label that they share.
-pub(super) const FEW: usize = 8;
+/// Up to this many pods of one workload are requested by name; more are requested by a label that they share.
+pub(super) const MOST_NAMED_PER_STEM: usize = 8;
 
 /// Labels that the pods of one workload share.
 const WORKLOAD_LABELS: [&str; 4] = ["k8s-app", "app", "app.kubernetes.io/name", "component"];
@@ -38,77 +38,81 @@ pub(super) enum Query {
     All,
     /// The pods that a label selector selects.
     Labelled(String),
-    /// The pod of that name: a list, so that the right to list is enough.
+    /// The pod of this name. It is requested as a list, so that the permission to list is enough.
     Named(String),
 }
 
 impl Query {
     /// The queries for the known labels of components.
-    pub(super) fn of_component_labels() -> Vec<Self> {
+    pub(super) fn for_component_labels() -> Vec<Self> {
         label_selectors().into_iter().map(Self::Labelled).collect()
     }
 
-    /// As parameters of a request.
-    pub(super) fn parameters(&self) -> String {
+    /// The query as encoded URL parameters.
+    pub(super) fn url_parameters(&self) -> String {
         match self {
             Self::All => String::new(),
-            Self::Labelled(selector) => format!("labelSelector={}", encoded(selector)),
-            Self::Named(name) => format!("fieldSelector={}", encoded(&format!("metadata.name={name}"))),
+            Self::Labelled(selector) => format!("labelSelector={}", percent_encoded(selector)),
+            Self::Named(name) => format!(
+                "fieldSelector={}",
+                percent_encoded(&format!("metadata.name={name}"))
+            ),
         }
     }
 }
 
-/// A pod that was read.
-pub(super) struct Sighting {
+/// A pod that was read, with the fields that the selection needs.
+pub(super) struct ReadPod {
     pub(super) name: CompactString,
-    /// When it was written; versions of one cluster's objects can be compared.
+    /// The pod's resource version, which shows the newer of two copies from one cluster.
     version: Option<u64>,
     /// The pod, if it may belong to a component.
     pub(super) component: Option<ObservedPod>,
-    /// For other pods: the key of a label whose value is a prefix of the name, and the length of that value.
-    named_after: Option<(&'static str, usize)>,
+    /// The key of a workload label whose value is a prefix of the pod's name, and the length of that value. It is set
+    /// only for a pod that belongs to no component.
+    name_prefix_label: Option<(&'static str, usize)>,
 }
 
-impl Sighting {
+impl ReadPod {
     /// A pod that may belong to a component.
-    pub(super) fn component(pod: ObservedPod) -> Self {
+    pub(super) fn with_component(pod: ObservedPod) -> Self {
         Self {
             name: pod.meta.name.as_str().into(),
-            version: version(&pod.meta),
+            version: resource_version(&pod.meta),
             component: Some(pod),
-            named_after: None,
+            name_prefix_label: None,
         }
     }
 
     /// A pod that does not belong to a component.
-    pub(super) fn other(meta: Meta) -> Self {
-        let named_after = WORKLOAD_LABELS.into_iter().find_map(|key| {
+    pub(super) fn without_component(meta: Meta) -> Self {
+        let name_prefix_label = WORKLOAD_LABELS.into_iter().find_map(|key| {
             let value = meta.label(key)?;
             let rest = meta.name.strip_prefix(value)?;
             rest.starts_with('-').then_some((key, value.len()))
         });
         Self {
-            named_after,
-            version: version(&meta),
+            name_prefix_label,
+            version: resource_version(&meta),
             name: meta.name.into(),
             component: None,
         }
     }
 }
 
-/// There are more stems, or more pods of a stem, than are worth asking for.
+/// The error that so many pods would have to be requested by name that reading all pods is quicker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("more than {MOST_STEMS} workloads, or {MOST_NAMES} pods, would have to be asked for by name")]
-pub(super) struct TooMany;
+pub(super) struct TooManyQueries;
 
-/// What is known so far.
+/// The state of a selection: the names of all pods, the pods that were read, and the queries that were sent.
 #[derive(Default)]
 pub(super) struct Selection {
-    /// All names, sorted by stem.
+    /// The names of all pods of the namespace, sorted by stem.
     names: Vec<PodName>,
     /// Every pod read, sorted by name.
-    read: Vec<Sighting>,
-    asked: BTreeSet<Query>,
+    read: Vec<ReadPod>,
+    sent_queries: BTreeSet<Query>,
 }
 
 impl Selection {
@@ -122,8 +126,8 @@ impl Selection {
         }
     }
 
-    /// Adds pods. Of two copies, from lists of two moments, the newer one counts, whatever it runs by now.
-    pub(super) fn add(&mut self, mut pods: Vec<Sighting>) {
+    /// Adds pods that were read. If a pod was read twice, the newer copy is kept, whatever image it runs.
+    pub(super) fn add(&mut self, mut pods: Vec<ReadPod>) {
         // The longer list has megabytes, so it is not copied.
         if pods.len() > self.read.len() {
             std::mem::swap(&mut pods, &mut self.read);
@@ -134,15 +138,15 @@ impl Selection {
         self.read.dedup_by(|a, b| a.name == b.name);
     }
 
-    fn by_name(&self) -> HashMap<&str, &Sighting> {
+    fn pods_by_name(&self) -> HashMap<&str, &ReadPod> {
         self.read.iter().map(|pod| (&*pod.name, pod)).collect()
     }
 
     /// The next queries; none if the selection is complete.
-    pub(super) fn next(&mut self) -> Result<Vec<Query>, TooMany> {
+    pub(super) fn next_queries(&mut self) -> Result<Vec<Query>, TooManyQueries> {
         let mut queries = BTreeSet::new();
         let mut stems = 0;
-        let by_name = self.by_name();
+        let by_name = self.pods_by_name();
         for siblings in self.names.chunk_by(|a, b| a.stem() == b.stem()) {
             let read = |name: &PodName| by_name.get(name.as_str());
             let unread = siblings
@@ -150,16 +154,17 @@ impl Selection {
                 .filter(|name| read(name).is_none())
                 .map(|name| Query::Named(name.as_str().to_owned()))
                 // A pod that was requested and not returned has been deleted.
-                .filter(|query| !self.asked.contains(query));
+                .filter(|query| !self.sent_queries.contains(query));
             let mut known = siblings.iter().filter_map(read).peekable();
             let is_unknown = known.peek().is_none();
-            // One pod of cluster-autoscaler is enough, and a label has found those of etcd.
+            // Pods that matter only for risks need no further queries: one pod of cluster-autoscaler is enough, and the
+            // pods of etcd were found by their label.
             let mut components = known.filter_map(|pod| pod.component.as_ref());
             if let Some(component) = components.find(|pod| !is_only_for_risks(pod)) {
                 let unread: Vec<_> = unread.take(MOST_NAMES + 1).collect();
-                let by_label = workload(component).filter(|query| !self.asked.contains(query));
+                let by_label = workload_query(component).filter(|query| !self.sent_queries.contains(query));
                 match by_label {
-                    Some(query) if unread.len() > FEW => queries.extend([query]),
+                    Some(query) if unread.len() > MOST_NAMED_PER_STEM => queries.extend([query]),
                     _ => queries.extend(unread),
                 }
             } else if is_unknown {
@@ -168,24 +173,28 @@ impl Selection {
                 queries.extend(first);
             }
         }
-        self.asked.extend(queries.iter().cloned());
-        let named = self.asked.iter().filter(|query| matches!(query, Query::Named(_)));
+        self.sent_queries.extend(queries.iter().cloned());
+        let named = self
+            .sent_queries
+            .iter()
+            .filter(|query| matches!(query, Query::Named(_)));
         if stems > MOST_STEMS || named.count() > MOST_NAMES {
-            return Err(TooMany);
+            return Err(TooManyQueries);
         }
         Ok(queries.into_iter().collect())
     }
 
     /// The query for a watch. It leaves out the large workloads that run no component, instead of naming those that do:
     /// a new component's pod may have any label.
-    pub(super) fn watched(&self) -> Query {
-        let by_name = self.by_name();
+    pub(super) fn watch_query(&self) -> Query {
+        let by_name = self.pods_by_name();
         let large = self.names.chunk_by(|a, b| a.stem() == b.stem());
         let labels = large
-            .filter(|siblings| siblings.len() > FEW)
+            .filter(|siblings| siblings.len() > MOST_NAMED_PER_STEM)
             .filter_map(|siblings| {
                 let pod = siblings.iter().find_map(|name| by_name.get(name.as_str()))?;
-                pod.named_after.map(|(key, length)| (key, &pod.name[..length]))
+                pod.name_prefix_label
+                    .map(|(key, length)| (key, &pod.name[..length]))
             });
         let mut labels: BTreeSet<(&str, &str)> = labels.take(MOST_STEMS).collect();
         let components = || self.read.iter().filter_map(|pod| pod.component.as_ref());
@@ -202,8 +211,8 @@ impl Selection {
     }
 
     /// The pods that may belong to a component, and the number of all pods.
-    pub(super) fn finish(self) -> (Vec<ObservedPod>, usize) {
-        let by_name = self.by_name();
+    pub(super) fn into_components_and_count(self) -> (Vec<ObservedPod>, usize) {
+        let by_name = self.pods_by_name();
         let unread = self
             .names
             .iter()
@@ -215,12 +224,12 @@ impl Selection {
     }
 }
 
-fn version(meta: &Meta) -> Option<u64> {
+fn resource_version(meta: &Meta) -> Option<u64> {
     meta.resource_version.as_deref()?.parse().ok()
 }
 
 /// The selector for all pods of this pod's workload.
-fn workload(pod: &ObservedPod) -> Option<Query> {
+fn workload_query(pod: &ObservedPod) -> Option<Query> {
     WORKLOAD_LABELS.into_iter().find_map(|key| {
         let value = pod.meta.label(key).filter(|value| !value.is_empty())?;
         Some(Query::Labelled(format!("{key}={value}")))
@@ -245,26 +254,26 @@ pub(super) struct Stem<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum NameSuffix {
     Nothing,
-    /// Generated for a `DaemonSet`, a `ReplicaSet` or a Job.
+    /// A random suffix, generated for a pod of a `DaemonSet`, a `ReplicaSet` or a Job.
     Generated,
     Ordinal,
-    /// A static pod's node.
+    /// The name of a static pod's node.
     Node,
 }
 
 /// The letters and digits of which Kubernetes generates names: no vowels, nothing that looks like another.
-const ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
+const RANDOM_SUFFIX_ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
 
 /// The length of a random suffix.
-const GENERATED: usize = 5;
+const RANDOM_SUFFIX_LENGTH: usize = 5;
 
 /// The limit for a generated name. Kubernetes truncates a longer prefix, including its hyphen.
-const LONGEST_GENERATED: usize = 63;
+const LONGEST_GENERATED_NAME: usize = 63;
 
 impl PodName {
     /// The name of a pod that runs on `node`.
     pub(super) fn new(name: &str, node: Option<&str>) -> Self {
-        let (stem, suffix) = split(name, node.unwrap_or_default());
+        let (stem, suffix) = split_stem(name, node.unwrap_or_default());
         Self {
             name: name.into(),
             suffix_length: u32::try_from(name.len() - stem.len()).unwrap_or(0),
@@ -276,7 +285,7 @@ impl PodName {
         &self.name
     }
 
-    /// The stem that it shares with the other pods of its template.
+    /// The part of the name that this pod shares with the other pods of its template.
     fn stem(&self) -> Stem<'_> {
         Stem {
             text: &self.name[..self.name.len() - self.suffix_length as usize],
@@ -285,21 +294,21 @@ impl PodName {
     }
 }
 
-fn split<'a>(name: &'a str, node: &str) -> (&'a str, NameSuffix) {
+fn split_stem<'a>(name: &'a str, node: &str) -> (&'a str, NameSuffix) {
     let before_hyphen = |rest: &'a str| rest.strip_suffix('-').filter(|stem| !stem.is_empty());
     if !node.is_empty()
         && let Some(stem) = name.strip_suffix(node).and_then(before_hyphen)
     {
         return (stem, NameSuffix::Node);
     }
-    if let Some((rest, end)) = name.split_at_checked(name.len().saturating_sub(GENERATED))
-        && end.len() == GENERATED
-        && end.bytes().all(|byte| ALPHABET.contains(&byte))
+    if let Some((rest, end)) = name.split_at_checked(name.len().saturating_sub(RANDOM_SUFFIX_LENGTH))
+        && end.len() == RANDOM_SUFFIX_LENGTH
+        && end.bytes().all(|byte| RANDOM_SUFFIX_ALPHABET.contains(&byte))
     {
         if let Some(stem) = before_hyphen(rest) {
             return (stem, NameSuffix::Generated);
         }
-        if name.len() == LONGEST_GENERATED {
+        if name.len() == LONGEST_GENERATED_NAME {
             return (rest, NameSuffix::Generated);
         }
     }
@@ -357,7 +366,7 @@ mod tests {
             ("größe", "", ("größe", NameSuffix::Nothing)),
             ("", "", ("", NameSuffix::Nothing)),
         ] {
-            assert_eq!(split(name, node), stem, "{name} on {node}");
+            assert_eq!(split_stem(name, node), stem, "{name} on {node}");
         }
     }
 

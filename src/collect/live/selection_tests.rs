@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use proptest::prelude::*;
 
-use super::selection::{FEW, MOST_STEMS, PodName, Query, Selection, Sighting, TooMany};
+use super::selection::{MOST_NAMED_PER_STEM, MOST_STEMS, PodName, Query, ReadPod, Selection, TooManyQueries};
 use crate::inventory::component_pod::{is_etcd, may_be_component};
 use crate::inventory::observed::{Meta, ObservedContainer, ObservedPod};
 
@@ -66,7 +66,7 @@ fn pod_name(kind: usize, name: &str, index: usize) -> String {
     }
 }
 
-fn pods(workloads: &[Workload]) -> Vec<ObservedPod> {
+fn pods_of_workloads(workloads: &[Workload]) -> Vec<ObservedPod> {
     let mut pods: BTreeMap<String, ObservedPod> = BTreeMap::new();
     let mut templates = BTreeSet::new();
     for (kind, name, label, image, count) in workloads {
@@ -100,7 +100,7 @@ fn pods(workloads: &[Workload]) -> Vec<ObservedPod> {
     pods.into_values().collect()
 }
 
-fn sighting(pod: &ObservedPod) -> Sighting {
+fn to_read_pod(pod: &ObservedPod) -> ReadPod {
     let images = pod
         .containers
         .iter()
@@ -108,13 +108,13 @@ fn sighting(pod: &ObservedPod) -> Sighting {
     let namespace = pod.meta.namespace.as_deref();
     if may_be_component(namespace, &pod.meta.name, &pod.meta.labels, images, None) || is_etcd(&pod.meta, None)
     {
-        Sighting::component(pod.clone())
+        ReadPod::with_component(pod.clone())
     } else {
-        Sighting::other(pod.meta.clone())
+        ReadPod::without_component(pod.meta.clone())
     }
 }
 
-fn answer(pods: &[ObservedPod], query: &Query) -> Vec<Sighting> {
+fn pods_matching(pods: &[ObservedPod], query: &Query) -> Vec<ReadPod> {
     let selects = |pod: &&ObservedPod| match query {
         Query::All => true,
         Query::Named(name) => pod.meta.name == *name,
@@ -126,26 +126,30 @@ fn answer(pods: &[ObservedPod], query: &Query) -> Vec<Sighting> {
                 .is_some_and(|value| values.split(',').any(|one| one == value))
         }
     };
-    pods.iter().filter(selects).map(sighting).collect()
+    pods.iter().filter(selects).map(to_read_pod).collect()
 }
 
-/// The pods that are selected, and what was asked for beside the labels.
-fn selected(listed: &[ObservedPod], now: &[ObservedPod]) -> Result<(Selection, Vec<Query>), TooMany> {
+/// Runs a selection that starts from the names of `listed` and gets its answers from `now`. Also returns the queries that
+/// it sent after those for the known labels.
+fn run_selection(
+    listed: &[ObservedPod],
+    now: &[ObservedPod],
+) -> Result<(Selection, Vec<Query>), TooManyQueries> {
     let names = listed
         .iter()
         .map(|pod| PodName::new(&pod.meta.name, pod.node.as_deref()));
     let mut selection = Selection::new(names.collect());
-    for query in Query::of_component_labels() {
-        selection.add(answer(now, &query));
+    for query in Query::for_component_labels() {
+        selection.add(pods_matching(now, &query));
     }
     let mut asked = Vec::new();
     loop {
-        let queries = selection.next()?;
+        let queries = selection.next_queries()?;
         if queries.is_empty() {
             return Ok((selection, asked));
         }
         for query in queries {
-            selection.add(answer(now, &query));
+            selection.add(pods_matching(now, &query));
             asked.push(query);
         }
     }
@@ -155,12 +159,12 @@ fn names(pods: Vec<ObservedPod>) -> BTreeSet<String> {
     pods.into_iter().map(|pod| pod.meta.name).collect()
 }
 
-fn components(pods: &[ObservedPod]) -> BTreeSet<String> {
-    let component = |pod: &&ObservedPod| sighting(pod).component.is_some();
+fn component_names(pods: &[ObservedPod]) -> BTreeSet<String> {
+    let component = |pod: &&ObservedPod| to_read_pod(pod).component.is_some();
     names(pods.iter().filter(component).cloned().collect())
 }
 
-fn workload() -> impl Strategy<Value = Workload> {
+fn any_workload() -> impl Strategy<Value = Workload> {
     use prop::sample::select;
     (
         0..6_usize,
@@ -178,27 +182,27 @@ proptest! {
     })]
 
     #[test]
-    fn the_selection_finds_what_the_whole_list_gives(workloads in prop::collection::vec(workload(), 0..20)) {
-        let pods = pods(&workloads);
-        if let Ok((selection, _)) = selected(&pods, &pods) {
-            let (found, listed) = selection.finish();
+    fn the_selection_finds_what_the_whole_list_gives(workloads in prop::collection::vec(any_workload(), 0..20)) {
+        let pods = pods_of_workloads(&workloads);
+        if let Ok((selection, _)) = run_selection(&pods, &pods) {
+            let (found, listed) = selection.into_components_and_count();
             prop_assert_eq!(listed, pods.len());
-            prop_assert_eq!(names(found), components(&pods));
+            prop_assert_eq!(names(found), component_names(&pods));
         } else {
-            // Only many pods without a label that they share are too many.
+            // A selection may give up only if there are many pods without a shared label.
             prop_assert!(pods.len() > MOST_STEMS);
         }
     }
 
     #[test]
     fn pods_that_come_and_go_meanwhile_are_no_trouble(
-        before in prop::collection::vec(workload(), 0..6),
-        after in prop::collection::vec(workload(), 0..6),
+        before in prop::collection::vec(any_workload(), 0..6),
+        after in prop::collection::vec(any_workload(), 0..6),
     ) {
-        let (before, after) = (pods(&before), pods(&after));
-        if let Ok((selection, _)) = selected(&before, &after) {
-            let found = names(selection.finish().0);
-            prop_assert!(found.is_subset(&components(&after)));
+        let (before, after) = (pods_of_workloads(&before), pods_of_workloads(&after));
+        if let Ok((selection, _)) = run_selection(&before, &after) {
+            let found = names(selection.into_components_and_count().0);
+            prop_assert!(found.is_subset(&component_names(&after)));
         }
     }
 }
@@ -207,7 +211,7 @@ const KUBE_PROXY: &str = "registry.k8s.io/kube-proxy:v1.36.1";
 
 #[test]
 fn one_pod_of_a_stem_is_asked_for_and_the_rest_by_a_label_that_they_share() {
-    let pods = pods(&[
+    let pods = pods_of_workloads(&[
         (
             0,
             "cilium",
@@ -218,12 +222,12 @@ fn one_pod_of_a_stem_is_asked_for_and_the_rest_by_a_label_that_they_share() {
         (0, "net", Some(("app", "net")), KUBE_PROXY, 20),
         (4, "lone", None, KUBE_PROXY, 3),
     ]);
-    let (selection, asked) = selected(&pods, &pods).unwrap();
-    assert_eq!(names(selection.finish().0).len(), 23);
+    let (selection, asked) = run_selection(&pods, &pods).unwrap();
+    assert_eq!(names(selection.into_components_and_count().0).len(), 23);
     let by_label: Vec<_> = asked
         .iter()
         .filter(|query| matches!(query, Query::Labelled(_)))
-        .map(Query::parameters)
+        .map(Query::url_parameters)
         .collect();
     assert_eq!(by_label, ["labelSelector=app%3Dnet"]);
     assert_eq!(asked.len(), 1 + 1 + 1 + 3, "{asked:?}");
@@ -231,23 +235,26 @@ fn one_pod_of_a_stem_is_asked_for_and_the_rest_by_a_label_that_they_share() {
 
 #[test]
 fn the_members_of_etcd_cost_no_request() {
-    let pods = pods(&[(4, "etcd", Some(("component", "etcd")), "etcd:3.6.4-0", 3)]);
-    let (selection, asked) = selected(&pods, &pods).unwrap();
+    let pods = pods_of_workloads(&[(4, "etcd", Some(("component", "etcd")), "etcd:3.6.4-0", 3)]);
+    let (selection, asked) = run_selection(&pods, &pods).unwrap();
     assert_eq!(asked, []);
-    assert_eq!(selection.finish().0.len(), pods.len());
+    assert_eq!(selection.into_components_and_count().0.len(), pods.len());
 }
 
 #[test]
 fn a_watch_leaves_out_large_workloads_whose_label_no_component_has() {
-    let pods = pods(&[
+    let pods = pods_of_workloads(&[
         (0, "cilium", Some(("k8s-app", "cilium")), "cilium:1", 20),
-        (0, "small", Some(("app", "small")), "small:1", FEW),
+        (0, "small", Some(("app", "small")), "small:1", MOST_NAMED_PER_STEM),
         (0, "common", Some(("app", "kubernetes")), "common:1", 20),
         (0, "net", Some(("app", "net")), "net:1", 20),
         (5, "proxy", Some(("app", "net")), KUBE_PROXY, 1),
     ]);
-    let (selection, _) = selected(&pods, &pods).unwrap();
-    assert_eq!(selection.watched(), Query::Labelled("k8s-app!=cilium".to_owned()));
+    let (selection, _) = run_selection(&pods, &pods).unwrap();
+    assert_eq!(
+        selection.watch_query(),
+        Query::Labelled("k8s-app!=cilium".to_owned())
+    );
 }
 
 #[test]
@@ -256,19 +263,19 @@ fn too_many_stems_are_not_asked_for() {
         .map(|index| format!("workload-{}", char::from(b'a' + u8::try_from(index).unwrap())))
         .collect();
     let pod = |name: &String| PodName::new(name, None);
-    let ask = |count: usize| Selection::new(workloads[..count].iter().map(pod).collect()).next();
+    let ask = |count: usize| Selection::new(workloads[..count].iter().map(pod).collect()).next_queries();
     assert_eq!(ask(MOST_STEMS).map(|queries| queries.len()), Ok(MOST_STEMS));
-    assert_eq!(ask(MOST_STEMS + 1), Err(TooMany));
+    assert_eq!(ask(MOST_STEMS + 1), Err(TooManyQueries));
 }
 
 #[test]
 fn of_two_copies_the_newer_one_counts() {
     const OTHER: &str = "quay.io/cilium/cilium:v1.19.0";
     let pod = |node: &str, image: &'static str, version: &str| {
-        let mut pod = pods(&[(5, "kube-proxy", None, image, 1)]).remove(0);
+        let mut pod = pods_of_workloads(&[(5, "kube-proxy", None, image, 1)]).remove(0);
         pod.node = Some(node.to_owned());
         pod.meta.resource_version = Some(version.to_owned());
-        sighting(&pod)
+        to_read_pod(&pod)
     };
     for (old, new, expected) in [
         (KUBE_PROXY, KUBE_PROXY, vec!["new"]),
@@ -284,7 +291,7 @@ fn of_two_copies_the_newer_one_counts() {
             for copy in copies {
                 selection.add(vec![copy]);
             }
-            let (found, listed) = selection.finish();
+            let (found, listed) = selection.into_components_and_count();
             let nodes: Vec<_> = found.iter().filter_map(|pod| pod.node.as_deref()).collect();
             assert_eq!((nodes, listed), (expected.clone(), 1), "{old} then {new}");
         }

@@ -13,13 +13,13 @@ use crate::inventory::extras::Extras;
 use crate::inventory::has_no_pods;
 use crate::inventory::labels::Wanted;
 use crate::inventory::observed::{
-    Listing, Meta, Observed, ObservedLease, ObservedNode, ObservedPod, lease_hosts, live_leases,
+    Listing, Meta, Observed, ObservedLease, ObservedNode, ObservedPod, count_live_leases, lease_hosts,
 };
 use crate::inventory::read_gap::{ReadGap, Resource};
 
 pub(super) struct Store {
-    /// Each list is sorted by [`key`], and its objects have no resource version. The gap for unlisted nodes is left out,
-    /// because any event can change it.
+    /// The cluster's objects. Each list is sorted by [`namespace_and_name`], and its objects have no resource version.
+    /// The gap for unlisted nodes is left out, because any event can change it.
     observed: Observed,
     other_pods: OtherPods,
 }
@@ -34,25 +34,25 @@ impl Store {
         store
     }
 
-    /// Returns whether anything is different now.
+    /// Replaces the stored objects, and returns whether anything has changed.
     pub(super) fn replace(&mut self, mut observed: Observed) -> bool {
-        normalize(&mut observed.nodes);
-        normalize(&mut observed.pods);
-        normalize(&mut observed.leases);
+        sort_and_forget_versions(&mut observed.nodes);
+        sort_and_forget_versions(&mut observed.pods);
+        sort_and_forget_versions(&mut observed.leases);
         observed
             .gaps
             .retain(|gap| !matches!(gap, ReadGap::UnlistedNodes { .. }));
         std::mem::replace(&mut self.observed, observed) != self.observed
     }
 
-    /// What a list would give now.
+    /// The cluster as a new read of all lists would return it.
     pub(super) fn observed(&self) -> Observed {
         let mut observed = self.observed.clone();
         observed.gaps.extend(self.other_pods.unlisted_nodes(&observed));
         observed
     }
 
-    pub(super) fn hosted(&self) -> Option<&str> {
+    pub(super) fn hosted_namespace(&self) -> Option<&str> {
         self.observed.hosted.as_deref()
     }
 
@@ -62,8 +62,8 @@ impl Store {
         lacks(now) && !lacks(&self.observed)
     }
 
-    /// If the lists seem to be filtered, whether that is a required gap.
-    pub(super) fn filtered(&self) -> Option<bool> {
+    /// Whether the gap for filtered lists is a required one; `None` if the lists do not seem to be filtered by a proxy.
+    pub(super) fn is_filter_gap_required(&self) -> Option<bool> {
         let unlisted = || Some(self.other_pods.unlisted_nodes(&self.observed)?.is_required());
         has_no_pods(&self.observed).then_some(true).or_else(unlisted)
     }
@@ -90,7 +90,7 @@ impl Store {
                     Some(Object::Json(text)) => Some(json::node(&text, wanted).ok()?),
                     None => None,
                 };
-                set(nodes, cap, (COMPONENT_NAMESPACE, &name), node)
+                replace_object(nodes, cap, (COMPONENT_NAMESPACE, &name), node)
             }
             List::Pods => {
                 let hosted = hosted.as_deref();
@@ -103,7 +103,7 @@ impl Store {
                 let (known, shown) = (others.len(), others.node_of(&name));
                 others.remove(&name);
                 others.add(&pod, cap);
-                let is_changed = set(
+                let is_changed = replace_object(
                     pods,
                     cap,
                     (hosted.unwrap_or(COMPONENT_NAMESPACE), &name),
@@ -129,16 +129,16 @@ impl Store {
                     Some(Object::Json(text)) => json::lease(&text).ok()?,
                     None => None,
                 };
-                let shown = |leases: &[ObservedLease]| (live_leases(leases), lease_hosts(leases));
+                let shown = |leases: &[ObservedLease]| (count_live_leases(leases), lease_hosts(leases));
                 let before = shown(leases.items());
-                set(leases, cap, (COMPONENT_NAMESPACE, &name), lease)?;
+                replace_object(leases, cap, (COMPONENT_NAMESPACE, &name), lease)?;
                 Some(shown(leases.items()) != before)
             }
         }
     }
 
     /// A copy with only the objects of the watched lists.
-    pub(super) fn watched(&self) -> Observed {
+    pub(super) fn watched_objects(&self) -> Observed {
         let mut observed = Observed {
             versions: Vec::new(),
             connections: None,
@@ -149,7 +149,7 @@ impl Store {
         };
         if let (Listing::Read { items, listed, .. }, None) = (&mut observed.pods, &observed.hosted) {
             let unwatched = items
-                .extract_if(.., |pod| key(&pod.meta).0 != COMPONENT_NAMESPACE)
+                .extract_if(.., |pod| namespace_and_name(&pod.meta).0 != COMPONENT_NAMESPACE)
                 .count();
             *listed = listed.saturating_sub(unwatched);
         }
@@ -159,7 +159,7 @@ impl Store {
 
 trait Stored: PartialEq {
     fn meta(&self) -> &Meta;
-    fn forget_version(&mut self);
+    fn forget_resource_version(&mut self);
 }
 
 macro_rules! stored {
@@ -169,7 +169,7 @@ macro_rules! stored {
                 &self.meta
             }
 
-            fn forget_version(&mut self) {
+            fn forget_resource_version(&mut self) {
                 self.meta.resource_version = None;
             }
         }
@@ -177,32 +177,38 @@ macro_rules! stored {
 }
 stored!(ObservedNode, ObservedPod, ObservedLease);
 
-/// Identifies an object in its list, by namespace and name. One without a namespace counts as one of kube-system.
-fn key(meta: &Meta) -> (&str, &str) {
+/// Identifies an object in its list, by namespace and name. An object without a namespace is treated as if it were in
+/// kube-system.
+fn namespace_and_name(meta: &Meta) -> (&str, &str) {
     (
         meta.namespace.as_deref().unwrap_or(COMPONENT_NAMESPACE),
         &meta.name,
     )
 }
 
-fn normalize<T: Stored>(listing: &mut Listing<T>) {
+fn sort_and_forget_versions<T: Stored>(listing: &mut Listing<T>) {
     if let Listing::Read { items, .. } = listing {
-        items.iter_mut().for_each(T::forget_version);
-        items.sort_by(|one, other| key(one.meta()).cmp(&key(other.meta())));
+        items.iter_mut().for_each(T::forget_resource_version);
+        items.sort_by(|one, other| namespace_and_name(one.meta()).cmp(&namespace_and_name(other.meta())));
     }
 }
 
 /// Adds, replaces or removes an object, and returns whether the list is different now.
-fn set<T: Stored>(listing: &mut Listing<T>, cap: Cap, of: (&str, &str), mut new: Option<T>) -> Option<bool> {
+fn replace_object<T: Stored>(
+    listing: &mut Listing<T>,
+    cap: Cap,
+    of: (&str, &str),
+    mut new: Option<T>,
+) -> Option<bool> {
     let Listing::Read { items, listed, .. } = listing else {
         return None;
     };
     if let Some(new) = &mut new {
-        new.forget_version();
+        new.forget_resource_version();
     }
-    let found = items.binary_search_by(|item| key(item.meta()).cmp(&of));
+    let found = items.binary_search_by(|item| namespace_and_name(item.meta()).cmp(&of));
     match (found, new) {
-        (_, Some(new)) if key(new.meta()) != of => return None,
+        (_, Some(new)) if namespace_and_name(new.meta()) != of => return None,
         (Err(_), None) => return Some(false),
         (Ok(index), Some(new)) if items[index] == new => return Some(false),
         (Ok(index), Some(new)) => items[index] = new,
@@ -241,7 +247,7 @@ mod tests {
             list,
             Change::Written(name, Object::Json(object.to_string())),
             &Wanted::default(),
-            Cap::of_memory(1),
+            Cap::for_mebibytes(1),
         )
     }
 

@@ -10,9 +10,9 @@ use tokio::task::JoinSet;
 use tokio::time::{Instant, timeout_at};
 
 use super::encoding::{Encoding, PROTOBUF};
-use super::pods::pods_of;
+use super::pods::pods_path;
 use super::reader::{ClusterReader, List, LiveRequest};
-use super::request::{Requests, Tries, encoded};
+use super::request::{Requests, Tries, percent_encoded};
 use super::resources::{LEASES_PATH, LEASES_QUERY, NODES_PATH};
 use super::selection::Query;
 use super::store::Store;
@@ -22,10 +22,11 @@ use crate::collect::wire::event::{Change, EventError, EventReader};
 use crate::inventory::component::COMPONENT_NAMESPACE;
 use crate::text::excerpt;
 
-const ROUND: Duration = Duration::from_secs(10);
-/// For how many rounds a selection of pods is used.
+const ROUND_DURATION: Duration = Duration::from_secs(10);
+/// After this many rounds of watching only a selection of pods, the cluster is listed again.
 const SELECTED_ROUNDS: u64 = 30;
-/// After how many rounds lists that lack a few nodes are read again: pods outlive a deleted Node by a minute or more.
+/// The number of watch rounds after which a cluster is listed again if a few nodes have pods but are not listed. Pods
+/// outlive a deleted Node by a minute or more.
 const UNLISTED_ROUNDS: u64 = 6;
 /// Changes within this time are reported together.
 const DEBOUNCE: Duration = Duration::from_millis(200);
@@ -43,7 +44,8 @@ pub(super) enum WatchError {
     Invalid,
     #[error("a changed object cannot be read")]
     Unreadable,
-    /// A new list decides whether that is the state of the cluster, or only a bad moment.
+    /// The DaemonSets could be listed before, and now cannot. A new read of the cluster decides whether that is
+    /// temporary.
     #[error("the DaemonSets can no longer be read")]
     DaemonSets,
 }
@@ -69,7 +71,7 @@ pub(super) struct Watches {
 struct WatchRound {
     begun: Instant,
     messages: Receiver<(List, WatchMessage)>,
-    /// Dropping them closes the watches.
+    /// The tasks that run the watches. Dropping them closes the watches.
     _tasks: JoinSet<()>,
 }
 
@@ -85,10 +87,10 @@ impl Watches {
         }
     }
 
-    /// Whether it is time to list again: a workload that is left out may run a component by now, and no event tells that
-    /// a proxy has stopped filtering.
+    /// Whether the cluster must be listed again: a workload that is left out may run a component by now, and no event
+    /// shows that a proxy has stopped filtering.
     pub(super) fn needs_list(&self) -> bool {
-        let rounds = match self.store.filtered() {
+        let rounds = match self.store.is_filter_gap_required() {
             Some(true) => 1,
             Some(false) => UNLISTED_ROUNDS,
             None if self.pods == Query::All => return false,
@@ -98,17 +100,17 @@ impl Watches {
     }
 
     /// Waits for a change or the end of a round, and returns whether anything has changed.
-    pub(super) async fn next(
+    pub(super) async fn wait_for_change(
         &mut self,
         connection: &Connection,
         request: &LiveRequest,
         is_expired: impl Fn() -> bool,
     ) -> Result<bool, WatchError> {
-        let mut round = self.round.take().unwrap_or_else(|| self.begin(connection));
+        let mut round = self.round.take().unwrap_or_else(|| self.start_round(connection));
         let mut due = None;
         while due.is_none_or(|due| Instant::now() < due) {
             // The requests have time limits of their own, so without a change this only repeats the loop.
-            let until = due.unwrap_or_else(|| Instant::now() + ROUND);
+            let until = due.unwrap_or_else(|| Instant::now() + ROUND_DURATION);
             match timeout_at(until, round.messages.recv()).await {
                 Err(_) => {}
                 Ok(Some((list, WatchMessage::Change(change)))) => {
@@ -124,8 +126,8 @@ impl Watches {
                 // The next request would be refused, so the caller renews the credential and lists again.
                 Ok(None) if is_expired() => return Ok(due.is_some()),
                 Ok(None) => {
-                    let as_of = Instant::now().min(round.begun + ROUND);
-                    let is_changed = self.confirm(connection, request).await?;
+                    let as_of = Instant::now().min(round.begun + ROUND_DURATION);
+                    let is_changed = self.refresh_unwatched(connection, request).await?;
                     (self.as_of, self.rounds) = (as_of, self.rounds + 1);
                     return Ok(is_changed || due.is_some());
                 }
@@ -135,14 +137,17 @@ impl Watches {
         Ok(true)
     }
 
-    fn begin(&mut self, connection: &Connection) -> WatchRound {
+    fn start_round(&mut self, connection: &Connection) -> WatchRound {
         let (sender, messages) = channel(1);
         let mut tasks = JoinSet::new();
         for (list, version) in std::mem::take(&mut self.ended) {
-            let (requests, sender) = (Requests::within(connection, ROUND * 2), sender.clone());
-            let path = self.path(list);
+            let (requests, sender) = (
+                Requests::with_timeout(connection, ROUND_DURATION * 2),
+                sender.clone(),
+            );
+            let path = self.list_path(list);
             tasks.spawn(async move {
-                let end = watch(&requests, &path, (list, version), &sender).await;
+                let end = watch_for_one_round(&requests, &path, (list, version), &sender).await;
                 let _ = sender.send((list, WatchMessage::End(end))).await;
             });
         }
@@ -153,23 +158,31 @@ impl Watches {
         }
     }
 
-    /// Reads again what has no watch, and returns whether it has changed. A watch is served from the apiserver's cache
-    /// and continues without etcd, so a list of one object checks that the cache is up to date.
-    async fn confirm(&mut self, connection: &Connection, request: &LiveRequest) -> Result<bool, WatchError> {
-        let reader = ClusterReader::new(connection, Requests::within(connection, ROUND), request);
+    /// Reads again the data that is not watched, and returns whether it has changed. A watch is served from the
+    /// apiserver's cache and continues without etcd, so a list of one object checks that the cache is up to date.
+    async fn refresh_unwatched(
+        &mut self,
+        connection: &Connection,
+        request: &LiveRequest,
+    ) -> Result<bool, WatchError> {
+        let reader = ClusterReader::new(
+            connection,
+            Requests::with_timeout(connection, ROUND_DURATION),
+            request,
+        );
         let list = if reader.hosted.is_some() {
             List::Pods
         } else {
             List::Leases
         };
-        let path = format!("{}limit=1", self.path(list));
+        let path = format!("{}limit=1", self.list_path(list));
         let (listed, version, outside) = tokio::join!(
-            reader.requests.text(&path),
-            reader.version(),
-            reader.outside_pods()
+            reader.requests.get_small_json(&path),
+            reader.read_version(),
+            reader.read_pods_outside_kube_system()
         );
         listed?;
-        let mut observed = self.store.watched();
+        let mut observed = self.store.watched_objects();
         reader.add_unwatched(version, outside, &mut observed).await;
         if self.store.loses_daemon_sets(&observed) {
             return Err(WatchError::DaemonSets);
@@ -178,31 +191,37 @@ impl Watches {
     }
 
     /// The path of a list, ready for more parameters.
-    fn path(&self, list: List) -> String {
-        let namespace = self.store.hosted();
+    fn list_path(&self, list: List) -> String {
+        let namespace = self.store.hosted_namespace();
         match list {
             List::Nodes => format!("{NODES_PATH}?"),
             List::Pods if self.pods != Query::All => {
-                format!("{}?{}&", pods_of(COMPONENT_NAMESPACE), self.pods.parameters())
+                format!(
+                    "{}?{}&",
+                    pods_path(COMPONENT_NAMESPACE),
+                    self.pods.url_parameters()
+                )
             }
-            List::Pods => format!("{}?", pods_of(namespace.unwrap_or(COMPONENT_NAMESPACE))),
+            List::Pods => format!("{}?", pods_path(namespace.unwrap_or(COMPONENT_NAMESPACE))),
             List::Leases => format!("{LEASES_PATH}?{LEASES_QUERY}&"),
         }
     }
 }
 
 /// Watches a list for one round, and returns the last resource version.
-async fn watch(
+async fn watch_for_one_round(
     requests: &Requests,
     path: &str,
     (list, mut version): (List, String),
     sender: &Sender<(List, WatchMessage)>,
 ) -> Result<String, WatchError> {
-    let (seconds, from) = (ROUND.as_secs(), encoded(&version));
+    let (seconds, from) = (ROUND_DURATION.as_secs(), percent_encoded(&version));
     let path =
         format!("{path}watch=true&allowWatchBookmarks=true&timeoutSeconds={seconds}&resourceVersion={from}");
     let begun = Instant::now();
-    let mut answer = requests.get(&path, PROTOBUF, &mut Tries::default()).await?;
+    let mut answer = requests
+        .get_with_retries(&path, PROTOBUF, &mut Tries::default())
+        .await?;
     let mut events = EventReader::new(answer.encoding == Encoding::Protobuf);
     let failed = |error| match error {
         EventError::Ended(why) => {
@@ -210,14 +229,14 @@ async fn watch(
         }
         EventError::Invalid => WatchError::Invalid,
     };
-    while let Some(chunk) = answer.chunk().await? {
+    while let Some(chunk) = answer.next_chunk().await? {
         events.push(&chunk);
         while let Some(event) = events.event().map_err(failed)? {
             version = event.version;
             let _ = sender.send((list, WatchMessage::Change(event.change))).await;
         }
     }
-    match (events.is_empty(), begun.elapsed() >= ROUND * 9 / 10) {
+    match (events.is_empty(), begun.elapsed() >= ROUND_DURATION * 9 / 10) {
         (true, true) => Ok(version),
         // A proxy that answers every watch with an empty body must not look like a cluster without changes.
         (true, false) => Err(WatchError::Closed),
@@ -246,7 +265,7 @@ mod tests {
                 pods,
                 Instant::now(),
             );
-            watches.rounds = seconds / ROUND.as_secs();
+            watches.rounds = seconds / ROUND_DURATION.as_secs();
             watches.needs_list()
         };
         let some = || Query::Labelled("app!=net".to_owned());

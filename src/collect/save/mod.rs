@@ -1,5 +1,5 @@
-//! The small snapshot that people attach to a ticket: what a judgement needs and nothing else, as a List that
-//! `-f` and kubectl can read. Judged, it gives the report that the cluster gave.
+//! The small snapshot that people attach to a ticket: what a judgement needs and nothing else, as a List that `-f` and
+//! kubectl can read. Checking the snapshot gives the same report as checking the cluster.
 //!
 //! The items are Nodes, the Pods of components and etcd, Leases and `ClusterOperator`s with the fields that are read. Everything else
 //! (answers of `/version`, refused reads, the number of ignored pods, k0s controllers, disruption budgets) is in the member [`MEMBER`] of the List: kubectl
@@ -18,10 +18,10 @@ use jiff::Timestamp;
 use crate::inventory::observed::Observed;
 pub(crate) use state::Saved;
 
-/// The member of the List that says what its items cannot.
+/// The key of the List's member that holds what its items cannot: server versions, failed reads and gaps.
 pub(crate) const MEMBER: &str = "kubectl-skew";
 
-/// Whether a file starts as every release has written it, also if it was indented since.
+/// Whether `save` wrote a file, judged by its first bytes, which are the same in every release. Indentation is ignored.
 pub(crate) fn is_saved(file: impl Read) -> bool {
     let mut start = Vec::new();
     let is_read = file.take(512).read_to_end(&mut start).is_ok();
@@ -46,10 +46,10 @@ pub fn save(
         "{{\n\"apiVersion\": \"v1\",\n\"kind\": \"List\",\n\"metadata\": {{\"resourceVersion\": \"\"}},\n\
          \"{MEMBER}\": {saved},\n\"items\": ["
     )?;
-    let items = (observed.nodes.items().iter().map(objects::node))
-        .chain(observed.pods.items().iter().map(objects::pod))
-        .chain(observed.leases.items().iter().map(objects::lease))
-        .chain(observed.operators.items().iter().map(objects::operator));
+    let items = (observed.nodes.items().iter().map(objects::node_item))
+        .chain(observed.pods.items().iter().map(objects::pod_item))
+        .chain(observed.leases.items().iter().map(objects::lease_item))
+        .chain(observed.operators.items().iter().map(objects::operator_item));
     for (index, item) in items.enumerate() {
         into.write_all(if index == 0 { b"\n" } else { b",\n" })?;
         serde_json::to_writer(&mut *into, &item)?;

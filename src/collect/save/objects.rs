@@ -51,7 +51,7 @@ fn bytes(text: &str) -> Bytes {
     Bytes::copy_from_slice(text.as_bytes())
 }
 
-fn filled(text: Option<&String>) -> Bytes {
+fn bytes_or_empty(text: Option<&String>) -> Bytes {
     text.map_or_default(|text| bytes(text))
 }
 
@@ -71,9 +71,9 @@ fn meta(meta: &Meta) -> ObjectMeta {
     });
     ObjectMeta {
         name: bytes(&meta.name),
-        namespace: filled(meta.namespace.as_ref()),
-        uid: filled(meta.uid.as_ref()),
-        resource_version: filled(meta.resource_version.as_ref()),
+        namespace: bytes_or_empty(meta.namespace.as_ref()),
+        uid: bytes_or_empty(meta.uid.as_ref()),
+        resource_version: bytes_or_empty(meta.resource_version.as_ref()),
         // The times are not kept, so both are 1970. An object without a creation time would be read as a manifest.
         creation_timestamp: Some(Timestamp::UNIX_EPOCH.into()),
         deletion_timestamp: meta.deleting.then(|| Timestamp::UNIX_EPOCH.into()),
@@ -91,7 +91,7 @@ fn condition(name: &'static str, status: &str) -> Condition {
     }
 }
 
-pub(super) fn node(node: &ObservedNode) -> Item {
+pub(super) fn node_item(node: &ObservedNode) -> Item {
     let hostname = node.hostname.iter().map(|name| NodeAddress {
         r#type: Bytes::from_static(b"Hostname"),
         address: bytes(name),
@@ -104,23 +104,24 @@ pub(super) fn node(node: &ObservedNode) -> Item {
         conditions: node.ready.iter().map(|ready| condition("Ready", ready)).collect(),
         addresses: hostname.collect(),
         node_info: NodeSystemInfo {
-            os_image: filled(
+            os_image: bytes_or_empty(
                 system
                     .or(node.laptop_image.map(str::to_owned))
                     .as_ref()
                     .or(node.os_image.as_ref()),
             ),
-            kernel_version: filled(node.kernel.map(|it| it.to_string()).as_ref()),
-            container_runtime_version: filled(node.runtime_version.as_ref()),
-            kubelet_version: filled(node.kubelet_version.as_ref()),
-            operating_system: filled(node.os.as_ref()),
+            kernel_version: bytes_or_empty(node.kernel.map(|it| it.to_string()).as_ref()),
+            container_runtime_version: bytes_or_empty(node.runtime_version.as_ref()),
+            kubelet_version: bytes_or_empty(node.kubelet_version.as_ref()),
+            operating_system: bytes_or_empty(node.os.as_ref()),
         },
         images: images.map(|image| image.encode_to_vec().into()).collect(),
     };
-    // A Node with a uid and a spec shows its taints. A redacted one has lost its uid.
+    // A reader takes the taints as known only if a Node has a uid and a spec. A redacted Node has no uid, so its name is
+    // used as one.
     let stand_in = node.shows_taints.then_some(&node.meta.name);
     let metadata = ObjectMeta {
-        uid: filled(node.meta.uid.as_ref().or(stand_in)),
+        uid: bytes_or_empty(node.meta.uid.as_ref().or(stand_in)),
         ..meta(&node.meta)
     };
     Item {
@@ -134,7 +135,7 @@ pub(super) fn node(node: &ObservedNode) -> Item {
     }
 }
 
-/// `None` if there is nothing in it, and the Node does not show its taints.
+/// The `spec` to save for a Node. `None` if it would be empty and the Node's taints are unknown.
 fn node_spec(node: &ObservedNode) -> Option<NodeSpec> {
     let taints = node.taints.iter().map(|it| Taint {
         key: bytes(&it.key),
@@ -149,19 +150,20 @@ fn node_spec(node: &ObservedNode) -> Option<NodeSpec> {
     (node.shows_taints || spec != NodeSpec::default()).then_some(spec)
 }
 
-/// Whether the item of this Node looks as if it showed its taints, and does not. Only an older saved file has such Nodes.
-pub(super) fn only_looks_whole(node: &ObservedNode) -> bool {
+/// Whether this Node's taints are unknown, although its saved item would have the uid and spec that mark them as known.
+/// Only an older saved file has such Nodes.
+pub(super) fn wrongly_seems_to_show_taints(node: &ObservedNode) -> bool {
     !node.shows_taints && node.meta.uid.is_some() && node_spec(node).is_some()
 }
 
-pub(super) fn pod(pod: &ObservedPod) -> Item {
+pub(super) fn pod_item(pod: &ObservedPod) -> Item {
     let spec = PodSpec {
         containers: pod.containers.iter().map(container).collect(),
-        node_name: filled(pod.node.as_ref()),
+        node_name: bytes_or_empty(pod.node.as_ref()),
     };
     let statuses = pod.statuses.iter().flatten();
     let status = PodStatus {
-        phase: filled(pod.phase.as_ref()),
+        phase: bytes_or_empty(pod.phase.as_ref()),
         container_statuses: statuses.map(container_status).collect(),
     };
     Item {
@@ -175,14 +177,14 @@ pub(super) fn pod(pod: &ObservedPod) -> Item {
 fn container(container: &ObservedContainer) -> Container {
     Container {
         name: bytes(&container.name),
-        image: filled(container.image.as_ref()),
+        image: bytes_or_empty(container.image.as_ref()),
         command: container.kept_arguments().into_iter().map(Bytes::from).collect(),
         args: Vec::new(),
     }
 }
 
 fn container_status(status: &observed::ContainerStatus) -> ContainerStatus {
-    let mut reason = filled(status.not_running.as_ref().and_then(|it| it.reason.as_ref()));
+    let mut reason = bytes_or_empty(status.not_running.as_ref().and_then(|it| it.reason.as_ref()));
     ContainerStatus {
         name: bytes(&status.name),
         state: ContainerState {
@@ -198,12 +200,12 @@ fn container_status(status: &observed::ContainerStatus) -> ContainerStatus {
         },
         ready: status.not_running.as_ref().map(|_| false),
         restart_count: i32::try_from(status.restarts).unwrap_or(i32::MAX),
-        image: filled(status.image.as_ref()),
-        image_id: filled(status.image_id.as_ref()),
+        image: bytes_or_empty(status.image.as_ref()),
+        image_id: bytes_or_empty(status.image_id.as_ref()),
     }
 }
 
-pub(super) fn lease(lease: &ObservedLease) -> Item {
+pub(super) fn lease_item(lease: &ObservedLease) -> Item {
     let spec = LeaseSpec {
         renew_time: lease.renewed.map(Into::into),
         ..LeaseSpec::default()
@@ -216,7 +218,7 @@ pub(super) fn lease(lease: &ObservedLease) -> Item {
     }
 }
 
-pub(super) fn operator(operator: &ObservedOperator) -> Item {
+pub(super) fn operator_item(operator: &ObservedOperator) -> Item {
     let version = |(name, version): &(String, String)| OperandVersion {
         name: bytes(name),
         version: bytes(version),
@@ -232,8 +234,8 @@ pub(super) fn operator(operator: &ObservedOperator) -> Item {
         OperatorCondition {
             r#type: bytes(kind),
             status: bytes(value),
-            reason: filled(trouble.reason.as_ref()),
-            message: filled(trouble.message.as_ref()),
+            reason: bytes_or_empty(trouble.reason.as_ref()),
+            message: bytes_or_empty(trouble.message.as_ref()),
         }
     });
     let status = OperatorStatus {

@@ -3,19 +3,21 @@
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::objects::only_looks_whole;
+use super::objects::wrongly_seems_to_show_taints;
 use super::worded_gaps::{WordedGap, WordedRead};
 use super::wrapped_gaps::SavedGap;
 use crate::inventory::extras::Extras;
 use crate::inventory::observed::{Connections, Cut, Listing, Observed, Origin, VersionAnswer};
 use crate::inventory::read_gap::{ReadFault, Sample, UnreadableObject};
 
-/// The form of this member; another one is refused. If the meaning or the type of a field changes, or a field is added
-/// that a reader must not ignore, the form gets a new name, and every older one is still read.
+/// The name of the saved form that this release writes. A file of an unknown form is refused. If the meaning or the type
+/// of a field changes, or a field is added that a reader must not ignore, the form gets a new name, and every older one
+/// is still read.
 const FORM: &str = "kubectl-skew/v5";
-/// v1 has no `extras`, and its objects lack what risks need. v2 does not show which containers run, what is wrong with
-/// an operator, or which pods have several budgets. v3 has no pods of etcd, and no operator's condition Available.
-/// v4 wraps some gaps, has few taints, and does not show that nodes came from a table, or when a dump was taken.
+/// The earlier saved forms, which are still read. v1 has no `extras`, and its objects lack what risks need. v2 does not
+/// show which containers run, what is wrong with an operator, or which pods have several budgets. v3 has no pods of etcd,
+/// and no operator's condition Available. v4 wraps some gaps, has few taints, and does not show that nodes came from a
+/// table, or when a dump was taken.
 const OLDER_FORMS: [&str; 4] = [
     "kubectl-skew/v1",
     "kubectl-skew/v2",
@@ -23,14 +25,16 @@ const OLDER_FORMS: [&str; 4] = [
     "kubectl-skew/v4",
 ];
 
-/// The member as it is written and read. The parameters differ only while a file with worded gaps is read.
+/// The `kubectl-skew` member of a saved file: everything except the objects. The type parameters differ from their
+/// defaults only while an old file is read whose gaps are sentences.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Saved<Read = SavedRead, Gap = SavedGap> {
     form: String,
     #[serde(default)]
     from_files: bool,
-    /// Whether each Node with a uid and a spec shows its taints. In a file without this, none is known to.
+    /// Whether the taints are complete for each Node that has a uid and a spec. In a file without this field, no Node's
+    /// taints are known to be complete.
     #[serde(default)]
     shows_taints: bool,
     /// When the dump was taken that this file was saved from.
@@ -68,7 +72,7 @@ struct SavedConnections {
     answered: usize,
 }
 
-/// How a list was read.
+/// The saved result of reading one list, without its objects.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) enum SavedRead {
@@ -90,7 +94,7 @@ impl Saved {
         Self {
             captured_at,
             form: FORM.to_owned(),
-            shows_taints: !observed.nodes.items().iter().any(only_looks_whole),
+            shows_taints: !observed.nodes.items().iter().any(wrongly_seems_to_show_taints),
             from_files: observed.origin == Origin::Files,
             server_versions: observed.versions.iter().map(SavedVersion::of).collect(),
             told_version: observed.told_version.clone(),
@@ -108,7 +112,8 @@ impl Saved {
     }
 
     pub(crate) fn parse(text: &str) -> Result<Self, serde_json::Error> {
-        let saved = serde_json::from_str(text).or_else(|error| Self::with_worded_gaps(text).ok_or(error))?;
+        let saved =
+            serde_json::from_str(text).or_else(|error| Self::parse_with_worded_gaps(text).ok_or(error))?;
         if saved.form == FORM || OLDER_FORMS.contains(&saved.form.as_str()) {
             Ok(saved)
         } else {
@@ -120,7 +125,7 @@ impl Saved {
         }
     }
 
-    fn with_worded_gaps(text: &str) -> Option<Self> {
+    fn parse_with_worded_gaps(text: &str) -> Option<Self> {
         let worded: Saved<WordedRead, WordedGap> = serde_json::from_str(text).ok()?;
         Some(Self {
             form: worded.form,
@@ -139,13 +144,13 @@ impl Saved {
         })
     }
 
-    /// The server versions that it holds.
+    /// The server versions in the saved file.
     pub(crate) fn git_versions(&self) -> Vec<String> {
         let answers = self.server_versions.iter();
         answers.map(|answer| answer.git_version.clone()).collect()
     }
 
-    /// Adds it to the objects that were read from the snapshot.
+    /// Adds the saved versions, read results and gaps to the objects that were read from the snapshot.
     pub(crate) fn restore(self, observed: &mut Observed) {
         observed.origin = if self.from_files {
             Origin::Files
@@ -156,7 +161,11 @@ impl Saved {
             observed.told_version = self.told_version;
         }
         let own = std::mem::take(&mut observed.versions);
-        observed.versions = self.server_versions.into_iter().map(SavedVersion::back).collect();
+        observed.versions = self
+            .server_versions
+            .into_iter()
+            .map(SavedVersion::into_answer)
+            .collect();
         for answer in own {
             if !observed.versions.contains(&answer) {
                 observed.versions.push(answer);
@@ -198,7 +207,7 @@ impl SavedVersion {
         }
     }
 
-    fn back(self) -> VersionAnswer {
+    fn into_answer(self) -> VersionAnswer {
         VersionAnswer {
             git_version: self.git_version,
             emulation: self.emulation,

@@ -1,6 +1,6 @@
-//! Reads the gaps of files that c7bfbe5 saved. That release stored each gap as an English sentence, under the same form
-//! name that later came to mean typed evidence. The sentences are a closed set, so they are parsed here. Their fields
-//! decide what was not read; the sentence only supplies the cause.
+//! Reads the gaps of files that were saved by an early release (commit c7bfbe5). That release stored each gap as an
+//! English sentence, under the same form name that later came to mean typed evidence. The sentences are a closed set, so
+//! they are parsed here. Their fields decide what was not read; the sentence only supplies the cause.
 
 use std::time::Duration;
 
@@ -11,10 +11,10 @@ use super::state::SavedRead;
 use crate::inventory::component::OPENSHIFT_PROXY_NAMESPACE;
 use crate::inventory::observed::Cut;
 use crate::inventory::read_gap::{
-    CutSign, FilePlace, Malformed, ReadFault, ReadGap, Resource, UnreadableObject, bounded,
+    CutClue, FilePlace, Malformed, ReadFault, ReadGap, Resource, UnreadableObject, bounded_text,
 };
 
-/// How a list was read.
+/// The result of reading one list, in an old saved file whose gaps are sentences.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) enum WordedRead {
@@ -43,21 +43,21 @@ impl From<WordedRead> for SavedRead {
     fn from(read: WordedRead) -> Self {
         match read {
             WordedRead::NotAsked => Self::NotAsked,
-            WordedRead::Failed(gap) => Self::Failed(gap.fault()),
+            WordedRead::Failed(gap) => Self::Failed(gap.to_fault()),
             WordedRead::Read { listed, cut, broken } => Self::Read {
                 listed,
-                cut: cut.as_ref().map(WordedGap::cut),
-                broken: broken.iter().map(WordedGap::unreadable).collect(),
+                cut: cut.as_ref().map(WordedGap::to_cut),
+                broken: broken.iter().map(WordedGap::to_unreadable_object).collect(),
             },
         }
     }
 }
 
-/// A gap that belongs to no list. A required one stays required, whatever its sentence says.
+/// Converts a gap that belongs to no list. A required gap stays required, whatever its sentence says.
 impl From<WordedGap> for ReadGap {
     fn from(gap: WordedGap) -> Self {
         if gap.required {
-            return gap.of_files();
+            return gap.to_dump_file_gap();
         }
         let is_proxy = gap.component.as_deref() == Some("kube-proxy");
         let resource = if is_proxy {
@@ -70,77 +70,77 @@ impl From<WordedGap> for ReadGap {
             Resource::Leases
         };
         let namespace = is_proxy.then(|| OPENSHIFT_PROXY_NAMESPACE.to_owned());
-        let read = groups(r"^only (\d+) ", &gap.reason).and_then(|[read]| read.parse().ok());
+        let read = capture_groups(r"^only (\d+) ", &gap.reason).and_then(|[read]| read.parse().ok());
         if read.is_none() && gap.skipped.is_empty() {
             return Self::Unreadable {
                 resource,
                 namespace,
-                objects: std::iter::once(gap.unreadable()).collect(),
+                objects: std::iter::once(gap.to_unreadable_object()).collect(),
             };
         }
         Self::Failed {
             resource,
             namespace,
             read: read.unwrap_or(0),
-            fault: gap.fault(),
+            fault: gap.to_fault(),
         }
     }
 }
 
 impl WordedGap {
     /// A gap about the files of a dump: several server versions, or a file that may have been cut.
-    fn of_files(&self) -> ReadGap {
-        if let Some([listed]) = groups(r"more than one \S+ version: (.*); of two", &self.reason) {
+    fn to_dump_file_gap(&self) -> ReadGap {
+        if let Some([listed]) = capture_groups(r"more than one \S+ version: (.*); of two", &self.reason) {
             let answer = |text: &str| {
                 let version = text.split(" (").next().filter(|it| !it.starts_with("a snapshot"));
-                (version.and_then(bounded), place(r"\(", text))
+                (version.and_then(bounded_text), file_place_after(r"\(", text))
             };
             return ReadGap::SeveralServerVersions {
                 answers: listed.split("), ").map(answer).collect(),
             };
         }
-        let (sign, at) = match groups(r"^(.*) ends in the middle of line (\d+)", &self.reason) {
-            Some(at) => (CutSign::LastLineUnended, Some(at)),
+        let (sign, at) = match capture_groups(r"^(.*) ends in the middle of line (\d+)", &self.reason) {
+            Some(at) => (CutClue::LastLineUnended, Some(at)),
             None => (
-                CutSign::LastObjectShort,
-                groups(r"^the last object of (.*) says .* at line (\d+)", &self.reason),
+                CutClue::LastObjectShort,
+                capture_groups(r"^the last object of (.*) says .* at line (\d+)", &self.reason),
             ),
         };
         let at = at.and_then(|[file, line]| file_place([file, line, "1"]));
         ReadGap::FileMayBeCut { at, sign }
     }
 
-    fn cut(&self) -> Cut {
+    fn to_cut(&self) -> Cut {
         if self.reason.contains("metadata.continue") {
-            Cut::OnePage(place(" at ", &self.reason))
+            Cut::OnePage(file_place_after(" at ", &self.reason))
         } else {
-            Cut::Fault(self.fault())
+            Cut::Fault(self.to_fault())
         }
     }
 
     /// The cause of a failed read, which follows the first colon.
-    fn fault(&self) -> ReadFault {
+    fn to_fault(&self) -> ReadFault {
         let cause = self.reason.split_once(": ").map_or(&*self.reason, |it| it.1);
-        typed_fault(cause).unwrap_or_else(|| ReadFault::NoConnection {
-            detail: bounded(cause.trim_start_matches("there is no connection: ")),
+        parse_fault(cause).unwrap_or_else(|| ReadFault::NoConnection {
+            detail: bounded_text(cause.trim_start_matches("there is no connection: ")),
         })
     }
 
-    fn unreadable(&self) -> UnreadableObject {
+    fn to_unreadable_object(&self) -> UnreadableObject {
         let object = self.objects.first().and_then(|object| object.split_once('/'));
         let (namespace, name) = match object.map(|(_kind, rest)| (rest, rest.split_once('/'))) {
-            Some((_, Some((namespace, name)))) => (bounded(namespace), bounded(name)),
-            Some((name, None)) => (None, bounded(name)),
+            Some((_, Some((namespace, name)))) => (bounded_text(namespace), bounded_text(name)),
+            Some((name, None)) => (None, bounded_text(name)),
             None => (None, None),
         };
-        let field = groups(
+        let field = capture_groups(
             r"cannot be read: odd (\w+):? ?(.*?)(?: \(\S+:\d+:\d+\))?$",
             &self.reason,
         );
         let malformed = if let Some([member, detail]) = field {
             Malformed::Field {
                 member: member.to_owned(),
-                detail: bounded(detail),
+                detail: bounded_text(detail),
             }
         } else if self.reason.contains("has no metadata.name") {
             Malformed::Nameless
@@ -148,52 +148,58 @@ impl WordedGap {
             Malformed::NoContainers
         } else {
             Malformed::Encoding {
-                detail: self.reason.rsplit("cannot be read: ").next().and_then(bounded),
+                detail: self
+                    .reason
+                    .rsplit("cannot be read: ")
+                    .next()
+                    .and_then(bounded_text),
             }
         };
         UnreadableObject {
             namespace,
             name,
             malformed,
-            at: place(r".*\(", &self.reason),
+            at: file_place_after(r".*\(", &self.reason),
         }
     }
 }
 
-/// No pattern relies on the word "server": redaction replaced it where a node had that name.
-fn typed_fault(cause: &str) -> Option<ReadFault> {
+/// Parses the sentence that gives the cause of a failed read. No pattern relies on the word "server": redaction replaced
+/// it where a node had that name.
+fn parse_fault(cause: &str) -> Option<ReadFault> {
     Some(
-        if let Some([code, to]) = groups(r"^the \S+ answered (\d+) and leads to (\S+),", cause) {
+        if let Some([code, to]) = capture_groups(r"^the \S+ answered (\d+) and leads to (\S+),", cause) {
             ReadFault::OtherServer {
                 code: code.parse().ok()?,
-                to: bounded(to),
+                to: bounded_text(to),
             }
-        } else if let Some([code, reason, message]) = groups(r"^the \S+ answered (\d+) ([^:]*):?(.*)", cause)
+        } else if let Some([code, reason, message]) =
+            capture_groups(r"^the \S+ answered (\d+) ([^:]*):?(.*)", cause)
         {
             ReadFault::Status {
                 code: code.parse().ok()?,
-                reason: bounded(reason),
-                message: bounded(message),
+                reason: bounded_text(reason),
+                message: bounded_text(message),
                 user: None,
             }
-        } else if let Some([code, content_type, title]) = groups(
+        } else if let Some([code, content_type, title]) = capture_groups(
             r#"^what answered .*?: status (\d+), (.*?)(?: titled "(.*)")?$"#,
             cause,
         ) {
             ReadFault::NotKubernetes {
                 code: code.parse().ok()?,
-                content_type: bounded(content_type),
-                title: bounded(title),
+                content_type: bounded_text(content_type),
+                title: bounded_text(title),
             }
         } else if let Some(detail) = cause.strip_prefix("the answer cannot be read: ") {
             ReadFault::Garbled {
-                detail: bounded(detail),
+                detail: bounded_text(detail),
             }
-        } else if let Some([limit]) = groups("^no whole answer came within (.*)", cause) {
-            ReadFault::TimedOut(duration(limit)?)
-        } else if let Some([limit]) = groups("^the time for the whole run, (.*), was up", cause) {
-            ReadFault::RunTimedOut(duration(limit)?)
-        } else if let Some([times]) = groups(r"its continue token expired (\d+) times", cause) {
+        } else if let Some([limit]) = capture_groups("^no whole answer came within (.*)", cause) {
+            ReadFault::TimedOut(parse_duration(limit)?)
+        } else if let Some([limit]) = capture_groups("^the time for the whole run, (.*), was up", cause) {
+            ReadFault::RunTimedOut(parse_duration(limit)?)
+        } else if let Some([times]) = capture_groups(r"its continue token expired (\d+) times", cause) {
             ReadFault::Expired(times.parse().ok()?)
         } else {
             return cause
@@ -203,8 +209,8 @@ fn typed_fault(cause: &str) -> Option<ReadFault> {
     )
 }
 
-/// `8 s` or `1500 ms`.
-fn duration(text: &str) -> Option<Duration> {
+/// Parses a duration such as `8 s` or `1500 ms`.
+fn parse_duration(text: &str) -> Option<Duration> {
     match text.split_once(' ')? {
         (number, "s") => number.parse().ok().map(Duration::from_secs),
         (number, "ms") => number.parse().ok().map(Duration::from_millis),
@@ -213,20 +219,20 @@ fn duration(text: &str) -> Option<Duration> {
 }
 
 /// The `FILE:LINE:COLUMN` that follows the pattern `before`.
-fn place(before: &str, text: &str) -> Option<FilePlace> {
-    file_place(groups(&format!(r"{before}(.+?):(\d+):(\d+)"), text)?)
+fn file_place_after(before: &str, text: &str) -> Option<FilePlace> {
+    file_place(capture_groups(&format!(r"{before}(.+?):(\d+):(\d+)"), text)?)
 }
 
 fn file_place([file, line, column]: [&str; 3]) -> Option<FilePlace> {
     Some(FilePlace {
-        file: bounded(file)?,
+        file: bounded_text(file)?,
         line: line.parse().ok()?,
         column: column.parse().ok()?,
     })
 }
 
 /// The capture groups of the first match; a group that did not match is empty.
-fn groups<'t, const N: usize>(pattern: &str, text: &'t str) -> Option<[&'t str; N]> {
+fn capture_groups<'t, const N: usize>(pattern: &str, text: &'t str) -> Option<[&'t str; N]> {
     let found = Regex::new(pattern).ok()?.captures(text)?;
     Some(std::array::from_fn(|index| {
         found.get(index + 1).map_or("", |group| group.as_str())
@@ -303,7 +309,7 @@ mod tests {
             ),
         ] {
             let reason = format!("the nodes were not read, so kubelet skew was not assessed: {cause}");
-            assert_eq!(gap(&reason, true).fault(), fault, "{cause}");
+            assert_eq!(gap(&reason, true).to_fault(), fault, "{cause}");
         }
     }
 
@@ -314,7 +320,7 @@ mod tests {
             ReadGap::from(gap(short, true)),
             ReadGap::FileMayBeCut {
                 at: file_place(["a b.yaml", "9", "1"]),
-                sign: CutSign::LastObjectShort
+                sign: CutClue::LastObjectShort
             }
         );
         std::assert_matches!(

@@ -1,4 +1,5 @@
-//! Reads the gaps that the form v4 stores inside one for an unreadable Node, under `objects.cause`.
+//! Reads saved gaps. The form v4 wraps some gaps in a gap for an unreadable Node, under `objects.cause`; these are
+//! unwrapped.
 
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::Value;

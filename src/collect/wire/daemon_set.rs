@@ -6,7 +6,7 @@ use prost::Message;
 use serde::Deserialize;
 
 use super::objects::PodSpec;
-use super::read::{Encoded, Members, container, lossy};
+use super::read::{Encoded, Members, container, lossy_string};
 use super::values::{Entry, list, map, or_default, text, texts};
 use crate::inventory::component::is_component_namespace;
 use crate::inventory::component_pod::add_on_of;
@@ -18,17 +18,17 @@ use crate::inventory::read_gap::UnreadableObject;
 /// A DaemonSet, and how to find its pods.
 pub(crate) struct SeenDaemonSet {
     pub(crate) daemon_set: DaemonSet,
-    /// Its label selector, as a request takes it.
+    /// The DaemonSet's label selector, in the form of a request's `labelSelector`.
     pub(crate) selector: String,
 }
 
 impl<E: Encoded> Members<E> {
     /// Reads a DaemonSet; `None` if it runs no component, or is in a namespace whose pods are read anyway.
     pub(crate) fn daemon_set(self) -> Result<Option<SeenDaemonSet>, Box<UnreadableObject>> {
-        if !self.names_add_on() {
+        if !self.mentions_add_on() {
             return Ok(None);
         }
-        let mut object = self.clone().begin()?;
+        let mut object = self.clone().decode_metadata()?;
         let meta = object.meta(&Wanted::default())?;
         let Some(namespace) = meta
             .namespace
@@ -57,12 +57,12 @@ impl<E: Encoded> Members<E> {
         };
         Ok(Some(SeenDaemonSet {
             daemon_set,
-            selector: selector.text(),
+            selector: selector.to_query_string(),
         }))
     }
 }
 
-/// The field of the metadata that no other object needs.
+/// The field `metadata.generation`, which is read only for DaemonSets.
 #[derive(Clone, Copy, PartialEq, Message, Deserialize)]
 #[serde(default)]
 struct Generation {
@@ -116,13 +116,14 @@ struct Requirement {
 }
 
 impl LabelSelector {
-    /// A requirement with an unknown operator is left out, which only selects more pods.
-    fn text(&self) -> String {
+    /// The selector in the form of a request's `labelSelector`. A requirement with an unknown operator is left out, which
+    /// only selects more pods.
+    fn to_query_string(&self) -> String {
         let labels = self.match_labels.iter();
-        let labels = labels.map(|it| format!("{}={}", lossy(&it.key), lossy(&it.value)));
+        let labels = labels.map(|it| format!("{}={}", lossy_string(&it.key), lossy_string(&it.value)));
         let expressions = self.match_expressions.iter().filter_map(|it| {
-            let key = lossy(&it.key);
-            let values = it.values.iter().map(lossy).collect::<Vec<_>>().join(",");
+            let key = lossy_string(&it.key);
+            let values = it.values.iter().map(lossy_string).collect::<Vec<_>>().join(",");
             match &*it.operator {
                 b"In" => Some(format!("{key} in ({values})")),
                 b"NotIn" => Some(format!("{key} notin ({values})")),
@@ -135,7 +136,7 @@ impl LabelSelector {
     }
 }
 
-/// All but the generation count nodes.
+/// The status of a DaemonSet. Each field except `observed_generation` is a number of nodes.
 #[derive(Clone, Copy, PartialEq, Message, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 struct Status {
@@ -160,8 +161,8 @@ struct Status {
 }
 
 impl Status {
-    /// A status of an earlier generation counts the pods of an earlier template as updated. A misscheduled pod is in no
-    /// other count, so it may have any template.
+    /// How far the DaemonSet's current template is rolled out. A status of an earlier generation counts the pods of an
+    /// earlier template as updated. A misscheduled pod is in no other count, so it may have any template.
     const fn rollout(self, generation: i64) -> Rollout {
         let desired = self.desired_number_scheduled;
         if self.number_misscheduled > 0 || self.current_number_scheduled != desired {

@@ -8,7 +8,7 @@ use serde_json::value::RawValue;
 
 use super::{json, proto};
 
-/// No object in etcd is nearly this large, so a longer event shows a broken stream.
+/// The largest event, in bytes. No object in etcd is nearly this large, so a longer event shows a broken stream.
 const LARGEST: usize = 8 << 20;
 
 /// An event of a watch.
@@ -38,7 +38,7 @@ pub enum Object {
 /// Why a watch has no more events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EventError {
-    /// The server ended it with this message, usually because etcd was compacted past its resource version.
+    /// The server ended the watch with this message, usually because etcd was compacted past its resource version.
     Ended(Option<String>),
     /// The body is not a watch.
     Invalid,
@@ -48,7 +48,7 @@ pub enum EventError {
 pub struct EventReader {
     is_protobuf: bool,
     buffer: BytesMut,
-    /// So many bytes at the start of the buffer contain no line break.
+    /// How many bytes at the start of the buffer are known to contain no line break.
     searched: usize,
 }
 
@@ -74,9 +74,9 @@ impl EventReader {
     /// The next event, or `None` if more bytes are needed.
     pub fn event(&mut self) -> Result<Option<Event>, EventError> {
         let decoded = if self.is_protobuf {
-            self.frame().map(from_protobuf)
+            self.take_protobuf_frame().map(from_protobuf)
         } else {
-            self.line().map(|line| from_json(&line))
+            self.take_json_line().map(|line| from_json(&line))
         };
         if decoded.is_none() && self.buffer.len() > LARGEST {
             return Err(EventError::Invalid);
@@ -84,7 +84,7 @@ impl EventReader {
         decoded.transpose()
     }
 
-    fn frame(&mut self) -> Option<Bytes> {
+    fn take_protobuf_frame(&mut self) -> Option<Bytes> {
         let (length, rest) = self.buffer.split_first_chunk::<4>()?;
         let length = u32::from_be_bytes(*length) as usize;
         (length <= rest.len()).then(|| {
@@ -93,7 +93,7 @@ impl EventReader {
         })
     }
 
-    fn line(&mut self) -> Option<BytesMut> {
+    fn take_json_line(&mut self) -> Option<BytesMut> {
         let from = std::mem::replace(&mut self.searched, self.buffer.len());
         let end = from + memchr::memchr(b'\n', &self.buffer[from..])?;
         self.searched = 0;
@@ -122,7 +122,7 @@ fn from_protobuf(frame: Bytes) -> Result<Event, EventError> {
     }
     let object = proto::unwrapped(&object.raw).ok_or(EventError::Invalid)?;
     let members = proto::members(object.clone()).map_err(|_| EventError::Invalid)?;
-    event(&r#type, members.name_and_version(), Object::Protobuf(object))
+    event_from_parts(&r#type, members.name_and_version(), Object::Protobuf(object))
 }
 
 fn from_json(line: &[u8]) -> Result<Event, EventError> {
@@ -139,14 +139,18 @@ fn from_json(line: &[u8]) -> Result<Event, EventError> {
         ));
     }
     let members = json::members(object).map_err(|_| EventError::Invalid)?;
-    event(
+    event_from_parts(
         r#type,
         members.name_and_version(),
         Object::Json(object.to_owned()),
     )
 }
 
-fn event(r#type: &str, metadata: Option<(String, String)>, object: Object) -> Result<Event, EventError> {
+fn event_from_parts(
+    r#type: &str,
+    metadata: Option<(String, String)>,
+    object: Object,
+) -> Result<Event, EventError> {
     let (name, version) = metadata.ok_or(EventError::Invalid)?;
     let change = match r#type {
         "BOOKMARK" => Change::Bookmark,

@@ -9,9 +9,9 @@ use serde_json::value::RawValue;
 
 use super::objects::{ListMeta, Status, VersionInfo};
 use super::parts::Parts;
-use super::read::{Encoded, Members, SeenPod, text, undecodable};
+use super::read::{Encoded, Members, SeenPod, non_empty_string, undecodable};
 use super::values::or_default;
-use crate::collect::json_error::cause;
+use crate::collect::json_error::describe_json_error;
 use crate::inventory::labels::Wanted;
 use crate::inventory::observed::{ObservedLease, ObservedNode, ObservedOperator, VersionAnswer};
 use crate::inventory::read_gap::UnreadableObject;
@@ -27,7 +27,7 @@ impl Encoded for &str {
         }
         serde_json::from_str::<Option<M>>(self)
             .map(Option::unwrap_or_default)
-            .map_err(|error| cause(&error))
+            .map_err(|error| describe_json_error(&error))
     }
 
     fn is_empty(&self) -> bool {
@@ -36,22 +36,22 @@ impl Encoded for &str {
     }
 }
 
-/// The Node whose text this is.
+/// Decodes a Node from JSON.
 pub fn node(text: &str, wanted: &Wanted) -> Result<ObservedNode, Box<UnreadableObject>> {
     members(text)?.node(wanted).map(|seen| seen.node)
 }
 
-/// The Pod whose text this is; `hosted` is the namespace of `-n`.
+/// Decodes a Pod from JSON; `hosted` is the namespace of `-n`.
 pub fn pod(text: &str, wanted: &Wanted, hosted: Option<&str>) -> Result<SeenPod, Box<UnreadableObject>> {
     members(text)?.pod(wanted, hosted)
 }
 
-/// The apiserver's identity Lease whose text this is; `None` where it is another Lease.
+/// Decodes a Lease from JSON; `None` unless it is the identity Lease of an apiserver.
 pub fn lease(text: &str) -> Result<Option<ObservedLease>, Box<UnreadableObject>> {
     members(text)?.lease().map(|seen| seen.identity)
 }
 
-/// The `ClusterOperator` whose text this is.
+/// Decodes a `ClusterOperator` from JSON.
 pub fn operator(text: &str) -> Result<ObservedOperator, Box<UnreadableObject>> {
     members(text)?.operator()
 }
@@ -59,24 +59,24 @@ pub fn operator(text: &str) -> Result<ObservedOperator, Box<UnreadableObject>> {
 pub(crate) fn members(text: &str) -> Result<Members<&str>, Box<UnreadableObject>> {
     Parts::of(text)
         .map(|parts| parts.members())
-        .map_err(|error| undecodable(&cause(&error)))
+        .map_err(|error| undecodable(&describe_json_error(&error)))
 }
 
-/// A text that is not empty.
+/// Deserializes a string; an empty string or null becomes `None`.
 pub(super) fn filled<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
     let text: String = or_default(deserializer)?;
     Ok((!text.is_empty()).then_some(text))
 }
 
-/// What `/version` answered; the text may also be the `serverVersion` of `kubectl version`.
+/// Decodes the answer of `/version`, or the `serverVersion` of `kubectl version`.
 ///
-/// `None` if it has no version.
+/// Returns `None` if the answer has no version.
 pub fn version(answer: &str) -> Result<Option<VersionAnswer>, serde_json::Error> {
     let info: Option<VersionInfo> = serde_json::from_str(answer)?;
     let info = info.unwrap_or_default();
-    let both = |major: &Bytes, minor: &Bytes| Some((text(major)?, text(minor)?));
+    let both = |major: &Bytes, minor: &Bytes| Some((non_empty_string(major)?, non_empty_string(minor)?));
     let numbers = both(&info.major, &info.minor).map(|(major, minor)| format!("v{major}.{minor}"));
-    Ok(text(&info.git_version)
+    Ok(non_empty_string(&info.git_version)
         .or(numbers)
         .map(|git_version| VersionAnswer {
             git_version,
@@ -95,7 +95,7 @@ pub struct ListHead {
     pub resource_version: Option<String>,
 }
 
-/// A list with its items undecoded; they may be left out.
+/// A list with its items undecoded; `items` may be absent.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 struct ListPage<'a> {
@@ -121,8 +121,8 @@ impl ListPage<'_> {
         ListHead {
             kind: self.kind,
             api_version: self.api_version,
-            next: text(&self.metadata.r#continue),
-            resource_version: text(&self.metadata.resource_version),
+            next: non_empty_string(&self.metadata.r#continue),
+            resource_version: non_empty_string(&self.metadata.resource_version),
         }
     }
 }
@@ -159,11 +159,11 @@ impl<'de, F: FnMut(&str)> Visitor<'de> for Items<F> {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Refusal {
     pub message: Option<String>,
-    /// `reason`: `Forbidden`, `Expired` …
+    /// The `reason` of the error, such as `Forbidden` or `Expired`.
     pub reason: Option<String>,
 }
 
-/// The `Status` that this text is; `None` where it is something else.
+/// Decodes an error of the API; `None` if the JSON is not a `Status`.
 pub fn refusal(bytes: &[u8]) -> Option<Refusal> {
     #[derive(Deserialize)]
     struct Kind<'a> {
@@ -174,8 +174,8 @@ pub fn refusal(bytes: &[u8]) -> Option<Refusal> {
     (kind == "Status").then_some(())?;
     let status: Status = serde_json::from_slice(bytes).ok()?;
     Some(Refusal {
-        message: text(&status.message),
-        reason: text(&status.reason),
+        message: non_empty_string(&status.message),
+        reason: non_empty_string(&status.reason),
     })
 }
 

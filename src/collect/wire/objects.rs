@@ -67,7 +67,7 @@ pub(crate) struct Presence {}
 #[derive(Clone, PartialEq, Message, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct ListMeta {
-    /// A watch from this version gets every change after the list.
+    /// The resource version of the list. A watch from this version gets every change after the list.
     #[prost(bytes = "bytes", tag = "2")]
     #[serde(deserialize_with = "text_or_empty")]
     pub(crate) resource_version: Bytes,
@@ -84,7 +84,7 @@ pub(crate) struct Status {
     #[prost(bytes = "bytes", tag = "3")]
     #[serde(with = "text")]
     pub(crate) message: Bytes,
-    /// `Forbidden`, `Expired` …
+    /// The reason of the error, such as `Forbidden` or `Expired`.
     #[prost(bytes = "bytes", tag = "4")]
     #[serde(with = "text")]
     pub(crate) reason: Bytes,
@@ -130,7 +130,8 @@ pub(crate) struct NodeStatus {
     #[prost(message, required, tag = "7")]
     #[serde(deserialize_with = "or_default")]
     pub(crate) node_info: NodeSystemInfo,
-    /// Each is a [`ContainerImage`] in protobuf. They are most of a Node, and only a few have to be decoded.
+    /// The node's images, each a [`ContainerImage`] that is still encoded in protobuf. They are most of a Node, and only
+    /// a few have to be decoded.
     #[prost(bytes = "bytes", repeated, tag = "8")]
     #[serde(with = "images", skip_serializing_if = "Vec::is_empty")]
     pub(crate) images: Vec<Bytes>,
@@ -247,7 +248,7 @@ pub(crate) struct PodStatus {
     pub(crate) container_statuses: Vec<ContainerStatus>,
 }
 
-/// The status of a pod that is no component's.
+/// The part of a pod's status that is read if the pod runs no component.
 #[derive(Clone, PartialEq, Message, Deserialize)]
 #[serde(default)]
 pub(crate) struct PodPhase {
@@ -401,7 +402,8 @@ fn is_false(claim: &bool) -> bool {
     !claim
 }
 
-/// A dump that was written by hand may have a number here, which must not make the object unreadable.
+/// Deserializes a string; any other value becomes empty. A dump that was written by hand may have a number here, which
+/// must not make the object unreadable.
 fn text_or_empty<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Bytes, D::Error> {
     let value = <&serde_json::value::RawValue>::deserialize(deserializer)?;
     Ok(serde_json::from_str::<String>(value.get())
@@ -409,7 +411,7 @@ fn text_or_empty<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<By
         .into())
 }
 
-/// The same for `true` and `false`.
+/// Deserializes `true` or `false`; any other value becomes `None`, so that it does not make the object unreadable.
 fn flag_or_none<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Option<bool>, D::Error> {
     let value = <&serde_json::value::RawValue>::deserialize(deserializer)?;
     Ok(value.get().parse().ok())

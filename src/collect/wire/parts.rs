@@ -10,7 +10,8 @@ use serde_json::value::RawValue;
 use super::json::filled;
 use super::read::Members;
 
-/// A member that is `null` counts as absent, except those that show an answer with versions.
+/// The top-level members of a JSON object that show its kind or are read, mostly still as text. A member that is `null`
+/// counts as absent, except those that show an answer with versions.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Parts<'a> {
     /// `kind`; an empty one counts as none.
@@ -27,13 +28,13 @@ pub(crate) struct Parts<'a> {
     /// `message`, of an API server's refusal.
     message: Option<&'a str>,
     pub has_client_version: bool,
-    /// It is an answer of `/version`.
+    /// Whether the object is an answer of `/version`.
     pub is_version: bool,
     has_verbs: bool,
 }
 
 impl<'a> Parts<'a> {
-    /// The keys of the members that count.
+    /// The keys of the top-level members that are examined.
     pub(crate) const KEYS: [&'static str; 13] = [
         "kind",
         "apiVersion",
@@ -50,15 +51,15 @@ impl<'a> Parts<'a> {
         "items",
     ];
 
-    /// Takes an object apart.
+    /// Splits the text of a JSON object into its members.
     pub(crate) fn of(text: &'a str) -> Result<Self, Error> {
         let members = entries::<&RawValue>(text)?;
         Self::of_members(members.iter().map(|(key, value)| (key.as_str(), value.get())))
             .map_err(|(_, error)| error)
     }
 
-    /// For a caller that has found the members already: finding them takes most of the time of a large dump, and twice
-    /// as long with [`RawValue`]. An error comes with the value that it is about.
+    /// Builds the parts from members that the caller has already found. Finding them takes most of the time of a large
+    /// dump, and twice as long with [`RawValue`]. An error comes with the value that it is about.
     pub(crate) fn of_members<'k>(
         members: impl Iterator<Item = (&'k str, &'a str)>,
     ) -> Result<Self, (&'a str, Error)> {
@@ -103,32 +104,32 @@ impl<'a> Parts<'a> {
         })
     }
 
-    /// `info`, where it is an answer of `/version`.
+    /// The member `info`, if it is an answer of `/version`.
     pub(crate) fn info_version(&self) -> Option<&'a str> {
         self.info.filter(|_| has_key(self.info, "gitVersion"))
     }
 
-    /// `message`, where it is a text.
+    /// The member `message`, if it is a string.
     pub(crate) fn message(&self) -> Option<String> {
         serde_json::from_str(self.message?).ok()
     }
 
-    /// Whether it is a `Status` that reports no error.
+    /// Whether the object is a `Status` that reports no error.
     pub(crate) fn is_success(&self) -> bool {
         self.status == Some("\"Success\"")
     }
 
-    /// Whether its form is a Node's.
+    /// Whether the object has `status.nodeInfo`, as a Node has.
     pub(crate) fn looks_like_node(&self) -> bool {
         has_key(self.status, "nodeInfo")
     }
 
-    /// Whether its form is a Pod's.
+    /// Whether the object has `spec.containers`, as a Pod has.
     pub(crate) fn looks_like_pod(&self) -> bool {
         has_key(self.spec, "containers")
     }
 
-    /// Whether it is an entry of a list of API resources, whose `kind` is that of the objects which it describes.
+    /// Whether the object is an entry of a list of API resources, whose `kind` is that of the objects which it describes.
     pub(crate) const fn is_api_resource(&self) -> bool {
         self.has_verbs && self.metadata.is_none() && self.spec.is_none() && self.status.is_none()
     }
@@ -137,17 +138,17 @@ impl<'a> Parts<'a> {
         self.metadata.is_some()
     }
 
-    /// The pieces of its `text` before, between and after `metadata`, `spec` and `status`.
-    pub(crate) fn around_members<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
-        around([self.metadata, self.spec, self.status], text)
+    /// The pieces of the object's `text` before, between and after `metadata`, `spec` and `status`.
+    pub(crate) fn text_outside_members<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
+        pieces_around([self.metadata, self.spec, self.status], text)
     }
 
-    /// The pieces of its `text` before and after `metadata`.
-    pub(crate) fn around_metadata<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
-        around([self.metadata], text)
+    /// The pieces of the object's `text` before and after `metadata`.
+    pub(crate) fn text_outside_metadata<'t>(&self, text: &'t str) -> impl Iterator<Item = &'t str> {
+        pieces_around([self.metadata], text)
     }
 
-    /// What is read of it, once it is known what it is.
+    /// The object's `metadata`, `spec` and `status`, to be decoded once its kind is known.
     pub(crate) fn members(&self) -> Members<&'a str> {
         Members {
             metadata: self.metadata,
@@ -157,8 +158,11 @@ impl<'a> Parts<'a> {
     }
 }
 
-/// The pieces of `text` that are none of these members of it.
-fn around<'t, const N: usize>(members: [Option<&str>; N], text: &'t str) -> impl Iterator<Item = &'t str> {
+/// The pieces of `text` before, between and after `members`, which are substrings of it.
+fn pieces_around<'t, const N: usize>(
+    members: [Option<&str>; N],
+    text: &'t str,
+) -> impl Iterator<Item = &'t str> {
     let mut spans = members.map(|member| text.substr_range(member?).map(|span| (span.start, span.end)));
     spans.sort_unstable();
     let mut from = 0;

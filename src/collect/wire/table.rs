@@ -8,7 +8,7 @@ use serde::Deserialize;
 use serde::de::{Deserializer, SeqAccess, Visitor};
 use serde_json::value::RawValue;
 
-/// The head has three kilobytes, and a row a hundred bytes.
+/// The most bytes that are buffered. The head of a table has three kilobytes, and a row a hundred bytes.
 const LARGEST: usize = 64 << 10;
 
 const ROWS: &[u8] = b"\"rows\":";
@@ -83,11 +83,11 @@ pub enum NoTable {
     Nameless,
 }
 
-/// Reads one page.
+/// Reads one page of a Table of pods while it arrives.
 #[derive(Default)]
 pub struct TableReader {
     buffer: BytesMut,
-    /// The columns of name and node, once the head is read.
+    /// The indexes of the columns Name and Node; `None` until the head is read.
     columns: Option<(usize, usize)>,
     has_rows: bool,
 }
@@ -102,7 +102,7 @@ impl TableReader {
     ) -> Result<Option<String>, NoTable> {
         self.buffer.extend_from_slice(chunk);
         let token = if self.columns.is_none() {
-            self.head()?
+            self.read_head()?
         } else {
             None
         };
@@ -110,7 +110,7 @@ impl TableReader {
         let text = std::str::from_utf8(&self.buffer)
             .unwrap_or_else(|_| self.buffer.utf8_chunks().next().map_or("", |chunk| chunk.valid()));
         let mut rest = text;
-        while let Some(after) = self.row(rest, &mut each)? {
+        while let Some(after) = self.read_row(rest, &mut each)? {
             rest = after;
             self.has_rows = true;
         }
@@ -133,7 +133,7 @@ impl TableReader {
         }
     }
 
-    fn head(&mut self) -> Result<Option<String>, NoTable> {
+    fn read_head(&mut self) -> Result<Option<String>, NoTable> {
         let Some(at) = memchr::memmem::find(&self.buffer, ROWS) else {
             return Ok(None);
         };
@@ -153,7 +153,7 @@ impl TableReader {
     }
 
     /// Reads the next row and returns the text after it; `None` if no whole row follows.
-    fn row<'a>(
+    fn read_row<'a>(
         &self,
         text: &'a str,
         each: &mut impl FnMut(&str, Option<&str>),

@@ -57,11 +57,11 @@ impl From<Timestamp> for Time {
     }
 }
 
-/// No list that is read has more elements. An element of two characters may become a struct of a hundred bytes, so the
-/// number is limited.
+/// The most elements in a list or a map that is read. An element of two characters may become a struct of a hundred
+/// bytes, so the number is limited.
 const MAX_ELEMENTS: usize = 50_000;
 
-/// The value, or the empty value for null.
+/// Deserializes a value; null becomes the type's default.
 pub(super) fn or_default<'de, D, T>(deserializer: D) -> Result<T, D::Error>
 where
     D: Deserializer<'de>,
@@ -70,7 +70,7 @@ where
     Option::deserialize(deserializer).map(Option::unwrap_or_default)
 }
 
-/// The elements that are not null.
+/// Deserializes a list, and drops its null elements.
 pub(super) fn list<'de, D, T>(deserializer: D) -> Result<Vec<T>, D::Error>
 where
     D: Deserializer<'de>,
@@ -98,7 +98,7 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for LenientList<T> {
             fn visit_seq<A: SeqAccess<'de>>(mut self, mut list: A) -> Result<Self::Value, A::Error> {
                 while let Some(element) = list.next_element::<Option<T>>()? {
                     self.0.extend(element);
-                    check(self.0.len())?;
+                    check_element_count(self.0.len())?;
                 }
                 Ok(LenientList(self.0))
             }
@@ -107,7 +107,7 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for LenientList<T> {
     }
 }
 
-fn check<E: Error>(elements: usize) -> Result<(), E> {
+fn check_element_count<E: Error>(elements: usize) -> Result<(), E> {
     if elements > MAX_ELEMENTS {
         return Err(E::custom(format_args!("more than {MAX_ELEMENTS} elements")));
     }
@@ -134,19 +134,19 @@ impl<'de> Deserialize<'de> for JsonBytes {
     }
 }
 
-fn lossy<S: Serializer>(bytes: &Bytes, serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_lossy<S: Serializer>(bytes: &Bytes, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(&String::from_utf8_lossy(bytes))
 }
 
 pub(super) mod text {
-    use super::{Bytes, Deserializer, JsonBytes, Serializer, lossy, or_default};
+    use super::{Bytes, Deserializer, JsonBytes, Serializer, or_default, serialize_lossy};
 
     pub(in super::super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Bytes, D::Error> {
         or_default(from).map(|text: JsonBytes| text.0)
     }
 
     pub(in super::super) fn serialize<S: Serializer>(text: &Bytes, into: S) -> Result<S::Ok, S::Error> {
-        lossy(text, into)
+        serialize_lossy(text, into)
     }
 }
 
@@ -181,7 +181,7 @@ impl<'de> Deserialize<'de> for Entries {
                 while let Some((JsonBytes(key), value)) = map.next_entry::<JsonBytes, Option<JsonBytes>>()? {
                     let JsonBytes(value) = value.unwrap_or_default();
                     self.0.push(Entry { key, value });
-                    check(self.0.len())?;
+                    check_element_count(self.0.len())?;
                 }
                 Ok(Entries(self.0))
             }

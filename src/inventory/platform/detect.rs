@@ -3,7 +3,7 @@
 use super::names::has_commit_hash;
 use crate::inventory::observed::{ObservedNode, ObservedPod};
 use crate::lists::grouped;
-use crate::platforms::{Platform, Sign, Spec};
+use crate::platforms::{Marker, Platform, Spec};
 
 /// A platform with its evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,35 +39,37 @@ pub enum Mark {
 }
 
 /// The parts of a cluster that are searched for evidence.
-pub(in crate::inventory) struct Seen<'a> {
+pub(in crate::inventory) struct DetectionInput<'a> {
     server: Option<&'a str>,
-    /// Of the nodes with the same kubelet, image and keys, which is all that a [`Sign`] reads: the first, and their number.
+    /// The first node and the size of each group of nodes with the same kubelet version, OS image and keys of labels and
+    /// annotations. Detection reads nothing else of a node.
     nodes: Vec<(&'a ObservedNode, usize)>,
-    /// Sorted by name.
+    /// The kube-apiserver pods, sorted by name.
     apiservers: Vec<&'a ObservedPod>,
 }
 
 /// The platform whose skew limits apply, if it has its own.
-pub(in crate::inventory) fn distribution(seen: &Seen<'_>) -> Option<Detected> {
-    first(seen, |spec| !spec.only_upgrades)
+pub(in crate::inventory) fn detect_distribution(seen: &DetectionInput<'_>) -> Option<Detected> {
+    first_detected(seen, |spec| !spec.only_upgrades)
 }
 
 /// The platform that upgrades the control plane.
-pub(in crate::inventory) fn platform(seen: &Seen<'_>) -> Option<Detected> {
-    first(seen, |_| true)
+pub(in crate::inventory) fn detect_platform(seen: &DetectionInput<'_>) -> Option<Detected> {
+    first_detected(seen, |_| true)
 }
 
-fn first(seen: &Seen<'_>, may_be: impl Fn(&Spec) -> bool) -> Option<Detected> {
+fn first_detected(seen: &DetectionInput<'_>, may_be: impl Fn(&Spec) -> bool) -> Option<Detected> {
     Platform::all()
         .filter(|it| may_be(it.spec()))
         .find_map(|platform| {
-            let mark = seen.mark_of(platform.spec())?;
+            let mark = seen.evidence_for_platform(platform.spec())?;
             Some(Detected { platform, mark })
         })
 }
 
-impl<'a> Seen<'a> {
-    /// `nodes` are the cluster's own: virtual ones may belong to another platform. `apiservers` are the pods that count.
+impl<'a> DetectionInput<'a> {
+    /// Collects the parts to search. `nodes` must not include virtual nodes, which may belong to another platform.
+    /// `apiservers` are the pods that count.
     pub(in crate::inventory) fn new(
         server: Option<&'a str>,
         mut nodes: Vec<&'a ObservedNode>,
@@ -88,11 +90,11 @@ impl<'a> Seen<'a> {
         }
     }
 
-    fn mark_of(&self, spec: &Spec) -> Option<Mark> {
+    fn evidence_for_platform(&self, spec: &Spec) -> Option<Mark> {
         let shows = |version: &str| {
-            spec.signs.iter().any(|sign| match sign {
-                Sign::Version(text) => version.contains(text),
-                Sign::CommitHash => has_commit_hash(version),
+            spec.markers.iter().any(|sign| match sign {
+                Marker::Version(text) => version.contains(text),
+                Marker::CommitHash => has_commit_hash(version),
                 _ => false,
             })
         };
@@ -101,28 +103,31 @@ impl<'a> Seen<'a> {
             Some(Mark::ServerVersion(version.to_owned()))
         };
         let by_kubelets = || {
-            let node = self.first_of_most(|node| node.kubelet_version.as_deref().is_some_and(shows))?;
+            let node =
+                self.first_node_if_half_match(|node| node.kubelet_version.as_deref().is_some_and(shows))?;
             Some(Mark::KubeletVersion {
                 version: node.kubelet_version.clone()?,
                 node: node.meta.name.clone(),
             })
         };
-        by_server()
-            .or_else(by_kubelets)
-            .or_else(|| spec.signs.iter().find_map(|sign| self.mark(*sign)))
+        by_server().or_else(by_kubelets).or_else(|| {
+            spec.markers
+                .iter()
+                .find_map(|sign| self.evidence_for_marker(*sign))
+        })
     }
 
-    /// The evidence for a sign that is not part of a version.
-    fn mark(&self, sign: Sign) -> Option<Mark> {
+    /// The label, annotation or OS image that matches this marker of a platform; `None` for a marker in a version.
+    fn evidence_for_marker(&self, sign: Marker) -> Option<Mark> {
         match sign {
-            Sign::Version(_) | Sign::CommitHash => None,
-            Sign::Labels(keys) => {
-                let node =
-                    self.first_of_most(|node| keys.iter().all(|key| node.meta.label(key).is_some()))?;
+            Marker::Version(_) | Marker::CommitHash => None,
+            Marker::Labels(keys) => {
+                let node = self
+                    .first_node_if_half_match(|node| keys.iter().all(|key| node.meta.label(key).is_some()))?;
                 let node = node.meta.name.clone();
                 Some(Mark::Labels { keys, node })
             }
-            Sign::ServerLabel(keys @ [key]) => {
+            Marker::ServerLabel(keys @ [key]) => {
                 let (node, _) = self
                     .nodes
                     .iter()
@@ -130,21 +135,21 @@ impl<'a> Seen<'a> {
                 let node = node.meta.name.clone();
                 Some(Mark::Labels { keys, node })
             }
-            Sign::Annotation { key, unless } => {
-                let node = self.first_of_most(|node| {
+            Marker::Annotation { key, unless } => {
+                let node = self.first_node_if_half_match(|node| {
                     node.meta.has_annotation(key) && unless.is_none_or(|key| node.meta.label(key).is_none())
                 })?;
                 let node = node.meta.name.clone();
                 Some(Mark::NodeAnnotation { key, node })
             }
-            Sign::ApiserverAnnotation(key) => {
+            Marker::ApiserverAnnotation(key) => {
                 let pod = self.apiservers.iter().find(|pod| pod.meta.has_annotation(key))?;
                 let pod = pod.meta.name.clone();
                 Some(Mark::PodAnnotation { key, pod })
             }
-            Sign::OsImage(start) => {
+            Marker::OsImage(start) => {
                 let os_image = |node: &ObservedNode| node.os_image.clone().filter(|os| os.starts_with(start));
-                let node = self.first_of_most(|node| os_image(node).is_some())?;
+                let node = self.first_node_if_half_match(|node| os_image(node).is_some())?;
                 Some(Mark::OsImage {
                     os_image: os_image(node)?,
                     node: node.meta.name.clone(),
@@ -155,7 +160,7 @@ impl<'a> Seen<'a> {
 
     /// The first matching node, if at least half of all nodes match. A single node from elsewhere does not decide for
     /// all.
-    fn first_of_most(&self, shows: impl Fn(&ObservedNode) -> bool) -> Option<&ObservedNode> {
+    fn first_node_if_half_match(&self, shows: impl Fn(&ObservedNode) -> bool) -> Option<&ObservedNode> {
         let (showing, others): (Vec<_>, Vec<_>) = self.nodes.iter().partition(|(node, _)| shows(node));
         let count = |nodes: &[(&ObservedNode, usize)]| nodes.iter().map(|(_, count)| count).sum::<usize>();
         (count(&showing) >= count(&others)).then_some(showing.first()?.0)

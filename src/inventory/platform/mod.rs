@@ -1,5 +1,5 @@
-//! The platform of a cluster: `detect` compares a cluster with the signs of each file in `platforms`, and `names` has
-//! what the decoders know of them.
+//! The platform of a cluster: `detect` compares a cluster with the markers in each file of `platforms`, and `names` has
+//! the keys and texts that the decoders must keep for that.
 //!
 //! There are two separate questions. The *distribution* decides which skew limits apply (`--policy auto`). The
 //! *platform* upgrades the control plane, and so decides which commands an operator types. For example, a cluster
@@ -10,8 +10,8 @@ mod names;
 
 pub use crate::platforms::Platform;
 pub use detect::{Detected, Mark};
-pub(super) use detect::{Seen, distribution, platform};
+pub(super) use detect::{DetectionInput, detect_distribution, detect_platform};
 pub(crate) use names::{
-    has_commit_hash, node_annotation_keys, node_label_keys, pod_annotation_keys, shows_platform,
+    has_commit_hash, node_annotation_keys, node_label_keys, platform_prefix_of, pod_annotation_keys,
     version_suffixes,
 };

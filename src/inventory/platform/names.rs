@@ -1,17 +1,21 @@
 //! The keys and texts by which platforms are recognised.
 
-use crate::platforms::{self, Sign, Variant};
+use crate::platforms::{self, Marker, Variant};
 
-fn signs() -> impl Iterator<Item = Sign> {
-    platforms::ALL.iter().flat_map(|spec| spec.signs.iter().copied())
+fn platform_markers() -> impl Iterator<Item = Marker> {
+    platforms::ALL
+        .iter()
+        .flat_map(|spec| spec.markers.iter().copied())
 }
 
 pub(crate) fn node_label_keys() -> impl Iterator<Item = &'static str> {
-    let of_signs = signs().flat_map(|sign| match sign {
-        Sign::Labels(keys) => keys.to_vec(),
-        Sign::ServerLabel(key) => key.to_vec(),
-        Sign::Annotation { unless, .. } => Vec::from_iter(unless),
-        Sign::Version(_) | Sign::CommitHash | Sign::ApiserverAnnotation(_) | Sign::OsImage(_) => Vec::new(),
+    let of_signs = platform_markers().flat_map(|sign| match sign {
+        Marker::Labels(keys) => keys.to_vec(),
+        Marker::ServerLabel(key) => key.to_vec(),
+        Marker::Annotation { unless, .. } => Vec::from_iter(unless),
+        Marker::Version(_) | Marker::CommitHash | Marker::ApiserverAnnotation(_) | Marker::OsImage(_) => {
+            Vec::new()
+        }
     });
     let variants = platforms::ALL.iter().flat_map(|spec| spec.variants);
     let of_variants = variants.filter_map(|(variant, _)| match *variant {
@@ -23,23 +27,23 @@ pub(crate) fn node_label_keys() -> impl Iterator<Item = &'static str> {
 }
 
 pub(crate) fn node_annotation_keys() -> impl Iterator<Item = &'static str> {
-    signs().filter_map(|sign| match sign {
-        Sign::Annotation { key, .. } => Some(key),
+    platform_markers().filter_map(|sign| match sign {
+        Marker::Annotation { key, .. } => Some(key),
         _ => None,
     })
 }
 
 pub(crate) fn pod_annotation_keys() -> impl Iterator<Item = &'static str> {
-    signs().filter_map(|sign| match sign {
-        Sign::ApiserverAnnotation(key) => Some(key),
+    platform_markers().filter_map(|sign| match sign {
+        Marker::ApiserverAnnotation(key) => Some(key),
         _ => None,
     })
 }
 
 /// The parts of a version string that show platforms.
 pub(crate) fn version_suffixes(version: &str) -> impl Iterator<Item = &'static str> {
-    signs().filter_map(move |sign| match sign {
-        Sign::Version(text) if version.contains(text) => Some(text),
+    platform_markers().filter_map(move |sign| match sign {
+        Marker::Version(text) if version.contains(text) => Some(text),
         _ => None,
     })
 }
@@ -55,9 +59,9 @@ pub(crate) fn has_commit_hash(version: &str) -> bool {
 }
 
 /// The beginning of an operating system's name, if it shows a platform. Decoders keep only this.
-pub(crate) fn shows_platform(os_image: &str) -> Option<&'static str> {
-    signs().find_map(|sign| match sign {
-        Sign::OsImage(start) => os_image.starts_with(start).then_some(start),
+pub(crate) fn platform_prefix_of(os_image: &str) -> Option<&'static str> {
+    platform_markers().find_map(|sign| match sign {
+        Marker::OsImage(start) => os_image.starts_with(start).then_some(start),
         _ => None,
     })
 }

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::emulation::{self, EmulationFlag};
 use super::nodes;
-use super::pods::Counting;
+use super::pods::CountedPod;
 use crate::inventory::component::{self, Component, Instance, InstanceSource};
 use crate::inventory::extras::Controller;
 use crate::inventory::k0s;
@@ -18,8 +18,8 @@ use crate::inventory::version::{Minor, Version};
 
 /// The sources of instances.
 pub(super) struct Sources<'a> {
-    pub(super) pods: &'a [Counting<'a>],
-    /// The answers of `/version`, or what replaces them.
+    pub(super) pods: &'a [CountedPod<'a>],
+    /// The answers of `/version`, or the version of `--server-version`.
     pub(super) answers: &'a [DistinctAnswer],
     /// How many apiservers have a live Lease.
     pub(super) running: Option<usize>,
@@ -28,15 +28,15 @@ pub(super) struct Sources<'a> {
     pub(super) controllers: &'a [Controller],
 }
 
-/// All instances, sorted.
-pub(super) fn instances(sources: &Sources<'_>) -> Vec<Instance> {
+/// Collects the instances of the control plane from all sources, sorted.
+pub(super) fn collect_instances(sources: &Sources<'_>) -> Vec<Instance> {
     let mut instances: Vec<Instance> = sources
         .pods
         .iter()
         .filter(|pod| pod.claim.component != Component::KubeProxy)
-        .map(|pod| of_pod(pod, sources.answers))
+        .map(|pod| instance_from_pod(pod, sources.answers))
         .collect();
-    adopt_single(&mut instances, sources);
+    set_single_apiserver_version(&mut instances, sources);
     instances.extend(sources.operators.iter().filter_map(|(component, operator)| {
         Some(Instance {
             component: *component,
@@ -49,18 +49,19 @@ pub(super) fn instances(sources: &Sources<'_>) -> Vec<Instance> {
             judged: true,
         })
     }));
-    instances.extend(server_nodes(sources));
+    instances.extend(apiservers_of_server_nodes(sources));
     let answered = sources.answers.first().map(|answer| Release::of(&answer.version));
     k0s::add_apiservers(&mut instances, sources.controllers, sources.nodes, answered);
     for instance in &mut instances {
-        // Neither source shows arguments. Each apiserver emulates the minor that a server of its version reports.
+        // Neither a ClusterOperator nor a server node shows arguments. Each apiserver emulates the minor that a server of
+        // its version reports.
         if instance.component == Component::KubeApiserver
             && matches!(
                 instance.from,
                 InstanceSource::ClusterOperator | InstanceSource::ServerNode
             )
         {
-            instance.emulated = emulation_of(instance.version.as_ref(), sources.answers);
+            instance.emulated = reported_emulated_minor(instance.version.as_ref(), sources.answers);
         }
     }
     let unseen: Vec<_> = sources
@@ -69,16 +70,16 @@ pub(super) fn instances(sources: &Sources<'_>) -> Vec<Instance> {
         .filter(|answer| {
             !instances
                 .iter()
-                .any(|instance| gives_answer(instance, answer, sources.nodes))
+                .any(|instance| may_have_given_answer(instance, answer, sources.nodes))
         })
-        .map(of_answer)
+        .map(instance_from_answer)
         .collect();
     instances.extend(unseen);
-    component::sort(&mut instances);
+    component::sort_instances(&mut instances);
     instances
 }
 
-fn of_pod(pod: &Counting<'_>, answers: &[DistinctAnswer]) -> Instance {
+fn instance_from_pod(pod: &CountedPod<'_>, answers: &[DistinctAnswer]) -> Instance {
     let version = pod.version.clone().ok().filter(|_| pod.is_kubernetes);
     let is_silent = pod
         .claim
@@ -87,7 +88,7 @@ fn of_pod(pod: &Counting<'_>, answers: &[DistinctAnswer]) -> Instance {
     let asked = pod.emulation();
     let emulated =
         if pod.claim.component == Component::KubeApiserver && (is_silent || asked == EmulationFlag::Unread) {
-            emulation_of(version.as_ref(), answers)
+            reported_emulated_minor(version.as_ref(), answers)
         } else {
             // If the image is unread, only the flag shows a minor.
             let is_older = |minor: &Minor| version.as_ref().is_none_or(|version| *minor < version.minor());
@@ -106,7 +107,7 @@ fn of_pod(pod: &Counting<'_>, answers: &[DistinctAnswer]) -> Instance {
 }
 
 /// Whether `/version` shows the emulation of an apiserver whose arguments do not.
-pub(super) fn is_emulation_reported(pod: &Counting<'_>, answers: &[DistinctAnswer]) -> bool {
+pub(super) fn is_emulation_reported(pod: &CountedPod<'_>, answers: &[DistinctAnswer]) -> bool {
     let is_reported = |version: &Version| {
         answers
             .iter()
@@ -115,9 +116,10 @@ pub(super) fn is_emulation_reported(pod: &Counting<'_>, answers: &[DistinctAnswe
     pod.claim.component == Component::KubeApiserver && pod.version.as_ref().is_ok_and(is_reported)
 }
 
-/// The answer that belongs to the only apiserver, if there is one and its image is unread.
-pub(super) fn adopted<'a>(
-    pods: &[Counting<'_>],
+/// The answer of `/version` that gives the version of the only apiserver; `None` unless there is exactly one and its
+/// image shows no version.
+pub(super) fn answer_for_single_unread_apiserver<'a>(
+    pods: &[CountedPod<'_>],
     answers: &'a [DistinctAnswer],
     running: Option<usize>,
 ) -> Option<&'a DistinctAnswer> {
@@ -141,8 +143,9 @@ pub(super) fn adopted<'a>(
 
 /// Gives a single apiserver with an unread image the version of `/version`. It emulates the minor that `/version`
 /// reports, else the one in the pod's flag.
-fn adopt_single(instances: &mut [Instance], sources: &Sources<'_>) {
-    let Some(answer) = adopted(sources.pods, sources.answers, sources.running) else {
+fn set_single_apiserver_version(instances: &mut [Instance], sources: &Sources<'_>) {
+    let Some(answer) = answer_for_single_unread_apiserver(sources.pods, sources.answers, sources.running)
+    else {
         return;
     };
     for instance in instances {
@@ -160,12 +163,12 @@ fn adopt_single(instances: &mut [Instance], sources: &Sources<'_>) {
     }
 }
 
-fn server_nodes<'a>(sources: &'a Sources<'_>) -> impl Iterator<Item = Instance> + 'a {
+fn apiservers_of_server_nodes<'a>(sources: &'a Sources<'_>) -> impl Iterator<Item = Instance> + 'a {
     let apiservers = sources
         .pods
         .iter()
         .filter(|pod| pod.claim.component == Component::KubeApiserver);
-    let with_pod: BTreeSet<&str> = apiservers.filter_map(Counting::node).collect();
+    let with_pod: BTreeSet<&str> = apiservers.filter_map(CountedPod::node).collect();
     nodes::embedded_apiservers(sources.nodes)
         .filter(move |(node, _)| !with_pod.contains(node.name.as_str()))
         .map(|(node, version)| Instance {
@@ -180,7 +183,7 @@ fn server_nodes<'a>(sources: &'a Sources<'_>) -> impl Iterator<Item = Instance> 
         })
 }
 
-fn of_answer(answer: &DistinctAnswer) -> Instance {
+fn instance_from_answer(answer: &DistinctAnswer) -> Instance {
     Instance {
         component: Component::KubeApiserver,
         name: answer.version.raw().to_owned(),
@@ -194,7 +197,7 @@ fn of_answer(answer: &DistinctAnswer) -> Instance {
 }
 
 /// Whether an instance from another source may have given this answer.
-fn gives_answer(instance: &Instance, answer: &DistinctAnswer, nodes: &[Node]) -> bool {
+fn may_have_given_answer(instance: &Instance, answer: &DistinctAnswer, nodes: &[Node]) -> bool {
     let host = || nodes.iter().find(|it| Some(&it.name) == instance.node.as_ref());
     instance.component == Component::KubeApiserver
         && Release::of_instance(instance, host()).is_some_and(|own| own.may_be(Release::of(&answer.version)))
@@ -205,7 +208,7 @@ fn gives_answer(instance: &Instance, answer: &DistinctAnswer, nodes: &[Node]) ->
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct DistinctAnswer {
     pub(super) version: Version,
-    /// The minor it emulates, if it differs from the binary's.
+    /// The minor that the server emulates, if it differs from the binary's.
     pub(super) emulated: Option<Minor>,
     /// Whether the answer has an emulated minor. Servers below 1.33 and older kubectls leave it out.
     pub(super) reports_emulation: bool,
@@ -219,8 +222,8 @@ impl DistinctAnswer {
     }
 }
 
-/// The different answers, oldest first.
-pub(super) fn answers(versions: &[VersionAnswer], given: Option<&str>) -> Vec<DistinctAnswer> {
+/// The different answers of `/version`, oldest first. A `given` version, from `--server-version`, replaces them all.
+pub(super) fn distinct_answers(versions: &[VersionAnswer], given: Option<&str>) -> Vec<DistinctAnswer> {
     let mut answers: Vec<DistinctAnswer> = match given.and_then(|given| non_empty(Some(given))) {
         Some(given) => given
             .parse()
@@ -239,7 +242,7 @@ pub(super) fn answers(versions: &[VersionAnswer], given: Option<&str>) -> Vec<Di
                 let emulated = answer
                     .emulation
                     .as_ref()
-                    .and_then(|(major, minor)| emulation::of_numbers(major, minor));
+                    .and_then(|(major, minor)| emulation::parse_minor(major, minor));
                 Some(DistinctAnswer {
                     emulated: emulated.filter(|minor| *minor < version.minor()),
                     reports_emulation: emulated.is_some(),
@@ -271,15 +274,15 @@ pub(super) fn min_compatibility(versions: &[VersionAnswer]) -> Option<Minor> {
     versions
         .iter()
         .filter_map(|answer| answer.min_compatibility.as_ref())
-        .filter_map(|(major, minor)| emulation::of_numbers(major, minor))
+        .filter_map(|(major, minor)| emulation::parse_minor(major, minor))
         .max()
 }
 
 /// The minors of the binaries that report a minCompatibility.
-pub(super) fn reporting_compatibility(versions: &[VersionAnswer]) -> Vec<Minor> {
+pub(super) fn minors_reporting_compatibility(versions: &[VersionAnswer]) -> Vec<Minor> {
     let reporting = versions.iter().filter(|answer| {
         let reported = answer.min_compatibility.as_ref();
-        reported.is_some_and(|(major, minor)| emulation::of_numbers(major, minor).is_some())
+        reported.is_some_and(|(major, minor)| emulation::parse_minor(major, minor).is_some())
     });
     let versions = reporting.filter_map(|answer| answer.git_version.parse::<Version>().ok());
     let mut minors: Vec<Minor> = versions.map(|version| version.minor()).collect();
@@ -288,7 +291,7 @@ pub(super) fn reporting_compatibility(versions: &[VersionAnswer]) -> Vec<Minor> 
 }
 
 /// The minor that servers with the same binary emulate; if they differ, the oldest.
-fn emulation_of(version: Option<&Version>, answers: &[DistinctAnswer]) -> Option<Minor> {
+fn reported_emulated_minor(version: Option<&Version>, answers: &[DistinctAnswer]) -> Option<Minor> {
     let version = version?;
     answers
         .iter()
@@ -297,7 +300,7 @@ fn emulation_of(version: Option<&Version>, answers: &[DistinctAnswer]) -> Option
         .min()
 }
 
-/// A version without a patch matches every patch of its minor.
+/// Whether two versions may be those of one binary. A version without a patch matches every patch of its minor.
 fn is_same_binary(a: &Version, b: &Version) -> bool {
     Release::of_image(a).may_be(Release::of_image(b))
 }
@@ -333,21 +336,21 @@ pub(super) fn operator_versions(operators: &[ObservedOperator]) -> BTreeMap<Comp
                 .iter()
                 .filter(|(name, _)| *name == operator.meta.name)
                 .filter_map(|(_, version)| version.parse().ok())
-                .min_by(by_release),
+                .min_by(compare_by_release),
             is_progressing: operator.progressing,
         };
         // Collectors remove duplicate operators. If one remains, the older version is the safe choice.
         let known = versions.entry(component).or_insert_with(|| own.clone());
         known.is_progressing |= own.is_progressing;
         known.version = match (known.version.take(), own.version) {
-            (Some(a), Some(b)) => Some(if by_release(&a, &b).is_le() { a } else { b }),
+            (Some(a), Some(b)) => Some(if compare_by_release(&a, &b).is_le() { a } else { b }),
             _ => None,
         };
     }
     versions
 }
 
-fn by_release(a: &Version, b: &Version) -> Ordering {
+fn compare_by_release(a: &Version, b: &Version) -> Ordering {
     a.release().cmp(&b.release()).then_with(|| a.raw().cmp(b.raw()))
 }
 
@@ -371,7 +374,7 @@ mod tests {
             answer("v0.0.0-master+$Format", None),
             answer("", None),
         ];
-        let short: Vec<_> = answers(&seen, None)
+        let short: Vec<_> = distinct_answers(&seen, None)
             .into_iter()
             .map(|answer| (answer.version.raw().to_owned(), answer.emulated))
             .collect();
@@ -383,7 +386,7 @@ mod tests {
                 ("v1.37.0".to_owned(), Some(Minor::new(36))),
             ]
         );
-        let given = answers(&seen, Some("1.30.1"));
+        let given = distinct_answers(&seen, Some("1.30.1"));
         assert_eq!(given.len(), 1);
         assert_eq!(given[0].from, InstanceSource::Given);
     }

@@ -7,7 +7,7 @@ const FLAG: &str = "--emulated-version";
 /// The emulated version in a component's arguments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum EmulationFlag {
-    /// No such flag: the component behaves as its binary.
+    /// There is no `--emulated-version`, so the component behaves as the version of its binary.
     Nothing,
     Minor(Minor),
     /// A value that cannot be read here, such as an environment variable.
@@ -24,9 +24,9 @@ impl EmulationFlag {
     }
 }
 
-/// The minor in the command and arguments of a component. The flag accepts `1.36` or `kube=1.36`, also in a
+/// The emulated minor in the command and arguments of a component. The flag accepts `1.36` or `kube=1.36`, also in a
 /// comma-separated list with other components, in the same argument or the next one.
-pub(super) fn of_arguments<'a>(mut words: impl Iterator<Item = &'a str>) -> EmulationFlag {
+pub(super) fn find_emulation_flag<'a>(mut words: impl Iterator<Item = &'a str>) -> EmulationFlag {
     let mut asked = EmulationFlag::Nothing;
     while let Some(word) = words.next() {
         let value = match word.strip_prefix(FLAG) {
@@ -36,13 +36,13 @@ pub(super) fn of_arguments<'a>(mut words: impl Iterator<Item = &'a str>) -> Emul
         };
         // If the flag is given twice, the last one counts.
         if let Some(value) = value {
-            asked = of_flag(value);
+            asked = parse_flag_value(value);
         }
     }
     asked
 }
 
-fn of_flag(value: &str) -> EmulationFlag {
+fn parse_flag_value(value: &str) -> EmulationFlag {
     let mut versions = value
         .trim_matches(|c| matches!(c, '"' | '\''))
         .split(',')
@@ -59,13 +59,13 @@ fn of_flag(value: &str) -> EmulationFlag {
     let minor = versions.find_map(|version| {
         let version = version.strip_prefix('v').unwrap_or(version);
         let (major, minor) = version.split_once('.')?;
-        of_numbers(major, minor)
+        parse_minor(major, minor)
     });
     minor.map_or(EmulationFlag::Unread, EmulationFlag::Minor)
 }
 
 /// A minor from the major and minor of `/version`, which are strings; the minor may end in a `+`.
-pub(super) fn of_numbers(major: &str, minor: &str) -> Option<Minor> {
+pub(super) fn parse_minor(major: &str, minor: &str) -> Option<Minor> {
     let digits = minor
         .find(|c: char| !c.is_ascii_digit())
         .map_or(minor, |end| &minor[..end]);
@@ -79,12 +79,12 @@ mod tests {
     use super::*;
     use crate::inventory::observed::ObservedContainer;
 
-    fn of(arguments: &[&str]) -> EmulationFlag {
+    fn flag_in_arguments(arguments: &[&str]) -> EmulationFlag {
         let container = ObservedContainer {
             arguments: arguments.iter().map(|a| (*a).to_owned()).collect(),
             ..ObservedContainer::default()
         };
-        of_arguments(container.words())
+        find_emulation_flag(container.words())
     }
 
     #[test]
@@ -104,7 +104,7 @@ mod tests {
             ],
         ] {
             assert_eq!(
-                of(arguments),
+                flag_in_arguments(arguments),
                 EmulationFlag::Minor(Minor::new(36)),
                 "{arguments:?}"
             );
@@ -122,7 +122,11 @@ mod tests {
             &["--emulation-forward-compatible=true"],
             &["--min-compatibility-version=1.35"],
         ] {
-            assert_eq!(of(arguments), EmulationFlag::Nothing, "{arguments:?}");
+            assert_eq!(
+                flag_in_arguments(arguments),
+                EmulationFlag::Nothing,
+                "{arguments:?}"
+            );
         }
     }
 
@@ -134,16 +138,20 @@ mod tests {
             &["--emulated-version", "kube=latest"],
             &["--emulated-version=1.36", "--emulated-version=${VERSION}"],
         ] {
-            assert_eq!(of(arguments), EmulationFlag::Unread, "{arguments:?}");
+            assert_eq!(
+                flag_in_arguments(arguments),
+                EmulationFlag::Unread,
+                "{arguments:?}"
+            );
         }
     }
 
     #[test]
     fn numbers_of_a_version_answer_may_bear_a_plus() {
-        assert_eq!(of_numbers("1", "27+"), Some(Minor::new(27)));
-        assert_eq!(of_numbers("1", ""), None);
-        assert_eq!(of_numbers("", ""), None);
-        assert_eq!(of_numbers("2", "1"), None);
-        assert_eq!(of_numbers("1", "99999999"), None);
+        assert_eq!(parse_minor("1", "27+"), Some(Minor::new(27)));
+        assert_eq!(parse_minor("1", ""), None);
+        assert_eq!(parse_minor("", ""), None);
+        assert_eq!(parse_minor("2", "1"), None);
+        assert_eq!(parse_minor("1", "99999999"), None);
     }
 }

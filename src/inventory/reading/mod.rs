@@ -15,17 +15,17 @@ use std::sync::Arc;
 
 use control_plane::{DistinctAnswer, OperatorVersion, Sources};
 use foldhash::{HashMap, HashSet};
-use own_proxies::OwnProxies;
-use pods::{Counting, Digests, Pods};
+use own_proxies::KubeSystemProxies;
+use pods::{CountedPod, Digests, Pods};
 
 use super::cluster::Inventory;
-use super::component::{COMPONENT_NAMESPACE, Component, is_evidence_of_reading, is_openshift_control_plane};
-use super::component_pod::claims_of;
+use super::component::{COMPONENT_NAMESPACE, Component, is_openshift_control_plane, proves_pods_were_read};
+use super::component_pod::claims_with_pods;
 use super::details::Details;
 use super::gap::{Gap, GapReason, UnreadPod};
 use super::labels::{COMPUTE_TYPE, OPENSHIFT};
 use super::node::{self, KubeProxy, Node};
-use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, live_leases, non_empty};
+use super::observed::{Listing, Observed, ObservedNode, ObservedPod, Origin, count_live_leases, non_empty};
 use super::read_gap::ReadGap;
 use super::{daemon_set, gaps, platform};
 use crate::inventory::apiservers::Apiservers;
@@ -37,19 +37,20 @@ pub struct ReadOptions {
     pub pool_label: Option<String>,
 }
 
-/// Makes an inventory. There is one for every input, and it does not depend on the order of the objects.
+/// Turns what was collected into an inventory. That succeeds for every input, and the result does not depend on the order
+/// of the objects.
 pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     let extras = Arc::new(std::mem::take(&mut observed.extras));
     let hosted = non_empty(observed.hosted.as_deref());
     let templates = daemon_set::stand_ins(&observed.gaps);
-    let mut claimed = claims_of(observed.pods.items(), hosted);
+    let mut claimed = claims_with_pods(observed.pods.items(), hosted);
     claimed.extend(
-        claims_of(&templates, None)
+        claims_with_pods(&templates, None)
             .into_iter()
             .filter(|_| hosted.is_none()),
     );
     let details = Arc::new(Details::of(&observed, &claimed));
-    // With a hosted control plane, the listed nodes belong to the hosting cluster.
+    // If a hosted control plane is judged, the listed nodes belong to the hosting cluster.
     let listed = observed.nodes.items().iter().filter(|_| hosted.is_none());
     let (own, virtual_nodes): (Vec<_>, Vec<_>) = listed.partition(|node| nodes::virtual_node(node).is_none());
     let operators = match hosted {
@@ -63,24 +64,24 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         .filter(|(_, operator)| operator.version.is_some());
     let reported = reported.map(|(component, _)| *component).collect();
     // Few clusters have a kube-proxy in another namespace.
-    let own_proxies = LazyCell::new(|| OwnProxies::of(&claimed, &own));
-    let pods = pods::pods(&claimed, &digests, &virtual_nodes, &reported, &own_proxies);
+    let own_proxies = LazyCell::new(|| KubeSystemProxies::of(&claimed, &own));
+    let pods = pods::classify_pods(&claimed, &digests, &virtual_nodes, &reported, &own_proxies);
     let has_proxies_everywhere =
         observed.gaps.iter().any(ReadGap::is_about_daemon_sets) && own_proxies.are_on_all_nodes;
     drop(own_proxies);
     drop(claimed);
     let given = non_empty(observed.told_version.as_deref());
-    // With a hosted control plane, `/version` is that of the hosting cluster.
+    // If a hosted control plane is judged, `/version` is that of the hosting cluster.
     let versions = match (hosted, given) {
         (None, None) => observed.versions.as_slice(),
         _ => &[],
     };
-    let answers = control_plane::answers(versions, given);
+    let answers = control_plane::distinct_answers(versions, given);
     let running = match hosted {
         Some(_) => None,
-        None => live_leases(observed.leases.items()),
+        None => count_live_leases(observed.leases.items()),
     };
-    let adopted = control_plane::adopted(&pods.counting, &answers, running);
+    let adopted = control_plane::answer_for_single_unread_apiserver(&pods.counting, &answers, running);
     let mut unread = unread_pods(&pods.counting, &answers, adopted);
     let server_version = given
         .map(str::to_owned)
@@ -88,15 +89,18 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         .or_else(|| versions.iter().map(|answer| answer.git_version.clone()).min());
     let apiservers = (pods.counting.iter()).filter(|it| it.claim.component == Component::KubeApiserver);
     let apiservers = apiservers.map(|it| it.pod).collect();
-    let seen = platform::Seen::new(server_version.as_deref(), own, apiservers);
-    let (distribution, platform) = (platform::distribution(&seen), platform::platform(&seen));
+    let seen = platform::DetectionInput::new(server_version.as_deref(), own, apiservers);
+    let (distribution, platform) = (
+        platform::detect_distribution(&seen),
+        platform::detect_platform(&seen),
+    );
     let has_component_pod = !pods.counting.is_empty() || !pods.set_aside.is_empty();
     let gaps = gaps_of_reading(&observed, has_component_pod, &operators);
     let mut nodes = match (hosted, std::mem::take(&mut observed.nodes)) {
         (None, Listing::Read { items, .. }) => sorted_nodes(items, options),
         _ => Vec::new(),
     };
-    let instances = control_plane::instances(&Sources {
+    let instances = control_plane::collect_instances(&Sources {
         pods: &pods.counting,
         answers: &answers,
         running,
@@ -108,9 +112,9 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
             &extras.controllers
         },
     });
-    let stray_proxies = pair(&mut nodes, &pods);
+    let stray_proxies = attach_proxies_to_nodes(&mut nodes, &pods);
     let answered = answers.iter().map(DistinctAnswer::effective).collect();
-    unread.extend(only_ended(&nodes, pods.ended_proxies));
+    unread.extend(ended_proxies_without_replacement(&nodes, pods.ended_proxies));
     unread.sort();
 
     let mut set_aside = pods.set_aside;
@@ -130,7 +134,7 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
         running,
         connections: observed.connections,
         min_compatibility: control_plane::min_compatibility(versions),
-        compatibility_reported_by: control_plane::reporting_compatibility(versions),
+        compatibility_reported_by: control_plane::minors_reporting_compatibility(versions),
         kubectl: observed.kubectl.as_deref().and_then(|raw| raw.parse().ok()),
         distribution,
         platform,
@@ -142,20 +146,21 @@ pub fn read(mut observed: Observed, options: &ReadOptions) -> Inventory {
     inventory.product = Product::of(&inventory);
     inventory = inventory.settled();
     if *Spec::of(&inventory) == kubespray::SPEC {
-        nodes::bind_to_play(&mut inventory.nodes);
+        nodes::bind_hosts_to_kubespray_play(&mut inventory.nodes);
     }
-    node::settle(&mut inventory.nodes, &inventory.instances, answered);
-    forget_needless_starts(&mut inventory);
+    node::set_binding_minors(&mut inventory.nodes, &inventory.instances, answered);
+    ignore_irrelevant_starting_proxies(&mut inventory);
     daemon_set::set_aside_harmless_gaps(&mut inventory, has_proxies_everywhere);
-    gaps::add_derived(&mut inventory);
+    gaps::add_derived_gaps(&mut inventory);
     inventory
 }
 
-/// No upgrade meets a kube-proxy that starts on a node which is leaving, or is not listed. A tag that is newer than every
-/// kube-apiserver is most likely mistyped, and will never be pulled.
-fn forget_needless_starts(inventory: &mut Inventory) {
+/// Clears the version of each starting kube-proxy that no upgrade will meet: on a node that is leaving or not listed, or
+/// with a tag that is too new. A tag that is newer than every kube-apiserver is most likely mistyped, and will never be
+/// pulled.
+fn ignore_irrelevant_starting_proxies(inventory: &mut Inventory) {
     let newest = Apiservers::of(inventory).map(|it| it.hi);
-    inventory.forget_starts(|is_leaving, own| is_leaving || newest.is_some_and(|it| own > it));
+    inventory.ignore_starting_proxies(|is_leaving, own| is_leaving || newest.is_some_and(|it| own > it));
     for proxy in &mut inventory.stray_proxies {
         proxy.starting = None;
     }
@@ -166,7 +171,7 @@ fn sorted_nodes(seen: Vec<ObservedNode>, options: &ReadOptions) -> Vec<Node> {
     // The objects are consumed one by one, so that their memory is reused for the nodes.
     let seen = seen.into_iter();
     let mut nodes: Vec<Node> = seen
-        .map(|seen| nodes::node(seen, options.pool_label.as_deref()))
+        .map(|seen| nodes::node_from_object(seen, options.pool_label.as_deref()))
         .collect();
     nodes.sort_unstable_by(|a, b| {
         a.name
@@ -178,15 +183,15 @@ fn sorted_nodes(seen: Vec<ObservedNode>, options: &ReadOptions) -> Vec<Node> {
 
 /// The component pods with an unknown version or emulation.
 fn unread_pods(
-    counting: &[Counting<'_>],
+    counting: &[CountedPod<'_>],
     answers: &[DistinctAnswer],
     adopted: Option<&DistinctAnswer>,
 ) -> Vec<UnreadPod> {
-    let unread = |pod: &Counting<'_>| {
+    let unread = |pod: &CountedPod<'_>| {
         let adopted = adopted.filter(|_| pod.claim.component == Component::KubeApiserver);
         match adopted {
             None if control_plane::is_emulation_reported(pod, answers) => None,
-            None => pod.unread(),
+            None => pod.unread_pod(),
             // The version of a single apiserver is known from `/version`, but its flag may still be unread.
             Some(answer) if answer.reports_emulation => None,
             Some(_) => pod.unread_emulation(),
@@ -203,16 +208,17 @@ fn has_openshift_control_plane(observed: &Observed, hosted: Option<&str>) -> boo
 }
 
 /// Adds each kube-proxy to its node; returns those whose node is not listed.
-fn pair(nodes: &mut [Node], pods: &Pods<'_>) -> Vec<KubeProxy> {
-    // Of nodes with one name, the first counts.
+fn attach_proxies_to_nodes(nodes: &mut [Node], pods: &Pods<'_>) -> Vec<KubeProxy> {
+    // If several nodes have the same name, the first gets the kube-proxies.
     let names = nodes.iter().enumerate().rev();
     let places: HashMap<&str, usize> = names.map(|(at, node)| (node.name.as_str(), at)).collect();
     let proxies = pods.counting.iter();
     let proxies = proxies.filter(|pod| pod.claim.component == Component::KubeProxy);
-    let mut placed: Vec<(Option<usize>, &Counting<'_>)> = proxies
+    let mut placed: Vec<(Option<usize>, &CountedPod<'_>)> = proxies
         .map(|pod| (pod.node().and_then(|name| places.get(name).copied()), pod))
         .collect();
-    // Made in the order of the nodes, they lie in memory as every later stage reads them.
+    // The kube-proxies are allocated in the order of their nodes, which is the order in which every later stage reads
+    // them.
     placed.sort_by_key(|&(at, _)| at);
     let mut stray = Vec::new();
     for (at, pod) in placed {
@@ -239,7 +245,10 @@ fn pair(nodes: &mut [Node], pods: &Pods<'_>) -> Vec<KubeProxy> {
 }
 
 /// The ended kube-proxies of nodes that have no other.
-fn only_ended(nodes: &[Node], ended: Vec<UnreadPod>) -> impl Iterator<Item = UnreadPod> {
+fn ended_proxies_without_replacement(
+    nodes: &[Node],
+    ended: Vec<UnreadPod>,
+) -> impl Iterator<Item = UnreadPod> {
     let bare = nodes.iter().filter(|node| node.proxies.is_empty());
     let bare: HashSet<&String> = bare.map(|node| &node.name).collect();
     (ended.into_iter()).filter(move |pod| pod.node.as_ref().is_some_and(|node| bare.contains(node)))
@@ -309,17 +318,17 @@ pub(crate) fn has_no_pods(observed: &Observed) -> bool {
         } => {
             let apart = items
                 .iter()
-                .filter(|pod| !is_evidence_of_reading(non_empty(pod.meta.namespace.as_deref()), hosted));
+                .filter(|pod| !proves_pods_were_read(non_empty(pod.meta.namespace.as_deref()), hosted));
             hosted.is_none()
                 && *listed <= apart.count()
                 && (observed.origin == Origin::Files
-                    || cut.is_none() && !needs_no_pods(observed.nodes.items()))
+                    || cut.is_none() && !may_have_empty_kube_system(observed.nodes.items()))
         }
     }
 }
 
 /// Whether kube-system may well be empty, as with EKS Auto Mode, Fargate and OpenShift.
-fn needs_no_pods(nodes: &[ObservedNode]) -> bool {
+fn may_have_empty_kube_system(nodes: &[ObservedNode]) -> bool {
     let is_serverless =
         |node: &ObservedNode| matches!(node.meta.label(COMPUTE_TYPE), Some("auto" | "fargate"));
     nodes.iter().all(is_serverless) || nodes.iter().any(|node| node.meta.label(OPENSHIFT).is_some())

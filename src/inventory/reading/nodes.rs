@@ -8,8 +8,8 @@ use crate::inventory::version::Version;
 use crate::inventory::{labels, platform, pool};
 use crate::platforms::{eks, kops, openshift};
 
-/// The node, without its kube-proxies.
-pub(super) fn node(seen: ObservedNode, pool_label: Option<&str>) -> Node {
+/// Turns a Node object into a node of the inventory, still without its kube-proxies.
+pub(super) fn node_from_object(seen: ObservedNode, pool_label: Option<&str>) -> Node {
     let meta = &seen.meta;
     let label = |key: &str| non_empty(meta.label(key));
     let raw = non_empty(seen.kubelet_version.as_deref());
@@ -45,7 +45,7 @@ pub(super) fn node(seen: ObservedNode, pool_label: Option<&str>) -> Node {
         runtime: non_empty(seen.runtime_version.as_deref()).map(str::to_owned),
         ..Node::default()
     };
-    node.binding = kind(&node, &seen).map(|kind| Binding {
+    node.binding = binding_kind(&node, &seen).map(|kind| Binding {
         kind,
         apiserver: None,
     });
@@ -54,7 +54,7 @@ pub(super) fn node(seen: ObservedNode, pool_label: Option<&str>) -> Node {
     node
 }
 
-/// Why a node is virtual, if it has any of the signs.
+/// Why a node is virtual, if it has the marker of a virtual node.
 pub(super) fn virtual_node(seen: &ObservedNode) -> Option<VirtualNode> {
     let meta = &seen.meta;
     let version = seen.kubelet_version.as_deref().unwrap_or_default();
@@ -69,19 +69,19 @@ pub(super) fn virtual_node(seen: &ObservedNode) -> Option<VirtualNode> {
         || version.contains("-vk-")
     {
         Some(VirtualNode::VirtualKubelet)
-    } else if meta.name.starts_with("eklet-") && has_major_2(version) {
+    } else if meta.name.starts_with("eklet-") && has_major_version_2(version) {
         Some(VirtualNode::Eklet)
     } else {
         None
     }
 }
 
-fn has_major_2(version: &str) -> bool {
+fn has_major_version_2(version: &str) -> bool {
     version.strip_prefix('v').unwrap_or(version).starts_with("2.")
 }
 
 /// Version suffixes of k3s and RKE2, whose servers run a kube-apiserver and a kubelet in one process.
-const EMBEDDING: [&str; 2] = ["+k3s", "+rke2r"];
+const ONE_PROCESS_SUFFIXES: [&str; 2] = ["+k3s", "+rke2r"];
 
 /// The Ready nodes whose kubelet has the version of a kube-apiserver, because one binary or snap contains both. Outside
 /// k3s and RKE2 this needs at least two such nodes; for a single one, `/version` is used.
@@ -94,25 +94,28 @@ pub(super) fn embedded_apiservers(nodes: &[Node]) -> impl Iterator<Item = (&Node
         .filter_map(|node| Some((node, node.kubelet.version.as_ref()?)))
 }
 
-/// Whether it is a server of k3s or RKE2 with a kube-apiserver; a dedicated etcd server has none.
+/// Whether the node is a server of k3s or RKE2 with a kube-apiserver; a dedicated etcd server has none.
 fn embeds_apiserver(node: &Node) -> bool {
-    node.is_control_plane() && EMBEDDING.into_iter().any(|suffix| has_suffix(node, suffix))
+    node.is_control_plane()
+        && ONE_PROCESS_SUFFIXES
+            .into_iter()
+            .any(|suffix| kubelet_version_contains(node, suffix))
 }
 
-fn has_suffix(node: &Node, suffix: &str) -> bool {
+fn kubelet_version_contains(node: &Node, suffix: &str) -> bool {
     let version = node.kubelet.version.as_ref();
     version.is_some_and(|version| version.raw().contains(suffix))
 }
 
 /// Why the kubelet and the kube-apiserver of this node are upgraded together, if they are.
-pub(super) fn kind(node: &Node, seen: &ObservedNode) -> Option<BindingKind> {
+pub(super) fn binding_kind(node: &Node, seen: &ObservedNode) -> Option<BindingKind> {
     let label = |key: &str| seen.meta.label(key);
     if node.virtual_node.is_some() {
         None
     } else if embeds_apiserver(node)
         || label(labels::MICROK8S_CONTROL_PLANE).is_some()
         || label(labels::CANONICAL_ROLE) == Some("control-plane")
-        || label(labels::K0S_ROLE) == Some("control-plane") && has_suffix(node, "+k0s")
+        || label(labels::K0S_ROLE) == Some("control-plane") && kubelet_version_contains(node, "+k0s")
     {
         Some(BindingKind::OneBinary)
     } else if seen.meta.annotation(labels::OWNER_KIND) == Some("KubeadmControlPlane") {
@@ -126,8 +129,9 @@ pub(super) fn kind(node: &Node, seen: &ObservedNode) -> Option<BindingKind> {
     }
 }
 
-/// The play with which Kubespray upgrades a kube-apiserver also upgrades the kubelet beside it.
-pub(super) fn bind_to_play(nodes: &mut [Node]) {
+/// Gives each node with a kube-apiserver the binding of Kubespray. The play with which Kubespray upgrades a
+/// kube-apiserver also upgrades the kubelet beside it.
+pub(super) fn bind_hosts_to_kubespray_play(nodes: &mut [Node]) {
     for node in nodes.iter_mut().filter(|node| node.has_apiserver) {
         node.binding = Some(Binding {
             kind: BindingKind::KubesprayPlay,
@@ -157,7 +161,7 @@ mod tests {
     use super::*;
     use crate::inventory::observed::Meta;
 
-    fn seen(name: &str, version: &str) -> ObservedNode {
+    fn observed_node(name: &str, version: &str) -> ObservedNode {
         ObservedNode {
             meta: Meta {
                 name: name.to_owned(),
@@ -176,13 +180,15 @@ mod tests {
 
     #[test]
     fn each_mark_tells_a_virtual_node() {
-        let mut tainted = seen("a", "v1.30.0");
-        tainted.taints.extend(crate::inventory::taint::Taint::kept(
-            "virtual-kubelet.io/provider".to_owned(),
-            String::new(),
-            b"",
-        ));
-        let mut kwok = seen("a", "v1.30.0");
+        let mut tainted = observed_node("a", "v1.30.0");
+        tainted
+            .taints
+            .extend(crate::inventory::taint::Taint::new_if_relevant(
+                "virtual-kubelet.io/provider".to_owned(),
+                String::new(),
+                b"",
+            ));
+        let mut kwok = observed_node("a", "v1.30.0");
         kwok.meta
             .annotations
             .push(("kwok.x-k8s.io/node".to_owned(), "fake".to_owned()));
@@ -190,31 +196,35 @@ mod tests {
             (tainted, VirtualNode::VirtualKubelet),
             (kwok, VirtualNode::Kwok),
             (
-                labelled(seen("a", "N/A"), "type", "virtual-kubelet"),
+                labelled(observed_node("a", "N/A"), "type", "virtual-kubelet"),
                 VirtualNode::VirtualKubelet,
             ),
             (
-                seen("a", "v1.19.10-vk-azure-aci-1.4.16"),
+                observed_node("a", "v1.19.10-vk-azure-aci-1.4.16"),
                 VirtualNode::VirtualKubelet,
             ),
             (
-                labelled(seen("a", "v1.30.0"), "liqo.io/type", "virtual-node"),
+                labelled(observed_node("a", "v1.30.0"), "liqo.io/type", "virtual-node"),
                 VirtualNode::Liqo,
             ),
             (
-                labelled(seen("a", "v1.16.6"), "vcluster.loft.sh/fake-node", "true"),
+                labelled(
+                    observed_node("a", "v1.16.6"),
+                    "vcluster.loft.sh/fake-node",
+                    "true",
+                ),
                 VirtualNode::Vcluster,
             ),
-            (seen("eklet-subnet-x", "v2.5.21"), VirtualNode::Eklet),
+            (observed_node("eklet-subnet-x", "v2.5.21"), VirtualNode::Eklet),
         ] {
             assert_eq!(virtual_node(&node), Some(want));
         }
         for node in [
-            seen("a", "v2.5.21"),
-            seen("eklet-subnet-x", "v1.30.0"),
-            labelled(seen("a", "v1.30.0"), "type", "gpu"),
-            seen("hollow-node-1", "v0.0.0-master+a34f1e483104b"),
-            seen("fargate-ip-192-0-2-1", "v1.19.16-eks-6ae7ca2"),
+            observed_node("a", "v2.5.21"),
+            observed_node("eklet-subnet-x", "v1.30.0"),
+            labelled(observed_node("a", "v1.30.0"), "type", "gpu"),
+            observed_node("hollow-node-1", "v0.0.0-master+a34f1e483104b"),
+            observed_node("fargate-ip-192-0-2-1", "v1.19.16-eks-6ae7ca2"),
         ] {
             assert_eq!(virtual_node(&node), None, "{}", node.meta.name);
         }
@@ -222,16 +232,23 @@ mod tests {
 
     #[test]
     fn a_node_is_known_by_its_other_names_too() {
-        let mut seen = labelled(seen("node-1", "v1.30.0"), "kubernetes.io/hostname", "web-1");
+        let mut seen = labelled(
+            observed_node("node-1", "v1.30.0"),
+            "kubernetes.io/hostname",
+            "web-1",
+        );
         seen.hostname = Some("web-1.example".to_owned());
-        assert_eq!(node(seen.clone(), None).aliases, ["web-1", "web-1.example"]);
+        assert_eq!(
+            node_from_object(seen.clone(), None).aliases,
+            ["web-1", "web-1.example"]
+        );
         seen.hostname = Some("node-1".to_owned());
-        assert_eq!(node(seen, None).aliases, ["web-1"]);
+        assert_eq!(node_from_object(seen, None).aliases, ["web-1"]);
     }
 
     #[test]
     fn an_empty_kubelet_version_is_none() {
-        let node = node(seen("a", ""), None);
+        let node = node_from_object(observed_node("a", ""), None);
         assert_eq!(node.kubelet, Kubelet::default());
     }
 }

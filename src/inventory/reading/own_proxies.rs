@@ -6,16 +6,18 @@ use crate::inventory::component::{Component, Outside};
 use crate::inventory::component_pod::Claim;
 use crate::inventory::observed::{ObservedNode, ObservedPod, non_empty};
 
-pub(super) struct OwnProxies<'a> {
+pub(super) struct KubeSystemProxies<'a> {
     nodes: HashSet<&'a str>,
-    /// Whether nodes are listed, and each of them has one.
+    /// Whether nodes are listed, and each of them has a kube-proxy in kube-system.
     pub(super) are_on_all_nodes: bool,
 }
 
-impl<'a> OwnProxies<'a> {
+impl<'a> KubeSystemProxies<'a> {
     pub(super) fn of(pods: &[(&'a ObservedPod, Claim<'a>)], listed: &[&ObservedNode]) -> Self {
         let own = pods.iter().filter(|(pod, claim)| {
-            claim.component == Component::KubeProxy && !pod.has_ended() && !is_outside(pod)
+            claim.component == Component::KubeProxy
+                && !pod.has_ended()
+                && !is_of_daemon_set_in_other_namespace(pod)
         });
         let nodes: HashSet<&str> = own
             .filter_map(|(pod, _)| non_empty(pod.node.as_deref()))
@@ -27,12 +29,12 @@ impl<'a> OwnProxies<'a> {
         }
     }
 
-    /// Whether there is one on the node of this pod. A pod that names no node may run on any.
-    pub(super) fn are_beside(&self, pod: &ObservedPod) -> bool {
+    /// Whether kube-system has a kube-proxy on the node of this pod. A pod that names no node may run on any.
+    pub(super) fn has_one_on_node_of(&self, pod: &ObservedPod) -> bool {
         non_empty(pod.node.as_deref()).map_or(self.are_on_all_nodes, |node| self.nodes.contains(node))
     }
 }
 
-pub(super) fn is_outside(pod: &ObservedPod) -> bool {
+pub(super) fn is_of_daemon_set_in_other_namespace(pod: &ObservedPod) -> bool {
     Outside::of(&pod.meta, None).is_some()
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use foldhash::HashSet;
 
 use super::emulation::{self, EmulationFlag};
-use super::own_proxies::{OwnProxies, is_outside};
+use super::own_proxies::{KubeSystemProxies, is_of_daemon_set_in_other_namespace};
 use crate::inventory::cluster::{SetAside, WhySetAside};
 use crate::inventory::component::{Component, Outside};
 use crate::inventory::component_pod::Claim;
@@ -20,27 +20,27 @@ use crate::inventory::node::{KubeProxy, ProxyUnit, Unread};
 use crate::inventory::observed::{Meta, ObservedContainer, ObservedNode, ObservedPod, non_empty};
 use crate::inventory::version::Version;
 
-/// A component in a pod that counts.
+/// A component in a pod that was not set aside, with the version that its image shows.
 #[derive(Debug)]
-pub(super) struct Counting<'a> {
+pub(super) struct CountedPod<'a> {
     pub(super) pod: &'a ObservedPod,
     pub(super) claim: Claim<'a>,
     /// The version, or why it is unread.
     pub(super) version: Result<Version, WhyUnread>,
-    /// Whether it has the version numbers of Kubernetes.
+    /// Whether the component's image has the version numbers of Kubernetes.
     pub(super) is_kubernetes: bool,
     /// The version of a container that has not run yet, and that nothing keeps from starting.
     starting: Option<Version>,
 }
 
-impl Counting<'_> {
+impl CountedPod<'_> {
     pub(super) fn node(&self) -> Option<&str> {
         non_empty(self.pod.node.as_deref())
     }
 
     /// The image in the pod's spec.
     pub(super) fn image(&self) -> Option<&str> {
-        image(&self.claim)
+        container_image(&self.claim)
     }
 
     /// Whether the container is running or has run.
@@ -48,29 +48,29 @@ impl Counting<'_> {
         self.version != Err(WhyUnread::NeverRan)
     }
 
-    /// The emulated version in its arguments.
+    /// The emulated version in the arguments of the component's container.
     pub(super) fn emulation(&self) -> EmulationFlag {
         match (self.claim.component, self.claim.container) {
             (Component::KubeProxy, _) | (_, None) => EmulationFlag::Nothing,
-            (_, Some(container)) => emulation::of_arguments(container.words()),
+            (_, Some(container)) => emulation::find_emulation_flag(container.words()),
         }
     }
 
     /// The pod with its unread version; `None` if the version is read, or is not one of Kubernetes.
-    pub(super) fn unread(&self) -> Option<UnreadPod> {
+    pub(super) fn unread_pod(&self) -> Option<UnreadPod> {
         let why = match self.version {
             _ if !self.is_kubernetes => return None,
             Err(why) => why,
             Ok(_) if self.emulation() == EmulationFlag::Unread => WhyUnread::Emulation,
             Ok(_) => return None,
         };
-        Some(unread(self.pod, &self.claim, why))
+        Some(unread_pod(self.pod, &self.claim, why))
     }
 
     /// The pod with its unread emulation, if its version is known from another source.
     pub(super) fn unread_emulation(&self) -> Option<UnreadPod> {
         (self.emulation() == EmulationFlag::Unread)
-            .then(|| unread(self.pod, &self.claim, WhyUnread::Emulation))
+            .then(|| unread_pod(self.pod, &self.claim, WhyUnread::Emulation))
     }
 
     pub(super) fn kube_proxy(&self) -> KubeProxy {
@@ -78,7 +78,7 @@ impl Counting<'_> {
             pod: self.pod.meta.name.clone(),
             node: self.node().map(str::to_owned),
             version: self.version.as_ref().ok().cloned(),
-            unread: self.unread().map(|unread| {
+            unread: self.unread_pod().map(|unread| {
                 if unread.required {
                     Unread::Required
                 } else {
@@ -99,20 +99,20 @@ impl Counting<'_> {
 
 #[derive(Debug, Default)]
 pub(super) struct Pods<'a> {
-    pub(super) counting: Vec<Counting<'a>>,
-    /// The pods that do not count.
+    pub(super) counting: Vec<CountedPod<'a>>,
+    /// The component pods that are not judged, with the reason.
     pub(super) set_aside: Vec<SetAside>,
     /// kube-proxies that have ended. Some nodes may have no other.
     pub(super) ended_proxies: Vec<UnreadPod>,
 }
 
-/// Decides for every component pod whether it counts.
-pub(super) fn pods<'a>(
+/// Divides the component pods into those that are judged and those that are set aside.
+pub(super) fn classify_pods<'a>(
     claimed: &[(&'a ObservedPod, Claim<'a>)],
     digests: &Digests<'_>,
     virtual_nodes: &BTreeSet<&str>,
     operators: &BTreeSet<Component>,
-    own_proxies: &LazyCell<OwnProxies<'a>, impl FnOnce() -> OwnProxies<'a>>,
+    own_proxies: &LazyCell<KubeSystemProxies<'a>, impl FnOnce() -> KubeSystemProxies<'a>>,
 ) -> Pods<'a> {
     let mut pods = Pods::default();
     let mut alive = Vec::with_capacity(claimed.len());
@@ -121,22 +121,25 @@ pub(super) fn pods<'a>(
         let is_virtual = non_empty(pod.node.as_deref()).is_some_and(|node| virtual_nodes.contains(node));
         let why = if is_virtual {
             Some(WhySetAside::OnVirtualNode)
-        } else if claim.component == Component::KubeProxy && is_outside(pod) && own_proxies.are_beside(pod) {
+        } else if claim.component == Component::KubeProxy
+            && is_of_daemon_set_in_other_namespace(pod)
+            && own_proxies.has_one_on_node_of(pod)
+        {
             Some(WhySetAside::SecondProxy)
         } else if state == RunState::Ended {
             if claim.component == Component::KubeProxy {
-                pods.ended_proxies.push(unread(pod, &claim, WhyUnread::Ended));
+                pods.ended_proxies.push(unread_pod(pod, &claim, WhyUnread::Ended));
             }
             Some(WhySetAside::Ended)
         } else if state == RunState::Unscheduled {
             Some(WhySetAside::Unscheduled)
-        } else if is_openshift(pod) && operators.contains(&claim.component) {
+        } else if is_in_openshift_namespace(pod) && operators.contains(&claim.component) {
             Some(WhySetAside::OperatorReports)
         } else {
             None
         };
         match why {
-            Some(why) => pods.set_aside.push(set_aside(pod, &claim, why)),
+            Some(why) => pods.set_aside.push(set_aside_entry(pod, &claim, why)),
             None => alive.push((pod, claim, state)),
         }
     }
@@ -154,41 +157,48 @@ pub(super) fn pods<'a>(
     for (pod, claim, state) in alive {
         let is_replaced = |node| replaced.contains(&(claim.component, node));
         if pod.meta.deleting && non_empty(pod.node.as_deref()).is_some_and(is_replaced) {
-            pods.set_aside.push(set_aside(pod, &claim, WhySetAside::Replaced));
+            pods.set_aside
+                .push(set_aside_entry(pod, &claim, WhySetAside::Replaced));
         } else {
-            pods.counting.push(counting(pod, claim, state, digests));
+            pods.counting.push(read_counted_pod(pod, claim, state, digests));
         }
     }
     pods
 }
 
-fn counting<'a>(
+fn read_counted_pod<'a>(
     pod: &'a ObservedPod,
     claim: Claim<'a>,
     state: RunState,
     digests: &Digests<'_>,
-) -> Counting<'a> {
-    let reference = Reference::parse(image(&claim).unwrap_or_default());
+) -> CountedPod<'a> {
+    let reference = Reference::parse(container_image(&claim).unwrap_or_default());
     let cannot_pull = claim
         .container
         .and_then(|it| Unwell::of(pod, it))
         .is_some_and(|it| it.cannot_pull());
     let is_starting = state == RunState::NeverRun && !pod.meta.deleting && !cannot_pull;
-    Counting {
+    CountedPod {
         pod,
         claim,
-        starting: is_starting.then(|| version(pod, &claim, digests).ok()).flatten(),
+        starting: is_starting
+            .then(|| container_version(pod, &claim, digests).ok())
+            .flatten(),
         version: if state == RunState::NeverRun {
             Err(WhyUnread::NeverRan)
         } else {
-            version(pod, &claim, digests)
+            container_version(pod, &claim, digests)
         },
         is_kubernetes: reference.is_numbered_as_kubernetes(claim.component),
     }
 }
 
 /// The version of the component's container, or why it is unread.
-fn version(pod: &ObservedPod, claim: &Claim<'_>, digests: &Digests<'_>) -> Result<Version, WhyUnread> {
+fn container_version(
+    pod: &ObservedPod,
+    claim: &Claim<'_>,
+    digests: &Digests<'_>,
+) -> Result<Version, WhyUnread> {
     let container = claim.container.ok_or(WhyUnread::NoImage)?;
     let text = non_empty(container.image.as_deref()).ok_or(WhyUnread::NoImage)?;
     let reference = Reference::parse(text);
@@ -196,14 +206,16 @@ fn version(pod: &ObservedPod, claim: &Claim<'_>, digests: &Digests<'_>) -> Resul
     if claim.is_named
         && let Some(version) = reference.version()
     {
-        // Beside a digest the runtime ignores the tag, and the status and the Nodes have the tag of that digest.
+        // If a reference has a digest, the runtime ignores its tag. The container's status and the Nodes show the tag
+        // that belongs to the digest.
         let running = statuses
             .find(|status| status.running && reference.digest.is_some())
             .and_then(|status| Some(Reference::parse(status.image.as_deref()?)))
             .filter(|image| image.may_run(claim.component))
             .and_then(|image| image.version());
-        let listed = (reference.digest.into_iter()).flat_map(|digest| digests.tags(digest, claim.component));
-        return Ok(overriding(&version, running.as_ref(), listed.collect()).unwrap_or(version));
+        let listed = (reference.digest.into_iter())
+            .flat_map(|digest| digests.versions_in_tags(digest, claim.component));
+        return Ok(version_overriding_tag(&version, running.as_ref(), listed.collect()).unwrap_or(version));
     }
     // If the spec has no digest, the runtime reports the one that it pulled.
     let pulled = statuses.filter_map(|status| Reference::parse(status.image_id.as_deref()?).digest);
@@ -211,7 +223,7 @@ fn version(pod: &ObservedPod, claim: &Claim<'_>, digests: &Digests<'_>) -> Resul
         .digest
         .into_iter()
         .chain(pulled)
-        .find_map(|digest| digests.version(digest, claim.component))
+        .find_map(|digest| digests.version_of(digest, claim.component))
         .ok_or(match (claim.is_named, reference.tag, reference.digest) {
             (_, None, Some(_)) => WhyUnread::ByDigest,
             (false, _, _) => WhyUnread::OtherName,
@@ -220,9 +232,13 @@ fn version(pod: &ObservedPod, claim: &Claim<'_>, digests: &Digests<'_>) -> Resul
         })
 }
 
-/// The version that overrides the `own` tag beside a digest: that of the `running` container, or the oldest of those that
-/// the Nodes have `listed` for the digest.
-fn overriding(own: &Version, running: Option<&Version>, mut listed: Vec<&Version>) -> Option<Version> {
+/// The version that overrides the `own` tag of an image that is also pinned by digest: that of the `running` container,
+/// or the oldest of those that the Nodes have `listed` for the digest.
+fn version_overriding_tag(
+    own: &Version,
+    running: Option<&Version>,
+    mut listed: Vec<&Version>,
+) -> Option<Version> {
     listed.sort_by_key(|it| (it.patch().is_none(), it.patch(), it.raw()));
     let agreed =
         (listed.first().copied()).filter(|first| listed.iter().all(|it| it.minor() == first.minor()));
@@ -244,11 +260,11 @@ fn overriding(own: &Version, running: Option<&Version>, mut listed: Vec<&Version
         .cloned()
 }
 
-fn image<'a>(claim: &Claim<'a>) -> Option<&'a str> {
+fn container_image<'a>(claim: &Claim<'a>) -> Option<&'a str> {
     non_empty(claim.container?.image.as_deref())
 }
 
-fn unread(pod: &ObservedPod, claim: &Claim<'_>, why: WhyUnread) -> UnreadPod {
+fn unread_pod(pod: &ObservedPod, claim: &Claim<'_>, why: WhyUnread) -> UnreadPod {
     let is_optional = match claim.component {
         Component::CloudControllerManager => true,
         Component::KubeProxy => match why {
@@ -265,13 +281,13 @@ fn unread(pod: &ObservedPod, claim: &Claim<'_>, why: WhyUnread) -> UnreadPod {
         pod: pod.meta.name.clone(),
         node: non_empty(pod.node.as_deref()).map(str::to_owned),
         container: claim.container.map(|container| container.name.clone()),
-        image: image(claim).map(str::to_owned),
+        image: container_image(claim).map(str::to_owned),
         why,
         required: !is_optional,
     }
 }
 
-fn set_aside(pod: &ObservedPod, claim: &Claim<'_>, why: WhySetAside) -> SetAside {
+fn set_aside_entry(pod: &ObservedPod, claim: &Claim<'_>, why: WhySetAside) -> SetAside {
     SetAside {
         component: claim.component,
         pod: match non_empty(pod.meta.namespace.as_deref()) {
@@ -283,7 +299,7 @@ fn set_aside(pod: &ObservedPod, claim: &Claim<'_>, why: WhySetAside) -> SetAside
     }
 }
 
-fn is_openshift(pod: &ObservedPod) -> bool {
+fn is_in_openshift_namespace(pod: &ObservedPod) -> bool {
     pod.meta
         .namespace
         .as_deref()
@@ -299,7 +315,7 @@ pub(super) enum RunState {
     Unscheduled,
     /// The container has never run: its image shows only the desired version.
     NeverRun,
-    /// It runs, has run, or has no status.
+    /// The container runs, has run, or has no status.
     Runs,
 }
 
@@ -332,7 +348,7 @@ impl RunState {
     }
 }
 
-/// Whether it is a static pod, which is upgraded together with its node.
+/// Whether this is a static pod, which is upgraded together with its node.
 fn is_static(meta: &Meta) -> bool {
     meta.has_annotation(labels::MIRROR)
         || meta.owner.as_ref().is_some_and(|owner| owner.kind == "Node")
@@ -369,7 +385,11 @@ impl<'a> Digests<'a> {
     }
 
     /// The versions of `component` in the tags of a digest.
-    fn tags(&self, digest: &str, component: Component) -> impl Iterator<Item = &Version> + use<'_> {
+    fn versions_in_tags(
+        &self,
+        digest: &str,
+        component: Component,
+    ) -> impl Iterator<Item = &Version> + use<'_> {
         let images = self.by_digest.get(digest).into_iter().flatten();
         (images.flat_map(|tags| tags.iter()))
             .filter(move |(runs, _)| [Runs::One(component), Runs::Shared].contains(runs))
@@ -377,9 +397,11 @@ impl<'a> Digests<'a> {
     }
 
     /// The version of `component` for a digest, if all its tags name the same release.
-    pub(super) fn version(&self, digest: &str, component: Component) -> Option<Version> {
-        let mut tags = self.tags(digest, component);
-        let first = self.tags(digest, component).min_by_key(|it| it.raw())?;
+    pub(super) fn version_of(&self, digest: &str, component: Component) -> Option<Version> {
+        let mut tags = self.versions_in_tags(digest, component);
+        let first = self
+            .versions_in_tags(digest, component)
+            .min_by_key(|it| it.raw())?;
         tags.all(|it| it.release() == first.release())
             .then(|| first.clone())
     }
@@ -389,7 +411,7 @@ impl<'a> Digests<'a> {
 mod tests {
     use super::*;
 
-    fn node(images: &[&[&str]]) -> ObservedNode {
+    fn node_with_images(images: &[&[&str]]) -> ObservedNode {
         ObservedNode {
             images: images
                 .iter()
@@ -399,48 +421,54 @@ mod tests {
         }
     }
 
-    fn proxy(nodes: &[ObservedNode], digest: &str) -> Option<String> {
+    fn proxy_version_of_digest(nodes: &[ObservedNode], digest: &str) -> Option<String> {
         Digests::of(nodes)
-            .version(digest, Component::KubeProxy)
+            .version_of(digest, Component::KubeProxy)
             .map(|version| version.raw().to_owned())
     }
 
     #[test]
     fn a_digest_is_what_a_node_pulled_it_as() {
         let nodes = [
-            node(&[]),
-            node(&[&["r.io/kube-proxy@sha256:ab", "r.io/kube-proxy:v1.33.1"]]),
+            node_with_images(&[]),
+            node_with_images(&[&["r.io/kube-proxy@sha256:ab", "r.io/kube-proxy:v1.33.1"]]),
         ];
-        assert_eq!(proxy(&nodes, "sha256:ab").as_deref(), Some("v1.33.1"));
-        assert_eq!(proxy(&nodes, "sha256:cd"), None);
+        assert_eq!(
+            proxy_version_of_digest(&nodes, "sha256:ab").as_deref(),
+            Some("v1.33.1")
+        );
+        assert_eq!(proxy_version_of_digest(&nodes, "sha256:cd"), None);
     }
 
     #[test]
     fn nodes_that_disagree_tell_nothing() {
         let nodes = [
-            node(&[&["r.io/kube-proxy@sha256:ab", "r.io/kube-proxy:v1.33.1"]]),
-            node(&[&["r.io/kube-proxy@sha256:ab", "r.io/kube-proxy:v1.34.0"]]),
+            node_with_images(&[&["r.io/kube-proxy@sha256:ab", "r.io/kube-proxy:v1.33.1"]]),
+            node_with_images(&[&["r.io/kube-proxy@sha256:ab", "r.io/kube-proxy:v1.34.0"]]),
         ];
-        assert_eq!(proxy(&nodes, "sha256:ab"), None);
+        assert_eq!(proxy_version_of_digest(&nodes, "sha256:ab"), None);
     }
 
     #[test]
     fn a_mirrors_name_for_the_same_tag_is_no_disagreement_and_latest_tells_nothing() {
         let nodes = [
-            node(&[&["r.io/kube-proxy@sha256:ab", "r.io/kube-proxy:latest"]]),
-            node(&[&["m.io/kube-proxy-amd64@sha256:ab", "m.io/kube-proxy-amd64:v1.33.1"]]),
-            node(&[&["r.io/kube-proxy@sha256:ab", "r.io/kube-proxy:v1.33.1"]]),
+            node_with_images(&[&["r.io/kube-proxy@sha256:ab", "r.io/kube-proxy:latest"]]),
+            node_with_images(&[&["m.io/kube-proxy-amd64@sha256:ab", "m.io/kube-proxy-amd64:v1.33.1"]]),
+            node_with_images(&[&["r.io/kube-proxy@sha256:ab", "r.io/kube-proxy:v1.33.1"]]),
         ];
-        assert_eq!(proxy(&nodes, "sha256:ab").as_deref(), Some("v1.33.1"));
+        assert_eq!(
+            proxy_version_of_digest(&nodes, "sha256:ab").as_deref(),
+            Some("v1.33.1")
+        );
     }
 
     #[test]
     fn only_a_tag_of_the_components_own_image_counts() {
-        let nodes = [node(&[&[
+        let nodes = [node_with_images(&[&[
             "r.io/x@sha256:ab",
             "r.io/kube-scheduler:v1.33.1",
             "r.io/x:v1.30.0",
         ]])];
-        assert_eq!(proxy(&nodes, "sha256:ab"), None);
+        assert_eq!(proxy_version_of_digest(&nodes, "sha256:ab"), None);
     }
 }

@@ -9,7 +9,7 @@ use crate::inventory::read_gap::{Resource, Sample};
 
 const APISERVER: Component = Component::KubeApiserver;
 
-fn kubeadm(tags: &[&str]) -> Observed {
+fn kubeadm_cluster(tags: &[&str]) -> Observed {
     let pods = tags
         .iter()
         .zip(["a", "b", "c"])
@@ -25,23 +25,23 @@ fn kubeadm(tags: &[&str]) -> Observed {
 }
 
 /// The gap for fewer kube-apiservers than have a live Lease.
-fn fewer(live: usize, seen: usize, counted: Counted) -> Gap {
+fn fewer_apiservers_gap(live: usize, seen: usize, counted: Counted) -> Gap {
     Gap::new(false, GapReason::FewerApiservers { live, seen, counted })
 }
 
 #[test]
 fn pods_and_version_are_one_where_they_agree_and_two_where_they_do_not() {
-    let one = inventory(kubeadm(&["v1.36.2"]));
+    let one = inventory(kubeadm_cluster(&["v1.36.2"]));
     assert_eq!(apiservers(&one), ["kube-apiserver-a v1.36.2 pod"]);
     assert_eq!(one.gaps, []);
 
-    let moving = inventory(kubeadm(&["v1.37.0", "v1.36.2"]));
+    let moving = inventory(kubeadm_cluster(&["v1.37.0", "v1.36.2"]));
     assert_eq!(
         apiservers(&moving),
         ["kube-apiserver-a v1.37.0 pod", "kube-apiserver-b v1.36.2 pod"]
     );
 
-    let unseen = inventory(kubeadm(&["v1.37.0", "v1.37.0"]));
+    let unseen = inventory(kubeadm_cluster(&["v1.37.0", "v1.37.0"]));
     assert_eq!(
         apiservers(&unseen),
         [
@@ -80,7 +80,7 @@ fn fewer_answers_or_pods_than_live_leases_is_an_optional_gap() {
         answered: 2,
     });
     let answers = inventory(observed.clone());
-    assert_eq!(answers.gaps, [fewer(3, 2, Counted::Answers)]);
+    assert_eq!(answers.gaps, [fewer_apiservers_gap(3, 2, Counted::Answers)]);
 
     observed.connections = None;
     observed.origin = Origin::Files;
@@ -92,37 +92,37 @@ fn fewer_answers_or_pods_than_live_leases_is_an_optional_gap() {
     };
     assert_eq!(
         inventory(observed).gaps,
-        [fewer(3, 1, Counted::Input)],
+        [fewer_apiservers_gap(3, 1, Counted::Input)],
         "a dump holds one answer"
     );
 
-    let mut pods = kubeadm(&["v1.36.2"]);
+    let mut pods = kubeadm_cluster(&["v1.36.2"]);
     if let Listing::Read { items, .. } = &mut pods.nodes {
         items.push(node("lost-its-pod", "v1.36.2").role("control-plane"));
     }
     pods.leases = leases(2);
-    assert_eq!(inventory(pods).gaps, [fewer(2, 1, Counted::Pods)]);
+    assert_eq!(inventory(pods).gaps, [fewer_apiservers_gap(2, 1, Counted::Pods)]);
 
-    let mut joined = kubeadm(&["v1.36.2"]);
+    let mut joined = kubeadm_cluster(&["v1.36.2"]);
     if let Listing::Read { items, .. } = &mut joined.nodes {
         items.push(node("s", "v1.36.2+k3s1").role("control-plane"));
     }
     joined.leases = leases(2);
     assert_eq!(inventory(joined).gaps, [], "a pod and a server node are two");
 
-    let mut whole = kubeadm(&["v1.36.2", "v1.36.2"]);
+    let mut whole = kubeadm_cluster(&["v1.36.2", "v1.36.2"]);
     whole.leases = leases(2);
     assert_eq!(inventory(whole).gaps, []);
 }
 
 #[test]
 fn an_apiserver_with_neither_pod_nor_node_is_a_required_gap() {
-    let mut observed = kubeadm(&["v1.36.2", "v1.36.2"]);
+    let mut observed = kubeadm_cluster(&["v1.36.2", "v1.36.2"]);
     observed.leases = leases(3);
     let inventory = inventory(observed);
     let gap = Gap {
         required: true,
-        ..fewer(3, 2, Counted::PodsAndNodes)
+        ..fewer_apiservers_gap(3, 2, Counted::PodsAndNodes)
     };
     assert_eq!(inventory.gaps, [gap]);
 }
@@ -132,7 +132,7 @@ fn a_not_ready_host_without_a_live_lease_accounts_for_none() {
     const LIVE: &str = "2026-01-01T01:00:00Z";
     const STALE: &str = "2026-01-01T00:20:00Z";
     let is_unknown = |first: ObservedNode, leases: &[(&str, &str)]| {
-        let mut observed = kubeadm(&["v1.36.2"; 3]);
+        let mut observed = kubeadm_cluster(&["v1.36.2"; 3]);
         let hosts = [first, node("b", "v1.36.2"), node("c", "v1.36.2")];
         observed.nodes = Listing::whole(hosts.map(|it| it.role("control-plane")).into());
         let leases = leases.iter().map(|(host, renewed)| {
@@ -204,7 +204,7 @@ fn stale_leases_and_none_at_all_are_no_gap() {
 
 #[test]
 fn what_the_user_tells_takes_the_place_of_version_and_pods_still_count() {
-    let mut observed = kubeadm(&["v1.36.2"]);
+    let mut observed = kubeadm_cluster(&["v1.36.2"]);
     observed.versions = vec![emulating("v1.30.0", "29", "28")];
     observed.told_version = Some("v1.37.0".to_owned());
     let told = inventory(observed.clone());

@@ -12,7 +12,7 @@ use crate::inventory::read_gap::{ReadFault, ReadGap, Resource};
 use crate::inventory::selector::NodeSelector;
 use crate::inventory::version::Minor;
 
-fn observed() -> Observed {
+fn sample_cluster() -> Observed {
     cluster(
         "v1.36.0",
         vec![
@@ -30,17 +30,17 @@ fn observed() -> Observed {
     )
 }
 
-fn with(inventory: Inventory, texts: &[&str]) -> Result<(Inventory, Vec<Assumed>), AssumeError> {
+fn with_assumptions(inventory: Inventory, texts: &[&str]) -> Result<(Inventory, Vec<Assumed>), AssumeError> {
     let assumptions: Vec<Assumption> = texts.iter().map(|text| text.parse().unwrap()).collect();
     assume(inventory, &assumptions)
 }
 
-fn without(inventory: Inventory, texts: &[&str]) -> Result<Inventory, AssumeError> {
+fn with_exclusions(inventory: Inventory, texts: &[&str]) -> Result<Inventory, AssumeError> {
     let selectors: Vec<NodeSelector> = texts.iter().map(|text| text.parse().unwrap()).collect();
     exclude(inventory, &selectors, |_| false).map(|(inventory, _)| inventory)
 }
 
-fn kubelet(inventory: &Inventory, name: &str) -> Option<u16> {
+fn kubelet_minor(inventory: &Inventory, name: &str) -> Option<u16> {
     named(inventory, name)
         .kubelet
         .version
@@ -48,7 +48,7 @@ fn kubelet(inventory: &Inventory, name: &str) -> Option<u16> {
         .map(|version| version.minor().number())
 }
 
-fn objects(inventory: &Inventory) -> Vec<String> {
+fn objects_of_gaps(inventory: &Inventory) -> Vec<String> {
     inventory.gaps.iter().flat_map(Gap::objects).collect()
 }
 
@@ -74,10 +74,10 @@ fn an_assumption_is_split_at_its_last_equals_sign() {
 
 #[test]
 fn a_node_is_its_kubelet_and_its_static_kube_proxy() {
-    let (inventory, assumed) = with(inventory(observed()), &["pool/web=1.36"]).unwrap();
-    assert_eq!(kubelet(&inventory, "web-1"), Some(36));
-    assert_eq!(kubelet(&inventory, "web-2"), Some(36));
-    assert_eq!(kubelet(&inventory, "gpu-1"), Some(32));
+    let (inventory, assumed) = with_assumptions(inventory(sample_cluster()), &["pool/web=1.36"]).unwrap();
+    assert_eq!(kubelet_minor(&inventory, "web-1"), Some(36));
+    assert_eq!(kubelet_minor(&inventory, "web-2"), Some(36));
+    assert_eq!(kubelet_minor(&inventory, "gpu-1"), Some(32));
     assert_eq!(
         proxies(&inventory, "web-1"),
         [("static-1".to_owned(), Some("1.36".to_owned()))]
@@ -85,7 +85,7 @@ fn a_node_is_its_kubelet_and_its_static_kube_proxy() {
     assert_eq!(proxies(&inventory, "web-2"), [("ds-2".to_owned(), None)]);
     assert_eq!(assumed[0].nodes, ["web-1", "web-2"]);
     assert_eq!(
-        objects(&inventory),
+        objects_of_gaps(&inventory),
         ["node/odd", "pod/kube-system/ds-2", "pod/kube-system/ds-3"],
         "the static pod's gap is closed"
     );
@@ -93,28 +93,29 @@ fn a_node_is_its_kubelet_and_its_static_kube_proxy() {
 
 #[test]
 fn labels_and_single_nodes_select_too() {
-    let (inventory, _) = with(inventory(observed()), &["team=blue=1.35", "node/odd=1.34"]).unwrap();
-    assert_eq!(kubelet(&inventory, "gpu-1"), Some(35));
-    assert_eq!(kubelet(&inventory, "odd"), Some(34));
-    assert!(!objects(&inventory).contains(&"node/odd".to_owned()));
+    let (inventory, _) =
+        with_assumptions(inventory(sample_cluster()), &["team=blue=1.35", "node/odd=1.34"]).unwrap();
+    assert_eq!(kubelet_minor(&inventory, "gpu-1"), Some(35));
+    assert_eq!(kubelet_minor(&inventory, "odd"), Some(34));
+    assert!(!objects_of_gaps(&inventory).contains(&"node/odd".to_owned()));
 }
 
 #[test]
 fn kube_proxies_are_assumed_wherever_they_run() {
-    let (inventory, assumed) = with(inventory(observed()), &["kube-proxy=1.36"]).unwrap();
+    let (inventory, assumed) = with_assumptions(inventory(sample_cluster()), &["kube-proxy=1.36"]).unwrap();
     for name in ["web-1", "web-2", "gpu-1"] {
         assert_eq!(proxies(&inventory, name)[0].1.as_deref(), Some("1.36"));
     }
-    assert_eq!(objects(&inventory), ["node/odd"]);
+    assert_eq!(objects_of_gaps(&inventory), ["node/odd"]);
     assert_eq!(assumed[0].nodes, ["gpu-1", "web-1", "web-2"]);
-    assert_eq!(kubelet(&inventory, "web-1"), Some(33));
+    assert_eq!(kubelet_minor(&inventory, "web-1"), Some(33));
 }
 
 #[test]
 fn kubelets_are_assumed_on_every_node_but_the_virtual_ones() {
-    let (inventory, assumed) = with(inventory(observed()), &["kubelet=1.36"]).unwrap();
+    let (inventory, assumed) = with_assumptions(inventory(sample_cluster()), &["kubelet=1.36"]).unwrap();
     assert_eq!(assumed[0].nodes, ["gpu-1", "odd", "web-1", "web-2"]);
-    assert_eq!(kubelet(&inventory, "v"), Some(19));
+    assert_eq!(kubelet_minor(&inventory, "v"), Some(19));
 }
 
 #[test]
@@ -127,20 +128,20 @@ fn what_matches_nothing_is_an_error() {
         "kubectl=1.36",
     ] {
         assert_matches!(
-            with(inventory(observed()), &[text]),
+            with_assumptions(inventory(sample_cluster()), &[text]),
             Err(AssumeError::NoMatch { .. }),
             "{text}"
         );
     }
     assert_matches!(
-        with(inventory(observed()), &["team=vk=1.36"]),
+        with_assumptions(inventory(sample_cluster()), &["team=vk=1.36"]),
         Err(AssumeError::OnlyVirtual(_))
     );
 }
 
 #[test]
 fn kube_apiserver_always_matches() {
-    let mut dark = observed();
+    let mut dark = sample_cluster();
     dark.versions.clear();
     dark.gaps = vec![ReadGap::Failed {
         resource: Resource::Version,
@@ -151,19 +152,19 @@ fn kube_apiserver_always_matches() {
     dark.leases = Listing::Failed(ReadFault::Cut);
     let before = inventory(dark);
     assert_eq!(apiservers(&before), Vec::<String>::new());
-    let (after, _) = with(before, &["kube-apiserver=1.36"]).unwrap();
+    let (after, _) = with_assumptions(before, &["kube-apiserver=1.36"]).unwrap();
     assert_eq!(apiservers(&after), ["kube-apiserver 1.36 assumed"]);
     assert!(after.gaps.iter().all(|gap| gap.skipped().is_none()));
 }
 
 #[test]
 fn all_apiservers_move_together_and_need_no_count() {
-    let mut ha = observed();
+    let mut ha = sample_cluster();
     ha.versions = vec![emulating("v1.37.0", "36", "36"), version("v1.36.4")];
     ha.leases = leases(3);
     let before = inventory(ha);
     assert_eq!(optional(&before).len(), 2, "a count and a vendor's kube-proxy");
-    let (after, _) = with(before, &["kube-apiserver=1.37"]).unwrap();
+    let (after, _) = with_assumptions(before, &["kube-apiserver=1.37"]).unwrap();
     assert_eq!(
         apiservers(&after),
         ["kube-apiserver 1.37 assumed"],
@@ -180,7 +181,7 @@ fn an_unread_manager_is_closed_by_its_own_assumption() {
     let observed = cluster("v1.36.0", vec![node("web-1", "v1.36.0")], vec![scheduler]);
     let before = inventory(observed);
     assert_eq!(required(&before).len(), 1);
-    let (after, assumed) = with(before, &["kube-scheduler=1.36"]).unwrap();
+    let (after, assumed) = with_assumptions(before, &["kube-scheduler=1.36"]).unwrap();
     assert_eq!(after.gaps, []);
     let scheduler = of(&after, Component::KubeScheduler)[0];
     assert!(scheduler.judged);
@@ -196,7 +197,7 @@ fn a_server_node_takes_its_apiserver_along() {
         vec![server("s1"), server("s2")],
         Vec::new(),
     ));
-    let (after, _) = with(before, &["node/s1=1.34"]).unwrap();
+    let (after, _) = with_assumptions(before, &["node/s1=1.34"]).unwrap();
     assert_eq!(
         apiservers(&after),
         ["s1 1.34 serverNode", "s2 v1.33.1+k3s1 serverNode"]
@@ -205,20 +206,21 @@ fn a_server_node_takes_its_apiserver_along() {
 
 #[test]
 fn the_last_of_two_assumptions_holds() {
-    let (inventory, _) = with(inventory(observed()), &["kubelet=1.34", "node/web-1=1.36"]).unwrap();
-    assert_eq!(kubelet(&inventory, "web-1"), Some(36));
-    assert_eq!(kubelet(&inventory, "web-2"), Some(34));
+    let (inventory, _) =
+        with_assumptions(inventory(sample_cluster()), &["kubelet=1.34", "node/web-1=1.36"]).unwrap();
+    assert_eq!(kubelet_minor(&inventory, "web-1"), Some(36));
+    assert_eq!(kubelet_minor(&inventory, "web-2"), Some(34));
 }
 
 #[test]
 fn an_excluded_node_takes_its_gaps_along_and_leaves_the_rest() {
-    let before = inventory(observed());
-    let after = without(before.clone(), &["node/odd", "pool/web"]).unwrap();
+    let before = inventory(sample_cluster());
+    let after = with_exclusions(before.clone(), &["node/odd", "pool/web"]).unwrap();
     assert!(named(&after, "odd").excluded);
     assert!(named(&after, "web-1").excluded);
     assert!(!named(&after, "gpu-1").excluded);
-    assert_eq!(objects(&after), ["pod/kube-system/ds-3"]);
-    let all = without(before.clone(), &["node/odd", "pool/web", "node/gpu-1"]).unwrap();
+    assert_eq!(objects_of_gaps(&after), ["pod/kube-system/ds-3"]);
+    let all = with_exclusions(before.clone(), &["node/odd", "pool/web", "node/gpu-1"]).unwrap();
     assert_eq!(required(&all).len(), 1);
     assert_eq!(
         required(&all)[0].skipped(),
@@ -226,11 +228,11 @@ fn an_excluded_node_takes_its_gaps_along_and_leaves_the_rest() {
         "nothing is left to judge"
     );
     assert_matches!(
-        without(before.clone(), &["node/nobody"]),
+        with_exclusions(before.clone(), &["node/nobody"]),
         Err(AssumeError::NoMatch { .. })
     );
     assert_matches!(
-        without(before, &["kube-proxy"]),
+        with_exclusions(before, &["kube-proxy"]),
         Err(AssumeError::NotNodes(Component::KubeProxy))
     );
 }
@@ -250,15 +252,15 @@ fn an_apiserver_on_an_excluded_node_still_counts() {
         static_pod(Component::KubeControllerManager, "a", "v1.36.0"),
         static_pod(Component::KubeScheduler, "a", "v1.36.0"),
     ]);
-    let after = without(inventory(observed), &["node/a"]).unwrap();
+    let after = with_exclusions(inventory(observed), &["node/a"]).unwrap();
     assert_eq!(of(&after, Component::KubeApiserver).len(), 2);
     assert_eq!(required(&after).len(), 1);
 }
 
 #[test]
 fn nothing_assumed_changes_nothing() {
-    let before = inventory(observed());
-    let (after, assumed) = with(before.clone(), &[]).unwrap();
+    let before = inventory(sample_cluster());
+    let (after, assumed) = with_assumptions(before.clone(), &[]).unwrap();
     assert_eq!(format!("{before:?}"), format!("{after:?}"));
     assert_eq!(assumed, []);
     let (named, _) = exclude(before.clone(), &[], |_| false).unwrap();
@@ -272,13 +274,13 @@ fn an_error_says_what_to_type() {
         error.to_string(),
         "the selector of \"gpu=1.34\" cannot be read; for a pool write pool/gpu=1.34"
     );
-    let error = with(inventory(observed()), &["pool/none=1.36"]).unwrap_err();
+    let error = with_assumptions(inventory(sample_cluster()), &["pool/none=1.36"]).unwrap_err();
     assert_eq!(
         error.to_string(),
         "pool/none matches nothing in this cluster; the pools are web, workers"
     );
     let bare = inventory(cluster("v1.36.0", vec![node("a", "v1.36.0")], Vec::new()));
-    let error = with(bare, &["pool/none=1.36"]).unwrap_err();
+    let error = with_assumptions(bare, &["pool/none=1.36"]).unwrap_err();
     assert_eq!(
         error.to_string(),
         "pool/none matches nothing in this cluster; the pools are workers"
@@ -298,12 +300,12 @@ fn what_an_operator_leaves_open_is_closed_by_assuming_its_component() {
     openshift.operators = Listing::whole(operators);
     let before = inventory(openshift);
     assert_eq!(before.gaps.len(), 1);
-    let (after, _) = with(before, &["kube-controller-manager=1.33"]).unwrap();
+    let (after, _) = with_assumptions(before, &["kube-controller-manager=1.33"]).unwrap();
     assert_eq!(after.gaps, []);
 }
 
 #[test]
 fn a_virtual_node_is_no_more_excluded_than_assumed() {
-    let excluded = without(inventory(observed()), &["team=vk"]);
+    let excluded = with_exclusions(inventory(sample_cluster()), &["team=vk"]);
     assert_matches!(excluded, Err(AssumeError::OnlyVirtual(_)));
 }

@@ -26,12 +26,12 @@ fn apiserver(node: &str, tag: &str) -> ObservedPod {
     static_pod(Component::KubeApiserver, node, tag)
 }
 
-/// The only node of a cluster at 1.36.4.
-fn only(node: ObservedNode) -> Inventory {
+/// A cluster at 1.36.4 with only this node.
+fn cluster_with_only(node: ObservedNode) -> Inventory {
     inventory(cluster("v1.36.4", vec![node], Vec::new()))
 }
 
-fn kind(inventory: &Inventory) -> Option<BindingKind> {
+fn first_binding_kind(inventory: &Inventory) -> Option<BindingKind> {
     inventory.nodes[0].binding.map(|binding| binding.kind)
 }
 
@@ -70,8 +70,8 @@ fn each_platform_marks_the_nodes_that_move_with_their_apiserver() {
             BindingKind::ClusterApiMachine,
         ),
     ] {
-        let inventory = only(seen);
-        assert_eq!(kind(&inventory), Some(want));
+        let inventory = cluster_with_only(seen);
+        assert_eq!(first_binding_kind(&inventory), Some(want));
         assert!(inventory.nodes[0].is_bound(), "{want:?}");
     }
 }
@@ -92,14 +92,14 @@ fn other_nodes_of_the_same_platforms_move_like_any() {
             .role("control-plane")
             .labelled("type", "virtual-kubelet"),
     ] {
-        let inventory = only(seen);
-        assert_eq!(kind(&inventory), None);
+        let inventory = cluster_with_only(seen);
+        assert_eq!(first_binding_kind(&inventory), None);
         assert!(!inventory.nodes[0].is_bound());
     }
 }
 
 /// A control-plane machine of kOps, whose kube-apiserver and kube-proxy are static pods.
-fn machine(kubelet: &str, apiserver_tag: &str, proxy_tag: &str) -> Inventory {
+fn kops_machine_cluster(kubelet: &str, apiserver_tag: &str, proxy_tag: &str) -> Inventory {
     let machine = node("a", kubelet).labelled(GROUP, "cp").role("control-plane");
     let proxy = proxy(
         "kube-proxy-a",
@@ -120,7 +120,7 @@ fn a_node_is_bound_while_kubelet_and_static_kube_proxy_run_the_minor_of_its_own_
         ("v1.36.4", "v1.36.2", "latest", false),
         ("unknown", "v1.36.2", "v1.36.0", false),
     ] {
-        let inventory = machine(kubelet, apiserver, proxy);
+        let inventory = kops_machine_cluster(kubelet, apiserver, proxy);
         assert_eq!(
             inventory.nodes[0].is_bound(),
             is_bound,

@@ -16,7 +16,7 @@ use crate::inventory::read_gap::{ReadFault, Sample};
 use crate::inventory::{InstanceSource, Inventory};
 
 /// The number of instances from pods, kube-proxies, and pods set aside.
-fn accounted(inventory: &Inventory) -> usize {
+fn count_accounted_pods(inventory: &Inventory) -> usize {
     let instances = inventory
         .instances
         .iter()
@@ -27,7 +27,7 @@ fn accounted(inventory: &Inventory) -> usize {
 }
 
 /// Whether a gap names every unread version.
-fn unread_is_said(inventory: &Inventory) -> bool {
+fn every_unread_version_has_gap(inventory: &Inventory) -> bool {
     let objects: Vec<String> = inventory.gaps.iter().flat_map(Gap::objects).collect();
     let is_named = |name: &str| objects.iter().any(|object| object.ends_with(name));
     let proxies = inventory
@@ -90,10 +90,10 @@ fn a_mixed_cluster_loses_nothing() {
         ],
     );
     let inventory = inventory(observed);
-    assert_eq!(accounted(&inventory), 10);
+    assert_eq!(count_accounted_pods(&inventory), 10);
     assert_eq!(inventory.nodes.len(), 4);
     assert_eq!(inventory.set_aside.len(), 3);
-    assert!(unread_is_said(&inventory));
+    assert!(every_unread_version_has_gap(&inventory));
 }
 
 const NODES: [&str; 5] = ["a", "b", "c", "gone", ""];
@@ -305,14 +305,14 @@ fn known_pod() -> impl Strategy<Value = (ObservedPod, usize, usize)> {
 }
 
 /// How many components the inventory has with these pods in place of those that were observed.
-fn accounted_with(observed: &Observed, items: Vec<ObservedPod>) -> usize {
+fn count_accounted_with_pods(observed: &Observed, items: Vec<ObservedPod>) -> usize {
     let pods = Listing::Read {
         listed: items.len(),
         items,
         cut: None,
         broken: Sample::default(),
     };
-    accounted(&inventory(Observed {
+    count_accounted_pods(&inventory(Observed {
         pods,
         ..observed.clone()
     }))
@@ -411,18 +411,18 @@ proptest! {
             expected += components;
             pods.push(pod);
         }
-        prop_assert_eq!(accounted_with(&observed, pods), expected);
+        prop_assert_eq!(count_accounted_with_pods(&observed, pods), expected);
     }
 
     #[test]
     fn nothing_that_was_seen_hides_anything_else(observed in any_observed()) {
         let pods = observed.pods.items().iter();
-        let one_by_one: usize = pods.map(|pod| accounted_with(&observed, vec![pod.clone()])).sum();
+        let one_by_one: usize = pods.map(|pod| count_accounted_with_pods(&observed, vec![pod.clone()])).sum();
         let nodes = if observed.hosted.is_some() { 0 } else { observed.nodes.items().len() };
         let inventory = inventory(observed);
         prop_assert_eq!(inventory.nodes.len(), nodes);
-        prop_assert_eq!(accounted(&inventory), one_by_one);
-        prop_assert!(unread_is_said(&inventory), "{:#?}", inventory);
+        prop_assert_eq!(count_accounted_pods(&inventory), one_by_one);
+        prop_assert!(every_unread_version_has_gap(&inventory), "{:#?}", inventory);
     }
 
     #[test]
@@ -462,6 +462,6 @@ proptest! {
     fn a_decoder_keeps_every_pod_that_is_a_component(pod in any_pod(), is_hosted in any::<bool>()) {
         let hosted = is_hosted.then_some("tenants");
         let observed = Observed { hosted: hosted.map(str::to_owned), ..Observed::default() };
-        prop_assert!(is_kept(&pod, hosted) || accounted_with(&observed, vec![pod]) == 0);
+        prop_assert!(is_kept(&pod, hosted) || count_accounted_with_pods(&observed, vec![pod]) == 0);
     }
 }

@@ -10,7 +10,7 @@ use crate::inventory::version::Minor;
 const APISERVER: Component = Component::KubeApiserver;
 
 /// The pods of the required gaps, and those of the optional ones.
-fn gaps_of(inventory: &Inventory) -> (Vec<String>, Vec<String>) {
+fn required_and_optional_gap_pods(inventory: &Inventory) -> (Vec<String>, Vec<String>) {
     let objects = |is_required: bool| {
         inventory
             .gaps
@@ -94,7 +94,7 @@ fn an_emulated_version_that_nobody_can_read_is_a_required_gap() {
         .to_vec();
         let cluster = read("", pods);
         let name = format!("pod/kube-system/{}-a", component.name());
-        assert_eq!(gaps_of(&cluster), (vec![name], vec![]));
+        assert_eq!(required_and_optional_gap_pods(&cluster), (vec![name], vec![]));
         let gap = required(&cluster)[0];
         assert_eq!(gap.component(), Some(component));
         std::assert_matches!(
@@ -111,7 +111,7 @@ fn an_emulated_version_that_nobody_can_read_is_a_required_gap() {
 }
 
 /// A single apiserver with an unread image, with or without the flag.
-fn by_digest(flag: Option<&str>) -> ObservedPod {
+fn apiserver_by_digest(flag: Option<&str>) -> ObservedPod {
     let mut pod = static_pod(APISERVER, "a", "v1");
     pod.containers[0].image = Some("registry.example/kube-apiserver@sha256:aa".to_owned());
     flag.into_iter().fold(pod, super::build::PodWords::argument)
@@ -120,7 +120,7 @@ fn by_digest(flag: Option<&str>) -> ObservedPod {
 #[test]
 fn a_flag_counts_also_where_the_image_is_unread_and_version_tells_no_emulation() {
     let read = |versions: Vec<VersionAnswer>, flag| {
-        let mut observed = cluster("", vec![node("a", "v1.31.4")], vec![by_digest(flag)]);
+        let mut observed = cluster("", vec![node("a", "v1.31.4")], vec![apiserver_by_digest(flag)]);
         observed.versions = versions;
         inventory(observed)
     };
@@ -156,21 +156,21 @@ fn a_flag_counts_also_where_the_image_is_unread_and_version_tells_no_emulation()
     // An unreadable flag stays unread if `/version` has no answer to it.
     let odd = read(plain(), Some("--emulated-version=$(EMULATED)"));
     assert_eq!(
-        gaps_of(&odd).0,
+        required_and_optional_gap_pods(&odd).0,
         ["pod/kube-system/kube-apiserver-a"],
         "the binary is told, what it emulates is not"
     );
     assert_eq!(
-        gaps_of(&read(vec![says("34")], Some("--emulated-version=$(EMULATED)"))).0,
+        required_and_optional_gap_pods(&read(vec![says("34")], Some("--emulated-version=$(EMULATED)"))).0,
         [""; 0]
     );
 }
 
 #[test]
 fn the_flag_of_one_of_several_unread_apiservers_counts_and_leaves_the_gap() {
-    let mut other = by_digest(Some("--emulated-version=1.31"));
+    let mut other = apiserver_by_digest(Some("--emulated-version=1.31"));
     other.meta.name = "kube-apiserver-b".to_owned();
-    let pods = vec![by_digest(None), other];
+    let pods = vec![apiserver_by_digest(None), other];
     let read = inventory(cluster("v1.32.3", vec![node("a", "v1.31.4")], pods));
     let effective: Vec<_> = of(&read, APISERVER)
         .into_iter()
@@ -185,7 +185,10 @@ fn the_flag_of_one_of_several_unread_apiservers_counts_and_leaves_the_gap() {
 fn a_version_that_tells_no_emulation_does_not_stand_in_for_a_flag_that_is_unread() {
     let pod = static_pod(APISERVER, "a", "v1.32.3").argument("--emulated-version=$(EMULATED)");
     let read = inventory(cluster("v1.32.3", vec![node("a", "v1.31.4")], vec![pod]));
-    assert_eq!(gaps_of(&read).0, ["pod/kube-system/kube-apiserver-a"]);
+    assert_eq!(
+        required_and_optional_gap_pods(&read).0,
+        ["pod/kube-system/kube-apiserver-a"]
+    );
 }
 
 #[test]
@@ -202,7 +205,7 @@ fn version_tells_what_an_apiserver_emulates_whose_arguments_do_not() {
     assert_eq!(told.gaps, []);
     observed.versions = vec![emulating("v1.37.0", "36", "35")];
     let another = inventory(observed);
-    let (required, _) = gaps_of(&another);
+    let (required, _) = required_and_optional_gap_pods(&another);
     assert_eq!(
         required,
         ["pod/kube-system/kube-apiserver-a"],

@@ -1,4 +1,4 @@
-//! Tests of unread versions, their weight and their gaps.
+//! Tests of unread versions, their gaps, and whether those are required.
 
 use super::build::*;
 use crate::inventory::component::Component;
@@ -20,7 +20,7 @@ fn kubeadm_with(pods: Vec<ObservedPod>) -> Inventory {
     ))
 }
 
-fn whys(gap: &Gap) -> Vec<WhyUnread> {
+fn unread_reasons(gap: &Gap) -> Vec<WhyUnread> {
     match &gap.reason {
         GapReason::PodsUnread { pods, .. } => pods.iter().map(|pod| pod.why).collect(),
         other => panic!("{other:?}"),
@@ -71,7 +71,7 @@ fn a_kube_proxy_on_a_vendors_image_is_said_and_weighs_nothing() {
         ["pod/kube-system/p1", "pod/kube-system/p2", "pod/kube-system/q"]
     );
     assert_eq!(
-        whys(gap),
+        unread_reasons(gap),
         [WhyUnread::ByDigest, WhyUnread::ByDigest, WhyUnread::OtherName]
     );
     assert_eq!(named(&inventory, "a").proxies[0].unread, Some(Unread::Optional));
@@ -237,7 +237,7 @@ fn what_has_never_run_tells_only_what_is_wanted() {
             (Some("kube-proxy"), false, 2),
         ]
     );
-    assert_eq!(whys(optional(&inventory)[0]), [WhyUnread::NeverRan; 2]);
+    assert_eq!(unread_reasons(optional(&inventory)[0]), [WhyUnread::NeverRan; 2]);
 }
 
 #[test]
@@ -254,7 +254,7 @@ fn a_node_with_ended_kube_proxies_only_is_an_optional_gap() {
     let gap = &inventory.gaps[0];
     assert!(!gap.required);
     assert_eq!(gap.objects(), ["pod/kube-system/evicted-a"]);
-    assert_eq!(whys(gap), [WhyUnread::Ended]);
+    assert_eq!(unread_reasons(gap), [WhyUnread::Ended]);
 }
 
 #[test]

@@ -14,20 +14,20 @@ fn annotated(mut node: ObservedNode, key: &str) -> ObservedNode {
     node
 }
 
-fn talos(mut node: ObservedNode) -> ObservedNode {
+fn with_talos_image(mut node: ObservedNode) -> ObservedNode {
     node.os_image = Some("Talos".to_owned());
     node
 }
 
-fn name(detected: Option<&Detected>) -> Option<&'static str> {
+fn platform_name(detected: Option<&Detected>) -> Option<&'static str> {
     detected.map(|detected| detected.platform.name())
 }
 
 /// The platform whose limits apply, and the one that upgrades the control plane.
-fn both(inventory: &Inventory) -> (Option<&'static str>, Option<&'static str>) {
+fn distribution_and_platform(inventory: &Inventory) -> (Option<&'static str>, Option<&'static str>) {
     (
-        name(inventory.distribution.as_ref()),
-        name(inventory.platform.as_ref()),
+        platform_name(inventory.distribution.as_ref()),
+        platform_name(inventory.platform.as_ref()),
     )
 }
 
@@ -187,7 +187,11 @@ fn versions_and_labels_show_a_distribution() {
         ),
     ] {
         let inventory = inventory(cluster(server, vec![node], Vec::new()));
-        assert_eq!(both(&inventory), (Some(want), Some(want)), "{server}");
+        assert_eq!(
+            distribution_and_platform(&inventory),
+            (Some(want), Some(want)),
+            "{server}"
+        );
         let detected = inventory.distribution.as_ref().unwrap();
         assert_eq!(detected.mark, mark);
     }
@@ -201,7 +205,7 @@ fn what_only_upgrades_is_a_platform_and_sets_no_limits() {
         vec![node("n1", "v1.36.4")],
         vec![apiserver.clone()],
     ));
-    assert_eq!(both(&read), (None, None));
+    assert_eq!(distribution_and_platform(&read), (None, None));
 
     apiserver
         .meta
@@ -209,7 +213,7 @@ fn what_only_upgrades_is_a_platform_and_sets_no_limits() {
         .push((KUBEADM.to_owned(), "192.0.2.1:6443".to_owned()));
     let nodes = vec![node("n1", "v1.36.4")];
     let read = inventory(cluster("v1.36.4", nodes, vec![apiserver.clone()]));
-    assert_eq!(both(&read), (None, Some("kubeadm")));
+    assert_eq!(distribution_and_platform(&read), (None, Some("kubeadm")));
     assert_eq!(
         read.platform.unwrap().mark,
         Mark::PodAnnotation {
@@ -218,8 +222,12 @@ fn what_only_upgrades_is_a_platform_and_sets_no_limits() {
         }
     );
 
-    let read = inventory(cluster("v1.36.4", vec![talos(node("n1", "v1.36.4"))], Vec::new()));
-    assert_eq!(both(&read), (None, Some("talos")));
+    let read = inventory(cluster(
+        "v1.36.4",
+        vec![with_talos_image(node("n1", "v1.36.4"))],
+        Vec::new(),
+    ));
+    assert_eq!(distribution_and_platform(&read), (None, Some("talos")));
     assert_eq!(
         read.platform.unwrap().mark,
         Mark::OsImage {
@@ -230,7 +238,11 @@ fn what_only_upgrades_is_a_platform_and_sets_no_limits() {
 
     let nodes = vec![annotated(node("n1", "v1.36.4"), CLUSTER_API)];
     let read = inventory(cluster("v1.36.4", nodes, vec![apiserver]));
-    assert_eq!(both(&read), (None, Some("cluster-api")), "before kubeadm");
+    assert_eq!(
+        distribution_and_platform(&read),
+        (None, Some("cluster-api")),
+        "before kubeadm"
+    );
 }
 
 #[test]
@@ -241,13 +253,13 @@ fn of_several_the_one_that_moves_the_control_plane_is_the_platform() {
         (capi("v1.36.4+rke2r1"), (Some("rke2"), Some("cluster-api"))),
         // EKS Anywhere has the version suffix of EKS.
         (capi("v1.33.1-eks-1-33-4"), (Some("eks"), Some("cluster-api"))),
-        (talos(capi("v1.36.4")), (None, Some("cluster-api"))),
+        (with_talos_image(capi("v1.36.4")), (None, Some("cluster-api"))),
         // Rancher creates Cluster API machines, but upgrades what runs on them itself.
         (
             capi("v1.36.4+rke2r1").labelled("rke.cattle.io/machine", "x"),
             (Some("rke2"), Some("rke2")),
         ),
-        // So do OpenShift's hosted control planes.
+        // OpenShift's hosted control planes also create Cluster API machines, and upgrade what runs on them themselves.
         (
             capi("v1.36.4+aadf0a5").labelled("hypershift.openshift.io/nodePool", "x"),
             (Some("hypershift"), Some("hypershift")),
@@ -259,7 +271,7 @@ fn of_several_the_one_that_moves_the_control_plane_is_the_platform() {
     ] {
         let version = node.kubelet_version.clone().unwrap();
         let inventory = inventory(cluster("v1.36.4", vec![node], Vec::new()));
-        assert_eq!(both(&inventory), want, "{version}");
+        assert_eq!(distribution_and_platform(&inventory), want, "{version}");
     }
 }
 
@@ -268,7 +280,7 @@ fn one_node_from_elsewhere_does_not_speak_for_the_rest() {
     let mixed = |others: usize| {
         let plain = (0..others).map(|at| node(&format!("plain-{at}"), "v1.36.4"));
         let odd = std::iter::once(node("odd", "v1.36.4-gke.1000"));
-        both(&inventory(cluster(
+        distribution_and_platform(&inventory(cluster(
             "v1.36.4",
             odd.chain(plain).collect(),
             Vec::new(),
@@ -280,7 +292,7 @@ fn one_node_from_elsewhere_does_not_speak_for_the_rest() {
     let of_another = node("other", "v1.30.0-gke.1").labelled("liqo.io/type", "virtual-node");
     let read = inventory(cluster("v1.36.4", vec![of_another], Vec::new()));
     assert_eq!(
-        both(&read),
+        distribution_and_platform(&read),
         (None, None),
         "a virtual node shows another cluster's version"
     );
@@ -290,7 +302,7 @@ fn one_node_from_elsewhere_does_not_speak_for_the_rest() {
 fn the_nodes_of_the_hosting_cluster_show_nothing_of_a_hosted_control_plane() {
     let mut seen = cluster("v1.36.4-gke.1", vec![node("n1", "v1.36.4-gke.1")], Vec::new());
     seen.hosted = Some("tenant".to_owned());
-    assert_eq!(both(&inventory(seen)), (None, None));
+    assert_eq!(distribution_and_platform(&inventory(seen)), (None, None));
 }
 
 #[test]
@@ -302,6 +314,6 @@ fn a_version_without_a_known_suffix_names_no_platform() {
         "v1.28.7+vmware.1",
     ] {
         let read = inventory(cluster(version, vec![node("n1", version)], Vec::new()));
-        assert_eq!(both(&read), (None, None), "{version}");
+        assert_eq!(distribution_and_platform(&read), (None, None), "{version}");
     }
 }

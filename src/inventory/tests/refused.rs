@@ -6,7 +6,7 @@ use crate::inventory::gap::GapReason;
 use crate::inventory::observed::{Cut, Listing, Observed, Origin};
 use crate::inventory::read_gap::{Malformed, ReadFault, ReadGap, Resource, Sample, UnreadableObject};
 
-fn healthy() -> Observed {
+fn healthy_cluster() -> Observed {
     cluster(
         "v1.36.0",
         vec![node("a", "v1.36.0")],
@@ -47,7 +47,7 @@ fn read_with<T>(items: Vec<T>, cut: Option<Cut>, broken: &[&str]) -> Listing<T> 
 
 #[test]
 fn refused_nodes_are_a_required_gap_that_keeps_its_way_out() {
-    let mut observed = healthy();
+    let mut observed = healthy_cluster();
     observed.nodes = Listing::Failed(refusal());
     let inventory = inventory(observed);
     assert_eq!(inventory.gaps.len(), 1);
@@ -88,7 +88,7 @@ fn no_nodes_and_virtual_nodes_only_are_a_required_gap() {
         Listing::NotAsked,
         Listing::whole(vec![node("v", "v1.19.10-vk-azure-aci-1.4.16")]),
     ] {
-        let mut observed = healthy();
+        let mut observed = healthy_cluster();
         observed.nodes = nodes;
         let inventory = inventory(observed);
         assert_eq!(required(&inventory).len(), 1);
@@ -98,7 +98,7 @@ fn no_nodes_and_virtual_nodes_only_are_a_required_gap() {
 
 #[test]
 fn refused_pods_are_a_required_gap() {
-    let mut observed = healthy();
+    let mut observed = healthy_cluster();
     observed.pods = Listing::Failed(refusal());
     let inventory = inventory(observed);
     assert_eq!(inventory.gaps.len(), 1);
@@ -108,7 +108,7 @@ fn refused_pods_are_a_required_gap() {
 
 #[test]
 fn a_cluster_or_a_dump_without_pods_of_the_component_namespace_is_a_required_gap() {
-    let mut observed = healthy();
+    let mut observed = healthy_cluster();
     observed.pods = Listing::whole(Vec::new());
     assert_eq!(
         required(&inventory(observed.clone()))[0].skipped(),
@@ -131,7 +131,7 @@ fn a_cluster_or_a_dump_without_pods_of_the_component_namespace_is_a_required_gap
 
 #[test]
 fn refused_leases_and_operators_are_said_and_weigh_nothing() {
-    let mut observed = healthy();
+    let mut observed = healthy_cluster();
     observed.leases = Listing::Failed(refusal());
     observed.operators = Listing::Failed(refusal());
     let inventory = inventory(observed);
@@ -151,7 +151,7 @@ fn refused_leases_and_operators_are_said_and_weigh_nothing() {
 
 #[test]
 fn a_refused_version_weighs_what_it_leaves_unknown() {
-    let mut observed = healthy();
+    let mut observed = healthy_cluster();
     observed.versions.clear();
     observed.gaps = vec![ReadGap::Failed {
         resource: Resource::Version,
@@ -175,7 +175,7 @@ fn a_refused_version_weighs_what_it_leaves_unknown() {
 
 #[test]
 fn a_cut_list_and_broken_objects_weigh_as_their_list_does() {
-    let mut observed = healthy();
+    let mut observed = healthy_cluster();
     observed.nodes = read_with(vec![node("a", "v1.36.0")], cut(), &["b", "c"]);
     observed.pods = read_with(Vec::new(), cut(), &[]);
     observed.leases = read_with(Vec::new(), cut(), &["l"]);
@@ -207,7 +207,7 @@ fn a_cut_list_and_broken_objects_weigh_as_their_list_does() {
 #[test]
 fn a_version_that_is_none_is_a_required_gap() {
     for git in ["v0.0.0-master+$Format:%h$", "N/A", ""] {
-        let mut observed = healthy();
+        let mut observed = healthy_cluster();
         observed.versions = vec![version(git)];
         let inventory = inventory(observed);
         assert_eq!(required(&inventory).len(), 1, "{git}");

@@ -13,10 +13,10 @@ use crate::plan::steps::Plan;
 use crate::policy::rules::{self, Rule};
 
 impl Replay<'_> {
-    pub(super) fn end(&self, target: Minor, plan: &Plan) -> Result<(), Broken> {
+    pub(super) fn check_end(&self, target: Minor, plan: &Plan) -> Result<(), Broken> {
         let mut unfinished = BTreeSet::new();
         if plan.obstacle.is_none() {
-            if self.span() != Apiservers::all_at(target) {
+            if self.apiserver_range() != Apiservers::all_at(target) {
                 return Err(Broken::End(format!("the apiservers do not all reach {target}")));
             }
             let mut own = self
@@ -26,13 +26,14 @@ impl Replay<'_> {
             if let Some(manager) = own.find(|manager| manager.minor < target) {
                 return Err(Broken::End(format!("{} does not reach {target}", manager.name)));
             }
-            unfinished.extend(self.unfinished(target));
+            unfinished.extend(self.nodes_held_by_kube_proxy(target));
         }
-        self.says_its_end(target, plan, &unfinished)
+        self.check_counts_and_node_lists(target, plan, &unfinished)
     }
 
-    /// Checks the counts and the lists of a plan. `unfinished` is allowed in `remaining` besides what is out of policy.
-    pub(super) fn says_its_end(
+    /// Checks that the counts and the lists of nodes in a plan match the end of the replay. `plan.remaining` must hold
+    /// `unfinished` and what is out of policy.
+    pub(super) fn check_counts_and_node_lists(
         &self,
         target: Minor,
         plan: &Plan,
@@ -62,7 +63,7 @@ impl Replay<'_> {
         if !named(&|host| !host.is_planned, &plan.unplanned) {
             return Err(Broken::End("other nodes could not be planned for".to_owned()));
         }
-        let mut remaining = self.out_of_policy();
+        let mut remaining = self.objects_out_of_policy();
         remaining.extend(unfinished);
         let said = plan.remaining.iter().map(|it| (it.object.as_str(), it.rule));
         if said.collect::<BTreeSet<_>>() != remaining {
@@ -71,33 +72,33 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Everything that breaks a rule, with the rule.
-    fn out_of_policy(&self) -> BTreeSet<(&str, &'static Rule)> {
+    /// The name of each node and manager that breaks a rule now, with that rule.
+    fn objects_out_of_policy(&self) -> BTreeSet<(&str, &'static Rule)> {
         let mut all = BTreeSet::new();
         for host in &self.hosts {
             let pods = host.pods.iter().map(|pod| (Component::KubeProxy, pod.bits));
             let parts = pods.chain([(Component::Kubelet, host.bits)]);
             for (component, bits) in parts.filter(|&(_, bits)| bits != 0) {
                 all.extend(
-                    flags::rules(component, bits)
+                    flags::broken_rules(component, bits)
                         .into_iter()
                         .map(|rule| (host.name, rule)),
                 );
             }
         }
         for manager in &self.managers {
-            let rules = flags::rules(manager.component, manager.bits);
+            let rules = flags::broken_rules(manager.component, manager.bits);
             all.extend(rules.into_iter().map(|rule| (manager.name, rule)));
         }
         all
     }
 
     /// Nodes that should end at the target and do not, because of their kube-proxy.
-    fn unfinished(&self, target: Minor) -> impl Iterator<Item = (&str, &'static Rule)> {
+    fn nodes_held_by_kube_proxy(&self, target: Minor) -> impl Iterator<Item = (&str, &'static Rule)> {
         let late = self.hosts.iter().filter(move |host| {
-            let ends = host.is_planned && (self.finishes() || host.in_rollout);
-            let lags = self.finishes() && host.is_below(target);
-            ends && (host.differs_from(target) || lags)
+            let ends = host.is_planned && (self.must_finish_nodes() || host.in_rollout);
+            let lags = self.must_finish_nodes() && host.is_below(target);
+            ends && (host.is_changed_by_roll_to(target) || lags)
         });
         late.map(|host| (host.name, &rules::apart::KUBE_PROXY_KUBELET))
     }

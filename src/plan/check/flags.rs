@@ -10,7 +10,7 @@ const BEHIND: u8 = 0b001;
 const NEWER: u8 = 0b010;
 const APART: u8 = 0b100;
 
-/// The policy for the apiservers of one state.
+/// The policy applied to the kube-apiserver versions of one state of the replay.
 pub(super) struct Skew<'a> {
     policy: &'a Policy,
     apiservers: Apiservers,
@@ -26,8 +26,8 @@ impl<'a> Skew<'a> {
         }
     }
 
-    /// The rules that `component` breaks with this minor.
-    pub(super) fn of(&self, component: Component, own: Minor) -> u8 {
+    /// The bits of the rules that `component` breaks if it runs the minor `own`.
+    pub(super) fn broken_rule_bits(&self, component: Component, own: Minor) -> u8 {
         let Apiservers { lo, hi } = self.apiservers;
         let is_behind = self
             .policy
@@ -35,44 +35,44 @@ impl<'a> Skew<'a> {
         (u8::from(is_behind) * BEHIND) | (u8::from(self.policy.is_newer(component, own, lo)) * NEWER)
     }
 
-    /// Whether a kube-proxy is too far from its kubelet, whatever the apiservers run.
-    pub(super) fn pair(&self, kube_proxy: Minor, kubelet: Minor) -> u8 {
+    /// The bit of the pair rule if a kube-proxy is too far from its kubelet, else 0. The apiservers do not matter for it.
+    pub(super) fn pair_rule_bit(&self, kube_proxy: Minor, kubelet: Minor) -> u8 {
         u8::from(self.policy.is_pair_apart(kube_proxy, kubelet)) * APART
     }
 }
 
-/// Only the bits of the pair rule.
-pub(super) const fn of_pair(bits: u8) -> u8 {
+/// Keeps only the bit of the rule that limits the distance between a kube-proxy and its kubelet.
+pub(super) const fn only_pair_bit(bits: u8) -> u8 {
     bits & APART
 }
 
-/// Whether one of the bits means too far behind.
+/// Whether `bits` says that a component is too far behind the newest kube-apiserver.
 pub(super) const fn is_behind(bits: u8) -> bool {
     bits & BEHIND != 0
 }
 
 /// The rule for a kubelet or a kube-proxy that is too far behind after a hop.
-pub(super) fn behind(component: Component) -> &'static Rule {
-    rule(component, BEHIND)
+pub(super) fn too_far_behind_rule(component: Component) -> &'static Rule {
+    newly_broken_rule(component, BEHIND)
 }
 
-/// The first newly broken rule of a kubelet or a kube-proxy.
-pub(super) fn rule(component: Component, bits: u8) -> &'static Rule {
+/// The rule to report when a step newly sets `bits` for a kubelet or a kube-proxy.
+pub(super) fn newly_broken_rule(component: Component, bits: u8) -> &'static Rule {
     match (component, is_behind(bits)) {
         (Component::Kubelet, true) => &rules::post_upgrade::KUBELET,
         (_, true) => &rules::post_upgrade::KUBE_PROXY,
-        (_, false) => today(component, bits),
+        (_, false) => first_broken_rule(component, bits),
     }
 }
 
-/// The first broken rule about today.
-pub(super) fn today(component: Component, bits: u8) -> &'static Rule {
-    let mut broken = rules(component, bits).into_iter();
+/// The first rule about today's state that `bits` marks as broken.
+pub(super) fn first_broken_rule(component: Component, bits: u8) -> &'static Rule {
+    let mut broken = broken_rules(component, bits).into_iter();
     broken.next().unwrap_or(&rules::apart::KUBE_PROXY_KUBELET)
 }
 
-/// The rules about today for these bits.
-pub(super) fn rules(component: Component, bits: u8) -> Vec<&'static Rule> {
+/// All rules about today's state that `bits` marks as broken.
+pub(super) fn broken_rules(component: Component, bits: u8) -> Vec<&'static Rule> {
     let (behind, newer) = match component {
         Component::Kubelet => (&rules::behind::KUBELET, &rules::newer::KUBELET),
         Component::KubeProxy => (&rules::behind::KUBE_PROXY, &rules::newer::KUBE_PROXY),

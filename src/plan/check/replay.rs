@@ -1,7 +1,7 @@
 //! Runs through the steps of a plan.
 
 use super::Broken;
-use super::rollback::WayBack;
+use super::rollback::RollbackReplay;
 use super::state::Replay;
 use crate::inventory::Inventory;
 use crate::inventory::version::Minor;
@@ -26,7 +26,7 @@ pub fn check(
     (replay.managers).retain(|it| platforms::chooser_of(it.component, inventory).is_none());
     for (index, step) in plan.steps.iter().enumerate() {
         replay.step = index + 1;
-        replay.take(step)?;
+        replay.apply_step(step)?;
         if let Reason::MakesWay { step: later } = step.reason
             && (later <= step.number || later > plan.steps.len())
         {
@@ -36,7 +36,7 @@ pub fn check(
             });
         }
     }
-    replay.end(target, plan)
+    replay.check_end(target, plan)
 }
 
 /// Checks that `plan` takes the control plane of `inventory` back to `target` in the right order, and that no state on
@@ -51,5 +51,5 @@ pub fn check_rollback(
     let Some(mut replay) = Replay::new(inventory, policy, &options) else {
         return Err(Broken::End("no kube-apiserver's version is known".to_owned()));
     };
-    WayBack::new(&mut replay, target).take(plan)
+    RollbackReplay::new(&mut replay, target).replay_plan(plan)
 }

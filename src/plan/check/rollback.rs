@@ -14,24 +14,24 @@ use crate::policy::rules::{self, Rule};
 
 /// The phases of a rollback. No step may belong to an earlier phase than the one before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Part {
+enum Phase {
     Nodes,
     Managers,
     Apiservers,
 }
 
-/// The state of the replay.
-pub(super) struct WayBack<'r, 'a> {
+/// The state of the replay of a rollback.
+pub(super) struct RollbackReplay<'r, 'a> {
     replay: &'r mut Replay<'a>,
     target: Minor,
-    /// The minor for everything except the kube-apiservers, never above the oldest of them.
+    /// The minor that everything except the kube-apiservers goes back to. It is never above the oldest kube-apiserver.
     to: Minor,
-    part: Part,
+    part: Phase,
     /// Whether each host goes back together with its kube-apiserver.
     bound: Vec<bool>,
 }
 
-impl<'r, 'a> WayBack<'r, 'a> {
+impl<'r, 'a> RollbackReplay<'r, 'a> {
     pub(super) fn new(replay: &'r mut Replay<'a>, target: Minor) -> Self {
         let bound = replay.hosts.iter().map(|host| {
             let own = host.own_apiserver;
@@ -39,15 +39,15 @@ impl<'r, 'a> WayBack<'r, 'a> {
         });
         Self {
             bound: bound.collect(),
-            to: target.min(replay.span().lo),
+            to: target.min(replay.apiserver_range().lo),
             target,
-            part: Part::Nodes,
+            part: Phase::Nodes,
             replay,
         }
     }
 
     /// Applies every step, and compares the result with the plan.
-    pub(super) fn take(mut self, plan: &Plan) -> Result<(), Broken> {
+    pub(super) fn replay_plan(mut self, plan: &Plan) -> Result<(), Broken> {
         let newest = self.replay.newest_binary();
         if self
             .replay
@@ -64,24 +64,26 @@ impl<'r, 'a> WayBack<'r, 'a> {
         for (index, step) in plan.steps.iter().enumerate() {
             self.replay.step = index + 1;
             if step.number != self.replay.step {
-                return Err(self.impossible("it has another number"));
+                return Err(self.impossible_step_error("it has another number"));
             }
             let part = match step.kind {
-                StepKind::Kubelets | StepKind::KubeProxy => Part::Nodes,
-                StepKind::ControlPlane => Part::Managers,
-                StepKind::Hop => Part::Apiservers,
-                StepKind::Emulation => return Err(self.impossible("a way back raises no emulation")),
+                StepKind::Kubelets | StepKind::KubeProxy => Phase::Nodes,
+                StepKind::ControlPlane => Phase::Managers,
+                StepKind::Hop => Phase::Apiservers,
+                StepKind::Emulation => {
+                    return Err(self.impossible_step_error("a way back raises no emulation"));
+                }
             };
             if part < self.part || self.replay.hops > 0 {
-                return Err(self.impossible("it comes too late"));
+                return Err(self.impossible_step_error("it comes too late"));
             }
             self.part = part;
             window |= step.kind == StepKind::Kubelets;
             match step.kind {
-                StepKind::Kubelets => self.roll(step)?,
-                StepKind::KubeProxy => self.update(step)?,
-                StepKind::ControlPlane => self.managers(step)?,
-                _ => self.hop(step)?,
+                StepKind::Kubelets => self.apply_roll(step)?,
+                StepKind::KubeProxy => self.apply_proxy_update(step)?,
+                StepKind::ControlPlane => self.apply_manager_step(step)?,
+                _ => self.apply_hop(step)?,
             }
         }
         let of_nodes = plan.steps.iter().filter(|step| {
@@ -93,73 +95,77 @@ impl<'r, 'a> WayBack<'r, 'a> {
             ));
         }
         self.replay.windows = usize::from(window);
-        let is_there = self.replay.span().hi == self.target;
+        let is_there = self.replay.apiserver_range().hi == self.target;
         if plan.obstacle.is_none() && !(is_there && self.replay.hops == usize::from(newest > self.target)) {
             return Err(Broken::End(format!(
                 "the apiservers do not go back to {}",
                 self.target
             )));
         }
-        self.replay.says_its_end(self.target, plan, &BTreeSet::new())
+        self.replay
+            .check_counts_and_node_lists(self.target, plan, &BTreeSet::new())
     }
 
-    fn impossible(&self, what: &str) -> Broken {
-        self.replay.impossible(what)
+    fn impossible_step_error(&self, what: &str) -> Broken {
+        self.replay.impossible_step_error(what)
     }
 
-    /// Whether a roll is needed for this host.
+    /// Whether this host runs something newer than the target, and does not go back with its own kube-apiserver.
     fn must_roll(&self, index: usize) -> bool {
         let host = &self.replay.hosts[index];
-        let mut own = host.kubelet.into_iter().chain(host.statics());
+        let mut own = host.kubelet.into_iter().chain(host.static_proxy_minors());
         !self.bound[index] && own.any(|minor| minor > self.target)
     }
 
-    fn roll(&mut self, step: &Step) -> Result<(), Broken> {
+    fn apply_roll(&mut self, step: &Step) -> Result<(), Broken> {
         let named: BTreeSet<&str> = step.nodes.iter().map(String::as_str).collect();
         if step.to != self.to || named.is_empty() || named.len() != step.nodes.len() {
-            return Err(self.impossible("its nodes are missing, repeated, or have another target"));
+            return Err(self.impossible_step_error("its nodes are missing, repeated, or have another target"));
         }
-        let skew = self.replay.skew();
+        let skew = self.replay.current_skew();
         let (mut kubelet, mut kube_proxy) = (None, None);
         let mut with_static: Vec<&str> = Vec::new();
         for &name in &named {
             let index = self.replay.by_name.get(name).copied();
             let index = index.filter(|&index| self.replay.hosts[index].is_planned && self.must_roll(index));
             let Some(index) = index else {
-                return Err(self.impossible("it rolls a node that has nothing to take back"));
+                return Err(self.impossible_step_error("it rolls a node that has nothing to take back"));
             };
             let host = &mut self.replay.hosts[index];
             kubelet = kubelet.max(host.kubelet.filter(|&minor| minor > self.target));
-            kube_proxy = kube_proxy.max(host.statics().max());
-            with_static.extend(host.has_static().then_some(name));
-            host.bring_to(self.to);
+            kube_proxy = kube_proxy.max(host.static_proxy_minors().max());
+            with_static.extend(host.has_static_proxy().then_some(name));
+            host.move_to(self.to);
             self.replay.judge_host(index, &skew)?;
         }
         if kubelet.or(kube_proxy) != Some(step.from) || *step.kube_proxy_of != with_static {
-            return Err(self.impossible("what it says to move is not what moves"));
+            return Err(self.impossible_step_error("what it says to move is not what moves"));
         }
         self.replay.rolls += step.nodes.len();
         Ok(())
     }
 
-    fn update(&mut self, step: &Step) -> Result<(), Broken> {
+    fn apply_proxy_update(&mut self, step: &Step) -> Result<(), Broken> {
         let named = step.workload();
         let Some(workload) = named.and_then(|name| self.replay.by_workload.get(name).copied()) else {
-            return Err(self.impossible("it names no workload that is there"));
+            return Err(self.impossible_step_error("it names no workload that is there"));
         };
         let hosts = self.replay.workloads[workload].hosts.clone();
         let nodes: BTreeSet<&str> = self.replay.workloads[workload].nodes.iter().copied().collect();
-        let newest = self.replay.minors_of(workload).map(|(_, high)| high);
+        let newest = self
+            .replay
+            .minor_range_of_workload(workload)
+            .map(|(_, high)| high);
         let said: BTreeSet<&str> = step.nodes.iter().map(String::as_str).collect();
         let is_right = step.to == self.to
             && newest.is_some_and(|newest| newest > self.target && newest == step.from)
             && said == nodes
             && step.kube_proxy_of.iter().map(String::as_str).eq(nodes);
         if !is_right {
-            return Err(self.impossible("what it says to move is not what moves"));
+            return Err(self.impossible_step_error("what it says to move is not what moves"));
         }
-        self.replay.bring_workload(workload, self.to);
-        let skew = self.replay.skew();
+        self.replay.move_workload_to(workload, self.to);
+        let skew = self.replay.current_skew();
         for host in hosts {
             self.replay.judge_host(host, &skew)?;
         }
@@ -167,7 +173,7 @@ impl<'r, 'a> WayBack<'r, 'a> {
         Ok(())
     }
 
-    fn managers(&mut self, step: &Step) -> Result<(), Broken> {
+    fn apply_manager_step(&mut self, step: &Step) -> Result<(), Broken> {
         let (target, to) = (self.target, self.to);
         let newer = self.replay.managers.iter_mut();
         let newer = newer.filter(|it| Some(it.component) == step.component && it.binary > target);
@@ -178,13 +184,13 @@ impl<'r, 'a> WayBack<'r, 'a> {
             })
             .max();
         if newest != Some(step.from) || step.to != to {
-            return Err(self.impossible("no manager moves as it says"));
+            return Err(self.impossible_step_error("no manager moves as it says"));
         }
-        self.replay.judge_managers(&self.replay.skew())
+        self.replay.judge_managers(&self.replay.current_skew())
     }
 
     /// The first component that is still too new when the first kube-apiserver goes back.
-    fn too_new(&self) -> Option<(&str, &'static Rule)> {
+    fn first_too_new_component(&self) -> Option<(&str, &'static Rule)> {
         let newer = |minor: Option<Minor>| minor.is_some_and(|minor| minor > self.target);
         let hosts = self.replay.hosts.iter().zip(&self.bound);
         let of_hosts = hosts.filter_map(|(host, &is_bound)| {
@@ -203,26 +209,26 @@ impl<'r, 'a> WayBack<'r, 'a> {
         of_hosts.chain(managers).next()
     }
 
-    fn hop(&mut self, step: &Step) -> Result<(), Broken> {
+    fn apply_hop(&mut self, step: &Step) -> Result<(), Broken> {
         if step.from != self.replay.newest_binary() || step.to != self.target {
-            return Err(self.impossible("the kube-apiservers do not go there"));
+            return Err(self.impossible_step_error("the kube-apiservers do not go there"));
         }
-        if let Some((subject, rule)) = self.too_new() {
+        if let Some((subject, rule)) = self.first_too_new_component() {
             return Err(Broken::Stranded {
                 step: self.replay.step,
                 subject: subject.to_owned(),
                 rule,
             });
         }
-        // In the middle, any of the kube-apiservers may have gone back already.
-        let before = self.replay.span();
+        // In the middle of the hop, any of the kube-apiservers may have gone back already.
+        let before = self.replay.apiserver_range();
         let half = Apiservers {
             lo: before.lo.min(self.target),
             hi: before.hi,
         };
         let is_spread = self.replay.are_apart || self.replay.policy.is_spread(half.lo, half.hi);
         let today = self.replay.min_compatibility;
-        self.pass(&Skew::new(self.replay.policy, half, today), true, is_spread)?;
+        self.check_after_apiserver_change(&Skew::new(self.replay.policy, half, today), true, is_spread)?;
         for (binary, effective) in &mut self.replay.apiservers {
             *effective = self.target.min(*effective);
             *binary = self.target.min(*binary);
@@ -231,34 +237,44 @@ impl<'r, 'a> WayBack<'r, 'a> {
         let (mut nodes, mut proxies) = (BTreeSet::new(), BTreeSet::new());
         let hosts = self.replay.hosts.iter_mut().zip(&self.bound);
         for (host, _) in hosts.filter(|(_, is_bound)| **is_bound) {
-            host.bring_to(self.target);
+            host.move_to(self.target);
             nodes.insert(host.name);
-            proxies.extend(host.has_static().then_some(host.name));
+            proxies.extend(host.has_static_proxy().then_some(host.name));
         }
         let names = |names: &[String]| names.iter().map(|name| name.as_str().to_owned()).collect();
         let said: [BTreeSet<String>; 2] = [names(&step.nodes), names(&step.kube_proxy_of)];
         if !said[0].iter().map(String::as_str).eq(nodes) || !said[1].iter().map(String::as_str).eq(proxies) {
-            return Err(self.impossible("what it says to go back with the control plane is not what does"));
+            return Err(
+                self.impossible_step_error("what it says to go back with the control plane is not what does")
+            );
         }
         self.replay.hops += 1;
-        let is_spread = self.replay.is_spread();
-        self.pass(&self.replay.skew(), false, is_spread)
+        let is_spread = self.replay.are_apiservers_too_far_apart();
+        self.check_after_apiserver_change(&self.replay.current_skew(), false, is_spread)
     }
 
-    /// Changes the kube-apiservers. In the middle of the hop, bound hosts are judged by their own kube-apiserver.
-    fn pass(&mut self, skew: &Skew<'_>, is_half: bool, is_spread: bool) -> Result<(), Broken> {
+    /// Checks all hosts and managers after a change of the kube-apiservers. In the middle of the hop, a host that goes
+    /// back with its own kube-apiserver is judged by that one.
+    fn check_after_apiserver_change(
+        &mut self,
+        skew: &Skew<'_>,
+        is_half: bool,
+        is_spread: bool,
+    ) -> Result<(), Broken> {
         for index in 0..self.replay.hosts.len() {
             let is_exempt = is_half && self.bound[index];
             let host: &mut Host<'_> = &mut self.replay.hosts[index];
-            if let Some((component, bits)) = host.judge(skew, true, is_exempt) {
+            if let Some((component, bits)) = host.update_broken_rules(skew, true, is_exempt) {
                 let name = host.name;
-                return Err(self.replay.newly_broken(name, flags::today(component, bits)));
+                return Err(self
+                    .replay
+                    .new_violation_error(name, flags::first_broken_rule(component, bits)));
             }
         }
         self.replay.judge_managers(skew)?;
         if is_spread && !self.replay.are_apart {
             let rule = &rules::apart::APISERVERS;
-            return Err(self.replay.newly_broken("kube-apiserver", rule));
+            return Err(self.replay.new_violation_error("kube-apiserver", rule));
         }
         self.replay.are_apart = is_spread;
         Ok(())

@@ -17,7 +17,7 @@ use crate::plan::options::PlanOptions;
 use crate::platforms::{self, Carried, Habits, Lockstep, Spec};
 use crate::policy::skew_policy::Policy;
 
-/// A manager in the replay.
+/// A controller manager or scheduler in the replay.
 pub(super) struct Manager<'a> {
     pub(super) component: Component,
     pub(super) name: &'a str,
@@ -26,13 +26,13 @@ pub(super) struct Manager<'a> {
     pub(super) bits: u8,
 }
 
-/// What the pods of a workload have in common.
+/// A kube-proxy workload in the replay, such as a DaemonSet.
 #[derive(Default)]
 pub(super) struct Workload<'a> {
     pub(super) hosts: Vec<usize>,
-    /// Sorted.
+    /// The names of the nodes with the workload's pods, sorted.
     pub(super) nodes: Vec<&'a str>,
-    /// Whether the platform updates it in the hop.
+    /// Whether the platform updates the workload in each hop.
     pub(super) follows: bool,
 }
 
@@ -49,7 +49,7 @@ pub(super) struct Replay<'a> {
     pub(super) min_compatibility: Option<Minor>,
     pub(super) managers: Vec<Manager<'a>>,
     pub(super) hosts: Vec<Host<'a>>,
-    /// How many of the hosts are nodes. They come first.
+    /// How many entries of `hosts` are nodes. They come before the kube-proxies without a listed node.
     pub(super) listed: usize,
     pub(super) by_name: HashMap<&'a str, usize>,
     /// The hosts of each pool that is rolled as a whole.
@@ -117,20 +117,20 @@ impl<'a> Replay<'a> {
             windows: 0,
             in_window: false,
         };
-        replay.settle(inventory);
-        let skew = replay.skew();
+        replay.add_hosts(inventory);
+        let skew = replay.current_skew();
         for host in &mut replay.hosts {
-            host.judge(&skew, true, false);
+            host.update_broken_rules(&skew, true, false);
         }
         for manager in &mut replay.managers {
-            manager.bits = skew.of(manager.component, manager.minor);
+            manager.bits = skew.broken_rule_bits(manager.component, manager.minor);
         }
-        replay.are_apart = replay.is_spread();
+        replay.are_apart = replay.are_apiservers_too_far_apart();
         Some(replay)
     }
 
     /// Adds the nodes, and the kube-proxies without a listed node.
-    fn settle(&mut self, inventory: &'a Inventory) {
+    fn add_hosts(&mut self, inventory: &'a Inventory) {
         self.hosts.reserve(inventory.nodes.len());
         let (carried, options) = (Carried::of(inventory), self.options);
         let newest = NewestInGroup::of(inventory, true);
@@ -138,7 +138,7 @@ impl<'a> Replay<'a> {
         for node in inventory.nodes.iter().filter(|node| node.is_judged()) {
             let host = self.hosts.len();
             let pods = node.proxies.iter().map(|proxy| {
-                self.pod(
+                self.add_pod(
                     proxy,
                     host,
                     Some(&node.name),
@@ -147,13 +147,14 @@ impl<'a> Replay<'a> {
             });
             let pods: Vec<Pod> = pods.collect();
             let kubelet = node.kubelet.version.as_ref().map(Version::minor);
-            let is_unread =
-                |proxy: &KubeProxy| proxy.coming().is_none() && proxy.unread == Some(Unread::Required);
+            let is_unread = |proxy: &KubeProxy| {
+                proxy.running_or_starting_version().is_none() && proxy.unread == Some(Unread::Required)
+            };
             let is_planned = kubelet.is_some() && !node.proxies.iter().any(is_unread);
-            if let Some(pool) = self.whole_pool(node).filter(|_| is_planned) {
+            if let Some(pool) = self.pool_rolled_as_a_whole(node).filter(|_| is_planned) {
                 self.whole_pools.entry(pool).or_default().push(host);
             }
-            let floor = newest.beside(node);
+            let floor = newest.newest_in_pool_of(node);
             self.hosts.push(Host {
                 name: &node.name,
                 own_apiserver: node.binding.and_then(|binding| binding.apiserver),
@@ -181,7 +182,7 @@ impl<'a> Replay<'a> {
         self.listed = self.hosts.len();
         self.by_name = self.hosts.iter().map(|host| host.name).zip(0..).collect();
         for proxy in &inventory.stray_proxies {
-            let pod = self.pod(
+            let pod = self.add_pod(
                 proxy,
                 self.hosts.len(),
                 proxy.node.as_ref(),
@@ -202,7 +203,7 @@ impl<'a> Replay<'a> {
             });
         }
         for index in 0..self.workloads.len() {
-            let is_read = self.minors_of(index).is_some();
+            let is_read = self.minor_range_of_workload(index).is_some();
             let workload = &mut self.workloads[index];
             workload.follows &= is_read;
             sort_distinct(&mut workload.nodes);
@@ -210,16 +211,18 @@ impl<'a> Replay<'a> {
     }
 
     /// The lowest and the highest minor among the pods of a workload.
-    pub(super) fn minors_of(&self, workload: usize) -> Option<(Minor, Minor)> {
+    pub(super) fn minor_range_of_workload(&self, workload: usize) -> Option<(Minor, Minor)> {
         let hosts = self.workloads[workload].hosts.iter();
         let pods = hosts.flat_map(|&host| &self.hosts[host].pods);
-        let minors = pods.filter(|pod| pod.is_of(workload)).filter_map(|pod| pod.minor);
+        let minors = pods
+            .filter(|pod| pod.belongs_to_workload(workload))
+            .filter_map(|pod| pod.minor);
         let spans = minors.map(|minor| (minor, minor));
         spans.reduce(|(low, high), (minor, _)| (low.min(minor), high.max(minor)))
     }
 
-    fn pod(&mut self, proxy: &'a KubeProxy, host: usize, node: Option<&'a String>, follows: bool) -> Pod {
-        let workload = self.workload(proxy);
+    fn add_pod(&mut self, proxy: &'a KubeProxy, host: usize, node: Option<&'a String>, follows: bool) -> Pod {
+        let workload = self.workload_index(proxy);
         if let Some(workload) = workload {
             let of = &mut self.workloads[workload];
             of.follows |= follows;
@@ -229,7 +232,7 @@ impl<'a> Replay<'a> {
             of.nodes.extend(node.map(String::as_str));
         }
         Pod {
-            minor: proxy.coming().map(Version::minor),
+            minor: proxy.running_or_starting_version().map(Version::minor),
             workload,
             bits: 0,
             distance: 0,
@@ -237,7 +240,7 @@ impl<'a> Replay<'a> {
     }
 
     /// The index of a kube-proxy's workload.
-    fn workload(&mut self, proxy: &KubeProxy) -> Option<usize> {
+    fn workload_index(&mut self, proxy: &KubeProxy) -> Option<usize> {
         let known = self.by_workload.entry(proxy.workload()?);
         Some(*known.or_insert_with(|| {
             self.workloads.push(Workload::default());
@@ -245,7 +248,7 @@ impl<'a> Replay<'a> {
         }))
     }
 
-    pub(super) fn span(&self) -> Apiservers {
+    pub(super) fn apiserver_range(&self) -> Apiservers {
         Apiservers::span(self.apiservers.iter().map(|&(_, effective)| effective))
             .expect("a replay starts with an apiserver and loses none")
     }
@@ -253,31 +256,31 @@ impl<'a> Replay<'a> {
     /// The newest minor of an apiserver's binary, whatever it emulates.
     pub(super) fn newest_binary(&self) -> Minor {
         let binaries = self.apiservers.iter().map(|&(binary, _)| binary);
-        binaries.max().unwrap_or_else(|| self.span().hi)
+        binaries.max().unwrap_or_else(|| self.apiserver_range().hi)
     }
 
-    /// The policy for the current apiservers.
-    pub(super) fn skew(&self) -> Skew<'a> {
-        Skew::new(self.policy, self.span(), self.min_compatibility)
+    /// The policy applied to the current versions of the apiservers.
+    pub(super) fn current_skew(&self) -> Skew<'a> {
+        Skew::new(self.policy, self.apiserver_range(), self.min_compatibility)
     }
 
     /// Whether the apiservers are too far apart, by their effective minors or by their binaries.
-    pub(super) fn is_spread(&self) -> bool {
+    pub(super) fn are_apiservers_too_far_apart(&self) -> bool {
         let binaries = Apiservers::span(self.apiservers.iter().map(|&(binary, _)| binary));
-        [Some(self.span()), binaries]
+        [Some(self.apiserver_range()), binaries]
             .into_iter()
             .flatten()
             .any(|span| self.policy.is_spread(span.lo, span.hi))
     }
 
     /// Whether nodes move only one minor in each roll.
-    pub(super) fn is_step_one(&self) -> bool {
+    pub(super) fn moves_one_minor_per_roll(&self) -> bool {
         let asked = self.options.node_step_one;
         asked.unwrap_or(self.upgrade.one_minor_a_roll)
     }
 
     /// Whether every node and kube-proxy must end at the target.
-    pub(super) fn finishes(&self) -> bool {
+    pub(super) fn must_finish_nodes(&self) -> bool {
         let asked = self.options.lockstep.filter(|&is_on| is_on);
         let asked = asked.or(self.options.finish_nodes);
         let leaves_nodes = self.options.rollout.is_some() || self.options.keep_rollback;
@@ -289,7 +292,7 @@ impl<'a> Replay<'a> {
         asked.unwrap_or(self.upgrade.lag_only_under_way || is_usual && !leaves_nodes)
     }
 
-    fn whole_pool(&self, node: &'a Node) -> Option<&'a str> {
+    fn pool_rolled_as_a_whole(&self, node: &'a Node) -> Option<&'a str> {
         let is_rolled_whole = match (self.options.whole_pools, node.pool_source?) {
             (Some(false), _) | (_, PoolSource::Role) => false,
             (_, PoolSource::NodeGroup) => true,

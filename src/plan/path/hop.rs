@@ -4,7 +4,7 @@ use crate::inventory::version::Minor;
 use crate::plan::names::Names;
 use crate::policy::verdict::Verdict;
 
-/// A hop of the path.
+/// One control plane upgrade on the path to the target, with its verdict and the findings that change there.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PathHop {
@@ -12,7 +12,7 @@ pub struct PathHop {
     pub to: Minor,
     /// The verdict that `--target` with that minor would have, with the nodes as they are today.
     pub verdict: Verdict,
-    /// Keys of new findings about the move, sorted.
+    /// The keys of the findings that are new at this hop, sorted.
     pub added: Vec<String>,
     /// Keys of findings that no longer apply, sorted.
     pub resolved: Vec<String>,

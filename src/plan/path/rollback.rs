@@ -13,7 +13,7 @@ use crate::policy::rules::{self, About, Context};
 use crate::policy::skew_policy::Policy;
 use crate::policy::verdict::Severity;
 
-/// The single hop to `target`; empty if no kube-apiserver is known.
+/// The single hop of a rollback to `target`; `None` if no kube-apiserver is known.
 pub(super) fn rollback_hop(
     inventory: &Inventory,
     policy: &Policy,
@@ -26,11 +26,11 @@ pub(super) fn rollback_hop(
         .findings
         .iter()
         .partition(|finding| finding.rule.about == About::Today);
-    let before = keys(about_today);
+    let before = finding_keys(about_today);
     let instances: Vec<Instance> = inventory
         .instances
         .iter()
-        .map(|it| gone_back(it, target))
+        .map(|it| instance_after_rollback(it, target))
         .collect();
     let (nodes, not_judged): (Vec<&Node>, Vec<&Node>) =
         inventory.nodes.iter().partition(|node| node.is_judged());
@@ -52,8 +52,8 @@ pub(super) fn rollback_hop(
         bound_at: Some(target),
     };
     // A new finding about today is caused by the move, and the rules about the move have already reported it.
-    let still = keys(&rules::judge(of_today(), &context));
-    let mut after = keys(about_the_move.iter().copied());
+    let still = finding_keys(&rules::judge(of_today(), &context));
+    let mut after = finding_keys(about_the_move.iter().copied());
     after.extend(still.intersection(&before).cloned());
     let first = about_the_move.iter().filter(|finding| {
         let moves = matches!(
@@ -74,13 +74,13 @@ pub(super) fn rollback_hop(
     })
 }
 
-fn keys<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> BTreeSet<String> {
+fn finding_keys<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> BTreeSet<String> {
     let findings = findings.into_iter();
     findings.map(|finding| finding.key().into_owned()).collect()
 }
 
-/// An instance after the control plane has gone back to `minor`. An older one keeps its minor.
-fn gone_back(instance: &Instance, minor: Minor) -> Instance {
+/// An instance after the control plane has gone back to `minor`. An instance that is already older keeps its minor.
+fn instance_after_rollback(instance: &Instance, minor: Minor) -> Instance {
     let mut instance = instance.clone();
     let goes = instance.component == Component::KubeApiserver || instance.component.is_manager();
     if let (true, Some(binary), Some(effective)) = (goes, instance.binary(), instance.effective()) {

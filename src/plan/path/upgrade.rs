@@ -37,7 +37,7 @@ pub fn path(
             .into_iter()
             .collect();
         if let Some(obstacle) = obstacle {
-            stop(&mut hops, obstacle.hop);
+            block_hops_from(&mut hops, obstacle.hop);
         }
         return hops;
     }
@@ -52,15 +52,16 @@ pub fn path(
         assessment,
         today,
     };
-    let mut hops = judge.hops(today);
+    let mut hops = judge.judge_hops(today);
     if let Some(obstacle) = obstacle {
-        stop(&mut hops, obstacle.hop);
+        block_hops_from(&mut hops, obstacle.hop);
     }
     hops
 }
 
-/// From the obstacle on, no hop is ready.
-fn stop(hops: &mut [PathHop], before: Option<Minor>) {
+/// Marks the hop to `before` and all later hops as blocked, because the plan stops there. Without `before`, only the last
+/// hop is marked.
+fn block_hops_from(hops: &mut [PathHop], before: Option<Minor>) {
     let last = hops.last().map(|hop| hop.to);
 
     let mut is_first = true;
@@ -89,20 +90,20 @@ struct PathJudge<'a> {
 }
 
 impl PathJudge<'_> {
-    fn hops(&self, today: Apiservers) -> Vec<PathHop> {
+    fn judge_hops(&self, today: Apiservers) -> Vec<PathHop> {
         let columns = &self.assessment.columns;
         let mut at = (self.inventory.instances.clone(), today);
-        let mut before = by_key(self.about_today(&at.0, today));
-        before.extend(by_key(self.about_the_move(&at.0, today, None)));
+        let mut before = index_by_key(self.findings_about_today(&at.0, today));
+        before.extend(index_by_key(self.findings_for_target(&at.0, today, None)));
         let mut hops = Vec::with_capacity(columns.len());
         for &to in columns {
             // A minor below today's newest apiserver is not a target, so its hop requires nothing that today does not.
             let target = (to >= today.hi).then_some(to);
-            let as_target = self.about_the_move(&self.inventory.instances, today, target);
-            let mut after = by_key(self.about_the_move(&at.0, at.1, target));
+            let as_target = self.findings_for_target(&self.inventory.instances, today, target);
+            let mut after = index_by_key(self.findings_for_target(&at.0, at.1, target));
             let from = at.1.lo;
             at = (
-                self.moved_to(to),
+                self.control_plane_at(to),
                 Apiservers {
                     lo: to,
                     hi: to.max(today.hi),
@@ -110,17 +111,19 @@ impl PathJudge<'_> {
             );
             // No node is upgraded on the path, so a new finding about today is caused by the move, and the rules about
             // the move have already reported it.
-            let still = by_key(self.about_today(&at.0, at.1)).into_iter();
+            let still = index_by_key(self.findings_about_today(&at.0, at.1)).into_iter();
             after.extend(still.filter(|(key, _)| before.contains_key(key)));
             let carried = after.iter().filter(|(key, _)| before.contains_key(*key));
             hops.push(PathHop {
                 from,
                 to,
                 verdict: self.verdict(&as_target, target.is_some()),
-                added: self.without(&after, &before),
-                resolved: self.without(&before, &after),
-                carried: carried.map(|(key, finding)| self.all(key, finding).count()).sum(),
-                move_first: self.move_first(&as_target),
+                added: self.keys_only_in(&after, &before),
+                resolved: self.keys_only_in(&before, &after),
+                carried: carried
+                    .map(|(key, finding)| self.keys_for_whole_class(key, finding).count())
+                    .sum(),
+                move_first: self.nodes_to_upgrade_first(&as_target),
             });
             before = after;
         }
@@ -128,36 +131,44 @@ impl PathJudge<'_> {
     }
 
     /// The keys of the findings in `some` that are not in `others`, sorted.
-    fn without(&self, some: &Keys, others: &Keys) -> Vec<String> {
+    fn keys_only_in(&self, some: &FindingsByKey, others: &FindingsByKey) -> Vec<String> {
         let only = some.iter().filter(|(key, _)| !others.contains_key(*key));
-        let mut keys: Vec<String> = only.flat_map(|(key, finding)| self.all(key, finding)).collect();
+        let mut keys: Vec<String> = only
+            .flat_map(|(key, finding)| self.keys_for_whole_class(key, finding))
+            .collect();
         keys.sort_unstable();
         keys
     }
 
-    /// The keys of a finding for each node in its group.
-    fn all<'k>(&'k self, key: &'k str, finding: &'k Finding) -> impl Iterator<Item = String> + 'k {
+    /// The keys that a finding stands for: one for each node of its class if the key names a node, else only `key`.
+    fn keys_for_whole_class<'k>(
+        &'k self,
+        key: &'k str,
+        finding: &'k Finding,
+    ) -> impl Iterator<Item = String> + 'k {
         let node = finding.node_in_key();
         let itself = node.is_none().then(|| key.to_owned()).into_iter();
-        let of_class = node.into_iter().flat_map(|node| self.classes.names_like(node));
+        let of_class = node
+            .into_iter()
+            .flat_map(|node| self.classes.names_in_class_of(node));
         itself.chain(of_class.map(|node| finding.rule.key_with(node)))
     }
 
-    fn about_today(&self, instances: &[Instance], apiservers: Apiservers) -> Vec<Finding> {
-        self.judge(instances, apiservers, None, |rule| rule.about == About::Today)
+    fn findings_about_today(&self, instances: &[Instance], apiservers: Apiservers) -> Vec<Finding> {
+        self.apply_rules(instances, apiservers, None, |rule| rule.about == About::Today)
     }
 
     /// The findings about a move to `target` with this control plane.
-    fn about_the_move(
+    fn findings_for_target(
         &self,
         instances: &[Instance],
         apiservers: Apiservers,
         target: Option<Minor>,
     ) -> Vec<Finding> {
-        self.judge(instances, apiservers, target, |rule| rule.about != About::Today)
+        self.apply_rules(instances, apiservers, target, |rule| rule.about != About::Today)
     }
 
-    fn judge(
+    fn apply_rules(
         &self,
         instances: &[Instance],
         apiservers: Apiservers,
@@ -186,9 +197,9 @@ impl PathJudge<'_> {
         rules::judge(rules, &context)
     }
 
-    /// The control plane after all kube-apiservers have reached `minor`, and the managers have followed. A newer one
-    /// keeps its minor, and so does one that the platform chooses.
-    fn moved_to(&self, minor: Minor) -> Vec<Instance> {
+    /// The control plane after all kube-apiservers have reached `minor`, and the managers have followed. An instance that
+    /// is newer keeps its minor, and so does a manager whose version the platform chooses.
+    fn control_plane_at(&self, minor: Minor) -> Vec<Instance> {
         let instances = self.inventory.instances.iter().cloned();
         let moved = instances.map(|mut instance| {
             let follows = platforms::chooser_of(instance.component, self.inventory).is_none();
@@ -205,15 +216,16 @@ impl PathJudge<'_> {
         moved.collect()
     }
 
-    /// The nodes in the findings that block a move. The host of a manager that blocks it need not move.
-    fn move_first(&self, findings: &[Finding]) -> Names {
+    /// The nodes that must be upgraded first, by the findings that block a hop. The host of a blocking manager need not
+    /// move.
+    fn nodes_to_upgrade_first(&self, findings: &[Finding]) -> Names {
         let forbidding = findings
             .iter()
             .filter(|finding| finding.rule.about == About::Target && finding.severity == Severity::Blocker)
             .filter(|finding| !finding.rule.component.is_some_and(Component::is_manager));
         let mut names: Vec<String> = Vec::new();
         let with_its_class =
-            |node: &str| -> Vec<String> { self.classes.names_like(node).map(str::to_owned).collect() };
+            |node: &str| -> Vec<String> { self.classes.names_in_class_of(node).map(str::to_owned).collect() };
         for evidence in forbidding.map(|finding| &finding.evidence) {
             match evidence {
                 Evidence::Behind(Behind { groups, .. }) | Evidence::Newer(Newer { groups, .. }) => {
@@ -248,10 +260,10 @@ impl PathJudge<'_> {
     }
 }
 
-/// Findings by their keys; one finding covers all nodes of its group.
-type Keys = BTreeMap<String, Finding>;
+/// Findings by their keys; one finding covers all nodes of its class.
+type FindingsByKey = BTreeMap<String, Finding>;
 
-fn by_key(findings: Vec<Finding>) -> Keys {
+fn index_by_key(findings: Vec<Finding>) -> FindingsByKey {
     let findings = findings.into_iter();
     findings
         .map(|finding| (finding.key().into_owned(), finding))
@@ -266,7 +278,7 @@ mod tests {
     use crate::policy::evidence::{Evidence, Nodes};
     use crate::policy::rules::Allows;
 
-    /// A rule about the future: with an even minor of kube-apiserver, no node may run an odd minor.
+    /// A rule about the target, only for this test: with an even minor of kube-apiserver, no node may run an odd minor.
     static NO_ODD_NODES: Rule = Rule {
         name: "version-skew/no-odd-nodes",
         component: None,

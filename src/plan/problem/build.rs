@@ -27,7 +27,7 @@ pub(crate) struct Problem {
     pub(crate) unplanned: Vec<usize>,
 }
 
-/// The minor of an apiserver's binary, and the one that it emulates.
+/// A kube-apiserver, by the minor of its binary and the minor that it emulates.
 #[derive(Clone, Copy)]
 pub(crate) struct Apiserver {
     pub(crate) binary: Minor,
@@ -40,14 +40,14 @@ pub(crate) struct Manager {
     pub(crate) component: Component,
     pub(crate) name: String,
     pub(crate) minor: Minor,
-    /// Whether the platform chooses its version, so that no step of an upgrade moves it.
+    /// Whether the platform chooses the manager's version, so that no step of an upgrade moves it.
     pub(crate) is_chosen: bool,
 }
 
 impl Problem {
-    /// Converts `inventory`; `None` if no apiserver's version is known.
+    /// Converts `inventory` into the planner's input; `None` if no apiserver's version is known.
     pub(crate) fn of(inventory: &Inventory, options: &PlanOptions, settings: Settings) -> Option<Self> {
-        let apiservers: Vec<Apiserver> = inventory.instances.iter().filter_map(apiserver).collect();
+        let apiservers: Vec<Apiserver> = inventory.instances.iter().filter_map(judged_apiserver).collect();
         let today = Apiservers::span(apiservers.iter().map(|a| a.effective))?;
         // Emulation steps come before all hops: until an apiserver needs a new binary.
         let before_hops = apiservers.iter().map(|a| a.binary.max(a.effective)).min()?;
@@ -58,36 +58,39 @@ impl Problem {
         let rollout = options.rollout_names();
         let newest = NewestInGroup::of(inventory, settings.groups_by_owner);
         for (index, node) in inventory.nodes.iter().enumerate().filter(|(_, n)| n.is_judged()) {
-            let mut profile = profile(node, index, &mut daemon_sets, carried.moves_node(node));
+            let mut profile = profile_of_node(node, index, &mut daemon_sets, carried.moves_node(node));
             profile.floor = newest
-                .beside(node)
+                .newest_in_pool_of(node)
                 .filter(|&newest| Some(newest) > profile.kubelet);
-            profile.in_rollout = rollout.names(node) || options.unfinished.nodes.contains(&node.name);
-            if profile.is_planned && settings.whole_pools.holds(node) && !keeps_up(&profile, before_hops) {
+            profile.in_rollout = rollout.lists(node) || options.unfinished.nodes.contains(&node.name);
+            if profile.is_planned
+                && settings.whole_pools.includes_pool_of(node)
+                && !stays_at_apiserver_minor(&profile, before_hops)
+            {
                 profile.pool.clone_from(&node.pool);
             }
             if !profile.is_planned {
                 unplanned.push(index);
             }
-            classes.add(profile).nodes.push(index);
+            classes.count_in_class(profile).nodes.push(index);
         }
         for proxy in &inventory.stray_proxies {
             let daemon_set = daemon_sets.daemon_set_of(proxy);
             if let (Some(daemon_set), Some(node)) = (daemon_set, &proxy.node) {
                 daemon_sets.all[daemon_set].unlisted.push(node.clone());
             }
-            let Some(minor) = read(proxy) else { continue };
+            let Some(minor) = proxy_minor(proxy) else { continue };
             let profile = Profile {
                 statics: daemon_set.is_none().then_some(minor).into_iter().collect(),
                 pods: daemon_set
                     .map(|daemon_set| (daemon_set, minor))
                     .into_iter()
                     .collect(),
-                ..Profile::nothing()
+                ..Profile::empty()
             };
-            classes.add(profile).stray.push(proxy.pod.clone());
+            classes.count_in_class(profile).stray.push(proxy.pod.clone());
         }
-        let groups = groups(classes.all);
+        let groups = group_classes(classes.all);
         let mut daemon_sets = daemon_sets.all;
         for (daemon_set, minor) in groups
             .iter()
@@ -98,17 +101,18 @@ impl Problem {
             daemon_sets[*daemon_set].span = Some((low.min(*minor), high.max(*minor)));
         }
         for daemon_set in &mut daemon_sets {
-            // No wait could see the update of a DaemonSet whose version is unread.
+            // A DaemonSet whose version is unread does not count as updated by the platform, because no wait could
+            // confirm that update.
             daemon_set.follows &= daemon_set.span.is_some();
         }
-        let subproblems = subproblems(groups, daemon_sets);
+        let subproblems = split_into_subproblems(groups, daemon_sets);
         Some(Self {
             platform: Spec::of(inventory),
             today,
             min_compatibility: inventory.min_compatibility,
             apiservers,
             managers: (inventory.instances.iter())
-                .filter_map(|it| manager(it, inventory))
+                .filter_map(|it| judged_manager(it, inventory))
                 .collect(),
             subproblems,
             unplanned,
@@ -119,12 +123,12 @@ impl Problem {
 /// Whether a node is a control-plane machine that the hops keep at its apiserver's minor, so that no roll of its pool
 /// concerns it. `before_hops` is the oldest apiserver after the emulation steps, which move no machine: beside a binary
 /// of 1.34 that emulates 1.33, kubelet 1.34 keeps up and kubelet 1.33 does not.
-fn keeps_up(profile: &Profile, before_hops: Minor) -> bool {
-    matches!(profile.follows, Follows::Apiserver(own) if profile.start() >= Some(own.max(before_hops)))
+fn stays_at_apiserver_minor(profile: &Profile, before_hops: Minor) -> bool {
+    matches!(profile.follows, Follows::Apiserver(own) if profile.version_today() >= Some(own.max(before_hops)))
 }
 
 /// Makes one group of each class. The classes of a pool that is rolled as a whole share a group.
-fn groups(classes: Vec<NodeClass>) -> Vec<NodeGroup> {
+fn group_classes(classes: Vec<NodeClass>) -> Vec<NodeGroup> {
     let mut groups: Vec<NodeGroup> = Vec::new();
     let mut of_pool: HashMap<String, usize> = HashMap::default();
     for class in classes {
@@ -144,7 +148,7 @@ fn groups(classes: Vec<NodeClass>) -> Vec<NodeGroup> {
 }
 
 /// Splits groups and DaemonSets into independent subproblems.
-fn subproblems(groups: Vec<NodeGroup>, daemon_sets: Vec<DaemonSet>) -> Vec<Subproblem> {
+fn split_into_subproblems(groups: Vec<NodeGroup>, daemon_sets: Vec<DaemonSet>) -> Vec<Subproblem> {
     let mut parent: Vec<usize> = (0..daemon_sets.len()).collect();
     let root = |parent: &[usize], mut daemon_set: usize| {
         while parent[daemon_set] != daemon_set {
@@ -206,7 +210,7 @@ fn subproblems(groups: Vec<NodeGroup>, daemon_sets: Vec<DaemonSet>) -> Vec<Subpr
     subproblems
 }
 
-fn apiserver(instance: &Instance) -> Option<Apiserver> {
+fn judged_apiserver(instance: &Instance) -> Option<Apiserver> {
     let effective = instance.effective()?;
     (instance.judged && instance.component == Component::KubeApiserver).then(|| Apiserver {
         binary: instance.version.as_ref().map_or(effective, Version::minor),
@@ -214,7 +218,7 @@ fn apiserver(instance: &Instance) -> Option<Apiserver> {
     })
 }
 
-fn manager(instance: &Instance, inventory: &Inventory) -> Option<Manager> {
+fn judged_manager(instance: &Instance, inventory: &Inventory) -> Option<Manager> {
     (instance.judged && instance.component.is_manager()).then_some(Manager {
         component: instance.component,
         name: instance.name.clone(),
@@ -223,7 +227,7 @@ fn manager(instance: &Instance, inventory: &Inventory) -> Option<Manager> {
     })
 }
 
-/// The classes, indexed by what they run.
+/// The classes of nodes, indexed by the versions that they run.
 #[derive(Default)]
 struct NodeClasses {
     all: Vec<NodeClass>,
@@ -232,7 +236,7 @@ struct NodeClasses {
 
 impl NodeClasses {
     /// Counts a node or a pod, and returns its class.
-    fn add(&mut self, profile: Profile) -> &mut NodeClass {
+    fn count_in_class(&mut self, profile: Profile) -> &mut NodeClass {
         let all = &mut self.all;
         let index = *self.known.entry(profile).or_insert_with_key(|profile| {
             all.push(NodeClass::new(profile.clone(), 0));
@@ -243,12 +247,12 @@ impl NodeClasses {
     }
 }
 
-fn profile(node: &Node, index: usize, daemon_sets: &mut DaemonSets, is_replaced: bool) -> Profile {
+fn profile_of_node(node: &Node, index: usize, daemon_sets: &mut DaemonSets, is_replaced: bool) -> Profile {
     let kubelet = node.kubelet.version.as_ref().map(Version::minor);
     let mut statics = Vec::new();
     let mut pods = Vec::new();
     for proxy in &node.proxies {
-        match (read(proxy), daemon_sets.meet(proxy, index)) {
+        match (proxy_minor(proxy), daemon_sets.record_pod_on_node(proxy, index)) {
             (Some(minor), Some(daemon_set)) => pods.push((daemon_set, minor)),
             (Some(minor), None) => statics.push(minor),
             (None, _) => {}
@@ -258,9 +262,11 @@ fn profile(node: &Node, index: usize, daemon_sets: &mut DaemonSets, is_replaced:
     statics.dedup();
     pods.sort_unstable();
     pods.dedup();
-    let is_unread = |proxy: &KubeProxy| read(proxy).is_none() && proxy.unread == Some(Unread::Required);
+    let is_unread =
+        |proxy: &KubeProxy| proxy_minor(proxy).is_none() && proxy.unread == Some(Unread::Required);
     let own_apiserver = node.binding.and_then(|binding| binding.apiserver);
-    let is_unread_static = |proxy: &KubeProxy| proxy.unit == ProxyUnit::Static && read(proxy).is_none();
+    let is_unread_static =
+        |proxy: &KubeProxy| proxy.unit == ProxyUnit::Static && proxy_minor(proxy).is_none();
     Profile {
         kubelet,
         statics,
@@ -273,15 +279,15 @@ fn profile(node: &Node, index: usize, daemon_sets: &mut DaemonSets, is_replaced:
             None => Follows::Nothing,
         },
         is_unsure: own_apiserver.is_some() && node.proxies.iter().any(is_unread_static),
-        ..Profile::nothing()
+        ..Profile::empty()
     }
 }
 
-fn read(proxy: &KubeProxy) -> Option<Minor> {
-    proxy.coming().map(Version::minor)
+fn proxy_minor(proxy: &KubeProxy) -> Option<Minor> {
+    proxy.running_or_starting_version().map(Version::minor)
 }
 
-/// The workloads, sorted by name.
+/// The kube-proxy workloads of a cluster, sorted by name.
 pub(crate) struct DaemonSets {
     pub(crate) all: Vec<DaemonSet>,
     by_workload: HashMap<Workload, usize>,
@@ -333,8 +339,9 @@ impl DaemonSets {
         self.by_workload.get(&proxy.workload()?).copied()
     }
 
-    /// The DaemonSet of a kube-proxy, which from now on has a pod on this node.
-    pub(crate) fn meet(&mut self, proxy: &KubeProxy, node: usize) -> Option<usize> {
+    /// Records that the DaemonSet of `proxy` has a pod on `node`, and returns the DaemonSet's index; `None` for a static
+    /// pod.
+    pub(crate) fn record_pod_on_node(&mut self, proxy: &KubeProxy, node: usize) -> Option<usize> {
         let daemon_set = self.daemon_set_of(proxy)?;
         if self.all[daemon_set].nodes.last() != Some(&node) {
             self.all[daemon_set].nodes.push(node);

@@ -1,4 +1,4 @@
-//! Where a node group stands, and what each of its classes runs there.
+//! The version that a node group has reached in a plan, and what each of its classes runs then.
 //!
 //! For most groups one minor says it all. A *mixed* group is a whole pool with control-plane machines that lag: a roll
 //! moves all of it, but a hop moves only the machines that an earlier roll has brought to their apiserver's minor.
@@ -19,9 +19,10 @@ use crate::plan::steps::StepKind;
 pub(crate) struct GroupVersion {
     /// The minor to which all of the group has moved.
     pub(crate) minor: PlannedVersion,
-    /// In a mixed group, the minor of the last hop.
+    /// The minor of the last hop. It is set only in a mixed group: a pool of which a hop moves only some nodes.
     pub(crate) hopped: Option<Minor>,
-    /// In a mixed group, the highest [`NodeClass::binds_at`] of the machines that have moved with that hop.
+    /// The highest [`NodeClass::lowest_minor_to_follow_apiserver`] of the control-plane machines that have moved with the
+    /// last hop. It is set only in a mixed group.
     pub(crate) bound: Option<Minor>,
 }
 
@@ -34,7 +35,7 @@ impl GroupVersion {
         }
     }
 
-    pub(crate) const fn rolled(self, to: Minor) -> Self {
+    pub(crate) const fn rolled_to(self, to: Minor) -> Self {
         Self {
             minor: Some(to),
             ..self
@@ -42,11 +43,11 @@ impl GroupVersion {
     }
 
     /// The minor to which a class has moved.
-    pub(crate) fn of(self, class: &NodeClass) -> PlannedVersion {
+    pub(crate) fn minor_of_class(self, class: &NodeClass) -> PlannedVersion {
         let has_hopped = self.hopped.is_some()
             && match class.profile.follows {
                 Follows::Nothing => false,
-                Follows::Apiserver(_) => class.binds_at() <= self.bound,
+                Follows::Apiserver(_) => class.lowest_minor_to_follow_apiserver() <= self.bound,
                 Follows::Platform => true,
             };
         if has_hopped {
@@ -57,36 +58,40 @@ impl GroupVersion {
     }
 
     /// Whether a class runs the minor of its own apiserver, and so is upgraded with it. The oldest apiserver is at `lo`.
-    pub(crate) fn is_bound(self, class: &NodeClass, lo: Minor) -> bool {
+    pub(crate) fn moves_with_own_apiserver(self, class: &NodeClass, lo: Minor) -> bool {
         let Follows::Apiserver(own) = class.profile.follows else {
             return false;
         };
         let own = Some(own.max(lo));
-        self.of(class) == own && class.binds_at() <= own
+        self.minor_of_class(class) == own && class.lowest_minor_to_follow_apiserver() <= own
     }
 
-    /// Where a group stands after a hop.
-    pub(crate) fn after(self, group: &NodeGroup, hop: &Hop) -> Self {
+    /// The version of a group after a hop.
+    pub(crate) fn after_hop(self, group: &NodeGroup, hop: &Hop) -> Self {
         if hop.kind != StepKind::Hop {
             return self;
         }
         let mut classes = group.classes.iter();
         match group.follows {
-            Some(Follows::Apiserver(own)) if classes.all(|class| self.is_bound(class, hop.from)) => {
-                self.rolled(own.max(hop.to))
+            Some(Follows::Apiserver(own))
+                if classes.all(|class| self.moves_with_own_apiserver(class, hop.from)) =>
+            {
+                self.rolled_to(own.max(hop.to))
             }
             Some(Follows::Platform)
                 if classes.any(|class| self.minor.max(class.profile.kubelet) <= Some(hop.to)) =>
             {
-                self.rolled(hop.to)
+                self.rolled_to(hop.to)
             }
             Some(_) => self,
             None => {
-                let bound = classes.filter(|class| self.is_bound(class, hop.from));
+                let bound = classes.filter(|class| self.moves_with_own_apiserver(class, hop.from));
                 Self {
                     minor: self.minor,
                     hopped: Some(hop.to),
-                    bound: bound.filter_map(NodeClass::binds_at).max(),
+                    bound: bound
+                        .filter_map(NodeClass::lowest_minor_to_follow_apiserver)
+                        .max(),
                 }
             }
         }

@@ -15,39 +15,48 @@ pub(crate) type PlannedVersion = Option<Minor>;
 #[derive(Default)]
 pub(crate) struct Subproblem {
     pub(crate) groups: Vec<NodeGroup>,
-    /// Its DaemonSets, sorted by name.
+    /// The kube-proxy DaemonSets of the subproblem, sorted by name.
     pub(crate) daemon_sets: Vec<DaemonSet>,
 }
 
 pub(crate) struct DaemonSet {
     pub(crate) workload: Workload,
-    /// The indexes of the judged nodes with its pods, ascending.
+    /// The indexes of the judged nodes with the DaemonSet's pods, ascending.
     pub(crate) nodes: Vec<usize>,
-    /// Nodes that its pods name and that are not listed.
+    /// The nodes that the DaemonSet's pods name, and that are not in the list of nodes.
     pub(crate) unlisted: Vec<String>,
-    /// Excluded nodes with its pods.
+    /// The excluded nodes with the DaemonSet's pods.
     pub(crate) excluded: Vec<String>,
-    /// The oldest and the newest minor of its pods; `None` if none was read.
+    /// The oldest and the newest minor of the DaemonSet's pods; `None` if none was read.
     pub(crate) span: Option<(Minor, Minor)>,
-    /// Whether the platform sets it to the new minor at the end of each hop, wherever it stood before.
+    /// Whether the platform sets the DaemonSet to the new minor at the end of each hop, whatever it ran before.
     pub(crate) follows: bool,
 }
 
-/// What decides the moves of a DaemonSet: its oldest and newest pod, and whether the platform updates it.
-pub(crate) type DaemonSetShape = (Option<(Minor, Minor)>, bool);
+/// The properties of a DaemonSet that decide its moves.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) struct DaemonSetShape {
+    /// The oldest and the newest minor of the DaemonSet's pods.
+    span: Option<(Minor, Minor)>,
+    /// Whether the platform updates the DaemonSet in each hop.
+    follows: bool,
+}
 
 impl DaemonSet {
     pub(crate) const fn shape(&self) -> DaemonSetShape {
-        (self.span, self.follows)
+        DaemonSetShape {
+            span: self.span,
+            follows: self.follows,
+        }
     }
 
-    /// Its version today.
-    pub(crate) fn start(&self) -> PlannedVersion {
+    /// The minor that all pods of the DaemonSet run today; `None` if they differ or are unread.
+    pub(crate) fn version_today(&self) -> PlannedVersion {
         self.span.and_then(|(low, high)| (low == high).then_some(low))
     }
 
-    /// The oldest and the newest minor of its pods at `version`.
-    pub(crate) fn span_at(&self, version: PlannedVersion) -> Option<(Minor, Minor)> {
+    /// The oldest and the newest minor of the DaemonSet's pods at `version`.
+    pub(crate) fn minor_range_at(&self, version: PlannedVersion) -> Option<(Minor, Minor)> {
         let (low, high) = self.span?;
         Some((version.unwrap_or(low), version.unwrap_or(high)))
     }
@@ -57,16 +66,17 @@ impl DaemonSet {
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(crate) struct NodeGroup {
     start: PlannedVersion,
-    /// Its classes, by what they run. Only a pool that is rolled as a whole has several.
+    /// The group's nodes, in classes of equal versions. Only a pool that is rolled as a whole has several classes.
     pub(crate) classes: Vec<NodeClass>,
-    /// The DaemonSets of its subproblem that have pods on it, ascending.
+    /// The indexes in the subproblem of the DaemonSets that have pods on this group, ascending.
     pub(crate) daemon_sets: Vec<usize>,
-    /// Whether a step may roll it.
+    /// Whether a step may roll the group.
     pub(crate) is_planned: bool,
-    /// What moves all of it besides a roll; `None` if it is mixed, so that a hop may move only a part of it.
+    /// What upgrades the whole group besides a roll; `None` if the group is mixed, so that a hop may move only a part of
+    /// it.
     pub(crate) follows: Option<Follows>,
-    /// Whether [`Self::with_daemon_set`] has left out some of its DaemonSets. A roll that looks needless here may be
-    /// needed for one of them.
+    /// Whether [`Self::reduced_to_daemon_set`] has left out some of the group's DaemonSets. A roll that looks needless
+    /// here may be needed for one of them.
     pub(crate) is_partial: bool,
 }
 
@@ -74,9 +84,9 @@ pub(crate) struct NodeGroup {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Follows {
     Nothing,
-    /// Their own apiserver, which runs this minor today. They follow it while they run the same minor.
+    /// The nodes' own apiserver, which runs this minor today. They move with it while they run the same minor.
     Apiserver(Minor),
-    /// The platform, in or right after each hop.
+    /// The platform upgrades the nodes, in or right after each hop.
     Platform,
 }
 
@@ -84,7 +94,7 @@ pub(crate) enum Follows {
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(crate) struct NodeClass {
     pub(crate) profile: Profile,
-    /// The number of nodes and pods.
+    /// The number of nodes, and of kube-proxy pods without a listed node, in the class.
     pub(crate) size: u64,
     /// The indexes of the nodes, ascending.
     pub(crate) nodes: Vec<usize>,
@@ -107,7 +117,7 @@ impl NodeClass {
     ///
     /// For kubelet 1.33 with an unread static kube-proxy it is 1.34. A roll to 1.33 finds nothing to change on that node
     /// and skips it, so its kube-proxy stays unknown.
-    pub(crate) fn binds_at(&self) -> Option<Minor> {
+    pub(crate) fn lowest_minor_to_follow_apiserver(&self) -> Option<Minor> {
         let profile = &self.profile;
         let (Follows::Apiserver(own), Some(kubelet)) = (profile.follows, profile.kubelet) else {
             return None;
@@ -116,7 +126,7 @@ impl NodeClass {
         Some(own.max(if is_passed_over { kubelet.next() } else { kubelet }))
     }
 
-    /// The first node by name, else the first pod.
+    /// The name of the class's first node in alphabetical order, or of its first pod if it has no nodes.
     pub(crate) fn first_name(&self, inventory: &Inventory) -> Option<String> {
         let node = self.nodes.iter().map(|&node| &inventory.nodes[node].name).min();
         node.or_else(|| self.stray.iter().min()).cloned()
@@ -132,17 +142,17 @@ pub(crate) struct Profile {
     pub(crate) statics: Vec<Minor>,
     /// The kube-proxies of workloads that were read: the index of the DaemonSet, and the minor; ascending.
     pub(crate) pods: Vec<(usize, Minor)>,
-    /// Whether the rollout lists it.
+    /// Whether the rollout lists these nodes.
     pub(crate) in_rollout: bool,
-    /// Whether a step may roll it.
+    /// Whether a step may roll these nodes.
     pub(crate) is_planned: bool,
-    /// What moves it besides a roll.
+    /// What upgrades these nodes besides a roll.
     pub(crate) follows: Follows,
     /// Whether an unread static kube-proxy makes it unknown if the node runs its apiserver's minor.
     pub(crate) is_unsure: bool,
-    /// The lowest minor for a roll, if a node of its one-version group is newer than its kubelet.
+    /// The lowest minor that a roll may reach, if the node's pool is set to one version and has a newer kubelet.
     pub(crate) floor: Option<Minor>,
-    /// The pool that is rolled as a whole.
+    /// The name of the nodes' pool, if it is rolled as a whole.
     pub(crate) pool: Option<String>,
 }
 
@@ -151,7 +161,7 @@ impl NodeGroup {
     pub(crate) fn new(class: NodeClass) -> Self {
         let profile = &class.profile;
         Self {
-            start: profile.start(),
+            start: profile.version_today(),
             daemon_sets: profile.pods.iter().map(|&(daemon_set, _)| daemon_set).collect(),
             is_planned: profile.is_planned,
             follows: Some(profile.follows),
@@ -172,14 +182,14 @@ impl NodeGroup {
         self.classes.push(class);
     }
 
-    /// Where it stands today.
-    pub(crate) const fn start(&self) -> GroupVersion {
+    /// The version of the group today.
+    pub(crate) const fn version_today(&self) -> GroupVersion {
         GroupVersion::new(self.start)
     }
 
     /// The group as if it had only the pods of that DaemonSet. Two classes at kubelet 1.31 that differ only in another
     /// DaemonSet become one, which has a size but no names.
-    pub(crate) fn with_daemon_set(&self, daemon_set: Option<usize>) -> Self {
+    pub(crate) fn reduced_to_daemon_set(&self, daemon_set: Option<usize>) -> Self {
         let mut sizes: BTreeMap<Profile, u64> = BTreeMap::new();
         for class in &self.classes {
             let pods = &class.profile.pods;
@@ -207,7 +217,7 @@ impl NodeGroup {
     }
 
     /// The work of judging the group, compared with a node that has a kube-proxy or two.
-    pub(crate) fn weight(&self) -> usize {
+    pub(crate) fn work_to_judge(&self) -> usize {
         let components = |class: &NodeClass| 1 + class.profile.pods.len() + class.profile.statics.len();
         self.classes
             .iter()
@@ -216,26 +226,26 @@ impl NodeGroup {
             + self.daemon_sets.len() / 2
     }
 
-    /// The lowest minor to which it may be rolled.
-    pub(crate) fn floor(&self) -> Option<Minor> {
+    /// The lowest minor to which the group may be rolled.
+    pub(crate) fn lowest_minor_for_roll(&self) -> Option<Minor> {
         self.classes.iter().filter_map(|class| class.profile.floor).max()
     }
 
-    /// The number of nodes and pods.
-    pub(crate) fn size(&self) -> u64 {
+    /// The number of nodes, and of kube-proxy pods without a listed node, in the group.
+    pub(crate) fn node_count(&self) -> u64 {
         self.classes.iter().map(|class| class.size).sum()
     }
 }
 
 impl Profile {
-    /// Its version today: a minor if everything that a roll moves is known to run the same one.
-    pub(crate) fn start(&self) -> PlannedVersion {
+    /// The minor of these nodes today, if the kubelet and all static kube-proxies are known to run the same one.
+    pub(crate) fn version_today(&self) -> PlannedVersion {
         let is_there =
             |&kubelet: &Minor| !self.is_unsure && self.statics.iter().all(|&minor| minor == kubelet);
         self.kubelet.filter(is_there)
     }
 
-    pub(crate) fn nothing() -> Self {
+    pub(crate) fn empty() -> Self {
         Self {
             kubelet: None,
             statics: Vec::new(),

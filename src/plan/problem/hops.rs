@@ -9,12 +9,12 @@ use crate::plan::steps::{Cause, Held, Obstacle, Reason, Step, StepKind};
 use crate::policy::rules::{self, Rule};
 use crate::policy::skew_policy::Policy;
 
-/// A slot in which the apiservers do not change.
+/// The time before, between or after hops, in which the apiservers do not change.
 pub(crate) struct Slot {
     pub(crate) at: Moment,
-    /// Managers that are upgraded at its beginning.
+    /// The steps that upgrade managers at the beginning of the slot.
     pub(crate) managers: Vec<Step>,
-    /// The hop after it; `None` for the last slot.
+    /// The hop that ends the slot; `None` for the last slot.
     pub(crate) hop: Option<Hop>,
 }
 
@@ -22,7 +22,7 @@ pub(crate) struct Slot {
 pub(crate) struct Hop {
     pub(crate) from: Minor,
     pub(crate) to: Minor,
-    /// A hop, or a step that only changes the emulation.
+    /// Whether this is a hop with new binaries, or a step that only changes the emulated version.
     pub(crate) kind: StepKind,
     /// The middle of the hop, with apiservers at both minors; `None` unless it [raises the newest](Self::raises_newest).
     half: Option<Moment>,
@@ -56,12 +56,12 @@ impl Hops {
         loop {
             let hop = (at.lo < target && at.hi <= target)
                 .then(|| next_hop(&mut apiservers, at, problem.platform.release_after(at.lo)));
-            let steps = raise(policy, &mut managers, at, hop.as_ref());
+            let steps = upgrade_lagging_managers(policy, &mut managers, at, hop.as_ref());
             hops.obstacle = hop
                 .as_ref()
-                .and_then(|hop| manager_in_the_schedule(policy, &managers, hop));
+                .and_then(|hop| manager_blocking_hop(policy, &managers, hop));
             let hop = hop.filter(|_| hops.obstacle.is_none());
-            let after = hop.as_ref().map(|hop| hop.after(at));
+            let after = hop.as_ref().map(|hop| hop.moment_after(at));
             hops.managers.push(managers.clone());
             hops.slots.push(Slot {
                 at,
@@ -77,7 +77,8 @@ impl Hops {
         }
     }
 
-    /// All moments: the slots, then the middle of each hop (or the slot before it if the hop has no middle).
+    /// The apiserver versions at all moments of the plan: in each slot, then in the middle of each hop (or in the slot
+    /// before it if the hop has no middle).
     pub(crate) fn moments(&self) -> Vec<Moment> {
         let middles = self.slots.iter().map(|slot| {
             let half = slot.hop.as_ref().and_then(|hop| hop.half);
@@ -86,20 +87,20 @@ impl Hops {
         self.slots.iter().map(|slot| slot.at).chain(middles).collect()
     }
 
-    /// The index of the middle of the hop after `slot`.
-    pub(crate) fn half(&self, slot: usize) -> usize {
+    /// The index in [`Self::moments`] of the middle of the hop after `slot`.
+    pub(crate) fn mid_hop_moment(&self, slot: usize) -> usize {
         self.slots.len() + slot
     }
 }
 
 impl Hop {
-    /// With apiservers at 1.32 and 1.33, the hop to 1.33 does not: it completes a running upgrade, and nothing falls
-    /// further behind. The hop to 1.34 does.
+    /// Whether the hop raises the minor of the newest apiserver. With apiservers at 1.32 and 1.33, the hop to 1.33 does
+    /// not: it completes a running upgrade, and nothing falls further behind. The hop to 1.34 does.
     pub(crate) const fn raises_newest(&self) -> bool {
         self.half.is_some()
     }
 
-    fn after(&self, before: Moment) -> Moment {
+    fn moment_after(&self, before: Moment) -> Moment {
         Moment {
             lo: self.to,
             hi: before.hi.max(self.to),
@@ -108,7 +109,7 @@ impl Hop {
     }
 }
 
-/// The hop from `at`; changes `apiservers`.
+/// The hop from the moment `at` to the minor `to`. It is also applied to `apiservers`.
 fn next_hop(apiservers: &mut [Apiserver], at: Moment, to: Minor) -> Hop {
     let mut kind = StepKind::Emulation;
     for apiserver in apiservers.iter_mut().filter(|apiserver| apiserver.effective < to) {
@@ -132,7 +133,12 @@ fn next_hop(apiservers: &mut [Apiserver], at: Moment, to: Minor) -> Hop {
 
 /// Upgrades the managers that are out of policy and can be corrected, that the hop would leave too far behind, or that
 /// lag although no hop is left to take them along. A cloud-controller-manager may then stay as far behind as is allowed.
-fn raise(policy: &Policy, managers: &mut [Manager], at: Moment, hop: Option<&Hop>) -> Vec<Step> {
+fn upgrade_lagging_managers(
+    policy: &Policy,
+    managers: &mut [Manager],
+    at: Moment,
+    hop: Option<&Hop>,
+) -> Vec<Step> {
     let mut steps = Vec::new();
     if hop.is_some_and(|hop| !hop.raises_newest()) {
         // The managers follow the apiservers in the hop, and do not fall further behind before it.
@@ -146,13 +152,14 @@ fn raise(policy: &Policy, managers: &mut [Manager], at: Moment, hop: Option<&Hop
         let can_be_mended = at.is_behind(policy, component, from) && !at.is_behind(policy, component, at.lo);
         let reason = match hop.filter(|hop| policy.is_behind(component, from, hop.to)) {
             _ if can_be_mended => Reason::MendToday {
-                rule: behind_today(component),
+                rule: rule_for_behind_today(component),
             },
-            Some(hop) => before_hop(policy, component, from, hop.to),
+            Some(hop) => reason_before_hop(policy, component, from, hop.to),
             None if hop.is_none() && !is_add_on => Reason::FinishHop,
             None => continue,
         };
-        // Its vendor may have no newer release yet.
+        // A cloud-controller-manager goes only to the oldest allowed minor, because its vendor may have no newer release
+        // yet.
         let to = if hop.is_none() && is_add_on {
             policy.oldest_allowed(component, at.hi, at.min_compatibility)
         } else {
@@ -170,7 +177,7 @@ fn raise(policy: &Policy, managers: &mut [Manager], at: Moment, hop: Option<&Hop
 }
 
 /// The manager that the hop would put out of policy although it was upgraded as far as possible.
-fn manager_in_the_schedule(policy: &Policy, managers: &[Manager], hop: &Hop) -> Option<Obstacle> {
+fn manager_blocking_hop(policy: &Policy, managers: &[Manager], hop: &Hop) -> Option<Obstacle> {
     // A provider that passes over a minor upgrades its own managers on the way.
     let is_behind = |it: &&Manager| policy.is_behind(it.component, it.minor, hop.from.next());
     let manager = managers.iter().find(is_behind).filter(|_| hop.raises_newest())?;
@@ -188,10 +195,10 @@ fn manager_in_the_schedule(policy: &Policy, managers: &[Manager], hop: &Hop) -> 
 }
 
 /// The reason that `component` at `minor` would be too far behind during the hop.
-pub(crate) fn before_hop(policy: &Policy, component: Component, minor: Minor, hop: Minor) -> Reason {
+pub(crate) fn reason_before_hop(policy: &Policy, component: Component, minor: Minor, hop: Minor) -> Reason {
     let limit = policy.older(component, Component::KubeApiserver, minor, hop);
     Reason::BeforeHop {
-        rule: behind_after_hop(component),
+        rule: rule_for_behind_after_hop(component),
         hop,
         component,
         minor,
@@ -200,7 +207,7 @@ pub(crate) fn before_hop(policy: &Policy, component: Component, minor: Minor, ho
 }
 
 /// The rule for a `component` that is too far behind the newest apiserver today.
-pub(crate) fn behind_today(component: Component) -> &'static Rule {
+pub(crate) fn rule_for_behind_today(component: Component) -> &'static Rule {
     match component {
         Component::Kubelet => &rules::behind::KUBELET,
         Component::KubeProxy => &rules::behind::KUBE_PROXY,
@@ -209,7 +216,7 @@ pub(crate) fn behind_today(component: Component) -> &'static Rule {
 }
 
 /// The rule for a `component` that is too far behind after a hop.
-pub(crate) fn behind_after_hop(component: Component) -> &'static Rule {
+pub(crate) fn rule_for_behind_after_hop(component: Component) -> &'static Rule {
     match component {
         Component::Kubelet => &rules::post_upgrade::KUBELET,
         Component::KubeProxy => &rules::post_upgrade::KUBE_PROXY,

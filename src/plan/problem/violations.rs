@@ -28,11 +28,20 @@ impl Moment {
     }
 }
 
+/// The limits that a controller manager or scheduler breaks.
+#[derive(Clone, Copy)]
+pub(crate) struct ManagerSkew {
+    /// Whether the manager is newer than the oldest kube-apiserver.
+    pub(crate) is_newer: bool,
+    /// Whether the manager is too far behind the newest kube-apiserver.
+    pub(crate) is_behind: bool,
+}
+
 const BEHIND: u8 = 1;
 const NEWER: u8 = 2;
 const APART: u8 = 4;
 
-/// The answers of the policy. The search asks millions of times, so each is kept.
+/// A cache of the policy's answers. The search asks millions of times, so each answer is kept.
 pub(crate) struct SkewRules<'a> {
     policy: &'a Policy,
     moments: Vec<Moment>,
@@ -66,13 +75,21 @@ impl<'a> SkewRules<'a> {
         self.policy
     }
 
-    fn index(&self, minor: Minor) -> Option<usize> {
+    fn cache_index(&self, minor: Minor) -> Option<usize> {
         let index = usize::from(minor.number().checked_sub(self.base)?);
         (index < self.span).then_some(index)
     }
 
-    fn against_apiservers(&self, known: &[Cell<u8>], component: Component, moment: usize, own: Minor) -> u8 {
-        let cell = self.index(own).map(|index| &known[moment * self.span + index]);
+    fn broken_bits_against_apiservers(
+        &self,
+        known: &[Cell<u8>],
+        component: Component,
+        moment: usize,
+        own: Minor,
+    ) -> u8 {
+        let cell = self
+            .cache_index(own)
+            .map(|index| &known[moment * self.span + index]);
         if let Some(kept) = cell.map(Cell::get).filter(|&kept| kept != UNASKED) {
             return kept;
         }
@@ -87,7 +104,7 @@ impl<'a> SkewRules<'a> {
 
     /// Whether a kube-proxy is too far from the kubelet of its node.
     pub(crate) fn is_apart(&self, kube_proxy: Minor, kubelet: Minor) -> bool {
-        let indexes = self.index(kube_proxy).zip(self.index(kubelet));
+        let indexes = self.cache_index(kube_proxy).zip(self.cache_index(kubelet));
         let cell = indexes.map(|(proxy, kubelet)| &self.pairs[proxy * self.span + kubelet]);
         if let Some(kept) = cell.map(Cell::get).filter(|&kept| kept != UNASKED) {
             return kept != 0;
@@ -100,11 +117,12 @@ impl<'a> SkewRules<'a> {
     }
 
     pub(crate) fn is_kubelet_behind(&self, moment: usize, own: Minor) -> bool {
-        self.against_apiservers(&self.kubelets, Component::Kubelet, moment, own) & BEHIND != 0
+        self.broken_bits_against_apiservers(&self.kubelets, Component::Kubelet, moment, own) & BEHIND != 0
     }
 
     pub(crate) fn is_proxy_behind(&self, moment: usize, own: Minor) -> bool {
-        self.against_apiservers(&self.kube_proxies, Component::KubeProxy, moment, own) & BEHIND != 0
+        self.broken_bits_against_apiservers(&self.kube_proxies, Component::KubeProxy, moment, own) & BEHIND
+            != 0
     }
 
     /// The rules that a kubelet and its kube-proxies break at `moment`. Without a kubelet there are no pairs.
@@ -116,26 +134,27 @@ impl<'a> SkewRules<'a> {
     ) -> Violations {
         let mut all = Violations::default();
         if let Some(own) = kubelet {
-            let bits = self.against_apiservers(&self.kubelets, Component::Kubelet, moment, own);
+            let bits = self.broken_bits_against_apiservers(&self.kubelets, Component::Kubelet, moment, own);
             all.0 |= u64::from(bits);
         }
         for (position, own) in proxies.enumerate() {
-            let mut bits = self.against_apiservers(&self.kube_proxies, Component::KubeProxy, moment, own);
+            let mut bits =
+                self.broken_bits_against_apiservers(&self.kube_proxies, Component::KubeProxy, moment, own);
             if kubelet.is_some_and(|kubelet| self.is_apart(own, kubelet)) {
                 bits |= APART;
             }
-            all.0 |= u64::from(bits) << (WIDTH * (1 + position.min(MOST_PROXIES - 1)));
+            all.0 |= u64::from(bits) << (BITS_PER_COMPONENT * (1 + position.min(MOST_PROXIES - 1)));
         }
         all
     }
 }
 
-/// The bits for each component: behind, newer, apart.
-const WIDTH: usize = 3;
+/// The number of bits for each component in `Violations`: one each for behind, newer and apart.
+const BITS_PER_COMPONENT: usize = 3;
 /// This many kube-proxies of a node have bits of their own; the others share the last ones.
 const MOST_PROXIES: usize = 20;
-/// The first bit of every kube-proxy.
-const PROXIES: u64 = 0o111_111_111_111_111_111_110;
+/// A mask with the first bit of every kube-proxy in `Violations`.
+const PROXY_BITS: u64 = 0o111_111_111_111_111_111_110;
 
 /// The rules that a node breaks: those of the kubelet, then those of each kube-proxy.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -143,7 +162,7 @@ pub(crate) struct Violations(u64);
 
 impl Violations {
     /// Whether this contains a rule that `before` does not contain.
-    pub(crate) const fn adds_to(self, before: Self) -> bool {
+    pub(crate) const fn has_rule_not_in(self, before: Self) -> bool {
         self.0 & !before.0 != 0
     }
 
@@ -158,12 +177,12 @@ impl Violations {
 
     /// Whether anything is too far behind the newest apiserver.
     pub(crate) const fn has_behind(self) -> bool {
-        self.0 & ((PROXIES | 1) * BEHIND as u64) != 0
+        self.0 & ((PROXY_BITS | 1) * BEHIND as u64) != 0
     }
 
-    /// The broken rules about today.
+    /// The rules about today's state that are broken.
     pub(crate) fn rules(self) -> impl Iterator<Item = &'static Rule> {
-        let proxies = |bit: u8| self.0 & (PROXIES * u64::from(bit)) != 0;
+        let proxies = |bit: u8| self.0 & (PROXY_BITS * u64::from(bit)) != 0;
         let kubelet = |bit: u8| self.0 & u64::from(bit) != 0;
         [
             (kubelet(BEHIND), &rules::behind::KUBELET),

@@ -8,11 +8,11 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::plan::problem::build::Problem;
 use crate::plan::problem::groups::{DaemonSet, Follows, NodeClass};
-use crate::plan::problem::violations::{Moment, SkewRules, Violations};
+use crate::plan::problem::violations::{ManagerSkew, Moment, SkewRules, Violations};
 use crate::policy::skew_policy::Policy;
 
 /// Results are cached for this many minors around the target.
-const WIDEST: u16 = 63;
+const CACHED_MINORS: u16 = 63;
 
 /// The moments of [`Rollback::skew`]: today, and after all kube-apiservers have gone back. In between, nothing is newer
 /// than the target, and nothing is further behind than today.
@@ -22,9 +22,9 @@ const BACK: usize = 1;
 /// Nodes that run the same versions, and whether they have gone back.
 pub(crate) struct RollbackClass<'a> {
     pub(crate) class: &'a NodeClass,
-    /// Its kube-proxy workloads, as indexes in [`Rollback::daemon_sets`], with the minor on these nodes.
+    /// The class's kube-proxy workloads, as indexes in [`Rollback::daemon_sets`], with the minor on these nodes.
     pods: Vec<(usize, Minor)>,
-    /// The minor that it was rolled to.
+    /// The minor that the class was rolled to; `None` until it is rolled.
     pub(crate) version: Option<Minor>,
 }
 
@@ -63,7 +63,7 @@ impl Deadlock<'_> {
 
 impl RollbackClass<'_> {
     /// Whether the kubelet and the static kube-proxies go back together with their own kube-apiserver.
-    pub(crate) fn is_bound_above(&self, target: Minor) -> bool {
+    pub(crate) fn goes_back_with_own_apiserver(&self, target: Minor) -> bool {
         let profile = &self.class.profile;
         let Follows::Apiserver(own) = profile.follows else {
             return false;
@@ -75,7 +75,7 @@ impl RollbackClass<'_> {
     }
 
     /// The newest component newer than `target` that a roll moves: the kubelet, else a static kube-proxy.
-    pub(crate) fn newer_than(&self, target: Minor) -> Option<(Component, Minor)> {
+    pub(crate) fn newest_component_above(&self, target: Minor) -> Option<(Component, Minor)> {
         let profile = &self.class.profile;
         let is_newer = |minor: &Minor| *minor > target;
         let kubelet = profile.kubelet.filter(is_newer);
@@ -138,8 +138,8 @@ impl<'a> Rollback<'a> {
             skew: SkewRules::new(
                 policy,
                 moments.to_vec(),
-                target.older_by(WIDEST),
-                target.newer_by(WIDEST),
+                target.older_by(CACHED_MINORS),
+                target.newer_by(CACHED_MINORS),
             ),
             target,
             to: target.min(today.lo),
@@ -152,8 +152,8 @@ impl<'a> Rollback<'a> {
         }
     }
 
-    /// The rules that a group breaks after a roll to `version`, if `daemon_set` has also gone back.
-    fn judge(
+    /// The rules that a class breaks after a roll to `version`, if `daemon_set` has also gone back.
+    fn violations_if_moved(
         &self,
         moving: &RollbackClass<'_>,
         version: Option<Minor>,
@@ -163,12 +163,19 @@ impl<'a> Rollback<'a> {
         let profile = &moving.class.profile;
         let statics = profile.statics.iter().map(|&own| version.unwrap_or(own));
         let kubelet = profile.kubelet.map(|own| version.unwrap_or(own));
-        self.skew
-            .judge(kubelet, statics.chain(self.pods(moving, daemon_set)), moment)
+        self.skew.judge(
+            kubelet,
+            statics.chain(self.workload_proxy_minors(moving, daemon_set)),
+            moment,
+        )
     }
 
-    /// The minors of a group's kube-proxies in workloads, if `daemon_set` has also gone back.
-    fn pods(&self, moving: &RollbackClass<'_>, daemon_set: Option<usize>) -> impl Iterator<Item = Minor> {
+    /// The minors of a class's kube-proxies in workloads, if `daemon_set` has also gone back.
+    fn workload_proxy_minors(
+        &self,
+        moving: &RollbackClass<'_>,
+        daemon_set: Option<usize>,
+    ) -> impl Iterator<Item = Minor> {
         let pods = moving.pods.iter();
         pods.map(move |&(of, own)| {
             let has_gone = self.daemon_sets[of].1 || daemon_set == Some(of);
@@ -177,8 +184,10 @@ impl<'a> Rollback<'a> {
     }
 
     fn may_roll(&self, moving: &RollbackClass<'_>) -> bool {
-        let before = self.judge(moving, None, None, TODAY);
-        !self.judge(moving, Some(self.to), None, TODAY).adds_to(before)
+        let before = self.violations_if_moved(moving, None, None, TODAY);
+        !self
+            .violations_if_moved(moving, Some(self.to), None, TODAY)
+            .has_rule_not_in(before)
     }
 
     fn may_update(&self, daemon_set: usize) -> bool {
@@ -187,10 +196,10 @@ impl<'a> Rollback<'a> {
             .iter()
             .filter(|moving| moving.pods.iter().any(|&(of, _)| of == daemon_set));
         on.into_iter().all(|moving| {
-            let before = self.judge(moving, moving.version, None, TODAY);
+            let before = self.violations_if_moved(moving, moving.version, None, TODAY);
             !self
-                .judge(moving, moving.version, Some(daemon_set), TODAY)
-                .adds_to(before)
+                .violations_if_moved(moving, moving.version, Some(daemon_set), TODAY)
+                .has_rule_not_in(before)
         })
     }
 
@@ -201,18 +210,18 @@ impl<'a> Rollback<'a> {
 
     fn must_roll(&self, moving: &RollbackClass<'_>) -> bool {
         moving.version.is_none()
-            && !moving.is_bound_above(self.target)
-            && moving.newer_than(self.target).is_some()
+            && !moving.goes_back_with_own_apiserver(self.target)
+            && moving.newest_component_above(self.target).is_some()
     }
 
     /// All moves in their order, or the first object that cannot go back.
-    pub(crate) fn order(&mut self) -> Result<Vec<Move>, Deadlock<'a>> {
+    pub(crate) fn find_order(&mut self) -> Result<Vec<Move>, Deadlock<'a>> {
         let stays = |moving: &&RollbackClass<'_>| !moving.class.profile.is_planned && self.must_roll(moving);
         if let Some(stuck) = self
             .classes
             .iter()
             .find(stays)
-            .and_then(|moving| self.stuck(moving))
+            .and_then(|moving| self.deadlock_of(moving))
         {
             return Err(stuck);
         }
@@ -241,13 +250,13 @@ impl<'a> Rollback<'a> {
                 break;
             }
         }
-        self.waiting().map_or(Ok(moves), Err)
+        self.first_deadlock().map_or(Ok(moves), Err)
     }
 
     /// The first object that must still go back.
-    fn waiting(&self) -> Option<Deadlock<'a>> {
+    fn first_deadlock(&self) -> Option<Deadlock<'a>> {
         let moving = self.classes.iter().find(|moving| self.must_roll(moving));
-        let of_group = moving.and_then(|moving| self.stuck(moving));
+        let of_group = moving.and_then(|moving| self.deadlock_of(moving));
         of_group.or_else(|| {
             let is_held =
                 |&(daemon_set, minor): &(usize, Minor)| self.must_update(daemon_set) && minor > self.target;
@@ -262,8 +271,8 @@ impl<'a> Rollback<'a> {
         })
     }
 
-    fn stuck(&self, moving: &RollbackClass<'a>) -> Option<Deadlock<'a>> {
-        let (component, minor) = moving.newer_than(self.target)?;
+    fn deadlock_of(&self, moving: &RollbackClass<'a>) -> Option<Deadlock<'a>> {
+        let (component, minor) = moving.newest_component_above(self.target)?;
         Some(Deadlock {
             class: moving.class,
             component,
@@ -271,15 +280,18 @@ impl<'a> Rollback<'a> {
         })
     }
 
-    /// The minor of a group at the end. Bound nodes have gone back with their kube-apiserver.
-    fn end(&self, moving: &RollbackClass<'_>) -> Option<Minor> {
-        moving
-            .version
-            .or_else(|| moving.is_bound_above(self.target).then_some(self.target))
+    /// The minor that a class has moved to at the end, by a roll or with its own kube-apiserver; `None` if it has not
+    /// moved.
+    fn minor_at_end(&self, moving: &RollbackClass<'_>) -> Option<Minor> {
+        moving.version.or_else(|| {
+            moving
+                .goes_back_with_own_apiserver(self.target)
+                .then_some(self.target)
+        })
     }
 
-    /// The rules that a group breaks at the end; if nothing was done, those that it breaks today.
-    pub(crate) fn left(&self, moving: &RollbackClass<'_>, is_stopped: bool) -> Violations {
+    /// The rules that a class breaks at the end of the rollback, or with `is_stopped` those that it breaks today.
+    pub(crate) fn violations_at_end(&self, moving: &RollbackClass<'_>, is_stopped: bool) -> Violations {
         if is_stopped {
             let profile = &moving.class.profile;
             let pods = moving.pods.iter().map(|&(_, minor)| minor);
@@ -289,19 +301,27 @@ impl<'a> Rollback<'a> {
                 TODAY,
             )
         } else {
-            self.judge(moving, self.end(moving), None, BACK)
+            self.violations_if_moved(moving, self.minor_at_end(moving), None, BACK)
         }
     }
 
     /// The first nodes that the hop itself would put out of policy, which takes a policy that is stricter at the older
     /// minor. The component is the one that would be too far behind; `None` if a pair would be too far apart.
-    pub(crate) fn stranded(&self) -> Option<(&'a NodeClass, Option<(Component, Minor)>)> {
-        let before = |moving: &RollbackClass<'_>| self.judge(moving, moving.version, None, TODAY);
+    pub(crate) fn class_stranded_by_hop(&self) -> Option<(&'a NodeClass, Option<(Component, Minor)>)> {
+        let before =
+            |moving: &RollbackClass<'_>| self.violations_if_moved(moving, moving.version, None, TODAY);
         let mut classes = self.classes.iter();
-        let moving = classes.find(|moving| self.left(moving, false).adds_to(before(moving)))?;
+        let moving = classes.find(|moving| {
+            self.violations_at_end(moving, false)
+                .has_rule_not_in(before(moving))
+        })?;
         let profile = &moving.class.profile;
         let kubelet = profile.kubelet.map(|minor| (Component::Kubelet, minor));
-        let proxies = profile.statics.iter().copied().chain(self.pods(moving, None));
+        let proxies = profile
+            .statics
+            .iter()
+            .copied()
+            .chain(self.workload_proxy_minors(moving, None));
         let mut all = kubelet
             .into_iter()
             .chain(proxies.map(|minor| (Component::KubeProxy, minor)));
@@ -313,23 +333,24 @@ impl<'a> Rollback<'a> {
         Some((moving.class, behind))
     }
 
-    /// Whether a manager is too new and whether it is too old at the end, as in [`Self::left`].
-    pub(crate) fn judge_manager(&self, component: Component, own: Minor, is_stopped: bool) -> (bool, bool) {
+    /// Whether a manager at the minor `own` is too new, and whether it is too old: at the end of the rollback, or with
+    /// `is_stopped` today.
+    pub(crate) fn judge_manager(&self, component: Component, own: Minor, is_stopped: bool) -> ManagerSkew {
         let at = self.moments[if is_stopped { TODAY } else { BACK }];
         let policy = self.skew.policy();
-        (
-            at.is_newer(policy, component, own),
-            at.is_behind(policy, component, own),
-        )
+        ManagerSkew {
+            is_newer: at.is_newer(policy, component, own),
+            is_behind: at.is_behind(policy, component, own),
+        }
     }
 
-    /// Whether anything of a group is below the target at the end.
+    /// Whether the kubelet or a kube-proxy of a class is below the target at the end.
     pub(crate) fn is_below_target(&self, moving: &RollbackClass<'_>) -> bool {
         let profile = &moving.class.profile;
-        let end = self.end(moving);
+        let end = self.minor_at_end(moving);
         let own = profile.kubelet.into_iter().chain(profile.statics.iter().copied());
         let own = own.map(|minor| end.unwrap_or(minor));
-        own.chain(self.pods(moving, None))
+        own.chain(self.workload_proxy_minors(moving, None))
             .any(|minor| minor < self.target)
     }
 }

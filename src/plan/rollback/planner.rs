@@ -7,9 +7,9 @@ use crate::inventory::version::Minor;
 use crate::plan::check;
 use crate::plan::options::{PlanOptions, Settings, WholePools};
 use crate::plan::problem::build::Problem;
-use crate::plan::problem::hops::behind_today;
+use crate::plan::problem::hops::rule_for_behind_today;
 use crate::plan::steps::{Cause, Direction, Held, NoPlan, Obstacle, Plan, Planned};
-use crate::plan::upgrade::unread;
+use crate::plan::upgrade::why_too_little_was_read;
 use crate::plan::write::rollback::RollbackWriter;
 use crate::policy::rules;
 use crate::policy::skew_policy::Policy;
@@ -19,7 +19,7 @@ use crate::policy::skew_policy::Policy;
 /// There is always a result; if the target cannot be reached, the plan has an obstacle. Below a minCompatibility, and
 /// for more than one minor, there is no plan.
 pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor) -> Planned {
-    if let Some(why) = unread(inventory) {
+    if let Some(why) = why_too_little_was_read(inventory) {
         return Planned::None(why);
     }
     // The options of an upgrade have no meaning in a rollback.
@@ -49,17 +49,17 @@ pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor) -> Planned {
         return Planned::None(NoPlan::TooFarBack);
     }
     let mut rollback = Rollback::new(&problem, policy, target);
-    let moves = rollback.order();
+    let moves = rollback.find_order();
     let writer = RollbackWriter::new(inventory, &options, target, newest);
     let plan = match moves {
         Ok(moves) => match writer
-            .held_manager(&rollback)
-            .or_else(|| stranded(inventory, &rollback))
+            .manager_obstacle(&rollback)
+            .or_else(|| obstacle_from_hop(inventory, &rollback))
         {
             None => writer.plan(&rollback, &moves),
-            Some(obstacle) => writer.stopped(&rollback, obstacle),
+            Some(obstacle) => writer.stopped_plan(&rollback, obstacle),
         },
-        Err(stuck) => writer.stopped(&rollback, obstacle(inventory, &stuck, target)),
+        Err(stuck) => writer.stopped_plan(&rollback, obstacle_from_deadlock(inventory, &stuck, target)),
     };
     let plan = match check::check_rollback(inventory, policy, target, &plan) {
         Ok(()) => plan,
@@ -77,8 +77,8 @@ pub fn plan(inventory: &Inventory, policy: &Policy, target: Minor) -> Planned {
     Planned::Plan(Box::new(plan))
 }
 
-fn stranded(inventory: &Inventory, rollback: &Rollback<'_>) -> Option<Obstacle> {
-    let ((class, behind), newest) = (rollback.stranded()?, rollback.target);
+fn obstacle_from_hop(inventory: &Inventory, rollback: &Rollback<'_>) -> Option<Obstacle> {
+    let ((class, behind), newest) = (rollback.class_stranded_by_hop()?, rollback.target);
     let too_old = |(component, minor)| Cause::TooOld {
         component,
         minor,
@@ -90,14 +90,14 @@ fn stranded(inventory: &Inventory, rollback: &Rollback<'_>) -> Option<Obstacle> 
         object: class.first_name(inventory),
         rule: Some(
             behind.map_or(&rules::apart::KUBE_PROXY_KUBELET, |(component, _)| {
-                behind_today(component)
+                rule_for_behind_today(component)
             }),
         ),
         cause: behind.map_or(Cause::NoOrder { newest }, too_old),
     })
 }
 
-fn obstacle(inventory: &Inventory, stuck: &Deadlock<'_>, target: Minor) -> Obstacle {
+fn obstacle_from_deadlock(inventory: &Inventory, stuck: &Deadlock<'_>, target: Minor) -> Obstacle {
     let class = stuck.class;
     let held = match class.nodes.first() {
         None => Held::NotListed,

@@ -15,7 +15,7 @@ use super::bound_table::SlotSet;
 use super::budget::Work;
 use super::lower_bounds::LowerBounds;
 use super::model::{Cost, Counts, Model, NEVER, Schedule};
-use super::partial::{Entry, Event, MAX_SLOTS, PartialSchedule, Rank, beats, moves};
+use super::partial::{Entry, Event, MAX_SLOTS, PartialSchedule, Rank, is_at_least_as_good, moves_leading_to};
 use super::reachable::{Reachable, ReachableSearch, Reached};
 use crate::inventory::version::Minor;
 use crate::plan::problem::groups::{NodeGroup, PlannedVersion, Subproblem};
@@ -45,9 +45,9 @@ pub(crate) struct Query {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Objective {
     Counts,
-    /// The counts, then late updates, late rolls and high minors.
+    /// Compares the counts, and at equal counts prefers late updates, late rolls and high minors.
     TieBreaks,
-    /// The first schedule that is found, which may not be the least.
+    /// Accepts the first schedule that is found, which may not be the cheapest.
     Any,
 }
 
@@ -61,10 +61,10 @@ pub(crate) struct Search<'a> {
 }
 
 /// The work for storing the schedules of a group, compared with judging a state once.
-const KEEPING: usize = 16;
+const WORK_TO_STORE_GROUP: usize = 16;
 
 impl Search<'_> {
-    /// The least schedule for this query.
+    /// Searches for the cheapest schedule that meets `query`.
     pub(crate) fn run(&self, query: &Query) -> Outcome {
         let mut run = BestFirst {
             search: self,
@@ -75,7 +75,7 @@ impl Search<'_> {
             known: HashMap::new(),
         };
         if !self.work.is_spent() {
-            run.start();
+            run.push_initial_state();
         }
         loop {
             if self.work.is_spent() {
@@ -89,7 +89,7 @@ impl Search<'_> {
                 return Outcome::Found(Schedule {
                     counts: entry.rank.counts,
                     after_updates: entry.rank.after_updates,
-                    moves: moves(&run.partials, partial, self.model.last),
+                    moves: moves_leading_to(&run.partials, partial, self.model.last),
                 });
             }
             if !run.partials[partial].is_beaten {
@@ -109,28 +109,30 @@ struct BestFirst<'a> {
 }
 
 impl BestFirst<'_> {
-    fn start(&mut self) {
+    fn push_initial_state(&mut self) {
         let daemon_sets: Rc<[PlannedVersion]> = self
             .subproblem
             .daemon_sets
             .iter()
-            .map(crate::plan::problem::groups::DaemonSet::start)
+            .map(crate::plan::problem::groups::DaemonSet::version_today)
             .collect();
         let mut schedules = Vec::new();
         for position in 0..self.subproblem.groups.len() {
-            let version = self.group(position).start();
+            let version = self.group(position).version_today();
             let first = Reached {
                 version,
                 cost: 0,
                 from: version,
                 is_roll: false,
             };
-            let Some(found) = self.schedules(position, 0, &daemon_sets, std::iter::once(first), NEVER) else {
+            let Some(found) =
+                self.reachable_versions(position, 0, &daemon_sets, std::iter::once(first), NEVER)
+            else {
                 return;
             };
             schedules.push(Rc::new(found));
         }
-        self.push(PartialSchedule {
+        self.push_unless_beaten(PartialSchedule {
             slot: 0,
             daemon_sets,
             schedules,
@@ -151,7 +153,7 @@ impl BestFirst<'_> {
 
     /// The versions that a group reaches in a slot, with the rolls that may follow them; `None` if none leads to the
     /// end. Schedules that cost more than `at_most` to the end are dropped.
-    fn schedules(
+    fn reachable_versions(
         &self,
         position: usize,
         slot: usize,
@@ -160,7 +162,7 @@ impl BestFirst<'_> {
         at_most: Cost,
     ) -> Option<Reachable> {
         let search = self.search;
-        search.work.spend(self.group(position).weight());
+        search.work.spend(self.group(position).work_to_judge());
         let schedules = ReachableSearch {
             model: search.model,
             group: self.group(position),
@@ -191,14 +193,14 @@ impl BestFirst<'_> {
                 return self.open.push(entry);
             }
             match entry.tried.checked_sub(1) {
-                None => self.hop(index),
+                None => self.try_hop(index),
                 Some(daemon_set) => {
-                    for to in self.search.model.updates(
+                    for to in self.search.model.possible_updates(
                         &self.subproblem.daemon_sets[daemon_set],
                         daemon_sets[daemon_set],
                         slot,
                     ) {
-                        self.update(index, daemon_set, to);
+                        self.try_update(index, daemon_set, to);
                     }
                 }
             }
@@ -207,7 +209,7 @@ impl BestFirst<'_> {
     }
 
     /// By how much the cost of a group may exceed its lower bound.
-    fn slack(&self, index: usize) -> Cost {
+    fn allowed_extra_cost(&self, index: usize) -> Cost {
         let partial = &self.partials[index];
         self.query.at_most.map_or(NEVER, |most| {
             most.before_windows
@@ -215,18 +217,18 @@ impl BestFirst<'_> {
         })
     }
 
-    fn at_most(&self, schedules: &Reachable, slack: Cost) -> Cost {
+    fn cost_limit(&self, schedules: &Reachable, slack: Cost) -> Cost {
         self.search
             .model
             .scale
-            .before_windows(schedules.least)
+            .part_before_windows(schedules.least)
             .saturating_add(slack)
     }
 
-    fn update(&mut self, index: usize, daemon_set: usize, to: Minor) {
+    fn try_update(&mut self, index: usize, daemon_set: usize, to: Minor) {
         let partial = &self.partials[index];
         let (model, slot) = (self.search.model, partial.slot);
-        let slack = self.slack(index);
+        let slack = self.allowed_extra_cost(index);
         self.search
             .work
             .spend((partial.schedules.len() + partial.daemon_sets.len()) / 8);
@@ -241,7 +243,7 @@ impl BestFirst<'_> {
                 continue;
             }
             let may_stay = |schedule: &&Reached| {
-                model.may_change(
+                model.is_change_legal(
                     group,
                     slot,
                     (schedule.version, &partial.daemon_sets),
@@ -253,8 +255,8 @@ impl BestFirst<'_> {
                 is_roll: false,
                 ..*schedule
             });
-            let at_most = self.at_most(old, slack);
-            let Some(found) = self.schedules(position, slot, &daemon_sets, stay, at_most) else {
+            let at_most = self.cost_limit(old, slack);
+            let Some(found) = self.reachable_versions(position, slot, &daemon_sets, stay, at_most) else {
                 return;
             };
             schedules.push(Rc::new(found));
@@ -263,7 +265,7 @@ impl BestFirst<'_> {
         let mut late = partial.late;
         late[slot] = late[slot].saturating_add(u8::from(compares_tie_breaks));
         let low = if compares_tie_breaks {
-            to.distance(model.lo(slot))
+            to.distance(model.oldest_apiserver(slot))
         } else {
             0
         };
@@ -280,14 +282,14 @@ impl BestFirst<'_> {
             rank: Rank::lowest(),
             is_beaten: false,
         };
-        self.push(partial);
+        self.push_unless_beaten(partial);
     }
 
     /// Makes the hop, or ends the schedule after the last slot.
-    fn hop(&mut self, index: usize) {
+    fn try_hop(&mut self, index: usize) {
         let partial = &self.partials[index];
         let (model, slot) = (self.search.model, partial.slot);
-        let slack = self.slack(index);
+        let slack = self.allowed_extra_cost(index);
         let hop = model.hop(slot);
         let daemon_sets: Rc<[PlannedVersion]> = match hop {
             Some(hop) => {
@@ -319,8 +321,9 @@ impl BestFirst<'_> {
                     is_roll: false,
                 })
             });
-            let at_most = self.at_most(old, slack);
-            let Some(found) = self.schedules(position, slot + 1, &daemon_sets, passed, at_most) else {
+            let at_most = self.cost_limit(old, slack);
+            let Some(found) = self.reachable_versions(position, slot + 1, &daemon_sets, passed, at_most)
+            else {
                 return;
             };
             schedules.push(Rc::new(found));
@@ -336,18 +339,18 @@ impl BestFirst<'_> {
             updates: partial.updates,
             late: partial.late,
             daemon_set_cost: partial.daemon_set_cost
-                + model.unfinished_daemon_set() * Cost::try_from(unfinished).unwrap_or_default(),
+                + model.unfinished_daemon_set_cost() * Cost::try_from(unfinished).unwrap_or_default(),
             daemon_set_low: partial.daemon_set_low,
             parent: index,
             event: Event::Hop,
             rank: Rank::lowest(),
             is_beaten: false,
         };
-        self.push(partial);
+        self.push_unless_beaten(partial);
     }
 
-    fn push(&mut self, mut partial: PartialSchedule) {
-        let rank = self.rank(&partial);
+    fn push_unless_beaten(&mut self, mut partial: PartialSchedule) {
+        let rank = self.rank_of(&partial);
         if self.query.at_most.is_some_and(|most| rank.counts > most) {
             return;
         }
@@ -355,11 +358,14 @@ impl BestFirst<'_> {
         let key = (partial.slot, Rc::clone(&partial.daemon_sets));
         let known = self.known.entry(key).or_default();
         self.search.work.spend(known.len() / 4);
-        if known.iter().any(|&other| beats(&self.partials[other], &partial)) {
+        if known
+            .iter()
+            .any(|&other| is_at_least_as_good(&self.partials[other], &partial))
+        {
             return;
         }
         known.retain(|&other| {
-            let is_beaten = beats(&partial, &self.partials[other]);
+            let is_beaten = is_at_least_as_good(&partial, &self.partials[other]);
             self.partials[other].is_beaten |= is_beaten;
             !is_beaten
         });
@@ -372,7 +378,7 @@ impl BestFirst<'_> {
             }
             None => partial.schedules.len(),
         };
-        self.search.work.spend(KEEPING * (new + 1));
+        self.search.work.spend(WORK_TO_STORE_GROUP * (new + 1));
         self.open.push(Entry {
             rank,
             slot: partial.slot,
@@ -383,8 +389,8 @@ impl BestFirst<'_> {
         self.partials.push(partial);
     }
 
-    /// The least cost of a partial schedule to the end.
-    fn rank(&self, partial: &PartialSchedule) -> Rank {
+    /// A lower bound for the cost of any complete schedule that continues `partial`.
+    fn rank_of(&self, partial: &PartialSchedule) -> Rank {
         let scale = self.search.model.scale;
         let mut cost = partial.daemon_set_cost;
         let mut updates = vec![0u32; self.subproblem.daemon_sets.len()];
@@ -397,12 +403,12 @@ impl BestFirst<'_> {
         let compares_tie_breaks = self.query.objective == Objective::TieBreaks;
         Rank {
             counts: Counts {
-                before_windows: scale.before_windows(cost),
+                before_windows: scale.part_before_windows(cost),
                 updates: partial.updates + updates.iter().sum::<u32>(),
             },
             late: partial.late,
             after_updates: if compares_tie_breaks {
-                scale.after_updates(cost)
+                scale.part_after_updates(cost)
             } else {
                 0
             },

@@ -4,10 +4,11 @@ use std::ops::Add;
 
 use super::model::{Cost, NEVER, Scale};
 
-/// Three nodes at 1.27 beside kube-proxy 1.28, on the way from 1.30 to 1.33, have a bound of 3 rolls and 1 update.
+/// A lower bound for the remaining cost of a node group and its DaemonSet. Three nodes at 1.27 beside kube-proxy 1.28, on
+/// the way from 1.30 to 1.33, have a bound of 3 rolls and 1 update.
 ///
-/// It holds two minima, because they may belong to different schedules: a [`Cost`] does not count updates, but has the
-/// tie-breaks that are compared after them.
+/// A bound holds two minima, because they may belong to different schedules: a [`Cost`] does not count updates, but has
+/// the tie-breaks that are compared after them.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Bound {
     cost: Cost,
@@ -15,17 +16,17 @@ pub(crate) struct Bound {
 }
 
 impl Bound {
-    /// No schedule leads to the end.
+    /// The bound of a state from which no schedule leads to the end.
     pub(crate) const NEVER: Self = Self {
         cost: NEVER,
         counts: PackedCounts::NEVER,
     };
 
-    /// A cost without any update.
+    /// The bound for `cost` without any update of a DaemonSet.
     pub(crate) const fn of(cost: Cost, scale: Scale) -> Self {
         Self {
             cost,
-            counts: PackedCounts(scale.before_windows(cost) << PackedCounts::UPDATE_BITS),
+            counts: PackedCounts(scale.part_before_windows(cost) << PackedCounts::UPDATE_BITS),
         }
     }
 
@@ -41,8 +42,8 @@ impl Bound {
         self.cost == NEVER
     }
 
-    /// The bound of a group that has the choice between two ways.
-    pub(crate) fn or(self, other: Self) -> Self {
+    /// The lower of two bounds, for a group that can choose between two schedules.
+    pub(crate) fn lower_of(self, other: Self) -> Self {
         Self {
             cost: self.cost.min(other.cost),
             counts: self.counts.min(other.counts),
@@ -61,7 +62,7 @@ impl Bound {
         if self.is_never() {
             return self;
         }
-        let rolls = (self.counts.before_windows() * size) << PackedCounts::UPDATE_BITS;
+        let rolls = (self.counts.part_before_windows() * size) << PackedCounts::UPDATE_BITS;
         Self {
             cost: self.cost * size,
             counts: PackedCounts(rolls | self.counts.updates()),
@@ -69,7 +70,7 @@ impl Bound {
     }
 }
 
-/// One part of a schedule after another.
+/// Adds the bounds of two consecutive parts of a schedule.
 impl Add for Bound {
     type Output = Self;
 
@@ -93,7 +94,7 @@ impl PackedCounts {
     pub(crate) const NEVER: Self = Self(NEVER);
     const UPDATE_BITS: u32 = 16;
 
-    const fn before_windows(self) -> Cost {
+    const fn part_before_windows(self) -> Cost {
         self.0 >> Self::UPDATE_BITS
     }
 
@@ -104,7 +105,7 @@ impl PackedCounts {
     /// The fewest updates in a schedule that costs `before_windows`. If 3 rolls are the least and need 2 updates, a
     /// schedule with 6 rolls may need none, so for any other cost the answer is 0.
     pub(crate) fn updates_at(self, before_windows: Cost) -> u32 {
-        if self.before_windows() == before_windows {
+        if self.part_before_windows() == before_windows {
             u32::try_from(self.updates()).unwrap_or(u32::MAX)
         } else {
             0

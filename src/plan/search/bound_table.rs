@@ -44,8 +44,8 @@ impl Axis {
     }
 }
 
-/// The versions of a group along the other side. A mixed group has all minors once for each set of machines that may be
-/// bound: with machines that bind at 1.32 and at 1.33, for none, for the first, and for both.
+/// The side of a table that has the versions of a node group. A mixed group has all minors once for each set of machines
+/// that may be bound: with machines that bind at 1.32 and at 1.33, for none, for the first, and for both.
 struct GroupAxis {
     minors: Axis,
     /// The values of [`GroupVersion::bound`], ascending.
@@ -55,7 +55,9 @@ struct GroupAxis {
 impl GroupAxis {
     fn new(minors: Axis, group: &NodeGroup) -> Self {
         let classes = group.classes.iter().filter(|_| group.follows.is_none());
-        let mut bounds: Vec<Minor> = classes.filter_map(NodeClass::binds_at).collect();
+        let mut bounds: Vec<Minor> = classes
+            .filter_map(NodeClass::lowest_minor_to_follow_apiserver)
+            .collect();
         sort_distinct(&mut bounds);
         Self { minors, bounds }
     }
@@ -69,7 +71,7 @@ impl GroupAxis {
         Some(part * self.minors.len() + self.minors.index(version.minor)?)
     }
 
-    /// `hop` leads to the slot of the version.
+    /// The group version at `index`. `hop` is the hop that leads to the slot of that version.
     fn version(&self, index: usize, hop: Option<&Hop>) -> GroupVersion {
         let hop = hop.filter(|hop| hop.kind == StepKind::Hop && !self.bounds.is_empty());
         let part = index / self.minors.len();
@@ -85,7 +87,7 @@ impl GroupAxis {
 pub(crate) struct BoundTable {
     daemon_sets: Axis,
     versions: GroupAxis,
-    /// By slot, then by the version of the DaemonSet, then by that of the group.
+    /// The bounds, ordered by slot, then by the version of the DaemonSet, then by that of the group.
     least: Vec<Bound>,
 }
 
@@ -108,7 +110,7 @@ impl TableMaker<'_> {
     /// The table of a group; `None` if too little work is left. `kind` is the shared table for one node of the same
     /// kind. A pool on 1.30 and 1.31 needs rows of its own only until it must have been rolled, before the hop to 1.35.
     /// From then on it costs a multiple of that node.
-    pub(crate) fn table(
+    pub(crate) fn make_table(
         &self,
         group: &NodeGroup,
         daemon_set: Option<&DaemonSet>,
@@ -125,11 +127,11 @@ impl TableMaker<'_> {
             .all(|[one, next]| has(one) == has(next));
         let covered = (1..=model.last).find(|&slot| {
             kind.is_some()
-                && self.has_moved(group, daemon_set, slot)
+                && self.must_have_moved_by(group, daemon_set, slot)
                 && (is_uniform || self.none_is_apart(slot))
         });
         let slots = covered.unwrap_or(model.last + 1);
-        let top = model.newest.max(model.lo(slots - 1));
+        let top = model.newest.max(model.oldest_apiserver(slots - 1));
         let minors = usize::from(top.number().saturating_sub(model.base.number())) + 1;
         let axis = |has_today: bool, is_there: bool| Axis {
             has_today,
@@ -139,17 +141,17 @@ impl TableMaker<'_> {
         let has_kubelet = group.classes.iter().any(|class| class.profile.kubelet.is_some());
         let mut table = BoundTable {
             daemon_sets: axis(
-                daemon_set.is_none_or(|daemon_set| daemon_set.start().is_none()),
+                daemon_set.is_none_or(|daemon_set| daemon_set.version_today().is_none()),
                 daemon_set.is_some(),
             ),
             versions: GroupAxis::new(
-                axis(group.start().minor.is_none() || !has_kubelet, has_kubelet),
+                axis(group.version_today().minor.is_none() || !has_kubelet, has_kubelet),
                 group,
             ),
             least: Vec::new(),
         };
         let states = slots * table.daemon_sets.len() * table.versions.len();
-        work.spend(states * group.weight());
+        work.spend(states * group.work_to_judge());
         if work.is_spent() {
             return None;
         }
@@ -162,7 +164,7 @@ impl TableMaker<'_> {
                 kind,
                 is_uniform,
                 slot,
-                broken: self.broken(group, &table, daemon_set.is_some(), slot),
+                broken: self.violations_in_slot(group, &table, daemon_set.is_some(), slot),
             }
             .fill(&mut table);
         }
@@ -179,14 +181,15 @@ impl TableMaker<'_> {
     /// Whether a kubelet and a kube-proxy that the apiservers allow in that slot are never too far apart.
     fn none_is_apart(&self, slot: usize) -> bool {
         let skew = self.model.skew;
-        let minors = || (self.model.base.number()..=self.model.lo(slot).number()).map(Minor::new);
+        let minors =
+            || (self.model.base.number()..=self.model.oldest_apiserver(slot).number()).map(Minor::new);
         let kubelets = || minors().filter(|&minor| !skew.is_kubelet_behind(slot, minor));
         let mut proxies = minors().filter(|&minor| !skew.is_proxy_behind(slot, minor));
         proxies.all(|proxy| kubelets().all(|kubelet| !skew.is_apart(proxy, kubelet)))
     }
 
     /// Whether every class and the DaemonSet must have moved by that slot.
-    fn has_moved(&self, group: &NodeGroup, daemon_set: Option<&DaemonSet>, slot: usize) -> bool {
+    fn must_have_moved_by(&self, group: &NodeGroup, daemon_set: Option<&DaemonSet>, slot: usize) -> bool {
         let skew = self.model.skew;
         let mut kubelets = group.classes.iter().filter_map(|class| class.profile.kubelet);
         let span = daemon_set.and_then(|daemon_set| daemon_set.span);
@@ -195,8 +198,8 @@ impl TableMaker<'_> {
             && span.is_none_or(|(_, newest)| skew.is_proxy_behind(slot, newest))
     }
 
-    /// The broken rules at every version in one slot, for each class separately.
-    fn broken(
+    /// The rules that each class of a group breaks, for every combination of versions in one slot.
+    fn violations_in_slot(
         &self,
         group: &NodeGroup,
         table: &BoundTable,
@@ -210,10 +213,11 @@ impl TableMaker<'_> {
             let daemon_sets = if has_daemon_set { &daemon_set[..] } else { &[] };
             for version in 0..table.versions.len() {
                 let version = table.versions.version(version, self.model.hop_before(slot));
-                let is_reached = self.is_reached(daemon_set[0], slot) && self.is_reached(version.minor, slot);
+                let is_reached =
+                    self.can_run_in_slot(daemon_set[0], slot) && self.can_run_in_slot(version.minor, slot);
                 let judged = group.classes.iter().map(|class| {
                     if is_reached {
-                        self.model.judge(class, version, daemon_sets, slot)
+                        self.model.violations(class, version, daemon_sets, slot)
                     } else {
                         Violations::default()
                     }
@@ -226,8 +230,8 @@ impl TableMaker<'_> {
 
     /// Whether anything can be at a version in that slot. Nothing runs 1.34 before the apiservers do, unless it does
     /// today.
-    fn is_reached(&self, version: PlannedVersion, slot: usize) -> bool {
-        version <= Some(self.model.newest.max(self.model.lo(slot)))
+    fn can_run_in_slot(&self, version: PlannedVersion, slot: usize) -> bool {
+        version <= Some(self.model.newest.max(self.model.oldest_apiserver(slot)))
     }
 }
 
@@ -250,7 +254,7 @@ impl RowFiller<'_> {
         for daemon_set in (0..table.daemon_sets.len()).rev() {
             if !self
                 .maker
-                .is_reached(table.daemon_sets.version(daemon_set), self.slot)
+                .can_run_in_slot(table.daemon_sets.version(daemon_set), self.slot)
             {
                 continue;
             }
@@ -259,12 +263,12 @@ impl RowFiller<'_> {
                     &self.broken[(daemon_set * table.versions.len() + version) * classes..][..classes];
                 if !self
                     .maker
-                    .is_reached(self.version(table, version).minor, self.slot)
+                    .can_run_in_slot(self.version(table, version).minor, self.slot)
                     || none_is_behind && broken.iter().any(|class| class.has_behind())
                 {
                     continue;
                 }
-                let least = self.least(table, daemon_set, version);
+                let least = self.least_cost(table, daemon_set, version);
                 table.least[first + daemon_set * table.versions.len() + version] = least;
             }
         }
@@ -276,8 +280,9 @@ impl RowFiller<'_> {
             .version(index, self.maker.model.hop_before(self.slot))
     }
 
-    /// Whether the whole group runs one minor there, and its DaemonSet as well. If so, the table of its kind applies.
-    fn is_covered(&self, daemon_set: PlannedVersion, version: GroupVersion) -> bool {
+    /// Whether the whole group runs one minor at these versions, and its DaemonSet as well. If so, the table of its kind
+    /// applies.
+    fn is_covered_by_shared_table(&self, daemon_set: PlannedVersion, version: GroupVersion) -> bool {
         let newest = self.group.classes.iter().map(|class| class.profile.kubelet).max();
         (self.daemon_set.is_none() || daemon_set.is_some())
             && newest
@@ -285,15 +290,15 @@ impl RowFiller<'_> {
                 .is_some_and(|newest| Some(newest) <= version.minor)
     }
 
-    fn may_change(&self, table: &BoundTable, from: (usize, usize), to: (usize, usize)) -> bool {
+    fn is_change_legal(&self, table: &BoundTable, from: (usize, usize), to: (usize, usize)) -> bool {
         let classes = self.group.classes.len();
         let first =
             |(daemon_set, version): (usize, usize)| (daemon_set * table.versions.len() + version) * classes;
         let (from, to) = (first(from), first(to));
-        (0..classes).all(|class| !self.broken[to + class].adds_to(self.broken[from + class]))
+        (0..classes).all(|class| !self.broken[to + class].has_rule_not_in(self.broken[from + class]))
     }
 
-    fn least(&self, table: &BoundTable, daemon_set_index: usize, version_index: usize) -> Bound {
+    fn least_cost(&self, table: &BoundTable, daemon_set_index: usize, version_index: usize) -> Bound {
         let model = self.maker.model;
         let slot = self.slot;
         let (daemon_set, version) = (
@@ -302,9 +307,9 @@ impl RowFiller<'_> {
         );
         if let Some(kind) = self
             .kind
-            .filter(|_| self.is_uniform && self.is_covered(daemon_set, version))
+            .filter(|_| self.is_uniform && self.is_covered_by_shared_table(daemon_set, version))
         {
-            let size = Cost::from(self.group.size());
+            let size = Cost::from(self.group.node_count());
             return kind
                 .at(slot, daemon_set, version)
                 .unwrap_or_default()
@@ -316,7 +321,7 @@ impl RowFiller<'_> {
         } else {
             &[]
         };
-        let mut least = self.stay(table, daemon_set, version, daemon_sets);
+        let mut least = self.cost_without_moves(table, daemon_set, version, daemon_sets);
         let here = (daemon_set_index, version_index);
         if self.maker.updates_in >> slot & 1 == 1
             && let Some(of) = self.daemon_set
@@ -327,9 +332,9 @@ impl RowFiller<'_> {
                     .index(Some(to))
                     .zip(table.at(slot, Some(to), version))
             };
-            for (index, next) in model.updates(of, daemon_set, slot).filter_map(after) {
-                if !next.is_never() && self.may_change(table, here, (index, version_index)) {
-                    least = least.or(next.with_update());
+            for (index, next) in model.possible_updates(of, daemon_set, slot).filter_map(after) {
+                if !next.is_never() && self.is_change_legal(table, here, (index, version_index)) {
+                    least = least.lower_of(next.with_update());
                 }
             }
         }
@@ -338,14 +343,15 @@ impl RowFiller<'_> {
                 Some((
                     to,
                     moved,
-                    table.versions.index(version.rolled(to))?,
-                    table.at(slot, daemon_set, version.rolled(to))?,
+                    table.versions.index(version.rolled_to(to))?,
+                    table.at(slot, daemon_set, version.rolled_to(to))?,
                 ))
             };
-            for (to, moved, index, next) in model.rolls(self.group, version, slot).filter_map(after) {
-                if !next.is_never() && self.may_change(table, here, (daemon_set_index, index)) {
+            for (to, moved, index, next) in model.possible_rolls(self.group, version, slot).filter_map(after)
+            {
+                if !next.is_never() && self.is_change_legal(table, here, (daemon_set_index, index)) {
                     let cost = model.roll_cost(self.group, slot, (version, daemon_sets), to, moved);
-                    least = least.or(Bound::of(cost, model.scale) + next);
+                    least = least.lower_of(Bound::of(cost, model.scale) + next);
                 }
             }
         }
@@ -353,7 +359,7 @@ impl RowFiller<'_> {
     }
 
     /// The least cost if nothing moves before the hop.
-    fn stay(
+    fn cost_without_moves(
         &self,
         table: &BoundTable,
         daemon_set: PlannedVersion,
@@ -378,7 +384,7 @@ impl RowFiller<'_> {
             return Bound::NEVER;
         };
         let at = |table: &BoundTable| table.at(self.slot + 1, after.flatten(), moved);
-        let next = at(table).or_else(|| Some(at(self.kind?)?.scaled(Cost::from(self.group.size()))));
+        let next = at(table).or_else(|| Some(at(self.kind?)?.scaled(Cost::from(self.group.node_count()))));
         left + next.unwrap_or_default()
     }
 }

@@ -7,19 +7,19 @@
 use super::bound_table::SlotSet;
 use super::budget::Work;
 
-/// A condition for every choice of slots.
+/// A condition that every choice of slots must meet, by either of its two fields.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Constraint {
-    /// Nodes must be rolled in one of these slots, …
+    /// The constraint is met if nodes may be rolled in one of these slots.
     pub(crate) rolls: SlotSet,
-    /// … or DaemonSets updated or nodes rolled in one of these.
+    /// The constraint is also met if DaemonSets may be updated, or nodes rolled, in one of these slots.
     pub(crate) updates: SlotSet,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct SlotChoice {
     pub(crate) windows: SlotSet,
-    /// The slots with updates only.
+    /// The slots in which DaemonSets may be updated, but no nodes are rolled.
     pub(crate) update_only: SlotSet,
 }
 
@@ -33,18 +33,18 @@ impl SlotChoice {
 /// The limit for the number of constraints, and for the partial choices that satisfy some of them.
 const MAX_CONSTRAINTS: usize = 120;
 const MAX_PARTIAL_CHOICES: usize = 1_000;
-/// The limit for the partial sets of windows that [`choices`] examines.
+/// The limit for the partial sets of windows that [`window_sets`] examines.
 const MOST_SETS: usize = 1_000_000;
 
 /// The slots that satisfy all constraints: the fewest windows, then the fewest slots with updates only, then the latest
 /// of each; `None` if the limit is reached. `fixed` are windows that are already decided.
-pub(crate) fn fewest(
+pub(crate) fn fewest_slots(
     constraints: &[Constraint],
     slots: usize,
     fixed: Option<SlotSet>,
     work: &Work,
 ) -> Option<SlotChoice> {
-    let constraints = needed(constraints);
+    let constraints = without_redundant(constraints);
     let constraints = constraints.as_slice();
     if constraints.len() > MAX_CONSTRAINTS {
         return None;
@@ -92,8 +92,8 @@ pub(crate) fn fewest(
                 .flatten()
                 .filter(|partial| partial.met & due == due)
             {
-                if !next.iter().any(|known| known.beats(&offered)) {
-                    next.retain(|known| !offered.beats(known));
+                if !next.iter().any(|known| known.is_at_least_as_good_as(&offered)) {
+                    next.retain(|known| !offered.is_at_least_as_good_as(known));
                     next.push(offered);
                 }
             }
@@ -104,7 +104,7 @@ pub(crate) fn fewest(
         }
         partials = next;
     }
-    let best = partials.into_iter().min_by_key(PartialChoice::order)?;
+    let best = partials.into_iter().min_by_key(PartialChoice::sort_key)?;
     let back = |bits: SlotSet| {
         let set = (0..slots).filter(|slot| bits >> (slots - 1 - slot) & 1 == 1);
         set.fold(0, |all: SlotSet, slot| all | 1 << slot)
@@ -118,7 +118,7 @@ pub(crate) fn fewest(
 /// A partial choice of slots.
 #[derive(Clone, Copy, Default)]
 struct PartialChoice {
-    /// The constraints that it satisfies, one bit for each.
+    /// The constraints that this choice satisfies, one bit for each.
     met: u128,
     windows: u32,
     update_only: u32,
@@ -128,7 +128,7 @@ struct PartialChoice {
 }
 
 impl PartialChoice {
-    const fn order(&self) -> (u32, u32, SlotSet, SlotSet) {
+    const fn sort_key(&self) -> (u32, u32, SlotSet, SlotSet) {
         (
             self.windows,
             self.update_only,
@@ -137,14 +137,14 @@ impl PartialChoice {
         )
     }
 
-    /// Whether the other cannot become better than this one.
-    fn beats(&self, other: &Self) -> bool {
-        other.met & !self.met == 0 && self.order() <= other.order()
+    /// Whether `other` cannot become a better choice than this one, whatever slots are added.
+    fn is_at_least_as_good_as(&self, other: &Self) -> bool {
+        other.met & !self.met == 0 && self.sort_key() <= other.sort_key()
     }
 }
 
 /// The constraints that do not contain another constraint. Whatever satisfies these satisfies all.
-pub(crate) fn needed(constraints: &[Constraint]) -> Vec<Constraint> {
+pub(crate) fn without_redundant(constraints: &[Constraint]) -> Vec<Constraint> {
     let is_within = |inner: &Constraint, outer: &Constraint| {
         (inner.rolls | inner.updates) & !(outer.rolls | outer.updates) == 0
             && inner.updates & !outer.updates == 0
@@ -161,7 +161,7 @@ pub(crate) fn needed(constraints: &[Constraint]) -> Vec<Constraint> {
 
 /// The sets of `windows` windows that satisfy the constraints, latest first, up to a limit; and whether the list is
 /// complete.
-pub(crate) fn choices(
+pub(crate) fn window_sets(
     constraints: &[Constraint],
     slots: usize,
     windows: u32,
@@ -190,7 +190,7 @@ pub(crate) fn choices(
         if constraints.iter().any(|constraint| is_lost(&constraint)) {
             continue;
         }
-        // The latest is examined first.
+        // The latest slot is pushed last, so that it is examined first.
         open.extend((first..slots).map(|slot| (chosen | 1 << slot, slot + 1)));
     }
     (found, open.is_empty())
@@ -198,7 +198,7 @@ pub(crate) fn choices(
 
 /// The constraint for a subproblem that has no schedule with the current choice; `fails` says whether it has none for
 /// another choice, with rolls in the first slots and updates in the second.
-pub(crate) fn constraint(
+pub(crate) fn learn_constraint(
     chosen: SlotChoice,
     slots: usize,
     fails: impl Fn(SlotSet, SlotSet) -> bool,
@@ -206,21 +206,21 @@ pub(crate) fn constraint(
     let all: SlotSet = (1 << slots) - 1;
     let (windows, updates) = (chosen.windows, chosen.updates_in());
     if fails(windows, all) {
-        let most = widened(windows, slots, |windows| fails(windows, all));
+        let most = widen_while_failing(windows, slots, |windows| fails(windows, all));
         return Constraint {
             rolls: all & !most,
             updates: 0,
         };
     }
     if fails(updates, updates) {
-        let most = widened(updates, slots, |both| fails(both, both));
+        let most = widen_while_failing(updates, slots, |both| fails(both, both));
         return Constraint {
             rolls: 0,
             updates: all & !most,
         };
     }
-    let most_updates = widened(updates, slots, |updates| fails(windows, updates));
-    let most_windows = widened(windows, slots, |windows| fails(windows, windows | most_updates));
+    let most_updates = widen_while_failing(updates, slots, |updates| fails(windows, updates));
+    let most_windows = widen_while_failing(windows, slots, |windows| fails(windows, windows | most_updates));
     Constraint {
         rolls: all & !most_windows,
         updates: all & !(most_updates | most_windows),
@@ -229,15 +229,15 @@ pub(crate) fn constraint(
 
 /// Adds slots from the beginning, then from the end, for as long as the subproblem still `fails` with them. The fewer
 /// slots are left, the stronger is the constraint.
-fn widened(slots: SlotSet, number: usize, fails: impl Fn(SlotSet) -> bool) -> SlotSet {
+fn widen_while_failing(slots: SlotSet, number: usize, fails: impl Fn(SlotSet) -> bool) -> SlotSet {
     let first = |count: usize| slots | ((1 << count) - 1);
-    let with_first = first(most(number, |count| fails(first(count))));
+    let with_first = first(highest_failing(number, |count| fails(first(count))));
     let last = |count: usize| with_first | (((1 << count) - 1) << (number - count));
-    last(most(number, |count| fails(last(count))))
+    last(highest_failing(number, |count| fails(last(count))))
 }
 
-/// The highest number for which `fails` is true; it is true for 0.
-fn most(number: usize, fails: impl Fn(usize) -> bool) -> usize {
+/// The highest value up to `number` for which `fails` is true, by binary search. `fails` must be true for 0.
+fn highest_failing(number: usize, fails: impl Fn(usize) -> bool) -> usize {
     let (mut low, mut high) = (0, number);
     while low < high {
         let middle = usize::midpoint(low, high + 1);

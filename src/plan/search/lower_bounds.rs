@@ -25,30 +25,32 @@ use crate::plan::problem::groups::{
     reason = "each is a claim of its own about the nodes"
 )]
 struct GroupKind {
-    /// Whether there is a DaemonSet, and whether the platform updates it in the hop.
+    /// Whether the platform updates the group's DaemonSet in each hop; `None` without a DaemonSet.
     daemon_set: Option<bool>,
     has_static: bool,
     is_planned: bool,
     in_rollout: bool,
     follows: Follows,
     is_partial: bool,
-    /// The floor, if a node outside the group sets it. Any other ends with the first roll.
+    /// The lowest minor that a roll may reach, if a node outside the group sets it. A floor from inside the group has no
+    /// effect after the first roll.
     floor: Option<Minor>,
 }
 
 /// The most work for the tables of one set of bounds. It limits their memory to 32 MB.
-const ONE_SET: u64 = 1_000_000;
+const WORK_PER_SET_OF_BOUNDS: u64 = 1_000_000;
 
 /// The bounds of all groups.
 pub(crate) struct LowerBounds {
-    /// For each subproblem and group, one bound for each DaemonSet in their order; a single one if it has none.
+    /// The bounds by subproblem and group: one for each DaemonSet of the group in their order, or a single one if it has
+    /// none.
     subproblems: Vec<Vec<Vec<GroupBound>>>,
 }
 
 /// The least cost of a group with one of its DaemonSets. Without tables it is 0, which is never too high.
 #[derive(Default)]
 pub(crate) struct GroupBound {
-    /// Each table with the number by which its costs are multiplied.
+    /// The group's own table, and in `kind` the shared one, each with the number by which its costs are multiplied.
     own: Option<(Rc<BoundTable>, Cost)>,
     kind: Option<(Rc<BoundTable>, Cost)>,
 }
@@ -68,7 +70,7 @@ impl LowerBounds {
     /// The bounds if nodes are rolled and DaemonSets updated only in these slots.
     pub(crate) fn new(model: &Model<'_>, rolls_in: SlotSet, updates_in: SlotSet) -> Self {
         let tables = &model.budget.tables;
-        tables.lend(ONE_SET.min(tables.left() / 2), |work| {
+        tables.run_with_at_most(WORK_PER_SET_OF_BOUNDS.min(tables.steps_left() / 2), |work| {
             let mut tables = Tables {
                 maker: TableMaker {
                     model,
@@ -83,7 +85,7 @@ impl LowerBounds {
                 subproblem
                     .groups
                     .iter()
-                    .map(|group| tables.group(subproblem, group))
+                    .map(|group| tables.bounds_of_group(subproblem, group))
                     .collect()
             };
             Self {
@@ -113,7 +115,7 @@ struct Tables<'a> {
 }
 
 impl Tables<'_> {
-    fn group(&mut self, subproblem: &Subproblem, group: &NodeGroup) -> Vec<GroupBound> {
+    fn bounds_of_group(&mut self, subproblem: &Subproblem, group: &NodeGroup) -> Vec<GroupBound> {
         let daemon_sets =
             (0..group.daemon_sets.len().max(1)).map(|position| group.daemon_sets.get(position).copied());
         let bounds = daemon_sets.map(|daemon_set| {
@@ -121,8 +123,8 @@ impl Tables<'_> {
             if self.work.is_spent() {
                 return GroupBound::default();
             }
-            let bound = self.bound(
-                group.with_daemon_set(daemon_set),
+            let bound = self.bound_of_group(
+                group.reduced_to_daemon_set(daemon_set),
                 daemon_set.map(|daemon_set| &subproblem.daemon_sets[daemon_set]),
             );
             bound.unwrap_or_default()
@@ -130,22 +132,22 @@ impl Tables<'_> {
         bounds.collect()
     }
 
-    /// `None` if too little work is left.
-    fn bound(&mut self, mut group: NodeGroup, daemon_set: Option<&DaemonSet>) -> Option<GroupBound> {
+    /// The bound of a group with one DaemonSet or none; `None` if too little work is left to make its tables.
+    fn bound_of_group(&mut self, mut group: NodeGroup, daemon_set: Option<&DaemonSet>) -> Option<GroupBound> {
         let (maker, work) = (&self.maker, self.work);
-        let size = Cost::from(group.size());
-        let kind = match kind(&group, daemon_set).map(|kind| self.kinds.entry(kind)) {
+        let size = Cost::from(group.node_count());
+        let kind = match shared_kind_of(&group, daemon_set).map(|kind| self.kinds.entry(kind)) {
             Some(Entry::Occupied(known)) => Some(Rc::clone(known.get())),
             Some(Entry::Vacant(new)) => {
-                let (sample, daemon_set) = maker.sample(*new.key());
-                let table = maker.table(&sample, daemon_set.as_ref(), None, work)?;
+                let (sample, daemon_set) = maker.sample_of_kind(*new.key());
+                let table = maker.make_table(&sample, daemon_set.as_ref(), None, work)?;
                 Some(Rc::clone(new.insert(Rc::new(table))))
             }
             None => None,
         };
         let is_covered = kind.is_some()
-            && group.start().minor.is_some()
-            && daemon_set.is_none_or(|daemon_set| daemon_set.start().is_some());
+            && group.version_today().minor.is_some()
+            && daemon_set.is_none_or(|daemon_set| daemon_set.version_today().is_some());
         // Equal nodes cost a multiple of one of them, so groups of any size share that table.
         let factor = match &mut group.classes[..] {
             [class] => Cost::from(std::mem::replace(&mut class.size, 1)),
@@ -154,7 +156,7 @@ impl Tables<'_> {
         let own = match (!is_covered).then(|| self.own.entry((group, daemon_set.map(DaemonSet::shape)))) {
             Some(Entry::Occupied(known)) => Some(Rc::clone(known.get())),
             Some(Entry::Vacant(new)) => {
-                let table = maker.table(&new.key().0, daemon_set, kind.as_deref(), work)?;
+                let table = maker.make_table(&new.key().0, daemon_set, kind.as_deref(), work)?;
                 Some(Rc::clone(new.insert(Rc::new(table))))
             }
             None => None,
@@ -168,7 +170,7 @@ impl Tables<'_> {
 
 impl TableMaker<'_> {
     /// A node that has been moved, and its DaemonSet, as an example of a kind.
-    fn sample(&self, kind: GroupKind) -> (NodeGroup, Option<DaemonSet>) {
+    fn sample_of_kind(&self, kind: GroupKind) -> (NodeGroup, Option<DaemonSet>) {
         let low = self.model.base;
         let profile = Profile {
             kubelet: Some(low),
@@ -178,7 +180,7 @@ impl TableMaker<'_> {
             is_planned: kind.is_planned,
             follows: kind.follows,
             floor: kind.floor,
-            ..Profile::nothing()
+            ..Profile::empty()
         };
         let mut group = NodeGroup::new(NodeClass::new(profile, 1));
         group.is_partial = kind.is_partial;
@@ -195,7 +197,7 @@ impl TableMaker<'_> {
 }
 
 /// The kind whose table applies to a group once all its nodes run one minor; `None` if they would still differ.
-fn kind(group: &NodeGroup, daemon_set: Option<&DaemonSet>) -> Option<GroupKind> {
+fn shared_kind_of(group: &NodeGroup, daemon_set: Option<&DaemonSet>) -> Option<GroupKind> {
     let first = &group.classes.first()?.profile;
     first.kubelet?;
     let follows = group.follows?;
@@ -210,7 +212,7 @@ fn kind(group: &NodeGroup, daemon_set: Option<&DaemonSet>) -> Option<GroupKind> 
             follows,
             is_partial: group.is_partial,
             floor: group
-                .floor()
+                .lowest_minor_for_roll()
                 .filter(|&floor| profile().all(|profile| profile.kubelet < Some(floor))),
         })
 }

@@ -44,12 +44,13 @@ pub(crate) const NEVER: Cost = Cost::MAX;
 /// The first bit of each field of a [`Cost`].
 #[derive(Clone, Copy)]
 pub(crate) struct Scale {
-    /// Hops after a roll. The lower bits count how many minors the rolled nodes stay behind.
+    /// The first bit of the count of hops after a roll. The lower bits count how many minors the rolled nodes stay
+    /// behind.
     early: u32,
     rolls: u32,
-    /// Rolls before a hop requires them.
+    /// The first bit of the count of rolls that are made before a hop requires them.
     needless: u32,
-    /// Nodes and DaemonSets that do not reach their required end.
+    /// The first bit of the count of nodes and DaemonSets that do not reach their required end.
     unfinished: u32,
     broken: u32,
 }
@@ -64,7 +65,7 @@ impl Scale {
             .subproblems
             .iter()
             .flat_map(|subproblem| &subproblem.groups);
-        let nodes: u64 = groups.map(NodeGroup::size).sum();
+        let nodes: u64 = groups.map(NodeGroup::node_count).sum();
         let daemon_sets: usize = problem
             .subproblems
             .iter()
@@ -95,26 +96,26 @@ impl Scale {
     }
 
     /// The part of a cost that is compared before the number of windows.
-    pub(crate) const fn before_windows(self, cost: Cost) -> Cost {
+    pub(crate) const fn part_before_windows(self, cost: Cost) -> Cost {
         cost >> self.rolls
     }
 
-    /// The part that is compared after the number of updates.
-    pub(crate) const fn after_updates(self, cost: Cost) -> Cost {
+    /// The part of a cost that is compared after the number of updates.
+    pub(crate) const fn part_after_updates(self, cost: Cost) -> Cost {
         cost & ((1 << self.rolls) - 1)
     }
 
-    /// The number of rolls in the part before the windows.
-    pub(crate) fn rolls(self, before_windows: Cost) -> usize {
+    /// The number of node rolls in a value that [`Self::part_before_windows`] has returned.
+    pub(crate) fn node_rolls(self, before_windows: Cost) -> usize {
         let mask = (1 << (self.needless - self.rolls)) - 1;
         usize::try_from(before_windows & mask).unwrap_or(usize::MAX)
     }
 
-    const fn broken(self, number: u64) -> Cost {
+    const fn cost_of_broken_rules(self, number: u64) -> Cost {
         (number as Cost) << self.broken
     }
 
-    const fn unfinished(self, number: u64) -> Cost {
+    const fn cost_of_unfinished(self, number: u64) -> Cost {
         (number as Cost) << self.unfinished
     }
 }
@@ -130,25 +131,29 @@ impl Model<'_> {
         self.hop(slot.checked_sub(1)?)
     }
 
-    pub(crate) fn lo(&self, slot: usize) -> Minor {
+    pub(crate) fn oldest_apiserver(&self, slot: usize) -> Minor {
         self.hops.slots[slot].at.lo
     }
 
     /// The kubelet of a class at `version`. A kubelet that is newer keeps its minor.
-    pub(crate) fn kubelet(class: &NodeClass, version: GroupVersion) -> Option<Minor> {
+    pub(crate) fn kubelet_minor(class: &NodeClass, version: GroupVersion) -> Option<Minor> {
         let kubelet = class.profile.kubelet?;
-        Some(version.of(class).map_or(kubelet, |version| kubelet.max(version)))
+        Some(
+            version
+                .minor_of_class(class)
+                .map_or(kubelet, |version| kubelet.max(version)),
+        )
     }
 
     /// The minor that the static kube-proxies of a class have been given. A roll to 1.32 passes over a node at 1.33.
     fn statics_moved_to(class: &NodeClass, version: GroupVersion) -> PlannedVersion {
         version
-            .of(class)
+            .minor_of_class(class)
             .filter(|&version| class.profile.kubelet.is_some_and(|kubelet| kubelet <= version))
     }
 
     /// The minors of a class's kube-proxies, static ones first.
-    pub(crate) fn proxies<'m>(
+    pub(crate) fn proxy_minors<'m>(
         class: &'m NodeClass,
         version: GroupVersion,
         daemon_sets: &'m [PlannedVersion],
@@ -164,20 +169,20 @@ impl Model<'_> {
     }
 
     /// The rules that a class breaks at a moment.
-    pub(crate) fn judge(
+    pub(crate) fn violations(
         &self,
         class: &NodeClass,
         version: GroupVersion,
         daemon_sets: &[PlannedVersion],
         moment: usize,
     ) -> Violations {
-        let kubelet = Self::kubelet(class, version);
+        let kubelet = Self::kubelet_minor(class, version);
         self.skew
-            .judge(kubelet, Self::proxies(class, version, daemon_sets), moment)
+            .judge(kubelet, Self::proxy_minors(class, version, daemon_sets), moment)
     }
 
     /// Whether a change in a slot breaks no new rule.
-    pub(crate) fn may_change(
+    pub(crate) fn is_change_legal(
         &self,
         group: &NodeGroup,
         slot: usize,
@@ -185,13 +190,13 @@ impl Model<'_> {
         to: (GroupVersion, &[PlannedVersion]),
     ) -> bool {
         group.classes.iter().all(|class| {
-            let before = self.judge(class, from.0, from.1, slot);
-            !self.judge(class, to.0, to.1, slot).adds_to(before)
+            let before = self.violations(class, from.0, from.1, slot);
+            !self.violations(class, to.0, to.1, slot).has_rule_not_in(before)
         })
     }
 
     /// The minors to which a group may be rolled from `version`, lowest first, each with the number of nodes that move.
-    pub(crate) fn rolls(
+    pub(crate) fn possible_rolls(
         &self,
         group: &NodeGroup,
         version: GroupVersion,
@@ -200,12 +205,12 @@ impl Model<'_> {
         let kubelets = group
             .classes
             .iter()
-            .filter_map(|class| Self::kubelet(class, version));
+            .filter_map(|class| Self::kubelet_minor(class, version));
         let lowest = kubelets.min().filter(|_| group.is_planned);
-        let lo = self.lo(slot);
+        let lo = self.oldest_apiserver(slot);
         let minors = lowest.into_iter().flat_map(move |lowest| {
             // A node group on 1.33 and 1.35 cannot be set to 1.34, so even `--node-step one` takes it to 1.35.
-            let floor = group.floor().unwrap_or(lowest).max(lowest);
+            let floor = group.lowest_minor_for_roll().unwrap_or(lowest).max(lowest);
             let highest = if self.settings.node_step_one {
                 lo.min(self.problem.platform.release_after(lowest).max(floor))
             } else {
@@ -213,21 +218,21 @@ impl Model<'_> {
             };
             floor.max(self.base).number()..=highest.number()
         });
-        self.releases(minors, slot).filter_map(move |to| {
+        self.offered_minors(minors, slot).filter_map(move |to| {
             let moved = group
                 .classes
                 .iter()
-                .filter(|class| Self::moves(class, version, to));
+                .filter(|class| Self::is_moved_by_roll(class, version, to));
             let moved = moved.map(|class| class.size).sum();
             (moved > 0).then_some((to, moved))
         })
     }
 
     /// Whether a class moves if its group is rolled from `version` to `to`.
-    pub(crate) fn moves(class: &NodeClass, version: GroupVersion, to: Minor) -> bool {
+    pub(crate) fn is_moved_by_roll(class: &NodeClass, version: GroupVersion, to: Minor) -> bool {
         let moved = Self::statics_moved_to(class, version);
         let mut statics = class.profile.statics.iter().map(|&minor| moved.unwrap_or(minor));
-        Self::kubelet(class, version)
+        Self::kubelet_minor(class, version)
             .is_some_and(|kubelet| kubelet < to || kubelet == to && statics.any(|minor| minor != to))
     }
 
@@ -242,14 +247,14 @@ impl Model<'_> {
     ) -> Cost {
         let moved = Cost::from(moved);
         let early = Cost::from(u64::try_from(self.last - slot).unwrap_or(u64::MAX));
-        let low = Cost::from(to.distance(self.lo(slot)));
+        let low = Cost::from(to.distance(self.oldest_apiserver(slot)));
         let mut cost = moved * (low + (early << self.scale.early) + (1 << self.scale.rolls));
-        let is_needed = |class: &NodeClass| self.is_needed_now(class, slot, from);
+        let is_needed = |class: &NodeClass| self.is_roll_needed_now(class, slot, from);
         let mut movers = group
             .classes
             .iter()
-            .filter(|class| Self::moves(class, from.0, to));
-        if self.finishes_first(slot)
+            .filter(|class| Self::is_moved_by_roll(class, from.0, to));
+        if self.finishes_running_upgrade_first(slot)
             || self.settings.keep_rollback && !group.is_partial && !movers.any(is_needed)
         {
             cost += moved << self.scale.needless;
@@ -258,13 +263,14 @@ impl Model<'_> {
     }
 
     /// Whether the hop after `slot` finishes an upgrade that is under way, and goes before all that it does not need.
-    pub(crate) fn finishes_first(&self, slot: usize) -> bool {
-        self.settings.finishes_first() && self.hop(slot).is_some_and(|hop| !hop.raises_newest())
+    pub(crate) fn finishes_running_upgrade_first(&self, slot: usize) -> bool {
+        self.settings.finishes_running_upgrade_first()
+            && self.hop(slot).is_some_and(|hop| !hop.raises_newest())
     }
 
     /// Whether the roll of a class cannot wait for a later slot: it is out of policy, it must end at the target, or
     /// the next hop would leave it or one of its DaemonSets too far behind.
-    fn is_needed_now(
+    fn is_roll_needed_now(
         &self,
         class: &NodeClass,
         slot: usize,
@@ -273,19 +279,19 @@ impl Model<'_> {
         let Some(hop) = self.hop(slot) else {
             return true;
         };
-        if !self.judge(class, version, daemon_sets, slot).is_empty() {
+        if !self.violations(class, version, daemon_sets, slot).is_empty() {
             return true;
         }
         if !hop.raises_newest() {
             return false;
         }
-        let half = self.hops.half(slot);
-        let kubelet = Self::kubelet(class, version);
-        let statics = Self::proxies(class, version, daemon_sets).take(class.profile.statics.len());
+        let half = self.hops.mid_hop_moment(slot);
+        let kubelet = Self::kubelet_minor(class, version);
+        let statics = Self::proxy_minors(class, version, daemon_sets).take(class.profile.statics.len());
         self.skew.judge(kubelet, statics, half).has_behind()
             || class.profile.pods.iter().any(|&(daemon_set, minor)| {
                 let own = daemon_sets[daemon_set].unwrap_or(minor);
-                let lo = self.lo(slot);
+                let lo = self.oldest_apiserver(slot);
                 let mut above = (own.number() + 1..=lo.number()).map(Minor::new);
                 let is_near = |to: Minor| kubelet.is_none_or(|kubelet| !self.skew.is_apart(to, kubelet));
                 self.skew.is_proxy_behind(half, own)
@@ -294,28 +300,29 @@ impl Model<'_> {
     }
 
     /// The minors to which a DaemonSet may be updated from `version`, lowest first.
-    pub(crate) fn updates(
+    pub(crate) fn possible_updates(
         &self,
         daemon_set: &DaemonSet,
         version: PlannedVersion,
         slot: usize,
     ) -> impl Iterator<Item = Minor> + use<> {
-        let span = daemon_set.span_at(version);
-        let lo = self.lo(slot);
+        let span = daemon_set.minor_range_at(version);
+        let lo = self.oldest_apiserver(slot);
         let base = self.base;
         let minors = span
             .into_iter()
             .flat_map(move |(low, high)| high.max(low.next()).max(base).number()..=lo.number());
-        self.releases(minors, slot)
+        self.offered_minors(minors, slot)
     }
 
-    /// Those of these minors that the platform has. It has that of its control plane, whatever that is.
-    fn releases<I: Iterator<Item = u16>>(
+    /// The minors among `minors` for which the platform has a release. The minor of the control plane in `slot` always
+    /// counts.
+    fn offered_minors<I: Iterator<Item = u16>>(
         &self,
         minors: I,
         slot: usize,
     ) -> impl Iterator<Item = Minor> + use<I> {
-        let (platform, lo) = (self.problem.platform, self.lo(slot));
+        let (platform, lo) = (self.problem.platform, self.oldest_apiserver(slot));
         minors
             .map(Minor::new)
             .filter(move |it| platform.has_release(*it) || *it == lo)
@@ -344,60 +351,67 @@ impl Model<'_> {
         slot: usize,
     ) -> Option<GroupVersion> {
         let hop = self.hop(slot)?;
-        let moved = version.after(group, hop);
+        let moved = version.after_hop(group, hop);
         let is_legal = group.classes.iter().all(|class| {
             if hop.raises_newest() {
-                // Bound nodes are judged by their own apiserver.
-                let is_bound = version.is_bound(class, hop.from);
-                let kubelet = Self::kubelet(class, version).filter(|_| !is_bound);
+                // A node that moves with its own apiserver is judged by that one.
+                let is_bound = version.moves_with_own_apiserver(class, hop.from);
+                let kubelet = Self::kubelet_minor(class, version).filter(|_| !is_bound);
                 let exempt = if is_bound { class.profile.statics.len() } else { 0 };
-                let proxies = Self::proxies(class, version, before).skip(exempt);
-                let half = self.skew.judge(kubelet, proxies, self.hops.half(slot));
-                if half.has_behind() || self.is_pushed_apart(class, (version, before), (moved, after)) {
+                let proxies = Self::proxy_minors(class, version, before).skip(exempt);
+                let half = self.skew.judge(kubelet, proxies, self.hops.mid_hop_moment(slot));
+                if half.has_behind()
+                    || self.is_pair_pushed_further_apart(class, (version, before), (moved, after))
+                {
                     return false;
                 }
             }
             // Bound nodes move before the platform's DaemonSet, and the nodes that it replaces after it.
-            let between = if version.is_bound(class, hop.from) {
+            let between = if version.moves_with_own_apiserver(class, hop.from) {
                 (moved, before)
             } else {
                 (version, after)
             };
             if self
-                .apart(class, (version, before))
-                .zip(self.apart(class, between))
+                .which_proxies_are_apart(class, (version, before))
+                .zip(self.which_proxies_are_apart(class, between))
                 .any(|(was, is)| is && !was)
             {
                 return false;
             }
-            let today = self.judge(class, version, before, slot);
-            !self.judge(class, moved, after, slot + 1).adds_to(today)
+            let today = self.violations(class, version, before, slot);
+            !self
+                .violations(class, moved, after, slot + 1)
+                .has_rule_not_in(today)
         });
         is_legal.then_some(moved)
     }
 
     /// For each kube-proxy of a class, whether it is too far from the kubelet.
-    fn apart<'m>(
+    fn which_proxies_are_apart<'m>(
         &'m self,
         class: &'m NodeClass,
         (version, daemon_sets): (GroupVersion, &'m [PlannedVersion]),
     ) -> impl Iterator<Item = bool> + 'm {
-        let kubelet = Self::kubelet(class, version);
-        let proxies = Self::proxies(class, version, daemon_sets);
+        let kubelet = Self::kubelet_minor(class, version);
+        let proxies = Self::proxy_minors(class, version, daemon_sets);
         proxies.map(move |proxy| kubelet.is_some_and(|kubelet| self.skew.is_apart(proxy, kubelet)))
     }
 
     /// Whether the distance of a pair that is too far apart increases.
-    fn is_pushed_apart(
+    fn is_pair_pushed_further_apart(
         &self,
         class: &NodeClass,
         from: (GroupVersion, &[PlannedVersion]),
         to: (GroupVersion, &[PlannedVersion]),
     ) -> bool {
-        let (Some(kubelet), Some(moved)) = (Self::kubelet(class, from.0), Self::kubelet(class, to.0)) else {
+        let (Some(kubelet), Some(moved)) = (
+            Self::kubelet_minor(class, from.0),
+            Self::kubelet_minor(class, to.0),
+        ) else {
             return false;
         };
-        let proxies = Self::proxies(class, from.0, from.1).zip(Self::proxies(class, to.0, to.1));
+        let proxies = Self::proxy_minors(class, from.0, from.1).zip(Self::proxy_minors(class, to.0, to.1));
         let mut apart = proxies.filter(|&(proxy, _)| self.skew.is_apart(proxy, kubelet));
         apart.any(|(proxy, after)| after.distance(moved) > proxy.distance(kubelet))
     }
@@ -416,16 +430,16 @@ impl Model<'_> {
             return 0;
         }
         let broken = group.classes.iter().map(|class| {
-            let broken = self.judge(class, version, daemon_sets, slot);
+            let broken = self.violations(class, version, daemon_sets, slot);
             broken.count() * class.size
         });
-        let mut cost = self.scale.broken(broken.sum());
+        let mut cost = self.scale.cost_of_broken_rules(broken.sum());
         if hop.is_none() && self.ends_at_target && group.is_planned {
             let late = group.classes.iter().filter(|class| {
                 let ends = self.settings.finish_nodes || class.profile.in_rollout;
-                ends && Self::moves(class, version, self.target)
+                ends && Self::is_moved_by_roll(class, version, self.target)
             });
-            cost += self.scale.unfinished(late.map(|class| class.size).sum());
+            cost += self.scale.cost_of_unfinished(late.map(|class| class.size).sum());
         }
         cost
     }
@@ -434,12 +448,12 @@ impl Model<'_> {
     pub(crate) fn is_unfinished(&self, daemon_set: &DaemonSet, version: PlannedVersion, slot: usize) -> bool {
         let is_below = |(low, _): (Minor, Minor)| low < self.target;
         let ends = self.hop(slot).is_none() && self.ends_at_target && self.settings.finish_nodes;
-        ends && daemon_set.span_at(version).is_some_and(is_below)
+        ends && daemon_set.minor_range_at(version).is_some_and(is_below)
     }
 
     /// The cost of an unfinished DaemonSet.
-    pub(crate) const fn unfinished_daemon_set(&self) -> Cost {
-        self.scale.unfinished(1)
+    pub(crate) const fn unfinished_daemon_set_cost(&self) -> Cost {
+        self.scale.cost_of_unfinished(1)
     }
 }
 
@@ -447,13 +461,13 @@ impl Model<'_> {
 pub(crate) enum Move {
     /// A group is rolled.
     Roll {
-        /// Its index in the subproblem.
+        /// The index of the group in the subproblem.
         group: usize,
         to: Minor,
     },
     /// A DaemonSet is updated.
     Update {
-        /// Its index in the subproblem.
+        /// The index of the DaemonSet in the subproblem.
         daemon_set: usize,
         to: Minor,
     },
@@ -471,7 +485,7 @@ pub(crate) struct Counts {
 #[derive(Clone)]
 pub(crate) struct Schedule {
     pub(crate) counts: Counts,
-    /// The part of the cost after the updates, if it was requested.
+    /// The part of the cost that is compared after the number of updates; 0 unless the search compared tie-breaks.
     pub(crate) after_updates: Cost,
     pub(crate) moves: Moves,
 }

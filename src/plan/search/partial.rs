@@ -50,7 +50,7 @@ pub(crate) struct Rank {
 #[derive(PartialEq, Eq)]
 pub(crate) struct Entry {
     pub(crate) rank: Rank,
-    /// Of partial schedules with equal rank, the latest is examined first.
+    /// The slot that the partial schedule has reached. Among entries of equal rank, the latest slot is examined first.
     pub(crate) slot: usize,
     pub(crate) partial: usize,
     /// How many moves of the schedule were tried. It has one move for the hop, and one for each DaemonSet.
@@ -79,7 +79,7 @@ impl PartialOrd for Entry {
 }
 
 /// Whether the second partial schedule cannot lead to a better result than the first.
-pub(crate) fn beats(one: &PartialSchedule, other: &PartialSchedule) -> bool {
+pub(crate) fn is_at_least_as_good(one: &PartialSchedule, other: &PartialSchedule) -> bool {
     let by_daemon_sets = (one.updates, one.late).cmp(&(other.updates, other.late)).then(
         if one.daemon_set_low <= other.daemon_set_low {
             Ordering::Equal
@@ -92,7 +92,7 @@ pub(crate) fn beats(one: &PartialSchedule, other: &PartialSchedule) -> bool {
             .schedules
             .iter()
             .zip(&other.schedules)
-            .all(|(one, other)| Rc::ptr_eq(one, other) || one.beat(other))
+            .all(|(one, other)| Rc::ptr_eq(one, other) || one.is_nowhere_costlier_than(other))
 }
 
 impl Rank {
@@ -110,12 +110,12 @@ impl Rank {
 }
 
 /// The moves that lead to a partial schedule, by slot.
-pub(crate) fn moves(partials: &[PartialSchedule], end: usize, last: usize) -> Vec<Vec<Move>> {
+pub(crate) fn moves_leading_to(partials: &[PartialSchedule], end: usize, last: usize) -> Vec<Vec<Move>> {
     let parent =
         |&index: &usize| (!matches!(partials[index].event, Event::Start)).then_some(partials[index].parent);
     let mut chain: Vec<usize> = std::iter::successors(Some(end), parent).collect();
     chain.reverse();
-    let rolls = rolls(partials, &chain);
+    let rolls = rolls_in_chain(partials, &chain);
     let mut moves: Vec<Vec<Move>> = vec![Vec::new(); last + 1];
     for (index, rolls) in chain.into_iter().zip(rolls) {
         let partial = &partials[index];
@@ -131,7 +131,7 @@ pub(crate) fn moves(partials: &[PartialSchedule], end: usize, last: usize) -> Ve
 }
 
 /// The rolls within each partial schedule of a chain.
-fn rolls(partials: &[PartialSchedule], chain: &[usize]) -> Vec<Vec<Move>> {
+fn rolls_in_chain(partials: &[PartialSchedule], chain: &[usize]) -> Vec<Vec<Move>> {
     let mut rolls: Vec<Vec<Move>> = vec![Vec::new(); chain.len()];
     let groups = chain.first().map_or(0, |&first| partials[first].schedules.len());
     #[expect(

@@ -11,7 +11,7 @@ pub(crate) struct Reachable {
     pub(crate) reached: Vec<Reached>,
     /// The least cost to the end.
     pub(crate) least: Cost,
-    /// The least number of updates to the end, for each of its DaemonSets.
+    /// The least number of updates to the end, for each of the group's DaemonSets.
     pub(crate) updates: Vec<u32>,
 }
 
@@ -41,8 +41,8 @@ impl Reachable {
         self.reached.get(at)
     }
 
-    /// Whether no schedule of the other is cheaper to the same version.
-    pub(crate) fn beat(&self, other: &Self) -> bool {
+    /// Whether this set reaches every version of `other` at the same or a lower cost.
+    pub(crate) fn is_nowhere_costlier_than(&self, other: &Self) -> bool {
         other.reached.iter().all(|schedule| {
             self.at(schedule.version)
                 .is_some_and(|own| own.cost <= schedule.cost)
@@ -50,7 +50,7 @@ impl Reachable {
     }
 }
 
-/// Finds them for one group.
+/// The search for the versions that one node group can reach in a slot.
 pub(crate) struct ReachableSearch<'a> {
     pub(crate) model: &'a Model<'a>,
     pub(crate) group: &'a NodeGroup,
@@ -69,20 +69,21 @@ pub(crate) struct ReachableSearch<'a> {
 }
 
 impl ReachableSearch<'_> {
-    /// The reached schedules, with the rolls that may follow them; `None` if none leads to the end.
+    /// Finds the versions that the group can have: those in `reached`, and those that rolls lead to from there. `None` if
+    /// none leads to the end.
     pub(crate) fn find(mut self, reached: impl Iterator<Item = Reached>) -> Option<Reachable> {
         self.counts = vec![PackedCounts::NEVER; self.group.daemon_sets.len()];
         for reached in reached {
-            self.add(reached, || true);
+            self.add_if_cheapest(reached, || true);
         }
         if self.may_roll && self.group.is_planned {
-            self.roll();
+            self.add_rolls();
         }
-        self.end()
+        self.into_reachable()
     }
 
     /// The least cost of a schedule to the end. The number of updates is stored too.
-    fn price_to_end(&mut self, version: GroupVersion, cost: Cost) -> Cost {
+    fn least_cost_to_end(&mut self, version: GroupVersion, cost: Cost) -> Cost {
         let model = self.model;
         if self.slot > model.last {
             return cost;
@@ -105,7 +106,7 @@ impl ReachableSearch<'_> {
     }
 
     /// Adds a schedule if it is the cheapest to its version, leads to the end, and is allowed.
-    fn add(&mut self, reached: Reached, is_legal: impl FnOnce() -> bool) {
+    fn add_if_cheapest(&mut self, reached: Reached, is_legal: impl FnOnce() -> bool) {
         let known = self
             .found
             .reached
@@ -113,9 +114,9 @@ impl ReachableSearch<'_> {
         if known.is_ok_and(|known| self.found.reached[known].cost <= reached.cost) {
             return;
         }
-        let to_end = self.price_to_end(reached.version, reached.cost);
+        let to_end = self.least_cost_to_end(reached.version, reached.cost);
         let scale = self.model.scale;
-        if to_end == NEVER || scale.before_windows(to_end) > self.at_most || !is_legal() {
+        if to_end == NEVER || scale.part_before_windows(to_end) > self.at_most || !is_legal() {
             return;
         }
         self.found.least = self.found.least.min(to_end);
@@ -126,16 +127,16 @@ impl ReachableSearch<'_> {
     }
 
     /// Adds the rolls that may follow. Rolls only go up, so a schedule is final when it is reached.
-    fn roll(&mut self) {
+    fn add_rolls(&mut self) {
         let model = self.model;
         let (group, slot, daemon_sets) = (self.group, self.slot, self.daemon_sets);
         let mut next = 0;
         while let Some(&schedule) = self.found.reached.get(next) {
-            for (to, moved) in model.rolls(group, schedule.version, slot) {
-                let version = schedule.version.rolled(to);
+            for (to, moved) in model.possible_rolls(group, schedule.version, slot) {
+                let version = schedule.version.rolled_to(to);
                 let mut cost = model.roll_cost(group, slot, (schedule.version, daemon_sets), to, moved);
                 if !self.compares_tie_breaks {
-                    cost -= model.scale.after_updates(cost);
+                    cost -= model.scale.part_after_updates(cost);
                 }
                 let reached = Reached {
                     version,
@@ -143,8 +144,8 @@ impl ReachableSearch<'_> {
                     from: schedule.version,
                     is_roll: true,
                 };
-                self.add(reached, || {
-                    model.may_change(
+                self.add_if_cheapest(reached, || {
+                    model.is_change_legal(
                         group,
                         slot,
                         (schedule.version, daemon_sets),
@@ -156,11 +157,11 @@ impl ReachableSearch<'_> {
         }
     }
 
-    fn end(self) -> Option<Reachable> {
+    fn into_reachable(self) -> Option<Reachable> {
         if self.found.reached.is_empty() {
             return None;
         }
-        let before = self.model.scale.before_windows(self.found.least);
+        let before = self.model.scale.part_before_windows(self.found.least);
         let is_end = self.slot > self.model.last;
         let updates = self
             .counts

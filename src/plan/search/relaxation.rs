@@ -18,9 +18,10 @@ pub(crate) struct Relaxation<'a> {
     work: &'a Work,
 }
 
-/// The first and the last slot for the first roll, then for the second, and so on; the same for updates.
+/// The first and the last slot in which the first roll can be made, then the second roll, and so on; likewise for
+/// updates.
 #[derive(Default)]
-pub(crate) struct Spans {
+pub(crate) struct SlotRanges {
     pub(crate) rolls: Vec<(usize, usize)>,
     pub(crate) updates: Vec<(usize, usize)>,
 }
@@ -35,7 +36,7 @@ struct RelaxedState {
 }
 
 impl<'a> Relaxation<'a> {
-    /// The group with its DaemonSet at that position.
+    /// Reduces a subproblem to `group` and its DaemonSet at `position`.
     pub(crate) fn new(
         model: &'a Model<'a>,
         subproblem: &'a Subproblem,
@@ -48,49 +49,54 @@ impl<'a> Relaxation<'a> {
         let daemon_set = group.daemon_sets.get(position);
         Self {
             model,
-            group: group.with_daemon_set(daemon_set.copied()),
+            group: group.reduced_to_daemon_set(daemon_set.copied()),
             daemon_set: daemon_set.map(|&daemon_set| &subproblem.daemon_sets[daemon_set]),
             bound,
             work,
         }
     }
 
-    /// The spans over all schedules within these slots and up to this cost; `None` if there is no schedule. If the
-    /// number of updates is not limited, they are not counted. Without work left, nothing is known and there are no
-    /// spans.
-    pub(crate) fn spans(&self, rolls_in: SlotSet, updates_in: SlotSet, at_most: Counts) -> Option<Spans> {
+    /// The slots in which each necessary roll and update can be made, over all schedules within these slots and up to
+    /// this cost; `None` if there is no schedule. If the number of updates is not limited, they are not counted. Without
+    /// work left, nothing is known and there are no spans.
+    pub(crate) fn slot_ranges(
+        &self,
+        rolls_in: SlotSet,
+        updates_in: SlotSet,
+        at_most: Counts,
+    ) -> Option<SlotRanges> {
         let start = RelaxedState {
-            daemon_set: self.daemon_set.and_then(DaemonSet::start),
-            version: self.group.start(),
+            daemon_set: self.daemon_set.and_then(DaemonSet::version_today),
+            version: self.group.version_today(),
             cost: 0,
             updates: 0,
         };
         let mut seen = Occurrences::default();
         let mut states: Vec<RelaxedState> = Vec::new();
-        self.add(&mut states, 0, start, at_most);
+        self.add_state(&mut states, 0, start, at_most);
         for slot in 0..=self.model.last {
             let mut next = 0;
             while let Some(&state) = states.get(next) {
-                self.work.spend(self.group.weight() + states.len() / 16);
+                self.work.spend(self.group.work_to_judge() + states.len() / 16);
                 if self.work.is_spent() {
-                    return Some(Spans::default());
+                    return Some(SlotRanges::default());
                 }
                 if updates_in >> slot & 1 == 1 {
-                    self.update(&mut states, slot, state, at_most);
+                    self.add_updated_states(&mut states, slot, state, at_most);
                 }
                 if rolls_in >> slot & 1 == 1 {
-                    self.roll(&mut states, slot, state, at_most);
+                    self.add_rolled_states(&mut states, slot, state, at_most);
                 }
                 next += 1;
             }
             for state in &states {
-                seen.note(self.rolls(state), slot, |seen| &mut seen.rolls);
-                seen.note(state.updates, slot, |seen| &mut seen.updates);
+                seen.record_count(self.rolls_per_node(state), slot, |seen| &mut seen.rolls);
+                seen.record_count(state.updates, slot, |seen| &mut seen.updates);
             }
             let Some(hop) = self.model.hop(slot) else { break };
             let mut after = Vec::new();
             for state in states {
-                self.hop(&mut after, (slot, hop), state, at_most);
+                self.add_state_after_hop(&mut after, (slot, hop), state, at_most);
             }
             states = after;
         }
@@ -99,16 +105,16 @@ impl<'a> Relaxation<'a> {
                 + self.model.unfinished_cost(
                     &self.group,
                     state.version,
-                    &self.daemon_sets(state.daemon_set),
+                    &self.daemon_set_versions(state.daemon_set),
                     self.model.last,
                 );
-            self.model.scale.before_windows(cost) <= at_most.before_windows
+            self.model.scale.part_before_windows(cost) <= at_most.before_windows
         };
         // Only the rolls and updates that every schedule has are necessary.
         states.retain(is_reached);
-        let rolls = states.iter().map(|state| self.rolls(state)).min()?;
+        let rolls = states.iter().map(|state| self.rolls_per_node(state)).min()?;
         let updates = states.iter().map(|state| state.updates).min()?;
-        let mut spans = seen.spans();
+        let mut spans = seen.slot_ranges();
         spans.rolls.truncate(usize::try_from(rolls).unwrap_or(usize::MAX));
         spans
             .updates
@@ -116,25 +122,27 @@ impl<'a> Relaxation<'a> {
         Some(spans)
     }
 
-    fn daemon_sets(&self, daemon_set: PlannedVersion) -> Vec<PlannedVersion> {
+    fn daemon_set_versions(&self, daemon_set: PlannedVersion) -> Vec<PlannedVersion> {
         self.daemon_set.map(|_| daemon_set).into_iter().collect()
     }
 
     /// How often the nodes of a state were rolled; 0 if not all are rolled together.
-    fn rolls(&self, state: &RelaxedState) -> u32 {
+    fn rolls_per_node(&self, state: &RelaxedState) -> u32 {
         if self.group.classes.len() > 1 {
             return 0;
         }
         let rolls = self
             .model
             .scale
-            .rolls(self.model.scale.before_windows(state.cost));
-        let size = usize::try_from(self.group.size()).unwrap_or(usize::MAX).max(1);
+            .node_rolls(self.model.scale.part_before_windows(state.cost));
+        let size = usize::try_from(self.group.node_count())
+            .unwrap_or(usize::MAX)
+            .max(1);
         u32::try_from(rolls / size).unwrap_or(u32::MAX)
     }
 
     /// Adds a state from which the end can still be reached at this cost, unless an equally good one exists.
-    fn add(
+    fn add_state(
         &self,
         states: &mut Vec<RelaxedState>,
         slot: usize,
@@ -146,14 +154,14 @@ impl<'a> Relaxation<'a> {
             return false;
         }
         let scale = self.model.scale;
-        let before = scale.before_windows(state.cost + rest.cost());
+        let before = scale.part_before_windows(state.cost + rest.cost());
         if before > at_most.before_windows {
             return false;
         }
         if at_most.updates == u32::MAX {
             state.updates = 0;
         } else if before == at_most.before_windows {
-            let needed = rest.counts().updates_at(scale.before_windows(rest.cost()));
+            let needed = rest.counts().updates_at(scale.part_before_windows(rest.cost()));
             if state.updates + needed > at_most.updates {
                 return false;
             }
@@ -170,10 +178,16 @@ impl<'a> Relaxation<'a> {
         is_new
     }
 
-    fn update(&self, states: &mut Vec<RelaxedState>, slot: usize, state: RelaxedState, at_most: Counts) {
+    fn add_updated_states(
+        &self,
+        states: &mut Vec<RelaxedState>,
+        slot: usize,
+        state: RelaxedState,
+        at_most: Counts,
+    ) {
         let Some(daemon_set) = self.daemon_set else { return };
-        let before = self.daemon_sets(state.daemon_set);
-        for to in self.model.updates(daemon_set, state.daemon_set, slot) {
+        let before = self.daemon_set_versions(state.daemon_set);
+        for to in self.model.possible_updates(daemon_set, state.daemon_set, slot) {
             let after = [Some(to)];
             let updated = RelaxedState {
                 daemon_set: Some(to),
@@ -181,55 +195,61 @@ impl<'a> Relaxation<'a> {
                 ..state
             };
             let from = (state.version, before.as_slice());
-            if self.is_cheap(slot, &updated, at_most)
+            if self.is_within_cost(slot, &updated, at_most)
                 && self
                     .model
-                    .may_change(&self.group, slot, from, (state.version, &after))
+                    .is_change_legal(&self.group, slot, from, (state.version, &after))
             {
-                self.add(states, slot, updated, at_most);
+                self.add_state(states, slot, updated, at_most);
             }
         }
     }
 
-    fn roll(&self, states: &mut Vec<RelaxedState>, slot: usize, state: RelaxedState, at_most: Counts) {
-        let daemon_sets = self.daemon_sets(state.daemon_set);
-        for (to, moved) in self.model.rolls(&self.group, state.version, slot) {
-            let version = state.version.rolled(to);
+    fn add_rolled_states(
+        &self,
+        states: &mut Vec<RelaxedState>,
+        slot: usize,
+        state: RelaxedState,
+        at_most: Counts,
+    ) {
+        let daemon_sets = self.daemon_set_versions(state.daemon_set);
+        for (to, moved) in self.model.possible_rolls(&self.group, state.version, slot) {
+            let version = state.version.rolled_to(to);
             let from = (state.version, daemon_sets.as_slice());
             let cost = self.model.roll_cost(&self.group, slot, from, to, moved);
             let rolled = RelaxedState {
                 version,
-                cost: state.cost + cost - self.model.scale.after_updates(cost),
+                cost: state.cost + cost - self.model.scale.part_after_updates(cost),
                 ..state
             };
-            if self.is_cheap(slot, &rolled, at_most)
+            if self.is_within_cost(slot, &rolled, at_most)
                 && self
                     .model
-                    .may_change(&self.group, slot, from, (version, &daemon_sets))
+                    .is_change_legal(&self.group, slot, from, (version, &daemon_sets))
             {
-                self.add(states, slot, rolled, at_most);
+                self.add_state(states, slot, rolled, at_most);
             }
         }
     }
 
-    fn is_cheap(&self, slot: usize, state: &RelaxedState, at_most: Counts) -> bool {
+    fn is_within_cost(&self, slot: usize, state: &RelaxedState, at_most: Counts) -> bool {
         let rest = self.bound.at(slot, state.daemon_set, state.version);
         !rest.is_never()
-            && self.model.scale.before_windows(state.cost + rest.cost()) <= at_most.before_windows
+            && self.model.scale.part_before_windows(state.cost + rest.cost()) <= at_most.before_windows
     }
 
-    fn hop(
+    fn add_state_after_hop(
         &self,
         after: &mut Vec<RelaxedState>,
         (slot, hop): (usize, &Hop),
         state: RelaxedState,
         at_most: Counts,
     ) {
-        let before = self.daemon_sets(state.daemon_set);
+        let before = self.daemon_set_versions(state.daemon_set);
         let daemon_set = self
             .daemon_set
             .and_then(|daemon_set| Model::daemon_set_after(daemon_set, state.daemon_set, hop));
-        let daemon_sets = self.daemon_sets(daemon_set);
+        let daemon_sets = self.daemon_set_versions(daemon_set);
         let Some(version) =
             self.model
                 .version_after_hop(&self.group, state.version, (&before, &daemon_sets), slot)
@@ -245,7 +265,7 @@ impl<'a> Relaxation<'a> {
                     .unfinished_cost(&self.group, state.version, &before, slot),
             ..state
         };
-        self.add(after, slot + 1, passed, at_most);
+        self.add_state(after, slot + 1, passed, at_most);
     }
 }
 
@@ -257,7 +277,12 @@ struct Occurrences {
 }
 
 impl Occurrences {
-    fn note(&mut self, number: u32, slot: usize, of: impl Fn(&mut Self) -> &mut Vec<Option<(usize, usize)>>) {
+    fn record_count(
+        &mut self,
+        number: u32,
+        slot: usize,
+        of: impl Fn(&mut Self) -> &mut Vec<Option<(usize, usize)>>,
+    ) {
         let number = usize::try_from(number).unwrap_or_default();
         let seen = of(self);
         if seen.len() <= number {
@@ -267,7 +292,7 @@ impl Occurrences {
         seen[number] = Some((first, slot));
     }
 
-    fn spans(&self) -> Spans {
+    fn slot_ranges(&self) -> SlotRanges {
         // If some schedule has made its first roll by slot 1 (at 1.31), and another is still without one in slot 2 (at
         // 1.32), the first roll lies in slots 1 to 2. The same holds for the second roll, and for updates.
         let of = |seen: &[Option<(usize, usize)>]| {
@@ -276,7 +301,7 @@ impl Occurrences {
                 .map_while(|&[one, next]| Some((next?.0, one?.1)));
             pairs.collect()
         };
-        Spans {
+        SlotRanges {
             rolls: of(&self.rolls),
             updates: of(&self.updates),
         }

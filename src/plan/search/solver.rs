@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use super::best_first::{Objective, Outcome, Query, Search};
 use super::bound::Bound;
 use super::bound_table::SlotSet;
-use super::budget::{ONE_SEARCH, Work};
+use super::budget::{STEPS_PER_SEARCH, Work};
 use super::constraints::SlotChoice;
 use super::lower_bounds::LowerBounds;
 use super::model::{Cost, Counts, Model, Move, NEVER, Schedule};
@@ -18,7 +18,7 @@ use crate::plan::problem::groups::{DaemonSet, DaemonSetShape, PlannedVersion, Pr
 pub(crate) struct DeadEnd {
     /// The index of the subproblem.
     pub(crate) subproblem: usize,
-    /// Whether this is certain, or the search was stopped.
+    /// Whether it is certain that the subproblem has no schedule. False if the search was stopped.
     pub(crate) is_certain: bool,
 }
 
@@ -41,8 +41,8 @@ struct Found {
 }
 
 impl Found {
-    /// Whether it is cheap enough and within these slots.
-    fn answers(&self, rolls_in: SlotSet, updates_in: SlotSet, at_most: Counts) -> bool {
+    /// Whether the schedule costs no more than `at_most`, and moves only in these slots.
+    fn fits_slots_and_cost(&self, rolls_in: SlotSet, updates_in: SlotSet, at_most: Counts) -> bool {
         self.rolls_in & !rolls_in == 0
             && self.updates_in & !updates_in == 0
             && self.schedule.counts <= at_most
@@ -57,7 +57,7 @@ pub(crate) struct Cheapest {
     pub(crate) same_as: usize,
     /// Whether a cheaper schedule may exist, because the search was stopped.
     pub(crate) is_approximate: bool,
-    /// Whether anything of it moves.
+    /// Whether the subproblem's schedule has any roll or update.
     pub(crate) has_moves: bool,
 }
 
@@ -88,36 +88,38 @@ impl<'a> Solver<'a> {
     }
 
     /// The number of node rolls in a cost.
-    pub(crate) fn rolls(&self, counts: Counts) -> usize {
-        self.model.scale.rolls(counts.before_windows)
+    pub(crate) fn node_rolls(&self, counts: Counts) -> usize {
+        self.model.scale.node_rolls(counts.before_windows)
     }
 
     /// The cost of every subproblem if it may move in any slot.
-    pub(crate) fn cheapest_of_all(&self) -> Result<Vec<Cheapest>, DeadEnd> {
+    pub(crate) fn cheapest_of_each_subproblem(&self) -> Result<Vec<Cheapest>, DeadEnd> {
         // Half of the work is kept for a shorter plan.
         let any = &self.model.budget.any;
-        any.lend(any.left() / 2, |any| self.cheapest_with(any))
+        any.run_with_at_most(any.steps_left() / 2, |any| self.cheapest_of_each_with_work(any))
     }
 
-    fn cheapest_with(&self, any: &Work) -> Result<Vec<Cheapest>, DeadEnd> {
+    fn cheapest_of_each_with_work(&self, any: &Work) -> Result<Vec<Cheapest>, DeadEnd> {
         let mut updates = 0;
         let mut known: HashMap<_, usize> = HashMap::new();
         let mut subproblems: Vec<Cheapest> = Vec::new();
         for index in 0..self.model.problem.subproblems.len() {
-            let same_as = *known.entry(shape(self.subproblem(index))).or_insert(index);
-            let lowest = self.lowest(index).counts;
+            let same_as = *known
+                .entry(shape_without_sizes(self.subproblem(index)))
+                .or_insert(index);
+            let lowest = self.lower_bound(index).counts;
             // Only a schedule in which no group gives way to another stays the best with other numbers of nodes.
             let is_shared = same_as != index
                 && self.bounds.is_complete(index)
                 && !subproblems[same_as].is_approximate
-                && subproblems[same_as].counts == self.lowest(same_as).counts;
+                && subproblems[same_as].counts == self.lower_bound(same_as).counts;
             subproblems.push(if is_shared {
                 Cheapest {
                     counts: lowest,
                     ..subproblems[same_as]
                 }
             } else {
-                self.cheapest(index, lowest, any)?
+                self.cheapest_of_subproblem(index, lowest, any)?
             });
             updates += subproblems[index].counts.updates;
             if updates > self.model.budget.updates && self.model.last > 0 {
@@ -130,7 +132,12 @@ impl<'a> Solver<'a> {
         Ok(subproblems)
     }
 
-    fn cheapest(&self, subproblem: usize, lowest: Counts, any: &Work) -> Result<Cheapest, DeadEnd> {
+    fn cheapest_of_subproblem(
+        &self,
+        subproblem: usize,
+        lowest: Counts,
+        any: &Work,
+    ) -> Result<Cheapest, DeadEnd> {
         let query = |at_most: Option<Counts>, objective: Objective| Query {
             rolls_in: self.all,
             updates_in: self.all,
@@ -174,7 +181,7 @@ impl<'a> Solver<'a> {
                 counts: schedule.counts,
                 same_as: subproblem,
                 is_approximate,
-                has_moves: self.keep(subproblem, schedule),
+                has_moves: self.store_schedule(subproblem, schedule),
             }),
             Outcome::Infeasible => stuck(true),
             Outcome::Stopped => stuck(false),
@@ -187,7 +194,7 @@ impl<'a> Solver<'a> {
 
     fn search_with(&self, work: &Work, bounds: &LowerBounds, subproblem: usize, query: &Query) -> Outcome {
         let model = self.model;
-        work.lend(ONE_SEARCH, |work| {
+        work.run_with_at_most(STEPS_PER_SEARCH, |work| {
             Search {
                 model,
                 bounds,
@@ -199,8 +206,8 @@ impl<'a> Solver<'a> {
     }
 
     /// Stores a schedule; returns whether it moves anything.
-    pub(crate) fn keep(&self, subproblem: usize, schedule: Schedule) -> bool {
-        let (rolls_in, updates_in) = slots_of(&schedule);
+    pub(crate) fn store_schedule(&self, subproblem: usize, schedule: Schedule) -> bool {
+        let (rolls_in, updates_in) = slots_with_moves(&schedule);
         self.found.borrow_mut()[subproblem].push(Found {
             rolls_in,
             updates_in,
@@ -218,7 +225,7 @@ impl<'a> Solver<'a> {
     }
 
     /// The cheapest schedule of a subproblem within these slots and up to this cost; `None` if the search was stopped.
-    pub(crate) fn within(
+    pub(crate) fn cheapest_within_slots(
         &self,
         subproblem: usize,
         rolls_in: SlotSet,
@@ -234,7 +241,7 @@ impl<'a> Solver<'a> {
         match self.search(&self.bounds, subproblem, &query) {
             Outcome::Found(schedule) => {
                 let counts = schedule.counts;
-                self.keep(subproblem, schedule);
+                self.store_schedule(subproblem, schedule);
                 Some(Ok(counts))
             }
             Outcome::Infeasible => Some(Err(Infeasible)),
@@ -250,11 +257,11 @@ impl<'a> Solver<'a> {
         updates_in: SlotSet,
         at_most: Counts,
     ) -> Option<bool> {
-        let answers = |found: &Found| found.answers(rolls_in, updates_in, at_most);
+        let answers = |found: &Found| found.fits_slots_and_cost(rolls_in, updates_in, at_most);
         if self.found.borrow()[subproblem].iter().any(answers) {
             return Some(true);
         }
-        let found = self.within(subproblem, rolls_in, updates_in, at_most)?;
+        let found = self.cheapest_within_slots(subproblem, rolls_in, updates_in, at_most)?;
         Some(found.is_ok())
     }
 
@@ -263,14 +270,14 @@ impl<'a> Solver<'a> {
     }
 
     /// The lower bounds of each group of a subproblem, and of the subproblem.
-    pub(crate) fn lowest(&self, subproblem: usize) -> LowerBound {
-        self.lowest_by(&self.bounds, subproblem)
+    pub(crate) fn lower_bound(&self, subproblem: usize) -> LowerBound {
+        self.lower_bound_by(&self.bounds, subproblem)
     }
 
-    pub(crate) fn lowest_by(&self, bounds: &LowerBounds, subproblem: usize) -> LowerBound {
+    pub(crate) fn lower_bound_by(&self, bounds: &LowerBounds, subproblem: usize) -> LowerBound {
         let of = self.subproblem(subproblem);
         let scale = self.model.scale;
-        let start: Vec<PlannedVersion> = of.daemon_sets.iter().map(DaemonSet::start).collect();
+        let start: Vec<PlannedVersion> = of.daemon_sets.iter().map(DaemonSet::version_today).collect();
         let mut daemon_sets = vec![0; of.daemon_sets.len()];
         let mut groups = Vec::with_capacity(of.groups.len());
         let mut sum: Cost = 0;
@@ -284,7 +291,7 @@ impl<'a> Solver<'a> {
                         .daemon_sets
                         .get(position)
                         .and_then(|&daemon_set| start[daemon_set]);
-                    bound.at(0, daemon_set, group.start())
+                    bound.at(0, daemon_set, group.version_today())
                 });
             let of_daemon_sets: Vec<Bound> = of_daemon_sets.collect();
             let least = of_daemon_sets
@@ -293,7 +300,7 @@ impl<'a> Solver<'a> {
                 .max()
                 .unwrap_or_default();
             let least = if least == NEVER { 0 } else { least };
-            let before_windows = scale.before_windows(least);
+            let before_windows = scale.part_before_windows(least);
             groups.push(before_windows);
             sum += least;
             for (&daemon_set, bound) in group.daemon_sets.iter().zip(of_daemon_sets) {
@@ -305,17 +312,17 @@ impl<'a> Solver<'a> {
         }
         LowerBound {
             counts: Counts {
-                before_windows: scale.before_windows(sum),
+                before_windows: scale.part_before_windows(sum),
                 updates: daemon_sets.iter().sum(),
             },
-            after_updates: scale.after_updates(sum),
+            after_updates: scale.part_after_updates(sum),
             groups,
             daemon_sets,
         }
     }
 
     /// The schedule of a subproblem within the chosen slots; `None` if the search was stopped.
-    pub(crate) fn best(
+    pub(crate) fn best_schedule(
         &self,
         bounds: &LowerBounds,
         subproblem: usize,
@@ -339,9 +346,10 @@ impl<'a> Solver<'a> {
 
     /// A stored schedule within the chosen slots. There is one, because the slots were chosen so that each subproblem
     /// has a schedule.
-    pub(crate) fn take(&self, subproblem: usize, chosen: SlotChoice, at_most: Counts) -> Schedule {
+    pub(crate) fn stored_schedule(&self, subproblem: usize, chosen: SlotChoice, at_most: Counts) -> Schedule {
         let found = self.found.borrow();
-        let answers = |found: &&Found| found.answers(chosen.windows, chosen.updates_in(), at_most);
+        let answers =
+            |found: &&Found| found.fits_slots_and_cost(chosen.windows, chosen.updates_in(), at_most);
         let schedule = found[subproblem]
             .iter()
             .find(answers)
@@ -358,7 +366,7 @@ impl<'a> Solver<'a> {
 pub(crate) struct Infeasible;
 
 /// The slots in which nodes are rolled, and those in which DaemonSets are updated.
-fn slots_of(schedule: &Schedule) -> (SlotSet, SlotSet) {
+fn slots_with_moves(schedule: &Schedule) -> (SlotSet, SlotSet) {
     let in_slots = |is_such: fn(&Move) -> bool| {
         let slots = (0..)
             .zip(&schedule.moves)
@@ -371,15 +379,23 @@ fn slots_of(schedule: &Schedule) -> (SlotSet, SlotSet) {
     )
 }
 
-/// The DaemonSets, and for each group what its classes run.
-type Shape<'a> = (Vec<DaemonSetShape>, Vec<Vec<&'a Profile>>);
+/// A subproblem without its numbers of nodes.
+#[derive(PartialEq, Eq, Hash)]
+struct Shape<'a> {
+    daemon_sets: Vec<DaemonSetShape>,
+    /// For each group, what its classes run.
+    groups: Vec<Vec<&'a Profile>>,
+}
 
 /// Everything about a subproblem except the number of nodes.
-fn shape(subproblem: &Subproblem) -> Shape<'_> {
+fn shape_without_sizes(subproblem: &Subproblem) -> Shape<'_> {
     let daemon_sets = subproblem.daemon_sets.iter().map(DaemonSet::shape);
     let groups = subproblem
         .groups
         .iter()
         .map(|group| group.classes.iter().map(|class| &class.profile).collect());
-    (daemon_sets.collect(), groups.collect())
+    Shape {
+        daemon_sets: daemon_sets.collect(),
+        groups: groups.collect(),
+    }
 }

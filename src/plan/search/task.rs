@@ -58,7 +58,7 @@ impl<'a> Task<'a> {
                 self.problem,
                 slots,
                 minors,
-                self.settings.keep_rollback || self.settings.finishes_first(),
+                self.settings.keep_rollback || self.settings.finishes_running_upgrade_first(),
             ),
         }
     }
@@ -70,7 +70,7 @@ impl<'a> Task<'a> {
         let mut reached: Option<Solution> = None;
         let (mut failed, mut dead_end) = (last + 1, None::<DeadEnd>);
         loop {
-            match least(&Solver::new(&self.model(last))) {
+            match cheapest_solution(&Solver::new(&self.model(last))) {
                 Ok(solution) => reached = Some(solution),
                 Err(subproblem) => (failed, dead_end) = (last, Some(subproblem)),
             }
@@ -83,19 +83,19 @@ impl<'a> Task<'a> {
         }
     }
 
-    /// The windows and node rolls of the least moves to the target; `None` if it is not reached, or if they are
-    /// not proved to be the least.
-    pub(crate) fn price(&self) -> Option<(usize, usize)> {
+    /// The numbers of windows and of node rolls in the cheapest schedule to the target; `None` if it is not reached, or
+    /// if they are not proved to be the least.
+    pub(crate) fn windows_and_rolls(&self) -> Option<(usize, usize)> {
         let model = self.model(self.hops.slots.len() - 1);
         let solver = Solver::new(&model);
-        let subproblems = solver.cheapest_of_all().ok()?;
+        let subproblems = solver.cheapest_of_each_subproblem().ok()?;
         let windows = WindowChooser::new(&solver, &subproblems)
             .fewest_windows()?
             .windows
             .count_ones();
         let rolls = subproblems
             .iter()
-            .map(|subproblem| solver.rolls(subproblem.counts))
+            .map(|subproblem| solver.node_rolls(subproblem.counts))
             .sum();
         solver
             .is_proved
@@ -105,11 +105,11 @@ impl<'a> Task<'a> {
 }
 
 /// The least schedules within the fewest common windows.
-fn least(solver: &Solver<'_>) -> Result<Solution, DeadEnd> {
-    let subproblems = solver.cheapest_of_all()?;
+fn cheapest_solution(solver: &Solver<'_>) -> Result<Solution, DeadEnd> {
+    let subproblems = solver.cheapest_of_each_subproblem()?;
     let chooser = WindowChooser::new(solver, &subproblems);
     let (chosen, targets) = chooser.choose();
-    let chosen = windows::latest(&chooser, chosen, &targets);
+    let chosen = windows::with_latest_updates(&chooser, chosen, &targets);
     let bounds = LowerBounds::new(solver.model, chosen.windows, chosen.updates_in());
     let mut schedules: Vec<Schedule> = Vec::with_capacity(subproblems.len());
     for (index, subproblem) in subproblems.iter().enumerate() {
@@ -117,19 +117,19 @@ fn least(solver: &Solver<'_>) -> Result<Solution, DeadEnd> {
         // A pool of 3 nodes and one of 30 with the same versions can share a schedule only if it is the best for each
         // of their groups. A compromise between groups depends on their sizes.
         let shared = schedules.get(subproblem.same_as).filter(|schedule| {
-            schedule.after_updates == solver.lowest_by(&bounds, subproblem.same_as).after_updates
+            schedule.after_updates == solver.lower_bound_by(&bounds, subproblem.same_as).after_updates
         });
-        let stored = || solver.take(subproblem.same_as, chosen, targets[subproblem.same_as]);
+        let stored = || solver.stored_schedule(subproblem.same_as, chosen, targets[subproblem.same_as]);
         schedules.push(match shared {
             Some(schedule) => schedule.clone(),
-            None if subproblem.has_moves && !subproblem.is_approximate => {
-                solver.best(&bounds, index, chosen, target).unwrap_or_else(stored)
-            }
+            None if subproblem.has_moves && !subproblem.is_approximate => solver
+                .best_schedule(&bounds, index, chosen, target)
+                .unwrap_or_else(stored),
             None => stored(),
         });
     }
     let lower_bound = (0..subproblems.len())
-        .map(|subproblem| solver.rolls(solver.lowest(subproblem).counts))
+        .map(|subproblem| solver.node_rolls(solver.lower_bound(subproblem).counts))
         .sum();
     Ok(Solution {
         last: solver.model.last,

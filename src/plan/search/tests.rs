@@ -12,7 +12,7 @@ use crate::plan::steps::{Cause, Plan};
 use crate::plan::upgrade::upgrade_within;
 use crate::policy::policy_file;
 
-/// The minors of a kubelet and its kube-proxy, and the DaemonSet.
+/// A node of a test: the minor of its kubelet, that of its kube-proxy, and the number of the kube-proxy's DaemonSet.
 type Versions = (u16, u16, u16);
 
 fn cluster(nodes: &[Versions]) -> Inventory {
@@ -51,7 +51,7 @@ fn cluster(nodes: &[Versions]) -> Inventory {
     }
 }
 
-fn planned(budget: &Budget, inventory: &Inventory, pair: u16, target: u16) -> Plan {
+fn plan_with_budget(budget: &Budget, inventory: &Inventory, pair: u16, target: u16) -> Plan {
     let text = format!("name: a\nlimits: [{{component: kube-proxy, reference: kubelet, older: {pair}}}]\n");
     let policy = policy_file::from_text("a.yaml", &text).unwrap();
     let made = upgrade_within(
@@ -74,7 +74,7 @@ fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
     ];
     for (nodes, pair, target) in clusters {
         let inventory = cluster(nodes);
-        let least = planned(&Budget::default(), &inventory, pair, target);
+        let least = plan_with_budget(&Budget::default(), &inventory, pair, target);
         assert!(least.proved && least.obstacle.is_none());
         let counts = |plan: &Plan| (plan.hops, plan.node_rolls, plan.windows, plan.kube_proxy_updates);
         let mut unproved = 0;
@@ -95,7 +95,7 @@ fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
                     ..Budget::default()
                 },
             ] {
-                let made = planned(&budget, &inventory, pair, target);
+                let made = plan_with_budget(&budget, &inventory, pair, target);
                 let cause = made.obstacle.as_ref().map(|obstacle| &obstacle.cause);
                 std::assert_matches!(cause, None | Some(Cause::SearchStopped), "{steps}: {cause:?}");
                 assert!(
@@ -117,7 +117,7 @@ fn with_any_limit_a_plan_is_legal_and_proved_only_if_it_is_the_least() {
 fn a_plan_stops_before_it_has_too_many_updates_but_corrects_today() {
     let inventory = cluster(&[(29, 26, 0)]);
     for (updates, hops) in [(0, 0), (1, 3), (2, 5)] {
-        let made = planned(
+        let made = plan_with_budget(
             &Budget {
                 updates,
                 ..Budget::default()
@@ -133,7 +133,7 @@ fn a_plan_stops_before_it_has_too_many_updates_but_corrects_today() {
     }
 }
 
-fn either(one: usize, other: usize) -> Constraint {
+fn rolls_in_either_slot(one: usize, other: usize) -> Constraint {
     Constraint {
         rolls: 1 << one | 1 << other,
         updates: 0,
@@ -142,11 +142,13 @@ fn either(one: usize, other: usize) -> Constraint {
 
 #[test]
 fn windows_are_not_chosen_among_too_many_conditions_or_sets() {
-    let fewest = |constraints: &[Constraint]| constraints::fewest(constraints, 24, None, &Work::new(0));
+    let fewest = |constraints: &[Constraint]| constraints::fewest_slots(constraints, 24, None, &Work::new(0));
     let pairs: Vec<Constraint> = (0..17)
-        .flat_map(|one| (0..one).map(move |other| either(one, other)))
+        .flat_map(|one| (0..one).map(move |other| rolls_in_either_slot(one, other)))
         .collect();
-    let far: Vec<Constraint> = (0..12).map(|slot| either(slot, slot + 12)).collect();
+    let far: Vec<Constraint> = (0..12)
+        .map(|slot| rolls_in_either_slot(slot, slot + 12))
+        .collect();
     assert_eq!((fewest(&pairs[..121]), fewest(&far)), (None, None));
     assert!(fewest(&pairs[..120]).is_some());
     assert_eq!(
@@ -160,12 +162,19 @@ fn windows_are_not_chosen_among_too_many_conditions_or_sets() {
 
 #[test]
 fn sets_of_windows_are_listed_latest_first_up_to_a_limit() {
-    let choices = |at_most| constraints::choices(&[either(0, 1), either(2, 3)], 4, 2, at_most);
+    let choices = |at_most| {
+        constraints::window_sets(
+            &[rolls_in_either_slot(0, 1), rolls_in_either_slot(2, 3)],
+            4,
+            2,
+            at_most,
+        )
+    };
     assert_eq!(choices(9), (vec![0b1010, 0b0110, 0b1001, 0b0101], true));
     assert_eq!(choices(1), (vec![0b1010], false));
     // Ten of forty slots are found only if a set is given up as soon as it has missed a constraint.
-    let first: Vec<Constraint> = (0..10).map(|slot| either(slot, slot)).collect();
-    assert_eq!(constraints::choices(&first, 40, 10, 9), (vec![0x3ff], true));
+    let first: Vec<Constraint> = (0..10).map(|slot| rolls_in_either_slot(slot, slot)).collect();
+    assert_eq!(constraints::window_sets(&first, 40, 10, 9), (vec![0x3ff], true));
 }
 
 #[test]
@@ -174,7 +183,7 @@ fn a_subproblem_may_need_either_another_window_or_another_slot_for_updates() {
         windows: 0b001,
         update_only: 0b010,
     };
-    let constraint = constraints::constraint(chosen, 3, |rolls, updates| {
+    let constraint = constraints::learn_constraint(chosen, 3, |rolls, updates| {
         rolls & 0b010 == 0 && updates & 0b100 == 0
     });
     assert_eq!((constraint.rolls, constraint.updates), (0b110, 0b100));
@@ -204,14 +213,14 @@ fn every_two_constraints_over_three_slots_get_the_best_of_all_choices() {
                 .filter(|&it| meets(it, one) && meets(it, other))
                 .min_by_key(order);
             assert_eq!(
-                constraints::fewest(&[one, other], 3, fixed, &Work::new(0)),
+                constraints::fewest_slots(&[one, other], 3, fixed, &Work::new(0)),
                 best,
                 "{one:?} {other:?}"
             );
         }
         let is_one_enough = implies(one, other) || implies(other, one);
         assert_eq!(
-            constraints::needed(&[one, other]).len() == 1,
+            constraints::without_redundant(&[one, other]).len() == 1,
             is_one_enough,
             "{one:?} {other:?}"
         );
@@ -225,19 +234,19 @@ fn a_plan_is_not_proved_if_some_sets_of_windows_were_not_tried() {
         window_sets: 1,
         ..Budget::default()
     };
-    assert!(!planned(&budget, &inventory, 1, 36).proved);
+    assert!(!plan_with_budget(&budget, &inventory, 1, 36).proved);
 }
 
 #[test]
 fn equal_subproblems_get_the_same_plan_wherever_the_tables_end() {
     let inventory = cluster(&[(27, 27, 0), (27, 27, 1), (27, 27, 2)]);
-    let least = planned(&Budget::default(), &inventory, 3, 31);
+    let least = plan_with_budget(&Budget::default(), &inventory, 3, 31);
     for steps in 0..200 {
         let budget = Budget {
             tables: Work::new(steps),
             ..Budget::default()
         };
-        assert_eq!(planned(&budget, &inventory, 3, 31), least, "{steps}");
+        assert_eq!(plan_with_budget(&budget, &inventory, 3, 31), least, "{steps}");
     }
 }
 
@@ -246,8 +255,8 @@ fn one_more_equal_node_needs_no_table_of_its_own() {
     let nodes = [(27, 27, 0), (28, 28, 0), (27, 27, 1), (28, 28, 1), (28, 28, 1)];
     let [four, five] = [4, 5].map(|number| {
         let budget = Budget::default();
-        planned(&budget, &cluster(&nodes[..number]), 3, 31);
-        budget.tables.left()
+        plan_with_budget(&budget, &cluster(&nodes[..number]), 3, 31);
+        budget.tables.steps_left()
     });
     assert_eq!(four, five);
 }
@@ -257,15 +266,15 @@ fn a_third_kube_proxy_of_a_node_counts_as_more_work() {
     let profile = groups::Profile {
         statics: vec![Minor::new(29), Minor::new(30)],
         pods: vec![(0, Minor::new(30))],
-        ..groups::Profile::nothing()
+        ..groups::Profile::empty()
     };
-    assert_eq!(NodeGroup::new(NodeClass::new(profile, 1)).weight(), 2);
+    assert_eq!(NodeGroup::new(NodeClass::new(profile, 1)).work_to_judge(), 2);
 }
 
 #[test]
 fn the_example_of_the_first_page_is_planned_as_it_says() {
     let inventory = cluster(&[(27, 30, 0), (27, 30, 0), (29, 30, 0), (29, 30, 0), (29, 30, 0)]);
-    let plan = planned(&Budget::default(), &inventory, 3, 33);
+    let plan = plan_with_budget(&Budget::default(), &inventory, 3, 33);
     let steps = plan
         .steps
         .iter()

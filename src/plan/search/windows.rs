@@ -1,8 +1,8 @@
 //! Chooses the slots that all subproblems share: first the windows, then the slots with updates only.
 //!
 //! The latest slots do not always give the latest updates. With slots 1 and 3, two updates may both need slot 1; with
-//! slots 1 and 2, only one may. So [`latest`] ends with a branch and bound: it allows updates in every slot, and while
-//! they use too many, it forbids or keeps the first undecided one.
+//! slots 1 and 2, only one may. So [`with_latest_updates`] ends with a branch and bound: it allows updates in every slot,
+//! and while they use too many, it forbids or keeps the first undecided one.
 
 use super::best_first::{Objective, Outcome, Query};
 use super::bound_table::SlotSet;
@@ -18,12 +18,15 @@ pub(crate) struct WindowChooser<'a> {
     /// The subproblems that need to be checked: those that move something, and of equal subproblems only one.
     pub(crate) asked: Vec<usize>,
     pub(crate) subproblems: &'a [Cheapest],
-    /// The requirements that are known from the beginning.
+    /// The constraints that are known before any choice of slots is tried.
     first: Vec<Constraint>,
 }
 
-/// Windows, and the cost of each subproblem with them.
-type Trade = (SlotSet, Vec<Counts>);
+/// A set of windows, and the cost of each subproblem with them.
+struct WindowCosts {
+    windows: SlotSet,
+    counts: Vec<Counts>,
+}
 
 /// Whether updates are limited to certain slots too.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,14 +63,14 @@ impl<'a> WindowChooser<'a> {
         }
     }
 
-    fn everything(&self) -> SlotChoice {
+    fn all_slots_as_windows(&self) -> SlotChoice {
         SlotChoice {
             windows: self.solver.all,
             update_only: 0,
         }
     }
 
-    fn targets(&self, updates: Updates) -> Vec<Counts> {
+    fn cost_limits(&self, updates: Updates) -> Vec<Counts> {
         let counts = self.subproblems.iter().map(|subproblem| subproblem.counts);
         counts
             .map(|counts| match updates {
@@ -79,36 +82,36 @@ impl<'a> WindowChooser<'a> {
 
     /// The fewest windows in which no subproblem costs more than without this limit.
     pub(crate) fn fewest_windows(&self) -> Option<SlotChoice> {
-        self.meet(
-            &mut self.of_rolls(),
+        self.slots_that_fit_all(
+            &mut self.known_roll_constraints(),
             None,
             Updates::InAnySlot,
-            &self.targets(Updates::InAnySlot),
+            &self.cost_limits(Updates::InAnySlot),
         )
     }
 
     /// The windows and the slots with updates only, and the cost of each subproblem with them.
     pub(crate) fn choose(&self) -> (SlotChoice, Vec<Counts>) {
-        let targets = self.targets(Updates::InChosenSlots);
-        let any = self.targets(Updates::InAnySlot);
-        let mut of_rolls = self.of_rolls();
-        let fewest = self.meet(&mut of_rolls, None, Updates::InAnySlot, &any);
+        let targets = self.cost_limits(Updates::InChosenSlots);
+        let any = self.cost_limits(Updates::InAnySlot);
+        let mut of_rolls = self.known_roll_constraints();
+        let fewest = self.slots_that_fit_all(&mut of_rolls, None, Updates::InAnySlot, &any);
         let mut constraints = [&self.first[..], &of_rolls].concat();
         // Usually the updates allow as few windows as the rolls do.
-        let both = self.meet(&mut constraints, None, Updates::InChosenSlots, &targets);
+        let both = self.slots_that_fit_all(&mut constraints, None, Updates::InChosenSlots, &targets);
         match (fewest, both) {
             (Some(fewest), Some(both)) if fewest.windows.count_ones() < both.windows.count_ones() => {
-                self.trade(fewest, &of_rolls, targets)
+                self.trade_updates_for_windows(fewest, &of_rolls, targets)
             }
             (Some(_), Some(both)) => (both, targets),
             (_, both) => {
                 self.solver.is_proved.set(false);
-                (both.unwrap_or_else(|| self.everything()), targets)
+                (both.unwrap_or_else(|| self.all_slots_as_windows()), targets)
             }
         }
     }
 
-    fn of_rolls(&self) -> Vec<Constraint> {
+    fn known_roll_constraints(&self) -> Vec<Constraint> {
         self.first
             .iter()
             .copied()
@@ -119,29 +122,30 @@ impl<'a> WindowChooser<'a> {
     /// The choice if the fewest windows need more updates than the subproblems need by themselves. Of all sets of that
     /// many windows, it takes the one with the fewest updates, then the fewest slots with updates only, then the
     /// latest.
-    fn trade(
+    fn trade_updates_for_windows(
         &self,
         first: SlotChoice,
         constraints: &[Constraint],
         targets: Vec<Counts>,
     ) -> (SlotChoice, Vec<Counts>) {
         let slots = self.solver.model.last + 1;
-        let (candidates, are_all) = constraints::choices(
+        let (candidates, are_all) = constraints::window_sets(
             constraints,
             slots,
             first.windows.count_ones(),
             self.solver.model.budget.window_sets,
         );
         self.solver.is_proved.update(|is_proved| is_proved & are_all);
-        let trades = candidates
-            .into_iter()
-            .filter_map(|windows| Some((windows, self.within(windows, &targets)?)));
-        let trades: Vec<Trade> = trades.collect();
-        let updates = |(_, counts): &Trade| counts.iter().map(|counts| counts.updates).sum::<u32>();
+        let trades = candidates.into_iter().filter_map(|windows| {
+            let counts = self.costs_with_windows(windows, &targets)?;
+            Some(WindowCosts { windows, counts })
+        });
+        let trades: Vec<WindowCosts> = trades.collect();
+        let updates = |trade: &WindowCosts| trade.counts.iter().map(|counts| counts.updates).sum::<u32>();
         let fewest = trades.iter().map(updates).min();
         let ties = trades.into_iter().filter(|trade| Some(updates(trade)) == fewest);
-        let chosen = ties.filter_map(|(windows, counts)| {
-            let chosen = self.meet(
+        let chosen = ties.filter_map(|WindowCosts { windows, counts }| {
+            let chosen = self.slots_that_fit_all(
                 &mut self.first.clone(),
                 Some(windows),
                 Updates::InChosenSlots,
@@ -152,17 +156,20 @@ impl<'a> WindowChooser<'a> {
         let fewest = chosen.min_by_key(|(chosen, _)| chosen.update_only.count_ones());
         fewest.unwrap_or_else(|| {
             self.solver.is_proved.set(false);
-            (self.everything(), targets)
+            (self.all_slots_as_windows(), targets)
         })
     }
 
     /// The cost of each subproblem with these windows and updates in any slot; `None` if a subproblem needs another
     /// window.
-    fn within(&self, windows: SlotSet, targets: &[Counts]) -> Option<Vec<Counts>> {
+    fn costs_with_windows(&self, windows: SlotSet, targets: &[Counts]) -> Option<Vec<Counts>> {
         let mut counts = targets.to_vec();
         for &subproblem in &self.asked {
             let at_most = with_any_updates(targets[subproblem]);
-            let Some(found) = self.solver.within(subproblem, windows, self.solver.all, at_most) else {
+            let Some(found) =
+                self.solver
+                    .cheapest_within_slots(subproblem, windows, self.solver.all, at_most)
+            else {
                 self.solver.is_proved.set(false);
                 return None;
             };
@@ -176,25 +183,29 @@ impl<'a> WindowChooser<'a> {
     }
 
     /// The fewest slots in which every subproblem has a schedule; `None` if they are not found.
-    fn meet(
+    fn slots_that_fit_all(
         &self,
         constraints: &mut Vec<Constraint>,
         fixed: Option<SlotSet>,
         updates: Updates,
         targets: &[Counts],
     ) -> Option<SlotChoice> {
-        self.meet_with(constraints, updates, targets, |constraints| {
-            self.fewest(constraints, fixed)
+        self.add_constraints_until_all_fit(constraints, updates, targets, |constraints| {
+            self.fewest_slots_meeting(constraints, fixed)
         })
     }
 
-    pub(crate) fn fewest(&self, constraints: &[Constraint], fixed: Option<SlotSet>) -> Option<SlotChoice> {
+    pub(crate) fn fewest_slots_meeting(
+        &self,
+        constraints: &[Constraint],
+        fixed: Option<SlotSet>,
+    ) -> Option<SlotChoice> {
         let model = self.solver.model;
-        constraints::fewest(constraints, model.last + 1, fixed, &model.budget.least)
+        constraints::fewest_slots(constraints, model.last + 1, fixed, &model.budget.least)
     }
 
     /// Adds constraints until `pick` chooses slots in which every subproblem has a schedule.
-    pub(crate) fn meet_with(
+    pub(crate) fn add_constraints_until_all_fit(
         &self,
         constraints: &mut Vec<Constraint>,
         updates: Updates,
@@ -221,12 +232,12 @@ impl<'a> WindowChooser<'a> {
             let Some(subproblem) = failing else {
                 return Some(chosen);
             };
-            constraints.extend(self.constraints(subproblem, (chosen, updates_in), targets[subproblem]));
+            constraints.extend(self.learn_constraints(subproblem, (chosen, updates_in), targets[subproblem]));
         }
     }
 
     /// The requirements of a subproblem that has no schedule with the current choice.
-    fn constraints(
+    fn learn_constraints(
         &self,
         subproblem: usize,
         (chosen, updates_in): (SlotChoice, SlotSet),
@@ -235,16 +246,24 @@ impl<'a> WindowChooser<'a> {
         let slots = self.solver.model.last + 1;
         // If a single group already has no schedule by itself, its requirement is stricter and found faster.
         let culprit = self
-            .relaxation(subproblem, target)
+            .relaxations_of(subproblem, target)
             .take_while(|_| !self.solver.model.budget.least.is_spent())
-            .find(|(relaxation, at_most)| relaxation.spans(chosen.windows, updates_in, *at_most).is_none());
+            .find(|(relaxation, at_most)| {
+                relaxation
+                    .slot_ranges(chosen.windows, updates_in, *at_most)
+                    .is_none()
+            });
         let Some((relaxation, at_most)) = culprit else {
-            return vec![constraints::constraint(chosen, slots, |rolls_in, updates_in| {
-                self.solver.has_schedule(subproblem, rolls_in, updates_in, target) == Some(false)
-            })];
+            return vec![constraints::learn_constraint(
+                chosen,
+                slots,
+                |rolls_in, updates_in| {
+                    self.solver.has_schedule(subproblem, rolls_in, updates_in, target) == Some(false)
+                },
+            )];
         };
         let spans = relaxation
-            .spans(self.solver.all, self.solver.all, at_most)
+            .slot_ranges(self.solver.all, self.solver.all, at_most)
             .unwrap_or_default();
         let rolls = spans.rolls.into_iter().map(|span| Constraint {
             rolls: relaxation::slots_between(span),
@@ -259,21 +278,23 @@ impl<'a> WindowChooser<'a> {
             constraint.rolls & chosen.windows != 0 || constraint.updates & updates_in != 0
         };
         if constraints.iter().all(is_met) {
-            return vec![constraints::constraint(chosen, slots, |rolls_in, updates_in| {
-                relaxation.spans(rolls_in, updates_in, at_most).is_none()
-            })];
+            return vec![constraints::learn_constraint(
+                chosen,
+                slots,
+                |rolls_in, updates_in| relaxation.slot_ranges(rolls_in, updates_in, at_most).is_none(),
+            )];
         }
         constraints
     }
 
     /// Each group of a subproblem with each of its DaemonSets, and its highest possible cost if everything else has its
     /// least cost.
-    fn relaxation(
+    fn relaxations_of(
         &self,
         subproblem: usize,
         target: Counts,
     ) -> impl Iterator<Item = (Relaxation<'a>, Counts)> {
-        let lowest = self.solver.lowest(subproblem);
+        let lowest = self.solver.lower_bound(subproblem);
         let of = self.solver.subproblem(subproblem);
         let pairs = of.groups.iter().enumerate().flat_map(|(group, of_group)| {
             (0..of_group.daemon_sets.len().max(1)).map(move |position| (group, position))
@@ -317,14 +338,19 @@ const fn with_any_updates(counts: Counts) -> Counts {
     }
 }
 
-/// The number of updates in each slot. The lower of two is the later one.
+/// The number of updates in each slot. Of two such lists, the one that compares lower has the later updates.
 type Lateness = Vec<usize>;
 
 /// The limit on work was reached.
 struct Stopped;
 
-/// The choice with the same windows and as many other slots in which the updates are the latest.
-pub(crate) fn latest(chooser: &WindowChooser<'_>, chosen: SlotChoice, targets: &[Counts]) -> SlotChoice {
+/// Improves `chosen` so that its updates are as late as possible, with the same windows and no more slots with updates
+/// only.
+pub(crate) fn with_latest_updates(
+    chooser: &WindowChooser<'_>,
+    chosen: SlotChoice,
+    targets: &[Counts],
+) -> SlotChoice {
     let solver = chooser.solver;
     if chosen.update_only == 0 || !solver.is_proved.get() {
         return chosen;
@@ -342,9 +368,9 @@ pub(crate) fn latest(chooser: &WindowChooser<'_>, chosen: SlotChoice, targets: &
         chosen,
         best: None,
     };
-    let searched = search.branch(chosen.update_only, 0);
+    let searched = search.explore_branch(chosen.update_only, 0);
     if searched
-        .and_then(|()| search.branch(solver.all & !chosen.windows, 0))
+        .and_then(|()| search.explore_branch(solver.all & !chosen.windows, 0))
         .is_err()
     {
         solver.is_proved.set(false);
@@ -359,15 +385,15 @@ struct Branches<'a> {
     copies: Vec<usize>,
     bounds: LowerBounds,
     constraints: Vec<Constraint>,
-    /// The best choice so far, and its updates.
+    /// The best choice so far. `best` has its number of updates in each slot.
     chosen: SlotChoice,
     best: Option<Lateness>,
 }
 
 impl Branches<'_> {
     /// Examines the choices within `allowed` that contain `kept`.
-    fn branch(&mut self, allowed: SlotSet, mut kept: SlotSet) -> Result<(), Stopped> {
-        let Some(lateness) = self.lateness(allowed)? else {
+    fn explore_branch(&mut self, allowed: SlotSet, mut kept: SlotSet) -> Result<(), Stopped> {
+        let Some(lateness) = self.latest_updates_per_slot(allowed)? else {
             return Ok(());
         };
         let slots = (0..).zip(&lateness).filter(|(_, updates)| **updates > 0);
@@ -379,18 +405,18 @@ impl Branches<'_> {
                 self.best = Some(lateness);
                 break;
             }
-            if self.fewest(allowed, kept)? > most {
+            if self.fewest_update_slots(allowed, kept)? > most {
                 break;
             }
             let first = 1 << (used & !kept).trailing_zeros();
-            self.branch(allowed & !first, kept)?;
+            self.explore_branch(allowed & !first, kept)?;
             kept |= first;
         }
         Ok(())
     }
 
     /// The latest updates if they may use these slots besides the windows; `None` if a subproblem has no schedule then.
-    fn lateness(&self, allowed: SlotSet) -> Result<Option<Lateness>, Stopped> {
+    fn latest_updates_per_slot(&self, allowed: SlotSet) -> Result<Option<Lateness>, Stopped> {
         let solver = self.chooser.solver;
         let mut lateness = vec![0; solver.model.last + 1];
         let asked = self.chooser.asked.iter().copied();
@@ -410,13 +436,13 @@ impl Branches<'_> {
                 let updates = moves.iter().filter(|moved| matches!(moved, Move::Update { .. }));
                 *all += updates.count() * self.copies[subproblem];
             }
-            solver.keep(subproblem, schedule);
+            solver.store_schedule(subproblem, schedule);
         }
         Ok(Some(lateness))
     }
 
     /// The fewest slots with updates only that are within `allowed` and contain `kept`.
-    fn fewest(&mut self, allowed: SlotSet, kept: SlotSet) -> Result<u32, Stopped> {
+    fn fewest_update_slots(&mut self, allowed: SlotSet, kept: SlotSet) -> Result<u32, Stopped> {
         let (chooser, windows) = (self.chooser, self.chosen.windows);
         let pick = |constraints: &[Constraint]| {
             let open = constraints
@@ -427,12 +453,17 @@ impl Branches<'_> {
                 ..constraint
             });
             let update_only = chooser
-                .fewest(&narrowed.collect::<Vec<_>>(), Some(windows))?
+                .fewest_slots_meeting(&narrowed.collect::<Vec<_>>(), Some(windows))?
                 .update_only
                 | kept;
             Some(SlotChoice { windows, update_only })
         };
-        let met = chooser.meet_with(&mut self.constraints, Updates::InChosenSlots, self.targets, pick);
+        let met = chooser.add_constraints_until_all_fit(
+            &mut self.constraints,
+            Updates::InChosenSlots,
+            self.targets,
+            pick,
+        );
         Ok(met.ok_or(Stopped)?.update_only.count_ones())
     }
 }

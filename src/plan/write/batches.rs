@@ -30,12 +30,16 @@ pub(crate) struct Versions {
     pub(crate) daemon_sets: Vec<PlannedVersion>,
 }
 
-/// Everything where it is today.
+/// The versions that all groups and DaemonSets run today, for each subproblem.
 pub(crate) fn versions_today(model: &Model<'_>) -> Vec<Versions> {
     let subproblems = model.problem.subproblems.iter();
     let versions = subproblems.map(|subproblem| Versions {
-        groups: subproblem.groups.iter().map(NodeGroup::start).collect(),
-        daemon_sets: subproblem.daemon_sets.iter().map(DaemonSet::start).collect(),
+        groups: subproblem.groups.iter().map(NodeGroup::version_today).collect(),
+        daemon_sets: subproblem
+            .daemon_sets
+            .iter()
+            .map(DaemonSet::version_today)
+            .collect(),
     });
     versions.collect()
 }
@@ -45,7 +49,7 @@ pub(crate) fn apply(versions: &mut [Versions], batch: &Batch) {
         Batch::Rolled { to, groups } => {
             for &(subproblem, group) in groups {
                 let version = &mut versions[subproblem].groups[group];
-                *version = version.rolled(*to);
+                *version = version.rolled_to(*to);
             }
         }
         Batch::Updated {
@@ -75,14 +79,14 @@ pub(crate) fn apply_hop(model: &Model<'_>, versions: &mut [Versions], slot: usiz
 /// The moves of a subproblem between two of its updates.
 #[derive(Default)]
 struct Phase {
-    /// The update at its beginning.
+    /// The update that begins the phase: the index of the DaemonSet, and its new minor.
     update: Option<(usize, Minor)>,
     /// The groups that are rolled, by target minor.
     rolls: BTreeMap<Minor, Vec<usize>>,
 }
 
 /// The steps of one slot, from the moves of each subproblem.
-pub(crate) fn batches(
+pub(crate) fn batches_of_slot(
     model: &Model<'_>,
     slot: usize,
     moves: &[&[Move]],
@@ -90,14 +94,14 @@ pub(crate) fn batches(
 ) -> Vec<Batch> {
     let mut subproblems: Vec<Vec<Phase>> = Vec::with_capacity(moves.len());
     for (subproblem, moves) in moves.iter().enumerate() {
-        let mut phases = phases(moves);
-        join(model, slot, subproblem, &versions[subproblem], &mut phases);
+        let mut phases = split_into_phases(moves);
+        merge_rolls_to_same_minor(model, slot, subproblem, &versions[subproblem], &mut phases);
         phases.reverse();
         subproblems.push(phases);
     }
     let mut steps = Vec::new();
     loop {
-        update(&mut subproblems, &mut steps, |phases| {
+        push_due_updates(&mut subproblems, &mut steps, |phases| {
             phases.iter().any(|phase| !phase.rolls.is_empty())
         });
         let lowest = subproblems
@@ -111,12 +115,16 @@ pub(crate) fn batches(
         }
         steps.push(Batch::Rolled { to, groups });
     }
-    update(&mut subproblems, &mut steps, |_| true);
+    push_due_updates(&mut subproblems, &mut steps, |_| true);
     steps
 }
 
 /// Adds the next updates of the subproblems for which `is_due` is true.
-fn update(subproblems: &mut [Vec<Phase>], steps: &mut Vec<Batch>, is_due: impl Fn(&[Phase]) -> bool) {
+fn push_due_updates(
+    subproblems: &mut [Vec<Phase>],
+    steps: &mut Vec<Batch>,
+    is_due: impl Fn(&[Phase]) -> bool,
+) {
     for (subproblem, phases) in subproblems.iter_mut().enumerate() {
         while let (is_due, Some(phase)) = (is_due(phases), phases.last_mut()) {
             if let Some((daemon_set, to)) = phase.update.take_if(|_| is_due) {
@@ -133,7 +141,7 @@ fn update(subproblems: &mut [Vec<Phase>], steps: &mut Vec<Batch>, is_due: impl F
     }
 }
 
-fn phases(moves: &[Move]) -> Vec<Phase> {
+fn split_into_phases(moves: &[Move]) -> Vec<Phase> {
     let mut phases = Vec::new();
     let mut phase = Phase::default();
     for moved in moves {
@@ -150,7 +158,13 @@ fn phases(moves: &[Move]) -> Vec<Phase> {
 }
 
 /// Delays a roll to the phase in which others move to the same minor, if that is allowed.
-fn join(model: &Model<'_>, slot: usize, subproblem: usize, versions: &Versions, phases: &mut [Phase]) {
+fn merge_rolls_to_same_minor(
+    model: &Model<'_>,
+    slot: usize,
+    subproblem: usize,
+    versions: &Versions,
+    phases: &mut [Phase],
+) {
     let mut daemon_sets = vec![versions.daemon_sets.clone()];
     for (daemon_set, to) in phases.iter().filter_map(|phase| phase.update) {
         let mut next = daemon_sets.last().cloned().unwrap_or_default();
@@ -165,14 +179,14 @@ fn join(model: &Model<'_>, slot: usize, subproblem: usize, versions: &Versions, 
                 continue;
             };
             let may_wait = |&group: &usize| {
-                let version = before(phases, from, group, to, versions.groups[group]);
+                let version = version_before_roll(phases, from, group, to, versions.groups[group]);
                 let group_of = &model.problem.subproblems[subproblem].groups[group];
                 let moves_between = (from..=later).any(|phase| {
                     let mut rolls = phases[phase].rolls.iter();
                     rolls.any(|(other, groups)| (phase, *other) != (from, to) && groups.contains(&group))
                 });
                 let may_stay = (from..later).all(|phase| {
-                    model.may_change(
+                    model.is_change_legal(
                         group_of,
                         slot,
                         (version, &daemon_sets[phase]),
@@ -185,7 +199,7 @@ fn join(model: &Model<'_>, slot: usize, subproblem: usize, versions: &Versions, 
                 !moves_between
                     && cost(last) <= cost(&daemon_sets[from])
                     && may_stay
-                    && model.may_change(group_of, slot, (version, last), (version.rolled(to), last))
+                    && model.is_change_legal(group_of, slot, (version, last), (version.rolled_to(to), last))
             };
             if phases[from].rolls[&to].iter().all(may_wait) {
                 let waiting = phases[from].rolls.remove(&to).unwrap_or_default();
@@ -196,11 +210,17 @@ fn join(model: &Model<'_>, slot: usize, subproblem: usize, versions: &Versions, 
 }
 
 /// The version of a group before it is rolled to `to` in a phase.
-fn before(phases: &[Phase], phase: usize, group: usize, to: Minor, start: GroupVersion) -> GroupVersion {
+fn version_before_roll(
+    phases: &[Phase],
+    phase: usize,
+    group: usize,
+    to: Minor,
+    start: GroupVersion,
+) -> GroupVersion {
     let earlier = phases[..=phase].iter().flat_map(|phase| &phase.rolls);
     let rolls = earlier.filter(|&(&other, groups)| other < to && groups.contains(&group));
     rolls
         .map(|(&other, _)| other)
         .max()
-        .map_or(start, |last| start.rolled(last))
+        .map_or(start, |last| start.rolled_to(last))
 }

@@ -7,7 +7,7 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{NodeClass, NodeGroup, PlannedVersion, Subproblem};
-use crate::plan::problem::hops::behind_after_hop;
+use crate::plan::problem::hops::rule_for_behind_after_hop;
 use crate::plan::search::lower_bounds::LowerBounds;
 use crate::plan::search::model::Model;
 use crate::plan::search::solver::DeadEnd;
@@ -24,7 +24,7 @@ pub(crate) fn obstacle_of(
     versions: &Versions,
 ) -> Obstacle {
     let hop = model.hops.slots[model.last].hop.as_ref();
-    let newest = hop.map_or_else(|| model.lo(model.last), |hop| hop.to);
+    let newest = hop.map_or_else(|| model.oldest_apiserver(model.last), |hop| hop.to);
     let obstacle = |object, rule, cause| Obstacle {
         hop: hop.map(|hop| hop.to),
         object,
@@ -35,7 +35,7 @@ pub(crate) fn obstacle_of(
         return obstacle(None, None, Cause::SearchStopped);
     }
     let subproblem = &model.problem.subproblems[dead_end.subproblem];
-    let alone = stuck_alone(task, model.last + 1, dead_end.subproblem);
+    let alone = groups_stuck_by_themselves(task, model.last + 1, dead_end.subproblem);
     let is_meant = |index: usize| alone.is_empty() || alone.contains(&index);
     let behind = (0..subproblem.groups.len())
         .filter(|&index| is_meant(index))
@@ -43,7 +43,7 @@ pub(crate) fn obstacle_of(
             let group = &subproblem.groups[index];
             let version = versions.groups[index];
             group.classes.iter().filter_map(move |class| {
-                let (component, minor, held) = behind(
+                let (component, minor, held) = component_too_far_behind(
                     model,
                     subproblem,
                     (group, class),
@@ -59,7 +59,7 @@ pub(crate) fn obstacle_of(
             newest,
             held,
         };
-        return obstacle(Some(name), Some(behind_after_hop(component)), cause);
+        return obstacle(Some(name), Some(rule_for_behind_after_hop(component)), cause);
     }
     let names = (0..subproblem.groups.len())
         .filter(|&index| is_meant(index))
@@ -73,7 +73,7 @@ pub(crate) fn obstacle_of(
 }
 
 /// The groups that cannot pass the hop even with their DaemonSets to themselves.
-fn stuck_alone(task: &Task<'_>, last: usize, subproblem: usize) -> Vec<usize> {
+fn groups_stuck_by_themselves(task: &Task<'_>, last: usize, subproblem: usize) -> Vec<usize> {
     let model = task.model(last);
     let all = (1 << (last + 1)) - 1;
     let bounds = LowerBounds::new(&model, all, all);
@@ -81,7 +81,7 @@ fn stuck_alone(task: &Task<'_>, last: usize, subproblem: usize) -> Vec<usize> {
     let daemon_sets: Vec<PlannedVersion> = of
         .daemon_sets
         .iter()
-        .map(crate::plan::problem::groups::DaemonSet::start)
+        .map(crate::plan::problem::groups::DaemonSet::version_today)
         .collect();
     let is_stuck = |index: &usize| {
         let group = &of.groups[*index];
@@ -91,34 +91,34 @@ fn stuck_alone(task: &Task<'_>, last: usize, subproblem: usize) -> Vec<usize> {
                 .daemon_sets
                 .get(position)
                 .and_then(|&daemon_set| daemon_sets[daemon_set]);
-            bound.at(0, daemon_set, group.start()).is_never()
+            bound.at(0, daemon_set, group.version_today()).is_never()
         })
     };
     (0..of.groups.len()).filter(is_stuck).collect()
 }
 
 /// The component of a class that would be too far behind during the hop, and why it cannot be upgraded.
-fn behind(
+fn component_too_far_behind(
     model: &Model<'_>,
     subproblem: &Subproblem,
     (group, class): (&NodeGroup, &NodeClass),
     (version, daemon_sets): (GroupVersion, &[PlannedVersion]),
 ) -> Option<(Component, Minor, Held)> {
     let slot = model.last;
-    let half = model.hops.half(slot);
-    let lo = model.lo(slot);
-    let is_bound = version.is_bound(class, lo);
-    let held = |kubelet: Option<Minor>| match kubelet.max(group.floor()) {
+    let half = model.hops.mid_hop_moment(slot);
+    let lo = model.oldest_apiserver(slot);
+    let is_bound = version.moves_with_own_apiserver(class, lo);
+    let held = |kubelet: Option<Minor>| match kubelet.max(group.lowest_minor_for_roll()) {
         _ if !group.is_planned && class.nodes.is_empty() => Held::NotListed,
         _ if !group.is_planned => Held::Unread,
         Some(minor) if minor > lo => Held::NewerKubelet { minor },
         _ => Held::NoStep,
     };
-    let kubelet = Model::kubelet(class, version);
+    let kubelet = Model::kubelet_minor(class, version);
     if let Some(own) = kubelet.filter(|&own| !is_bound && model.skew.is_kubelet_behind(half, own)) {
         return Some((Component::Kubelet, own, held(kubelet)));
     }
-    let statics = Model::proxies(class, version, daemon_sets).take(class.profile.statics.len());
+    let statics = Model::proxy_minors(class, version, daemon_sets).take(class.profile.statics.len());
     let lowest = statics
         .filter(|&own| !is_bound && model.skew.is_proxy_behind(half, own))
         .min();
@@ -134,7 +134,7 @@ fn behind(
         .filter(|&(_, own)| model.skew.is_proxy_behind(half, own))
         .min_by_key(|(_, own)| *own)?;
     let newest = subproblem.daemon_sets[daemon_set]
-        .span_at(daemon_sets[daemon_set])
+        .minor_range_at(daemon_sets[daemon_set])
         .map(|(_, high)| high);
     let held = match newest.filter(|&newest| newest > lo) {
         Some(minor) => Held::NewerPod { minor },

@@ -7,21 +7,21 @@ use super::batches::{Batch, Versions};
 use crate::inventory::version::Minor;
 use crate::plan::search::model::Model;
 
-/// If the first of the remaining `steps` of a slot is such a roll, moves the next update of each of these DaemonSets
-/// before it. `versions` are those before `steps`.
-pub(super) fn updates_first(model: &Model<'_>, versions: &[Versions], steps: &mut [Batch]) {
+/// If the first of the remaining `steps` of a slot is a roll that would leave kube-proxies too far behind their kubelets,
+/// moves the next update of each of their DaemonSets before it. `versions` are those before `steps`.
+pub(super) fn move_overdue_updates_first(model: &Model<'_>, versions: &[Versions], steps: &mut [Batch]) {
     let Some(Batch::Rolled { to, groups }) = steps.first() else {
         return;
     };
     if model.settings.updates_replace_nodes {
         return;
     }
-    let mut outrun = outrun(model, versions, groups, *to);
+    let mut outrun = daemon_sets_left_behind(model, versions, groups, *to);
     let mut roll = 0;
     for at in 1..steps.len() {
         if let Batch::Updated { to, daemon_set } = steps[at]
             && outrun.remove(&daemon_set)
-            && keeps_pairs(model, versions, daemon_set, to, &steps[roll..at])
+            && stays_near_its_kubelets(model, versions, daemon_set, to, &steps[roll..at])
         {
             steps[roll..=at].rotate_right(1);
             roll += 1;
@@ -30,7 +30,7 @@ pub(super) fn updates_first(model: &Model<'_>, versions: &[Versions], steps: &mu
 }
 
 /// The DaemonSets with a pod that is too far behind its kubelet once these groups are rolled to `to`.
-fn outrun(
+fn daemon_sets_left_behind(
     model: &Model<'_>,
     versions: &[Versions],
     groups: &[(usize, usize)],
@@ -40,7 +40,7 @@ fn outrun(
     for &(subproblem, group) in groups {
         let now = &versions[subproblem];
         let classes = model.problem.subproblems[subproblem].groups[group].classes.iter();
-        let moved = classes.filter(|class| Model::moves(class, now.groups[group], to));
+        let moved = classes.filter(|class| Model::is_moved_by_roll(class, now.groups[group], to));
         for &(daemon_set, today) in moved.flat_map(|class| &class.profile.pods) {
             let proxy = now.daemon_sets[daemon_set].unwrap_or(today);
             if proxy < to && model.skew.is_apart(proxy, to) {
@@ -52,8 +52,8 @@ fn outrun(
 }
 
 /// Whether a DaemonSet at `proxy` is near enough to all its kubelets, now and after each of the steps that it overtakes.
-/// [`Model::may_change`] would accept a pair that is too far apart already.
-fn keeps_pairs(
+/// [`Model::is_change_legal`] would accept a pair that is too far apart already.
+fn stays_near_its_kubelets(
     model: &Model<'_>,
     versions: &[Versions],
     (subproblem, daemon_set): (usize, usize),
@@ -64,7 +64,7 @@ fn keeps_pairs(
     all.all(|(index, group)| {
         let now = versions[subproblem].groups[index];
         let later = overtaken.iter().filter_map(|step| match step {
-            Batch::Rolled { to, groups } if groups.contains(&(subproblem, index)) => Some(now.rolled(*to)),
+            Batch::Rolled { to, groups } if groups.contains(&(subproblem, index)) => Some(now.rolled_to(*to)),
             _ => None,
         });
         let hosts =
@@ -74,7 +74,7 @@ fn keeps_pairs(
                 later
                     .clone()
                     .chain([now])
-                    .filter_map(|at| Model::kubelet(class, at))
+                    .filter_map(|at| Model::kubelet_minor(class, at))
             })
             .all(|kubelet| !model.skew.is_apart(proxy, kubelet))
     })

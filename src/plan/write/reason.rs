@@ -4,7 +4,7 @@ use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{DaemonSet, NodeGroup, PlannedVersion, Subproblem};
-use crate::plan::problem::hops::before_hop;
+use crate::plan::problem::hops::reason_before_hop;
 use crate::plan::search::model::Model;
 use crate::plan::steps::Reason;
 use crate::policy::rules::{self, Rule};
@@ -18,7 +18,7 @@ pub(crate) struct LaterSteps<'a> {
     /// Updates of the DaemonSets of the group until it is rolled again, or rolls of the groups of the DaemonSet until
     /// it is updated again.
     pub(crate) others: Vec<LaterStep>,
-    /// The next step that moves it.
+    /// The number of the next step that moves the same group or DaemonSet.
     pub(crate) again: Option<usize>,
 }
 
@@ -30,13 +30,13 @@ pub(crate) struct LaterStep {
 
 impl LaterSteps<'_> {
     /// The first of the other steps that is not possible before this one; `is_blocked` decides for its target minor.
-    fn makes_way(&self, is_blocked: impl Fn(Minor) -> bool) -> Option<&LaterStep> {
+    fn first_enabled_step(&self, is_blocked: impl Fn(Minor) -> bool) -> Option<&LaterStep> {
         self.others.iter().find(|later| is_blocked(later.to))
     }
 
-    /// Of several reasons, the first of these: a violation that ends; a later step in the same window, because of the
-    /// order; the hop that requires it; a later step; the required end at the target.
-    fn reason(
+    /// Chooses the reason for a step, in this order: a violation that ends; a later step in the same window, because of
+    /// the order; the hop that requires it; a later step; the required end at the target.
+    fn choose_reason(
         &self,
         mended: Option<&'static Rule>,
         enabled: Option<&LaterStep>,
@@ -57,7 +57,7 @@ impl LaterSteps<'_> {
 }
 
 /// Why a group is rolled from `version` to `to`.
-pub(crate) fn of_roll(
+pub(crate) fn reason_for_roll(
     model: &Model<'_>,
     (subproblem, group): (&Subproblem, &NodeGroup),
     (version, to): (GroupVersion, Minor),
@@ -67,27 +67,28 @@ pub(crate) fn of_roll(
         slot, daemon_sets, ..
     } = *ahead;
     let mended = group.classes.iter().find_map(|class| {
-        let before = model.judge(class, version, daemon_sets, slot);
-        let after = model.judge(class, version.rolled(to), daemon_sets, slot);
+        let before = model.violations(class, version, daemon_sets, slot);
+        let after = model.violations(class, version.rolled_to(to), daemon_sets, slot);
         before.without(after).rules().next()
     });
     let kubelet = group
         .classes
         .iter()
-        .filter_map(|class| Model::kubelet(class, version))
+        .filter_map(|class| Model::kubelet_minor(class, version))
         .min()?;
-    let enabled = ahead.makes_way(|proxy| model.skew.is_apart(proxy, kubelet));
-    let stranded = raising(model, slot).find_map(|(slot, hop)| {
-        let (component, minor) = stranded(model, group, (version, daemon_sets), slot)?;
-        Some(before_hop(model.skew.policy(), component, minor, hop))
+    let enabled = ahead.first_enabled_step(|proxy| model.skew.is_apart(proxy, kubelet));
+    let stranded = hops_raising_newest(model, slot).find_map(|(slot, hop)| {
+        let (component, minor) = component_too_far_behind(model, group, (version, daemon_sets), slot)?;
+        Some(reason_before_hop(model.skew.policy(), component, minor, hop))
     });
     let is_followed = group
         .daemon_sets
         .iter()
         .any(|&daemon_set| subproblem.daemon_sets[daemon_set].follows);
     let apart = || {
-        let hop = hops(model, slot).find(|&hop| is_followed && model.skew.is_apart(hop, kubelet))?;
-        Some(apart_after(
+        let hop = minors_of_later_hops(model, slot)
+            .find(|&hop| is_followed && model.skew.is_apart(hop, kubelet))?;
+        Some(pair_apart_reason(
             model.skew.policy(),
             Component::Kubelet,
             (kubelet, hop, kubelet),
@@ -96,29 +97,29 @@ pub(crate) fn of_roll(
     };
     let is_named = group.classes.iter().any(|class| class.profile.in_rollout);
     let rollout = (is_named && to == model.target).then_some(Reason::Rollout);
-    ahead.reason(
+    ahead.choose_reason(
         mended,
         enabled,
         stranded.or_else(apart),
-        rollout.or(finishes(model)),
+        rollout.or(finish_nodes_reason(model)),
     )
 }
 
 /// The component of a group that would be too far behind in the middle of the hop after `slot` if it were not rolled
 /// again.
-fn stranded(
+fn component_too_far_behind(
     model: &Model<'_>,
     group: &NodeGroup,
     (version, daemon_sets): (GroupVersion, &[PlannedVersion]),
     slot: usize,
 ) -> Option<(Component, Minor)> {
-    let moment = model.hops.half(slot);
+    let moment = model.hops.mid_hop_moment(slot);
     let behind = group.classes.iter().filter_map(|class| {
-        let kubelet = Model::kubelet(class, version)?;
+        let kubelet = Model::kubelet_minor(class, version)?;
         if model.skew.is_kubelet_behind(moment, kubelet) {
             return Some((Component::Kubelet, kubelet));
         }
-        let statics = Model::proxies(class, version, daemon_sets).take(class.profile.statics.len());
+        let statics = Model::proxy_minors(class, version, daemon_sets).take(class.profile.statics.len());
         let lowest = statics
             .filter(|&own| model.skew.is_proxy_behind(moment, own))
             .min()?;
@@ -128,7 +129,7 @@ fn stranded(
 }
 
 /// Why a DaemonSet is updated from `version` to `after`; `groups` are the nodes with its pods.
-pub(crate) fn of_update(
+pub(crate) fn reason_for_update(
     model: &Model<'_>,
     daemon_set: &DaemonSet,
     groups: &[(&NodeGroup, GroupVersion)],
@@ -140,39 +141,47 @@ pub(crate) fn of_update(
     } = *ahead;
     let mended = groups.iter().find_map(|(group, at)| {
         group.classes.iter().find_map(|class| {
-            let before = model.judge(class, *at, daemon_sets, slot);
+            let before = model.violations(class, *at, daemon_sets, slot);
             before
-                .without(model.judge(class, *at, after, slot))
+                .without(model.violations(class, *at, after, slot))
                 .rules()
                 .next()
         })
     });
-    let (lowest, _) = daemon_set.span_at(version)?;
+    let (lowest, _) = daemon_set.minor_range_at(version)?;
     let policy = model.skew.policy();
-    let enabled = ahead.makes_way(|kubelet| model.skew.is_apart(lowest, kubelet));
-    let stranded = raising(model, slot).find_map(|(slot, hop)| {
-        let is_stranded = model.skew.is_proxy_behind(model.hops.half(slot), lowest);
-        is_stranded.then(|| before_hop(policy, Component::KubeProxy, lowest, hop))
+    let enabled = ahead.first_enabled_step(|kubelet| model.skew.is_apart(lowest, kubelet));
+    let stranded = hops_raising_newest(model, slot).find_map(|(slot, hop)| {
+        let is_stranded = model
+            .skew
+            .is_proxy_behind(model.hops.mid_hop_moment(slot), lowest);
+        is_stranded.then(|| reason_before_hop(policy, Component::KubeProxy, lowest, hop))
     });
     let is_bound = groups.iter().any(|(group, at)| {
         group
             .classes
             .iter()
-            .any(|class| at.is_bound(class, model.lo(slot)))
+            .any(|class| at.moves_with_own_apiserver(class, model.oldest_apiserver(slot)))
     });
     let apart = || {
-        let hop = hops(model, slot).find(|&hop| is_bound && model.skew.is_apart(lowest, hop))?;
-        Some(apart_after(
+        let hop =
+            minors_of_later_hops(model, slot).find(|&hop| is_bound && model.skew.is_apart(lowest, hop))?;
+        Some(pair_apart_reason(
             policy,
             Component::KubeProxy,
             (lowest, lowest, hop),
             hop,
         ))
     };
-    ahead.reason(mended, enabled, stranded.or_else(apart), finishes(model))
+    ahead.choose_reason(
+        mended,
+        enabled,
+        stranded.or_else(apart),
+        finish_nodes_reason(model),
+    )
 }
 
-fn finishes(model: &Model<'_>) -> Option<Reason> {
+fn finish_nodes_reason(model: &Model<'_>) -> Option<Reason> {
     let target = model.target;
     model
         .settings
@@ -181,12 +190,12 @@ fn finishes(model: &Model<'_>) -> Option<Reason> {
 }
 
 /// The minors that the hops from a slot on reach.
-fn hops(model: &Model<'_>, slot: usize) -> impl Iterator<Item = Minor> {
+fn minors_of_later_hops(model: &Model<'_>, slot: usize) -> impl Iterator<Item = Minor> {
     (slot..model.last).filter_map(move |slot| Some(model.hop(slot)?.to))
 }
 
 /// The slots before hops that raise the newest apiserver, with the minors that those reach.
-fn raising(model: &Model<'_>, slot: usize) -> impl Iterator<Item = (usize, Minor)> {
+fn hops_raising_newest(model: &Model<'_>, slot: usize) -> impl Iterator<Item = (usize, Minor)> {
     (slot..model.last).filter_map(move |slot| {
         let hop = model.hop(slot)?;
         hop.raises_newest().then_some((slot, hop.to))
@@ -194,7 +203,7 @@ fn raising(model: &Model<'_>, slot: usize) -> impl Iterator<Item = (usize, Minor
 }
 
 /// The reason that a kubelet and a kube-proxy would be too far apart after one of them has moved with the hop.
-fn apart_after(
+fn pair_apart_reason(
     policy: &Policy,
     component: Component,
     (minor, proxy, kubelet): (Minor, Minor, Minor),
@@ -209,8 +218,8 @@ fn apart_after(
     }
 }
 
-/// The most important of the reasons of a step that moves several groups: of deadlines, the earliest.
-pub(crate) fn first(reasons: impl Iterator<Item = Reason>) -> Option<Reason> {
+/// The most important reason of a step that moves several groups. Among reasons that name a hop, the earliest hop wins.
+pub(crate) fn most_important(reasons: impl Iterator<Item = Reason>) -> Option<Reason> {
     reasons.min_by_key(|reason| match reason {
         Reason::MendToday { rule } => (0, None, Some(*rule), None, 0),
         Reason::BeforeHop { rule, hop, minor, .. } => (1, Some(*hop), Some(*rule), Some(*minor), 0),

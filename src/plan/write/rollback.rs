@@ -1,7 +1,7 @@
 //! Writes the steps of a rollback: what goes back first, the managers, the kube-apiservers, and what is unfinished at
 //! the end.
 
-use super::step::{Roll, StepWriter, remaining_manager};
+use super::step::{Roll, StepWriter, remaining_manager_violations};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::inventory::{Instance, Inventory};
@@ -34,22 +34,22 @@ impl<'a> RollbackWriter<'a> {
         }
     }
 
-    /// All steps, and what is unfinished at the end.
+    /// The plan for these moves: all steps, and what is unfinished at the end.
     pub(crate) fn plan(&self, rollback: &Rollback<'_>, moves: &[Move]) -> Plan {
         let has_rolls = moves.iter().any(|made| matches!(made, Move::Roll(_)));
         let window = has_rolls.then_some(1);
         let first = moves.iter().map(|made| match made {
-            Move::Roll(classes) => self.roll(rollback, classes),
-            Move::Update(daemon_set) => self.update(rollback, *daemon_set),
+            Move::Roll(classes) => self.roll_step(rollback, classes),
+            Move::Update(daemon_set) => self.update_step(rollback, *daemon_set),
         });
         let mut steps: Vec<Step> = first.map(|step| Step { window, ..step }).collect();
         steps.extend(
             Component::MANAGERS
                 .into_iter()
-                .filter_map(|it| self.managers(rollback, it)),
+                .filter_map(|it| self.manager_step(rollback, it)),
         );
         let has_hop = self.newest > self.target;
-        steps.extend(has_hop.then(|| self.hop(rollback)));
+        steps.extend(has_hop.then(|| self.hop_step(rollback)));
         for (number, step) in (1..).zip(&mut steps) {
             step.number = number;
         }
@@ -60,26 +60,26 @@ impl<'a> RollbackWriter<'a> {
             windows: usize::from(has_rolls),
             node_rolls: rolls.map(|step| step.nodes.len()).sum(),
             kube_proxy_updates: updates.count(),
-            optional: self.which(rollback, |moving| {
+            optional: self.node_names_where(rollback, |moving| {
                 moving.class.profile.is_planned && rollback.is_below_target(moving)
             }),
-            ..self.ending(rollback, false, steps)
+            ..self.plan_with_end_state(rollback, false, steps)
         }
     }
 
     /// A plan without steps, because of `obstacle`.
-    pub(crate) fn stopped(&self, rollback: &Rollback<'_>, obstacle: Obstacle) -> Plan {
+    pub(crate) fn stopped_plan(&self, rollback: &Rollback<'_>, obstacle: Obstacle) -> Plan {
         Plan {
             obstacle: Some(obstacle),
-            ..self.ending(rollback, true, Vec::new())
+            ..self.plan_with_end_state(rollback, true, Vec::new())
         }
     }
 
-    fn ending(&self, rollback: &Rollback<'_>, is_stopped: bool, steps: Vec<Step>) -> Plan {
-        let mut remaining = self.managers_left(rollback, is_stopped);
+    fn plan_with_end_state(&self, rollback: &Rollback<'_>, is_stopped: bool, steps: Vec<Step>) -> Plan {
+        let mut remaining = self.managers_out_of_policy(rollback, is_stopped);
         for moving in &rollback.classes {
-            for rule in rollback.left(moving, is_stopped).rules() {
-                remaining.extend(self.writer.remaining(moving.class, rule));
+            for rule in rollback.violations_at_end(moving, is_stopped).rules() {
+                remaining.extend(self.writer.remaining_violations(moving.class, rule));
             }
         }
         remaining.sort_unstable();
@@ -94,24 +94,30 @@ impl<'a> RollbackWriter<'a> {
         }
     }
 
-    fn which(&self, rollback: &Rollback<'_>, is_such: impl Fn(&RollbackClass<'_>) -> bool) -> Vec<String> {
+    fn node_names_where(
+        &self,
+        rollback: &Rollback<'_>,
+        is_such: impl Fn(&RollbackClass<'_>) -> bool,
+    ) -> Vec<String> {
         self.writer.sorted_names(&nodes_of(
             rollback.classes.iter().filter(|moving| is_such(moving)),
         ))
     }
 
-    fn before(&self, rule: &'static Rule) -> Reason {
+    fn reason_before_rollback(&self, rule: &'static Rule) -> Reason {
         Reason::BeforeRollback {
             rule,
             target: self.target,
         }
     }
 
-    fn roll(&self, rollback: &Rollback<'_>, classes: &[usize]) -> Step {
+    fn roll_step(&self, rollback: &Rollback<'_>, classes: &[usize]) -> Step {
         let classes: Vec<&RollbackClass<'_>> =
             classes.iter().map(|&moving| &rollback.classes[moving]).collect();
         let newest = |component| {
-            let newer = classes.iter().filter_map(|moving| moving.newer_than(self.target));
+            let newer = classes
+                .iter()
+                .filter_map(|moving| moving.newest_component_above(self.target));
             let of = newer.filter(move |(other, _)| *other == component);
             of.map(|(_, minor)| minor).max()
         };
@@ -131,32 +137,39 @@ impl<'a> RollbackWriter<'a> {
             kube_proxy_only: nodes_of(there.copied()),
             skipping: Vec::new(),
         };
-        self.writer.roll(&roll, rollback.to, self.before(rule))
+        self.writer
+            .roll_step(&roll, rollback.to, self.reason_before_rollback(rule))
     }
 
-    fn update(&self, rollback: &Rollback<'_>, daemon_set: usize) -> Step {
+    fn update_step(&self, rollback: &Rollback<'_>, daemon_set: usize) -> Step {
         let (daemon_set, _) = rollback.daemon_sets[daemon_set];
         let from = daemon_set.span.map_or(rollback.to, |(_, newest)| newest);
-        let reason = self.before(&rules::rollback::KUBE_PROXY);
-        self.writer.update(daemon_set, from, rollback.to, reason)
+        let reason = self.reason_before_rollback(&rules::rollback::KUBE_PROXY);
+        self.writer.update_step(daemon_set, from, rollback.to, reason)
     }
 
-    fn instances(&self, is_such: impl Fn(&Instance) -> bool) -> impl Iterator<Item = &'a Instance> {
+    fn judged_instances_where(
+        &self,
+        is_such: impl Fn(&Instance) -> bool,
+    ) -> impl Iterator<Item = &'a Instance> {
         let instances = self.inventory.instances.iter();
         instances.filter(move |instance| instance.judged && is_such(instance))
     }
 
-    /// The managers of a component go back while all kube-apiservers are still new. Those that only emulate the older
-    /// minor go back too, although no rule requires it.
-    fn managers(&self, rollback: &Rollback<'_>, component: Component) -> Option<Step> {
+    /// The step in which the managers of a component go back, while all kube-apiservers are still new. Those that only
+    /// emulate the older minor go back too, although no rule requires it.
+    fn manager_step(&self, rollback: &Rollback<'_>, component: Component) -> Option<Step> {
         let newer =
             |instance: &Instance| instance.component == component && instance.binary() > Some(self.target);
-        let from = self.instances(newer).filter_map(Instance::binary).max()?;
+        let from = self
+            .judged_instances_where(newer)
+            .filter_map(Instance::binary)
+            .max()?;
         let is_asked_for = self
-            .instances(newer)
+            .judged_instances_where(newer)
             .any(|instance| instance.effective() > Some(self.target));
         let reason = if is_asked_for {
-            self.before(rules::rollback::of(component))
+            self.reason_before_rollback(rules::rollback::of(component))
         } else {
             Reason::Rollback { target: self.target }
         };
@@ -167,12 +180,12 @@ impl<'a> RollbackWriter<'a> {
     }
 
     /// A manager that would be too far behind at the minor of the oldest kube-apiserver.
-    pub(crate) fn held_manager(&self, rollback: &Rollback<'_>) -> Option<Obstacle> {
-        self.instances(|it| it.component.is_manager())
+    pub(crate) fn manager_obstacle(&self, rollback: &Rollback<'_>) -> Option<Obstacle> {
+        self.judged_instances_where(|it| it.component.is_manager())
             .find_map(|manager| {
                 let Instance { component, name, .. } = manager;
                 let minor = manager.binary().filter(|&minor| minor > self.target)?;
-                let is_behind = |minor| rollback.judge_manager(*component, minor, true).1;
+                let is_behind = |minor| rollback.judge_manager(*component, minor, true).is_behind;
                 (!is_behind(manager.effective()?) && is_behind(rollback.to)).then(|| Obstacle {
                     hop: Some(self.target),
                     object: Some(name.clone()),
@@ -187,31 +200,35 @@ impl<'a> RollbackWriter<'a> {
             })
     }
 
-    /// The kube-apiservers go back one by one, together with bound nodes.
-    fn hop(&self, rollback: &Rollback<'_>) -> Step {
+    /// The step in which the kube-apiservers go back one by one, with the nodes that move together with them.
+    fn hop_step(&self, rollback: &Rollback<'_>) -> Step {
         let bound = rollback
             .classes
             .iter()
-            .filter(|moving| moving.is_bound_above(self.target));
+            .filter(|moving| moving.goes_back_with_own_apiserver(self.target));
         let reason = Reason::Rollback { target: self.target };
         let step = Step {
             component: Some(Component::KubeApiserver),
             ..Step::new(StepKind::Hop, self.newest, self.target, reason)
         };
-        self.writer.hop(step, &nodes_of(bound), &[])
+        self.writer.with_nodes_and_workloads(step, &nodes_of(bound), &[])
     }
 
     /// The managers that are out of policy at the end.
-    fn managers_left(&self, rollback: &Rollback<'_>, is_stopped: bool) -> Vec<Remaining> {
+    fn managers_out_of_policy(&self, rollback: &Rollback<'_>, is_stopped: bool) -> Vec<Remaining> {
         let mut remaining = Vec::new();
-        for manager in self.instances(|instance| instance.component.is_manager()) {
+        for manager in self.judged_instances_where(|instance| instance.component.is_manager()) {
             let (Some(binary), Some(own)) = (manager.binary(), manager.effective()) else {
                 continue;
             };
             let has_gone = !is_stopped && binary > self.target;
             let own = if has_gone { own.min(rollback.to) } else { own };
             let broken = rollback.judge_manager(manager.component, own, is_stopped);
-            remaining.extend(remaining_manager(manager.component, &manager.name, broken));
+            remaining.extend(remaining_manager_violations(
+                manager.component,
+                &manager.name,
+                broken,
+            ));
         }
         remaining
     }

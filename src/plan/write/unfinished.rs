@@ -2,10 +2,11 @@
 //! cost of a rollback after a hop.
 
 use super::batches::Versions;
-use super::step::{StepWriter, remaining_manager};
+use super::step::{StepWriter, remaining_manager_violations};
 use crate::inventory::version::Minor;
 use crate::plan::problem::group_version::GroupVersion;
 use crate::plan::problem::groups::{NodeClass, NodeGroup, PlannedVersion};
+use crate::plan::problem::violations::ManagerSkew;
 use crate::plan::search::model::Model;
 use crate::plan::steps::{GoingBack, Plan, Remaining};
 use crate::policy::rules;
@@ -19,20 +20,24 @@ pub(crate) fn add_unfinished(
     is_stopped: bool,
 ) {
     let mut optional = Vec::new();
-    let mut remaining = managers(model);
+    let mut remaining = managers_out_of_policy(model);
     for (subproblem, versions) in model.problem.subproblems.iter().zip(versions) {
         for (group, &version) in subproblem.groups.iter().zip(&versions.groups) {
             for class in &group.classes {
-                if !is_stopped && group.is_planned && lags(model, class, (version, &versions.daemon_sets)) {
+                if !is_stopped
+                    && group.is_planned
+                    && is_below_target(model, class, (version, &versions.daemon_sets))
+                {
                     optional.extend(&class.nodes);
                 }
-                let judged = model.judge(class, version, &versions.daemon_sets, model.last);
-                // Its kube-proxy prevents an unfinished node from reaching the target.
+                let judged = model.violations(class, version, &versions.daemon_sets, model.last);
+                // A node that should reach the target and does not is held back by its kube-proxy, so the pair rule is
+                // named.
                 let unfinished = (!is_stopped
                     && is_unfinished(model, group, class, (version, &versions.daemon_sets)))
                 .then_some(&rules::apart::KUBE_PROXY_KUBELET);
                 for rule in judged.rules().chain(unfinished) {
-                    remaining.extend(writer.remaining(class, rule));
+                    remaining.extend(writer.remaining_violations(class, rule));
                 }
             }
         }
@@ -45,13 +50,13 @@ pub(crate) fn add_unfinished(
 }
 
 /// Whether anything of a class is below the target.
-fn lags(
+fn is_below_target(
     model: &Model<'_>,
     class: &NodeClass,
     (version, daemon_sets): (GroupVersion, &[PlannedVersion]),
 ) -> bool {
-    let proxies = Model::proxies(class, version, daemon_sets);
-    let mut minors = Model::kubelet(class, version).into_iter().chain(proxies);
+    let proxies = Model::proxy_minors(class, version, daemon_sets);
+    let mut minors = Model::kubelet_minor(class, version).into_iter().chain(proxies);
     minors.any(|minor| minor < model.target)
 }
 
@@ -64,20 +69,25 @@ fn is_unfinished(
 ) -> bool {
     let finishes = model.settings.finish_nodes;
     let ends = group.is_planned && (finishes || class.profile.in_rollout);
-    ends && (Model::moves(class, at.0, model.target) || finishes && lags(model, class, at))
+    ends && (Model::is_moved_by_roll(class, at.0, model.target)
+        || finishes && is_below_target(model, class, at))
 }
 
 /// The managers that are out of policy at the end.
-fn managers(model: &Model<'_>) -> Vec<Remaining> {
+fn managers_out_of_policy(model: &Model<'_>) -> Vec<Remaining> {
     let at = model.hops.slots[model.last].at;
     let policy = model.skew.policy();
     let mut remaining = Vec::new();
     for manager in &model.hops.managers[model.last] {
-        let broken = (
-            manager.minor > at.lo,
-            at.is_behind(policy, manager.component, manager.minor),
-        );
-        remaining.extend(remaining_manager(manager.component, &manager.name, broken));
+        let broken = ManagerSkew {
+            is_newer: manager.minor > at.lo,
+            is_behind: at.is_behind(policy, manager.component, manager.minor),
+        };
+        remaining.extend(remaining_manager_violations(
+            manager.component,
+            &manager.name,
+            broken,
+        ));
     }
     remaining
 }
@@ -91,10 +101,10 @@ pub(crate) fn rollback_cost(model: &Model<'_>, versions: &[Versions], from: Mino
     let mut kube_proxy_updates = 0;
     for (subproblem, versions) in model.problem.subproblems.iter().zip(versions) {
         for (group, &version) in subproblem.groups.iter().zip(&versions.groups) {
-            node_rolls += above(group, version, &versions.daemon_sets, from, to);
+            node_rolls += count_nodes_to_roll_back(group, version, &versions.daemon_sets, from, to);
         }
         let daemon_sets = subproblem.daemon_sets.iter().zip(&versions.daemon_sets);
-        let spans = daemon_sets.filter_map(|(daemon_set, version)| daemon_set.span_at(*version));
+        let spans = daemon_sets.filter_map(|(daemon_set, version)| daemon_set.minor_range_at(*version));
         kube_proxy_updates += spans.filter(|(_, high)| *high > from).count();
     }
     GoingBack::Possible {
@@ -104,18 +114,21 @@ pub(crate) fn rollback_cost(model: &Model<'_>, versions: &[Versions], from: Mino
 }
 
 /// How many nodes of a group must be rolled back.
-fn above(
+fn count_nodes_to_roll_back(
     group: &NodeGroup,
     version: GroupVersion,
     daemon_sets: &[PlannedVersion],
     from: Minor,
     to: Minor,
 ) -> usize {
-    // Bound nodes go back with their apiserver.
-    let unbound = group.classes.iter().filter(|class| !version.is_bound(class, to));
+    // A node that moves with its own apiserver goes back with it, and needs no roll.
+    let unbound = group
+        .classes
+        .iter()
+        .filter(|class| !version.moves_with_own_apiserver(class, to));
     let is_above = |class: &&NodeClass| {
-        let statics = Model::proxies(class, version, daemon_sets).take(class.profile.statics.len());
-        let mut minors = Model::kubelet(class, version).into_iter().chain(statics);
+        let statics = Model::proxy_minors(class, version, daemon_sets).take(class.profile.statics.len());
+        let mut minors = Model::kubelet_minor(class, version).into_iter().chain(statics);
         minors.any(|minor| minor > from)
     };
     unbound.filter(is_above).map(|class| class.nodes.len()).sum()

@@ -26,7 +26,7 @@ pub(crate) struct UpgradeWriter<'a> {
 }
 
 impl<'a> UpgradeWriter<'a> {
-    /// Begins with today's state.
+    /// A writer that begins with today's versions and no steps.
     pub(crate) fn new(model: &'a Model<'a>, writer: &'a StepWriter<'a>) -> Self {
         Self {
             model,
@@ -36,13 +36,13 @@ impl<'a> UpgradeWriter<'a> {
         }
     }
 
-    /// The current state.
+    /// The versions of each subproblem after the steps that are written so far.
     pub(crate) fn versions(&self) -> &[Versions] {
         &self.versions
     }
 
-    pub(crate) fn steps(&mut self, schedules: &[Moves]) {
-        let actions = self.actions(schedules);
+    pub(crate) fn write_steps(&mut self, schedules: &[Moves]) {
+        let actions = self.actions_in_order(schedules);
         let mut window = None;
         let mut now = None;
         for (number, &(slot, ref action)) in (1..).zip(&actions) {
@@ -56,12 +56,12 @@ impl<'a> UpgradeWriter<'a> {
             let step = match action {
                 Action::Managers(step) => step.clone(),
                 Action::Moves(Batch::Rolled { to, groups }) => {
-                    self.roll(slot, *to, groups, &actions[number..], number)
+                    self.write_roll(slot, *to, groups, &actions[number..], number)
                 }
                 Action::Moves(Batch::Updated { to, daemon_set }) => {
-                    self.update(slot, *to, *daemon_set, &actions[number..], number)
+                    self.write_update(slot, *to, *daemon_set, &actions[number..], number)
                 }
-                Action::Hop => self.hop(slot),
+                Action::Hop => self.write_hop(slot),
             };
             let window = window.filter(|_| matches!(action, Action::Moves(_)));
             self.plan.steps.push(Step {
@@ -87,20 +87,20 @@ impl<'a> UpgradeWriter<'a> {
     }
 
     /// Everything that is done, in order, with its slot.
-    fn actions(&self, schedules: &[Moves]) -> Vec<(usize, Action)> {
+    fn actions_in_order(&self, schedules: &[Moves]) -> Vec<(usize, Action)> {
         let mut versions = versions_today(self.model);
         let mut actions = Vec::new();
         for slot in 0..=self.model.last {
             let hop = self.model.hop(slot);
-            // A manager that is upgraded for a hop stays if that hop is not made.
+            // The step that upgrades a manager for a hop is left out if that hop is not made.
             let managers = self.model.hops.slots[slot].managers.iter();
             let managers =
                 managers.filter(|step| hop.is_some() || !matches!(step.reason, Reason::BeforeHop { .. }));
             actions.extend(managers.map(|step| (slot, Action::Managers(step.clone()))));
             let moves: Vec<_> = schedules.iter().map(|schedule| &schedule[slot][..]).collect();
-            let mut steps = batches::batches(self.model, slot, &moves, &versions);
+            let mut steps = batches::batches_of_slot(self.model, slot, &moves, &versions);
             for at in 0..steps.len() {
-                order::updates_first(self.model, &versions, &mut steps[at..]);
+                order::move_overdue_updates_first(self.model, &versions, &mut steps[at..]);
                 apply(&mut versions, &steps[at]);
             }
             actions.extend(steps.into_iter().map(|batch| (slot, Action::Moves(batch))));
@@ -114,7 +114,7 @@ impl<'a> UpgradeWriter<'a> {
         &self.model.problem.subproblems[subproblem].groups[group]
     }
 
-    fn roll(
+    fn write_roll(
         &mut self,
         slot: usize,
         to: Minor,
@@ -122,29 +122,30 @@ impl<'a> UpgradeWriter<'a> {
         ahead: &[(usize, Action)],
         number: usize,
     ) -> Step {
-        let reasons = groups
-            .iter()
-            .filter_map(|&(subproblem, group)| self.why_roll(slot, to, (subproblem, group), ahead, number));
-        let reason = reason::first(reasons);
+        let reasons = groups.iter().filter_map(|&(subproblem, group)| {
+            self.reason_to_roll(slot, to, (subproblem, group), ahead, number)
+        });
+        let reason = reason::most_important(reasons);
         let mut rolled = Roll::default();
         for &(subproblem, group) in groups {
             let version = self.versions[subproblem].groups[group];
             let moved = self.group((subproblem, group)).classes.iter();
-            for class in moved.filter(|class| Model::moves(class, version, to)) {
-                add_class(
+            for class in moved.filter(|class| Model::is_moved_by_roll(class, version, to)) {
+                add_class_to_roll(
                     &mut rolled,
                     class,
                     (version, to),
                     &self.versions[subproblem].daemon_sets,
                 );
             }
-            self.versions[subproblem].groups[group] = version.rolled(to);
+            self.versions[subproblem].groups[group] = version.rolled_to(to);
         }
         self.plan.node_rolls += rolled.nodes.len();
-        self.writer.roll(&rolled, to, reason.unwrap_or(Reason::Rollout))
+        self.writer
+            .roll_step(&rolled, to, reason.unwrap_or(Reason::Rollout))
     }
 
-    fn why_roll(
+    fn reason_to_roll(
         &self,
         slot: usize,
         to: Minor,
@@ -182,7 +183,7 @@ impl<'a> UpgradeWriter<'a> {
             again,
         };
         let version = self.versions[subproblem].groups[group];
-        reason::of_roll(
+        reason::reason_for_roll(
             self.model,
             (&self.model.problem.subproblems[subproblem], own),
             (version, to),
@@ -190,7 +191,7 @@ impl<'a> UpgradeWriter<'a> {
         )
     }
 
-    fn update(
+    fn write_update(
         &mut self,
         slot: usize,
         to: Minor,
@@ -200,15 +201,15 @@ impl<'a> UpgradeWriter<'a> {
     ) -> Step {
         let own = &self.model.problem.subproblems[subproblem].daemon_sets[daemon_set];
         let version = self.versions[subproblem].daemon_sets[daemon_set];
-        let reason = self.why_update(slot, to, (subproblem, daemon_set), ahead, number);
-        let from = own.span_at(version).map_or(to, |(low, _)| low);
+        let reason = self.reason_to_update(slot, to, (subproblem, daemon_set), ahead, number);
+        let from = own.minor_range_at(version).map_or(to, |(low, _)| low);
         self.versions[subproblem].daemon_sets[daemon_set] = Some(to);
         self.plan.kube_proxy_updates += 1;
         self.writer
-            .update(own, from, to, reason.unwrap_or(Reason::Rollout))
+            .update_step(own, from, to, reason.unwrap_or(Reason::Rollout))
     }
 
-    fn why_update(
+    fn reason_to_update(
         &self,
         slot: usize,
         to: Minor,
@@ -256,7 +257,7 @@ impl<'a> UpgradeWriter<'a> {
             others,
             again,
         };
-        reason::of_update(
+        reason::reason_for_update(
             self.model,
             &of.daemon_sets[daemon_set],
             &on,
@@ -265,7 +266,7 @@ impl<'a> UpgradeWriter<'a> {
         )
     }
 
-    fn hop(&mut self, slot: usize) -> Step {
+    fn write_hop(&mut self, slot: usize) -> Step {
         let hop = self.model.hop(slot).expect("it is made");
         let before = self
             .versions
@@ -284,7 +285,8 @@ impl<'a> UpgradeWriter<'a> {
         {
             for ((group, before), after) in subproblem.groups.iter().zip(before).zip(&after.groups) {
                 let moved = group.classes.iter().filter(|class| {
-                    before.of(class) != after.of(class) && Model::moves(class, *before, hop.to)
+                    before.minor_of_class(class) != after.minor_of_class(class)
+                        && Model::is_moved_by_roll(class, *before, hop.to)
                 });
                 nodes.extend(moved.flat_map(|class| &class.nodes));
             }
@@ -306,7 +308,7 @@ impl<'a> UpgradeWriter<'a> {
         } else {
             Reason::FinishHop
         };
-        self.writer.hop(
+        self.writer.with_nodes_and_workloads(
             Step::new(hop.kind, hop.from, hop.to, reason),
             &nodes,
             &daemon_sets,
@@ -327,14 +329,14 @@ impl<'a> UpgradeWriter<'a> {
 }
 
 /// Adds the nodes of a class that is rolled from `version` to `to`.
-fn add_class(
+fn add_class_to_roll(
     roll: &mut Roll,
     class: &NodeClass,
     (version, to): (GroupVersion, Minor),
     daemon_sets: &[PlannedVersion],
 ) {
-    let statics = Model::proxies(class, version, daemon_sets).take(class.profile.statics.len());
-    let kubelet = Model::kubelet(class, version).filter(|&kubelet| kubelet < to);
+    let statics = Model::proxy_minors(class, version, daemon_sets).take(class.profile.statics.len());
+    let kubelet = Model::kubelet_minor(class, version).filter(|&kubelet| kubelet < to);
     roll.nodes.extend_from_slice(&class.nodes);
     roll.kube_proxy = statics.chain(roll.kube_proxy).min();
     roll.kubelet = kubelet.into_iter().chain(roll.kubelet).min();

@@ -11,7 +11,7 @@ use crate::inventory::{Instance, Inventory};
 const REPORTED_FROM: Minor = Minor::new(33);
 
 /// The gap for kube-apiservers without a minCompatibility. It is required if their minor should report one.
-pub(super) fn unreported(inventory: &Inventory) -> Vec<Gap> {
+pub(super) fn gaps_for_unreported_min_compatibility(inventory: &Inventory) -> Vec<Gap> {
     let silent = inventory.instances.iter().filter(|instance| {
         instance.judged
             && instance.component == Component::KubeApiserver

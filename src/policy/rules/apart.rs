@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::distance::{self, RunningComponent};
-use super::rule::{About, Allows, Context, Rule, Side, found};
+use super::rule::{About, Allows, Context, Rule, Side, at_most_one_finding};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::inventory::version::{Minor, Version};
@@ -26,15 +26,15 @@ pub(crate) static APISERVERS: Rule = Rule {
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-apiserver",
     judge: |_, context| {
         let apiservers: Vec<RunningComponent<'_>> =
-            distance::instances(context, Component::KubeApiserver).collect();
-        let effective = spread(context, &apiservers, false, |one| Some(one.minor));
+            distance::judged_instances(context, Component::KubeApiserver).collect();
+        let effective = apiserver_spread_evidence(context, &apiservers, false, |one| Some(one.minor));
         let binary = |one: &RunningComponent<'_>| one.version.map(Version::minor);
-        let spread = effective.or_else(|| spread(context, &apiservers, true, binary));
-        found(Severity::Warning, spread)
+        let spread = effective.or_else(|| apiserver_spread_evidence(context, &apiservers, true, binary));
+        at_most_one_finding(Severity::Warning, spread)
     },
 };
 
-fn spread(
+fn apiserver_spread_evidence(
     context: &Context<'_>,
     apiservers: &[RunningComponent<'_>],
     by_binary: bool,
@@ -61,7 +61,7 @@ fn spread(
         oldest,
         newest,
         instances: instances.into_iter().collect(),
-        versions: distance::raw(apiservers.iter().filter_map(|one| one.version)),
+        versions: distance::distinct_versions(apiservers.iter().filter_map(|one| one.version)),
     }))
 }
 
@@ -78,21 +78,23 @@ pub static KUBE_PROXY_KUBELET: Rule = Rule {
              For the kubelet, drain the node first, unless the platform does.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-proxy",
     judge: |_, context| {
-        let apart = context.judged_nodes().filter_map(|node| apart(context, node));
+        let apart = context
+            .judged_nodes()
+            .filter_map(|node| pair_too_far_apart(context, node));
         apart
             .map(|pair| (Severity::Warning, Evidence::Pair(pair)))
             .collect()
     },
 };
 
-fn apart(context: &Context<'_>, node: &Node) -> Option<Pair> {
+fn pair_too_far_apart(context: &Context<'_>, node: &Node) -> Option<Pair> {
     let kubelet = node.kubelet.version.as_ref()?;
-    let kubelet_minor = context.at(kubelet.minor(), node.is_bound());
+    let kubelet_minor = context.minor_to_judge(kubelet.minor(), node.is_bound());
     let apart = || {
         node.proxies.iter().filter_map(|proxy| {
             let version = proxy.version.as_ref()?;
             let is_bound = node.is_bound() && proxy.unit == ProxyUnit::Static;
-            let minor = context.at(version.minor(), is_bound);
+            let minor = context.minor_to_judge(version.minor(), is_bound);
             let is_apart = context.policy.is_pair_apart(minor, kubelet_minor);
             is_apart.then_some((proxy.pod.as_str(), version, minor))
         })
@@ -107,8 +109,8 @@ fn apart(context: &Context<'_>, node: &Node) -> Option<Pair> {
         kube_proxy: furthest,
         distance: furthest.distance(kubelet_minor),
         limit: Limit::of(context.policy, limit),
-        pods: distance::sorted(apart().map(|(pod, ..)| pod)),
-        versions: distance::raw(apart().map(|(_, version, _)| version).chain([kubelet])),
+        pods: distance::sorted_names(apart().map(|(pod, ..)| pod)),
+        versions: distance::distinct_versions(apart().map(|(_, version, _)| version).chain([kubelet])),
     })
 }
 
@@ -123,7 +125,7 @@ pub(crate) static KUBECTL: Rule = Rule {
     allows: Allows::ByTable(Component::KubeApiserver, Side::EitherWay),
     remedy: "Use a kubectl of the control plane's minor. Keep a second one at hand while the upgrade runs.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubectl",
-    judge: |_, context| found(Severity::Info, unsupported_kubectl(context)),
+    judge: |_, context| at_most_one_finding(Severity::Info, unsupported_kubectl(context)),
 };
 
 fn unsupported_kubectl(context: &Context<'_>) -> Option<Evidence> {

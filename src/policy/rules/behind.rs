@@ -1,7 +1,7 @@
 //! Rules about components that are too far behind the newest kube-apiserver today.
 
 use super::distance::{self, Against};
-use super::rule::{About, Allows, Rule, Side, found};
+use super::rule::{About, Allows, Rule, Side, at_most_one_finding};
 use crate::inventory::component::Component;
 use crate::policy::verdict::Severity;
 
@@ -18,9 +18,9 @@ pub static KUBELET: Rule = Rule {
              Drain the node first, unless the platform does.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: |rule, context| {
-        found(
+        at_most_one_finding(
             Severity::Warning,
-            distance::behind(rule, context, Against::Newest),
+            distance::too_far_behind(rule, context, Against::Newest),
         )
     },
 };
@@ -38,25 +38,25 @@ pub static KUBE_PROXY: Rule = Rule {
              itself.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-proxy",
     judge: |rule, context| {
-        found(
+        at_most_one_finding(
             Severity::Warning,
-            distance::behind(rule, context, Against::Newest),
+            distance::too_far_behind(rule, context, Against::Newest),
         )
     },
 };
 
-pub static KUBE_CONTROLLER_MANAGER: Rule = manager(
+pub static KUBE_CONTROLLER_MANAGER: Rule = rule_for_manager(
     Component::KubeControllerManager,
     "version-skew/kube-controller-manager-behind",
 );
 pub(crate) static KUBE_SCHEDULER: Rule =
-    manager(Component::KubeScheduler, "version-skew/kube-scheduler-behind");
-pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
+    rule_for_manager(Component::KubeScheduler, "version-skew/kube-scheduler-behind");
+pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = rule_for_manager(
     Component::CloudControllerManager,
     "version-skew/cloud-controller-manager-behind",
 );
 
-const fn manager(component: Component, name: &'static str) -> Rule {
+const fn rule_for_manager(component: Component, name: &'static str) -> Rule {
     Rule {
         name,
         component: Some(component),
@@ -69,9 +69,9 @@ const fn manager(component: Component, name: &'static str) -> Rule {
         remedy: "Upgrade this component to kube-apiserver's minor before kube-apiserver is upgraded.",
         source: "https://kubernetes.io/releases/version-skew-policy/#kube-controller-manager-kube-scheduler-and-cloud-controller-manager",
         judge: |rule, context| {
-            found(
+            at_most_one_finding(
                 Severity::Warning,
-                distance::behind(rule, context, Against::Newest),
+                distance::too_far_behind(rule, context, Against::Newest),
             )
         },
     }

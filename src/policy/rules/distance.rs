@@ -18,14 +18,14 @@ use crate::policy::verdict::Severity;
 pub(super) struct RunningComponent<'a> {
     pub(super) component: Component,
     pub(super) node: Option<&'a str>,
-    /// Its name, unless it is the kubelet or a kube-proxy of a node.
+    /// The name of the instance or pod; `None` for the kubelet or a kube-proxy of a node.
     pub(super) instance: Option<&'a str>,
-    /// `None` for an instance whose image is unread and whose emulation flag gives the minor.
+    /// The version of the binary; `None` for an instance whose image is unread and whose emulation flag gives the minor.
     pub(super) version: Option<&'a Version>,
     /// The effective minor.
     pub(super) minor: Minor,
     pub(super) fargate: bool,
-    /// Whether it is upgraded together with its kube-apiserver in the hop.
+    /// Whether the component is upgraded together with its kube-apiserver in the hop.
     pub(super) is_bound: bool,
 }
 
@@ -42,7 +42,7 @@ impl RunningComponent<'_> {
 }
 
 /// The judged kubelets with a known version.
-fn kubelets<'a>(context: &Context<'a>) -> impl Iterator<Item = RunningComponent<'a>> {
+fn judged_kubelets<'a>(context: &Context<'a>) -> impl Iterator<Item = RunningComponent<'a>> {
     context.judged_nodes().filter_map(|node| {
         let version = node.kubelet.version.as_ref()?;
         Some(RunningComponent {
@@ -50,7 +50,7 @@ fn kubelets<'a>(context: &Context<'a>) -> impl Iterator<Item = RunningComponent<
             instance: None,
             version: Some(version),
             component: Component::Kubelet,
-            minor: context.at(version.minor(), node.is_bound()),
+            minor: context.minor_to_judge(version.minor(), node.is_bound()),
             fargate: node.fargate,
             is_bound: node.is_bound(),
         })
@@ -58,7 +58,10 @@ fn kubelets<'a>(context: &Context<'a>) -> impl Iterator<Item = RunningComponent<
 }
 
 /// The judged kube-proxies with a known version, including those on unlisted nodes. `is_ahead` adds those that are starting.
-fn kube_proxies<'a>(context: &Context<'a>, is_ahead: bool) -> impl Iterator<Item = RunningComponent<'a>> {
+fn judged_kube_proxies<'a>(
+    context: &Context<'a>,
+    is_ahead: bool,
+) -> impl Iterator<Item = RunningComponent<'a>> {
     let listed = context.judged_nodes().flat_map(|node| {
         let of_node = node.proxies.iter();
         of_node.map(|proxy| {
@@ -71,7 +74,7 @@ fn kube_proxies<'a>(context: &Context<'a>, is_ahead: bool) -> impl Iterator<Item
         .chain(stray.map(|proxy| (proxy.node.as_deref(), proxy, false)))
         .filter_map(move |(node, proxy, is_bound)| {
             let version = if is_ahead {
-                proxy.coming()
+                proxy.running_or_starting_version()
             } else {
                 proxy.version.as_ref()
             }?;
@@ -80,7 +83,7 @@ fn kube_proxies<'a>(context: &Context<'a>, is_ahead: bool) -> impl Iterator<Item
                 instance: node.is_none().then_some(proxy.pod.as_str()),
                 component: Component::KubeProxy,
                 version: Some(version),
-                minor: context.at(version.minor(), is_bound),
+                minor: context.minor_to_judge(version.minor(), is_bound),
                 fargate: false,
                 is_bound,
             })
@@ -88,7 +91,7 @@ fn kube_proxies<'a>(context: &Context<'a>, is_ahead: bool) -> impl Iterator<Item
 }
 
 /// The judged instances of a control-plane component.
-pub(super) fn instances<'a>(
+pub(super) fn judged_instances<'a>(
     context: &Context<'a>,
     component: Component,
 ) -> impl Iterator<Item = RunningComponent<'a>> + use<'a> {
@@ -109,30 +112,30 @@ pub(super) fn instances<'a>(
 }
 
 /// The judged instances of a component.
-fn judged<'a>(context: &Context<'a>, component: Component) -> Vec<RunningComponent<'a>> {
+fn judged_components<'a>(context: &Context<'a>, component: Component) -> Vec<RunningComponent<'a>> {
     match component {
-        Component::Kubelet => kubelets(context).collect(),
-        Component::KubeProxy => kube_proxies(context, false).collect(),
-        _ => instances(context, component).collect(),
+        Component::Kubelet => judged_kubelets(context).collect(),
+        Component::KubeProxy => judged_kube_proxies(context, false).collect(),
+        _ => judged_instances(context, component).collect(),
     }
 }
 
 /// The kube-apiserver minor that a component is compared with.
 #[derive(Clone, Copy)]
 pub(super) enum Against {
-    /// Today's newest, with its minCompatibility.
+    /// Today's newest kube-apiserver, with its minCompatibility.
     Newest,
-    /// A future one.
+    /// A kube-apiserver of this future minor.
     Coming(Minor),
 }
 
 /// The instances of the rule's component that are too far behind.
-pub(super) fn behind(rule: &Rule, context: &Context<'_>, against: Against) -> Option<Evidence> {
-    behind_among(rule, context, against, |_| true)
+pub(super) fn too_far_behind(rule: &Rule, context: &Context<'_>, against: Against) -> Option<Evidence> {
+    too_far_behind_among(rule, context, against, |_| true)
 }
 
-/// The same among instances whose minor passes `is_meant`.
-pub(super) fn behind_among(
+/// The instances of the rule's component that are too far behind, among those whose minor passes `is_meant`.
+pub(super) fn too_far_behind_among(
     rule: &Rule,
     context: &Context<'_>,
     against: Against,
@@ -145,15 +148,15 @@ pub(super) fn behind_among(
         Against::Coming(minor) => (minor, None, true),
     };
     let all = match component {
-        Component::KubeProxy => kube_proxies(context, is_ahead).collect(),
-        _ => judged(context, component),
+        Component::KubeProxy => judged_kube_proxies(context, is_ahead).collect(),
+        _ => judged_components(context, component),
     };
     // A component that is upgraded with its kube-apiserver is never behind a future one.
     let may_lag = || all.iter().filter(|one| !(is_ahead && one.is_bound));
     let is_out = |minor| policy.is_behind_today(component, minor, apiserver, min_compatibility);
     let newest = context.apiservers.map(|apiservers| apiservers.hi);
     let is_named = |minor| is_meant(minor) && is_out(minor);
-    let groups = by_minor(may_lag(), is_named, |minor| {
+    let groups = group_violations_by_minor(may_lag(), is_named, |minor| {
         let limit = if policy.is_behind(component, minor, apiserver) {
             Limit::of(
                 policy,
@@ -189,41 +192,44 @@ pub(super) fn behind_among(
         groups,
         judged: all.len(),
         fargate: fargate.into_iter().map(str::to_owned).collect(),
-        chosen: context.chooser_of(component),
+        chosen: context.platform_choice_of(component),
     }))
 }
 
 /// The instances of the rule's component that are newer than the oldest apiserver, with the evidence.
-pub(super) fn newer<'a>(rule: &Rule, context: &Context<'a>) -> Option<(Vec<RunningComponent<'a>>, Evidence)> {
-    let all = judged(context, rule.component?);
-    let (newer, evidence) = newer_among(&all, context, context.apiservers?)?;
+pub(super) fn too_new<'a>(
+    rule: &Rule,
+    context: &Context<'a>,
+) -> Option<(Vec<RunningComponent<'a>>, Evidence)> {
+    let all = judged_components(context, rule.component?);
+    let (newer, evidence) = too_new_among(&all, context, context.apiservers?)?;
     Some((newer, Evidence::Newer(evidence)))
 }
 
 /// The instances of the rule's component that are newer than the target of a rollback, as a blocker. Those that go back
 /// together with their kube-apiserver are left out.
-pub(super) fn must_go_first(rule: &Rule, context: &Context<'_>) -> Vec<(Severity, Evidence)> {
-    let must_go_first = || {
+pub(super) fn must_roll_back_first(rule: &Rule, context: &Context<'_>) -> Vec<(Severity, Evidence)> {
+    let must_roll_back_first = || {
         let target = context.rollback?;
-        let all = judged(context, rule.component?);
+        let all = judged_components(context, rule.component?);
         let number = all.len();
         let on_their_own: Vec<_> = all.iter().filter(|one| !one.is_bound).copied().collect();
-        let (out, newer) = newer_among(&on_their_own, context, Apiservers::all_at(target))?;
+        let (out, newer) = too_new_among(&on_their_own, context, Apiservers::all_at(target))?;
         let fargate = out.iter().filter(|one| one.fargate);
         Some(MustGoFirst {
-            fargate: sorted(fargate.filter_map(|one| one.node)),
+            fargate: sorted_names(fargate.filter_map(|one| one.node)),
             newer: Newer {
                 judged: number,
                 ..newer
             },
         })
     };
-    let evidence = must_go_first().map(|first| (Severity::Blocker, Evidence::MustGoFirst(first)));
+    let evidence = must_roll_back_first().map(|first| (Severity::Blocker, Evidence::MustGoFirst(first)));
     evidence.into_iter().collect()
 }
 
 /// The instances that are newer than the oldest of these apiservers.
-fn newer_among<'a>(
+fn too_new_among<'a>(
     all: &[RunningComponent<'a>],
     context: &Context<'a>,
     apiservers: Apiservers,
@@ -231,7 +237,7 @@ fn newer_among<'a>(
     let component = all.first()?.component;
     let lo = apiservers.lo;
     let is_out = |minor| context.policy.is_newer(component, minor, lo);
-    let groups = by_minor(all.iter(), is_out, |minor| {
+    let groups = group_violations_by_minor(all.iter(), is_out, |minor| {
         let row = limits::limit(UPSTREAM, component, Component::KubeApiserver, minor)?;
         let limit = Limit::Minors {
             allowed: row.newer,
@@ -256,13 +262,13 @@ fn newer_among<'a>(
         groups,
         judged: all.len(),
         back_to: context.rollback,
-        chosen: context.chooser_of(component),
+        chosen: context.platform_choice_of(component),
     };
     let newer = all.iter().filter(|one| is_out(one.minor));
     Some((newer.copied().collect(), evidence))
 }
 
-/// The result for one minor.
+/// How far the instances of one minor are outside a limit.
 struct Measured {
     distance: u16,
     limit: Limit,
@@ -271,7 +277,7 @@ struct Measured {
 }
 
 /// The instances that break a limit, grouped by minor, oldest first.
-fn by_minor<'j, 'a: 'j>(
+fn group_violations_by_minor<'j, 'a: 'j>(
     all: impl Iterator<Item = &'j RunningComponent<'a>>,
     is_out: impl Fn(Minor) -> bool,
     measure: impl Fn(Minor) -> Option<Measured>,
@@ -310,8 +316,8 @@ fn by_minor<'j, 'a: 'j>(
     groups.collect()
 }
 
-/// Versions as reported, without duplicates.
-pub(super) fn raw<'a>(versions: impl Iterator<Item = &'a Version>) -> Vec<String> {
+/// The versions as they were reported, sorted and without duplicates.
+pub(super) fn distinct_versions<'a>(versions: impl Iterator<Item = &'a Version>) -> Vec<String> {
     // Thousands of nodes have a few versions, and `collect` would sort all of them first.
     let mut distinct = BTreeSet::new();
     distinct.extend(versions.map(Version::raw));
@@ -319,7 +325,7 @@ pub(super) fn raw<'a>(versions: impl Iterator<Item = &'a Version>) -> Vec<String
 }
 
 /// Names, sorted and without duplicates.
-pub(super) fn sorted<'a>(names: impl Iterator<Item = &'a str>) -> Vec<String> {
+pub(super) fn sorted_names<'a>(names: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut names: Vec<String> = names.map(str::to_owned).collect();
     sort_distinct(&mut names);
     names

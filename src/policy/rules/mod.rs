@@ -74,12 +74,12 @@ pub(crate) fn judge<'r>(
             evidence,
         }));
     }
-    in_order(&mut findings);
+    sort_findings(&mut findings);
     findings
 }
 
 /// Sorts findings by severity, highest first, then by key.
-pub(crate) fn in_order(findings: &mut [Finding]) {
+pub(crate) fn sort_findings(findings: &mut [Finding]) {
     findings.sort_by_cached_key(|finding| (std::cmp::Reverse(finding.severity), finding.key()));
 }
 

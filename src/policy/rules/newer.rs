@@ -1,7 +1,7 @@
 //! Rules about components that are newer than the oldest kube-apiserver.
 
 use super::distance::{self, RunningComponent};
-use super::rule::{About, Allows, Context, Rule, Side, found};
+use super::rule::{About, Allows, Context, Rule, Side, at_most_one_finding};
 use crate::inventory::component::Component;
 use crate::policy::verdict::Severity;
 
@@ -20,8 +20,8 @@ pub static KUBELET: Rule = Rule {
              downgrade a node in place.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: |rule, context| {
-        let newer = distance::newer(rule, context);
-        found(Severity::Warning, newer.map(|(_, evidence)| evidence))
+        let newer = distance::too_new(rule, context);
+        at_most_one_finding(Severity::Warning, newer.map(|(_, evidence)| evidence))
     },
 };
 
@@ -38,22 +38,22 @@ pub static KUBE_PROXY: Rule = Rule {
              of the oldest one.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-proxy",
     judge: |rule, context| {
-        let newer = distance::newer(rule, context);
-        found(Severity::Warning, newer.map(|(_, evidence)| evidence))
+        let newer = distance::too_new(rule, context);
+        at_most_one_finding(Severity::Warning, newer.map(|(_, evidence)| evidence))
     },
 };
 
-pub static KUBE_CONTROLLER_MANAGER: Rule = manager(
+pub static KUBE_CONTROLLER_MANAGER: Rule = rule_for_manager(
     Component::KubeControllerManager,
     "version-skew/kube-controller-manager-newer",
     NEWER,
 );
-pub(crate) static KUBE_SCHEDULER: Rule = manager(
+pub(crate) static KUBE_SCHEDULER: Rule = rule_for_manager(
     Component::KubeScheduler,
     "version-skew/kube-scheduler-newer",
     NEWER,
 );
-pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
+pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = rule_for_manager(
     Component::CloudControllerManager,
     "version-skew/cloud-controller-manager-newer",
     "Instances newer than the oldest kube-apiserver. Only a warning if kOps chooses the image, or if the control plane \
@@ -63,7 +63,7 @@ pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
 const NEWER: &str = "Instances newer than the oldest kube-apiserver. Only a warning if the control plane is not hosted and \
     each has a new enough kube-apiserver on its own node, as during an upgrade.";
 
-const fn manager(component: Component, name: &'static str, what: &'static str) -> Rule {
+const fn rule_for_manager(component: Component, name: &'static str, what: &'static str) -> Rule {
     Rule {
         name,
         component: Some(component),
@@ -78,22 +78,24 @@ const fn manager(component: Component, name: &'static str, what: &'static str) -
                  this component back to the minor of the oldest kube-apiserver.",
         source: "https://kubernetes.io/releases/version-skew-policy/#kube-controller-manager-kube-scheduler-and-cloud-controller-manager",
         judge: |rule, context| {
-            let newer = distance::newer(rule, context);
+            let newer = distance::too_new(rule, context);
             newer
-                .map(|(newer, evidence)| (severity(context, &newer), evidence))
+                .map(|(newer, evidence)| (severity_of_newer_managers(context, &newer), evidence))
                 .into_iter()
                 .collect()
         },
     }
 }
 
-fn severity(context: &Context<'_>, newer: &[RunningComponent<'_>]) -> Severity {
+fn severity_of_newer_managers(context: &Context<'_>, newer: &[RunningComponent<'_>]) -> Severity {
     let has_its_own = |manager: &RunningComponent<'_>| {
         manager.node.is_some()
-            && distance::instances(context, Component::KubeApiserver)
+            && distance::judged_instances(context, Component::KubeApiserver)
                 .any(|apiserver| apiserver.node == manager.node && apiserver.minor >= manager.minor)
     };
-    let is_chosen = newer.iter().all(|it| context.chooser_of(it.component).is_some());
+    let is_chosen = newer
+        .iter()
+        .all(|it| context.platform_choice_of(it.component).is_some());
     if is_chosen || context.inventory.hosted.is_none() && newer.iter().all(has_its_own) {
         Severity::Warning
     } else {

@@ -4,13 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::distance;
-use super::rule::{About, Allows, Context, Rule, found};
+use super::rule::{About, Allows, Context, Rule, at_most_one_finding};
 use crate::inventory::Node;
 use crate::inventory::component::Component;
 use crate::inventory::labels::COMPUTE_TYPE;
 use crate::inventory::read_gap::Resource;
 use crate::policy::evidence::{Evidence, Nodes, Runtime};
-use crate::policy::runtimes::{ENDS, ends_before};
+use crate::policy::runtimes::{ENDS, support_ends_before};
 use crate::policy::verdict::Severity;
 
 pub(crate) static KUBELET_UNPARSEABLE: Rule = Rule {
@@ -33,7 +33,7 @@ pub(crate) static KUBELET_UNPARSEABLE: Rule = Rule {
                 .judged_nodes()
                 .filter(|node| node.kubelet.version.is_none())
         };
-        let nodes = distance::sorted(unread().map(|node| node.name.as_str()));
+        let nodes = distance::sorted_names(unread().map(|node| node.name.as_str()));
         if nodes.is_empty() {
             return Vec::new();
         }
@@ -63,7 +63,7 @@ pub(crate) static VIRTUAL: Rule = Rule {
             .not_judged
             .iter()
             .filter(|node| node.virtual_node.is_some());
-        let nodes = distance::sorted(virtual_nodes.map(|node| node.name.as_str()));
+        let nodes = distance::sorted_names(virtual_nodes.map(|node| node.name.as_str()));
         if nodes.is_empty() {
             return Vec::new();
         }
@@ -91,21 +91,21 @@ pub(crate) static KUBE_PROXY_MISSING: Rule = Rule {
     remedy: "Find out why kube-proxy's DaemonSet or manifest does not place a pod on these nodes: taints, selectors, or \
              a node that is not ready.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-proxy",
-    judge: |_, context| found(Severity::Info, without_kube_proxy(context)),
+    judge: |_, context| at_most_one_finding(Severity::Info, nodes_without_kube_proxy(context)),
 };
 
-fn without_kube_proxy(context: &Context<'_>) -> Option<Evidence> {
+fn nodes_without_kube_proxy(context: &Context<'_>) -> Option<Evidence> {
     let all_have_one = context.judged_nodes().all(|node| !node.proxies.is_empty());
     if all_have_one || context.inventory.leaves_out(Resource::Pods) {
         return None;
     }
-    let dead = dead_on(context);
+    let dead = nodes_with_failed_kube_proxy(context);
     let nodes = || {
         context
             .inventory
             .nodes
             .iter()
-            .filter(|node| node.is_judged() && may_run_it(node))
+            .filter(|node| node.is_judged() && may_have_kube_proxy_pod(node))
     };
     // For each pool with such nodes: their names, and the number of all its nodes. The path runs this at every hop.
     let mut pools: BTreeMap<Option<&str>, (Vec<&str>, usize)> = BTreeMap::new();
@@ -122,22 +122,23 @@ fn without_kube_proxy(context: &Context<'_>) -> Option<Evidence> {
     let missing: Vec<&str> = pools.into_values().flat_map(|(without, _)| without).collect();
     (!missing.is_empty()).then(|| {
         Evidence::WithoutKubeProxy(Nodes {
-            nodes: distance::sorted(missing.into_iter()),
+            nodes: distance::sorted_names(missing.into_iter()),
             versions: Vec::new(),
             of,
         })
     })
 }
 
-/// Nodes of Fargate and of EKS Auto Mode never run kube-proxy as a pod, and Windows nodes often run it as a service.
-fn may_run_it(node: &Node) -> bool {
+/// Whether a node is expected to have a kube-proxy pod if its pool has them. Nodes of Fargate and of EKS Auto Mode never
+/// run kube-proxy as a pod, and Windows nodes often run it as a service.
+fn may_have_kube_proxy_pod(node: &Node) -> bool {
     !node.fargate
         && node.label(COMPUTE_TYPE) != Some("auto")
         && node.os.as_deref().is_none_or(|os| os == "linux")
 }
 
 /// The nodes with a failed kube-proxy pod: the pod exists but does not run.
-fn dead_on<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
+fn nodes_with_failed_kube_proxy<'a>(context: &Context<'a>) -> BTreeSet<&'a str> {
     context
         .inventory
         .set_aside
@@ -177,7 +178,7 @@ fn ending_runtimes(context: &Context<'_>) -> Vec<Runtime> {
     };
     let mut met: Vec<Vec<&Node>> = vec![Vec::new(); ENDS.len()];
     for node in context.judged_nodes() {
-        for end in ends_before(node, target) {
+        for end in support_ends_before(node, target) {
             let index = ENDS.iter().position(|other| other == end);
             met[index.expect("every end is from that table")].push(node);
         }
@@ -189,7 +190,7 @@ fn ending_runtimes(context: &Context<'_>) -> Vec<Runtime> {
             ends: Vec::new(),
             versions: Vec::new(),
         });
-        let names = distance::sorted(nodes.iter().map(|node| node.name.as_str()));
+        let names = distance::sorted_names(nodes.iter().map(|node| node.name.as_str()));
         runtime.ends.push((end, names));
         let versions = nodes.iter().filter_map(|node| node.runtime.as_deref());
         let known = runtime.versions.iter().map(String::as_str);

@@ -1,6 +1,6 @@
 //! Rules about the path to the target: several minors, or no plan within the policy.
 
-use super::rule::{About, Allows, Context, Rule, found};
+use super::rule::{About, Allows, Context, Rule, at_most_one_finding};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::platforms::Spec;
@@ -21,7 +21,7 @@ pub static UPGRADE_PATH: Rule = Rule {
     ),
     remedy: "Upgrade through each minor in turn, and let all kube-apiservers reach one before the next upgrade begins.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-apiserver-1",
-    judge: |_, context| found(Severity::Info, minors_on_the_way(context)),
+    judge: |_, context| at_most_one_finding(Severity::Info, minors_on_the_way(context)),
 };
 
 fn minors_on_the_way(context: &Context<'_>) -> Option<Evidence> {

@@ -1,7 +1,7 @@
 //! Rules about components that would be too far behind after the upgrade of the control plane.
 
 use super::distance::{self, Against};
-use super::rule::{About, Allows, Context, Rule, Side, found};
+use super::rule::{About, Allows, Context, Rule, Side, at_most_one_finding};
 use crate::inventory::component::Component;
 use crate::platforms::Spec;
 use crate::policy::evidence::Evidence;
@@ -22,8 +22,8 @@ pub static KUBELET: Rule = Rule {
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
     judge: |rule, context| {
         let against = context.target.map(Against::Coming);
-        let evidence = against.and_then(|against| distance::behind(rule, context, against));
-        found(Severity::Blocker, evidence)
+        let evidence = against.and_then(|against| distance::too_far_behind(rule, context, against));
+        at_most_one_finding(Severity::Blocker, evidence)
     },
 };
 
@@ -41,22 +41,22 @@ pub static KUBE_PROXY: Rule = Rule {
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-proxy",
     judge: |rule, context| {
         let against = context.target.map(Against::Coming);
-        let evidence = against.and_then(|against| distance::behind(rule, context, against));
-        found(Severity::Blocker, evidence)
+        let evidence = against.and_then(|against| distance::too_far_behind(rule, context, against));
+        at_most_one_finding(Severity::Blocker, evidence)
     },
 };
 
-pub static KUBE_CONTROLLER_MANAGER: Rule = manager(
+pub static KUBE_CONTROLLER_MANAGER: Rule = rule_for_manager(
     Component::KubeControllerManager,
     "version-skew/kube-controller-manager-post-upgrade",
     LAGGING,
 );
-pub(crate) static KUBE_SCHEDULER: Rule = manager(
+pub(crate) static KUBE_SCHEDULER: Rule = rule_for_manager(
     Component::KubeScheduler,
     "version-skew/kube-scheduler-post-upgrade",
     LAGGING,
 );
-pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
+pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = rule_for_manager(
     Component::CloudControllerManager,
     "version-skew/cloud-controller-manager-post-upgrade",
     "Lagging instances that the next control plane upgrade would leave too far behind, unless kOps chooses the image.",
@@ -64,7 +64,7 @@ pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
 
 const LAGGING: &str = "Lagging instances that the next control plane upgrade would leave too far behind.";
 
-const fn manager(component: Component, name: &'static str, what: &'static str) -> Rule {
+const fn rule_for_manager(component: Component, name: &'static str, what: &'static str) -> Rule {
     Rule {
         name,
         component: Some(component),
@@ -76,14 +76,17 @@ const fn manager(component: Component, name: &'static str, what: &'static str) -
         allows: Allows::ByTable(Component::KubeApiserver, Side::Older),
         remedy: "Upgrade this component to the minor of the oldest kube-apiserver before kube-apiserver is upgraded.",
         source: "https://kubernetes.io/releases/version-skew-policy/#kube-controller-manager-kube-scheduler-and-cloud-controller-manager",
-        judge: |rule, context| found(Severity::Blocker, managers_behind(rule, context)),
+        judge: |rule, context| {
+            at_most_one_finding(Severity::Blocker, managers_blocking_target(rule, context))
+        },
     }
 }
 
-/// The hop to the next minor already leaves them too far behind, however far away the target is.
-fn managers_behind(rule: &Rule, context: &Context<'_>) -> Option<Evidence> {
+/// The managers that would be too far behind the next minor, if the target is above the newest kube-apiserver. The first
+/// hop already breaks the limit, however far away the target is.
+fn managers_blocking_target(rule: &Rule, context: &Context<'_>) -> Option<Evidence> {
     let is_ahead = context.target? > context.apiservers?.hi;
-    behind_next(rule, context).filter(|_| is_ahead)
+    too_far_behind_next_minor(rule, context).filter(|_| is_ahead)
 }
 
 /// The managers that block the next minor, whatever the target is.
@@ -95,14 +98,14 @@ pub(crate) fn lagging_managers(context: &Context<'_>) -> Vec<Component> {
     ]
     .into_iter();
     rules
-        .filter_map(|rule| behind_next(rule, context).and(rule.component))
+        .filter_map(|rule| too_far_behind_next_minor(rule, context).and(rule.component))
         .collect()
 }
 
-fn behind_next(rule: &Rule, context: &Context<'_>) -> Option<Evidence> {
+fn too_far_behind_next_minor(rule: &Rule, context: &Context<'_>) -> Option<Evidence> {
     let apiservers = context.apiservers?;
     let next = Against::Coming(Spec::of(context.inventory).release_after(apiservers.hi));
     // A manager with the minor of the oldest kube-apiserver is upgraded when the running upgrade is completed.
-    let behind = distance::behind_among(rule, context, next, |minor| minor < apiservers.lo);
+    let behind = distance::too_far_behind_among(rule, context, next, |minor| minor < apiservers.lo);
     behind.filter(|it| it.chosen().is_none())
 }

@@ -2,7 +2,7 @@
 //! offers.
 
 use super::distance;
-use super::rule::{About, Allows, Context, Rule, found};
+use super::rule::{About, Allows, Context, Rule, at_most_one_finding};
 use crate::inventory::apiservers::Apiservers;
 use crate::inventory::component::Component;
 use crate::platforms::{self, WayBack};
@@ -24,7 +24,7 @@ pub static KUBELET: Rule = Rule {
              Drain the node first, unless the platform does. Do not reset or replace a control plane node: it may hold \
              etcd's data.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
-    judge: distance::must_go_first,
+    judge: distance::must_roll_back_first,
 };
 
 pub static KUBE_PROXY: Rule = Rule {
@@ -39,20 +39,21 @@ pub static KUBE_PROXY: Rule = Rule {
     remedy: "Set kube-proxy back to that minor before the first kube-apiserver goes back: its DaemonSet as a whole, its \
              add-on, or, where it is a static pod, with its node.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-proxy",
-    judge: distance::must_go_first,
+    judge: distance::must_roll_back_first,
 };
 
-pub static KUBE_CONTROLLER_MANAGER: Rule = manager(
+pub static KUBE_CONTROLLER_MANAGER: Rule = rule_for_manager(
     Component::KubeControllerManager,
     "rollback/kube-controller-manager-first",
 );
-pub(crate) static KUBE_SCHEDULER: Rule = manager(Component::KubeScheduler, "rollback/kube-scheduler-first");
-pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = manager(
+pub(crate) static KUBE_SCHEDULER: Rule =
+    rule_for_manager(Component::KubeScheduler, "rollback/kube-scheduler-first");
+pub(crate) static CLOUD_CONTROLLER_MANAGER: Rule = rule_for_manager(
     Component::CloudControllerManager,
     "rollback/cloud-controller-manager-first",
 );
 
-const fn manager(component: Component, name: &'static str) -> Rule {
+const fn rule_for_manager(component: Component, name: &'static str) -> Rule {
     Rule {
         name,
         component: Some(component),
@@ -65,7 +66,7 @@ const fn manager(component: Component, name: &'static str) -> Rule {
         remedy: "Set this component back to that minor on every control plane node before the first kube-apiserver goes \
                  back.",
         source: "https://kubernetes.io/releases/version-skew-policy/#kube-controller-manager-kube-scheduler-and-cloud-controller-manager",
-        judge: distance::must_go_first,
+        judge: distance::must_roll_back_first,
     }
 }
 
@@ -93,7 +94,7 @@ pub(crate) static MIN_COMPATIBILITY: Rule = Rule {
              that was taken at the older minor into a control plane of that minor.",
     source: "https://github.com/kubernetes/enhancements/tree/master/keps/sig-architecture/4330-compatibility-versions",
     judge: |_, context| {
-        found(
+        at_most_one_finding(
             Severity::Blocker,
             below_min_compatibility(context).map(Evidence::TooCompatible),
         )
@@ -102,7 +103,7 @@ pub(crate) static MIN_COMPATIBILITY: Rule = Rule {
 
 fn below_min_compatibility(context: &Context<'_>) -> Option<TooCompatible> {
     let (target, reported) = (context.rollback?, context.inventory.min_compatibility?);
-    let apiservers = distance::instances(context, Component::KubeApiserver);
+    let apiservers = distance::judged_instances(context, Component::KubeApiserver);
     let newer = apiservers.filter(|apiserver| apiserver.version.is_none_or(|binary| binary.minor() > target));
     (target < reported).then(|| TooCompatible {
         target,
@@ -121,10 +122,15 @@ pub(crate) static TOO_FAR: Rule = Rule {
     allows: Allows::InWords("The control plane may go back by one minor version at a time."),
     remedy: "Go back by one minor version: leave --target out.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kube-apiserver",
-    judge: |_, context| found(Severity::Blocker, too_far(context).map(Evidence::TooFarBack)),
+    judge: |_, context| {
+        at_most_one_finding(
+            Severity::Blocker,
+            target_too_far_back(context).map(Evidence::TooFarBack),
+        )
+    },
 };
 
-fn too_far(context: &Context<'_>) -> Option<TooFarBack> {
+fn target_too_far_back(context: &Context<'_>) -> Option<TooFarBack> {
     let (target, newest) = (context.rollback?, Apiservers::newest_binary(context.inventory)?);
     let nearest = newest.older_by(1);
     (target < nearest).then_some(TooFarBack {
@@ -146,7 +152,7 @@ pub(crate) static PLATFORM: Rule = Rule {
     remedy: "Read the platform's page before the first step: what it offers may have changed since that date.",
     source: "https://github.com/kubernetes/enhancements/tree/master/keps/sig-architecture/4330-compatibility-versions",
     judge: |_, context| {
-        found(
+        at_most_one_finding(
             Severity::Info,
             platform_offer(context).map(Evidence::PlatformOffer),
         )

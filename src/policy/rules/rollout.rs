@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::distance;
-use super::rule::{About, Allows, Context, Rule, found};
+use super::rule::{About, Allows, Context, Rule, at_most_one_finding};
 use crate::inventory::component::Component;
 use crate::inventory::extras::Controller;
 use crate::inventory::read_gap::Resource;
@@ -16,7 +16,7 @@ use crate::policy::verdict::Severity;
 
 /// The minor of the target if the control plane already runs it, as in the second stage of a rollout. `asked` is the
 /// question as it was typed.
-pub(crate) fn reached(asked: &Question, inventory: &Inventory) -> Option<Minor> {
+pub(crate) fn target_minor_if_reached(asked: &Question, inventory: &Inventory) -> Option<Minor> {
     (asked.target.as_ref())
         .filter(|target| asked.rollout.is_some() && !asked.rollback && is_reached(target, inventory))
         .and_then(Target::minor)
@@ -36,12 +36,12 @@ pub(crate) static LEFT_BEHIND: Rule = Rule {
     ),
     remedy: "Add these nodes to the rollout, or plan another one for them before the minor that will be refused.",
     source: "https://kubernetes.io/releases/version-skew-policy/#kubelet",
-    judge: |_, context| found(Severity::Warning, left_behind(context)),
+    judge: |_, context| at_most_one_finding(Severity::Warning, nodes_left_behind(context)),
 };
 
-fn left_behind(context: &Context<'_>) -> Option<Evidence> {
+fn nodes_left_behind(context: &Context<'_>) -> Option<Evidence> {
     let target = context.target.or(context.rollout_reached)?;
-    let listed = listed(context.rollout?);
+    let listed = names_as_set(context.rollout?);
     let mut refused: BTreeMap<Minor, Vec<&str>> = BTreeMap::new();
     let mut versions: Vec<&Version> = Vec::new();
     let mut judged = 0;
@@ -56,7 +56,7 @@ fn left_behind(context: &Context<'_>) -> Option<Evidence> {
             versions.push(version);
         }
     }
-    for (host, version, is_named) in controllers(context, &listed) {
+    for (host, version, is_named) in running_controllers(context, &listed) {
         let node = context.inventory.node(host);
         judged += usize::from(node.is_none());
         // Any other Node was counted with the kubelets, or is excluded.
@@ -73,9 +73,9 @@ fn left_behind(context: &Context<'_>) -> Option<Evidence> {
             target,
             refused: refused
                 .into_iter()
-                .map(|(minor, names)| (minor, distance::sorted(names.into_iter())))
+                .map(|(minor, names)| (minor, distance::sorted_names(names.into_iter())))
                 .collect(),
-            versions: distance::raw(versions.into_iter()),
+            versions: distance::distinct_versions(versions.into_iter()),
             judged,
             set_by: SetBy::of(context.policy),
             source: context.policy.source.clone(),
@@ -85,7 +85,10 @@ fn left_behind(context: &Context<'_>) -> Option<Evidence> {
 
 /// The host and the version of each running controller, and whether the list names it. Empty for a list of workers
 /// alone, whose controllers are upgraded in another way.
-fn controllers<'a>(context: &Context<'a>, listed: &BTreeSet<&str>) -> Vec<(&'a str, &'a Version, bool)> {
+fn running_controllers<'a>(
+    context: &Context<'a>,
+    listed: &BTreeSet<&str>,
+) -> Vec<(&'a str, &'a Version, bool)> {
     let all = &context.inventory.extras.controllers;
     let is_named = |controller: &Controller| listed.iter().any(|name| controller.is_on(name));
     if !all.iter().any(is_named) {
@@ -113,7 +116,7 @@ fn controllers<'a>(context: &Context<'a>, listed: &BTreeSet<&str>) -> Vec<(&'a s
 }
 
 /// The names in a rollout list, as a set.
-pub(crate) fn listed(rollout: &[String]) -> BTreeSet<&str> {
+pub(crate) fn names_as_set(rollout: &[String]) -> BTreeSet<&str> {
     rollout.iter().map(String::as_str).collect()
 }
 
@@ -139,7 +142,7 @@ pub(crate) static UNKNOWN_NODE: Rule = Rule {
     ),
     remedy: "Correct the names. A k0s controller without a kubelet is known only if its ControlNode or its Lease was read.",
     source: "https://kubernetes.io/docs/concepts/architecture/nodes/",
-    judge: |_, context| found(Severity::Warning, unknown_names(context)),
+    judge: |_, context| at_most_one_finding(Severity::Warning, unknown_names(context)),
 };
 
 fn unknown_names(context: &Context<'_>) -> Option<Evidence> {
@@ -158,6 +161,6 @@ fn unknown_names(context: &Context<'_>) -> Option<Evidence> {
             .iter()
             .any(|it| it.is_on(name))
     };
-    let unknown = distance::sorted(names.filter(|name| !known.contains(name) && !is_controller(name)));
+    let unknown = distance::sorted_names(names.filter(|name| !known.contains(name) && !is_controller(name)));
     (!unknown.is_empty()).then_some(Evidence::UnknownNames(unknown))
 }

@@ -16,9 +16,9 @@ use crate::policy::verdict::Severity;
 pub struct Rule {
     /// The key as it is printed. A part in angle brackets is different for each finding.
     pub name: &'static str,
-    /// The component that it judges, if it is a single one.
+    /// The component that the rule judges, if it is a single one.
     pub component: Option<Component>,
-    /// The severities that its findings can have.
+    /// The severities that the rule's findings can have.
     pub severities: &'static [Severity],
     pub about: About,
     pub what: &'static str,
@@ -36,12 +36,12 @@ impl Rule {
         self.name.split_once('<').map_or(self.name, |(stem, _)| stem)
     }
 
-    /// The key of a finding.
+    /// The key of a finding of this rule, with `suffix` in place of the part in angle brackets.
     pub(crate) fn key_with(&self, suffix: &str) -> String {
         format!("{}{suffix}", self.stem())
     }
 
-    /// The key without a finding, such as `version-skew/kube-proxy-kubelet`.
+    /// The rule's key without the part that is different for each finding, such as `version-skew/kube-proxy-kubelet`.
     pub fn key(&self) -> &'static str {
         self.stem().trim_end_matches('/')
     }
@@ -79,24 +79,24 @@ pub enum About {
     /// The cluster as it is. These rules decide whether today's state is within the policy.
     Today,
     Target,
-    /// The list of a rollout.
+    /// The list of nodes in `--rollout`.
     Rollout,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Allows {
-    /// The limit in the table for the rule's component, compared with this one.
+    /// The limit in the table for the rule's component, compared with the given component.
     ByTable(Component, Side),
     /// A description, if the table has no such limit.
     InWords(&'static str),
 }
 
-/// The number in a row of the table.
+/// Which of the limits in a row of the policy's table a rule uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {
-    /// How much older, with the control plane at the target.
+    /// How much older a component may be, with the control plane at the target.
     Older,
-    /// How much older today, where a minCompatibility may allow less.
+    /// How much older a component may be today, where a minCompatibility may allow less.
     OlderToday,
     Newer,
     EitherWay,
@@ -114,7 +114,7 @@ pub(crate) struct Context<'a> {
     pub(crate) instances: &'a [Instance],
     pub(crate) policy: &'a Policy,
     pub(crate) apiservers: Option<Apiservers>,
-    /// The highest minCompatibility of those apiservers; unknown after a hop.
+    /// The highest minCompatibility that the apiservers report; unknown after a hop.
     pub(crate) min_compatibility: Option<Minor>,
     /// The minor that the control plane is upgraded to, if the target is a hop.
     pub(crate) target: Option<Minor>,
@@ -132,13 +132,14 @@ impl<'a> Context<'a> {
         self.nodes.iter().copied()
     }
 
-    /// The terms on which the platform chooses the version of this component. A rollback takes it back all the same.
-    pub(super) fn chooser_of(&self, component: Component) -> Option<&'static ChosenManager> {
+    /// The terms on which the platform chooses the version of this component. `None` in a rollback, which takes the
+    /// component back anyway.
+    pub(super) fn platform_choice_of(&self, component: Component) -> Option<&'static ChosenManager> {
         platforms::chooser_of(component, self.inventory).filter(|_| self.rollback.is_none())
     }
 
     /// The minor at which a kubelet, or a kube-proxy that moves with its node, is judged.
-    pub(super) fn at(&self, own: Minor, is_bound: bool) -> Minor {
+    pub(super) fn minor_to_judge(&self, own: Minor, is_bound: bool) -> Minor {
         match self.bound_at {
             Some(minor) if is_bound && self.rollback.is_some() => own.min(minor),
             Some(minor) if is_bound => own.max(minor),
@@ -148,7 +149,10 @@ impl<'a> Context<'a> {
 }
 
 /// The result of a rule that has at most one finding.
-pub(super) fn found(severity: Severity, evidence: Option<Evidence>) -> Vec<(Severity, Evidence)> {
+pub(super) fn at_most_one_finding(
+    severity: Severity,
+    evidence: Option<Evidence>,
+) -> Vec<(Severity, Evidence)> {
     evidence
         .map(|evidence| (severity, evidence))
         .into_iter()

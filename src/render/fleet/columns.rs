@@ -9,8 +9,8 @@ use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::good_until::Until;
 use crate::report::{Judgement, Report, TargetKind};
 
-/// At most so many blocking pools are named in a cell for people.
-const POOLS: usize = 2;
+/// How many blocking pools a cell for people names. The others are counted.
+const MAX_NAMED_POOLS: usize = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Column {
@@ -47,8 +47,9 @@ impl Column {
         let judged = || fleet.rows.iter().filter(|row| row.unjudged.is_none());
         let targets_differ =
             row::shared_target(fleet).is_none() && judged().any(|row| row.report.target.is_some());
-        let any_blocks = judged()
-            .any(|row| !moves_first(&row.report).is_empty() || !row.report.blocking_managers().is_empty());
+        let any_blocks = judged().any(|row| {
+            !nodes_to_move_first(&row.report).is_empty() || !row.report.managers_blocking_target().is_empty()
+        });
         let is_needed = |column: &Self| match column {
             Self::Target => targets_differ,
             Self::BlockingPools => any_blocks,
@@ -81,7 +82,7 @@ impl Column {
         )
     }
 
-    /// On a narrow terminal the columns with the lowest rank are left out first; 100 always stays.
+    /// How important the column is. On a narrow terminal the lowest rank is left out first; rank 100 always stays.
     pub(crate) const fn rank(self) -> u8 {
         match self {
             Self::Cluster | Self::Target | Self::Verdict => 100,
@@ -125,8 +126,8 @@ impl Column {
                 // A patch has no path, and no node must go before it.
                 let is_patch = report.target.iter().any(|it| it.kind == TargetKind::Patch);
                 let is_known = report.in_policy.is_some() && (is_patch || !report.path.is_empty());
-                let later = Blockers::of(report, None, |_| true).not_yet(report);
-                let first = Blockers::first(report).0.into_iter();
+                let later = Blockers::of(report, None, |_| true).nodes_that_must_wait(report);
+                let first = Blockers::nodes_to_move_first(report).0.into_iter();
                 counted(first.filter(|node| !later.contains(node)).count(), is_known)
             }
             Self::OutToday => counted(report.out_today.nodes.len(), report.in_policy.is_some()),
@@ -135,14 +136,14 @@ impl Column {
             Self::BlockingPools | Self::GoodUntil if !is_judged => "?".to_owned(),
             Self::GoodUntil => good_until(report),
             Self::BlockingPools => {
-                let (nodes, has_daemon_set) = Blockers::first(report);
-                let pools = pools(report, &nodes, Some(node_rows::unpooled(&report.nodes)));
-                let components = report.blocking_managers().into_iter();
-                listed(
+                let (nodes, has_daemon_set) = Blockers::nodes_to_move_first(report);
+                let pools = pools_of_nodes(report, &nodes, Some(node_rows::unpooled(&report.nodes)));
+                let components = report.managers_blocking_target().into_iter();
+                shortened_list(
                     components
                         .chain(has_daemon_set.then_some("kube-proxy"))
                         .chain(pools),
-                    POOLS,
+                    MAX_NAMED_POOLS,
                 )?
             }
             Self::Policy | Self::Target | Self::UpgradeFirst => return None,
@@ -152,14 +153,14 @@ impl Column {
     /// The cell of a cluster for programs, which is empty without a value. Every blocking node counts, also for its
     /// kube-proxy, and every blocking pool is named. A node without a pool is named itself, components are not among the
     /// pools, and the verdict has no remarks.
-    pub(super) fn field(self, row: &FleetRow) -> String {
-        let first = moves_first(&row.report);
+    pub(super) fn csv_field(self, row: &FleetRow) -> String {
+        let first = nodes_to_move_first(&row.report);
         let is_blocked = row.unjudged.is_none() && !first.is_empty();
         match self {
             Self::Verdict => row::verdict(row),
             Self::UpgradeFirst if is_blocked && row.report.target.is_some() => first.len().to_string(),
             Self::BlockingPools if row.unjudged.is_none() => {
-                listed(pools(&row.report, first, None), usize::MAX).unwrap_or_default()
+                shortened_list(pools_of_nodes(&row.report, first, None), usize::MAX).unwrap_or_default()
             }
             _ if self.is_count() => self.value(row).map_or_default(|count| count.replace(',', "")),
             _ => self.value(row).unwrap_or_default(),
@@ -167,7 +168,8 @@ impl Column {
     }
 }
 
-/// The newest minor that the control plane may reach as all else is. If a version is unread, it is an upper limit.
+/// The newest minor version that the control plane may reach if nothing else is upgraded. If a version is unread,
+/// this is only an upper limit.
 fn good_until(report: &Judgement) -> String {
     let is_unread = report.in_policy.is_none() || report.nodes.iter().any(|row| row.half_unread);
     match report.good_until.of_cluster(report) {
@@ -179,12 +181,12 @@ fn good_until(report: &Judgement) -> String {
 }
 
 /// The nodes whose kubelet or kube-proxy must move before the target.
-fn moves_first(report: &Report) -> &[String] {
+fn nodes_to_move_first(report: &Report) -> &[String] {
     report.path.last().map_or(&[], |hop| &hop.move_first)
 }
 
-/// The pools of these nodes, which are sorted by name. The worst pool is first.
-fn pools<'a>(
+/// The pools of `nodes`, with the worst pool first. `nodes` must be sorted by name.
+fn pools_of_nodes<'a>(
     report: &'a Report,
     nodes: &[impl AsRef<str>],
     unpooled: Option<&'a str>,
@@ -201,7 +203,7 @@ fn pools<'a>(
 }
 
 /// The first names and the number of the others, or `None` if there is no name.
-fn listed<'a>(names: impl Iterator<Item = &'a str>, at_most: usize) -> Option<String> {
+fn shortened_list<'a>(names: impl Iterator<Item = &'a str>, at_most: usize) -> Option<String> {
     let names: Vec<&str> = names.collect();
     (!names.is_empty()).then(|| sentences::names(&names, at_most))
 }

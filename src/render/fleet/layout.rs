@@ -7,12 +7,12 @@ use super::names;
 use crate::report::fleet::Fleet;
 
 pub(crate) const GAP: usize = 2;
-/// Names are never shortened below this.
+/// The names of clusters are never shortened below this width.
 const SHORTEST_NAME: usize = 16;
-/// A cell is shortened to this before an important column is left out.
+/// A cell is shortened to this width before an important column is left out.
 const LONG_CELL: usize = 32;
 /// Columns below this rank are left out before a name is cut.
-const MINOR: u8 = 50;
+const IMPORTANT_RANK: u8 = 50;
 
 pub(crate) struct Layout {
     /// The columns with their widths, beginning with that of the names.
@@ -22,8 +22,8 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
-    /// On a narrow terminal, empty columns are left out first, then what the names share, and then other columns.
-    /// `cell` gives the escaped text of a row.
+    /// Chooses the columns and their widths. On a narrow terminal, empty columns are left out first, then the parts
+    /// that the names share, and then other columns. `cell` gives the escaped text of a cell.
     pub(crate) fn of(
         fleet: &Fleet,
         terminal: usize,
@@ -34,7 +34,7 @@ impl Layout {
         Self::in_order(fleet, &order, terminal, dots, cell)
     }
 
-    /// The same for rows that are shown in this order, which is then that of the names.
+    /// Like [`Self::of`], for rows that are shown in this `order`. The names are then in that order too.
     pub(super) fn in_order(
         fleet: &Fleet,
         order: &[usize],
@@ -49,17 +49,21 @@ impl Layout {
             judged.all(|row| matches!(cell(row, column).as_str(), "0" | "-"))
         };
         let others = Column::of(fleet).into_iter().skip(1);
-        let mut columns: Vec<_> = others.map(|it| (it, width(it, &cells(it)))).collect();
+        let mut columns: Vec<_> = others.map(|it| (it, column_width(it, &cells(it)))).collect();
         let room =
             |columns: &[(Column, usize)]| terminal.saturating_sub(columns.iter().map(|it| it.1 + GAP).sum());
         let whole = cells(Column::Cluster);
-        if room(&columns) < width(Column::Cluster, &whole) {
+        if room(&columns) < column_width(Column::Cluster, &whole) {
             columns.retain(|(column, _)| column.rank() == 100 || !is_empty(*column));
         }
         let brief = names::without_shared_parts(&whole, SHORTEST_NAME, dots);
-        let needed = width(Column::Cluster, &brief);
+        let needed = column_width(Column::Cluster, &brief);
         while room(&columns) < needed {
-            let kept_from = if room(&columns) < LONG_CELL { 100 } else { MINOR };
+            let kept_from = if room(&columns) < LONG_CELL {
+                100
+            } else {
+                IMPORTANT_RANK
+            };
             let ranks = columns.iter().map(|(column, _)| column.rank());
             let least = ranks.filter(|rank| *rank < kept_from).min();
             match (columns.iter_mut().find(|it| it.1 > LONG_CELL), least) {
@@ -69,12 +73,12 @@ impl Layout {
             }
         }
         let names = names::within(&whole, room(&columns).max(SHORTEST_NAME), dots);
-        columns.insert(0, (Column::Cluster, width(Column::Cluster, &names)));
+        columns.insert(0, (Column::Cluster, column_width(Column::Cluster, &names)));
         Self { columns, names }
     }
 }
 
-fn width(column: Column, cells: &[String]) -> usize {
+fn column_width(column: Column, cells: &[String]) -> usize {
     cells
         .iter()
         .map(|cell| cell.width())

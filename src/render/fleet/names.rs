@@ -5,21 +5,22 @@ use unicode_width::UnicodeWidthStr as _;
 use crate::lists::grouped;
 use crate::render::shortened::shortened;
 
-/// What divides the parts of a context's name or a path, and the words of those parts.
+/// The characters that divide a context's name or a path into parts. `WORDS` also divides those parts into words.
 const PARTS: &[char] = &[':', '/', '\\', '_', '@'];
 const WORDS: &[char] = &[':', '/', '\\', '_', '@', '-', '.'];
 
-/// The names within `width`. If even the words that differ do not fit, a name ends in the number of its row.
+/// Shortens the names of clusters to `width`. If even the words that differ do not fit, a name ends in the number of
+/// its row.
 pub(crate) fn within(names: &[String], width: usize, dots: &str) -> Vec<String> {
     let brief = without_shared_parts(names, width, dots);
     let mut shown: Vec<String> = brief.iter().map(|name| shortened(name, width, dots)).collect();
-    for mut rows in alike(&shown) {
+    for mut rows in rows_with_equal_text(&shown) {
         rows.retain(|row| shown[*row] != names[*row]);
-        for (row, name) in differing(names, &rows, WORDS, dots) {
+        for (row, name) in keep_differing_parts(names, &rows, WORDS, dots) {
             shown[row] = shortened(&name, width, dots);
         }
     }
-    for row in alike(&shown).concat() {
+    for row in rows_with_equal_text(&shown).concat() {
         if shown[row] != names[row] {
             let number = format!(" #{}", row + 1);
             shown[row] = shortened(&brief[row], width.saturating_sub(number.len()), dots) + &number;
@@ -28,18 +29,26 @@ pub(crate) fn within(names: &[String], width: usize, dots: &str) -> Vec<String> 
     shown
 }
 
-/// If a name is wider than `width`, names of one form lose the parts that they share. An ARN of EKS keeps the name of its
-/// cluster, and the region or the account only where that tells it from another.
+/// Removes the parts that names of the same form share, if one of them is wider than `width`. An ARN of EKS keeps the
+/// name of its cluster, and the region or the account only where two clusters would otherwise look alike.
 pub(super) fn without_shared_parts(names: &[String], width: usize, dots: &str) -> Vec<String> {
     let mut brief = names.to_vec();
-    let form = |name: &String| (eks(name).is_some(), name.matches(PARTS).collect::<String>());
+    let form = |name: &String| {
+        (
+            parse_eks_arn(name).is_some(),
+            name.matches(PARTS).collect::<String>(),
+        )
+    };
     for (_, rows) in grouped(names.iter().map(form).zip(0..)) {
         if rows.iter().all(|row| names[*row].width() <= width) {
             continue;
         }
-        let arns: Vec<_> = rows.iter().filter_map(|row| eks(&names[*row])).collect();
+        let arns: Vec<_> = rows
+            .iter()
+            .filter_map(|row| parse_eks_arn(&names[*row]))
+            .collect();
         if arns.is_empty() && rows.len() > 1 {
-            for (row, name) in differing(names, &rows, PARTS, dots) {
+            for (row, name) in keep_differing_parts(names, &rows, PARTS, dots) {
                 brief[row] = name;
             }
         }
@@ -66,7 +75,7 @@ pub(super) fn without_shared_parts(names: &[String], width: usize, dots: &str) -
 }
 
 /// The region, the account and the cluster of an ARN.
-fn eks(name: &str) -> Option<[&str; 3]> {
+fn parse_eks_arn(name: &str) -> Option<[&str; 3]> {
     match name.split(':').collect::<Vec<_>>()[..] {
         ["arn", _, "eks", region, account, cluster] => {
             Some([region, account, cluster.strip_prefix("cluster/")?])
@@ -76,7 +85,7 @@ fn eks(name: &str) -> Option<[&str; 3]> {
 }
 
 /// The names of these rows, with dots for the parts that all have in the same place. The last part always stays.
-fn differing(names: &[String], rows: &[usize], ends: &[char], dots: &str) -> Vec<(usize, String)> {
+fn keep_differing_parts(names: &[String], rows: &[usize], ends: &[char], dots: &str) -> Vec<(usize, String)> {
     let all: Vec<Vec<&str>> = rows
         .iter()
         .map(|row| names[*row].split_inclusive(ends).collect())
@@ -103,7 +112,7 @@ fn differing(names: &[String], rows: &[usize], ends: &[char], dots: &str) -> Vec
 }
 
 /// The groups of rows that show the same text.
-fn alike(shown: &[String]) -> Vec<Vec<usize>> {
+fn rows_with_equal_text(shown: &[String]) -> Vec<Vec<usize>> {
     let groups = grouped(shown.iter().zip(0..)).into_iter().map(|(_, rows)| rows);
     groups.filter(|rows| rows.len() > 1).collect()
 }

@@ -4,7 +4,7 @@ use crate::render::sentences::{self, Blockers};
 use crate::report::fleet::{Fleet, FleetRow};
 use crate::report::{GateCause, Judgement, Outcome, Preflight, Verdict, Verified};
 
-/// The verdict in a word or two. Without a target it is about today.
+/// The verdict of a cluster in a word or two. Without a target it is about today.
 pub(super) fn verdict(row: &FleetRow) -> String {
     if row.unjudged.is_some() {
         return "not judged".to_owned();
@@ -27,10 +27,11 @@ pub(super) fn verdict(row: &FleetRow) -> String {
     }
 }
 
-/// The same for people, to whom a plain "done" would include the nodes.
+/// The [`verdict`] for people. It says "control plane done" if nodes are still older, because a plain "done" would
+/// seem to include them.
 pub(super) fn verdict_for_people(row: &FleetRow) -> String {
     let verdict = verdict(row);
-    if !verdict.starts_with("done") || !leaves_out(row) {
+    if !verdict.starts_with("done") || !is_done_only_for_control_plane(row) {
         verdict
     } else if row.report.in_policy == Some(true) {
         "control plane done".to_owned()
@@ -39,30 +40,30 @@ pub(super) fn verdict_for_people(row: &FleetRow) -> String {
     }
 }
 
-fn leaves_out(row: &FleetRow) -> bool {
-    row.is_done && sentences::outside_goal(&row.report).is_some()
+fn is_done_only_for_control_plane(row: &FleetRow) -> bool {
+    row.is_done && sentences::nodes_outside_goal(&row.report).is_some()
 }
 
-/// The cause, if the cells of a row are not the whole answer: the first line of the cluster's own report, or why there is
-/// none.
-pub(super) fn cause(row: &FleetRow) -> Option<String> {
+/// The sentence below a row whose cells are not the whole answer: the first line of the cluster's own report, or why
+/// the cluster could not be checked.
+pub(super) fn explanation(row: &FleetRow) -> Option<String> {
     match &row.unjudged {
         Some(why) => Some(why.clone()),
-        None => has_cause(row).then(|| sentences::whole_headline(&row.report)),
+        None => needs_explanation(row).then(|| sentences::whole_headline(&row.report)),
     }
 }
 
-/// The [`cause`] of a row that would pass for healthy without it.
-pub(super) fn objection(row: &FleetRow) -> Option<String> {
-    cause(row).filter(|_| weight(row) == Verdict::Ready && has_objection(&row.report))
+/// The [`explanation`] of a row that would look healthy without it.
+pub(super) fn objection_to_ready(row: &FleetRow) -> Option<String> {
+    explanation(row).filter(|_| shown_verdict(row) == Verdict::Ready && has_objection(&row.report))
 }
 
-/// Whether a cluster has an objection to its verdict, or fails the preflight check.
+/// Whether a cluster has a problem that its verdict does not show, or fails the preflight check.
 fn has_objection(report: &Judgement) -> bool {
     !report.objections().is_empty() || report.preflight() == Some(Preflight::Stop)
 }
 
-fn has_cause(row: &FleetRow) -> bool {
+fn needs_explanation(row: &FleetRow) -> bool {
     let report = &row.report;
     let has_more = if row.is_done {
         !sentences::is_plainly_done(report)
@@ -76,7 +77,7 @@ fn has_cause(row: &FleetRow) -> bool {
 
 /// Whether something is wrong with a cluster, even if it is ready.
 pub(crate) fn is_problem(row: &FleetRow) -> bool {
-    weight(row) != Verdict::Ready || row.report.in_policy != Some(true) || has_objection(&row.report)
+    shown_verdict(row) != Verdict::Ready || row.report.in_policy != Some(true) || has_objection(&row.report)
 }
 
 /// The indexes of the rows for people: the worst first, and then by name.
@@ -84,14 +85,14 @@ pub(crate) fn worst_first(fleet: &Fleet) -> Vec<usize> {
     let mut order: Vec<usize> = (0..fleet.rows.len()).collect();
     order.sort_by_cached_key(|at| {
         let row = &fleet.rows[*at];
-        match weight(row) {
+        match shown_verdict(row) {
             Verdict::Blocked if is_stuck(&row.report) => 0,
             Verdict::Blocked if has_upgrade_to_do_now(&row.report) => 1,
             Verdict::Blocked => 2,
             Verdict::Unknown => 3,
             Verdict::Ready if !row.report.gate.passed => 4,
             Verdict::Ready if is_problem(row) => 5 + u8::from(row.is_done),
-            Verdict::Ready if has_cause(row) => 7 + u8::from(row.is_done),
+            Verdict::Ready if needs_explanation(row) => 7 + u8::from(row.is_done),
             Verdict::Ready => 9 + u8::from(row.is_done),
         }
     });
@@ -108,16 +109,17 @@ fn is_stuck(report: &Judgement) -> bool {
 
 /// Whether something that blocks the target can be upgraded before the control plane.
 fn has_upgrade_to_do_now(report: &Judgement) -> bool {
-    !report.blocking_managers().is_empty() || Blockers::of(report, None, |_| true).can_start_now(report)
+    !report.managers_blocking_target().is_empty()
+        || Blockers::of(report, None, |_| true).can_start_now(report)
 }
 
-/// Whether a row is ready and fails its gate all the same. As in its own report, it gets no tick.
+/// Whether a cluster is ready, but fails its gate. As in its own report, it gets no ✓.
 pub(super) fn is_ready_but_fails(row: &FleetRow) -> bool {
-    weight(row) == Verdict::Ready && !row.report.gate.passed
+    shown_verdict(row) == Verdict::Ready && !row.report.gate.passed
 }
 
 /// The verdict whose sign and colour the row gets.
-pub(crate) fn weight(row: &FleetRow) -> Verdict {
+pub(crate) fn shown_verdict(row: &FleetRow) -> Verdict {
     let report = &row.report;
     match (row.unjudged.is_some(), &report.target, report.in_policy) {
         (false, ..) if report.verified() == Some(Verified::NotDone) => Verdict::Blocked,
@@ -143,43 +145,59 @@ pub(super) fn shared_target(fleet: &Fleet) -> Option<&str> {
         .then_some(longest)
 }
 
-/// The words under which the summary counts a cluster, after their place in it.
-fn counted_as(row: &FleetRow) -> (u8, &'static str) {
-    match (row.report.target.is_some(), weight(row)) {
-        _ if row.unjudged.is_some() => (8, "not judged"),
-        (_, Verdict::Blocked) if row.report.verified() == Some(Verified::NotDone) => (0, "not done"),
-        (_, Verdict::Unknown) if row.report.verified().is_some() => (1, "unknown"),
-        _ if leaves_out(row) => (7, "done only for the control plane"),
-        _ if row.is_done => (7, "done"),
-        (true, Verdict::Blocked) => (0, "blocked"),
-        (true, Verdict::Unknown) => (1, "unknown"),
-        (true, Verdict::Ready) => (2, "ready"),
-        (false, Verdict::Blocked) => (3, "out of policy today"),
-        _ if row.report.outcome == Outcome::Unfinished => (6, "not finished"),
-        (false, Verdict::Unknown) => (4, "unknown today"),
-        (false, Verdict::Ready) => (5, "in policy today"),
+/// A group of clusters that the summary counts, such as "blocked". Categories sort by their position in the summary.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Category {
+    position: u8,
+    words: &'static str,
+}
+
+impl Category {
+    const fn new(position: u8, words: &'static str) -> Self {
+        Self { position, words }
     }
 }
 
-/// The same for the first reason why its gate fails, if the verdict does not show it.
-fn failing_as(row: &FleetRow) -> Option<(u8, &'static str)> {
+/// The category in which the summary counts a cluster by its verdict.
+fn summary_category(row: &FleetRow) -> Category {
+    match (row.report.target.is_some(), shown_verdict(row)) {
+        _ if row.unjudged.is_some() => Category::new(8, "not judged"),
+        (_, Verdict::Blocked) if row.report.verified() == Some(Verified::NotDone) => {
+            Category::new(0, "not done")
+        }
+        (_, Verdict::Unknown) if row.report.verified().is_some() => Category::new(1, "unknown"),
+        _ if is_done_only_for_control_plane(row) => Category::new(7, "done only for the control plane"),
+        _ if row.is_done => Category::new(7, "done"),
+        (true, Verdict::Blocked) => Category::new(0, "blocked"),
+        (true, Verdict::Unknown) => Category::new(1, "unknown"),
+        (true, Verdict::Ready) => Category::new(2, "ready"),
+        (false, Verdict::Blocked) => Category::new(3, "out of policy today"),
+        _ if row.report.outcome == Outcome::Unfinished => Category::new(6, "not finished"),
+        (false, Verdict::Unknown) => Category::new(4, "unknown today"),
+        (false, Verdict::Ready) => Category::new(5, "in policy today"),
+    }
+}
+
+/// The category in which the summary counts the first cause of a cluster's failing gate. `None` if
+/// the gate passes, or the verdict already shows the cause.
+fn gate_failure_category(row: &FleetRow) -> Option<Category> {
     let cause = sentences::causes_beside_verdict(&row.report).next();
     Some(match cause.filter(|_| row.unjudged.is_none())? {
         GateCause::Left(_) | GateCause::AllLeaving => return None,
         GateCause::Gap(_) | GateCause::UnknownPatch(_) | GateCause::Drains(_) => {
-            (0, "could not be checked in full")
+            Category::new(0, "could not be checked in full")
         }
-        GateCause::Risk(_) => (1, "with a risk that fails the gate"),
-        GateCause::Finding(_) => (2, "with a finding that fails the gate"),
+        GateCause::Risk(_) => Category::new(1, "with a risk that fails the gate"),
+        GateCause::Finding(_) => Category::new(2, "with a finding that fails the gate"),
     })
 }
 
-/// "2 blocked, 1 ready"
-fn counts(kinds: impl Iterator<Item = (u8, &'static str)>) -> String {
+/// Counts the clusters in each category: "2 blocked, 1 ready".
+fn count_categories(kinds: impl Iterator<Item = Category>) -> String {
     let mut kinds: Vec<_> = kinds.collect();
     kinds.sort_unstable();
     let counts = kinds.chunk_by(PartialEq::eq);
-    let counts = counts.map(|same| format!("{} {}", sentences::thousands(same.len()), same[0].1));
+    let counts = counts.map(|same| format!("{} {}", sentences::thousands(same.len()), same[0].words));
     counts.collect::<Vec<_>>().join(", ")
 }
 
@@ -187,18 +205,18 @@ fn counts(kinds: impl Iterator<Item = (u8, &'static str)>) -> String {
 pub(crate) fn summary(fleet: &Fleet) -> String {
     let clusters = sentences::count(fleet.rows.len(), "cluster");
     let target = shared_target(fleet).map_or_default(|target| format!(" for {target}"));
-    let verdicts = counts(fleet.rows.iter().map(counted_as));
-    let failing = counts(fleet.rows.iter().filter_map(failing_as));
+    let verdicts = count_categories(fleet.rows.iter().map(summary_category));
+    let failing = count_categories(fleet.rows.iter().filter_map(gate_failure_category));
     let separator = if failing.is_empty() { "" } else { " · " };
     format!("{clusters}{target}: {verdicts}{separator}{failing}")
 }
 
 /// The name and the verdict line of a cluster, with its accepted findings; if it could not be judged, the reason.
 pub(super) fn line_for_programs(row: &FleetRow) -> String {
-    line_with(row, sentences::verdict_line)
+    cluster_line_with(row, sentences::verdict_line)
 }
 
-fn line_with(row: &FleetRow, answer: fn(&Judgement) -> String) -> String {
+fn cluster_line_with(row: &FleetRow, answer: fn(&Judgement) -> String) -> String {
     let report = &row.report;
     let text = match &row.unjudged {
         Some(why) => format!("NOT JUDGED · {why}"),
@@ -209,10 +227,10 @@ fn line_with(row: &FleetRow, answer: fn(&Judgement) -> String) -> String {
     format!("{}: {}", row.names.join(", "), parts.join(" · "))
 }
 
-/// The line for people. It names the [`cause`], and has the name only once.
+/// The line about a cluster for people. It has the [`explanation`], and names the cluster only once.
 pub(crate) fn line(row: &FleetRow) -> String {
-    let line = if has_cause(row) {
-        line_with(row, sentences::whole_headline)
+    let line = if needs_explanation(row) {
+        cluster_line_with(row, sentences::whole_headline)
     } else {
         line_for_programs(row)
     };
@@ -222,9 +240,9 @@ pub(crate) fn line(row: &FleetRow) -> String {
 
 /// Why the gate of a cluster fails, as far as its verdict does not say so.
 pub(super) fn gate_lines(row: &FleetRow) -> Vec<String> {
-    let first_line = cause(row).unwrap_or_default();
+    let first_line = explanation(row).unwrap_or_default();
     let judged = row.unjudged.is_none().then_some(&row.report);
-    named(
+    prefix_with_cluster_name(
         row,
         judged
             .into_iter()
@@ -233,11 +251,14 @@ pub(super) fn gate_lines(row: &FleetRow) -> Vec<String> {
 }
 
 /// The [`line`] of a cluster, and then its [`gate_lines`].
-pub(super) fn lines(row: &FleetRow) -> impl Iterator<Item = String> {
+pub(super) fn line_with_gate_lines(row: &FleetRow) -> impl Iterator<Item = String> {
     std::iter::once(line(row)).chain(gate_lines(row))
 }
 
-pub(super) fn named(row: &FleetRow, lines: impl IntoIterator<Item = String>) -> Vec<String> {
+pub(super) fn prefix_with_cluster_name(
+    row: &FleetRow,
+    lines: impl IntoIterator<Item = String>,
+) -> Vec<String> {
     let name = row.names.join(", ");
     lines.into_iter().map(|line| format!("{name}: {line}")).collect()
 }

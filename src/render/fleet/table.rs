@@ -23,7 +23,7 @@ pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn 
     let summary = theme.wrapped(&theme.plain(&row::summary(fleet)), 0, 2);
     writeln!(out, "{}\n", theme.paint(&summary, Paint::Strong))?;
     let fitting = if format == Format::Wide {
-        theme.unbounded()
+        theme.without_width_limit()
     } else {
         theme
     };
@@ -31,7 +31,7 @@ pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn 
     let (order, width) = (row::worst_first(fleet), fitting.width.unwrap_or(usize::MAX));
     let Layout { columns, names } = Layout::in_order(fleet, &order, width, theme.dots(), cell);
     if !style.no_headers {
-        let heads = line(&columns, theme, None, |column| column.head().to_owned());
+        let heads = aligned_row(&columns, theme, None, |column| column.head().to_owned());
         writeln!(out, "{}", theme.paint(&heads, Paint::Strong))?;
     }
     for (&at, name) in order.iter().zip(names) {
@@ -39,21 +39,22 @@ pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn 
         let paint = if row::is_ready_but_fails(row) {
             Paint::Limit
         } else {
-            Paint::of_verdict(row::weight(row))
+            Paint::of_verdict(row::shown_verdict(row))
         };
         let cell = |column| match column {
             Column::Cluster => name.clone(),
             _ => cell(at, column),
         };
-        writeln!(out, "{}", line(&columns, theme, Some(paint), cell))?;
-        if let Some(cause) = row::cause(row) {
+        writeln!(out, "{}", aligned_row(&columns, theme, Some(paint), cell))?;
+        if let Some(cause) = row::explanation(row) {
             writeln!(out, "{}", theme.wrapped(&theme.plain(&cause), 2, 2))?;
         }
     }
     let rows = || order.iter().map(|at| &fleet.rows[*at]);
-    let accepted = rows().flat_map(|row| row::named(row, sentences::acceptances(&row.report)));
-    lines("ACCEPTED", accepted, theme, out)?;
-    lines("GATE", rows().flat_map(row::gate_lines), theme, out)?;
+    let accepted =
+        rows().flat_map(|row| row::prefix_with_cluster_name(row, sentences::acceptances(&row.report)));
+    write_section("ACCEPTED", accepted, theme, out)?;
+    write_section("GATE", rows().flat_map(row::gate_lines), theme, out)?;
     if style.details {
         for row in rows().filter(|row| row.unjudged.is_none()) {
             writeln!(
@@ -67,8 +68,8 @@ pub(super) fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn 
     writeln!(out, "\n{}", theme.paint(&summary, Paint::Strong))
 }
 
-/// The lines with more about some clusters, under a heading.
-fn lines(
+/// Writes lines about some clusters under a heading. Without a line, the heading is left out too.
+fn write_section(
     heading: &str,
     lines: impl Iterator<Item = String>,
     theme: TerminalStyle,
@@ -83,7 +84,7 @@ fn lines(
     Ok(())
 }
 
-fn line(
+fn aligned_row(
     columns: &[(Column, usize)],
     theme: TerminalStyle,
     verdict: Option<Paint>,

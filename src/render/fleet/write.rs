@@ -8,15 +8,15 @@ use maud::{DOCTYPE, html};
 use super::columns::Column;
 use super::{row, table};
 use crate::ci_commands::CommandFree;
-use crate::render::csv::untrusted;
+use crate::render::csv::escape_cell;
 use crate::render::escape::{self, visible};
 use crate::render::json::list_document;
-use crate::render::junit::{document, suite_of_cluster};
-use crate::render::markdown::text::{code, prose};
+use crate::render::junit::{suite_of_cluster, write_document};
+use crate::render::markdown::text::{code_span, escape_prose};
 use crate::render::{Format, Style, sentences, sign_of};
 use crate::report::fleet::{Fleet, FleetRow};
 
-/// A format for a single cluster only.
+/// The error for a format that can show only a single cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("-o {} shows a single cluster; for many use table, json, yaml, markdown, csv, html or junit", .0.name())]
 pub struct OfOneCluster(Format);
@@ -41,12 +41,12 @@ pub fn write(fleet: &Fleet, format: Format, style: &Style, out: &mut dyn Write) 
     let mut out = CommandFree::new(out, crate::render::escapes_of(format));
     match format {
         Format::Table | Format::Wide => table::write(fleet, format, style, &mut out),
-        Format::Json => json(fleet, &mut out),
-        Format::Yaml => yaml(fleet, &mut out),
-        Format::Junit => junit(fleet, &mut out),
-        Format::Markdown => markdown(fleet, style, &mut out),
-        Format::Csv => csv(fleet, style, &mut out),
-        Format::Html => html(fleet, &mut out),
+        Format::Json => write_json(fleet, &mut out),
+        Format::Yaml => write_yaml(fleet, &mut out),
+        Format::Junit => write_junit(fleet, &mut out),
+        Format::Markdown => write_markdown(fleet, style, &mut out),
+        Format::Csv => write_csv(fleet, style, &mut out),
+        Format::Html => write_html(fleet, &mut out),
         Format::Sarif | Format::Name | Format::Runbook => Err(io::Error::other(OfOneCluster(format))),
     }?;
     out.finish()
@@ -68,30 +68,30 @@ pub(crate) fn notes(fleet: &Fleet, format: Format, style: &Style) -> Vec<String>
     }
     let judged = fleet.rows.iter().filter(|row| row.unjudged.is_none());
     judged
-        .flat_map(|row| row::named(row, sentences::gate_causes(&row.report)))
+        .flat_map(|row| row::prefix_with_cluster_name(row, sentences::gate_causes(&row.report)))
         .collect()
 }
 
-/// `items` has the same report for each cluster as a single run, and `clusters` has, in the same order, what does not
-/// belong to a single report.
-fn json(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the clusters as JSON. `items` has the same report for each cluster as a single run, and `clusters` has, in
+/// the same order, what does not belong to a single report.
+fn write_json(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
     escape::write_json(&list_document(fleet), out)
 }
 
-fn yaml(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
+fn write_yaml(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
     crate::render::yaml::write_value(&list_document(fleet), out)
 }
 
-/// One test suite for each cluster, with the same cases as a run for that cluster alone.
-fn junit(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
+/// Writes a test suite for each cluster, with the same cases as a run for that cluster alone.
+fn write_junit(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
     let suites = fleet
         .rows
         .iter()
         .map(|row| suite_of_cluster(row.names.join(", "), &row.report));
-    document(&row::summary(fleet), &suites.collect::<Vec<_>>(), out)
+    write_document(&row::summary(fleet), &suites.collect::<Vec<_>>(), out)
 }
 
-fn csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+fn write_csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let mut writer = Writer::from_writer(out);
     // Programs read the columns by position, so the later ones follow the verdict line.
     let (later, first): (Vec<_>, Vec<_>) = Column::ALL.into_iter().partition(|column| {
@@ -113,18 +113,23 @@ fn csv(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
         record(&|column| column.head().to_lowercase(), "verdict line".to_owned())?;
     }
     for row in &fleet.rows {
-        let cell = |column: &Column| match column.field(row) {
+        let cell = |column: &Column| match column.csv_field(row) {
             number if column.is_count() => number,
-            text => untrusted(&text).into_owned(),
+            text => escape_cell(&text).into_owned(),
         };
-        record(&cell, untrusted(&row::line_for_programs(row)).into_owned())?;
+        record(&cell, escape_cell(&row::line_for_programs(row)).into_owned())?;
     }
     writer.flush()
 }
 
-fn markdown(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "## {}\n\n{}\n", prose(&row::summary(fleet)), scope(fleet))?;
-    let (columns, rows) = (Column::of(fleet), worst_first(fleet));
+fn write_markdown(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(
+        out,
+        "## {}\n\n{}\n",
+        escape_prose(&row::summary(fleet)),
+        what_is_checked(fleet)
+    )?;
+    let (columns, rows) = (Column::of(fleet), rows_worst_first(fleet));
     let mut line = |cell: &dyn Fn(&Column) -> String| {
         let cells: Vec<String> = columns.iter().map(cell).collect();
         writeln!(out, "| {} |", cells.join(" | "))
@@ -133,29 +138,29 @@ fn markdown(fleet: &Fleet, style: &Style, out: &mut dyn Write) -> io::Result<()>
     line(&|column| if column.is_count() { "---:" } else { "---" }.to_owned())?;
     for row in &rows {
         line(&|column| match (column, column.cell(row)) {
-            (Column::Verdict, verdict) => format!("{} {verdict}", mark(row).0),
-            (Column::Cluster | Column::Server | Column::BlockingPools, name) => code(&name),
-            (_, text) => prose(&text),
+            (Column::Verdict, verdict) => format!("{} {verdict}", sign_and_css_class(row).0),
+            (Column::Cluster | Column::Server | Column::BlockingPools, name) => code_span(&name),
+            (_, text) => escape_prose(&text),
         })?;
-        if let Some(objection) = row::objection(row) {
+        if let Some(objection) = row::objection_to_ready(row) {
             line(&|column| match column {
-                Column::Verdict => prose(&objection),
+                Column::Verdict => escape_prose(&objection),
                 _ => String::new(),
             })?;
         }
     }
     writeln!(out)?;
-    for line in rows.iter().copied().flat_map(row::lines) {
-        writeln!(out, "- {}", prose(&line))?;
+    for line in rows.iter().copied().flat_map(row::line_with_gate_lines) {
+        writeln!(out, "- {}", escape_prose(&line))?;
     }
     for row in rows.iter().filter(|row| style.details && row.unjudged.is_none()) {
-        writeln!(out, "\n---\n\n**{}**\n", code(&row.names.join(", ")))?;
+        writeln!(out, "\n---\n\n**{}**\n", code_span(&row.names.join(", ")))?;
         crate::render::write(&row.report, Format::Markdown, style, out)?;
     }
     Ok(())
 }
 
-fn worst_first(fleet: &Fleet) -> Vec<&FleetRow> {
+fn rows_worst_first(fleet: &Fleet) -> Vec<&FleetRow> {
     row::worst_first(fleet)
         .into_iter()
         .map(|at| &fleet.rows[at])
@@ -163,15 +168,15 @@ fn worst_first(fleet: &Fleet) -> Vec<&FleetRow> {
 }
 
 /// The sign of a row's verdict, and its class in HTML.
-fn mark(row: &FleetRow) -> (&'static str, &'static str) {
+fn sign_and_css_class(row: &FleetRow) -> (&'static str, &'static str) {
     if row::is_ready_but_fails(row) {
         ("!", "limit")
     } else {
-        (sign_of(row::weight(row)), row::weight(row).name())
+        (sign_of(row::shown_verdict(row)), row::shown_verdict(row).name())
     }
 }
 
-fn scope(fleet: &Fleet) -> String {
+fn what_is_checked(fleet: &Fleet) -> String {
     sentences::scope(fleet.rows.iter().any(|row| row.report.lacks_drain_check))
 }
 
@@ -183,7 +188,8 @@ fn capitalized(head: &str) -> String {
         .map_or_default(|first| first.to_uppercase().chain(chars).collect())
 }
 
-/// The colours are those of the page for one cluster. The text also has a sign and a word for each state.
+/// The stylesheet of the list of clusters, in the colours of the page for one cluster. Each state also has a sign and
+/// a word.
 const CSS: &str = "\
 :root{color-scheme:light dark}body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;max-width:70rem;padding:0 1rem}\
 table{border-collapse:collapse;width:100%}th,td{padding:.3rem .6rem;text-align:left;border-bottom:1px solid #8886}\
@@ -193,10 +199,10 @@ td.n{text-align:right;font-variant-numeric:tabular-nums}.blocked{color:#d0342c;f
 @media print{body{font-size:8pt;margin:0;padding:0}.wide{overflow:visible}th,td{padding:.2rem}tr{break-inside:avoid}\
 td.name{overflow-wrap:anywhere;min-width:7rem}}";
 
-/// One page that needs no other file and no script.
-fn html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the clusters as an HTML page that needs no other file and no script.
+fn write_html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
     let summary = visible(&row::summary(fleet)).into_owned();
-    let (columns, rows) = (Column::of(fleet), worst_first(fleet));
+    let (columns, rows) = (Column::of(fleet), rows_worst_first(fleet));
     let page = html! {
         (DOCTYPE)
         html lang="en" {
@@ -209,14 +215,14 @@ fn html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
             }
             body { main {
                 h1 { (summary) }
-                p { (scope(fleet)) }
+                p { (what_is_checked(fleet)) }
                 div class="wide" tabindex="0" role="region" aria-label="Clusters" { table {
                     thead { tr { @for column in &columns { th scope="col" { (column.head()) } } } }
                     tbody { @for row in &rows {
                         tr { @for column in &columns {
                             @let cell = column.cell(row);
                             @if *column == Column::Verdict {
-                                @let (sign, class) = mark(row);
+                                @let (sign, class) = sign_and_css_class(row);
                                 td class=(class) { (sign) " " (visible(&cell)) }
                             } @else if matches!(column, Column::Cluster | Column::BlockingPools) {
                                 td class="name" { (visible(&cell)) }
@@ -224,13 +230,13 @@ fn html(fleet: &Fleet, out: &mut dyn Write) -> io::Result<()> {
                                 td class=[column.is_count().then_some("n")] { (visible(&cell)) }
                             }
                         } }
-                        @if let Some(objection) = row::objection(row) {
+                        @if let Some(objection) = row::objection_to_ready(row) {
                             tr { td class="limit" colspan=(columns.len()) { (visible(&objection)) } }
                         }
                     } }
                 } }
                 h2 { "Verdicts" }
-                ul { @for line in rows.iter().copied().flat_map(row::lines) { li { (visible(&line)) } } }
+                ul { @for line in rows.iter().copied().flat_map(row::line_with_gate_lines) { li { (visible(&line)) } } }
             } }
         }
     };

@@ -26,9 +26,9 @@ const STEP: &str = "<!--step-->";
 pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let shown = Shown::new(report, style);
     let headline = sentences::headline(report);
-    let mut cluster = sentences::undated_parts(report);
+    let mut cluster = sentences::cluster_parts_without_age(report);
     cluster.extend(sentences::dump_time(report).or_else(|| sentences::read_time(report)));
-    let sections = sections::all(report, &shown, Depth::Page);
+    let sections = sections::all_sections(report, &shown, Depth::Page);
     let has_instances = !report.control_plane.instances.is_empty();
     let [pools, nodes] = ["Pools", "Nodes"].map(|title| (shown.count > 0).then_some(title));
     let titles = pools.into_iter().chain(sections.iter().map(|it| it.title));
@@ -40,8 +40,8 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
     let stylesheet = style::stylesheet(report);
     let policy = format!(
         "default-src 'none'; style-src {}; script-src {}; base-uri 'none'; form-action 'none'",
-        hash_source(&stylesheet),
-        hash_source(SCRIPT)
+        csp_hash_source(&stylesheet),
+        csp_hash_source(SCRIPT)
     );
     let page = html! {
         (DOCTYPE)
@@ -56,17 +56,17 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
             }
             body {
                 main {
-                    h1 class=(class(Paint::of_headline(report))) { (sections::sign(report)) " " (visible(&headline)) }
+                    h1 class=(css_class(Paint::of_headline(report))) { (sections::sign(report)) " " (visible(&headline)) }
                     p { (sentences::scope(report.lacks_drain_check)) }
                     p { (visible(&cluster.join(" · "))) }
                     @for notice in sections::notices(report) { p class="note newer" { (visible(&notice)) } }
                     nav aria-label="Sections" { @for title in titles { (link_to(title)) " " } }
-                    (tables::pools(report, &shown))
-                    @for it in &sections { (section(it, has_checklist)) "\n" }
-                    (tables::nodes(report, &shown))
-                    (tables::control_plane(report))
+                    (tables::pools_table(report, &shown))
+                    @for it in &sections { (section_html(it, has_checklist)) "\n" }
+                    (tables::nodes_table(report, &shown))
+                    (tables::control_plane_table(report))
                     h2 id=(anchor("Source")) { "Source" }
-                    (facts(&sections::source(report)))
+                    (facts_html(&sections::source_facts(report)))
                     @for next in sentences::next(report, false) { p class="faint" { (next) } }
                 }
                 @if shown.count > 0 {
@@ -76,19 +76,19 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
         }
     };
     // The steps and the rows would need as much memory as half of the report, so they are written one by one.
-    let columns = Column::of_nodes(report);
+    let columns = Column::for_node_table(report);
     let mut groups = shown.groups.iter();
     let mut steps = sections.iter().flat_map(|it| &it.steps);
     for text in page.into_string().split(tables::ROWS) {
         let mut pieces = text.split(STEP);
         out.write_all(pieces.next().unwrap_or_default().as_bytes())?;
         for (piece, own) in pieces.zip(&mut steps) {
-            write!(out, "{}{piece}", step(own).into_string())?;
+            write!(out, "{}{piece}", step_html(own).into_string())?;
         }
         writeln!(out)?;
         for node in groups.next().into_iter().flat_map(|group| &group.rows) {
             out.write_all(
-                tables::node(node, report, &columns, shown.unpooled)
+                tables::node_row(node, report, &columns, shown.unpooled)
                     .into_string()
                     .as_bytes(),
             )?;
@@ -98,11 +98,11 @@ pub(in crate::render) fn write(report: &Judgement, style: &Style, out: &mut dyn 
 }
 
 /// The hash of our own script or style for the content security policy. Nothing else may run, whatever a name contains.
-fn hash_source(text: &str) -> String {
+fn csp_hash_source(text: &str) -> String {
     format!("'sha256-{}'", BASE64_STANDARD.encode(Sha256::digest(text)))
 }
 
-const fn class(paint: Paint) -> &'static str {
+const fn css_class(paint: Paint) -> &'static str {
     match paint {
         Paint::Good => "ok",
         Paint::Limit => "atLimit",
@@ -116,14 +116,14 @@ fn link_to(title: &str) -> Html {
     html! { a href={ "#" (anchor(title)) } { (title) } }
 }
 
-fn section(section: &Section<'_>, has_checklist: bool) -> Html {
+fn section_html(section: &Section<'_>, has_checklist: bool) -> Html {
     html! {
         h2 id=(anchor(section.title)) { (section.title) }
         @if !section.summary.is_empty() {
             p class="summary" {
                 @for part in &section.summary {
                     @match part.verdict {
-                        Some(verdict) => span class={ "tag " (class(Paint::of_verdict(verdict))) } {
+                        Some(verdict) => span class={ "tag " (css_class(Paint::of_verdict(verdict))) } {
                             (part.text) " " (sign_of(verdict)) " " (visible(&part.reason))
                         },
                         None => span { (visible(&part.text)) },
@@ -132,14 +132,14 @@ fn section(section: &Section<'_>, has_checklist: bool) -> Html {
                 }
             }
         }
-        (facts(&section.facts))
+        (facts_html(&section.facts))
         @for item in &section.items {
             article {
                 h3 {
-                    span class={ "tag " (class(item.mark.paint())) } { (item.mark.word()) } " " (visible(&item.text))
+                    span class={ "tag " (css_class(item.mark.paint())) } { (item.mark.word()) } " " (visible(&item.text))
                     @if let Some(key) = item.key { " " code { (visible(key)) } }
                 }
-                (facts(&item.facts))
+                (facts_html(&item.facts))
             }
         }
         @if !section.steps.is_empty() && has_checklist {
@@ -152,22 +152,23 @@ fn section(section: &Section<'_>, has_checklist: bool) -> Html {
     }
 }
 
-fn step(step: &PlanStep<'_>) -> Html {
+fn step_html(step: &PlanStep<'_>) -> Html {
     html! {
         li value=(step.numbers) {
             @for line in &step.lines {
                 div class="line" {
                     b { (visible(&line.subject)) } " " span { (line.versions) } " " span { (visible(&line.why)) }
                 }
-                @if line.pools.len() > 1 { div class="faint" { (names(&line.pools)) } }
+                @if line.pools.len() > 1 { div class="faint" { (folded_names(&line.pools)) } }
             }
-            (facts(&step.facts))
+            (facts_html(&step.facts))
         }
     }
 }
 
-/// Labelled facts are a list of definitions. The parts of the runbook are headings, paragraphs and blocks.
-fn facts(facts: &[Fact<'_>]) -> Html {
+/// The HTML of these facts. Labelled facts become a definition list; the parts of the runbook become headings,
+/// paragraphs and blocks.
+fn facts_html(facts: &[Fact<'_>]) -> Html {
     let is_labelled = |fact: &Fact<'_>| {
         !matches!(
             fact,
@@ -177,16 +178,16 @@ fn facts(facts: &[Fact<'_>]) -> Html {
     html! {
         @for run in facts.chunk_by(|one, next| is_labelled(one) == is_labelled(next)) {
             @if is_labelled(&run[0]) {
-                dl { @for it in run { @let (label, content) = fact(it); dt { (label) } dd { (content) } } }
+                dl { @for it in run { @let (label, content) = fact_label_and_html(it); dt { (label) } dd { (content) } } }
             } @else {
-                @for it in run { (fact(it).1) }
+                @for it in run { (fact_label_and_html(it).1) }
             }
         }
     }
 }
 
 /// The label of a fact, and its content.
-fn fact(fact: &Fact<'_>) -> (&'static str, Html) {
+fn fact_label_and_html(fact: &Fact<'_>) -> (&'static str, Html) {
     match fact {
         Fact::Text(label, text) => (label, html! { (visible(text)) }),
         Fact::Subject(label, name) => (
@@ -198,12 +199,12 @@ fn fact(fact: &Fact<'_>) -> (&'static str, Html) {
             html! {
                 p {
                     @match *label { "set" => "Set ", "if" => "If it fails: ", _ => {} }
-                    (instruction(&visible(text)))
+                    (instruction_html(&visible(text)))
                 }
             },
         ),
-        Fact::Names(label, list) => (label, names(list)),
-        Fact::Link(label, address) => (label, link(address)),
+        Fact::Names(label, list) => (label, folded_names(list)),
+        Fact::Link(label, address) => (label, link_if_url(address)),
         Fact::Command(label, command) => (
             label,
             html! { pre { (command.lines().map(visible).collect::<Vec<_>>().join("\n")) } },
@@ -211,21 +212,21 @@ fn fact(fact: &Fact<'_>) -> (&'static str, Html) {
     }
 }
 
-fn instruction(text: &str) -> Html {
+fn instruction_html(text: &str) -> Html {
     html! {
         @for span in markup::spans(text) {
             @match span {
                 Span::Text(text) => (text),
                 Span::Code(text) => code { (text) },
-                Span::Bold(text) => b { (instruction(text)) },
-                Span::Link { label, url } => a href=(url) rel="noreferrer noopener" { (instruction(label)) },
+                Span::Bold(text) => b { (instruction_html(text)) },
+                Span::Link { label, url } => a href=(url) rel="noreferrer noopener" { (instruction_html(label)) },
             }
         }
     }
 }
 
-/// All names: the first ones visible, the others folded.
-fn names(names: &[String]) -> Html {
+/// A complete list of names, in which all but the first ones are folded.
+fn folded_names(names: &[String]) -> Html {
     let (first, rest) = names.split_at(sentences::named(names.len(), NAMES));
     html! {
         (visible(&first.join(", ")))
@@ -236,7 +237,7 @@ fn names(names: &[String]) -> Html {
 }
 
 /// An address, as a link if it is a URL.
-fn link(address: &str) -> Html {
+fn link_if_url(address: &str) -> Html {
     let shown = visible(address);
     html! {
         @if address.starts_with("https://") { a href=(shown) rel="noreferrer noopener" { (shown) } } @else { (shown) }

@@ -1,6 +1,6 @@
 //! The stylesheet: colours, layout, and labels for the cells of tables whose headings are hidden on a phone.
 
-use super::tables::headings;
+use super::tables::ids_and_headings;
 use crate::report::Judgement;
 
 const CSS: &str = include_str!("page.css");
@@ -8,7 +8,7 @@ const CSS: &str = include_str!("page.css");
 /// The name of a colour, with its value on a light and on a dark background.
 struct Color(&'static str, &'static str, &'static str);
 
-/// Every text colour is legible on its background; a test computes the contrast.
+/// The colours of the page. Every text colour is legible on its background; a test computes the contrast.
 const COLORS: [Color; 16] = [
     Color("page", "#ffffff", "#14171c"),
     Color("head", "#f1f3f5", "#1f242c"),
@@ -36,8 +36,8 @@ pub(super) fn stylesheet(report: &Judgement) -> String {
             .collect::<String>()
     };
     let (light, dark) = (declared(|color| color.1), declared(|color| color.2));
-    let labels = headings(report)
-        .map(|(table, headings)| labels(table, headings))
+    let labels = ids_and_headings(report)
+        .map(|(table, headings)| cell_label_rules(table, headings))
         .concat();
     format!(
         ":root{{{light}}}\n@media screen and (prefers-color-scheme:dark){{:root{{{dark}}}}}\n{CSS}\
@@ -45,8 +45,8 @@ pub(super) fn stylesheet(report: &Judgement) -> String {
     )
 }
 
-/// The labels before the cells of a table whose headings are hidden.
-fn labels(table: &str, headings: impl IntoIterator<Item = String>) -> String {
+/// The CSS rules that put a label before each cell of a table whose headings are hidden.
+fn cell_label_rules(table: &str, headings: impl IntoIterator<Item = String>) -> String {
     let rules: Vec<String> = (2..)
         .zip(headings.into_iter().skip(1))
         .map(|(place, heading)| format!("#{table} td:nth-child({place})::before{{content:\"{heading} \"}}"))
@@ -76,7 +76,7 @@ mod tests {
     }
 
     /// The colour that a CSS rule sets for a property, if it is one of ours.
-    fn set<'a>(rule: &'a str, property: &str) -> Option<&'a str> {
+    fn color_set_by<'a>(rule: &'a str, property: &str) -> Option<&'a str> {
         let declarations = rule
             .split(';')
             .filter_map(|declaration| declaration.split_once(':'));
@@ -91,7 +91,7 @@ mod tests {
         let rules = CSS.split('}').filter_map(|rule| rule.rsplit_once('{'));
         let mut pairs = Vec::new();
         for (_, rule) in rules {
-            let (text, background) = (set(rule, "color"), set(rule, "background"));
+            let (text, background) = (color_set_by(rule, "color"), color_set_by(rule, "background"));
             match (text, background) {
                 (None, None) => {}
                 (text, Some(background)) => pairs.push((text.unwrap_or("text"), background)),

@@ -14,11 +14,11 @@ const INSTANCES: [&str; 4] = ["component", "version", "on", "read from"];
 pub(super) const ROWS: &str = "<!--rows-->";
 
 /// The id of each table, and its headings.
-pub(super) fn headings(report: &Judgement) -> [(&'static str, Vec<String>); 3] {
+pub(super) fn ids_and_headings(report: &Judgement) -> [(&'static str, Vec<String>); 3] {
     let of = |columns: Vec<Column>| columns.iter().map(|column| column.heading(report)).collect();
     [
-        ("pools", of(Column::of_pools(report))),
-        ("nodes", of(Column::of_nodes(report))),
+        ("pools", of(Column::for_pool_table(report))),
+        ("nodes", of(Column::for_node_table(report))),
         ("instances", INSTANCES.map(str::to_owned).to_vec()),
     ]
 }
@@ -28,20 +28,20 @@ pub(super) fn anchor(title: &str) -> String {
     format!("to-{}", title.to_lowercase().replace(' ', "-"))
 }
 
-fn head(headings: &[String]) -> Html {
+fn table_head(headings: &[String]) -> Html {
     html! { thead { tr { @for heading in headings { th scope="col" { (heading) } } } } }
 }
 
-/// A row whose first value names it.
-fn row<'a>(kind: Option<&str>, mut values: impl Iterator<Item = Value<'a>>) -> Html {
+/// A row of a table. The first value is the heading of the row.
+fn table_row<'a>(kind: Option<&str>, mut values: impl Iterator<Item = Value<'a>>) -> Html {
     html! {
         tr data-row=[kind] {
-            th scope="row" { @if let Some(first) = values.next() { (text(&first)) } }
+            th scope="row" { @if let Some(first) = values.next() { (cell_text(&first)) } }
             @for value in values {
                 @match value {
-                    Value::State(state, _) => td class={ "c " (state.name()) } title=(node_rows::meaning(state)) { (text(&value)) },
-                    Value::Below(_) => td class="c atLimit" { (text(&value)) },
-                    _ => td { (text(&value)) },
+                    Value::State(state, _) => td class={ "c " (state.name()) } title=(node_rows::meaning(state)) { (cell_text(&value)) },
+                    Value::Below(_) => td class="c atLimit" { (cell_text(&value)) },
+                    _ => td { (cell_text(&value)) },
                 }
             }
         }
@@ -49,7 +49,7 @@ fn row<'a>(kind: Option<&str>, mut values: impl Iterator<Item = Value<'a>>) -> H
     }
 }
 
-fn text(value: &Value<'_>) -> String {
+fn cell_text(value: &Value<'_>) -> String {
     match value {
         Value::Read(text) => visible(text).into_owned(),
         Value::Words(text) | Value::Below(text) => text.clone(),
@@ -59,34 +59,34 @@ fn text(value: &Value<'_>) -> String {
     }
 }
 
-pub(super) fn pools(report: &Judgement, shown: &Shown<'_>) -> Html {
-    let pools = columns::pools(report, shown);
-    let columns = Column::of_pools(report);
-    let [(id, headings), ..] = headings(report);
+pub(super) fn pools_table(report: &Judgement, shown: &Shown<'_>) -> Html {
+    let pools = columns::shown_pools(report, shown);
+    let columns = Column::for_pool_table(report);
+    let [(id, headings), ..] = ids_and_headings(report);
     html! {
         @if !pools.is_empty() {
             h2 id=(anchor("Pools")) { "Pools" }
             table id=(id) class="cards" {
-                (head(&headings))
-                tbody { @for pool in &pools { (row(None, columns.iter().map(|column| column.of_pool(pool, report)))) } }
+                (table_head(&headings))
+                tbody { @for pool in &pools { (table_row(None, columns.iter().map(|column| column.pool_value(pool, report)))) } }
             }
             ul class="legend" {
                 @for state in node_rows::states(shown.rows()) {
                     li { span class=(state.name()) { (node_rows::sign(state)) } " " (node_rows::meaning(state)) }
                 }
                 @if let Some(limit) = sentences::stricter_limit(report) { li { (visible(&limit)) } }
-                @if let Some(moving) = node_rows::moving_legend(shown.rows()) { li { (moving) } }
+                @if let Some(moving) = node_rows::control_plane_kubelet_legend(shown.rows()) { li { (moving) } }
             }
         }
     }
 }
 
-pub(super) fn nodes(report: &Judgement, shown: &Shown<'_>) -> Html {
+pub(super) fn nodes_table(report: &Judgement, shown: &Shown<'_>) -> Html {
     let count = shown
-        .partial()
+        .shown_count_note()
         .unwrap_or_else(|| sentences::count(shown.total, "node"));
-    let columns = Column::of_nodes(report);
-    let [_, (id, headings), _] = headings(report);
+    let columns = Column::for_node_table(report);
+    let [_, (id, headings), _] = ids_and_headings(report);
     html! {
         @if shown.count > 0 {
             details class="section" id=(anchor("Nodes")) {
@@ -98,7 +98,7 @@ pub(super) fn nodes(report: &Judgement, shown: &Shown<'_>) -> Html {
                 }
                 @if let Some(legend) = node_rows::distances_legend(shown.rows()) { p class="faint" { (legend) } }
                 table id=(id) class="cards" {
-                    (head(&headings))
+                    (table_head(&headings))
                     @for group in &shown.groups {
                         @if let Some(heading) = &group.heading {
                             tbody class="group" { tr { th scope="rowgroup" colspan=(columns.len()) { (visible(heading)) } } }
@@ -111,27 +111,27 @@ pub(super) fn nodes(report: &Judgement, shown: &Shown<'_>) -> Html {
     }
 }
 
-pub(super) fn node(node: &NodeRow, report: &Judgement, columns: &[Column], unpooled: &str) -> Html {
+pub(super) fn node_row(node: &NodeRow, report: &Judgement, columns: &[Column], unpooled: &str) -> Html {
     let kind = if node.is_problem { "problem" } else { "fine" };
-    row(
+    table_row(
         Some(kind),
         columns
             .iter()
-            .map(|column| column.of_node(node, report, unpooled)),
+            .map(|column| column.node_value(node, report, unpooled)),
     )
 }
 
-pub(super) fn control_plane(report: &Judgement) -> Html {
+pub(super) fn control_plane_table(report: &Judgement) -> Html {
     let instances = &report.control_plane.instances;
-    let [.., (id, headings)] = headings(report);
+    let [.., (id, headings)] = ids_and_headings(report);
     html! {
         @if !instances.is_empty() {
             h2 id=(anchor("Control plane")) { "Control plane" }
             table id=(id) class="cards" {
-                (head(&headings))
+                (table_head(&headings))
                 tbody {
                     @for it in instances {
-                        (row(None, [
+                        (table_row(None, [
                             Value::Words(it.component.to_string()),
                             Value::Read(sentences::instance_version(it).into()),
                             Value::Read(it.node.as_ref().unwrap_or(&it.name).into()),

@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::text::{Text, ToText, output, text};
+use super::text::{Text, ToText, minor_text, output};
 use crate::inventory::version::Minor;
 use crate::report::{self, Half};
 
@@ -156,10 +156,10 @@ impl From<&report::ControlPlane> for ControlPlane {
             instances,
         } = control_plane;
         Self {
-            oldest: oldest.map(text),
-            newest: newest.map(text),
+            oldest: oldest.map(minor_text),
+            newest: newest.map(minor_text),
             running: *running,
-            min_compatibility: min_compatibility.map(text),
+            min_compatibility: min_compatibility.map(minor_text),
             instances: instances.iter().map(Instance::from).collect(),
         }
     }
@@ -183,8 +183,8 @@ impl From<&report::InstanceRow> for Instance {
             name: name.to_text(),
             node: node.to_text(),
             version: version.to_text(),
-            minor: minor.map(text),
-            emulated_minor: emulated_minor.map(text),
+            minor: minor.map(minor_text),
+            emulated_minor: emulated_minor.map(minor_text),
             from,
             image: image.to_text(),
             judged: *judged,
@@ -232,26 +232,26 @@ impl Node {
             lagging: *lagging,
             kubelet: Kubelet {
                 version: kubelet.version.to_text(),
-                minor: kubelet.minor.map(text),
+                minor: kubelet.minor.map(minor_text),
             },
             kube_proxy: kube_proxy.iter().map(KubeProxy::from).collect(),
             pair_distance: *pair_distance,
-            good_until: good_until.map(text),
+            good_until: good_until.map(minor_text),
             is_out_today: *is_out_today,
             now: Now {
                 state: now.state.name(),
                 kubelet: now.kubelet,
-                kube_proxy: behind(now.kube_proxy),
+                kube_proxy: minors_behind(now.kube_proxy),
                 reasons: now.reasons.to_text(),
             },
             hops: columns
                 .iter()
                 .zip(hops.iter())
                 .map(|(minor, hop)| HopCell {
-                    minor: text(*minor),
+                    minor: minor_text(*minor),
                     state: hop.state.name(),
                     kubelet: hop.kubelet,
-                    kube_proxy: behind(hop.kube_proxy),
+                    kube_proxy: minors_behind(hop.kube_proxy),
                     reasons: hop.reasons.to_text(),
                 })
                 .collect(),
@@ -259,7 +259,7 @@ impl Node {
     }
 }
 
-fn behind(half: Half) -> Option<i32> {
+fn minors_behind(half: Half) -> Option<i32> {
     match half {
         Half::Behind(minors) => Some(minors),
         Half::Absent | Half::Unread => None,
@@ -297,7 +297,7 @@ impl From<&report::ProxyRow> for KubeProxy {
         Self {
             pod: pod.to_text(),
             version: version.to_text(),
-            minor: minor.map(text),
+            minor: minor.map(minor_text),
             image: image.to_text(),
         }
     }

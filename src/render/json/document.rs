@@ -13,7 +13,7 @@ use super::plan::{Hop, PlanCommand, PlanOut};
 use super::pools::{Pool, Summary};
 use super::progress::Progress;
 use super::risks::{NotChecked, Risk};
-use super::text::{Text, ToText, output, text};
+use super::text::{Text, ToText, minor_text, output};
 use crate::advice::Task;
 use crate::plan::steps::Command;
 use crate::platforms::general;
@@ -21,6 +21,7 @@ use crate::render::lazy_list::LazyList;
 use crate::render::{escape, sentences};
 use crate::report::{self, Judgement, Mode, Report, Severity, Verdict};
 
+/// The committed JSON schema of the report.
 pub const SCHEMA: &str = include_str!("../schema.json");
 
 pub(in crate::render) fn write(report: &Judgement, out: &mut dyn Write) -> io::Result<()> {
@@ -230,13 +231,13 @@ impl<'a> From<&'a Judgement> for Document<'a> {
             in_policy: *in_policy,
             gate: gate.into(),
             summary: Summary::of(judgement),
-            pools: LazyList::owning(report.pools(), |pool| Pool::new(pool, columns)),
+            pools: LazyList::from_owned(report.pools(), |pool| Pool::new(pool, columns)),
             control_plane: control_plane.into(),
             kubectl: kubectl
                 .as_ref()
                 .map(|report::ReadVersion { version, minor }| Kubectl {
                     version: version.to_text(),
-                    minor: minor.map(text),
+                    minor: minor.map(minor_text),
                 }),
             nodes: LazyList::of(nodes, |row| Node::new(row, columns)),
             stray_kube_proxies: LazyList::of(stray_kube_proxies, StrayKubeProxy::from),
@@ -284,7 +285,7 @@ impl From<&report::Source> for Source {
             locations: _,
         } = source;
         Self {
-            mode: sentences::mode(*mode),
+            mode: sentences::mode_name(*mode),
             context: context.to_text().filter(|_| elsewhere.is_none()),
             api_server: api_server.to_text(),
             files: match mode {

@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::text::{Text, ToText, output, text};
+use super::text::{Text, ToText, minor_text, output};
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, Grant};
 use crate::render::sentences;
@@ -205,7 +205,7 @@ impl From<&Grant> for GrantOut {
             verbs: sentences::GRANTED_VERBS.to_vec(),
             namespace: namespace.to_text(),
             user: user.to_text(),
-            command: sentences::grant(grant).to_text(),
+            command: sentences::grant_commands(grant).to_text(),
         }
     }
 }
@@ -229,7 +229,7 @@ impl From<&report::Assumed> for Assumed {
         } = assumed;
         Self {
             selector: selector.to_text(),
-            minor: text(*minor),
+            minor: minor_text(*minor),
             nodes: nodes.to_text(),
         }
     }

@@ -26,7 +26,7 @@ output! {
         /// The names and the state of each cluster, in the order of `items`.
         clusters: Vec<Member>,
         /// The reports, each the same as for that cluster alone.
-        #[schemars(schema_with = "reports")]
+        #[schemars(schema_with = "reports_schema")]
         items: LazyList<'a, Document<'a>>,
     }
 
@@ -59,8 +59,8 @@ output! {
     }
 }
 
-/// The items have the schema of a single report.
-fn reports(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
+/// The schema of `items`: an array of reports, each with the schema of a single report.
+fn reports_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
     schemars::json_schema!({"type": "array", "items": {"$ref": "schema.json"}})
 }
 

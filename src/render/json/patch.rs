@@ -74,7 +74,9 @@ impl PatchStep {
             of: pool.of,
         });
         let notes = step.notes.iter().map(|note| sentences::note(note, usize::MAX));
-        let replaced = own.replaced().map(|nodes| advice::replaced(nodes, usize::MAX));
+        let replaced = own
+            .replaced()
+            .map(|nodes| advice::replaced_nodes_note(nodes, usize::MAX));
         Some(Self {
             number: step.number,
             kind: if step.kind == StepKind::Hop {

@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::text::{Text, ToText, output, text};
+use super::text::{Text, ToText, minor_text, output};
 use crate::advice::{Advice, PoolMove, StepAdvice};
 use crate::inventory::component::Component;
 use crate::plan::facts::PlanFacts;
@@ -206,8 +206,8 @@ impl From<&report::PathHop> for Hop {
             move_first,
         } = hop;
         Self {
-            from: text(*from),
-            to: text(*to),
+            from: minor_text(*from),
+            to: minor_text(*to),
             verdict: verdict.name(),
             added: added.to_text(),
             resolved: resolved.to_text(),
@@ -237,7 +237,7 @@ impl<'a> PlanOut<'a> {
             whole_pools,
         } = plan;
         Self {
-            steps: LazyList::owning((0..steps.len()).collect(), move |&at| {
+            steps: LazyList::from_owned((0..steps.len()).collect(), move |&at| {
                 PlanStep::of(&steps[at], &advice.steps()[at])
             }),
             hops: *hops,
@@ -282,8 +282,8 @@ impl PlanStep {
             number: *number,
             window: *window,
             kind: kind.name(),
-            from: text(*from),
-            to: text(*to),
+            from: minor_text(*from),
+            to: minor_text(*to),
             nodes: nodes.to_text(),
             pools: advice.pools().iter().map(PlanPool::from).collect(),
             kube_proxy_of: kube_proxy_of.to_text(),
@@ -297,7 +297,7 @@ impl PlanStep {
                 .chain(
                     advice
                         .replaced()
-                        .map(|nodes| Text(advice::replaced(nodes, usize::MAX))),
+                        .map(|nodes| Text(advice::replaced_nodes_note(nodes, usize::MAX))),
                 )
                 .collect(),
             commands: commands.iter().map(PlanCommand::from).collect(),
@@ -314,8 +314,8 @@ impl From<&PoolMove> for PlanPool {
             name: pool.name().map(|name| Text(name.to_owned())),
             nodes: pool.nodes(),
             of: pool.of(),
-            from: text(pool.from()),
-            needed_before: pool.needed_before().map(text),
+            from: minor_text(pool.from()),
+            needed_before: pool.needed_before().map(minor_text),
         }
     }
 }
@@ -337,7 +337,9 @@ impl PlanGoingBack {
                 node_rolls,
                 kube_proxy_updates,
             } => (Some(*node_rolls), Some(*kube_proxy_updates), None),
-            GoingBack::NotPossible { min_compatibility } => (None, None, Some(text(*min_compatibility))),
+            GoingBack::NotPossible { min_compatibility } => {
+                (None, None, Some(minor_text(*min_compatibility)))
+            }
         };
         Self {
             node_rolls,
@@ -365,7 +367,7 @@ impl From<&Reason> for StepReason {
         Self {
             kind,
             rule: rule.map(rule_text),
-            minor: minor.map(text),
+            minor: minor.map(minor_text),
             step,
             text: sentences::reason(reason).to_text(),
         }
@@ -391,7 +393,7 @@ impl From<&Obstacle> for PlanObstacle {
             cause,
         } = obstacle;
         Self {
-            hop: hop.map(text),
+            hop: hop.map(minor_text),
             node: object.to_text(),
             rule: rule.map(rule_text),
             detail: sentences::cause(cause, object.as_deref()).to_text(),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::text::{Text, ToText, output, text};
+use super::text::{Text, ToText, minor_text, output};
 use crate::inventory::version::Minor;
 use crate::render::sentences;
 use crate::report::{self, Judgement, PoolRow};
@@ -119,28 +119,28 @@ impl Pool {
             judged: *judged,
             ready: *ready,
             cordoned: *cordoned,
-            kubelets: by_minor(kubelets),
-            kube_proxies: by_minor(kube_proxies),
+            kubelets: node_counts_by_minor(kubelets),
+            kube_proxies: node_counts_by_minor(kube_proxies),
             now: now.name(),
             hops: columns
                 .iter()
                 .zip(hops)
                 .map(|(minor, state)| PoolCell {
-                    minor: text(*minor),
+                    minor: minor_text(*minor),
                     state: state.name(),
                 })
                 .collect(),
-            good_until: good_until.map(text),
+            good_until: good_until.map(minor_text),
             steps: steps.clone(),
         }
     }
 }
 
-fn by_minor(nodes: &BTreeMap<Option<Minor>, usize>) -> Vec<AtMinor> {
+fn node_counts_by_minor(nodes: &BTreeMap<Option<Minor>, usize>) -> Vec<AtMinor> {
     let nodes = nodes.iter();
     nodes
         .map(|(minor, nodes)| AtMinor {
-            minor: minor.map(text),
+            minor: minor.map(minor_text),
             nodes: *nodes,
         })
         .collect()

@@ -25,7 +25,7 @@ impl Serialize for Text {
     }
 }
 
-pub(super) fn text(minor: Minor) -> Text {
+pub(super) fn minor_text(minor: Minor) -> Text {
     Text(minor.to_string())
 }
 

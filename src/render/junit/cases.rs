@@ -60,17 +60,23 @@ pub(super) fn of<'a>(report: &'a Judgement, class: &'a str) -> Box<dyn Iterator<
             let notes = assumed
                 .chain(excluded)
                 .chain(accepted.map(|line| note_case("waiver", line)));
-            Box::new(std::iter::once(verdict(report)).chain(notes))
+            Box::new(std::iter::once(gate_case(report)).chain(notes))
         }
-        PAIRS => Box::new(nodes(report)),
-        REST => Box::new(rest(report)),
+        PAIRS => Box::new(node_cases(report)),
+        REST => Box::new(uncovered_finding_cases(report)),
         PATH => {
             let pools = Pools::new(&report.nodes);
             Box::new(report.path.iter().map(move |hop| hop_case(report, hop, &pools)))
         }
         GAPS => {
             let gaps = report.not_assessed.iter().map(|gap| gap_case(report, gap));
-            Box::new(gaps.chain(report.required_unchecked().map(|it| unchecked_case(report, it))))
+            Box::new(
+                gaps.chain(
+                    report
+                        .unchecked_that_fail_gate()
+                        .map(|it| unchecked_case(report, it)),
+                ),
+            )
         }
         RISKS => Box::new(report.risks().iter().map(risk_case)),
         component => {
@@ -78,13 +84,13 @@ pub(super) fn of<'a>(report: &'a Judgement, class: &'a str) -> Box<dyn Iterator<
                 report.findings.iter().filter(|it| !it.is_about_nodes()).collect();
             let rows = report.control_plane.instances.iter();
             let rows = rows.filter(move |row| row.component.name() == component);
-            Box::new(rows.map(move |row| instance(report, row, &findings)))
+            Box::new(rows.map(move |row| instance_case(report, row, &findings)))
         }
     }
 }
 
-/// The gate. The test report has a failure exactly if the pipeline stops.
-fn verdict(report: &Judgement) -> Case {
+/// The case for the gate. The test report has a failure exactly if the pipeline stops.
+fn gate_case(report: &Judgement) -> Case {
     let line = sentences::verdict_line(report);
     let message = sentences::with_causes_beside_verdict(report, line.clone());
     let outcome = match report.gate_causes().next() {
@@ -113,7 +119,7 @@ fn verdict(report: &Judgement) -> Case {
 }
 
 /// The text of a finding in one case. For a node or an instance it has only that one's numbers.
-fn described(finding: &FindingRow) -> String {
+fn finding_text(finding: &FindingRow) -> String {
     let FindingRow {
         rule,
         key,
@@ -139,14 +145,14 @@ fn described(finding: &FindingRow) -> String {
 }
 
 /// The combined result of these findings, and the other output of the case.
-fn outcome(findings: &[FindingRow]) -> (Outcome, Vec<String>) {
+fn combined_outcome(findings: &[FindingRow]) -> (Outcome, Vec<String>) {
     let (failing, rest): (Vec<&FindingRow>, Vec<&FindingRow>) =
         findings.iter().partition(|finding| finding.fails_gate);
-    let output = rest.iter().map(|finding| described(finding)).collect();
+    let output = rest.iter().map(|finding| finding_text(finding)).collect();
     match failing.first() {
         None => (Outcome::Passed, output),
         Some(first) => {
-            let messages: Vec<String> = failing.iter().map(|finding| described(finding)).collect();
+            let messages: Vec<String> = failing.iter().map(|finding| finding_text(finding)).collect();
             let message = messages.join("\n");
             (
                 Outcome::Failed {
@@ -159,13 +165,13 @@ fn outcome(findings: &[FindingRow]) -> (Outcome, Vec<String>) {
     }
 }
 
-fn instance(report: &Report, row: &InstanceRow, findings: &[&FindingRow]) -> Case {
+fn instance_case(report: &Report, row: &InstanceRow, findings: &[&FindingRow]) -> Case {
     let own = findings.iter().filter_map(|finding| {
         let mut own = finding.of_instance(row)?;
         own.fails_gate &= !report.is_accepted_on(finding, row.node.as_deref().unwrap_or_default());
         Some(own)
     });
-    let (judged, mut output) = outcome(&own.collect::<Vec<_>>());
+    let (judged, mut output) = combined_outcome(&own.collect::<Vec<_>>());
     output.insert(0, format!("version {}", sentences::instance_version(row)));
     let on = row.node.as_ref().map_or_default(|node| format!(" on {node}"));
     let message = "not judged".to_owned();
@@ -181,7 +187,7 @@ fn instance(report: &Report, row: &InstanceRow, findings: &[&FindingRow]) -> Cas
     }
 }
 
-fn nodes(report: &Report) -> impl Iterator<Item = Case> {
+fn node_cases(report: &Report) -> impl Iterator<Item = Case> {
     let mut by_node: BTreeMap<&str, Vec<&FindingRow>> = BTreeMap::new();
     for finding in report.findings.iter().filter(|finding| finding.is_about_nodes()) {
         for node in &finding.nodes {
@@ -195,12 +201,12 @@ fn nodes(report: &Report) -> impl Iterator<Item = Case> {
             own.fails_gate &= !report.is_accepted_on(finding, &row.name);
             Some(own)
         });
-        node(report, row, &own.collect::<Vec<_>>())
+        node_case(report, row, &own.collect::<Vec<_>>())
     })
 }
 
-fn node(report: &Report, row: &NodeRow, findings: &[FindingRow]) -> Case {
-    let (judged, mut output) = outcome(findings);
+fn node_case(report: &Report, row: &NodeRow, findings: &[FindingRow]) -> Case {
+    let (judged, mut output) = combined_outcome(findings);
     output.insert(
         0,
         format!(
@@ -216,7 +222,7 @@ fn node(report: &Report, row: &NodeRow, findings: &[FindingRow]) -> Case {
             message: format!("not judged: {}", node_rows::status(row)),
         },
         Outcome::Passed if is_unread => {
-            unread(report, Capability::Versions, "a version on this node is unread")
+            not_assessed_outcome(report, Capability::Versions, "a version on this node is unread")
         }
         judged => judged,
     };
@@ -228,9 +234,9 @@ fn node(report: &Report, row: &NodeRow, findings: &[FindingRow]) -> Case {
     }
 }
 
-/// Findings that no case of a node or an instance covers, such as those about the whole cluster or about unlisted
-/// nodes.
-fn rest(report: &Report) -> impl Iterator<Item = Case> {
+/// The cases for findings that no case of a node or an instance covers, such as those about the whole cluster or about
+/// unlisted nodes.
+fn uncovered_finding_cases(report: &Report) -> impl Iterator<Item = Case> {
     let listed: BTreeSet<&str> = report.nodes.iter().map(|row| row.name.as_str()).collect();
     report.findings.iter().filter_map(move |finding| {
         if finding.is_about_nodes() && finding.nodes.iter().any(|node| listed.contains(node.as_str())) {
@@ -243,7 +249,7 @@ fn rest(report: &Report) -> impl Iterator<Item = Case> {
 }
 
 fn finding_case(finding: &FindingRow) -> Case {
-    let (outcome, output) = outcome(std::slice::from_ref(finding));
+    let (outcome, output) = combined_outcome(std::slice::from_ref(finding));
     Case {
         name: finding.key.clone(),
         outcome,
@@ -262,9 +268,9 @@ fn hop_case(report: &Report, hop: &PathHop, pools: &Pools<'_>) -> Case {
             pools.describe(&hop.move_first, NAMES)
         ));
     }
-    let fails = |finding: &FindingRow| finding.fails_gate && report.skip_of(finding).is_none();
+    let fails = |finding: &FindingRow| finding.fails_gate && report.failing_skip_in(finding).is_none();
     let outcome = match hop.verdict {
-        Verdict::Unknown => unread(report, Capability::Versions, "not everything was assessed"),
+        Verdict::Unknown => not_assessed_outcome(report, Capability::Versions, "not everything was assessed"),
         Verdict::Blocked if report.findings.iter().any(fails) => Outcome::Failed {
             kind: "blocked".to_owned(),
             message: output.join("; "),
@@ -292,7 +298,7 @@ fn gap_case(report: &Report, gap: &Gap) -> Case {
     Case {
         name: format!("{}: {}", text.title, text.reason),
         outcome: if text.required {
-            unread(report, text.capability, &message)
+            not_assessed_outcome(report, text.capability, &message)
         } else {
             Outcome::Skipped {
                 message: format!("not assessed: {message}"),
@@ -303,7 +309,7 @@ fn gap_case(report: &Report, gap: &Gap) -> Case {
     }
 }
 
-/// For drains whose check the gate requires.
+/// The case for drains that were not checked, although the gate requires that.
 fn unchecked_case(report: &Report, unchecked: &Unchecked) -> Case {
     let name = sentences::risk::unchecked(unchecked);
     let verify = sentences::risk::unchecked_verify(unchecked, &report.source.kubectl_flags);
@@ -331,7 +337,7 @@ fn with_commands(
     parts.join("; ")
 }
 
-/// A failure with `--fail-on-risk`, unless it is accepted.
+/// The case for a risk. It fails only with `--fail-on-risk`, and unless the risk is accepted.
 fn risk_case(risk: &Risk) -> Case {
     let message = format!(
         "{}: {}. {} {}",
@@ -347,15 +353,16 @@ fn risk_case(risk: &Risk) -> Case {
         (Outcome::Passed, vec![message])
     };
     Case {
-        name: format!("{}: {}", risk.key(), sentences::risk::seen(risk)),
+        name: format!("{}: {}", risk.key(), sentences::risk::title_without_nodes(risk)),
         outcome,
         output,
         object: risk.nodes().first().map(|node| format!("node/{node}")),
     }
 }
 
-/// An error, unless the gate ignores gaps. A target that cannot be judged passes only with `--fail-on never`.
-fn unread(report: &Report, capability: Capability, message: &str) -> Outcome {
+/// The outcome for what was not assessed: an error, unless the gate ignores gaps. A target that cannot be judged passes
+/// only with `--fail-on never`.
+fn not_assessed_outcome(report: &Report, capability: Capability, message: &str) -> Outcome {
     let message = format!("not assessed: {message}");
     let is_let_pass = report.gate.allow_incomplete && capability != Capability::Target;
     if report.gate.fail_on.is_none() || is_let_pass {

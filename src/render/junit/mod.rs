@@ -10,4 +10,4 @@
 mod cases;
 mod suites;
 
-pub(super) use suites::{document, suite_of_cluster, write};
+pub(super) use suites::{suite_of_cluster, write, write_document};

@@ -33,12 +33,12 @@ pub(in crate::render) fn write(report: &Judgement, out: &mut dyn Write) -> io::R
         report,
         classes: std::slice::from_ref(class),
         properties: if *class == VERDICT {
-            properties(report)
+            verdict_properties(report)
         } else {
             Vec::new()
         },
     });
-    document(&sentences::verdict_line(report), &suites, out)
+    write_document(&sentences::verdict_line(report), &suites, out)
 }
 
 /// All cases of a cluster in one suite.
@@ -51,7 +51,7 @@ pub(in crate::render) fn suite_of_cluster(name: String, report: &Judgement) -> S
     }
 }
 
-fn properties(report: &Report) -> Vec<(&'static str, &str)> {
+fn verdict_properties(report: &Report) -> Vec<(&'static str, &str)> {
     let in_policy = report.in_policy.map(|is| if is { "true" } else { "false" });
     vec![
         ("verdict", report.verdict.name()),
@@ -73,7 +73,7 @@ type Xml<'a> = Writer<&'a mut dyn Write>;
 pub(in crate::render) struct Suite<'a> {
     pub(super) name: String,
     pub(super) report: &'a Judgement,
-    /// The classes of its cases.
+    /// The test classes whose cases the suite has.
     pub(super) classes: &'static [&'static str],
     pub(super) properties: Vec<(&'static str, &'a str)>,
 }
@@ -82,8 +82,12 @@ pub(in crate::render) struct Suite<'a> {
 const COUNTS: [&str; 4] = ["tests", "failures", "errors", "skipped"];
 
 /// Writes the suites that have a case.
-pub(in crate::render) fn document(title: &str, suites: &[Suite<'_>], out: &mut dyn Write) -> io::Result<()> {
-    let counts: Vec<[usize; 4]> = suites.iter().map(Suite::counts).collect();
+pub(in crate::render) fn write_document(
+    title: &str,
+    suites: &[Suite<'_>],
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let counts: Vec<[usize; 4]> = suites.iter().map(Suite::count_cases).collect();
     let totals = [0, 1, 2, 3].map(|index| {
         counts
             .iter()
@@ -104,7 +108,7 @@ pub(in crate::render) fn document(title: &str, suites: &[Suite<'_>], out: &mut d
 }
 
 impl Suite<'_> {
-    fn counts(&self) -> [usize; 4] {
+    fn count_cases(&self) -> [usize; 4] {
         let [mut tests, mut failures, mut errors, mut skipped] = [0; 4];
         for case in self
             .classes
@@ -159,7 +163,7 @@ impl Suite<'_> {
                 if *seen > 1 {
                     case.name = format!("{} ({seen})", case.name);
                 }
-                let at = case.object.as_ref().and_then(|object| locations.of(object));
+                let at = case.object.as_ref().and_then(|object| locations.place_of(object));
                 case.output
                     .extend(at.map(|at| format!("at {}:{}", at.file, at.line)));
                 let (file, line) = at.map(|at| (visible(&at.file), at.line.to_string())).unzip();

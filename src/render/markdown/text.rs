@@ -4,22 +4,22 @@
 use crate::render::escape::visible;
 use crate::render::sentences;
 
-const MOST: usize = 600;
+const MAX_CHARS: usize = 600;
 pub(super) const NAMES: usize = 10;
 
 /// The first names in code spans, and the number of the others.
-pub(in crate::render) fn codes(names: &[String]) -> String {
+pub(in crate::render) fn names_in_code_spans(names: &[String]) -> String {
     let shown: Vec<String> = names
         .iter()
         .take(sentences::named(names.len(), NAMES))
-        .map(|name| code(name))
+        .map(|name| code_span(name))
         .collect();
     sentences::list(shown.iter().map(AsRef::as_ref), names.len())
 }
 
-/// Text in a code span. Its backticks are more than any sequence of them in the text.
-pub(in crate::render) fn code(text: &str) -> String {
-    let text = bounded(&visible(text));
+/// Puts text in a code span. The fence has more backticks than any sequence of them in the text.
+pub(in crate::render) fn code_span(text: &str) -> String {
+    let text = truncated(&visible(text));
     let longest = text.split(|c| c != '`').map(str::len).max().unwrap_or(0);
     let fence = "`".repeat(longest + 1);
     // Markdown removes one blank from both sides of a code span.
@@ -31,17 +31,17 @@ pub(in crate::render) fn code(text: &str) -> String {
     format!("{fence}{pad}{text}{pad}{fence}")
 }
 
-/// One of our own sentences, with the markup in names escaped.
-pub(in crate::render) fn prose(text: &str) -> String {
-    let text = bounded(&visible(text));
+/// Escapes one of our own sentences, so that the names in it cannot act as markup.
+pub(in crate::render) fn escape_prose(text: &str) -> String {
+    let text = truncated(&visible(text));
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
             '<' => escaped.push_str("&lt;"),
             '>' => escaped.push_str("&gt;"),
             '&' => escaped.push_str("&amp;"),
-            // A backslash does not prevent a mention or a reference, so an empty HTML comment separates the sign from
-            // the name.
+            // A backslash does not prevent a mention or a reference, so an empty HTML comment separates `@` or `#`
+            // from the name.
             '@' | '#' => {
                 escaped.push(c);
                 escaped.push_str("<!-- -->");
@@ -58,19 +58,19 @@ pub(in crate::render) fn prose(text: &str) -> String {
 }
 
 /// An address, as a link if it is a URL.
-pub(in crate::render) fn link(text: &str) -> String {
+pub(in crate::render) fn link_if_url(text: &str) -> String {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-._~:/?#=%&+,".contains(c);
     if text.starts_with("https://") && text.chars().all(is_plain) {
         format!("<{text}>")
     } else {
-        code(text)
+        code_span(text)
     }
 }
 
 /// `text`, shortened if it is extremely long.
-fn bounded(text: &str) -> String {
+fn truncated(text: &str) -> String {
     let mut chars = text.chars();
-    let mut cut: String = chars.by_ref().take(MOST).collect();
+    let mut cut: String = chars.by_ref().take(MAX_CHARS).collect();
     if chars.next().is_some() {
         cut.push('…');
     }
@@ -89,16 +89,16 @@ mod tests {
             ("`a``", "``` `a`` ```"),
             (" a", "`  a `"),
         ] {
-            assert_eq!(code(text), span);
+            assert_eq!(code_span(text), span);
         }
     }
 
     #[test]
     fn a_sentence_holds_no_markup_mention_or_address() {
         assert_eq!(
-            prose("a|b @c #1 <b> *d* https://e.example www.f.example"),
+            escape_prose("a|b @c #1 <b> *d* https://e.example www.f.example"),
             r"a\|b @<!-- -->c #<!-- -->1 &lt;b&gt; \*d\* https\://e.example www\.f.example"
         );
-        assert_eq!(prose(&"x".repeat(601)), format!("{}…", "x".repeat(600)));
+        assert_eq!(escape_prose(&"x".repeat(601)), format!("{}…", "x".repeat(600)));
     }
 }

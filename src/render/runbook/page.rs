@@ -1,55 +1,60 @@
-//! The parts of the page, in order.
+//! Writes the parts of the runbook, in order.
 
 use std::io::{self, Write};
 
-use super::lines::{self, NAMES, capitalized, checkbox, linked, paragraph, text};
+use super::lines::{
+    self, NAMES, capitalized, escape_sentence, markdown_link, write_checkbox, write_paragraph,
+};
 use super::steps;
 use crate::advice::{Access, Part, StepAdvice, Task, Variable};
 use crate::inventory::gap::{Capability, Gap};
 use crate::plan::rest::Rest;
 use crate::plan::steps::{Direction, Plan, Step, StepKind};
 use crate::platforms::WayBack;
-use crate::render::markdown::text::code;
+use crate::render::markdown::text::code_span;
 use crate::render::sentences::{self, Pools, count};
 use crate::report::{Evidence, Judgement, Outcome, Source, TargetKind};
 use crate::run_flags::{Flag, RunFlags, Use};
 
 pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
     let advice = judgement.advice();
-    writeln!(out, "# {}", text(&title(judgement)))?;
+    writeln!(out, "# {}", escape_sentence(&title(judgement)))?;
     let refusal = advice.offer().filter(|_| advice.is_refused_rollback());
     let head = match refusal {
         Some(offer) => format!(
             "**This control plane cannot be rolled back, so there are no steps.** Leave the nodes as they are. {} \
              The verdict below is only about version skew.",
-            terms(offer)
+            rollback_terms_sentence(offer)
         ),
-        None => text(&facts(judgement)),
+        None => escape_sentence(&summary_line(judgement)),
     };
-    paragraph(&head, out)?;
+    write_paragraph(&head, out)?;
     if let Some(time) = sentences::dump_time(judgement) {
-        paragraph(&format!("{}.", capitalized(&time)), out)?;
+        write_paragraph(&format!("{}.", capitalized(&time)), out)?;
     }
     let causes = sentences::gate_causes_beside_verdict(judgement);
-    for line in standing(judgement).into_iter().chain(causes) {
-        paragraph(&text(&line), out)?;
+    for line in status_lines(judgement).into_iter().chain(causes) {
+        write_paragraph(&escape_sentence(&line), out)?;
     }
     if refusal.is_some() {
         return Ok(());
     }
     let plan = judgement.whole_plan();
     if let Some(obstacle) = plan.and_then(|plan| plan.obstacle.as_ref()) {
-        paragraph(
-            &format!("**{}.**", text(&capitalized(&sentences::obstacle(obstacle)))),
+        write_paragraph(
+            &format!(
+                "**{}.**",
+                escape_sentence(&capitalized(&sentences::obstacle(obstacle)))
+            ),
             out,
         )?;
     }
     if let Some(outrun) = &judgement.plan_facts.outrun {
         let outrun = sentences::outrun(outrun, &Pools::new(&judgement.nodes));
-        paragraph(&format!("**{}**", text(&outrun)), out)?;
+        write_paragraph(&format!("**{}**", escape_sentence(&outrun)), out)?;
     }
     if let Some(line) = sentences::may_stay(&judgement.plan_facts, &Pools::new(&judgement.nodes)) {
-        paragraph(&text(&line), out)?;
+        write_paragraph(&escape_sentence(&line), out)?;
     }
     let plan = plan.filter(|plan| !plan.steps.is_empty());
     let offer = advice
@@ -58,35 +63,39 @@ pub(in crate::render) fn write(judgement: &Judgement, out: &mut dyn Write) -> io
     // The terms are the first thing to check for a rollback, and an appendix of an upgrade.
     let goes_back = plan.is_some_and(|plan| plan.direction == Direction::Down);
     if let Some(offer) = offer.filter(|_| goes_back) {
-        list_terms(offer, out)?;
+        write_rollback_terms(offer, out)?;
     }
     if plan.is_none() {
-        paragraph(&without_steps(judgement), out)?;
+        write_paragraph(&why_no_steps(judgement), out)?;
     }
     if let Some(plan) = plan {
-        older_nodes(judgement, plan, out)?;
+        write_older_nodes(judgement, plan, out)?;
     }
-    if let Some(task) = advice.again() {
-        paragraph(&if_stopped(advice.all_steps()), out)?;
-        lines::parts(task.parts(), out)?;
+    if let Some(task) = advice.reprint_task() {
+        write_paragraph(&advice_if_command_stops(advice.all_steps()), out)?;
+        lines::write_parts(task.parts(), out)?;
     }
     let access = judgement.source.access(RunFlags::default());
-    before(judgement, &access, out)?;
+    write_before_you_start(judgement, &access, out)?;
     if let Some(plan) = plan {
         steps::write(judgement, plan, &access, out)?;
-        afterwards(judgement, plan, out)?;
+        write_afterwards(judgement, plan, out)?;
     } else {
-        advice.afterwards().iter().try_for_each(|task| item(task, out))?;
+        advice
+            .afterwards()
+            .iter()
+            .try_for_each(|task| write_task(task, out))?;
     }
     if let Some(offer) = offer.filter(|_| !goes_back) {
         writeln!(out, "\n## Rollback")?;
-        list_terms(offer, out)?;
+        write_rollback_terms(offer, out)?;
     }
     Ok(())
 }
 
-/// Where the cluster stands. The gaps have checkboxes of their own.
-fn standing(judgement: &Judgement) -> Vec<String> {
+/// The lines about the state of the cluster: verdict, assumptions, exclusions and waivers. The gaps have checkboxes
+/// of their own.
+fn status_lines(judgement: &Judgement) -> Vec<String> {
     // The verdict line counts the nodes that must go first, and does not say how far an upgrade is.
     let is_begun = judgement.rest.is_some() && judgement.path.is_empty() || judgement.verified().is_some();
     let mut lines = if is_begun || judgement.preflight().is_some() {
@@ -95,14 +104,14 @@ fn standing(judgement: &Judgement) -> Vec<String> {
     } else {
         vec![sentences::verdict(judgement)]
     };
-    lines.extend(sentences::postponed(judgement));
+    lines.extend(sentences::postponed_nodes_note(judgement));
     lines.extend(judgement.assumed.iter().map(sentences::assumed));
     lines.extend(judgement.excluded.iter().map(sentences::excluded));
     lines.extend(sentences::acceptances(judgement));
     lines
 }
 
-fn has_arrived(judgement: &Judgement) -> bool {
+fn control_plane_has_arrived(judgement: &Judgement) -> bool {
     judgement.rest.as_ref().is_some_and(|rest| rest.has_arrived)
 }
 
@@ -136,8 +145,8 @@ fn title(judgement: &Judgement) -> String {
     }
 }
 
-/// The platform, the size, and the work.
-fn facts(judgement: &Judgement) -> String {
+/// The line below the title: the platform, the number of nodes, and the amount of work.
+fn summary_line(judgement: &Judgement) -> String {
     let advice = judgement.advice();
     let mut facts: Vec<String> = advice.platform().map(str::to_owned).into_iter().collect();
     facts.push(count(judgement.nodes.len(), "node"));
@@ -158,7 +167,7 @@ fn facts(judgement: &Judgement) -> String {
     ];
     let work: Vec<String> = work.into_iter().flatten().collect();
     facts.extend((!work.is_empty()).then(|| work.join(", ")));
-    facts.extend(sentences::followers(plan, &judgement.plan_facts));
+    facts.extend(sentences::nodes_moved_by_platform(plan, &judgement.plan_facts));
     let counted = judgement
         .plan_facts
         .followers
@@ -166,11 +175,11 @@ fn facts(judgement: &Judgement) -> String {
         .map_or(0, |it| it.nodes.len());
     let besides = |(step, advice): (&Step, &StepAdvice)| {
         let counted = if step.kind == StepKind::Hop { counted } else { 0 };
-        advice.by_platform.saturating_sub(counted)
+        advice.replaced_by_platform.saturating_sub(counted)
     };
-    let by_platform = plan.steps.iter().zip(advice.all_steps()).map(besides).sum();
-    if by_platform > 0 {
-        let more = sentences::more(by_platform, &format!("node {noun}"));
+    let replaced_by_platform = plan.steps.iter().zip(advice.all_steps()).map(besides).sum();
+    if replaced_by_platform > 0 {
+        let more = sentences::more(replaced_by_platform, &format!("node {noun}"));
         facts.push(format!("{more} by the platform"));
     }
     facts.extend(sentences::possible_moves(judgement, plan));
@@ -183,25 +192,28 @@ fn facts(judgement: &Judgement) -> String {
     facts.join(" · ")
 }
 
-fn terms(offer: &WayBack) -> String {
+fn rollback_terms_sentence(offer: &WayBack) -> String {
     format!(
         "{} ({}).",
-        text(&capitalized_offer(offer)),
-        linked("source", offer.source)
+        escape_sentence(&capitalized_offer(offer)),
+        markdown_link("source", offer.source)
     )
 }
 
-/// The same as [`terms`], with a line for each of them.
-fn list_terms(offer: &WayBack, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the platform's conditions for a rollback as a list, with a line for each.
+fn write_rollback_terms(offer: &WayBack, out: &mut dyn Write) -> io::Result<()> {
     let sentence = capitalized_offer(offer);
     let title = sentence.split(": ").next().unwrap_or_default();
-    let source = linked("source", offer.source);
-    paragraph(&format!("{} ({source}, {}):\n", text(title), offer.date), out)?;
+    let source = markdown_link("source", offer.source);
+    write_paragraph(
+        &format!("{} ({source}, {}):\n", escape_sentence(title), offer.date),
+        out,
+    )?;
     let mut terms = offer.terms.split("; ");
-    terms.try_for_each(|term| lines::wrapped("- ", "  ", &text(term), out))
+    terms.try_for_each(|term| lines::write_wrapped("- ", "  ", &escape_sentence(term), out))
 }
 
-/// The names of platforms keep their case.
+/// The platform's offer of a rollback as a sentence. It begins in upper case, unless it begins with the platform's name.
 fn capitalized_offer(offer: &WayBack) -> String {
     let sentence = offer.to_string();
     if sentence.starts_with(offer.name) {
@@ -211,7 +223,7 @@ fn capitalized_offer(offer: &WayBack) -> String {
     }
 }
 
-fn without_steps(judgement: &Judgement) -> String {
+fn why_no_steps(judgement: &Judgement) -> String {
     match (sentences::why_no_plan(judgement), judgement.outcome) {
         (Some(why), _) => format!("{}.", capitalized(why)),
 
@@ -228,7 +240,12 @@ fn without_steps(judgement: &Judgement) -> String {
         {
             "There is no plan for the rollback of a patch.".to_owned()
         }
-        (None, Outcome::Unfinished) if judgement.rest.as_ref().is_some_and(Rest::is_left_only_ahead) => {
+        (None, Outcome::Unfinished)
+            if judgement
+                .rest
+                .as_ref()
+                .is_some_and(Rest::is_work_left_only_on_newer_nodes) =>
+        {
             "There are no steps: a node whose kubelet has a newer minor version gets none.".to_owned()
         }
         (None, Outcome::Unfinished | Outcome::Unconfirmed) if judgement.plan.is_none() => {
@@ -238,10 +255,11 @@ fn without_steps(judgement: &Judgement) -> String {
     }
 }
 
-/// The variables, what could not be assessed, and what this tool does not check.
-fn before(judgement: &Judgement, access: &Access, out: &mut dyn Write) -> io::Result<()> {
-    // That the control plane runs the target already is nothing to check.
-    let is_open = |gap: &&Gap| gap.capability() != Capability::Target || !has_arrived(judgement);
+/// Writes the section "Before you start": the variables, what could not be assessed, and what this tool does not check.
+fn write_before_you_start(judgement: &Judgement, access: &Access, out: &mut dyn Write) -> io::Result<()> {
+    // A target that the control plane already runs is a gap, but needs no checkbox.
+    let is_open =
+        |gap: &&Gap| gap.capability() != Capability::Target || !control_plane_has_arrived(judgement);
     let gaps: Vec<&Gap> = judgement.not_assessed.iter().filter(is_open).collect();
     let advice = judgement.advice();
     let risks = judgement.risks().iter().filter(|risk| risk.steps().is_empty());
@@ -261,36 +279,42 @@ fn before(judgement: &Judgement, access: &Access, out: &mut dyn Write) -> io::Re
     };
     writeln!(out, "\n## {heading}")?;
     if let Some(warning) = sentences::table_warning(judgement) {
-        checkbox(warning, out)?;
+        write_checkbox(warning, out)?;
     }
     let mut variables: Vec<Variable> = access.variables(Use::Kubectl).collect();
     variables.retain(|it| !advice.variables().contains(it));
     variables.extend_from_slice(advice.variables());
-    shell(&variables, out)?;
+    write_shell_setup(&variables, out)?;
     if let (Some(_), Some(server)) = (&judgement.source.context, &judgement.source.api_server) {
-        same_server(server, access, out)?;
+        write_server_check(server, access, out)?;
     }
     let flags = &access.kubectl_flags();
     for gap in gaps {
-        let gap = sentences::gap_on(gap, judgement, flags);
+        let gap = sentences::gap_with_kubectl_flags(gap, judgement, flags);
         let weight = if gap.required { "required" } else { "optional" };
-        checkbox(&format!("Not assessed ({weight}): {}", text(&gap.reason)), out)?;
-        verify_and_grant((gap.verify, gap.grant), &judgement.source, access, out)?;
+        write_checkbox(
+            &format!("Not assessed ({weight}): {}", escape_sentence(&gap.reason)),
+            out,
+        )?;
+        write_verify_and_grant((gap.verify, gap.grant), &judgement.source, access, out)?;
     }
-    left_behind(judgement, out)?;
+    write_nodes_missing_from_rollout(judgement, out)?;
     for risk in risks {
-        steps::risk(risk, advice, access, out)?;
+        steps::write_risk(risk, advice, access, out)?;
     }
     for own in unchecked {
-        checkbox(&text(&capitalized(&sentences::risk::unchecked(own))), out)?;
+        write_checkbox(
+            &escape_sentence(&capitalized(&sentences::risk::unchecked(own))),
+            out,
+        )?;
         let verify = sentences::risk::unchecked_verify(own, flags);
         let grant = sentences::risk::unchecked_grant(own);
-        verify_and_grant((Some(verify), grant), &judgement.source, access, out)?;
+        write_verify_and_grant((Some(verify), grant), &judgement.source, access, out)?;
     }
-    advice.before().iter().try_for_each(|task| item(task, out))
+    advice.before().iter().try_for_each(|task| write_task(task, out))
 }
 
-fn verify_and_grant(
+fn write_verify_and_grant(
     (verify, grant): (Option<String>, Option<String>),
     source: &Source,
     access: &Access,
@@ -299,31 +323,31 @@ fn verify_and_grant(
     let block = |command: String| Part::Block(access.block(&command));
     let who = grant
         .as_ref()
-        .map(|_| Part::Instruction(vec![text(&sentences::who_grants(source))]));
+        .map(|_| Part::Instruction(vec![escape_sentence(&sentences::who_grants(source))]));
     let parts: Vec<Part> = [verify.map(block), who, grant.map(block)]
         .into_iter()
         .flatten()
         .collect();
-    lines::parts(&parts, out)
+    lines::write_parts(&parts, out)
 }
 
-/// In another shell, the context's name may mean another cluster. `cluster-info` prints the address as the kubeconfig has
-/// it, which is often without the usual port.
+/// Writes the checkbox that checks the server's address, because in another shell the context's name may mean another
+/// cluster. `cluster-info` prints the address as the kubeconfig has it, which is often without the usual port.
 /// <https://github.com/kubernetes/kubectl/blob/master/pkg/cmd/clusterinfo/clusterinfo.go>
-fn same_server(server: &str, access: &Access, out: &mut dyn Write) -> io::Result<()> {
-    let server = code(server.strip_suffix(":443").unwrap_or(server));
-    let command = code(&format!("kubectl cluster-info{}", access.kubectl_flags()));
+fn write_server_check(server: &str, access: &Access, out: &mut dyn Write) -> io::Result<()> {
+    let server = code_span(server.strip_suffix(":443").unwrap_or(server));
+    let command = code_span(&format!("kubectl cluster-info{}", access.kubectl_flags()));
     let remedy = if access.flags.has(Flag::Kubeconfig) {
         "check the file that `--kubeconfig` names"
     } else {
         "set `KUBECONFIG` to this cluster's file"
     };
     let check = format!("In each shell, {command} must show {server}. If it does not, {remedy}.");
-    checkbox(&format!("**Check the cluster.** {check}"), out)
+    write_checkbox(&format!("**Check the cluster.** {check}"), out)
 }
 
-/// The nodes that a rollout list forgets.
-fn left_behind(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
+/// Writes a checkbox for the nodes that are below the target and not in the rollout list.
+fn write_nodes_missing_from_rollout(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
     for finding in &judgement.findings {
         let Evidence::LeftBehind(left) = &finding.evidence else {
             continue;
@@ -336,44 +360,44 @@ fn left_behind(judgement: &Judgement, out: &mut dyn Write) -> io::Result<()> {
         };
         let (title, nodes) = (
             sentences::title(&finding.evidence),
-            sentences::forgotten(left, NAMES),
+            sentences::left_behind_nodes(left, NAMES),
         );
-        checkbox(&text(&format!("{title}: {nodes}. {remedy}")), out)?;
+        write_checkbox(&escape_sentence(&format!("{title}: {nodes}. {remedy}")), out)?;
     }
     Ok(())
 }
 
-/// The shell for the blocks, and the variables to set in it.
-fn shell(variables: &[Variable], out: &mut dyn Write) -> io::Result<()> {
+/// Writes the checkbox that names the shell for the commands, and the variables to set in it.
+fn write_shell_setup(variables: &[Variable], out: &mut dyn Write) -> io::Result<()> {
     let open = "**Open bash or zsh** (on Windows, Git Bash or WSL).";
     if variables.is_empty() {
-        return checkbox(open, out);
+        return write_checkbox(open, out);
     }
-    checkbox(&format!("{open} Commands do nothing until you set:"), out)?;
+    write_checkbox(&format!("{open} Commands do nothing until you set:"), out)?;
     for variable in variables {
         let set = format!("`{}`: {}.", variable.name(), variable.meaning());
-        lines::wrapped("  - ", "    ", &set, out)?;
+        lines::write_wrapped("  - ", "    ", &set, out)?;
         if let Some(name) = variable.unsafe_name() {
-            writeln!(out, "    The name: {}", code(&lines::shortened(name)))?;
+            writeln!(out, "    The name: {}", code_span(&lines::shortened_word(name)))?;
         }
     }
     Ok(())
 }
 
-fn item(task: &Task, out: &mut dyn Write) -> io::Result<()> {
-    lines::item(task.parts(), out)
+fn write_task(task: &Task, out: &mut dyn Write) -> io::Result<()> {
+    lines::write_checkbox_with_parts(task.parts(), out)
 }
 
 /// The sentences above the command that prints the runbook again.
-fn if_stopped(steps: &[StepAdvice]) -> String {
+fn advice_if_command_stops(steps: &[StepAdvice]) -> String {
     let has_recovery = steps.iter().any(|step| !step.recovery().is_empty());
     let read = has_recovery.then(|| format!("read \"{}\" and ", steps::RECOVERY));
     let read = read.unwrap_or_default();
     format!("If a command stops or hangs, {read}fix the cause. Then print what is left:")
 }
 
-/// The nodes that the plan leaves older. The reader decides about them before the first step.
-fn older_nodes(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+/// Writes which nodes the plan leaves at older versions. The reader decides about them before the first step.
+fn write_older_nodes(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     let advice = judgement.advice();
     let older = advice.left_behind();
     if older.is_empty() {
@@ -391,7 +415,7 @@ fn older_nodes(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::R
     let mut all = vec![if older.len() == judgement.nodes.len() && older.len() > 1 {
         format!("Afterwards, all {} nodes{proxies} {runs}.", older.len())
     } else {
-        let nodes = text(&Pools::new(&judgement.nodes).describe(older, NAMES));
+        let nodes = escape_sentence(&Pools::new(&judgement.nodes).describe(older, NAMES));
         format!("Afterwards, these nodes{proxies} {runs}: {nodes}.")
     }];
     let last = || {
@@ -401,7 +425,10 @@ fn older_nodes(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::R
             .max()
             .map(|it| it.to_string())
     };
-    let target = judgement.rest.as_ref().map(|rest| text(&rest.goal.to_string()));
+    let target = judgement
+        .rest
+        .as_ref()
+        .map(|rest| escape_sentence(&rest.goal.to_string()));
     if let Some(target) = target.or_else(last)
         && plan.direction == Direction::Up
         && !plan.finish_nodes
@@ -412,28 +439,31 @@ fn older_nodes(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::R
             "To upgrade the nodes too, plan with `--target {target} --finish-nodes`."
         ));
     }
-    paragraph(&all.join(" "), out)
+    write_paragraph(&all.join(" "), out)
 }
 
-/// What is unfinished after the last step.
-fn afterwards(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the section "Afterwards": what is unfinished after the last step.
+fn write_afterwards(judgement: &Judgement, plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     let (advice, pools) = (judgement.advice(), Pools::new(&judgement.nodes));
     let mut rest = Vec::new();
     if !plan.unplanned.is_empty() {
         let nodes = pools.describe(&plan.unplanned, NAMES);
         rest.push(format!(
             "Not planned, because a version could not be read: {}.",
-            text(&nodes)
+            escape_sentence(&nodes)
         ));
     }
     let remaining = sentences::remaining(&plan.remaining, NAMES).into_iter();
-    rest.extend(remaining.map(|line| format!("Still out of policy: {}.", text(&line))));
+    rest.extend(remaining.map(|line| format!("Still out of policy: {}.", escape_sentence(&line))));
     if rest.is_empty() && advice.afterwards().is_empty() {
         return Ok(());
     }
     writeln!(out, "\n## Afterwards")?;
-    advice.afterwards().iter().try_for_each(|task| item(task, out))?;
-    rest.iter().try_for_each(|line| paragraph(line, out))
+    advice
+        .afterwards()
+        .iter()
+        .try_for_each(|task| write_task(task, out))?;
+    rest.iter().try_for_each(|line| write_paragraph(line, out))
 }
 
 #[cfg(test)]
@@ -448,7 +478,7 @@ mod tests {
             ("https://k.example:6443", "`https://k.example:6443`"),
         ] {
             let mut out = Vec::new();
-            super::same_server(server, &access, &mut out).unwrap();
+            super::write_server_check(server, &access, &mut out).unwrap();
             assert!(String::from_utf8(out).unwrap().contains(named), "{server}");
         }
     }

@@ -3,12 +3,16 @@
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 
-use super::lines::{self, NAMES, capitalized, checkbox, linked, paragraph, text};
+use super::lines::{
+    self, NAMES, capitalized, escape_sentence, markdown_link, write_checkbox, write_paragraph,
+};
 use crate::advice::{Access, Advice, Part, PoolMove, StepAdvice, Subject, Task};
 use crate::inventory::component::Component;
 use crate::plan::steps::{Direction, GoingBack, Plan, Reason, Step, StepKind, StepNote};
 use crate::platforms::Purpose;
-use crate::render::advice::{pool_need, pool_versions, replaced, rollback_cost, step_versions};
+use crate::render::advice::{
+    pool_versions, replaced_nodes_note, rollback_cost, step_versions, why_pool_moves,
+};
 use crate::render::node_rows;
 use crate::render::sentences::{self, count, of};
 use crate::report::Judgement;
@@ -32,21 +36,21 @@ pub(super) fn write(
             out,
             "\n## Step {}: {}",
             step.number,
-            text(&heading(plan, step, advice))
+            escape_sentence(&step_heading(plan, step, advice))
         )?;
         for (part, _) in steps().filter(|(_, other)| other.part_of() == Some(step.number)) {
             let number = part.number;
-            paragraph(
+            write_paragraph(
                 &format!(
                     "This includes step {number} of the plan, whose nodes go back only with the control plane."
                 ),
                 out,
             )?;
         }
-        effects(step, advice, out)?;
+        write_side_effects(step, advice, out)?;
         let risks = || judgement.risks_at(step.number);
         let mut apart = risks().filter(|own| !advice.tasks().iter().any(|task| is_remedy(task, own)));
-        apart.try_for_each(|own| risk(own, all, access, out))?;
+        apart.try_for_each(|own| write_risk(own, all, access, out))?;
         let mut linked_last = "";
         for task in advice.tasks() {
             let remedied: Vec<String> = risks()
@@ -54,39 +58,43 @@ pub(super) fn write(
                 .map(risk_title)
                 .collect();
             let mut parts = task.parts().to_vec();
-            let own = own_title(task, &mut parts).unwrap_or_else(|| title((step, advice), task, unpooled));
+            let own = take_title_from_parts(task, &mut parts)
+                .unwrap_or_else(|| task_title((step, advice), task, unpooled));
             let title = if remedied.is_empty() {
                 own
             } else {
                 remedied.join(". ")
             };
             if std::mem::replace(&mut linked_last, task.source()) == task.source() {
-                checkbox(&title, out)?;
+                write_checkbox(&title, out)?;
             } else {
-                checkbox(&format!("{title} ({})", linked("procedure", task.source())), out)?;
+                write_checkbox(
+                    &format!("{title} ({})", markdown_link("procedure", task.source())),
+                    out,
+                )?;
             }
-            lines::parts(&parts, out)?;
+            lines::write_parts(&parts, out)?;
         }
     }
-    recovery(all.all_steps(), out)
+    write_recovery(all.all_steps(), out)
 }
 
-/// What to do if a step fails, with each symptom once.
-fn recovery(steps: &[StepAdvice], out: &mut dyn Write) -> io::Result<()> {
+/// Writes what to do if a step fails, with each symptom once.
+fn write_recovery(steps: &[StepAdvice], out: &mut dyn Write) -> io::Result<()> {
     let mut printed = BTreeSet::new();
     for line in steps.iter().flat_map(StepAdvice::recovery) {
         if printed.is_empty() {
             writeln!(out, "\n## {RECOVERY}\n")?;
         }
         if printed.insert(line) {
-            lines::wrapped("- ", "  ", line, out)?;
+            lines::write_wrapped("- ", "  ", line, out)?;
         }
     }
     Ok(())
 }
 
 /// Takes the title out of the `parts` of a task that changes no version.
-fn own_title(task: &Task, parts: &mut [Part]) -> Option<String> {
+fn take_title_from_parts(task: &Task, parts: &mut [Part]) -> Option<String> {
     let (Purpose::Preview | Purpose::Chore | Purpose::Uncordon, [Part::Instruction(lines), ..]) =
         (task.purpose(), parts)
     else {
@@ -94,43 +102,57 @@ fn own_title(task: &Task, parts: &mut [Part]) -> Option<String> {
     };
     let own = lines.remove(0);
     Some(match task.subject() {
-        Subject::Node(name) => format!("**Uncordon {}**", text(name)),
+        Subject::Node(name) => format!("**Uncordon {}**", escape_sentence(name)),
         _ => (own.strip_suffix(".**")).map_or_else(|| own.clone(), |title| format!("{title}**")),
     })
 }
 
-/// Whether the task has all the ways out of this risk, so that one checkbox serves both.
+/// Whether the task lists all remedies of this risk, so that one checkbox serves both.
 fn is_remedy(task: &Task, risk: &Risk) -> bool {
     matches!(risk.evidence, Evidence::KubeadmEtcd { upgrade, .. } if task.source() == upgrade.source.url)
 }
 
 fn risk_title(risk: &Risk) -> String {
     let accepted = if risk.is_accepted() { " (accepted)" } else { "" };
-    format!("**Risk{accepted}**: {}", text(&sentences::risk::title(risk)))
+    format!(
+        "**Risk{accepted}**: {}",
+        escape_sentence(&sentences::risk::title(risk))
+    )
 }
 
-/// A checkbox for a risk.
-pub(super) fn risk(risk: &Risk, advice: &Advice, access: &Access, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the checkbox of a risk, with its remedy and the command that verifies it.
+pub(super) fn write_risk(
+    risk: &Risk,
+    advice: &Advice,
+    access: &Access,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let source = risk
         .citations()
         .first()
-        .map(|source| format!(" ({})", linked("source", source)));
-    checkbox(&(risk_title(risk) + &source.unwrap_or_default()), out)?;
-    lines::wrapped("\n  ", "  ", &text(&sentences::risk::remediation(risk)), out)?;
-    if let Some(stop) = sentences::preflight::stops_check(risk).filter(|_| advice.has_preflight_check) {
-        lines::wrapped("  ", "  ", &text(&stop), out)?;
+        .map(|source| format!(" ({})", markdown_link("source", source)));
+    write_checkbox(&(risk_title(risk) + &source.unwrap_or_default()), out)?;
+    lines::write_wrapped(
+        "\n  ",
+        "  ",
+        &escape_sentence(&sentences::risk::remediation(risk)),
+        out,
+    )?;
+    if let Some(stop) = sentences::preflight::stop_note_for_risk(risk).filter(|_| advice.has_preflight_check)
+    {
+        lines::write_wrapped("  ", "  ", &escape_sentence(&stop), out)?;
     }
     let verify = sentences::risk::verify(risk, &access.kubectl_flags());
     verify
         .iter()
-        .try_for_each(|command| lines::block(&access.block(command), out))
+        .try_for_each(|command| lines::write_shell_block(&access.block(command), out))
 }
 
-fn heading(plan: &Plan, step: &Step, advice: &StepAdvice) -> String {
+fn step_heading(plan: &Plan, step: &Step, advice: &StepAdvice) -> String {
     let what = match step.kind {
         StepKind::Hop if step.workloads.is_empty() => "the control plane".to_owned(),
         StepKind::Hop => "the control plane and kube-proxy".to_owned(),
-        StepKind::Kubelets => nodes(advice),
+        StepKind::Kubelets => nodes_for_heading(advice),
         StepKind::KubeProxy => "kube-proxy".to_owned(),
         StepKind::ControlPlane => {
             (step.component.map_or("control plane components", Component::name)).to_owned()
@@ -150,8 +172,9 @@ fn heading(plan: &Plan, step: &Step, advice: &StepAdvice) -> String {
     format!("{verb} {what} to {to}{window}")
 }
 
-/// `pool gpu (2 nodes)`, or only the number if the names do not fit a heading, or are not what the checkboxes show.
-fn nodes(advice: &StepAdvice) -> String {
+/// The nodes of a step, for its heading: `pool gpu (2 nodes)`. Only their number is given if the pools' names are too
+/// long, or are not what the checkboxes show.
+fn nodes_for_heading(advice: &StepAdvice) -> String {
     let nodes = count(advice.pools().iter().map(PoolMove::nodes).sum(), "node");
     let names: Option<Vec<&str>> = advice.pools().iter().map(PoolMove::name).collect();
     let are_joined = advice
@@ -166,20 +189,23 @@ fn nodes(advice: &StepAdvice) -> String {
     }
 }
 
-/// What the step does besides its tasks, and whether it can be undone.
-fn effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> io::Result<()> {
+/// Writes what the step does besides its tasks, and whether it can be undone.
+fn write_side_effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> io::Result<()> {
     if step.reason == Reason::FinishHop {
-        paragraph("This completes an upgrade that is under way.", out)?;
+        write_paragraph("This completes an upgrade that is under way.", out)?;
     }
     if let Some(nodes) = advice.replaced() {
-        paragraph(&format!("**{}.**", text(&replaced(nodes, NAMES))), out)?;
+        write_paragraph(
+            &format!("**{}.**", escape_sentence(&replaced_nodes_note(nodes, NAMES))),
+            out,
+        )?;
     }
     let is_final = advice.is_final()
         || advice.without_downgrade().is_some()
         || matches!(step.going_back, Some(GoingBack::NotPossible { .. }));
     match rollback_cost(step, advice) {
-        Some(cost) if is_final => paragraph(&format!("**This step {cost}.**"), out)?,
-        Some(cost) => paragraph(&format!("This step {cost}."), out)?,
+        Some(cost) if is_final => write_paragraph(&format!("**This step {cost}.**"), out)?,
+        Some(cost) => write_paragraph(&format!("This step {cost}."), out)?,
         None => {}
     }
     // The tasks of these nodes say the same.
@@ -189,13 +215,16 @@ fn effects(step: &Step, advice: &StepAdvice, out: &mut dyn Write) -> io::Result<
             StepNote::Cordoned(_) | StepNote::NotReady(_) => "Some nodes of this step are",
             _ => "Note:",
         };
-        paragraph(&format!("{label} {}.", text(&sentences::note(note, NAMES))), out)?;
+        write_paragraph(
+            &format!("{label} {}.", escape_sentence(&sentences::note(note, NAMES))),
+            out,
+        )?;
     }
     Ok(())
 }
 
-/// The subject of a task, with its own versions and deadline.
-fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> String {
+/// The title of a task's checkbox: its subject, versions and deadline.
+fn task_title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> String {
     let subject = match (task.subject(), task.pool()) {
         (Subject::Cluster | Subject::ControlPlane, _) => "Control plane".to_owned(),
         (Subject::Node(name), _) => format!("Node {name}"),
@@ -218,7 +247,7 @@ fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> S
         // The title of the page has the target.
         let is_on_the_way =
             matches!(moves.reason(), Reason::FinishNodes { .. }) && moves.needed_before().is_none();
-        facts.extend((!is_on_the_way).then(|| pool_need(moves)));
+        facts.extend((!is_on_the_way).then(|| why_pool_moves(moves)));
     } else if step.raises_minor() && matches!(task.subject(), Subject::Component(_)) {
         // An add-on may come from another minor than the control plane.
         facts.push(format!("to {}", step.to));
@@ -234,5 +263,9 @@ fn title((step, advice): (&Step, &StepAdvice), task: &Task, unpooled: &str) -> S
         }
     }
     facts.retain(|fact| !fact.is_empty());
-    format!("**{}**: {}", text(subject.trim_end()), text(&facts.join(", ")))
+    format!(
+        "**{}**: {}",
+        escape_sentence(subject.trim_end()),
+        escape_sentence(&facts.join(", "))
+    )
 }

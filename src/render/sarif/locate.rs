@@ -18,7 +18,7 @@ impl<'a> Locator<'a> {
     pub(super) fn new(report: &'a Report) -> Self {
         Self {
             places: Locations::new(&report.source),
-            cluster: segment(report.source.cluster()),
+            cluster: encoded_path_segment(report.source.cluster()),
         }
     }
 
@@ -29,21 +29,25 @@ impl<'a> Locator<'a> {
         common: &str,
         mut objects: impl Iterator<Item = &'o String>,
     ) -> [Location; 1] {
-        let (uri, line) = match objects.find_map(|object| self.places.of(object)) {
+        let (uri, line) = match objects.find_map(|object| self.places.place_of(object)) {
             Some(place) => (file_uri(&place.file), place.line),
-            None => (self.pseudo_path(common), 1),
+            None => (self.stable_pseudo_path(common), 1),
         };
-        [location(uri, line, common)]
+        [location_in_file(uri, line, common)]
     }
 
-    fn pseudo_path(&self, object: &str) -> String {
+    fn stable_pseudo_path(&self, object: &str) -> String {
         let (kind, name) = object.split_once('/').unwrap_or(("component", object));
-        format!("cluster/{}/{kind}/{}.yaml", self.cluster, segment(name))
+        format!(
+            "cluster/{}/{kind}/{}.yaml",
+            self.cluster,
+            encoded_path_segment(name)
+        )
     }
 }
 
-/// Code scanning requires a location with a file, and shows no other.
-fn location(uri: String, line: u64, object: &str) -> Location {
+/// A SARIF location at a line of a file. Code scanning requires a file, and shows no other kind of location.
+fn location_in_file(uri: String, line: u64, object: &str) -> Location {
     let (kind, name) = match object.split_once('/') {
         Some((_, name)) => ("resource", name),
         None => ("module", object),
@@ -78,7 +82,7 @@ fn file_uri(file: &str) -> String {
         }
     }
     let has_drive = matches!(path.as_bytes(), [drive, b':', b'/', ..] if drive.is_ascii_alphabetic());
-    let encoded: Vec<String> = segments.into_iter().map(segment).collect();
+    let encoded: Vec<String> = segments.into_iter().map(encoded_path_segment).collect();
     let encoded = encoded.join("/");
     match (path.starts_with('/'), has_drive) {
         (true, _) => format!("file:///{encoded}"),
@@ -88,7 +92,7 @@ fn file_uri(file: &str) -> String {
 }
 
 /// A path segment, percent-encoded where needed.
-fn segment(text: &str) -> String {
+fn encoded_path_segment(text: &str) -> String {
     let mut encoded = String::with_capacity(text.len());
     for byte in text.bytes() {
         if byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte) {
@@ -106,7 +110,10 @@ mod tests {
 
     #[test]
     fn paths_are_uri_references() {
-        assert_eq!(segment("gke_prod/eu 1]]>"), "gke_prod%2Feu%201%5D%5D%3E");
+        assert_eq!(
+            encoded_path_segment("gke_prod/eu 1]]>"),
+            "gke_prod%2Feu%201%5D%5D%3E"
+        );
         assert_eq!(file_uri("dumps/nodes 1.json"), "dumps/nodes%201.json");
         assert_eq!(file_uri("dumps\\nodes.json"), "dumps/nodes.json");
         assert_eq!(file_uri("/tmp/nodes.json"), "file:///tmp/nodes.json");

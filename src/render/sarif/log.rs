@@ -5,8 +5,8 @@ use serde_json::json;
 
 use super::locate::Locator;
 use super::model::{
-    Configuration, Descriptor, Driver, Id, Invocation, Log, NAMES, Notification, Run, Tool, level, sentence,
-    text,
+    Configuration, Descriptor, Driver, Id, Invocation, Log, NAMES, Notification, Run, Tool,
+    level_of_severity, message_text, with_full_stop,
 };
 use super::results;
 use crate::inventory::gap::Gap;
@@ -17,10 +17,10 @@ use crate::report::{GateCause, Judgement, Report, Severity};
 use crate::risks::{CHECKS, Check};
 
 pub(in crate::render) fn write(report: &Judgement, out: &mut dyn Write) -> io::Result<()> {
-    escape::write_json(&log(report, &Locator::new(report)), out)
+    escape::write_json(&build_log(report, &Locator::new(report)), out)
 }
 
-fn log<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> Log<'a> {
+fn build_log<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> Log<'a> {
     Log {
         schema: "https://json.schemastore.org/sarif-2.1.0.json",
         version: "2.1.0",
@@ -30,7 +30,7 @@ fn log<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> Log<'a> {
                     name: env!("CARGO_PKG_NAME"),
                     version: env!("CARGO_PKG_VERSION"),
                     information_uri: env!("CARGO_PKG_REPOSITORY"),
-                    rules: (rules::ALL.iter().map(|rule| descriptor(rule)))
+                    rules: (rules::ALL.iter().map(|rule| rule_descriptor(rule)))
                         .chain(CHECKS.into_iter().map(|check| risk_descriptor(check, report)))
                         .collect(),
                 },
@@ -39,25 +39,25 @@ fn log<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> Log<'a> {
                 id: format!("kubectl-skew/{}/", locator.cluster),
             },
             invocations: [Invocation {
-                // After a successful run, code scanning closes the alerts of all that has no result.
+                // After a successful run, code scanning closes every alert that has no result in it.
                 execution_successful: !report.not_assessed.iter().any(|gap| gap.required)
-                    && report.required_unchecked().next().is_none(),
+                    && report.unchecked_that_fail_gate().next().is_none(),
                 exit_code: report.gate.exit_code,
                 tool_execution_notifications: report
                     .not_assessed
                     .iter()
-                    .map(|gap| notification(locator, gap, report))
-                    .chain(other_causes(report, locator))
+                    .map(|gap| gap_notification(locator, gap, report))
+                    .chain(other_gate_cause_notifications(report, locator))
                     .collect(),
             }],
-            results: results::all(report, locator),
-            properties: properties(report),
+            results: results::all_results(report, locator),
+            properties: run_properties(report),
         }],
     }
 }
 
 /// The properties of the run.
-fn properties(report: &Judgement) -> serde_json::Value {
+fn run_properties(report: &Judgement) -> serde_json::Value {
     json!({
         "verdict": report.verdict.name(),
         "inPolicy": report.in_policy,
@@ -74,16 +74,16 @@ fn properties(report: &Judgement) -> serde_json::Value {
     })
 }
 
-fn descriptor(rule: &Rule) -> Descriptor {
+fn rule_descriptor(rule: &Rule) -> Descriptor {
     let heaviest = rule.severities.iter().copied().max().unwrap_or(Severity::Info);
     Descriptor {
         id: rule.key(),
-        short_description: text(rule.what),
-        full_description: text(rule.why),
-        help: text(&format!("{} {}", sentences::allowed(rule), rule.remedy)),
+        short_description: message_text(rule.what),
+        full_description: message_text(rule.why),
+        help: message_text(&format!("{} {}", sentences::allowed(rule), rule.remedy)),
         help_uri: rule.source,
         default_configuration: Configuration {
-            level: level(heaviest),
+            level: level_of_severity(heaviest),
         },
     }
 }
@@ -92,30 +92,31 @@ fn risk_descriptor(check: &Check, report: &Judgement) -> Descriptor {
     let sources = (check.sources)();
     Descriptor {
         id: check.key,
-        short_description: text(check.what),
-        full_description: text(check.why),
-        help: text(sentences::risk::check_remedy(check, report.risks())),
+        short_description: message_text(check.what),
+        full_description: message_text(check.why),
+        help: message_text(sentences::risk::remedy_for_check(check, report.risks())),
         help_uri: sources
             .first()
             .map_or(env!("CARGO_PKG_REPOSITORY"), |source| source.url),
         default_configuration: Configuration {
-            level: level(Severity::Warning),
+            level: level_of_severity(Severity::Warning),
         },
     }
 }
 
-/// The causes of the gate that are neither a result nor a gap.
-fn other_causes(report: &Judgement, locator: &Locator<'_>) -> Vec<Notification> {
+/// The notifications for the causes of a failing gate that are neither a result nor a gap.
+fn other_gate_cause_notifications(report: &Judgement, locator: &Locator<'_>) -> Vec<Notification> {
     let messages = report.gate_causes().filter_map(|cause| match cause {
         GateCause::Left(_) | GateCause::AllLeaving | GateCause::UnknownPatch(_) => {
-            Some(sentence(&sentences::whole_headline(report)).into_owned())
+            Some(with_full_stop(&sentences::whole_headline(report)).into_owned())
         }
         GateCause::Drains(unchecked) => {
             let verify = sentences::risk::unchecked_verify(unchecked, &report.source.kubectl_flags);
-            let commands = commands(Some(verify), sentences::risk::unchecked_grant(unchecked), report);
+            let commands =
+                verify_and_grant_text(Some(verify), sentences::risk::unchecked_grant(unchecked), report);
             Some(format!(
                 "{}{commands}",
-                sentence(&sentences::risk::unchecked(unchecked))
+                with_full_stop(&sentences::risk::unchecked(unchecked))
             ))
         }
         GateCause::Finding(_) | GateCause::Gap(_) | GateCause::Risk(_) => None,
@@ -124,13 +125,13 @@ fn other_causes(report: &Judgement, locator: &Locator<'_>) -> Vec<Notification> 
     messages.dedup();
     let notification = |message: &String| Notification {
         level: "error",
-        message: text(message),
+        message: message_text(message),
         locations: locator.location("cluster", std::iter::empty::<&String>()),
     };
     messages.iter().map(notification).collect()
 }
 
-fn notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notification {
+fn gap_notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notification {
     let sentences::GapText {
         title,
         reason,
@@ -143,7 +144,7 @@ fn notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notificati
         verify,
         grant,
     } = sentences::gap_in(gap, report);
-    let commands = commands(verify, grant, report);
+    let commands = verify_and_grant_text(verify, grant, report);
     let shown = objects
         .iter()
         .take(sentences::named(objects.len() + more_objects, NAMES))
@@ -154,16 +155,16 @@ fn notification(locator: &Locator<'_>, gap: &Gap, report: &Report) -> Notificati
     };
     Notification {
         level: if required { "error" } else { "warning" },
-        message: text(&format!(
+        message: message_text(&format!(
             "not assessed ({title}): {}{shown}{commands}",
-            sentence(&reason)
+            with_full_stop(&reason)
         )),
         locations: locator.location("cluster", objects.iter()),
     }
 }
 
-/// The end of a message about what was not read.
-fn commands(verify: Option<String>, grant: Option<String>, report: &Report) -> String {
+/// The end of a message about what was not read: the commands that verify it by hand and that grant access.
+fn verify_and_grant_text(verify: Option<String>, grant: Option<String>, report: &Report) -> String {
     let verify = verify.map(|verify| format!(" Verify: {verify}"));
     let grant = grant.map(|grant| format!(" {} {grant}", sentences::who_grants(&report.source)));
     verify.into_iter().chain(grant).collect()

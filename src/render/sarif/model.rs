@@ -110,14 +110,14 @@ sarif! {
     }
 }
 
-/// A message. Square brackets are escaped, because they would create links.
-pub(super) fn text(text: &str) -> Text {
+/// A SARIF message. Square brackets are escaped, because they would create links.
+pub(super) fn message_text(text: &str) -> Text {
     Text {
         text: visible(text).replace('[', "\\[").replace(']', "\\]"),
     }
 }
 
-pub(super) const fn level(severity: Severity) -> &'static str {
+pub(super) const fn level_of_severity(severity: Severity) -> &'static str {
     match severity {
         Severity::Blocker => "error",
         Severity::Warning => "warning",
@@ -126,7 +126,7 @@ pub(super) const fn level(severity: Severity) -> &'static str {
 }
 
 /// A text with a full stop at the end.
-pub(super) fn sentence(text: &str) -> Cow<'_, str> {
+pub(super) fn with_full_stop(text: &str) -> Cow<'_, str> {
     if text.ends_with(['.', '!', '?']) {
         text.into()
     } else {

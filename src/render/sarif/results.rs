@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::json;
 
 use super::locate::Locator;
-use super::model::{Fingerprints, NAMES, SarifResult, level, sentence, text};
+use super::model::{Fingerprints, NAMES, SarifResult, level_of_severity, message_text, with_full_stop};
 use super::waivers;
 use crate::inventory::component::Component;
 use crate::inventory::daemon_set::object_of_pod;
@@ -30,7 +30,7 @@ enum Place<'a> {
 
 impl Place<'_> {
     /// The name for the logical location and the fingerprint.
-    fn object(self) -> String {
+    fn object_name(self) -> String {
         match self {
             Self::Pool(Some(pool)) => format!("pool/{pool}"),
             Self::Pool(None) => "nodes".to_owned(),
@@ -38,8 +38,8 @@ impl Place<'_> {
         }
     }
 
-    /// The beginning of the message.
-    fn words(self) -> String {
+    /// The words with which the message of a result begins: "pool gpu: ".
+    fn message_prefix(self) -> String {
         match self {
             Self::Pool(Some(pool)) => format!("pool {pool}: "),
             Self::Pool(None) => "nodes outside of pools: ".to_owned(),
@@ -54,7 +54,7 @@ enum Found<'a> {
 }
 
 /// All results, in the order of the findings and then of the risks.
-pub(super) fn all<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> LazyList<'a, SarifResult> {
+pub(super) fn all_results<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> LazyList<'a, SarifResult> {
     let mut pools: BTreeMap<Option<&str>, Vec<&NodeRow>> = BTreeMap::new();
     let mut listed: BTreeMap<&str, &NodeRow> = BTreeMap::new();
     for row in &report.nodes {
@@ -91,7 +91,7 @@ pub(super) fn all<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> LazyLi
     let results: Vec<Found<'a>> = results.chain(report.risks().iter().map(Found::Risk)).collect();
     // SARIF wants the list of suppressions in all results of a run, or in none.
     let has_waivers = sentences::in_force(report).next().is_some();
-    LazyList::owning(results, move |found| {
+    LazyList::from_owned(results, move |found| {
         let (place, findings) = match found {
             Found::Findings(place, findings) => (place, findings),
             Found::Risk(risk) => return risk_result(report, locator, risk, has_waivers),
@@ -99,13 +99,13 @@ pub(super) fn all<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> LazyLi
         let parts = findings
             .iter()
             .filter_map(|&finding| match (place, &finding.evidence) {
-                // It is about one node, and there may be thousands.
+                // The finding about a pair concerns one node, and there may be thousands, so it is not copied.
                 (_, Evidence::Pair(_)) => Some(Cow::Borrowed(finding)),
                 (Place::Pool(pool), _) => finding.of_nodes(&pools[pool]).map(Cow::Owned),
                 (Place::Whole(_), _) => whole(finding).map(Cow::Owned),
             });
         let parts: Vec<Cow<'_, FindingRow>> = parts.collect();
-        result(
+        findings_result(
             report,
             locator,
             *place,
@@ -115,8 +115,8 @@ pub(super) fn all<'a>(report: &'a Judgement, locator: &'a Locator<'_>) -> LazyLi
     })
 }
 
-/// One result for several findings of the same rule. A skipped minor is an error with `--fail-on-skip`.
-fn result(
+/// The result for several findings of the same rule. A skipped minor version is an error with `--fail-on-skip`.
+fn findings_result(
     report: &Judgement,
     locator: &Locator<'_>,
     place: Place<'_>,
@@ -131,22 +131,30 @@ fn result(
         findings.iter().copied().flat_map(names).collect()
     };
     let nodes = of(|finding| &finding.nodes);
-    let object = place.object();
+    let object = place.object_name();
     let failing = findings.iter().copied().filter(|it| it.fails_gate);
-    let run_out = waivers::run_out(report, failing.map(GateCause::Finding));
+    let run_out = waivers::expired_waivers_text(report, failing.map(GateCause::Finding));
     SarifResult {
         rule_id: rule.key(),
         rule_index: rules::ALL
             .iter()
             .position(|listed| *listed == rule)
             .unwrap_or_default(),
-        level: level(report.skip_of(first).map_or(severity, |_| Severity::Blocker)),
-        message: text(&format!("{}{}{run_out}", place.words(), message(findings))),
-        locations: locator.location(&object, objects(findings, &nodes).iter()),
+        level: level_of_severity(
+            report
+                .failing_skip_in(first)
+                .map_or(severity, |_| Severity::Blocker),
+        ),
+        message: message_text(&format!(
+            "{}{}{run_out}",
+            place.message_prefix(),
+            findings_message(findings)
+        )),
+        locations: locator.location(&object, objects_to_locate(findings, &nodes).iter()),
         partial_fingerprints: Fingerprints {
             primary_location_line_hash: format!("{:016x}:1", fnv1a(&format!("{}\n{object}", rule.key()))),
         },
-        suppressions: has_waivers.then(|| waivers::of_findings(report, findings)),
+        suppressions: has_waivers.then(|| waivers::suppressions_of_findings(report, findings)),
         properties: json!({
             "severity": severity.name(),
             "component": rule.component.map(Component::name),
@@ -164,7 +172,7 @@ fn result(
     }
 }
 
-/// An error with `--fail-on-risk`, unless it is accepted.
+/// The result for a risk. It is a warning, or an error if the risk fails the gate (`--fail-on-risk`, and not accepted).
 fn risk_result(report: &Judgement, locator: &Locator<'_>, risk: &Risk, has_waivers: bool) -> SarifResult {
     let own = CHECKS.iter().position(|check| check.key == risk.key());
     let severity = if risk.fails_gate() {
@@ -177,25 +185,28 @@ fn risk_result(report: &Judgement, locator: &Locator<'_>, risk: &Risk, has_waive
         .pools()
         .first()
         .map_or_else(|| "cluster".to_owned(), |pool| format!("pool/{pool}"));
-    let (line, seen) = (sentences::risk::line(risk), sentences::risk::seen(risk));
-    let run_out = waivers::run_out(
+    let (line, title) = (
+        sentences::risk::line(risk),
+        sentences::risk::title_without_nodes(risk),
+    );
+    let run_out = waivers::expired_waivers_text(
         report,
         risk.fails_gate().then_some(GateCause::Risk(risk)).into_iter(),
     );
     SarifResult {
         rule_id: risk.key(),
         rule_index: rules::ALL.len() + own.unwrap_or_default(),
-        level: level(severity),
-        message: text(&format!(
+        level: level_of_severity(severity),
+        message: message_text(&format!(
             "{} {}{run_out}",
-            sentence(&line),
+            with_full_stop(&line),
             sentences::risk::remediation(risk)
         )),
         locations: locator.location(&object, nodes.iter()),
         partial_fingerprints: Fingerprints {
-            primary_location_line_hash: format!("{:016x}:1", fnv1a(&format!("{}\n{seen}", risk.key()))),
+            primary_location_line_hash: format!("{:016x}:1", fnv1a(&format!("{}\n{title}", risk.key()))),
         },
-        suppressions: has_waivers.then(|| waivers::of_risk(report, risk)),
+        suppressions: has_waivers.then(|| waivers::suppressions_of_risk(report, risk)),
         properties: json!({
             "accepted": risk.is_accepted(),
             "steps": risk.steps(),
@@ -206,8 +217,8 @@ fn risk_result(report: &Judgement, locator: &Locator<'_>, risk: &Risk, has_waive
     }
 }
 
-/// The numbers of a single finding, or one sentence for each of several.
-fn message(findings: &[&FindingRow]) -> String {
+/// The message of a result: the title and numbers of a single finding, or the titles of several, and then the remedy.
+fn findings_message(findings: &[&FindingRow]) -> String {
     let remedy = sentences::remedy(findings[0].rule, &findings[0].evidence);
     let said = if let [finding] = findings {
         vec![
@@ -224,13 +235,13 @@ fn message(findings: &[&FindingRow]) -> String {
     let sentences: Vec<String> = said
         .iter()
         .chain([&remedy])
-        .map(|text| sentence(text).into_owned())
+        .map(|text| with_full_stop(text).into_owned())
         .collect();
     sentences.join(" ")
 }
 
-/// The objects that may be in a dump: the pods of instances, else the nodes.
-fn objects(findings: &[&FindingRow], nodes: &BTreeSet<&String>) -> Vec<String> {
+/// The objects of these findings to look up in a dump: first the pods of instances, then the nodes.
+fn objects_to_locate(findings: &[&FindingRow], nodes: &BTreeSet<&String>) -> Vec<String> {
     let subjects = findings.iter().flat_map(|finding| match &finding.evidence {
         Evidence::Behind(behind) => behind.groups.iter().flat_map(|group| &group.subjects).collect(),
         Evidence::Newer(newer) => newer.groups.iter().flat_map(|group| &group.subjects).collect(),
@@ -249,7 +260,7 @@ fn objects(findings: &[&FindingRow], nodes: &BTreeSet<&String>) -> Vec<String> {
         .collect()
 }
 
-/// FNV-1a. The hashers of the standard library may change between versions, and fingerprints must not.
+/// The FNV-1a hash of a text. The hashers of the standard library may change between versions, and fingerprints must not.
 fn fnv1a(text: &str) -> u64 {
     text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)

@@ -1,4 +1,4 @@
-//! What a result says of waivers: those that suppress it, and those that have run out.
+//! The waivers in a SARIF result: those that suppress it, and those that have expired.
 
 use std::collections::BTreeSet;
 
@@ -8,23 +8,23 @@ use crate::render::sentences;
 use crate::report::{Accepted, FindingRow, GateCause, Judgement};
 use crate::risks::Risk;
 
-/// For the parts of findings that share a result. It is suppressed only if all of them are accepted.
-pub(super) fn of_findings(report: &Judgement, parts: &[&FindingRow]) -> Vec<Suppression> {
+/// The suppressions of a result that has these parts of findings. Empty unless all parts are accepted.
+pub(super) fn suppressions_of_findings(report: &Judgement, parts: &[&FindingRow]) -> Vec<Suppression> {
     if !parts.iter().all(|part| report.is_accepted(part)) {
         return Vec::new();
     }
-    suppressions(&report.waivers_of_all(parts.iter().copied()))
+    distinct_suppressions(&report.waivers_of_all(parts.iter().copied()))
 }
 
-pub(super) fn of_risk(report: &Judgement, risk: &Risk) -> Vec<Suppression> {
+pub(super) fn suppressions_of_risk(report: &Judgement, risk: &Risk) -> Vec<Suppression> {
     if !risk.is_accepted() {
         return Vec::new();
     }
-    suppressions(&report.waivers_of_risk(risk))
+    distinct_suppressions(&report.waivers_of_risk(risk))
 }
 
-/// The schema forbids two equal ones.
-fn suppressions(waivers: &[&Accepted]) -> Vec<Suppression> {
+/// The suppressions for these waivers, without duplicates, because the schema forbids two equal ones.
+fn distinct_suppressions(waivers: &[&Accepted]) -> Vec<Suppression> {
     let mut seen = BTreeSet::new();
     let texts = waivers
         .iter()
@@ -38,8 +38,12 @@ fn suppressions(waivers: &[&Accepted]) -> Vec<Suppression> {
         .collect()
 }
 
-/// The end of the message of a result with these causes of the gate.
-pub(super) fn run_out<'a>(report: &Judgement, causes: impl Iterator<Item = GateCause<'a>>) -> String {
+/// The end of a result's message that names the expired waivers of these causes of a failing gate. Empty if there is
+/// none.
+pub(super) fn expired_waivers_text<'a>(
+    report: &Judgement,
+    causes: impl Iterator<Item = GateCause<'a>>,
+) -> String {
     let ended = sentences::run_out(report, causes);
     if ended.is_empty() {
         String::new()

@@ -10,18 +10,18 @@ use crate::render::terminal_style::Paint;
 use crate::report::{Evidence, FindingRow, Mode, Source};
 use crate::risks::{Risk, Unchecked};
 
-/// Up to this many findings about single pairs have their own details.
+/// Up to this many findings about the kubelet and kube-proxy of one node are shown separately. More are merged.
 const OWN_PAIRS: usize = 8;
-/// The detail of a finding names this many nodes.
+/// How many nodes the detail of a finding names.
 const NAMED: usize = 5;
 const POOLS: usize = 4;
 
 impl<'a> Context<'a, '_> {
-    pub(super) fn findings(&self) -> Option<Section<'a>> {
+    pub(super) fn findings_section(&self) -> Option<Section<'a>> {
         let report = self.report;
         let is_told = |finding: &&FindingRow| !self.depth.is_brief() || sentences::is_always_shown(finding);
         let is_shown = |finding: &&FindingRow| {
-            finding.nodes.is_empty() || finding.nodes.iter().any(|node| self.shown.covers(node))
+            finding.nodes.is_empty() || finding.nodes.iter().any(|node| self.shown.covers_node(node))
         };
         let (shown, others): (Vec<_>, Vec<_>) = report.findings.iter().filter(is_told).partition(is_shown);
         let are_pairs = |a: &&FindingRow, b: &&FindingRow| {
@@ -31,7 +31,7 @@ impl<'a> Context<'a, '_> {
             let is_merged = self.depth.is_brief() || run.len() > OWN_PAIRS;
             run.chunks(if is_merged { run.len() } else { 1 })
         });
-        let items: Vec<Item<'_>> = runs.map(|run| self.finding(run)).collect();
+        let items: Vec<Item<'_>> = runs.map(|run| self.finding_item(run)).collect();
         let mut notes: Vec<Note> = sentences::acceptances(report)
             .into_iter()
             .map(Note::from)
@@ -57,8 +57,8 @@ impl<'a> Context<'a, '_> {
         })
     }
 
-    /// One finding, or those of many pairs together.
-    fn finding(&self, run: &[&'a FindingRow]) -> Item<'a> {
+    /// The item for one finding, or for many findings about pairs of kubelet and kube-proxy together.
+    fn finding_item(&self, run: &[&'a FindingRow]) -> Item<'a> {
         let first = run[0];
         let (mut text, key, nodes) = if let [one] = run {
             (
@@ -79,16 +79,16 @@ impl<'a> Context<'a, '_> {
             )
         };
         // The first line and the path name the pools of these blockers already.
-        let covered = self.shown.covered(&nodes);
+        let covered = self.shown.covered_nodes(&nodes);
         let names_its_node = run.len() == 1 && matches!(first.evidence, Evidence::Pair(_));
         if let Evidence::LeftBehind(left) = &first.evidence {
-            text = format!("{text}: {}", sentences::forgotten(left, NAMED));
-        } else if !covered.is_empty() && !Blockers::describes(first) && !names_its_node {
-            text = format!("{text}: {}", self.pools.brief(&covered, POOLS));
+            text = format!("{text}: {}", sentences::left_behind_nodes(left, NAMED));
+        } else if !covered.is_empty() && !Blockers::covers_finding(first) && !names_its_node {
+            text = format!("{text}: {}", self.pools.pool_names_of(&covered, POOLS));
         }
         let facts = match first.evidence {
             _ if !self.depth.is_brief() => self.finding_facts(run, nodes),
-            // An offer without its terms would promise too much.
+            // A platform's offer of a rollback would promise too much without its conditions.
             Evidence::PlatformOffer(offer) if offer.offered != Offered::No => {
                 vec![Fact::Text("", sentences::detail(&first.evidence))]
             }
@@ -143,15 +143,16 @@ impl<'a> Context<'a, '_> {
         facts
     }
 
-    pub(super) fn risks(&self) -> Option<Section<'a>> {
-        let is_shown =
-            |risk: &&Risk| risk.nodes().is_empty() || risk.nodes().iter().any(|node| self.shown.covers(node));
+    pub(super) fn risks_section(&self) -> Option<Section<'a>> {
+        let is_shown = |risk: &&Risk| {
+            risk.nodes().is_empty() || risk.nodes().iter().any(|node| self.shown.covers_node(node))
+        };
         let items: Vec<Item<'_>> = self
             .report
             .risks()
             .iter()
             .filter(is_shown)
-            .map(|it| self.risk(it))
+            .map(|it| self.risk_item(it))
             .collect();
         (!items.is_empty()).then(|| Section {
             title: "Risks",
@@ -161,14 +162,14 @@ impl<'a> Context<'a, '_> {
         })
     }
 
-    fn risk(&self, risk: &'a Risk) -> Item<'a> {
+    fn risk_item(&self, risk: &'a Risk) -> Item<'a> {
         let steps = match risk.steps() {
             [] => None,
             [one] => Some(format!("step {one}")),
             many => Some(format!("steps {}", sentences::numbers(many))),
         };
         let accepted = risk.is_accepted().then(|| "accepted".to_owned());
-        let may_pass = sentences::risk::may_pass(risk)
+        let may_pass = sentences::risk::retry_hint(risk)
             .filter(|_| self.depth.is_brief())
             .map(str::to_owned);
         let remarks: Vec<String> = steps.into_iter().chain(accepted.or(may_pass)).collect();
@@ -196,13 +197,13 @@ impl<'a> Context<'a, '_> {
         }
     }
 
-    fn unchecked(&self, unchecked: &Unchecked) -> Item<'a> {
+    fn unchecked_item(&self, unchecked: &Unchecked) -> Item<'a> {
         let flags = &self.report.source.kubectl_flags;
         let verify = Fact::Command(
             "verify",
             sentences::risk::unchecked_verify(unchecked, flags).into(),
         );
-        let facts = [verify].into_iter().chain(grant(
+        let facts = [verify].into_iter().chain(grant_facts(
             sentences::risk::unchecked_grant(unchecked),
             &self.report.source,
         ));
@@ -220,14 +221,19 @@ impl<'a> Context<'a, '_> {
         }
     }
 
-    pub(super) fn gaps(&self) -> Option<Section<'a>> {
+    pub(super) fn gaps_section(&self) -> Option<Section<'a>> {
         let report = self.report;
         let in_headline = sentences::headline_gap(report);
-        let is_new =
-            |gap: &&Gap| !self.depth.is_brief() || !sentences::is_said_elsewhere(gap, report, in_headline);
+        let is_new = |gap: &&Gap| {
+            !self.depth.is_brief() || !sentences::is_covered_by_first_or_last_lines(gap, report, in_headline)
+        };
         let items: Vec<Item<'_>> = {
-            let gaps = report.not_assessed.iter().filter(is_new).map(|gap| self.gap(gap));
-            gaps.chain(report.unchecked().iter().map(|it| self.unchecked(it)))
+            let gaps = report
+                .not_assessed
+                .iter()
+                .filter(is_new)
+                .map(|gap| self.gap_item(gap));
+            gaps.chain(report.unchecked().iter().map(|it| self.unchecked_item(it)))
                 .collect()
         };
         (!items.is_empty()).then(|| Section {
@@ -238,7 +244,7 @@ impl<'a> Context<'a, '_> {
         })
     }
 
-    fn gap(&self, gap: &Gap) -> Item<'a> {
+    fn gap_item(&self, gap: &Gap) -> Item<'a> {
         let source = &self.report.source;
         let text = sentences::gap_in(gap, self.report);
         let mark = if gap.required {
@@ -255,13 +261,13 @@ impl<'a> Context<'a, '_> {
         if self.depth == Depth::Screen {
             // An optional gap changes nothing, so its command is a detail.
             let verify = verify.filter(|_| text.grant.is_none());
-            let facts = grant(text.grant, source)
+            let facts = grant_facts(text.grant, source)
                 .chain(verify)
                 .filter(|_| gap.required)
                 .collect();
             return Item {
                 mark,
-                text: sentences::own_reason(&gap.reason, self.report)
+                text: sentences::report_specific_reason(&gap.reason, self.report)
                     .unwrap_or_else(|| sentences::gap_brief(&gap.reason)),
                 key: None,
                 facts,
@@ -273,7 +279,7 @@ impl<'a> Context<'a, '_> {
         let facts = [objects, more, verify]
             .into_iter()
             .flatten()
-            .chain(grant(text.grant, source))
+            .chain(grant_facts(text.grant, source))
             .collect();
         Item {
             mark,
@@ -284,7 +290,7 @@ impl<'a> Context<'a, '_> {
     }
 }
 
-fn grant<'a>(commands: Option<String>, source: &Source) -> impl Iterator<Item = Fact<'a>> {
+fn grant_facts<'a>(commands: Option<String>, source: &Source) -> impl Iterator<Item = Fact<'a>> {
     commands.into_iter().flat_map(|commands| {
         [
             Fact::Text("fix", sentences::who_grants(source)),

@@ -17,7 +17,7 @@ use crate::report::{Judgement, Severity, Verdict};
 /// The title of the checklist that comes before the first step.
 pub(super) const BEFORE: &str = "Before you start";
 
-/// How much is said.
+/// How much detail the sections have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Depth {
     /// The table: only what decides the next action.
@@ -44,9 +44,9 @@ impl Depth {
 #[derive(Default)]
 pub(super) struct Section<'a> {
     pub(super) title: &'static str,
-    /// What one of its items is called.
+    /// The noun for one item of the section, such as "finding".
     pub(super) noun: &'static str,
-    /// Whether it says no more than the first line.
+    /// Whether the section only repeats the first line of the report.
     pub(super) is_repetition: bool,
     /// The text after the title.
     pub(super) summary: Vec<Part>,
@@ -63,7 +63,7 @@ pub(super) struct Part {
     pub(super) reason: String,
 }
 
-/// A finding or a gap.
+/// A finding, a risk or a gap in a section.
 pub(super) struct Item<'a> {
     pub(super) mark: Mark,
     pub(super) text: String,
@@ -81,7 +81,7 @@ pub(super) enum Mark {
 }
 
 pub(super) struct PlanStep<'a> {
-    /// "2", or "2–14" for steps that share their lines.
+    /// The step's number, such as "2", or a range such as "2–14" for steps that share their lines.
     pub(super) numbers: String,
     pub(super) lines: Vec<StepLine>,
     pub(super) facts: Vec<Fact<'a>>,
@@ -94,7 +94,7 @@ pub(super) enum Fact<'a> {
     Subject(&'static str, String),
     /// A text of the runbook, with its [markup](super::markup).
     Instruction(&'static str, String),
-    /// A complete list; the format shortens it.
+    /// A complete list of names, which the format may shorten.
     Names(&'static str, Cow<'a, [String]>),
     Command(&'static str, Cow<'a, str>),
     Link(&'static str, &'a str),
@@ -148,7 +148,7 @@ impl Mark {
     }
 }
 
-/// What all sections are made from.
+/// The values from which all sections of a report are made.
 struct Context<'a, 'r> {
     report: &'a Judgement,
     shown: &'r Shown<'r>,
@@ -156,9 +156,9 @@ struct Context<'a, 'r> {
     depth: Depth,
 }
 
-/// The sections that have something to say. A terminal is read from its end and a document from its start, so the plan
-/// is last in one and early in the other.
-pub(super) fn all<'a>(report: &'a Judgement, shown: &Shown<'_>, depth: Depth) -> Vec<Section<'a>> {
+/// The sections of a report that are not empty. A terminal is read from its end and a document from its start, so the
+/// plan is last on a terminal and early in a document.
+pub(super) fn all_sections<'a>(report: &'a Judgement, shown: &Shown<'_>, depth: Depth) -> Vec<Section<'a>> {
     let pools = Pools::new(&report.nodes);
     let context = Context {
         report,
@@ -166,8 +166,17 @@ pub(super) fn all<'a>(report: &'a Judgement, shown: &Shown<'_>, depth: Depth) ->
         pools,
         depth,
     };
-    let (path, findings, gaps, plan) = (context.path(), context.findings(), context.gaps(), context.plan());
-    let (risks, before, after) = (context.risks(), context.before(), context.afterwards());
+    let (path, findings, gaps, plan) = (
+        context.path_section(),
+        context.findings_section(),
+        context.gaps_section(),
+        context.plan_section(),
+    );
+    let (risks, before, after) = (
+        context.risks_section(),
+        context.before_section(),
+        context.afterwards_section(),
+    );
     let sections = match depth {
         Depth::Screen | Depth::Details => [path, findings, gaps, risks, before, plan, after],
         Depth::Comment | Depth::Page => [path, risks, before, plan, after, gaps, findings],
@@ -194,13 +203,13 @@ pub(super) fn notices(report: &Judgement) -> Vec<String> {
     notices.extend(report.excluded.iter().map(sentences::excluded));
     notices.extend(sentences::drains_outside_plan(report).map(str::to_owned));
     notices.extend(sentences::gate_outcome(report));
-    let what_to_do = sentences::preflight::what_to_do(report);
+    let what_to_do = sentences::preflight::advice_after_stop(report);
     notices.extend((!what_to_do.is_empty()).then(|| what_to_do.join(" ")));
     notices
 }
 
 /// Where the report comes from, and by which policy and flags it was checked.
-pub(super) fn source(report: &Judgement) -> Vec<Fact<'_>> {
+pub(super) fn source_facts(report: &Judgement) -> Vec<Fact<'_>> {
     let (source, control_plane) = (&report.source, &report.control_plane);
     let text = |label, text: Option<String>| text.map(|text| Fact::Text(label, text));
     let server = sentences::server(report);

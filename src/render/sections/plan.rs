@@ -12,13 +12,15 @@ use crate::report::{PathHop, Verdict, Verified};
 const NAMES: usize = 8;
 
 impl<'a> Context<'a, '_> {
-    pub(super) fn path(&self) -> Option<Section<'a>> {
+    pub(super) fn path_section(&self) -> Option<Section<'a>> {
         let path = &self.report.path;
         let mut summary = vec![Part::from(path.first()?.from.to_string())];
         let mut earlier = Blockers::default();
         for hop in path {
             let blockers = match hop.verdict {
-                Verdict::Blocked => Blockers::of(self.report, Some(hop.to), |node| self.shown.covers(node)),
+                Verdict::Blocked => {
+                    Blockers::of(self.report, Some(hop.to), |node| self.shown.covers_node(node))
+                }
                 Verdict::Ready | Verdict::Unknown => Blockers::default(),
             };
             summary.push(Part {
@@ -33,7 +35,7 @@ impl<'a> Context<'a, '_> {
             .report
             .plan
             .as_ref()
-            .filter(|plan| self.is_said_by_path(plan))
+            .filter(|plan| self.plan_only_repeats_path(plan))
         {
             let mut warnings: Vec<String> = plan
                 .steps
@@ -46,10 +48,10 @@ impl<'a> Context<'a, '_> {
                     .into_iter()
                     .map(|warning| Part::from(format!("({warning})"))),
             );
-            summary.extend(self.possible_moves(plan));
+            summary.extend(self.possible_extra_upgrades(plan));
         }
         if self.depth == Depth::Details {
-            notes.extend(path.iter().flat_map(changes).map(Note::from));
+            notes.extend(path.iter().flat_map(new_and_resolved_findings).map(Note::from));
         }
         Some(Section {
             title: "Path",
@@ -59,7 +61,8 @@ impl<'a> Context<'a, '_> {
         })
     }
 
-    /// "blocked by gpu, kafka". What blocks the minor before it is not named again.
+    /// The words after a minor version in the path: "blocked by gpu, kafka". What already blocks the minor before it
+    /// is not named again.
     fn hop_reason(&self, hop: &PathHop, blockers: &Blockers<'_>, earlier: &Blockers<'_>) -> String {
         let report = self.report;
         let at_most = if self.depth.is_brief() { NAMES } else { usize::MAX };
@@ -95,7 +98,7 @@ impl<'a> Context<'a, '_> {
     }
 
     /// Whether the plan is only the upgrades of the path, so that the screen does not repeat them.
-    fn is_said_by_path(&self, plan: &Plan) -> bool {
+    fn plan_only_repeats_path(&self, plan: &Plan) -> bool {
         let is_plain = |step: &Step| {
             let replaces_nodes = self
                 .report
@@ -110,15 +113,15 @@ impl<'a> Context<'a, '_> {
             && self.report.patched.is_none()
             && plan.unplanned.is_empty()
             && plan.remaining.is_empty()
-            && self.report.plan_facts.costly_outrun().is_none()
+            && self.report.plan_facts.nodes_harmed_by_lag().is_none()
     }
 
-    pub(super) fn plan(&self) -> Option<Section<'a>> {
+    pub(super) fn plan_section(&self) -> Option<Section<'a>> {
         let report = self.report;
         let Some(plan) = report.whole_plan() else {
-            return self.no_plan();
+            return self.no_plan_section();
         };
-        if self.is_said_by_path(plan) {
+        if self.plan_only_repeats_path(plan) {
             return None;
         }
         if report.advice().is_refused_rollback() {
@@ -136,11 +139,11 @@ impl<'a> Context<'a, '_> {
         let mut steps = Vec::new();
         let mut left_out = 0;
         let runs: Vec<&[Step]> = match self.depth {
-            Depth::Screen | Depth::Comment => sentences::runs(&plan.steps).collect(),
+            Depth::Screen | Depth::Comment => sentences::steps_sharing_lines(&plan.steps).collect(),
             Depth::Details | Depth::Page => plan.steps.chunks(1).collect(),
         };
         for run in runs {
-            match self.step(run, plan) {
+            match self.plan_step(run, plan) {
                 Some(step) => steps.push(step),
                 None => left_out += run.len(),
             }
@@ -150,43 +153,46 @@ impl<'a> Context<'a, '_> {
             paint: Some(Paint::Faint),
         });
         let mut summary = vec![sentences::plan_heading(plan, &report.plan_facts).into()];
-        summary.extend(self.possible_moves(plan));
+        summary.extend(self.possible_extra_upgrades(plan));
         Some(Section {
             title: "Plan",
             summary,
             steps,
-            notes: left_out.into_iter().chain(self.plan_end(plan)).collect(),
+            notes: left_out.into_iter().chain(self.notes_below_plan(plan)).collect(),
             ..Section::default()
         })
     }
 
-    fn possible_moves(&self, plan: &Plan) -> impl Iterator<Item = Part> {
+    fn possible_extra_upgrades(&self, plan: &Plan) -> impl Iterator<Item = Part> {
         sentences::possible_moves(self.report, plan).map(|more| format!("· {more}").into())
     }
 
-    /// What the commands of the steps need: the variables, and the runbook's list.
-    pub(super) fn before(&self) -> Option<Section<'a>> {
+    /// The section "Before you start": the variables that the commands need, and the runbook's checklist.
+    pub(super) fn before_section(&self) -> Option<Section<'a>> {
         let advice = self.report.advice();
         let is_verified = self.is_verified();
         let left = || advice.before().iter().chain(self.last_tasks());
         let variables = advice.variables().iter();
-        let variables = variables.filter(|it| !is_verified || left().any(|task| task.uses(it)));
+        let variables = variables.filter(|it| !is_verified || left().any(|task| task.uses_variable(it)));
         let variables = variables.flat_map(|it| {
             let set = Fact::Instruction("set", format!("`{}`: {}", it.name(), it.meaning()));
             let name = it.unsafe_name().map(|name| Fact::Text("name", name.to_owned()));
             [set].into_iter().chain(name)
         });
         let warning = sentences::table_warning(self.report).map(|it| Fact::Instruction("do", it.to_owned()));
-        let tasks = tasks(advice.before(), self.shown.unpooled);
-        self.checklist(BEFORE, warning.into_iter().chain(variables).chain(tasks))
+        let tasks = facts_of_tasks(advice.before(), self.shown.unpooled);
+        self.checklist_section(BEFORE, warning.into_iter().chain(variables).chain(tasks))
     }
 
-    /// What the commands of the steps leave to do.
-    pub(super) fn afterwards(&self) -> Option<Section<'a>> {
-        self.checklist("Afterwards", tasks(self.last_tasks(), self.shown.unpooled))
+    /// The section "Afterwards": the tasks that follow the last step.
+    pub(super) fn afterwards_section(&self) -> Option<Section<'a>> {
+        self.checklist_section(
+            "Afterwards",
+            facts_of_tasks(self.last_tasks(), self.shown.unpooled),
+        )
     }
 
-    /// After a passed `--verify`, only the clean-up is left.
+    /// The tasks that follow the last step. After a passed `--verify`, only the clean-up is left.
     fn last_tasks(&self) -> &'a [Task] {
         match self.report.advice().afterwards() {
             [clean_up @ .., last] if last.purpose() == Purpose::Verify && self.is_verified() => clean_up,
@@ -198,7 +204,11 @@ impl<'a> Context<'a, '_> {
         self.report.verified() == Some(Verified::Done)
     }
 
-    fn checklist(&self, title: &'static str, facts: impl Iterator<Item = Fact<'a>>) -> Option<Section<'a>> {
+    fn checklist_section(
+        &self,
+        title: &'static str,
+        facts: impl Iterator<Item = Fact<'a>>,
+    ) -> Option<Section<'a>> {
         let facts: Vec<Fact<'_>> = facts.filter(|_| self.depth.is_complete()).collect();
         (!facts.is_empty()).then(|| Section {
             title,
@@ -207,13 +217,14 @@ impl<'a> Context<'a, '_> {
         })
     }
 
-    fn no_plan(&self) -> Option<Section<'a>> {
+    fn no_plan_section(&self) -> Option<Section<'a>> {
         let why = sentences::why_no_plan(self.report)?;
-        // Where no blocker waits for a plan, the first line has the reason already.
+        // Unless the verdict is blocked, the first line has the reason already.
         if self.depth.is_brief() && self.report.verdict != Verdict::Blocked {
             return None;
         }
-        let lagging = sentences::lagging(self.report, &self.pools, NAMES).filter(|_| !self.depth.is_brief());
+        let lagging =
+            sentences::lagging_kubelets(self.report, &self.pools, NAMES).filter(|_| !self.depth.is_brief());
         Some(Section {
             title: "Plan",
             summary: vec![why.to_owned().into()],
@@ -222,15 +233,16 @@ impl<'a> Context<'a, '_> {
         })
     }
 
-    /// One step, or several that share their lines; `None` if they are about other nodes than the selected ones.
-    fn step(&self, run: &'a [Step], plan: &Plan) -> Option<PlanStep<'a>> {
+    /// The entry of the plan for one step, or for several that share their lines. `None` if they concern no selected
+    /// node.
+    fn plan_step(&self, run: &'a [Step], plan: &Plan) -> Option<PlanStep<'a>> {
         let (first, last) = (run.first()?, run.last()?);
         let mut nodes = run
             .iter()
             .flat_map(|step| step.nodes.iter().chain(step.kube_proxy_of.iter()))
             .peekable();
         let is_about_nodes = !first.kind.moves_apiservers() && nodes.peek().is_some();
-        if is_about_nodes && !nodes.any(|node| self.shown.covers(node)) {
+        if is_about_nodes && !nodes.any(|node| self.shown.covers_node(node)) {
             return None;
         }
         let keep = |pool: Option<&str>| self.shown.covers_pool(pool);
@@ -239,7 +251,7 @@ impl<'a> Context<'a, '_> {
                 [one] => one.number.to_string(),
                 _ => format!("{}–{}", first.number, last.number),
             },
-            lines: sentences::lines_of(self.report, run, keep),
+            lines: sentences::lines_of_steps(self.report, run, keep),
             facts: match run {
                 [one] if !self.depth.is_brief() => self.step_facts(one, plan),
                 _ => Vec::new(),
@@ -279,7 +291,7 @@ impl<'a> Context<'a, '_> {
                 .filter(|it| !it.is_final())
                 .and_then(|it| rollback_cost(step, it));
             facts.extend(cost.map(|cost| Fact::Text("rollback", cost)));
-            facts.extend(tasks(
+            facts.extend(facts_of_tasks(
                 advice.map_or(&[][..], StepAdvice::tasks),
                 self.shown.unpooled,
             ));
@@ -289,8 +301,8 @@ impl<'a> Context<'a, '_> {
         facts
     }
 
-    /// Why the plan stops, what it leaves as it is, and what other plans would cost.
-    fn plan_end(&self, plan: &Plan) -> Vec<Note> {
+    /// The notes below the steps: why the plan stops, what it leaves as it is, and what other plans would cost.
+    fn notes_below_plan(&self, plan: &Plan) -> Vec<Note> {
         let bad = |text| Note {
             text,
             paint: Some(Paint::Bad),
@@ -298,11 +310,11 @@ impl<'a> Context<'a, '_> {
         let mut notes: Vec<Note> = plan.obstacle.iter().map(sentences::obstacle).map(bad).collect();
         let remaining = sentences::remaining(&plan.remaining, NAMES).into_iter();
         notes.extend(remaining.map(|text| bad(format!("Still out of policy afterwards: {text}"))));
-        let outrun = self.report.plan_facts.costly_outrun();
+        let outrun = self.report.plan_facts.nodes_harmed_by_lag();
         notes.extend(outrun.map(|it| Note::from(sentences::outrun(it, &self.pools))));
         notes.extend(sentences::may_stay(&self.report.plan_facts, &self.pools).map(Note::from));
-        notes.extend(sentences::postponed(self.report).map(Note::from));
-        let unplanned = self.shown.covered(&plan.unplanned);
+        notes.extend(sentences::postponed_nodes_note(self.report).map(Note::from));
+        let unplanned = self.shown.covered_nodes(&plan.unplanned);
         if !unplanned.is_empty() {
             notes.push(
                 format!(
@@ -315,7 +327,7 @@ impl<'a> Context<'a, '_> {
         if !plan.optional.is_empty() && (plan.direction == Direction::Up || !self.depth.is_brief()) {
             let target = self.report.target.as_ref().map(|target| target.text.as_str());
             let target = target.or(self.report.reached()).unwrap_or("the target");
-            notes.push(sentences::afterwards(self.report, plan, target).into());
+            notes.push(sentences::nodes_left_older_note(self.report, plan, target).into());
         }
         if self.depth.is_complete() {
             let terms = plan
@@ -323,26 +335,30 @@ impl<'a> Context<'a, '_> {
                 .iter()
                 .find_map(|step| rollback_terms(self.report.advice(), step));
             notes.extend(terms.map(Note::from));
-            notes.extend(sentences::other_plans(plan).into_iter().map(Note::from));
+            notes.extend(
+                sentences::alternative_plan_costs(plan)
+                    .into_iter()
+                    .map(Note::from),
+            );
         }
         notes
     }
 }
 
-/// Checkboxes of the runbook. Several in a row from one source name it once.
-fn tasks<'a>(tasks: &'a [Task], unpooled: &'static str) -> impl Iterator<Item = Fact<'a>> {
+/// The checkboxes of the runbook as facts. Consecutive tasks with the same source name it once.
+fn facts_of_tasks<'a>(tasks: &'a [Task], unpooled: &'static str) -> impl Iterator<Item = Fact<'a>> {
     tasks
         .chunk_by(|a, b| a.source() == b.source())
         .flat_map(move |run| {
             let source = Some(run[0].source()).filter(|source| !source.is_empty());
             run.iter()
-                .flat_map(move |own| task(own, unpooled))
+                .flat_map(move |own| facts_of_task(own, unpooled))
                 .chain(source.map(|source| Fact::Link("source", source)))
         })
 }
 
 /// What a checkbox is about, and its instructions and commands.
-fn task<'a>(task: &'a Task, unpooled: &str) -> impl Iterator<Item = Fact<'a>> + use<'a> {
+fn facts_of_task<'a>(task: &'a Task, unpooled: &str) -> impl Iterator<Item = Fact<'a>> + use<'a> {
     let subject = match task.subject() {
         Subject::Node(name) => Some(Fact::Subject("node", name.clone())),
         Subject::Pool => Some(Fact::Subject("pool", task.pool().unwrap_or(unpooled).to_owned())),
@@ -357,8 +373,8 @@ fn task<'a>(task: &'a Task, unpooled: &str) -> impl Iterator<Item = Fact<'a>> + 
     subject.into_iter().chain(parts)
 }
 
-/// The findings that begin and end at a minor.
-fn changes(hop: &PathHop) -> impl Iterator<Item = String> {
+/// The lines that name the findings which are new, and those which are gone, at one minor version of the path.
+fn new_and_resolved_findings(hop: &PathHop) -> impl Iterator<Item = String> {
     let lists = [("new at", &hop.added), ("gone at", &hop.resolved)].into_iter();
     let lists = lists.filter(|(_, keys)| !keys.is_empty());
     lists.map(|(label, keys)| format!("{label} {}: {}", hop.to, sentences::names(keys, NAMES)))

@@ -20,24 +20,26 @@ const KUBE_PROXY: [&Rule; 2] = [&post_upgrade::KUBE_PROXY, &rollback::KUBE_PROXY
 /// How many pools are named before the others are counted.
 const NAMES: usize = 3;
 
-/// What must move before the control plane does. The most urgent nodes are first.
+/// What must be upgraded before the control plane, or downgraded before a rollback. The most urgent nodes are first.
 #[derive(Default)]
 pub(in crate::render) struct Blockers<'a> {
     /// The nodes whose kubelet blocks.
     pub(super) nodes: Vec<&'a str>,
-    /// The other nodes, whose static kube-proxy blocks, or which only a kube-proxy shows.
+    /// The nodes whose kubelet does not block, but whose static kube-proxy does, and nodes that are known only from a
+    /// kube-proxy.
     static_pods: Vec<&'a str>,
     /// The DaemonSets whose kube-proxies block. They are updated without their nodes.
     workloads: BTreeSet<&'a Workload>,
-    /// Whether the cluster has a DaemonSet `kube-proxy`, which "the kube-proxy DaemonSet" would be taken for.
+    /// Whether the cluster has a DaemonSet named `kube-proxy`. Another DaemonSet then cannot be called "the
+    /// kube-proxy DaemonSet".
     has_usual_daemon_set: bool,
-    /// The nodes on which only such a kube-proxy blocks.
+    /// The nodes on which only the kube-proxy of a DaemonSet blocks, so that the node itself needs no upgrade.
     bystanders: HashSet<&'a str>,
 }
 
 impl<'a> Blockers<'a> {
-    /// Whether the finding is one of those that this type describes.
-    pub(in crate::render) fn describes(finding: &FindingRow) -> bool {
+    /// Whether the finding is about a kubelet or kube-proxy that blocks the target, which is what [`Blockers`] describes.
+    pub(in crate::render) fn covers_finding(finding: &FindingRow) -> bool {
         KUBELET.contains(&finding.rule) || KUBE_PROXY.contains(&finding.rule)
     }
 
@@ -68,7 +70,7 @@ impl<'a> Blockers<'a> {
         };
         let (kubelets, proxies) = (named(KUBELET), named(KUBE_PROXY));
         let rows = report.nodes.iter().filter(|row| keep(&row.name));
-        Self::among(rows.map(|row| {
+        Self::from_rows(rows.map(|row| {
             (
                 row,
                 kubelets.contains(row.name.as_str()),
@@ -78,7 +80,7 @@ impl<'a> Blockers<'a> {
     }
 
     /// The nodes that must move before the target, sorted by name, and whether a DaemonSet must.
-    pub(in crate::render) fn first(report: &'a Report) -> (Vec<&'a str>, bool) {
+    pub(in crate::render) fn nodes_to_move_first(report: &'a Report) -> (Vec<&'a str>, bool) {
         let all = Self::of(report, None, |_| true);
         let named = report.path.last().map_or(&[][..], |hop| &hop.move_first);
         let nodes = named
@@ -89,8 +91,8 @@ impl<'a> Blockers<'a> {
     }
 
     /// What would block the minor in this column of the matrix. A preview has no findings, so the cells are read.
-    pub(super) fn previewed(report: &'a Report, column: usize) -> Self {
-        Self::among(report.nodes.iter().map(|row| {
+    pub(super) fn in_preview_column(report: &'a Report, column: usize) -> Self {
+        Self::from_rows(report.nodes.iter().map(|row| {
             let reasons = row.hops.get(column).map_or(&[][..], |cell| &cell.reasons);
             let breaks = |rule: &Rule| reasons.iter().any(|key| key == rule.name);
             (row, breaks(KUBELET[0]), breaks(KUBE_PROXY[0]))
@@ -98,7 +100,7 @@ impl<'a> Blockers<'a> {
     }
 
     /// The kubelets and kube-proxies that are out of policy today.
-    pub(super) fn today(report: &'a Report) -> Self {
+    pub(super) fn out_of_policy_today(report: &'a Report) -> Self {
         let (mut kubelets, mut proxies, mut pairs) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
         for finding in report.findings.iter().filter(|it| is_about_today(it)) {
             match (&finding.evidence, finding.rule.component) {
@@ -108,7 +110,7 @@ impl<'a> Blockers<'a> {
                 _ => {}
             }
         }
-        // If neither of a pair is out by itself, the older one has to move.
+        // If neither the kubelet nor kube-proxy is out of policy by itself, the older of the two has to move.
         pairs.retain(|pair| !kubelets.contains(&pair.node) && !proxies.contains(&pair.node));
         for pair in pairs {
             if pair.kubelet < pair.kube_proxy {
@@ -119,18 +121,18 @@ impl<'a> Blockers<'a> {
         }
         let rows = report.nodes.iter();
         let mut out =
-            Self::among(rows.map(|row| (row, kubelets.contains(&row.name), proxies.remove(&row.name))));
-        // What is left runs on nodes without a row.
+            Self::from_rows(rows.map(|row| (row, kubelets.contains(&row.name), proxies.remove(&row.name))));
+        // The remaining kube-proxies run on nodes without a row.
         out.static_pods.extend(proxies.into_iter().map(String::as_str));
         out
     }
 
-    /// Each node is given with whether its kubelet and its kube-proxy block.
-    fn among(rows: impl Iterator<Item = (&'a NodeRow, bool, bool)>) -> Self {
+    /// Collects the blockers from nodes, each given with whether its kubelet and whether its kube-proxy blocks.
+    fn from_rows(rows: impl Iterator<Item = (&'a NodeRow, bool, bool)>) -> Self {
         let mut rows: Vec<_> = rows.collect();
         let mut pods = rows.iter().flat_map(|(row, ..)| &row.kube_proxy);
         let mut blockers = Self {
-            has_usual_daemon_set: pods.any(|pod| pod.workload.as_ref().is_some_and(is_usual)),
+            has_usual_daemon_set: pods.any(|pod| pod.workload.as_ref().is_some_and(is_named_kube_proxy)),
             ..Self::default()
         };
         rows.retain(|(_, kubelet, proxy)| *kubelet || *proxy);
@@ -152,8 +154,8 @@ impl<'a> Blockers<'a> {
     }
 
     /// The nodes that cannot be upgraded yet: their kubelets would be newer than kube-apiserver.
-    pub(in crate::render) fn not_yet(&self, report: &'a Report) -> HashSet<&'a str> {
-        let start = start(report);
+    pub(in crate::render) fn nodes_that_must_wait(&self, report: &'a Report) -> HashSet<&'a str> {
+        let start = starting_minor(report);
         let own: HashSet<&str> = self.nodes.iter().copied().collect();
         let rows = report.nodes.iter().filter(|row| own.contains(row.name.as_str()));
         let level = rows.filter(|row| start.is_some() && row.kubelet.minor >= start);
@@ -162,13 +164,13 @@ impl<'a> Blockers<'a> {
 
     /// Whether a node or a DaemonSet cannot be upgraded yet.
     pub(in crate::render) fn must_wait(&self, report: &'a Report) -> bool {
-        !self.not_yet(report).is_empty()
+        !self.nodes_that_must_wait(report).is_empty()
             || (self.workloads.iter()).any(|it| has_reached_control_plane(it, report))
     }
 
     /// Whether a node or a DaemonSet can be upgraded before the control plane.
     pub(in crate::render) fn can_start_now(&self, report: &'a Report) -> bool {
-        self.not_yet(report).len() < self.nodes.len() + self.static_pods.len()
+        self.nodes_that_must_wait(report).len() < self.nodes.len() + self.static_pods.len()
             || !(self.workloads.iter()).all(|it| has_reached_control_plane(it, report))
     }
 
@@ -178,7 +180,7 @@ impl<'a> Blockers<'a> {
 
     /// Leaves out the nodes and DaemonSets that move with the control plane and in no step of their own; returns how
     /// many of each there were.
-    pub(super) fn without_followers(&mut self, report: &Report) -> (usize, usize) {
+    pub(super) fn remove_moved_with_control_plane(&mut self, report: &Report) -> (usize, usize) {
         let steps = || report.plan.iter().flat_map(|plan| &plan.steps);
         let hops = || steps().filter(|step| step.raises_minor());
         let mut nodes: HashSet<&str> = hops().flat_map(|step| &step.nodes).map(String::as_str).collect();
@@ -204,7 +206,8 @@ impl<'a> Blockers<'a> {
         )
     }
 
-    /// "pool gpu (2 nodes) and the kube-proxy DaemonSet", and whether that is a plural.
+    /// The blockers in a sentence, such as "pool gpu (2 nodes) and the kube-proxy DaemonSet", and whether that is a
+    /// plural.
     pub(super) fn phrase(&self, pools: &Pools<'_>) -> (String, bool) {
         let nodes = (!self.nodes.is_empty()).then(|| pools.phrase(&self.nodes));
         let static_pods = (!self.static_pods.is_empty())
@@ -212,7 +215,7 @@ impl<'a> Blockers<'a> {
         let workloads = self.workloads.first().map(|first| match first {
             _ if self.workloads.len() > 1 => count(self.workloads.len(), "kube-proxy DaemonSet"),
             Workload::Owned(owner)
-                if owner.kind == "DaemonSet" && self.has_usual_daemon_set && !is_usual(first) =>
+                if owner.kind == "DaemonSet" && self.has_usual_daemon_set && !is_named_kube_proxy(first) =>
             {
                 first.to_string()
             }
@@ -233,8 +236,8 @@ impl<'a> Blockers<'a> {
         )
     }
 
-    /// "52 nodes and kube-proxy"
-    pub(super) fn counted(&self) -> String {
+    /// The blockers with a count in place of names: "52 nodes and kube-proxy".
+    pub(super) fn phrase_with_counts(&self) -> String {
         let nodes = self.nodes.len() + self.static_pods.len();
         let parts = [
             (nodes > 0).then(|| count(nodes, "node")),
@@ -243,7 +246,7 @@ impl<'a> Blockers<'a> {
         and(&parts.into_iter().flatten().collect::<Vec<_>>())
     }
 
-    /// "pools gpu, kafka; kube-proxy"
+    /// The blockers as a list with labels: "pools gpu, kafka; kube-proxy".
     pub(super) fn labelled(&self, pools: &Pools<'_>) -> String {
         let parts = [
             (!self.nodes.is_empty()).then(|| pools.labelled(&self.nodes)),
@@ -254,7 +257,7 @@ impl<'a> Blockers<'a> {
         parts.into_iter().flatten().collect::<Vec<_>>().join("; ")
     }
 
-    /// "gpu, kafka, kube-proxy"
+    /// The names of the blockers: "gpu, kafka, kube-proxy".
     pub(super) fn names(&self, pools: &Pools<'_>) -> String {
         self.names_besides(&Self::default(), pools).join(", ")
     }
@@ -264,7 +267,7 @@ impl<'a> Blockers<'a> {
         self.names_up_to(NAMES, earlier, pools)
     }
 
-    /// The same with this many pools.
+    /// The names of what is not among the `earlier` blockers: `at_most` pools, the number of the others, and kube-proxy.
     pub(in crate::render) fn names_up_to(
         &self,
         at_most: usize,
@@ -272,8 +275,8 @@ impl<'a> Blockers<'a> {
         pools: &Pools<'_>,
     ) -> Vec<String> {
         let (nodes, before) = (self.all_nodes(), earlier.all_nodes());
-        let known: HashSet<&str> = pools.groups(&before).into_iter().collect();
-        let mut groups = pools.groups(&nodes);
+        let known: HashSet<&str> = pools.pools_and_other_nodes(&before).into_iter().collect();
+        let mut groups = pools.pools_and_other_nodes(&nodes);
         groups.retain(|group| !known.contains(group));
         let mut said: Vec<String> = if named(groups.len(), at_most) == groups.len() {
             groups.into_iter().map(str::to_owned).collect()
@@ -291,7 +294,7 @@ impl<'a> Blockers<'a> {
     }
 }
 
-fn is_usual(workload: &Workload) -> bool {
+fn is_named_kube_proxy(workload: &Workload) -> bool {
     workload.is_one_of(&["kube-proxy"])
 }
 
@@ -300,11 +303,12 @@ fn has_reached_control_plane(workload: &Workload, report: &Report) -> bool {
     let pods = report.nodes.iter().flat_map(|row| &row.kube_proxy);
     let own = pods.filter(|pod| pod.workload.as_ref() == Some(workload));
     let oldest = own.filter_map(|pod| pod.minor).min();
-    start(report).is_some_and(|start| oldest >= Some(start))
+    starting_minor(report).is_some_and(|start| oldest >= Some(start))
 }
 
-/// The minor from which the control plane is upgraded. Without a server version, the newest kubelet stands for it.
-fn start(report: &Report) -> Option<Minor> {
+/// The minor version from which the control plane is upgraded. Without a server version, that of the newest kubelet
+/// is used.
+fn starting_minor(report: &Report) -> Option<Minor> {
     if report.control_plane.oldest.is_some() || report.target.as_ref()?.rollback().is_some() {
         return report
             .path

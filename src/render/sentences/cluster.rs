@@ -12,7 +12,7 @@ use crate::report::{InstanceRow, Judgement, Mode, Report, Source};
 
 const TIME: &str = "%Y-%m-%d %H:%M UTC";
 
-pub(crate) const fn mode(mode: Mode) -> &'static str {
+pub(crate) const fn mode_name(mode: Mode) -> &'static str {
     match mode {
         Mode::Live => "live",
         // The example is a dump that is built in.
@@ -34,29 +34,32 @@ pub(crate) fn cluster_parts(report: &Report) -> Vec<String> {
         .source
         .age_seconds
         .map(|seconds| format!("taken {}", age(seconds)));
-    undated_parts(report).into_iter().chain(taken).collect()
+    cluster_parts_without_age(report)
+        .into_iter()
+        .chain(taken)
+        .collect()
 }
 
-/// "dump taken 2026-11-03 09:30 UTC". A document is read later, when an age would be wrong.
+/// When a dump was taken: "dump taken 2026-11-03 09:30 UTC". A document is read later, when an age would be wrong.
 pub(in crate::render) fn dump_time(report: &Report) -> Option<String> {
     let taken: Timestamp = report.source.captured_at.as_ref()?.parse().ok()?;
     Some(format!("dump taken {}", taken.strftime(TIME)))
 }
 
-/// The same for a live cluster.
+/// When a live cluster was read: "read 2026-11-03 09:30 UTC".
 pub(in crate::render) fn read_time(report: &Judgement) -> Option<String> {
     Some(format!("read {}", report.read_at.0?.strftime(TIME)))
 }
 
-/// [`cluster_parts`] without the age of a dump.
-pub(in crate::render) fn undated_parts(report: &Report) -> Vec<String> {
+/// The parts of a report's second line ([`cluster_parts`]) without the age of a dump.
+pub(in crate::render) fn cluster_parts_without_age(report: &Report) -> Vec<String> {
     let (source, control_plane) = (&report.source, &report.control_plane);
     let platform = report.platform.as_ref().map(|found| found.platform);
     let version = match (control_plane.oldest, control_plane.newest) {
         (Some(oldest), Some(newest)) if oldest < newest => {
             Some(format!("{oldest}–{newest}, upgrade under way"))
         }
-        (_, Some(minor)) => Some(patches(report, minor).unwrap_or_else(|| minor.to_string())),
+        (_, Some(minor)) => Some(apiserver_releases(report, minor).unwrap_or_else(|| minor.to_string())),
         (_, None) => None,
     };
     let policy = match PolicyChoice::named(&report.policy.name) {
@@ -68,7 +71,7 @@ pub(in crate::render) fn undated_parts(report: &Report) -> Vec<String> {
         None => Some(format!("custom policy {}", report.policy.name)),
     };
     let parts = [
-        Some(short_name(source)),
+        Some(short_cluster_name(source)),
         report.advised().known_title().map(str::to_owned),
         version.map(|version| format!("control plane {version}")),
         (!report.nodes.is_empty()).then(|| count(report.nodes.len(), "node")),
@@ -77,13 +80,14 @@ pub(in crate::render) fn undated_parts(report: &Report) -> Vec<String> {
     parts.into_iter().flatten().collect()
 }
 
-/// "1.34.3", or "1.34.0–1.34.3" while the kube-apiservers differ. If a binary is above `minor`: "1.35.2, emulating 1.34".
-fn patches(report: &Report, minor: Minor) -> Option<String> {
+/// The releases of the kube-apiservers: "1.34.3", or "1.34.0–1.34.3" while they differ. If a binary is above `minor`:
+/// "1.35.2, emulating 1.34".
+fn apiserver_releases(report: &Report, minor: Minor) -> Option<String> {
     let instances = report.control_plane.instances.iter();
     let own = instances.filter(|it| it.component == Component::KubeApiserver && it.judged);
     let releases = own.filter_map(|it| {
         let release = Release::of_image(&it.version.as_ref()?.parse().ok()?);
-        // OpenShift has shipped the suffix of a pre-release for good.
+        // OpenShift has shipped final releases with the suffix of a pre-release.
         Some(if it.from == InstanceSource::ClusterOperator.name() {
             release.released()
         } else {
@@ -103,8 +107,8 @@ fn patches(report: &Report, minor: Minor) -> Option<String> {
     })
 }
 
-/// The name for people. A cluster of several files is named after the one with its nodes.
-fn short_name(source: &Source) -> String {
+/// The name of the cluster for people. A cluster of several files is named after the file with its nodes.
+fn short_cluster_name(source: &Source) -> String {
     if source.mode == Mode::Example {
         return "example (no cluster was contacted)".to_owned();
     }
@@ -125,7 +129,7 @@ fn short_name(source: &Source) -> String {
     }
 }
 
-/// The evidence for the platform.
+/// The evidence from which the platform was detected, in words: "the label … of node …".
 pub(crate) fn detected_from(mark: &Mark) -> String {
     match mark {
         Mark::ServerVersion(version) => format!("the server version {version}"),
@@ -138,7 +142,7 @@ pub(crate) fn detected_from(mark: &Mark) -> String {
     }
 }
 
-/// "1.36", or "1.36–1.37" while the apiservers differ.
+/// The minor versions of the kube-apiservers: "1.36", or "1.36–1.37" while they differ.
 pub(crate) fn span(oldest: Option<Minor>, newest: Option<Minor>) -> Option<String> {
     match (oldest, newest) {
         (Some(oldest), Some(newest)) if oldest == newest => Some(oldest.to_string()),

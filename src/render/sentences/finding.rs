@@ -3,7 +3,7 @@
 use super::cluster::span;
 use super::numbers::{and, count, names, of, thousands};
 use super::rollback;
-use super::subjects::{NAMES, joined, subjects, who};
+use super::subjects::{NAMES, count_affected, join_with_semicolons, subject_names};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::lists::grouped;
@@ -18,8 +18,9 @@ use crate::{
     report::{FindingRow, Report},
 };
 
-/// The nodes that a rollout list leaves behind, to follow the title, which ends with those that block first.
-pub(in crate::render) fn forgotten(left: &LeftBehind, at_most: usize) -> String {
+/// Names the nodes that a rollout list leaves behind. The text follows the finding's title, so the nodes that block
+/// first come first.
+pub(in crate::render) fn left_behind_nodes(left: &LeftBehind, at_most: usize) -> String {
     let mut by_minor = left.refused.iter().map(|(_, nodes)| nodes);
     let first = by_minor.next().map_or_default(|nodes| names(nodes, at_most));
     match &by_minor.flatten().collect::<Vec<_>>()[..] {
@@ -28,11 +29,11 @@ pub(in crate::render) fn forgotten(left: &LeftBehind, at_most: usize) -> String 
     }
 }
 
-/// One line with the numbers.
+/// The title of a finding: one line with the numbers.
 pub fn title(evidence: &Evidence) -> String {
     match evidence {
         Evidence::Behind(behind) => {
-            let (who, is_one) = who(behind.component, &behind.groups, behind.judged);
+            let (who, is_one) = count_affected(behind.component, &behind.groups, behind.judged);
             match (behind.is_ahead, is_one) {
                 (true, _) => format!("{who} would be too old for {}", behind.apiserver),
                 (false, true) => format!("{who} is too old for kube-apiserver {}", behind.apiserver),
@@ -40,9 +41,9 @@ pub fn title(evidence: &Evidence) -> String {
             }
         }
         Evidence::Newer(newer) => {
-            let (who, is_one) = who(newer.component, &newer.groups, newer.judged);
+            let (who, is_one) = count_affected(newer.component, &newer.groups, newer.judged);
             let are = if is_one { "is" } else { "are" };
-            format!("{who} {are} newer than {}", oldest(newer))
+            format!("{who} {are} newer than {}", oldest_apiserver_phrase(newer))
         }
         Evidence::Pair(pair) => {
             let direction = if pair.kube_proxy < pair.kubelet {
@@ -157,14 +158,14 @@ pub fn title(evidence: &Evidence) -> String {
             Some(minor) => format!("no legal plan reaches {minor}"),
             None => "no legal plan reaches the target".to_owned(),
         },
-        Evidence::MustGoFirst(first) => rollback::first_title(first),
-        Evidence::TooCompatible(found) => rollback::compatible_title(found),
+        Evidence::MustGoFirst(first) => rollback::must_go_first_title(first),
+        Evidence::TooCompatible(found) => rollback::min_compatibility_title(found),
         Evidence::TooFarBack(found) => rollback::too_far_title(found),
         Evidence::PlatformOffer(offer) => rollback::offer_title(offer),
     }
 }
 
-/// One line for all nodes whose kubelet and kube-proxy are too far apart.
+/// The common title of the findings for all nodes whose kubelet and kube-proxy are too far apart.
 pub(crate) fn pairs_title(pairs: &[&Pair], judged: usize) -> String {
     let furthest = pairs.iter().map(|pair| pair.distance).max().unwrap_or(0);
     let nodes = of(pairs.len(), judged, "node");
@@ -175,26 +176,36 @@ pub(crate) fn pairs_title(pairs: &[&Pair], judged: usize) -> String {
     )
 }
 
-/// The numbers and the broken limit; if the limit is stricter than upstream's, also what upstream allows.
+/// The detail of a finding: the numbers and the broken limit. If the limit is stricter than upstream's, it also says
+/// what upstream allows.
 pub fn detail(evidence: &Evidence) -> String {
     match evidence {
-        Evidence::Behind(behind) => joined(behind.groups.iter().map(|group| group_behind(behind, group))),
+        Evidence::Behind(behind) => join_with_semicolons(
+            behind
+                .groups
+                .iter()
+                .map(|group| describe_group_behind(behind, group)),
+        ),
         Evidence::Newer(newer) => {
-            let oldest = oldest(newer);
+            let oldest = oldest_apiserver_phrase(newer);
             let component = newer.component;
-            joined(newer.groups.iter().map(|group| {
-                let (minor, who) = (group.minor, subjects(&group.subjects));
+            join_with_semicolons(newer.groups.iter().map(|group| {
+                let (minor, who) = (group.minor, subject_names(&group.subjects));
                 let distance = minor_versions(group.distance);
                 format!(
                     "{component} {minor} ({who}) is {distance} newer than {oldest} {}",
-                    limit(&group.limit)
+                    limit_in_brackets(&group.limit)
                 )
             }))
         }
         Evidence::Pair(Pair {
             pods, limit: allowed, ..
         }) => {
-            format!("{} {}, either way", names(pods, NAMES), limit(allowed))
+            format!(
+                "{} {}, either way",
+                names(pods, NAMES),
+                limit_in_brackets(allowed)
+            )
         }
         Evidence::Spread(Spread {
             instances,
@@ -202,8 +213,13 @@ pub fn detail(evidence: &Evidence) -> String {
             ..
         }) => {
             let by_minor = instances.iter();
-            let by_minor = by_minor.map(|(minor, who)| format!("kube-apiserver {minor} ({})", subjects(who)));
-            format!("{} {}", joined(by_minor), limit(allowed))
+            let by_minor =
+                by_minor.map(|(minor, who)| format!("kube-apiserver {minor} ({})", subject_names(who)));
+            format!(
+                "{} {}",
+                join_with_semicolons(by_minor),
+                limit_in_brackets(allowed)
+            )
         }
         Evidence::Client(Client { version, fitting, .. }) => {
             let fits = match fitting {
@@ -217,7 +233,7 @@ pub fn detail(evidence: &Evidence) -> String {
             let minors: Vec<String> = path.minors.iter().map(ToString::to_string).collect();
             format!("the control plane passes through {}", minors.join(", "))
         }
-        Evidence::Runtime(Runtime { ends, .. }) => joined(ends.iter().map(|(end, nodes)| {
+        Evidence::Runtime(Runtime { ends, .. }) => join_with_semicolons(ends.iter().map(|(end, nodes)| {
             let (minor, what, date) = (end.kubelet, end.what, end.date);
             format!("from kubelet {minor} on {what} ({date}): {}", names(nodes, NAMES))
         })),
@@ -239,7 +255,11 @@ pub fn detail(evidence: &Evidence) -> String {
         Evidence::LeftBehind(LeftBehind { refused, set_by, .. }) => {
             let refused = refused.iter();
             let refused = refused.map(|(minor, nodes)| format!("{minor} because of {}", names(nodes, NAMES)));
-            format!("the {} will refuse {}", policy(set_by), joined(refused))
+            format!(
+                "the {} will refuse {}",
+                policy_name(set_by),
+                join_with_semicolons(refused)
+            )
         }
         Evidence::UnknownNames(unknown) => format!("not among the nodes: {}", names(unknown, NAMES)),
         Evidence::NoLegalPlan(NoLegalPlan { object, rule, .. }) => {
@@ -251,8 +271,8 @@ pub fn detail(evidence: &Evidence) -> String {
                 (None, None) => "no order of upgrades keeps every state within the policy".to_owned(),
             }
         }
-        Evidence::MustGoFirst(first) => rollback::first_detail(first),
-        Evidence::TooCompatible(found) => rollback::compatible_detail(found),
+        Evidence::MustGoFirst(first) => rollback::must_go_first_detail(first),
+        Evidence::TooCompatible(found) => rollback::min_compatibility_detail(found),
         Evidence::TooFarBack(found) => rollback::too_far_detail(found),
         Evidence::PlatformOffer(offer) => rollback::offer_detail(offer),
     }
@@ -299,7 +319,7 @@ pub(crate) fn reasons(
                     } if allowed < upstream => {
                         format!("({} allows {allowed})", super::limit::policy_title(report))
                     }
-                    other => limit(other),
+                    other => limit_in_brackets(other),
                 };
                 format!("{who}{blocks} {is} {far} behind {} {limit}", behind.apiserver)
             };
@@ -310,7 +330,13 @@ pub(crate) fn reasons(
                 .collect()
         }
         Evidence::Newer(newer) => {
-            let line = |group| format!("{} is newer than {}", who(newer.component, group), oldest(newer));
+            let line = |group| {
+                format!(
+                    "{} is newer than {}",
+                    who(newer.component, group),
+                    oldest_apiserver_phrase(newer)
+                )
+            };
             newer.groups.iter().map(line).collect()
         }
         other => vec![title(other)],
@@ -324,7 +350,7 @@ pub fn remedy(rule: &Rule, evidence: &Evidence) -> String {
     }
     match evidence {
         Evidence::Behind(behind) => {
-            let required = behind.is_ahead.then(|| required_before(behind)).flatten();
+            let required = behind.is_ahead.then(|| remedy_with_deadline(behind)).flatten();
             let remedy = required.unwrap_or_else(|| rule.remedy.to_owned());
             if behind.fargate.is_empty() {
                 return remedy;
@@ -334,15 +360,15 @@ pub fn remedy(rule: &Rule, evidence: &Evidence) -> String {
                 names(&behind.fargate, NAMES)
             )
         }
-        Evidence::Newer(newer) => mend_newer(newer).unwrap_or_else(|| rule.remedy.to_owned()),
-        Evidence::MustGoFirst(first) => rollback::first_remedy(first),
+        Evidence::Newer(newer) => remedy_for_too_new(newer).unwrap_or_else(|| rule.remedy.to_owned()),
+        Evidence::MustGoFirst(first) => rollback::must_go_first_remedy(first),
         Evidence::TooFarBack(found) => rollback::too_far_remedy(found),
         _ => rule.remedy.to_owned(),
     }
 }
 
-/// The kube-apiserver in the comparison.
-fn oldest(newer: &Newer) -> String {
+/// Names the kube-apiserver that a too new component is compared with.
+fn oldest_apiserver_phrase(newer: &Newer) -> String {
     let Newer { oldest, newest, .. } = newer;
     if oldest == newest {
         format!("kube-apiserver {oldest}")
@@ -351,9 +377,9 @@ fn oldest(newer: &Newer) -> String {
     }
 }
 
-fn group_behind(behind: &Behind, group: &Group) -> String {
+fn describe_group_behind(behind: &Behind, group: &Group) -> String {
     let (component, apiserver) = (behind.component, behind.apiserver);
-    let (minor, who) = (group.minor, subjects(&group.subjects));
+    let (minor, who) = (group.minor, subject_names(&group.subjects));
     if let Limit::MinCompatibility { reported, oldest } = &group.limit {
         return format!(
             "{component} {minor} ({who}) is below {oldest}, the oldest that a kube-apiserver of minCompatibility \
@@ -364,12 +390,13 @@ fn group_behind(behind: &Behind, group: &Group) -> String {
     let distance = minor_versions(group.distance);
     format!(
         "{component} {minor} ({who}) {is} {distance} behind {apiserver} {}",
-        beside(group)
+        limit_compared_with_upstream(group)
     )
 }
 
-/// The limit of a group, and what upstream allows for that distance.
-fn beside(group: &Group) -> String {
+/// The limit of a group, in brackets. For a platform or custom policy it adds whether upstream accepts the group's
+/// distance.
+fn limit_compared_with_upstream(group: &Group) -> String {
     match &group.limit {
         Limit::Minors {
             upstream,
@@ -381,15 +408,15 @@ fn beside(group: &Group) -> String {
             } else {
                 "accepts it"
             };
-            let own = limit(&group.limit);
+            let own = limit_in_brackets(&group.limit);
             format!("{} and {accepts})", own.trim_end_matches(')'))
         }
-        own => limit(own),
+        own => limit_in_brackets(own),
     }
 }
 
-/// `(limit 3)`, `(limit 1 of the k0s platform policy; upstream allows 3)`.
-fn limit(limit: &Limit) -> String {
+/// A limit in words: `(limit 3)`, or `(limit 1 of the k0s platform policy; upstream allows 3)`.
+fn limit_in_brackets(limit: &Limit) -> String {
     match limit {
         Limit::Minors {
             allowed,
@@ -404,14 +431,14 @@ fn limit(limit: &Limit) -> String {
         } => {
             format!(
                 "(limit {allowed} of the {}; upstream allows {upstream})",
-                policy(set_by)
+                policy_name(set_by)
             )
         }
         Limit::MinCompatibility { oldest, .. } => format!("(oldest supported {oldest})"),
     }
 }
 
-fn policy(set_by: &SetBy) -> String {
+fn policy_name(set_by: &SetBy) -> String {
     match set_by {
         SetBy::Upstream => "upstream policy".to_owned(),
         SetBy::Platform(name) => format!("{name} platform policy"),
@@ -419,8 +446,8 @@ fn policy(set_by: &SetBy) -> String {
     }
 }
 
-/// What to upgrade before which minor of kube-apiserver; now if today's kube-apiservers are already too new.
-fn required_before(behind: &Behind) -> Option<String> {
+/// The remedy that says what to upgrade before which minor of kube-apiserver, or "now" if today's are already too new.
+fn remedy_with_deadline(behind: &Behind) -> Option<String> {
     let deadline = |first: Option<Minor>| {
         first.map_or_else(
             || "now".to_owned(),
@@ -453,7 +480,7 @@ fn required_before(behind: &Behind) -> Option<String> {
 }
 
 /// What to do about components that are newer than the oldest kube-apiserver.
-fn mend_newer(newer: &Newer) -> Option<String> {
+fn remedy_for_too_new(newer: &Newer) -> Option<String> {
     let Newer {
         component,
         oldest,
@@ -463,7 +490,7 @@ fn mend_newer(newer: &Newer) -> Option<String> {
     } = newer;
     let to = groups.last()?.minor;
     if let Some(back_to) = newer.back_to.filter(|&back_to| to > back_to) {
-        return Some(rollback::take_back(*component, back_to));
+        return Some(rollback::downgrade_remedy(*component, back_to));
     }
     let is_under_way = oldest < newest && to <= *newest;
     let mut upgrade = if is_under_way {
@@ -490,7 +517,7 @@ fn mend_newer(newer: &Newer) -> Option<String> {
     })
 }
 
-/// `1 minor version`, `4 minor versions`.
+/// A number with its noun: `1 minor version`, `4 minor versions`.
 fn minor_versions(number: impl Into<usize>) -> String {
     count(number.into(), "minor version")
 }

@@ -1,8 +1,8 @@
-//! Chooses the first line: that of `preflight` if it was asked, that of `progress` once there is progress to tell, else
-//! that of `headline`.
+//! Chooses the first line of a report. `preflight` writes it with `--preflight`, `progress` with `--verify` or once
+//! the control plane has met its goal, and `headline` otherwise.
 
 use super::cluster::cluster;
-use super::headline::{for_target, for_today};
+use super::headline::{headline_for_target, headline_for_today};
 use super::line::Line;
 use super::numbers::count;
 use super::pools::Pools;
@@ -10,37 +10,38 @@ use super::{preflight, progress, risk, verdict};
 use crate::render::escape::visible;
 use crate::report::Judgement;
 
-/// "BLOCKED for 1.37: upgrade pools gpu (2 nodes) and kafka (3 nodes) first"
+/// The first line of a report, shortened to fit a terminal: "BLOCKED for 1.37: upgrade pools gpu (2 nodes) and kafka
+/// (3 nodes) first".
 pub fn headline(report: &Judgement) -> String {
-    line(report).fitted().0
+    choose_first_line(report).fit_to_two_rows().0
 }
 
-/// The headline, and the lines that name what it only counts.
+/// The headline, and the lines below it with the names that did not fit into it.
 pub(crate) fn first_lines(report: &Judgement) -> (String, Vec<String>) {
-    line(report).fitted()
+    choose_first_line(report).fit_to_two_rows()
 }
 
 /// The first line with all names, for a place that has nothing below it.
 pub(in crate::render) fn whole_headline(report: &Judgement) -> String {
-    line(report).whole()
+    choose_first_line(report).whole()
 }
 
-fn line(report: &Judgement) -> Line {
+fn choose_first_line(report: &Judgement) -> Line {
     let pools = Pools::new(&report.nodes);
-    let line = preflight::line(report, &pools).or_else(|| progress::line(report, &pools));
+    let line = preflight::preflight_line(report, &pools).or_else(|| progress::progress_line(report, &pools));
     let line = line.unwrap_or_else(|| match &report.target {
-        Some(target) => for_target(report, target, &pools),
-        None => for_today(report, &pools),
+        Some(target) => headline_for_target(report, target, &pools),
+        None => headline_for_today(report, &pools),
     });
     let risks = report.risks();
-    if risks.iter().all(|it| line.has(&risk::mention(it))) {
+    if risks.iter().all(|it| line.mentions(&risk::mention(it))) {
         line
     } else {
-        line.ending(&format!(" · {}", count(risks.len(), "risk")))
+        line.with_ending(&format!(" · {}", count(risks.len(), "risk")))
     }
 }
 
-/// The line of `-q`. With `--preflight` or `--verify` it answers that question.
+/// The line that `-q` prints: the verdict, or the answer of `--preflight` or `--verify` if one of them is given.
 pub(crate) fn verdict_line(report: &Judgement) -> String {
     if report.preflight().is_some() || report.verified().is_some() {
         format!("{} · {}", whole_headline(report), cluster(&report.source))
@@ -57,7 +58,7 @@ pub(in crate::render) fn json_summary(report: &Judgement) -> String {
     }
 }
 
-/// That line, the assumptions and all gaps, each escaped.
+/// The [`verdict_line`], the assumptions, exclusions, waivers and all gaps, each escaped.
 pub(crate) fn summary_lines(report: &Judgement) -> Vec<String> {
     let mut lines = verdict::summary(report);
     lines[0] = visible(&verdict_line(report)).into_owned();

@@ -5,26 +5,26 @@ use super::gap::gap_in;
 use super::line::Line;
 use super::numbers::more;
 use super::pools::Pools;
-use super::rest::{left, unknown_patch};
+use super::rest::{not_at_goal_clauses, unknown_patch};
 use super::risk;
 use super::waivers::run_out;
 use crate::report::{GateCause, Judgement, Severity, Verdict};
 
-/// The rule on pairs has a finding for each node, so there may be thousands of causes.
-const LINES: usize = 5;
+/// The most causes that are listed. The rule on pairs has a finding for each node, so there may be thousands of causes.
+const MOST_CAUSES: usize = 5;
 
 const FAILS: &str = "Gate fails: ";
 
 pub(super) const ALL_LEAVING: &str = "every node of the upgrade is leaving, and no replacement has joined";
 
 /// The key of a cause, and what was seen.
-fn gate_cause(cause: GateCause<'_>, report: &Judgement) -> String {
+fn describe_cause(cause: GateCause<'_>, report: &Judgement) -> String {
     let seen = match cause {
         GateCause::Finding(finding) => title(&finding.evidence),
         GateCause::Gap(gap) => gap_in(gap, report).reason,
         GateCause::Risk(risk) => risk::title(risk),
         GateCause::Left(rest) => Line::new(String::new())
-            .with(left(rest, &Pools::new(&report.nodes)))
+            .with(not_at_goal_clauses(rest, &Pools::new(&report.nodes)))
             .whole(),
         GateCause::AllLeaving => ALL_LEAVING.to_owned(),
         GateCause::Drains(unchecked) => risk::unchecked(unchecked),
@@ -33,23 +33,26 @@ fn gate_cause(cause: GateCause<'_>, report: &Judgement) -> String {
     format!("{}: {seen}", cause.key())
 }
 
-/// A line for each cause; none if the gate passes.
+/// A line for each reason why the gate fails; none if the gate passes.
 pub(in crate::render) fn gate_causes(report: &Judgement) -> Vec<String> {
     as_lines(all_reasons(report))
 }
 
 fn all_reasons(report: &Judgement) -> Vec<String> {
-    reasons(report, report.gate_causes(), |cause| gate_cause(cause, report))
+    reasons(report, report.gate_causes(), |cause| {
+        describe_cause(cause, report)
+    })
 }
 
-/// The same without the causes that the first words of the verdict stand for: BLOCKED, UNKNOWN, OUT OF POLICY or NOT DONE.
+/// The lines of [`gate_causes`] without the causes that the first words of the verdict stand for: BLOCKED, UNKNOWN, OUT OF
+/// POLICY or NOT DONE.
 pub(in crate::render) fn gate_causes_beside_verdict(report: &Judgement) -> Vec<String> {
     as_lines(reasons_beside_verdict(report))
 }
 
 fn reasons_beside_verdict(report: &Judgement) -> Vec<String> {
     reasons(report, causes_beside_verdict(report), |cause| {
-        gate_cause(cause, report)
+        describe_cause(cause, report)
     })
 }
 
@@ -59,7 +62,8 @@ pub(in crate::render) fn with_causes_beside_verdict(report: &Judgement, verdict_
     one_line([Clause::Plain(verdict_line)].into_iter().chain(reasons), "; ")
 }
 
-/// The same below the whole first line of a finished upgrade or of `--verify`. A risk that it names has only its key.
+/// The lines of [`gate_causes_beside_verdict`], to stand below the whole first line of a finished upgrade or of `--verify`.
+/// A risk that this line names has only its key.
 pub(in crate::render) fn gate_causes_below(report: &Judgement, first_line: &str) -> Vec<String> {
     as_lines(reasons(
         report,
@@ -72,7 +76,7 @@ pub(in crate::render) fn gate_causes_below(report: &Judgement, first_line: &str)
             {
                 own.key().to_owned()
             }
-            _ => gate_cause(cause, report),
+            _ => describe_cause(cause, report),
         },
     ))
 }
@@ -133,7 +137,7 @@ fn reasons<'a>(
     mut causes: impl Iterator<Item = GateCause<'a>>,
     text: impl Fn(GateCause<'a>) -> String,
 ) -> Vec<String> {
-    let mut lines: Vec<String> = causes.by_ref().take(LINES).map(text).collect();
+    let mut lines: Vec<String> = causes.by_ref().take(MOST_CAUSES).map(text).collect();
     let rest = causes.count();
     lines.extend((rest > 0).then(|| more(rest, "cause")));
     lines.extend(run_out(report, report.gate_causes()));

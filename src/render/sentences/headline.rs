@@ -8,9 +8,9 @@ use super::gap::gap_headline;
 use super::line::{Clause, Line};
 use super::numbers::{and, count, thousands};
 use super::objections;
-use super::plan::platform_moves;
+use super::plan::platform_and_verb;
 use super::pools::{Pools, few};
-use super::rest::{before_patch, nodes_below_goal};
+use super::rest::{nodes_below_goal, pending_patch_status};
 use super::rollback::offer_title;
 use super::under_way::UnderWay;
 use crate::inventory::component::Component;
@@ -25,11 +25,13 @@ use crate::report::{
 };
 
 /// What is wrong with the control plane. The verdict is only about versions, and must not hide it.
-pub(super) fn unwell(report: &Judgement) -> Option<Clause> {
-    report.control_plane_down().map(objections::control_plane_down)
+pub(super) fn control_plane_down_clause(report: &Judgement) -> Option<Clause> {
+    report
+        .control_plane_down()
+        .map(objections::control_plane_risk_clause)
 }
 
-pub(super) fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> Line {
+pub(super) fn headline_for_target(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> Line {
     let word = report.verdict.name().to_uppercase();
     let rollback = if target.rollback().is_some() {
         "a rollback to "
@@ -41,8 +43,12 @@ pub(super) fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools
     } else {
         " even"
     };
-    let mut head = format!("{word} for {rollback}{}{}", target.text, conditions(report, even));
-    if let Some(free) = free_up_to(report).filter(|_| report.assumed.is_empty()) {
+    let mut head = format!(
+        "{word} for {rollback}{}{}",
+        target.text,
+        exclusions_and_assumptions(report, even)
+    );
+    if let Some(free) = last_unblocked_minor(report).filter(|_| report.assumed.is_empty()) {
         head = format!("{head}, free up to {free}");
     }
     let buts: Vec<Clause> = out_today(report, pools)
@@ -52,70 +58,75 @@ pub(super) fn for_target(report: &Judgement, target: &TargetAsked, pools: &Pools
     let plain = || Line::new(format!("{head}: "));
     let (line, answer) = match report.verdict {
         Verdict::Ready => match report.objections().first() {
-            Some(Objection::ControlPlaneDown(_)) => {
-                (Line::but(&format!("{head} by version skew")), Vec::new())
-            }
-            Some(_) => (Line::but(&head), Vec::new()),
+            Some(Objection::ControlPlaneDown(_)) => (
+                Line::answer_with_but(&format!("{head} by version skew")),
+                Vec::new(),
+            ),
+            Some(_) => (Line::answer_with_but(&head), Vec::new()),
             None => {
-                let answer = difference(report, pools).unwrap_or_else(|| ready(report, target, pools));
+                let answer = effect_of_assumptions(report, pools)
+                    .unwrap_or_else(|| ready_explanation(report, target, pools));
                 (plain(), vec![answer.into()])
             }
         },
         Verdict::Blocked => (
             plain(),
-            difference(report, pools).map_or_else(|| blocked(report, pools), |it| vec![it.into()]),
+            effect_of_assumptions(report, pools)
+                .map_or_else(|| blocked_clauses(report, pools), |it| vec![it.into()]),
         ),
         Verdict::Unknown => {
             let below = nodes_below_goal(report).filter(|_| target.kind != TargetKind::Refused);
-            let clauses = below.into_iter().chain([unknown(report)]);
+            let clauses = below.into_iter().chain([why_verdict_is_unknown(report)]);
             (plain(), clauses.map(Clause::from).collect())
         }
     };
-    line.with(unwell(report))
+    line.with(control_plane_down_clause(report))
         .with(answer)
         .with(buts)
-        .with(distance(report))
+        .with(upgrade_count_clause(report))
 }
 
-/// That the target is not one upgrade away. A line that is blocked at once is about what blocks it.
-fn distance(report: &Report) -> Option<String> {
+/// The clause "it takes 2 control plane upgrades", if the target is more than one away. `None` also if the first
+/// upgrade is blocked, because the line is then about what blocks it.
+fn upgrade_count_clause(report: &Report) -> Option<String> {
     let upgrades = report.path.iter().filter(|hop| hop.to > hop.from).count();
-    let is_blocked_at_once = report.verdict == Verdict::Blocked && free_up_to(report).is_none();
+    let is_blocked_at_once = report.verdict == Verdict::Blocked && last_unblocked_minor(report).is_none();
     (upgrades > 1 && !is_blocked_at_once)
         .then(|| format!("it takes {}", count(upgrades, "control plane upgrade")))
 }
 
-pub(super) fn for_today(report: &Judgement, pools: &Pools<'_>) -> Line {
+pub(super) fn headline_for_today(report: &Judgement, pools: &Pools<'_>) -> Line {
     let today = if report.assumed.is_empty() { " today" } else { "" };
-    let when = format!("{today}{}", conditions(report, ""));
+    let when = format!("{today}{}", exclusions_and_assumptions(report, ""));
     match report.in_policy {
-        None => Line::new(format!("UNKNOWN{}: ", conditions(report, "")))
-            .with(unwell(report))
-            .with([unknown(report)]),
+        None => Line::new(format!("UNKNOWN{}: ", exclusions_and_assumptions(report, "")))
+            .with(control_plane_down_clause(report))
+            .with([why_verdict_is_unknown(report)]),
         Some(true) => {
             let instead = match report.as_read().map(AsRead::out_of_policy) {
-                Some(nodes @ 1..) => format!(" ({} out of policy today)", are(nodes)),
+                Some(nodes @ 1..) => format!(" ({} out of policy today)", node_count_with_verb(nodes)),
                 _ => String::new(),
             };
             let answer = format!("IN POLICY{when}{instead}");
-            let line = match unwell(report) {
-                Some(unwell) => Line::but(&answer).with([unwell]),
+            let line = match control_plane_down_clause(report) {
+                Some(unwell) => Line::answer_with_but(&answer).with([unwell]),
                 None => Line::new(answer),
             };
-            line.ending(&format!(".{}", outlook(report, pools)))
+            line.with_ending(&format!(".{}", next_minor_outlook(report, pools)))
         }
         Some(false) => {
-            if let Some(under_way) = UnderWay::explaining(report) {
+            if let Some(under_way) = UnderWay::if_only_cause_of_violations(report) {
                 let head = format!(
                     "OUT OF POLICY{when}, until the upgrade to {} is finished: ",
                     under_way.to
                 );
                 return Line::new(head)
-                    .with(unwell(report))
+                    .with(control_plane_down_clause(report))
                     .with([under_way.progress(report)]);
             }
             let out = &report.out_today;
-            let nodes = (!out.nodes.is_empty()).then(|| Blockers::today(report).phrase(pools).0);
+            let nodes =
+                (!out.nodes.is_empty()).then(|| Blockers::out_of_policy_today(report).phrase(pools).0);
             let who: Vec<String> = nodes
                 .into_iter()
                 .chain(out.components.iter().map(ToString::to_string))
@@ -130,23 +141,24 @@ pub(super) fn for_today(report: &Judgement, pools: &Pools<'_>) -> Line {
                 }
                 _ => String::new(),
             };
-            let who = Clause::or_counted(and(&who) + &instead, and(&counted_out_today(report)) + &instead);
+            let who =
+                Clause::with_short_form(and(&who) + &instead, and(&out_today_counts(report)) + &instead);
             Line::new(format!("OUT OF POLICY{when}: "))
-                .with(unwell(report))
+                .with(control_plane_down_clause(report))
                 .with([who])
         }
     }
 }
 
-/// For a blocked target: the last minor that the control plane may reach as the nodes are.
-fn free_up_to(report: &Report) -> Option<Minor> {
+/// The last minor version that the control plane may reach without a node upgrade, if the target is blocked.
+fn last_unblocked_minor(report: &Report) -> Option<Minor> {
     let free = report
         .path
         .iter()
         .take_while(|hop| hop.verdict == Verdict::Ready)
         .count();
     let (last, next) = (&report.path[free.checked_sub(1)?], report.path.get(free)?);
-    // The end of a running upgrade is no news.
+    // A minor that a kube-apiserver already runs is not worth naming.
     let is_ahead = Some(last.to) > report.control_plane.newest;
     (is_ahead && report.verdict == Verdict::Blocked && next.verdict == Verdict::Blocked).then_some(last.to)
 }
@@ -159,15 +171,15 @@ pub(super) fn next_minor(report: &Report) -> Option<(usize, Minor)> {
     columns.find(|(_, minor)| *minor > newest || (is_under_way && *minor == newest))
 }
 
-/// Whether a node or a manager blocks the next minor.
+/// Whether a node, a controller manager or the scheduler blocks the next minor version.
 pub(in crate::render) fn is_next_blocked(report: &Report) -> bool {
     next_minor(report).is_some_and(|(column, minor)| {
-        !Blockers::previewed(report, column).is_empty() || !report.managers_blocking(minor).is_empty()
+        !Blockers::in_preview_column(report, column).is_empty() || !report.managers_blocking(minor).is_empty()
     })
 }
 
-/// " No node blocks 1.37."
-fn outlook(report: &Judgement, pools: &Pools<'_>) -> String {
+/// The sentence about the next minor version that follows "IN POLICY", such as " No node blocks 1.37."
+fn next_minor_outlook(report: &Judgement, pools: &Pools<'_>) -> String {
     let Some((column, minor)) = next_minor(report) else {
         return String::new();
     };
@@ -180,7 +192,7 @@ fn outlook(report: &Judgement, pools: &Pools<'_>) -> String {
             None => format!(" No node blocks {minor}."),
         };
     }
-    let (mut who, mut is_plural) = Blockers::previewed(report, column).phrase(pools);
+    let (mut who, mut is_plural) = Blockers::in_preview_column(report, column).phrase(pools);
     let mut managers = report.managers_blocking(minor);
     if !managers.is_empty() {
         managers.extend(Some(who.as_str()).filter(|it| !it.is_empty()));
@@ -192,13 +204,14 @@ fn outlook(report: &Judgement, pools: &Pools<'_>) -> String {
     if report.source.mode != Mode::Live {
         return format!(" {who} {blocks} {minor}: add --target {minor}");
     }
-    // With the target first, the first row of a wrapped line would ask the same of another cluster.
+    // The target comes last. Otherwise the first row of a wrapped line would be a whole command for another cluster.
     let flags = &report.source.kubectl_flags;
     format!(" {who} {blocks} {minor}: kubectl skew{flags} --target {minor}")
 }
 
-/// " even if gpu ran 1.35 without node/db-1": what makes this another cluster than the real one.
-pub(super) fn conditions(report: &Report, even: &str) -> String {
+/// The exclusions and assumptions that make the checked cluster differ from the real one: " without node/db-1 even if
+/// gpu ran 1.35".
+pub(super) fn exclusions_and_assumptions(report: &Report, even: &str) -> String {
     let by_minor = grouped(report.assumed.iter().map(|it| (it.minor, assumed_name(it))));
     let assumed = by_minor
         .iter()
@@ -245,7 +258,7 @@ pub(crate) fn impossible_assumptions(report: &Report) -> Vec<String> {
 }
 
 /// What an assumption changes: "3 nodes block it instead of 5 (kafka remains)".
-fn difference(report: &Judgement, pools: &Pools<'_>) -> Option<String> {
+fn effect_of_assumptions(report: &Judgement, pools: &Pools<'_>) -> Option<String> {
     let (before, after) = report.as_read()?.blocking(report)?;
     let blockers = Blockers::of(report, None, |_| true);
     let block = format!(
@@ -277,19 +290,19 @@ fn difference(report: &Judgement, pools: &Pools<'_>) -> Option<String> {
     }
 }
 
-fn steps(report: &Report) -> &[Step] {
+fn plan_steps(report: &Report) -> &[Step] {
     report.plan.as_ref().map_or(&[], |plan| &plan.steps)
 }
 
-pub(super) fn ready(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> String {
-    let steps = steps(report);
+pub(super) fn ready_explanation(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>) -> String {
+    let steps = plan_steps(report);
     let last_hop = steps.iter().rposition(|step| step.kind.moves_apiservers());
     // A step can be needed although no rule forbids the target, for example to keep a pair together.
     let is_needed = |step: &&Step| matches!(step.reason, Reason::BeforeHop { .. } | Reason::MakesWay { .. });
     let needed = steps[..last_hop.unwrap_or(0)].iter().find(is_needed);
     match (target.kind, needed) {
         (TargetKind::Rollback(_), _) => "no node needs a downgrade first".to_owned(),
-        (TargetKind::Patch, _) => before_patch(report),
+        (TargetKind::Patch, _) => pending_patch_status(report),
         (_, None) => "no node needs an upgrade first".to_owned(),
         (_, Some(step)) => {
             let who = match (step.kind, step.component) {
@@ -303,17 +316,22 @@ pub(super) fn ready(report: &Judgement, target: &TargetAsked, pools: &Pools<'_>)
     }
 }
 
-pub(super) fn blocked(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
+pub(super) fn blocked_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
     let mut blockers = Blockers::of(report, None, |_| true);
     let is_described = !blockers.is_empty();
-    let (nodes, workloads) = blockers.without_followers(report);
+    let (nodes, workloads) = blockers.remove_moved_with_control_plane(report);
     let is_rollback = report.target.as_ref().and_then(TargetAsked::rollback).is_some();
     let verb = if is_rollback { "downgrade" } else { "upgrade" };
-    let steps = steps(report);
+    let steps = plan_steps(report);
     let first = if blockers.is_empty() {
         let followers = report.plan_facts.followers.as_ref().filter(|_| nodes > 0);
-        let moved =
-            followers.map(|it| format!("{} the {} in each step", platform_moves(it), count(nodes, "node")));
+        let moved = followers.map(|it| {
+            format!(
+                "{} the {} in each step",
+                platform_and_verb(it),
+                count(nodes, "node")
+            )
+        });
         let kube_proxy = "kube-proxy would be too old; the plan updates it with the control plane";
         moved
             .or_else(|| (workloads > 0).then(|| kube_proxy.to_owned()))
@@ -332,15 +350,21 @@ pub(super) fn blocked(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
             None => format!("{verb} {who} first"),
         };
         let stop = report.path.iter().find(|hop| hop.verdict != Verdict::Ready);
-        let stop = stop
-            .filter(|hop| hop.verdict == Verdict::Blocked && (is_too_early || free_up_to(report).is_some()));
-        Some(match stop.map(|hop| far(report, hop.to, &blockers, pools)) {
-            Some(far) => Clause::or_counted(far, format!("{verb} {} on the way", blockers.counted())),
-            None => Clause::or_counted(in_order(who), in_order(blockers.counted()))
-                .naming(format!("to {verb}: {}", blockers.labelled(pools))),
-        })
+        let stop = stop.filter(|hop| {
+            hop.verdict == Verdict::Blocked && (is_too_early || last_unblocked_minor(report).is_some())
+        });
+        Some(
+            match stop.map(|hop| upgrades_by_deadline(report, hop.to, &blockers, pools)) {
+                Some(far) => Clause::with_short_form(
+                    far,
+                    format!("{verb} {} on the way", blockers.phrase_with_counts()),
+                ),
+                None => Clause::with_short_form(in_order(who), in_order(blockers.phrase_with_counts()))
+                    .with_names_below(format!("to {verb}: {}", blockers.labelled(pools))),
+            },
+        )
     };
-    let managers = report.blocking_managers();
+    let managers = report.managers_blocking_target();
     let mut others = report
         .findings
         .iter()
@@ -348,7 +372,7 @@ pub(super) fn blocked(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
     let is_of_manager = |it: &FindingRow| {
         it.rule.about == About::Target && it.rule.component.is_some_and(|it| managers.contains(&it.name()))
     };
-    let other = others.find(|it| !(is_of_manager(it) || is_described && Blockers::describes(it)));
+    let other = others.find(|it| !(is_of_manager(it) || is_described && Blockers::covers_finding(it)));
     (!managers.is_empty())
         .then(|| Clause::from(format!("upgrade {} first", and(&managers))))
         .into_iter()
@@ -357,10 +381,11 @@ pub(super) fn blocked(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
         .collect()
 }
 
-/// With the first minor that is blocked: "before 1.39, upgrade gpu and kube-proxy; later also web".
-fn far(report: &Report, minor: Minor, all: &Blockers<'_>, pools: &Pools<'_>) -> String {
+/// What to upgrade before the first blocked `minor`, and what later: "before 1.39, upgrade gpu and kube-proxy; later
+/// also web".
+fn upgrades_by_deadline(report: &Report, minor: Minor, all: &Blockers<'_>, pools: &Pools<'_>) -> String {
     let mut first = Blockers::of(report, Some(minor), |_| true);
-    first.without_followers(report);
+    first.remove_moved_with_control_plane(report);
     let later = and(&all.names_besides(&first, pools));
     let now = and(&first.names_besides(&Blockers::default(), pools));
     match (now.is_empty(), later.is_empty()) {
@@ -370,11 +395,11 @@ fn far(report: &Report, minor: Minor, all: &Blockers<'_>, pools: &Pools<'_>) -> 
     }
 }
 
-/// Whether the first line has all that this finding would say in one line.
+/// Whether the first line of the report already says all that the title of this finding would say.
 pub(in crate::render) fn is_in_headline(report: &Report, finding: &FindingRow) -> bool {
     // A kube-proxy without a listed node is in no pool that the line could name.
-    (Blockers::describes(finding) && report.stray_kube_proxies.is_empty())
-        || UnderWay::explaining(report).is_some_and(|under_way| under_way.explains(finding))
+    (Blockers::covers_finding(finding) && report.stray_kube_proxies.is_empty())
+        || UnderWay::if_only_cause_of_violations(report).is_some_and(|under_way| under_way.explains(finding))
 }
 
 /// The gap that the first line names. An unknown version or an unfit target makes the others meaningless.
@@ -402,12 +427,16 @@ pub(in crate::render) fn headline_gap(report: &Report) -> Option<&Gap> {
     })
 }
 
-pub(super) fn unknown(report: &Report) -> String {
-    headline_gap(report).map_or_else(|| "not assessed".to_owned(), |gap| unknown_because(gap, report))
+pub(super) fn why_verdict_is_unknown(report: &Report) -> String {
+    headline_gap(report).map_or_else(
+        || "not assessed".to_owned(),
+        |gap| unknown_reason_for_gap(gap, report),
+    )
 }
 
-/// A component that an upgrade has just restarted shows no version for some seconds. The operator should wait for it.
-pub(super) fn unknown_because(gap: &Gap, report: &Report) -> String {
+/// Why this gap leaves the verdict unknown. A component that an upgrade has just restarted shows no version for some
+/// seconds, so the text then tells the operator to wait.
+pub(super) fn unknown_reason_for_gap(gap: &Gap, report: &Report) -> String {
     let GapReason::PodsUnread { component, pods, .. } = &gap.reason else {
         return gap_headline(gap, report);
     };
@@ -423,12 +452,12 @@ pub(super) fn unknown_because(gap: &Gap, report: &Report) -> String {
     }
 }
 
-/// "1 node is out of policy today: pool gpu"
+/// The clause about what is out of policy today: "1 node is out of policy today: pool gpu".
 pub(super) fn out_today(report: &Judgement, pools: &Pools<'_>) -> Option<Clause> {
     if report.in_policy != Some(false) {
         return None;
     }
-    if let Some(under_way) = UnderWay::explaining(report) {
+    if let Some(under_way) = UnderWay::if_only_cause_of_violations(report) {
         let (to, progress) = (under_way.to, under_way.progress(report));
         let until = if report.target.as_ref().and_then(TargetAsked::hop) == Some(to) {
             "it".to_owned()
@@ -436,9 +465,11 @@ pub(super) fn out_today(report: &Judgement, pools: &Pools<'_>) -> Option<Clause>
             to.to_string()
         };
         let state = format!("out of policy until the whole control plane runs {until}");
-        return Some(Clause::or_counted(format!("{state}: {progress}"), state).naming(progress));
+        return Some(
+            Clause::with_short_form(format!("{state}: {progress}"), state).with_names_below(progress),
+        );
     }
-    let (out, who) = (&report.out_today, counted_out_today(report));
+    let (out, who) = (&report.out_today, out_today_counts(report));
     let state = match (report.assumed.is_empty(), out.nodes.len() + out.components.len()) {
         (false, _) => "would be out of policy",
         (true, 0 | 1) => "is out of policy today",
@@ -454,11 +485,12 @@ pub(super) fn out_today(report: &Judgement, pools: &Pools<'_>) -> Option<Clause>
         counted.into()
     } else {
         let names = pools.labelled(&out.nodes);
-        Clause::or_counted(format!("{counted}: {names}"), counted).naming(format!("out of policy: {names}"))
+        Clause::with_short_form(format!("{counted}: {names}"), counted)
+            .with_names_below(format!("out of policy: {names}"))
     })
 }
 
-fn counted_out_today(report: &Report) -> Vec<String> {
+fn out_today_counts(report: &Report) -> Vec<String> {
     let out = &report.out_today;
     let nodes = (!out.nodes.is_empty()).then(|| count(out.nodes.len(), "node"));
     nodes
@@ -467,8 +499,8 @@ fn counted_out_today(report: &Report) -> Vec<String> {
         .collect()
 }
 
-/// "1 node is", "2 nodes are"
-pub(super) fn are(nodes: usize) -> String {
+/// A number of nodes with its verb: "1 node is", "2 nodes are".
+pub(super) fn node_count_with_verb(nodes: usize) -> String {
     format!(
         "{} {}",
         count(nodes, "node"),

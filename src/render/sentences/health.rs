@@ -1,4 +1,4 @@
-//! Texts for what does not run, for risks and for `wait`.
+//! Texts about components and nodes that do not run. Risks and `wait` share them.
 
 use super::numbers::{and, count};
 use crate::inventory::component::COMPONENT_NAMESPACE;
@@ -11,12 +11,13 @@ use crate::typed_words::shell_word;
 pub(in crate::render) const START_CONTROLLER: &str = "Start k0s on that machine; after a crash its Lease takes a minute. \
     If the machine was removed, delete its ControlNode, or leave it out with --exclude node/NAME.";
 
-/// The state of a leaving node whose kubelet has not met the goal. A stuck drain keeps it so, as does deallocation.
+/// The words for a leaving node whose kubelet has not met the goal. A stuck drain or a deallocated machine keeps a
+/// node in that state.
 pub(in crate::render) const LEFT_AND_LEAVING: &str =
     "leaving (if a node stays, check its drain, start it if stopped, or --exclude it)";
 
-/// "does not run (CrashLoopBackOff, 4 restarts)"
-pub(in crate::render) fn unwell(container: &Unwell) -> String {
+/// What is wrong with a container: "does not run (CrashLoopBackOff, 4 restarts)".
+pub(in crate::render) fn container_trouble(container: &Unwell) -> String {
     let restarts = (container.restarts > 0).then(|| count(container.restarts as usize, "restart"));
     let facts: Vec<String> = container.reason.iter().cloned().chain(restarts).collect();
     let state = if container.reason.is_some() {
@@ -31,15 +32,16 @@ pub(in crate::render) fn unwell(container: &Unwell) -> String {
     }
 }
 
-/// "kube-scheduler is missing"
-pub(in crate::render) fn missing(missing: &Missing) -> String {
+/// Names the components that a control plane node lacks: "kube-scheduler is missing".
+pub(in crate::render) fn missing_components(missing: &Missing) -> String {
     let names = missing.components.iter().map(|it| it.name());
     let names: Vec<&str> = names.chain(missing.etcd.then_some("etcd")).collect();
     let is = if names.len() == 1 { "is" } else { "are" };
     format!("{} {is} missing", and(&names))
 }
 
-/// The command for its log, which in a crash loop is that of the last run; for its events if it never started.
+/// The kubectl command for a container's log, which in a crash loop is that of the last run. If the container never
+/// started, the command shows the pod's events.
 pub(in crate::render) fn log_command(container: &Unwell, flags: &str) -> String {
     let pod = shell_word(&object_of_pod(&container.pod));
     let namespace = shell_word(container.namespace.as_deref().unwrap_or(COMPONENT_NAMESPACE));
@@ -53,6 +55,6 @@ pub(in crate::render) fn log_command(container: &Unwell, flags: &str) -> String 
     }
 }
 
-pub(in crate::render) fn node_command(node: &str, flags: &str) -> String {
+pub(in crate::render) fn describe_node_command(node: &str, flags: &str) -> String {
     format!("kubectl describe {}{flags}", shell_word(&format!("node/{node}")))
 }

@@ -13,7 +13,8 @@ use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::report::{Evidence, FindingRow, Judgement, Mode, Report, Severity, Verdict};
 
-/// For each list that a dump lacks: a sentence, a command that writes the list, and the flag that reads it.
+/// How to complete a dump. Each list that the dump lacks gets a sentence, a command that writes the list, and the flag that
+/// reads it.
 pub(in crate::render) fn dump_advice(report: &Judgement) -> Vec<[String; 3]> {
     let gaps = report
         .not_assessed
@@ -31,7 +32,8 @@ pub(in crate::render) fn dump_advice(report: &Judgement) -> Vec<[String; 3]> {
     said.collect()
 }
 
-/// The first item before the steps, if they rest on a table. A document is passed on without standard error.
+/// The warning that the nodes were read from a table, as the first item before the steps. It is in the document, because
+/// that is passed on without standard error.
 pub(in crate::render) fn table_warning(report: &Judgement) -> Option<&'static str> {
     (report.has_table_rows && !report.advice().before().is_empty()).then_some(
         "Add the output of `kubectl get nodes -o json` as another `-f`, and print this again. Nodes were read from a \
@@ -40,7 +42,8 @@ pub(in crate::render) fn table_warning(report: &Judgement) -> Option<&'static st
     )
 }
 
-/// With `--check-drains`: why a PodDisruptionBudget that allows nothing may be no risk. Only drains of steps are checked.
+/// The sentence that says why, with `--check-drains`, a PodDisruptionBudget that allows nothing may be no risk. Only drains
+/// of steps are checked.
 pub(in crate::render) fn drains_outside_plan(report: &Judgement) -> Option<&'static str> {
     let advice = report.advice();
     if !report.asks_for_drains || advice.all_steps().is_empty() || advice.is_refused_rollback() {
@@ -60,7 +63,7 @@ pub(crate) fn gate_outcome(report: &Judgement) -> Option<String> {
         .filter(|_| !report.asks_preflight)
         .and_then(|path| path.minors.first())
         .map(|first| format!("a skipped minor version with --fail-on-skip; {first} must come first"));
-    let drains = (report.required_unchecked().next())
+    let drains = (report.unchecked_that_fail_gate().next())
         .map(|_| "drains not checked, with --check-drains and --fail-on-risk".to_owned());
     let last_reasons = drains.into_iter().chain(run_out(report, report.gate_causes()));
     let parts: Vec<Clause> = (skip.map(Clause::GateFails).into_iter())
@@ -87,7 +90,7 @@ fn outcome_beside_skip(report: &Judgement) -> Option<Clause> {
         let are = if accepted.len() == 1 { "is" } else { "are" };
         return Some(Clause::Plain(format!(
             "Gate passes: {} {are} accepted until {until}",
-            by_severity(&accepted)
+            counts_by_severity(&accepted)
         )));
     }
     if report.verified().is_some() {
@@ -107,23 +110,28 @@ fn outcome_beside_skip(report: &Judgement) -> Option<Clause> {
             .then(|| Clause::GateFails("what was not assessed cannot be accepted".to_owned()));
     }
     if has_waivers {
-        return Some(Clause::GateFails(not_accepted(report, &failing)));
+        return Some(Clause::GateFails(not_accepted_phrase(report, &failing)));
     }
     let threshold = report.gate.fail_on?.name();
     let looks_fine = report.verdict == Verdict::Ready && report.target.is_some();
-    looks_fine.then(|| Clause::GateFails(format!("{} with --fail-on {threshold}", by_severity(&failing))))
+    looks_fine.then(|| {
+        Clause::GateFails(format!(
+            "{} with --fail-on {threshold}",
+            counts_by_severity(&failing)
+        ))
+    })
 }
 
-/// "1 blocker and 2 warnings"
-fn by_severity(findings: &[&FindingRow]) -> String {
+/// The number of findings of each severity, such as "1 blocker and 2 warnings".
+fn counts_by_severity(findings: &[&FindingRow]) -> String {
     let runs = findings.chunk_by(|a, b| a.severity == b.severity);
     and(&runs
         .map(|run| count(run.len(), run[0].severity.name()))
         .collect::<Vec<_>>())
 }
 
-/// "kafka (3 nodes) is not accepted"
-fn not_accepted(report: &Report, failing: &[&FindingRow]) -> String {
+/// What no waiver accepts, such as "kafka (3 nodes) is not accepted".
+fn not_accepted_phrase(report: &Report, failing: &[&FindingRow]) -> String {
     let mut nodes: Vec<&str> = Vec::new();
     for finding in failing {
         let is_open = |node: &&String| !report.is_accepted_on(finding, node);
@@ -139,8 +147,8 @@ fn not_accepted(report: &Report, failing: &[&FindingRow]) -> String {
     format!("{} {are} not accepted", pools.sized(&nodes))
 }
 
-/// Without a target: the flags of the plan that repairs what is too old, and leaves the control plane at its minor.
-/// No such plan helps with what is too new, with what the platform chooses, or with kube-apiservers that differ.
+/// For a run without a target, returns the flags of the plan that repairs what is too old, and leaves the control plane at
+/// its minor. No such plan helps with what is too new, with what the platform chooses, or with kube-apiservers that differ.
 pub(crate) fn repair_flags(report: &Judgement) -> Option<String> {
     let plane = &report.control_plane;
     let minor = plane.oldest.filter(|_| plane.oldest == plane.newest)?;
@@ -152,9 +160,9 @@ pub(crate) fn repair_flags(report: &Judgement) -> Option<String> {
     is_repair.then(|| format!("--target {minor} --allow-reached"))
 }
 
-/// Without a target: the cure that leaves the control plane alone, if all that is too new goes with workers whose
+/// The cure, in a run without a target, that leaves the control plane alone, if all that is too new goes with workers whose
 /// kubelets are. A DaemonSet would give a new worker the same kube-proxy.
-fn stay(report: &Judgement) -> Option<String> {
+fn advice_to_replace_newer_workers(report: &Judgement) -> Option<String> {
     // In a table without roles, as of MicroK8s, any node may be a control-plane host.
     if report.has_table_rows && report.servers.is_empty() && !report.spec().is_managed {
         return None;
@@ -218,7 +226,11 @@ pub(in crate::render) fn next(report: &Judgement, is_brief: bool) -> Vec<String>
         .filter(|it| !is_always_shown(it))
         .count();
     let notes = (is_brief && notes > 0).then(|| format!("{}: --details", count(notes, "note")));
-    typed.into_iter().chain(stay(report)).chain(notes).collect()
+    typed
+        .into_iter()
+        .chain(advice_to_replace_newer_workers(report))
+        .chain(notes)
+        .collect()
 }
 
 pub(in crate::render) fn not_checked(lacks_drain_check: bool) -> String {
@@ -226,7 +238,8 @@ pub(in crate::render) fn not_checked(lacks_drain_check: bool) -> String {
     format!("Not checked: removed APIs, webhooks, add-ons{drains}")
 }
 
-/// The same below the headline of a document, whose reader may not know what the verdict is about.
+/// What is and is not checked, to stand below the headline of a document, whose reader may not know what the verdict is
+/// about.
 pub(in crate::render) fn scope(lacks_drain_check: bool) -> String {
     format!(
         "Only version skew is checked. {}.",

@@ -14,14 +14,16 @@ use crate::report::Report;
 
 pub(crate) fn allowed(rule: &Rule) -> String {
     match (rule.allows, rule.component) {
-        (Allows::ByTable(reference, side), Some(component)) => by_table(component, reference, side),
+        (Allows::ByTable(reference, side), Some(component)) => {
+            limit_sentence_from_table(component, reference, side)
+        }
         (Allows::InWords(text), _) => text.to_owned(),
         // A rule with a row in the table always has a component.
         (Allows::ByTable(..), None) => String::new(),
     }
 }
 
-/// "GKE allows 2 behind (upstream 3)", if the nodes are under a stricter limit than upstream's.
+/// A note that the nodes are under a stricter limit than upstream's, if they are: "GKE allows 2 behind (upstream 3)".
 pub(in crate::render) fn stricter_limit(report: &Report) -> Option<String> {
     let findings = report.findings.iter().filter(|finding| finding.is_about_nodes());
     let groups = findings.flat_map(|finding| match &finding.evidence {
@@ -79,13 +81,13 @@ pub(super) fn policy_title(report: &Report) -> String {
     }
 }
 
-fn by_table(component: Component, reference: Component, side: Side) -> String {
+fn limit_sentence_from_table(component: Component, reference: Component, side: Side) -> String {
     if component == reference {
-        let apart = number(component, reference, |row| row.older);
+        let apart = allowed_minors_phrase(component, reference, |row| row.older);
         return format!("Instances of {component} may be {apart} apart.");
     }
-    let older = || number(component, reference, |row| row.older);
-    let newer = || number(component, reference, |row| row.newer);
+    let older = || allowed_minors_phrase(component, reference, |row| row.older);
+    let newer = || allowed_minors_phrase(component, reference, |row| row.newer);
     let may_be_less = "A platform policy or a custom policy may allow less.";
     match (side, reference) {
         (Side::Older, _) => format!(
@@ -119,8 +121,13 @@ fn by_table(component: Component, reference: Component, side: Side) -> String {
     }
 }
 
-/// `3 minor versions, or 2 where the kubelet itself is below 1.25,`: the newest row first.
-fn number(component: Component, reference: Component, of: impl Fn(&SkewLimit) -> u16) -> String {
+/// A limit of the table in words, with the newest row first: `3 minor versions, or 2 where the kubelet itself is
+/// below 1.25,`.
+fn allowed_minors_phrase(
+    component: Component,
+    reference: Component,
+    of: impl Fn(&SkewLimit) -> u16,
+) -> String {
     let rows = UPSTREAM
         .iter()
         .filter(|row| row.component == component && row.reference == reference);

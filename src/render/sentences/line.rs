@@ -1,19 +1,19 @@
 //! A first line that fits two lines of a terminal: what is too long for that is counted in it, and named below it.
 
-/// 80 columns, without the sign and the indentation of the full screen.
+/// The width of a first line: 80 columns, less the sign and the indentation of the full screen.
 const WIDTH: usize = 77;
 
-/// One fact of a first line.
+/// A part of a report's first line that states one fact.
 pub(super) struct Clause {
     whole: String,
-    /// The same with counts in place of names.
+    /// The short form of the clause, with counts in place of names.
     counted: Option<String>,
-    /// What `counted` leaves out, if that is shorter than the whole.
+    /// The text below the line when the short form is shown. If it is `None`, the whole clause is put there.
     names: Option<String>,
 }
 
 impl Clause {
-    pub(super) fn or_counted(whole: String, counted: String) -> Self {
+    pub(super) fn with_short_form(whole: String, counted: String) -> Self {
         let counted = Some(counted).filter(|it| it.len() < whole.len());
         Self {
             whole,
@@ -22,16 +22,16 @@ impl Clause {
         }
     }
 
-    pub(super) fn naming(self, names: String) -> Self {
+    pub(super) fn with_names_below(self, names: String) -> Self {
         Self {
             names: Some(names),
             ..self
         }
     }
 
-    /// The clause as the reason of `lead`, which alone is its short form.
-    pub(super) fn after(self, lead: &str) -> Self {
-        Self::or_counted(format!("{lead}: {}", self.whole), lead.to_owned()).naming(self.whole)
+    /// Makes the clause the reason of `lead`: "lead: clause". The short form is `lead` alone.
+    pub(super) fn into_reason_of(self, lead: &str) -> Self {
+        Self::with_short_form(format!("{lead}: {}", self.whole), lead.to_owned()).with_names_below(self.whole)
     }
 }
 
@@ -46,11 +46,11 @@ impl From<String> for Clause {
 }
 
 pub(super) struct Line {
-    /// The first words, with what leads to the first clause.
+    /// The first words of the line, up to its first clause.
     head: String,
-    /// The most important is first, and is never left out.
+    /// The clauses, with the most important first. The first is never left out.
     clauses: Vec<Clause>,
-    /// What always follows them.
+    /// The text that always follows the clauses.
     tail: String,
 }
 
@@ -63,8 +63,8 @@ impl Line {
         }
     }
 
-    /// A good `answer` that goes on with ", but".
-    pub(super) fn but(answer: &str) -> Self {
+    /// Begins a line with a good `answer`, followed by ", but".
+    pub(super) fn answer_with_but(answer: &str) -> Self {
         Self::new(format!("{answer}, but "))
     }
 
@@ -73,25 +73,25 @@ impl Line {
         self
     }
 
-    pub(super) fn ending(mut self, tail: &str) -> Self {
+    pub(super) fn with_ending(mut self, tail: &str) -> Self {
         self.tail = format!("{}{tail}", self.tail.trim_end_matches('.'));
         self
     }
 
-    pub(super) fn has(&self, text: &str) -> bool {
+    pub(super) fn mentions(&self, text: &str) -> bool {
         self.clauses.iter().any(|it| it.whole.contains(text))
     }
 
-    /// For a place that has nothing below it.
+    /// The line with all clauses and names, for a place that has no lines below it.
     pub(super) fn whole(&self) -> String {
-        self.cut(self.clauses.len(), self.clauses.len()).0
+        self.shorten_to(self.clauses.len(), self.clauses.len()).0
     }
 
-    /// The line, and the clauses that it does not have in full.
-    pub(super) fn fitted(&self) -> (String, Vec<String>) {
+    /// The line, shortened to fit two rows of a terminal, and the clauses that it then does not have in full.
+    pub(super) fn fit_to_two_rows(&self) -> (String, Vec<String>) {
         let (mut whole, mut kept) = (self.clauses.len(), self.clauses.len());
         loop {
-            let (line, below) = self.cut(whole, kept);
+            let (line, below) = self.shorten_to(whole, kept);
             let options = textwrap::Options::new(WIDTH).word_splitter(textwrap::WordSplitter::NoHyphenation);
             match (whole, kept) {
                 _ if textwrap::wrap(&line, options).len() <= 2 => return (line, below),
@@ -102,8 +102,9 @@ impl Line {
         }
     }
 
-    /// The same with the first `kept` clauses, of which the first `whole` ones keep their names.
-    fn cut(&self, whole: usize, kept: usize) -> (String, Vec<String>) {
+    /// The line with only the first `kept` clauses, of which the first `whole` keep their names, and the texts to
+    /// show below it.
+    fn shorten_to(&self, whole: usize, kept: usize) -> (String, Vec<String>) {
         let (mut shown, mut below) = (Vec::new(), Vec::new());
         for (place, clause) in self.clauses.iter().enumerate() {
             let counted = clause.counted.as_ref().filter(|_| place >= whole);

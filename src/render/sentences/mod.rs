@@ -30,24 +30,24 @@ mod verdict;
 mod waivers;
 
 pub use cluster::{cluster, server, version};
-pub(crate) use cluster::{detected_from, instance_source, instance_version, mode, span};
-pub(super) use finding::forgotten;
+pub(crate) use cluster::{detected_from, instance_source, instance_version, mode_name, span};
+pub(super) use finding::left_behind_nodes;
 pub(crate) use finding::pairs_title;
 pub use finding::{detail, remedy, title};
 pub use first_line::headline;
-pub(crate) use gap::{GRANTED_VERBS, GapText, gap_brief, grant};
+pub(crate) use gap::{GRANTED_VERBS, GapText, gap_brief, grant_commands};
 pub use gap::{gap, gap_reason};
 pub(crate) use headline::impossible_assumptions;
 pub(crate) use last_lines::gate_outcome;
 pub(crate) use limit::allowed;
 pub(crate) use numbers::{count, more, numbers, thousands};
 pub use numbers::{list, names, of};
-pub(crate) use plan::{cause, lagging, note, obstacle, reason, remaining};
+pub(crate) use plan::{cause, lagging_kubelets, note, obstacle, reason, remaining};
 pub use pools::Pools;
 pub(crate) use pools::pools_within;
 pub use rollback::target;
 pub(crate) use step_lines::StepLine;
-pub(crate) use verdict::{SCOPE, excluded, missing};
+pub(crate) use verdict::{SCOPE, excluded, gap_counts};
 pub use verdict::{assumed, summary, today, verdict};
 pub use waivers::waiver_notes;
 pub(crate) use waivers::{acceptance, acceptances};
@@ -55,10 +55,13 @@ pub(super) use waivers::{in_force, run_out};
 
 pub(super) use blockers::Blockers;
 pub(crate) use cluster::cluster_parts;
-pub(super) use cluster::{dump_time, read_time, undated_parts};
+pub(super) use cluster::{cluster_parts_without_age, dump_time, read_time};
 pub(crate) use first_line::{first_lines, summary_lines, verdict_line};
 pub(super) use first_line::{json_summary, whole_headline};
-pub(super) use gap::{asking_for_json, command_for_dump, gap_on, is_said_elsewhere, own_reason};
+pub(super) use gap::{
+    command_for_dump, gap_with_kubectl_flags, is_covered_by_first_or_last_lines,
+    reason_asking_for_json_version, report_specific_reason,
+};
 pub(crate) use gap::{gap_in, who_grants};
 #[cfg(feature = "server")]
 pub(crate) use gate_causes::verdict_with_causes;
@@ -73,11 +76,11 @@ pub(super) use last_lines::{
 };
 pub(super) use limit::stricter_limit;
 pub(crate) use numbers::named;
-pub(super) use plan::{afterwards, followers, other_plans, why_no_plan};
+pub(super) use plan::{alternative_plan_costs, nodes_left_older_note, nodes_moved_by_platform, why_no_plan};
 pub(crate) use plan::{may_stay, outrun, plan_heading, possible_moves};
 pub(super) use progress::is_plainly_done;
-pub(super) use rest::{outside_goal, postponed};
-pub(super) use step_lines::{hop_warnings, lines_of, runs, step_reasons};
+pub(super) use rest::{nodes_outside_goal, postponed_nodes_note};
+pub(super) use step_lines::{hop_warnings, lines_of_steps, step_reasons, steps_sharing_lines};
 pub(crate) use verdict::{exit_code, gate};
 #[cfg(feature = "tui")]
 pub(crate) use {

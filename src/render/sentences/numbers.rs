@@ -1,11 +1,11 @@
 //! Texts for numbers and lists: counts with a noun, thousands with separators, and shortened lists of names.
 
-/// `1 node`, `5,000 nodes`, `2 kube-proxies`.
+/// A number with its noun: `1 node`, `5,000 nodes`, `2 kube-proxies`.
 pub(crate) fn count(number: usize, noun: &str) -> String {
     format!("{} {}", thousands(number), plural(number, noun))
 }
 
-/// `9 of 17 nodes`; if there is only one, `1 node`.
+/// A part of a total: `9 of 17 nodes`. If the total is one, only `1 node`.
 pub fn of(number: usize, all: usize, noun: &str) -> String {
     if all <= 1 {
         count(number, noun)
@@ -14,7 +14,7 @@ pub fn of(number: usize, all: usize, noun: &str) -> String {
     }
 }
 
-/// `1 more node`, `4,000 more nodes`.
+/// A number of further things: `1 more node`, `4,000 more nodes`.
 pub(crate) fn more(number: usize, noun: &str) -> String {
     format!("{} more {}", thousands(number), plural(number, noun))
 }
@@ -46,7 +46,7 @@ pub fn names(names: &[impl AsRef<str>], at_most: usize) -> String {
     list(shown.map(AsRef::as_ref), names.len())
 }
 
-/// How many of `total` items a list shows. A single one beyond `at_most` is shown too, since "and 1 more" saves
+/// How many of `total` items a list shows. A single item beyond `at_most` is shown too, since "and 1 more" saves
 /// nothing. A limit of one is exact, because the verdict line for programs has "nodes.json and 1 more".
 pub(crate) fn named(total: usize, at_most: usize) -> usize {
     if at_most > 1 && total.saturating_sub(at_most) == 1 {
@@ -56,7 +56,7 @@ pub(crate) fn named(total: usize, at_most: usize) -> usize {
     }
 }
 
-/// A list that shows the first of `total` items.
+/// Joins the `shown` items, and counts the rest of `total`: "a, b and 3 more".
 pub fn list<'a>(shown: impl Iterator<Item = &'a str>, total: usize) -> String {
     let shown: Vec<&str> = shown.collect();
     let list = shown.join(", ");
@@ -66,7 +66,7 @@ pub fn list<'a>(shown: impl Iterator<Item = &'a str>, total: usize) -> String {
     }
 }
 
-/// "a", "a and b", "a, b and c".
+/// Joins the parts as in a sentence: "a", "a and b", "a, b and c".
 pub(super) fn and(parts: &[impl AsRef<str>]) -> String {
     match parts {
         [first @ .., last] if !first.is_empty() => {

@@ -31,7 +31,11 @@ pub(crate) fn reason(reason: &Reason) -> String {
             format!("needed before {hop}: {component} {minor} would be {behind} behind (limit {limit})")
         }
         Reason::MendToday { rule } => {
-            format!("out of policy today: {} ({})", broken_rule(rule), rule.key())
+            format!(
+                "out of policy today: {} ({})",
+                describe_broken_rule(rule),
+                rule.key()
+            )
         }
         Reason::MakesWay { step } => format!("needed before step {step}"),
         Reason::Rollout => "these nodes are in the rollout list".to_owned(),
@@ -45,7 +49,7 @@ pub(crate) fn reason(reason: &Reason) -> String {
     }
 }
 
-/// The reason in few words; `None` if it is the target itself.
+/// The reason of a step in few words. `None` if the step is needed only for the target itself.
 pub(crate) fn reason_brief(reason: &Reason) -> Option<String> {
     Some(match reason {
         Reason::Target { .. } | Reason::Rollback { .. } => return None,
@@ -59,7 +63,7 @@ pub(crate) fn reason_brief(reason: &Reason) -> Option<String> {
     })
 }
 
-/// A note for the operator.
+/// The text of a step's note for the operator, with `at_most` node names.
 pub(crate) fn note(note: &StepNote, at_most: usize) -> String {
     match note {
         StepNote::NotInRollout(nodes) => format!(
@@ -100,8 +104,8 @@ pub(crate) fn note(note: &StepNote, at_most: usize) -> String {
     }
 }
 
-/// The kubelets below the target, if there are any.
-pub(crate) fn lagging(report: &Report, pools: &Pools<'_>, at_most: usize) -> Option<String> {
+/// The sentence that counts and names the kubelets below the target, if there are any.
+pub(crate) fn lagging_kubelets(report: &Report, pools: &Pools<'_>, at_most: usize) -> Option<String> {
     let nodes: Vec<String> = report
         .lagging_kubelets
         .iter()
@@ -118,7 +122,7 @@ pub(crate) fn lagging(report: &Report, pools: &Pools<'_>, at_most: usize) -> Opt
     })
 }
 
-/// "5 node upgrades in 1 maintenance window, 2 control plane upgrades"
+/// The amount of work in a plan: "5 node upgrades in 1 maintenance window, 2 control plane upgrades".
 pub(crate) fn plan_counts(plan: &Plan) -> String {
     let (node, control_plane) = match plan.direction {
         Direction::Up => ("node upgrade", "control plane upgrade"),
@@ -131,7 +135,7 @@ pub(crate) fn plan_counts(plan: &Plan) -> String {
     });
     let bound = plan.lower_bound.filter(|_| !plan.proved);
     let parts = [
-        some(plan.node_rolls, node).map(|nodes| in_windows(nodes, plan.windows)),
+        some(plan.node_rolls, node).map(|nodes| with_window_count(nodes, plan.windows)),
         some(plan.kube_proxy_updates, "kube-proxy update"),
         some(plan.hops, control_plane),
         stop,
@@ -145,16 +149,17 @@ pub(crate) fn plan_counts(plan: &Plan) -> String {
     }
 }
 
-/// The counts, and apart from them the platform's own work: "5 control plane upgrades · EKS replaces 3 nodes in each"
+/// The heading of a plan, with its counts and then the platform's own work: "5 control plane upgrades · EKS replaces
+/// 3 nodes in each".
 pub(crate) fn plan_heading(plan: &Plan, facts: &PlanFacts) -> String {
     let counts = plan_counts(plan);
-    match followers(plan, facts) {
+    match nodes_moved_by_platform(plan, facts) {
         Some(followers) => format!("{counts} · {followers}"),
         None => counts,
     }
 }
 
-/// What the counts of a plan leave out: "up to 5 more node upgrades in the same pools".
+/// The node upgrades that may happen besides those that a plan counts: "up to 5 more node upgrades in the same pools".
 pub(crate) fn possible_moves(report: &Judgement, plan: &Plan) -> impl Iterator<Item = String> {
     let noun = match plan.direction {
         Direction::Up => "node upgrade",
@@ -173,19 +178,20 @@ pub(crate) fn possible_moves(report: &Judgement, plan: &Plan) -> impl Iterator<I
     counts.map(move |(number, place)| format!("up to {} {place}", more(number, noun)))
 }
 
-/// "EKS replaces 3 nodes in each", to follow the number of control plane upgrades.
-pub(in crate::render) fn followers(plan: &Plan, facts: &PlanFacts) -> Option<String> {
+/// The nodes that the platform moves with each control plane upgrade: "EKS replaces 3 nodes in each". It follows the
+/// number of those upgrades.
+pub(in crate::render) fn nodes_moved_by_platform(plan: &Plan, facts: &PlanFacts) -> Option<String> {
     let followers = facts.followers.as_ref()?;
     let each = if plan.hops == 1 { "that step" } else { "each" };
     Some(format!(
         "{} {} in {each}",
-        platform_moves(followers),
+        platform_and_verb(followers),
         count(followers.nodes.len(), "node")
     ))
 }
 
-/// "EKS replaces", "k0s upgrades"
-pub(super) fn platform_moves(followers: &Followers) -> String {
+/// The platform, and the verb for what it does to its nodes: "EKS replaces", "k0s upgrades".
+pub(super) fn platform_and_verb(followers: &Followers) -> String {
     let verb = match followers.keeps {
         Keeps::Node => "upgrades",
         Keeps::Name => "restarts",
@@ -194,7 +200,7 @@ pub(super) fn platform_moves(followers: &Followers) -> String {
     format!("{} {verb}", followers.platform.unwrap_or("the platform"))
 }
 
-/// The nodes that the plan leaves further behind than their platform can handle, and the flag that does not.
+/// The warning that the plan leaves nodes further behind than their platform can handle, with the flag that avoids it.
 pub(crate) fn outrun(outrun: &Outrun, pools: &Pools<'_>) -> String {
     let who = pools.phrase(&outrun.nodes);
     match outrun.loses {
@@ -217,7 +223,7 @@ pub(crate) fn outrun(outrun: &Outrun, pools: &Pools<'_>) -> String {
     }
 }
 
-/// The nodes with which the default plan begins although it need not, and the flag that leaves them alone.
+/// The note that the default plan upgrades nodes which the policy lets stay behind, with the flag that leaves them alone.
 pub(crate) fn may_stay(facts: &PlanFacts, pools: &Pools<'_>) -> Option<String> {
     (!facts.may_stay.is_empty()).then(|| {
         format!(
@@ -227,7 +233,7 @@ pub(crate) fn may_stay(facts: &PlanFacts, pools: &Pools<'_>) -> Option<String> {
     })
 }
 
-fn in_windows(work: String, windows: usize) -> String {
+fn with_window_count(work: String, windows: usize) -> String {
     match windows {
         0 => work,
         windows => format!("{work} in {}", count(windows, "maintenance window")),
@@ -235,7 +241,7 @@ fn in_windows(work: String, windows: usize) -> String {
 }
 
 /// The nodes that a plan leaves below the `target`, and how to upgrade them too.
-pub(in crate::render) fn afterwards(report: &Judgement, plan: &Plan, target: &str) -> String {
+pub(in crate::render) fn nodes_left_older_note(report: &Judgement, plan: &Plan, target: &str) -> String {
     let (left, all) = (plan.optional.len(), report.summary().judged);
     let every = if left == all && all > 1 { "All " } else { "" };
     let stay = match left {
@@ -245,7 +251,7 @@ pub(in crate::render) fn afterwards(report: &Judgement, plan: &Plan, target: &st
     };
     let them = if left == 1 { "it" } else { "them" };
     // The hint for `--lockstep` is then beside this line, and that flag upgrades them too.
-    let has_other_hint = report.plan_facts.costly_outrun().is_some();
+    let has_other_hint = report.plan_facts.nodes_harmed_by_lag().is_some();
     let hint = if plan.direction == Direction::Up && !plan.finish_nodes && !has_other_hint {
         format!(" To upgrade {them}: --finish-nodes")
     } else {
@@ -258,17 +264,17 @@ pub(in crate::render) fn afterwards(report: &Judgement, plan: &Plan, target: &st
 }
 
 /// The cost of each other way to plan, with its flag, where it differs from that of this plan.
-pub(in crate::render) fn other_plans(plan: &Plan) -> Vec<String> {
+pub(in crate::render) fn alternative_plan_costs(plan: &Plan) -> Vec<String> {
     let differs = |other: &&Alternative| (other.node_rolls, other.windows) != (plan.node_rolls, plan.windows);
     plan.alternatives
         .iter()
         .filter(differs)
-        .map(alternative)
+        .map(alternative_cost)
         .collect()
 }
 
-/// "With --node-step one: 16 node upgrades in 1 maintenance window"
-fn alternative(alternative: &Alternative) -> String {
+/// The cost of another way to plan: "With --node-step one: 16 node upgrades in 1 maintenance window".
+fn alternative_cost(alternative: &Alternative) -> String {
     let way = match alternative.way {
         Way::Least => "The fewest that the policy allows",
         Way::NodeStepOne => "With --node-step one",
@@ -278,7 +284,7 @@ fn alternative(alternative: &Alternative) -> String {
         0 => format!("{way}: no node upgrade"),
         nodes => format!(
             "{way}: {}",
-            in_windows(count(nodes, "node upgrade"), alternative.windows)
+            with_window_count(count(nodes, "node upgrade"), alternative.windows)
         ),
     }
 }
@@ -308,11 +314,11 @@ pub(crate) fn plan_rest(plan: &Plan, pools: &Pools<'_>, at_most: usize) -> Vec<S
     rest.extend(left.map(|(means, nodes)| format!("{means}: {}", pools.describe(nodes, at_most))));
     let remaining = remaining(&plan.remaining, at_most).into_iter();
     rest.extend(remaining.map(|text| format!("remains out of policy: {text}")));
-    rest.extend(other_plans(plan));
+    rest.extend(alternative_plan_costs(plan));
     rest
 }
 
-/// What is still out of policy at the end, one line for each rule.
+/// The lines about what is still out of policy after the plan, one for each rule.
 pub(crate) fn remaining(remaining: &[Remaining], at_most: usize) -> Vec<String> {
     let mut by_rule: BTreeMap<&'static Rule, Vec<&str>> = BTreeMap::new();
     for Remaining { object, rule } in remaining {
@@ -321,7 +327,7 @@ pub(crate) fn remaining(remaining: &[Remaining], at_most: usize) -> Vec<String> 
     let lines = by_rule.into_iter().map(|(rule, objects)| {
         format!(
             "{} ({}): {}",
-            broken_rule(rule),
+            describe_broken_rule(rule),
             rule.key(),
             names(&objects, at_most)
         )
@@ -359,7 +365,7 @@ pub(crate) fn cause(cause: &Cause, object: Option<&str>) -> String {
             let object = object.map_or_default(|object| format!(" of {object}"));
             format!(
                 "{component} {minor}{object} is too old for a kube-apiserver at {newest}, and {}",
-                self::held(*held)
+                self::why_it_cannot_move(*held)
             )
         }
         Cause::TooNew {
@@ -371,7 +377,7 @@ pub(crate) fn cause(cause: &Cause, object: Option<&str>) -> String {
             let object = object.map_or_default(|object| format!(" of {object}"));
             let held = match held {
                 Held::NoStep => "no step that the policy allows makes it older".to_owned(),
-                held => self::held(*held),
+                held => self::why_it_cannot_move(*held),
             };
             format!("{component} {minor}{object} is newer than {target}, and {held}")
         }
@@ -389,7 +395,7 @@ pub(crate) fn cause(cause: &Cause, object: Option<&str>) -> String {
     }
 }
 
-fn held(held: Held) -> String {
+fn why_it_cannot_move(held: Held) -> String {
     match held {
         Held::Unread => "a version on that node could not be read, so it is not planned for".to_owned(),
         Held::NotListed => "its node is not listed".to_owned(),
@@ -406,7 +412,7 @@ fn held(held: Held) -> String {
 }
 
 /// The problem that a broken rule describes.
-fn broken_rule(rule: &Rule) -> String {
+fn describe_broken_rule(rule: &Rule) -> String {
     let component = rule.component.map_or("component", Component::name);
     match rule.allows {
         Allows::ByTable(_, Side::Older | Side::OlderToday) => {
@@ -421,7 +427,7 @@ fn broken_rule(rule: &Rule) -> String {
     }
 }
 
-/// Why this report has no plan. A list that a dump lacks is no failed read.
+/// Why this report has no plan. A list that a dump lacks is named as missing, and not as a failed read.
 pub(in crate::render) fn why_no_plan(report: &Report) -> Option<&'static str> {
     let lacks = |is: fn(&GapReason) -> bool| {
         report.source.mode == Mode::Files && report.not_assessed.iter().any(|gap| is(&gap.reason))

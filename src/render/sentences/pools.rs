@@ -17,17 +17,20 @@ pub struct Pools<'a> {
     loose_name: &'static str,
 }
 
-/// Nodes by pool, and the other nodes.
-type Split<'a, 'n> = (Vec<(&'a str, Vec<&'n str>)>, Vec<&'n str>);
+/// Nodes grouped by their pool's name, and the nodes that are in no group.
+struct GroupedNodes<'a, 'n> {
+    pools: Vec<(&'a str, Vec<&'n str>)>,
+    loose: Vec<&'n str>,
+}
 
-/// If a list contains all pools, they are still named up to this number.
+/// Up to this number of pools, a list of all pools names them. Beyond it, the list is "all 12 pools".
 const FEW: usize = 8;
-/// How many pools or nodes a phrase names, and up to how many pools it gives the size of each.
+/// How many pools or nodes a phrase names. Up to `SIZED` pools, it also gives the size of each.
 const NAMED: usize = 3;
 const SIZED: usize = 2;
 
-/// "gpu (2 nodes)", "spot (2 of 5 nodes)".
-pub(super) fn share(pool: &str, nodes: usize, size: usize) -> String {
+/// A pool, and how many of its nodes are meant: "gpu (2 nodes)", "spot (2 of 5 nodes)".
+pub(super) fn pool_with_node_count(pool: &str, nodes: usize, size: usize) -> String {
     if nodes < size {
         format!("{pool} ({})", of(nodes, size, "node"))
     } else {
@@ -35,7 +38,7 @@ pub(super) fn share(pool: &str, nodes: usize, size: usize) -> String {
     }
 }
 
-/// "a, b and c", or "a, b, c and 9 more".
+/// Joins a few names, and counts the rest of a longer list: "a, b and c", or "a, b, c and 9 more".
 pub(super) fn few(all: &[impl AsRef<str>]) -> String {
     if named(all.len(), NAMED) == all.len() {
         and(all)
@@ -49,7 +52,8 @@ impl<'a> Pools<'a> {
         self.sizes.keys().flatten().count()
     }
 
-    /// These pools by name, within a number of columns; `all 12 pools` if there are no others.
+    /// Lists these pools by name, within a number of columns. Many pools that are all of the cluster's become `all 12
+    /// pools`.
     pub fn names(&self, pools: &[&str], columns: usize) -> String {
         if pools.len() > FEW && pools.len() == self.count() {
             return format!("all {}", count(pools.len(), "pool"));
@@ -72,9 +76,12 @@ impl<'a> Pools<'a> {
         }
     }
 
-    /// These nodes: whole pools by name and size, other nodes by name, at most `at_most` of each.
+    /// Lists these nodes: whole pools by name and size, other nodes by name, and at most `at_most` of each.
     pub(crate) fn describe(&self, nodes: &[String], at_most: usize) -> String {
-        let (mut pools, others) = self.by_group(nodes);
+        let GroupedNodes {
+            mut pools,
+            loose: others,
+        } = self.group_by_pool(nodes);
         pools.sort_unstable_by_key(|(pool, _)| *pool);
         let whole: Vec<String> = pools
             .extract_if(.., |(pool, own)| {
@@ -89,13 +96,14 @@ impl<'a> Pools<'a> {
         lists.join("; ")
     }
 
-    /// These nodes in a sentence: "pools gpu (2 nodes) and kafka (3 nodes)", "563 nodes in pools a, b, c and 9 more".
+    /// Names these nodes in a sentence: "pools gpu (2 nodes) and kafka (3 nodes)", "563 nodes in pools a, b, c and 9
+    /// more".
     pub(in crate::render) fn phrase(&self, nodes: &[impl AsRef<str>]) -> String {
-        let (pools, loose) = self.split(nodes);
+        let GroupedNodes { pools, loose } = self.group_for_sentence(nodes);
         let pooled = match pools.len() {
             0 => None,
-            1 => Some(format!("pool {}", self.sizes_of(&pools))),
-            SIZED => Some(format!("pools {}", self.sizes_of(&pools))),
+            1 => Some(format!("pool {}", self.names_with_node_counts(&pools))),
+            SIZED => Some(format!("pools {}", self.names_with_node_counts(&pools))),
             _ => {
                 let names: Vec<&str> = pools.iter().map(|(pool, _)| *pool).collect();
                 Some(format!(
@@ -114,77 +122,84 @@ impl<'a> Pools<'a> {
         and(&pooled.into_iter().chain(loose).collect::<Vec<_>>())
     }
 
-    /// The same without the word "pool", where it names few pools: "kafka (3 nodes)".
+    /// Like [`Self::phrase`], but without the word "pool" if it names few pools: "kafka (3 nodes)".
     pub(super) fn sized(&self, nodes: &[impl AsRef<str>]) -> String {
-        match self.split(nodes) {
-            (pools, loose) if loose.is_empty() && pools.len() <= SIZED => self.sizes_of(&pools),
+        match self.group_for_sentence(nodes) {
+            GroupedNodes { pools, loose } if loose.is_empty() && pools.len() <= SIZED => {
+                self.names_with_node_counts(&pools)
+            }
             _ => self.phrase(nodes),
         }
     }
 
     /// Where these nodes are: "pool gpu", "pools gpu, db", or their names.
     pub(super) fn labelled(&self, nodes: &[impl AsRef<str>]) -> String {
-        let label = match self.split(nodes) {
-            (pools, loose) if pools.is_empty() => return names(&loose, NAMED),
-            (_, loose) if !loose.is_empty() => "",
-            (pools, _) if pools.len() == 1 => "pool ",
+        let label = match self.group_for_sentence(nodes) {
+            GroupedNodes { pools, loose } if pools.is_empty() => return names(&loose, NAMED),
+            GroupedNodes { loose, .. } if !loose.is_empty() => "",
+            GroupedNodes { pools, .. } if pools.len() == 1 => "pool ",
             _ => "pools ",
         };
-        format!("{label}{}", self.brief(nodes, NAMED))
+        format!("{label}{}", self.pool_names_of(nodes, NAMED))
     }
 
-    /// Only the names of their pools, and of the nodes that are in none: "gpu, kafka".
-    pub(in crate::render) fn brief(&self, nodes: &[impl AsRef<str>], at_most: usize) -> String {
-        names(&self.groups(nodes), at_most)
+    /// Lists only the pools of these nodes, and the nodes that are in none: "gpu, kafka".
+    pub(in crate::render) fn pool_names_of(&self, nodes: &[impl AsRef<str>], at_most: usize) -> String {
+        names(&self.pools_and_other_nodes(nodes), at_most)
     }
 
-    /// The names that [`Self::brief`] lists.
-    pub(super) fn groups<'n>(&self, nodes: &'n [impl AsRef<str>]) -> Vec<&'n str>
+    /// The names of the pools of these nodes, and then those of the nodes that are in none.
+    pub(super) fn pools_and_other_nodes<'n>(&self, nodes: &'n [impl AsRef<str>]) -> Vec<&'n str>
     where
         'a: 'n,
     {
-        let (pools, others) = self.by_group(nodes);
+        let GroupedNodes { pools, loose: others } = self.group_by_pool(nodes);
         pools.iter().map(|(pool, _)| *pool).chain(others).collect()
     }
 
     /// Whether a phrase about these nodes is a plural.
     pub(super) fn are_several(&self, nodes: &[impl AsRef<str>]) -> bool {
-        let (pools, loose) = self.split(nodes);
+        let GroupedNodes { pools, loose } = self.group_for_sentence(nodes);
         pools.len() + loose.len() > 1
     }
 
-    fn sizes_of(&self, pools: &[(&str, Vec<&str>)]) -> String {
+    fn names_with_node_counts(&self, pools: &[(&str, Vec<&str>)]) -> String {
         let size = |pool| *(self.sizes.get(&Some(pool)).or(self.sizes.get(&None))).unwrap_or(&0);
         let sized = pools
             .iter()
-            .map(|(pool, nodes)| share(pool, nodes.len(), size(*pool)));
+            .map(|(pool, nodes)| pool_with_node_count(pool, nodes.len(), size(*pool)));
         and(&sized.collect::<Vec<_>>())
     }
 
-    /// The same as [`Self::by_group`], but a worker without a pool has its own name if it is alone.
-    fn split<'n>(&self, nodes: &'n [impl AsRef<str>]) -> Split<'a, 'n> {
+    /// Groups these nodes like [`Self::group_by_pool`], but a single worker without a pool keeps its own name.
+    fn group_for_sentence<'n>(&self, nodes: &'n [impl AsRef<str>]) -> GroupedNodes<'a, 'n> {
         match nodes {
             // The name of a Fargate node is long, and says nothing.
             [one] if !matches!(self.of.get(one.as_ref()), Some(Some(_))) && self.loose_name != "fargate" => {
-                (Vec::new(), vec![one.as_ref()])
+                GroupedNodes {
+                    pools: Vec::new(),
+                    loose: vec![one.as_ref()],
+                }
             }
-            _ => self.by_group(nodes),
+            _ => self.group_by_pool(nodes),
         }
     }
 
-    /// These nodes by pool, in the order of their first nodes, and those that are not listed or not judged.
-    fn by_group<'n>(&self, nodes: &'n [impl AsRef<str>]) -> Split<'a, 'n> {
+    /// Groups these nodes by pool, in the order of each pool's first node. Nodes that are not listed or not judged
+    /// are returned apart.
+    fn group_by_pool<'n>(&self, nodes: &'n [impl AsRef<str>]) -> GroupedNodes<'a, 'n> {
         let mut others = Vec::new();
         let known = nodes.iter().map(AsRef::as_ref).filter_map(|node| {
             let pool = self.of.get(node);
             others.extend(pool.is_none().then_some(node));
             Some((pool?.unwrap_or(self.loose_name), node))
         });
-        (grouped(known), others)
+        let pools = grouped(known);
+        GroupedNodes { pools, loose: others }
     }
 }
 
-/// Pools within a number of columns: as many as fit, and the number of the others.
+/// Lists as many pools as fit into a number of columns, and counts the others.
 pub(crate) fn pools_within(pools: &[impl AsRef<str>], columns: usize) -> String {
     let whole = names(pools, usize::MAX);
     if whole.width() <= columns {
@@ -224,14 +239,14 @@ mod tests {
         }
     }
 
-    fn texts(words: &[&str]) -> Vec<String> {
+    fn owned_strings(words: &[&str]) -> Vec<String> {
         words.iter().map(|word| (*word).to_owned()).collect()
     }
 
     #[test]
     fn whole_pools_are_named_as_pools_and_parts_by_name() {
         let pools = pools(&[("a1", "a"), ("a2", "a"), ("b1", "b"), ("b2", "b")]);
-        let nodes = texts(&["a1", "a2", "b1", "c1"]);
+        let nodes = owned_strings(&["a1", "a2", "b1", "c1"]);
         assert_eq!(pools.describe(&nodes, 5), "pool a (2 nodes); b1, c1");
         assert_eq!(pools.describe(&nodes, 1), "pool a (2 nodes); b1 and 1 more");
     }

@@ -2,12 +2,15 @@
 
 use super::finding::title;
 use super::gap::gap_brief;
-use super::headline::{blocked, conditions, headline_gap, out_today, ready, unknown_because};
+use super::headline::{
+    blocked_clauses, exclusions_and_assumptions, headline_gap, out_today, ready_explanation,
+    unknown_reason_for_gap,
+};
 use super::line::{Clause, Line};
 use super::numbers::count;
-use super::objections::control_plane_down;
+use super::objections::control_plane_risk_clause;
 use super::pools::Pools;
-use super::progress::already_runs;
+use super::progress::target_already_runs_phrase;
 use super::risk;
 use super::verdict::{assumed, excluded};
 use super::waivers::acceptances;
@@ -18,28 +21,34 @@ use crate::risks::Risk;
 /// How many risks the line of STOP names.
 const NAMED_RISKS: usize = 2;
 
-/// "GO for 1.37: …" or "STOP for 1.37: …"; `None` without `--preflight`.
-pub(super) fn line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
+/// The first line of `--preflight`: "GO for 1.37: …" or "STOP for 1.37: …". `None` without that flag.
+pub(super) fn preflight_line(report: &Judgement, pools: &Pools<'_>) -> Option<Line> {
     let (word, clauses) = match report.preflight()? {
-        Preflight::Go => ("GO", why_it_goes(report, pools)),
-        Preflight::Stop => ("STOP", why_it_stops(report, pools)),
+        Preflight::Go => ("GO", go_clauses(report, pools)),
+        Preflight::Stop => ("STOP", stop_clauses(report, pools)),
     };
     let target = report.target.as_ref().map(|target| target.text.as_str());
     let target = target.or(report.reached()).unwrap_or_default();
-    Some(Line::new(format!("{word} for {target}{}: ", conditions(report, ""))).with(clauses))
+    Some(
+        Line::new(format!(
+            "{word} for {target}{}: ",
+            exclusions_and_assumptions(report, "")
+        ))
+        .with(clauses),
+    )
 }
 
-fn has_arrived(report: &Judgement) -> bool {
+fn control_plane_has_arrived(report: &Judgement) -> bool {
     report.reached().is_some() || report.rest.as_ref().is_some_and(|rest| rest.has_arrived)
 }
 
-fn why_it_goes(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
+fn go_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
     let state = match &report.target {
-        _ if has_arrived(report) => Some(already_runs(report)),
-        Some(target) if report.verdict == Verdict::Ready => Some(ready(report, target, pools)),
+        _ if control_plane_has_arrived(report) => Some(target_already_runs_phrase(report)),
+        Some(target) if report.verdict == Verdict::Ready => Some(ready_explanation(report, target, pools)),
         _ => None,
     };
-    let is_unfinished = has_arrived(report) && report.outcome == Outcome::Unfinished;
+    let is_unfinished = control_plane_has_arrived(report) && report.outcome == Outcome::Unfinished;
     let lacks_data = report.not_assessed.iter().any(|gap| gap.required);
     let remarks = [
         (is_unfinished, "the rest of the upgrade is not finished"),
@@ -75,7 +84,7 @@ impl<'a> Causes<'a> {
             match cause {
                 GateCause::Risk(own) if own.stops_preflight() => causes.unhealthy.push(own),
                 GateCause::Risk(own) => causes.other_risks.push(own),
-                GateCause::Finding(own) if report.skip_of(own).is_none() => causes.findings.push(own),
+                GateCause::Finding(own) if report.failing_skip_in(own).is_none() => causes.findings.push(own),
                 GateCause::Gap(own) => causes.gaps.push(own),
                 _ => {}
             }
@@ -93,12 +102,12 @@ fn skipped_minor(report: &Judgement) -> Option<crate::Minor> {
     report.failing_skip()?.minors.first().copied()
 }
 
-fn why_it_stops(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
+fn stop_clauses(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
     let causes = Causes::of(report);
     let of_risks = |risks: &[&Risk]| -> Vec<Clause> {
         let clause = |own: &&Risk| {
             if own.is_control_plane_down() {
-                control_plane_down(own)
+                control_plane_risk_clause(own)
             } else {
                 risk::clause(own)
             }
@@ -109,24 +118,26 @@ fn why_it_stops(report: &Judgement, pools: &Pools<'_>) -> Vec<Clause> {
     let skip = skipped_minor(report);
     clauses.extend(skip.map(|first| format!("{first} must come first, and may not be skipped").into()));
     match causes.findings.first() {
-        Some(_) if causes.has_blocker() && report.target.is_some() => clauses.extend(blocked(report, pools)),
+        Some(_) if causes.has_blocker() && report.target.is_some() => {
+            clauses.extend(blocked_clauses(report, pools));
+        }
         Some(first) => {
-            clauses.push(out_today(report, pools).unwrap_or_else(|| title(&first.evidence).into()))
+            clauses.push(out_today(report, pools).unwrap_or_else(|| title(&first.evidence).into()));
         }
         None => {}
     }
     if let Some(first) = causes.gaps.first() {
         let main = headline_gap(report).filter(|gap| causes.gaps.contains(gap));
-        clauses.push(unknown_because(main.unwrap_or(first), report).into());
+        clauses.push(unknown_reason_for_gap(main.unwrap_or(first), report).into());
     }
     clauses.extend(of_risks(&causes.other_risks));
-    let unchecked = report.required_unchecked().next();
+    let unchecked = report.unchecked_that_fail_gate().next();
     clauses.extend(unchecked.map(|it| risk::unchecked(it).into()));
     clauses
 }
 
 /// The lines below GO: the risks up to the control plane upgrade, what was not assessed, and what was excused.
-pub(in crate::render) fn below_go(report: &Judgement) -> Vec<String> {
+pub(in crate::render) fn lines_below_go(report: &Judgement) -> Vec<String> {
     let steps = report.whole_plan().map_or(&[][..], |plan| &plan.steps);
     let upgrade = steps.iter().rfind(|step| step.kind.moves_apiservers());
     let upgrade = upgrade.map_or(0, |step| step.number);
@@ -151,7 +162,7 @@ pub(in crate::render) fn below_go(report: &Judgement) -> Vec<String> {
         .collect()
 }
 
-/// How a control plane that is broken can be upgraded all the same.
+/// The advice on how to upgrade a broken control plane with a waiver.
 fn waiver_advice(own: &Risk) -> String {
     format!(
         "If only the upgrade can repair it, accept {} with a waiver, and add --accept FILE to the preflight check.",
@@ -159,14 +170,15 @@ fn waiver_advice(own: &Risk) -> String {
     )
 }
 
-/// For the checkbox of a risk in a runbook that has a preflight check: that the check stops for it, and the way out.
-pub(in crate::render) fn stops_check(own: &Risk) -> Option<String> {
+/// The note below a risk in a runbook: that the preflight check stops for this risk, and how to accept it. `None` if
+/// the check does not stop for it.
+pub(in crate::render) fn stop_note_for_risk(own: &Risk) -> Option<String> {
     (own.stops_preflight() && !own.is_accepted())
         .then(|| format!("The preflight check stops for this risk. {}", waiver_advice(own)))
 }
 
 /// The last lines of STOP, one for each kind of cause. Empty for GO, and without `--preflight`.
-pub(in crate::render) fn what_to_do(report: &Judgement) -> Vec<String> {
+pub(in crate::render) fn advice_after_stop(report: &Judgement) -> Vec<String> {
     if report.preflight() != Some(Preflight::Stop) {
         return Vec::new();
     }
@@ -196,7 +208,7 @@ pub(in crate::render) fn what_to_do(report: &Judgement) -> Vec<String> {
     }
     let (of_target, of_data): (Vec<&Gap>, Vec<&Gap>) =
         (causes.gaps.iter()).partition(|gap| gap.capability() == Capability::Target);
-    if !of_data.is_empty() || report.required_unchecked().next().is_some() {
+    if !of_data.is_empty() || report.unchecked_that_fail_gate().next().is_some() {
         lines.push(
             "Make the missing data readable. If you have checked it yourself, add --allow-incomplete."
                 .to_owned(),

@@ -12,12 +12,12 @@ use crate::lists::grouped;
 use crate::plan::rest::{Lag, Rest};
 use crate::report::Judgement;
 
-const fn runs(are_several: bool) -> &'static str {
+const fn run_or_runs(are_several: bool) -> &'static str {
     if are_several { "run" } else { "runs" }
 }
 
-/// "1.34.3", "1.34.3 to 1.34.5"
-pub(super) fn range(releases: &BTreeSet<Release>) -> String {
+/// The oldest and the newest of these releases: "1.34.3", or "1.34.3 to 1.34.5".
+pub(super) fn release_range(releases: &BTreeSet<Release>) -> String {
     let mut ends: Vec<String> = releases
         .first()
         .into_iter()
@@ -28,8 +28,8 @@ pub(super) fn range(releases: &BTreeSet<Release>) -> String {
     ends.join(" to ")
 }
 
-/// "its node", "all 3 nodes", "2 of 3 nodes"
-pub(super) fn share(nodes: usize, report: &Judgement) -> String {
+/// A number of nodes as a part of the cluster: "its node", "all 3 nodes", "2 of 3 nodes".
+pub(super) fn share_of_nodes(nodes: usize, report: &Judgement) -> String {
     match report.summary().judged {
         1 => "its node".to_owned(),
         all if all == nodes => format!("all {}", count(all, "node")),
@@ -37,8 +37,9 @@ pub(super) fn share(nodes: usize, report: &Judgement) -> String {
     }
 }
 
-/// If nothing is left: "268 of 603 nodes are older. Their plan: --finish-nodes"
-pub(in crate::render) fn outside_goal(report: &Judgement) -> Option<String> {
+/// The remark on a finished upgrade about the nodes that its goal did not include: "268 of 603 nodes are older. Their
+/// plan: --finish-nodes".
+pub(in crate::render) fn nodes_outside_goal(report: &Judgement) -> Option<String> {
     let rest = report.rest.as_ref().or(report.behind.as_ref())?;
     let nodes = rest.short.len();
     let (are, their) = if nodes > 1 {
@@ -61,8 +62,8 @@ pub(in crate::render) fn outside_goal(report: &Judgement) -> Option<String> {
     })
 }
 
-/// For the plan of a patch: the nodes that get their steps later.
-pub(in crate::render) fn postponed(report: &Judgement) -> Option<String> {
+/// The note in the plan of a patch that counts the nodes which get their steps in a later plan.
+pub(in crate::render) fn postponed_nodes_note(report: &Judgement) -> Option<String> {
     let nodes = report.advice().postponed;
     (nodes > 0).then(|| {
         format!(
@@ -72,13 +73,14 @@ pub(in crate::render) fn postponed(report: &Judgement) -> Option<String> {
     })
 }
 
-/// "the build was not seen on kubelets"
-pub(super) fn unseen_build(rest: &Rest) -> Option<String> {
+/// The remark that some components do not show the goal's build: "build … was not seen on kubelets".
+pub(super) fn unseen_build_note(rest: &Rest) -> Option<String> {
     let names: Vec<String> = rest.without_build.iter().map(|it| format!("{it}s")).collect();
     (!names.is_empty()).then(|| format!("build {} was not seen on {}", rest.goal.suffix(), and(&names)))
 }
 
-/// "the patch of kube-apiserver is unknown: give the full server version"
+/// The remark that the patch version of some components is unknown: "the patch of kube-apiserver is unknown", with
+/// the cause or the remedy.
 pub(super) fn unknown_patch(report: &Judgement, rest: &Rest) -> Option<String> {
     let names: Vec<&str> = rest.unknown.iter().map(|it| it.name()).collect();
     let why = if !report.assumed.is_empty() {
@@ -91,13 +93,13 @@ pub(super) fn unknown_patch(report: &Judgement, rest: &Rest) -> Option<String> {
     (!names.is_empty()).then(|| format!("the patch of {} is unknown{why}", and(&names)))
 }
 
-/// For a patch that a kube-apiserver lacks: "cp-1 is done, cp-2 and cp-3 remain".
-pub(super) fn before_patch(report: &Judgement) -> String {
+/// The state of a patch upgrade while a kube-apiserver lacks the patch: "cp-1 is done, cp-2 and cp-3 remain".
+pub(super) fn pending_patch_status(report: &Judgement) -> String {
     let Some(rest) = &report.rest else {
         return "a patch upgrade does not change the version skew".to_owned();
     };
     let nodes = rest.short.len();
-    if let Some(vendor) = vendors_turn(rest) {
+    if let Some(vendor) = waiting_for_vendor_note(rest) {
         return [vendor]
             .into_iter()
             .chain(nodes_below_goal(report))
@@ -107,18 +109,19 @@ pub(super) fn before_patch(report: &Judgement) -> String {
     match UnderWay::of_patch(report, rest) {
         Some(under_way) => under_way.progress(report),
         None if nodes == 0 => "the control plane needs it".to_owned(),
-        None => format!("the control plane and {} need it", share(nodes, report)),
+        None => format!("the control plane and {} need it", share_of_nodes(nodes, report)),
     }
 }
 
-fn vendors_turn(rest: &Rest) -> Option<String> {
-    let (vendor, runs) = (rest.awaited_vendor?, range(&rest.apiservers));
+fn waiting_for_vendor_note(rest: &Rest) -> Option<String> {
+    let (vendor, runs) = (rest.awaited_vendor?, release_range(&rest.apiservers));
     Some(format!(
         "the control plane runs {runs}, and {vendor} chooses when to patch it"
     ))
 }
 
-/// "2 of 3 nodes are below 1.34.5", for a minor that the control plane runs, or a patch of one that anything runs.
+/// Counts the nodes below the goal: "2 of 3 nodes are below 1.34.5". The goal must be a minor that the control plane
+/// runs, or a patch of a minor that a kubelet or kube-apiserver runs.
 pub(super) fn nodes_below_goal(report: &Judgement) -> Option<String> {
     let rest = report
         .rest
@@ -134,18 +137,19 @@ pub(super) fn nodes_below_goal(report: &Judgement) -> Option<String> {
     (is_running && nodes > 0).then(|| format!("{} {are} below {}", of(nodes, all, "node"), rest.goal.release))
 }
 
-/// "kube-controller-manager and kube-scheduler run 1.31", "pool web (3 nodes) runs 1.31 to 1.32.1"
-pub(super) fn left(rest: &Rest, pools: &Pools<'_>) -> Vec<Clause> {
+/// The clauses for what has not met the goal: "kube-controller-manager and kube-scheduler run 1.31", "pool web (3
+/// nodes) runs 1.31 to 1.32.1".
+pub(super) fn not_at_goal_clauses(rest: &Rest, pools: &Pools<'_>) -> Vec<Clause> {
     let version = |lag: &Lag| lag.release.up_to_difference(rest.goal.release);
     let (of_nodes, mut others): (Vec<_>, Vec<_>) = rest.left.iter().partition(|(lag, _)| lag.is_of_node);
-    let vendor = vendors_turn(rest);
+    let vendor = waiting_for_vendor_note(rest);
     others.retain(|(lag, _)| vendor.is_none() || lag.component != Component::KubeApiserver);
     // Each component is named once, with its oldest version.
     others.dedup_by_key(|(lag, _)| lag.component);
     let by_version = grouped(others.iter().map(|(lag, _)| (version(lag), lag.component.name())));
     let components = by_version.into_iter().map(|(version, names)| {
-        let said = |who: String| format!("{who} {} {version}", runs(names.len() > 1));
-        Clause::or_counted(said(and(&names)), said(super::names(&names, 1)))
+        let said = |who: String| format!("{who} {} {version}", run_or_runs(names.len() > 1));
+        Clause::with_short_form(said(and(&names)), said(super::names(&names, 1)))
     });
     let mut clauses: Vec<Clause> = vendor.map(Clause::from).into_iter().chain(components).collect();
     let mut named = BTreeSet::new();
@@ -159,11 +163,11 @@ pub(super) fn left(rest: &Rest, pools: &Pools<'_>) -> Vec<Clause> {
         }
         nodes.sort_unstable();
         let said = |who: String, are_several| match component {
-            Component::Kubelet => format!("{who} {} {}", runs(are_several), range(&versions)),
-            _ => format!("kube-proxy on {who} runs {}", range(&versions)),
+            Component::Kubelet => format!("{who} {} {}", run_or_runs(are_several), release_range(&versions)),
+            _ => format!("kube-proxy on {who} runs {}", release_range(&versions)),
         };
         clauses.extend((!nodes.is_empty()).then(|| {
-            Clause::or_counted(
+            Clause::with_short_form(
                 said(pools.phrase(&nodes), pools.are_several(&nodes)),
                 said(count(nodes.len(), "node"), nodes.len() > 1),
             )

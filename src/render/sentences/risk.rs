@@ -1,6 +1,8 @@
 //! Texts for risks, and for what was not checked.
 
-use super::health::{START_CONTROLLER, log_command, missing, node_command, unwell};
+use super::health::{
+    START_CONTROLLER, container_trouble, describe_node_command, log_command, missing_components,
+};
 use super::line::Clause;
 use super::numbers::{count, names, numbers, of};
 use crate::advice::EtcdPatchBy;
@@ -13,24 +15,24 @@ use crate::inventory::k0s::LEASE_NAMESPACE;
 use crate::inventory::read_gap::ReadFault;
 use crate::platforms::{EmbeddedEtcd, kops};
 use crate::risks::{
-    CRI_O_REMEDY, CgroupSign, Check, Evidence, Mismatch, NoRoom, NotReady, OLD_CHAINS_REMEDY, Risk,
+    CRI_O_REMEDY, CgroupEvidence, Check, Evidence, Mismatch, NoRoom, NotReady, OLD_CHAINS_REMEDY, Risk,
     Unchecked, Why,
 };
 use crate::typed_words::shell_word;
 
 const NAMES: usize = 3;
 
-/// One line: what was seen, and on which nodes. It has no step numbers.
+/// The title of a risk: one line that says what was seen, and on which nodes. It has no step numbers.
 pub(crate) fn title(risk: &Risk) -> String {
-    match control_plane(risk).or_else(|| workers(risk)) {
+    match control_plane_title(risk).or_else(|| worker_health_title(risk)) {
         Some(line) => line,
-        None if risk.nodes().is_empty() => seen(risk),
-        None => format!("{}: {}", seen(risk), nodes(risk)),
+        None if risk.nodes().is_empty() => title_without_nodes(risk),
+        None => format!("{}: {}", title_without_nodes(risk), affected_nodes(risk)),
     }
 }
 
 /// The title of a risk `control-plane/not-ready`, which also fits into the first line of a report.
-fn control_plane(risk: &Risk) -> Option<String> {
+fn control_plane_title(risk: &Risk) -> Option<String> {
     Some(match (&risk.evidence, risk.nodes()) {
         (Evidence::ControlPlaneNodeNotReady, [node]) => format!("control plane node {node} is NotReady"),
         (Evidence::ControlPlaneNodeNotReady, nodes) => {
@@ -38,7 +40,7 @@ fn control_plane(risk: &Risk) -> Option<String> {
         }
         (Evidence::ControllerDown, [host]) => format!("controller {host} does not run"),
         (Evidence::ControllerDown, hosts) => format!("controllers {} do not run", names(hosts, NAMES)),
-        (Evidence::Missing(own), nodes) => format!("{} on {}", missing(own), names(nodes, NAMES)),
+        (Evidence::Missing(own), nodes) => format!("{} on {}", missing_components(own), names(nodes, NAMES)),
         (Evidence::NotRunning { name, container }, nodes) => {
             let place = match (nodes, container) {
                 ([], Some(container)) => format!("in pod {}", container.pod),
@@ -46,7 +48,7 @@ fn control_plane(risk: &Risk) -> Option<String> {
             };
             let state = container
                 .as_ref()
-                .map_or_else(|| "does not run (NotReady)".to_owned(), unwell);
+                .map_or_else(|| "does not run (NotReady)".to_owned(), container_trouble);
             format!("{name} {place} {state}")
         }
         _ => return None,
@@ -54,7 +56,7 @@ fn control_plane(risk: &Risk) -> Option<String> {
 }
 
 /// The title of a risk about the health of workers. It names them, and also fits into the first line.
-fn workers(risk: &Risk) -> Option<String> {
+fn worker_health_title(risk: &Risk) -> Option<String> {
     let (nodes, named) = (risk.nodes(), names(risk.nodes(), NAMES));
     let are = |state: &str| match nodes {
         [_] => format!("node {named} is {state}"),
@@ -75,10 +77,14 @@ fn workers(risk: &Risk) -> Option<String> {
             NotReady::AfterUpgrade => are("NotReady"),
         },
         Evidence::KubeProxy { first, .. } if nodes.is_empty() => {
-            format!("kube-proxy in {} {}", object_of_pod(&first.pod), unwell(first))
+            format!(
+                "kube-proxy in {} {}",
+                object_of_pod(&first.pod),
+                container_trouble(first)
+            )
         }
         Evidence::KubeProxy { first, .. } if nodes.len() == 1 => {
-            format!("kube-proxy on {named} {}", unwell(first))
+            format!("kube-proxy on {named} {}", container_trouble(first))
         }
         Evidence::KubeProxy { reasons, of: all, .. } => format!(
             "kube-proxy does not run on {} ({})",
@@ -101,8 +107,8 @@ fn workers(risk: &Risk) -> Option<String> {
     })
 }
 
-/// What was seen, without the nodes.
-pub(in crate::render) fn seen(risk: &Risk) -> String {
+/// What was seen for a risk, without the nodes.
+pub(in crate::render) fn title_without_nodes(risk: &Risk) -> String {
     match &risk.evidence {
         Evidence::ImageEnds { image, last, .. } => format!("{image} has no image after {last}"),
         Evidence::KarpenterStops { image, last, .. } => {
@@ -138,9 +144,9 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
         }
         Evidence::CgroupV1 { sign, installer } => {
             let uses = match sign {
-                CgroupSign::Label => "The node label shows".to_owned(),
-                CgroupSign::System(image) => format!("{image} probably uses"),
-                CgroupSign::Kernel(kernel) => format!("Linux {kernel} probably uses"),
+                CgroupEvidence::Label => "The node label shows".to_owned(),
+                CgroupEvidence::System(image) => format!("{image} probably uses"),
+                CgroupEvidence::Kernel(kernel) => format!("Linux {kernel} probably uses"),
             };
             match installer {
                 Some(_) => format!("{uses} cgroup v1, which kubeadm and kubelets refuse from 1.35 on"),
@@ -193,7 +199,7 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
         }
         Evidence::ControlPlaneNodeNotReady => "A control plane node is NotReady".to_owned(),
         Evidence::ControllerDown => "A k0s controller does not run".to_owned(),
-        Evidence::Missing(own) => format!("{} on a control plane node", missing(own)),
+        Evidence::Missing(own) => format!("{} on a control plane node", missing_components(own)),
         Evidence::NotRunning { name, container } => match container {
             Some(container) => format!("{name} does not run in pod {}", container.pod),
             None => format!("{name} is on a NotReady node"),
@@ -254,10 +260,11 @@ pub(in crate::render) fn seen(risk: &Risk) -> String {
     }
 }
 
-/// The [`title`], and its short form without the nodes, to follow a colon. Only a name keeps its capital there.
+/// A risk as a clause of the first line: its [`title`], and a short form without the nodes. It follows a colon, so
+/// only a name keeps its capital.
 pub(super) fn clause(risk: &Risk) -> Clause {
     let begins_with_name = match &risk.evidence {
-        Evidence::CgroupV1 { sign, .. } => *sign != CgroupSign::Label,
+        Evidence::CgroupV1 { sign, .. } => *sign != CgroupEvidence::Label,
         Evidence::OperatorBudgets { operator, .. } => *operator != BudgetOperator::CloudNativePg,
         Evidence::NotReady(why) => matches!(why, NotReady::RefusedBy(_)),
         Evidence::ControlPlaneNodeNotReady
@@ -269,22 +276,22 @@ pub(super) fn clause(risk: &Risk) -> Clause {
         | Evidence::Cordoned { .. } => false,
         _ => true,
     };
-    let [title, seen] = [title(risk), seen(risk)].map(|mut text| {
+    let [title, short] = [title(risk), title_without_nodes(risk)].map(|mut text| {
         if let Some(first) = text.get_mut(..1).filter(|_| !begins_with_name) {
             first.make_ascii_lowercase();
         }
         text
     });
-    Clause::or_counted(title, seen).naming(nodes(risk))
+    Clause::with_short_form(title, short).with_names_below(affected_nodes(risk))
 }
 
-/// What a line has if it names this risk: the [`title`] without its first letter, which may have either case.
+/// The text by which to find this risk in a line: the [`title`] without its first letter, which may have either case.
 pub(super) fn mention(risk: &Risk) -> String {
     title(risk).chars().skip(1).collect()
 }
 
-/// For a report without remedies: that the risk may be gone in a moment.
-pub(in crate::render) fn may_pass(risk: &Risk) -> Option<&'static str> {
+/// A hint to check again in a minute, if the risk may be gone by then. It is for a report that shows no remedies.
+pub(in crate::render) fn retry_hint(risk: &Risk) -> Option<&'static str> {
     match &risk.evidence {
         Evidence::NotReady(NotReady::AfterUpgrade) | Evidence::NoKubeProxy => {
             Some("if only joining, check again in a minute")
@@ -299,7 +306,7 @@ pub(in crate::render) fn may_pass(risk: &Risk) -> Option<&'static str> {
     }
 }
 
-/// The title with the steps that it concerns.
+/// The title of a risk, after the numbers of the steps that it concerns.
 pub(crate) fn line(risk: &Risk) -> String {
     match risk.steps() {
         [] => title(risk),
@@ -308,8 +315,8 @@ pub(crate) fn line(risk: &Risk) -> String {
     }
 }
 
-/// `3 nodes in pool gpu`, or `node gpu-1 in pool gpu`.
-pub(super) fn nodes(risk: &Risk) -> String {
+/// The nodes of a risk: `3 nodes in pool gpu`, or `node gpu-1 in pool gpu`.
+pub(super) fn affected_nodes(risk: &Risk) -> String {
     let (nodes, pools) = (risk.nodes(), risk.pools());
     let which = match nodes {
         [node] => format!("node {node}"),
@@ -323,7 +330,7 @@ pub(super) fn nodes(risk: &Risk) -> String {
     }
 }
 
-/// What to do before the step, or in its place.
+/// What to do about a risk, before its step or instead of it.
 pub(crate) fn remediation(risk: &Risk) -> String {
     let step = if risk.steps().is_empty() {
         "the next step"
@@ -352,7 +359,7 @@ pub(crate) fn remediation(risk: &Risk) -> String {
                 last.next()
             )
         }
-        Evidence::CgroupV1 { sign: CgroupSign::Label, .. } => {
+        Evidence::CgroupV1 { sign: CgroupEvidence::Label, .. } => {
             "Move these nodes to an image with cgroup v2 first; ACK refuses the upgrade until then.".to_owned()
         }
         Evidence::CgroupV1 { installer, .. } => format!(
@@ -438,8 +445,9 @@ const LEAVE_CORDONED: &str = "Leave a worker cordoned while its kubelet has a ne
     unless all workers are too new or you know that new pods start there. Run 'kubectl uncordon' for the others that are \
     healthy. If all must stay cordoned, add a worker that is not too new before any drain.";
 
-/// The remedy of a check, beside the `risks` of a cluster. It never says to uncordon a worker of theirs that is too new.
-pub(in crate::render) fn check_remedy(check: &Check, risks: &[Risk]) -> &'static str {
+/// The general remedy of a kind of risk. If the cluster's `risks` have a cordoned worker that is too new, it does not
+/// say to uncordon that worker.
+pub(in crate::render) fn remedy_for_check(check: &Check, risks: &[Risk]) -> &'static str {
     let own = risks.iter().find(|risk| risk.key() == check.key);
     match own.map(|risk| &risk.evidence) {
         Some(Evidence::Cordoned {
@@ -546,7 +554,8 @@ const fn not_ready_remedy(why: &NotReady) -> &'static str {
     }
 }
 
-/// Prints `cgroup2fs` or `tmpfs`: <https://kubernetes.io/docs/concepts/architecture/cgroups/#check-cgroup-version>.
+/// The command that shows a node's cgroup version. It prints `cgroup2fs` or `tmpfs`:
+/// <https://kubernetes.io/docs/concepts/architecture/cgroups/#check-cgroup-version>.
 const CGROUP_VERSION: &str = "stat -fc %T /sys/fs/cgroup/";
 
 /// The kubectl command that shows whether the risk still exists; with `flags`, it connects to the same cluster.
@@ -567,7 +576,7 @@ pub(crate) fn verify(risk: &Risk, flags: &str) -> Option<String> {
         Evidence::NotRunning { container: None, .. }
         | Evidence::ControlPlaneNodeNotReady
         | Evidence::NoKubeProxy
-        | Evidence::NotReady(_) => node_command(risk.nodes().first()?, flags),
+        | Evidence::NotReady(_) => describe_node_command(risk.nodes().first()?, flags),
         Evidence::ControllerDown => format!("kubectl get leases -n {LEASE_NAMESPACE}{flags}"),
         Evidence::Missing(_) => {
             let on_node = shell_word(&format!("spec.nodeName={}", risk.nodes().first()?));
@@ -586,10 +595,10 @@ pub(crate) fn verify(risk: &Risk, flags: &str) -> Option<String> {
     })
 }
 
-/// One line: what was not checked, and why.
+/// A line that says what was not checked, and why.
 pub(crate) fn unchecked(unchecked: &Unchecked) -> String {
     let why = match &unchecked.0 {
-        Why::Failed(list, fault) => format!("cannot list {}: {}", rights(*list).resource, fault),
+        Why::Failed(list, fault) => format!("cannot list {}: {}", permission_for_list(*list).resource, fault),
         Why::TooManyBudgets(left) => {
             format!(
                 "too many PDBs allow no disruption; {} not followed to the pods",
@@ -616,7 +625,7 @@ pub(crate) fn unchecked(unchecked: &Unchecked) -> String {
     }
 }
 
-/// The kubectl command to check it by hand.
+/// The kubectl command that checks by hand what could not be checked.
 pub(crate) fn unchecked_verify(unchecked: &Unchecked, flags: &str) -> String {
     match unchecked.0 {
         _ if unchecked.is_about_drains() => format!("kubectl get poddisruptionbudgets -A{flags}"),
@@ -636,16 +645,16 @@ pub(crate) fn unchecked_grant(unchecked: &Unchecked) -> Option<String> {
     };
     let mut grant = Grant {
         user: user.clone(),
-        ..rights(*list)
+        ..permission_for_list(*list)
     };
-    // The next run would be refused the other one.
+    // The drain check needs both lists. With only one granted, the next run would be refused the other.
     if unchecked.is_about_drains() {
         (grant.group, grant.resource) = ("policy", "pods,poddisruptionbudgets");
     }
-    (!fault.is_anonymous()).then(|| super::gap::grant(&grant))
+    (!fault.is_anonymous()).then(|| super::gap::grant_commands(&grant))
 }
 
-fn rights(list: ExtraList) -> Grant {
+fn permission_for_list(list: ExtraList) -> Grant {
     let (group, resource, namespace) = match list {
         ExtraList::ControlNodes => ("autopilot.k0sproject.io", "controlnodes", None),
         ExtraList::ControllerLeases => ("coordination.k8s.io", "leases", Some(LEASE_NAMESPACE)),

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::numbers::{count, names};
-use super::subjects::{NAMES, joined, subjects, who};
+use super::subjects::{NAMES, count_affected, join_with_semicolons, subject_names};
 use crate::inventory::component::Component;
 use crate::inventory::version::Minor;
 use crate::platforms::{Offered, WayBack};
@@ -22,23 +22,23 @@ pub fn target(report: &Report) -> Option<String> {
     })
 }
 
-pub(super) fn first_title(first: &MustGoFirst) -> String {
+pub(super) fn must_go_first_title(first: &MustGoFirst) -> String {
     let newer = &first.newer;
-    let (who, is_one) = who(newer.component, &newer.groups, newer.judged);
+    let (who, is_one) = count_affected(newer.component, &newer.groups, newer.judged);
     let are = if is_one { "is" } else { "are" };
     format!("{who} {are} newer than {} and must go back first", newer.oldest)
 }
 
-pub(super) fn first_detail(first: &MustGoFirst) -> String {
+pub(super) fn must_go_first_detail(first: &MustGoFirst) -> String {
     let component = first.newer.component;
-    joined(first.newer.groups.iter().map(|group| {
-        let who = subjects(&group.subjects);
+    join_with_semicolons(first.newer.groups.iter().map(|group| {
+        let who = subject_names(&group.subjects);
         format!("{component} {} ({who})", group.minor)
     }))
 }
 
-pub(super) fn first_remedy(first: &MustGoFirst) -> String {
-    let remedy = take_back(first.newer.component, first.newer.oldest);
+pub(super) fn must_go_first_remedy(first: &MustGoFirst) -> String {
+    let remedy = downgrade_remedy(first.newer.component, first.newer.oldest);
     if first.fargate.is_empty() {
         return remedy;
     }
@@ -49,7 +49,7 @@ pub(super) fn first_remedy(first: &MustGoFirst) -> String {
 }
 
 /// What to do about components that are newer than the target of a rollback.
-pub(super) fn take_back(component: Component, target: Minor) -> String {
+pub(super) fn downgrade_remedy(component: Component, target: Minor) -> String {
     match component {
         Component::Kubelet => format!(
             "Downgrade these nodes to {target} before the first kube-apiserver goes back: replace each worker by the \
@@ -66,16 +66,16 @@ pub(super) fn take_back(component: Component, target: Minor) -> String {
     }
 }
 
-pub(super) fn compatible_title(found: &TooCompatible) -> String {
+pub(super) fn min_compatibility_title(found: &TooCompatible) -> String {
     let TooCompatible { target, reported, .. } = found;
     format!("no rollback to {target}: kube-apiserver reports minCompatibility {reported}")
 }
 
-pub(super) fn compatible_detail(found: &TooCompatible) -> String {
+pub(super) fn min_compatibility_detail(found: &TooCompatible) -> String {
     let reported = found.reported;
     format!(
         "kube-apiserver ({}) may store data that no kube-apiserver below {reported} can read",
-        subjects(&found.apiservers)
+        subject_names(&found.apiservers)
     )
 }
 
@@ -125,7 +125,7 @@ impl fmt::Display for WayBack {
     }
 }
 
-pub(super) fn unreported(apiservers: &[String]) -> String {
+pub(super) fn unreported_min_compatibility(apiservers: &[String]) -> String {
     format!(
         "whether kube-apiserver may go back is unknown: no minCompatibility is reported by {}",
         names(apiservers, NAMES)

@@ -1,14 +1,14 @@
-//! The lines of a plan step. Each pool has its own, with its own version and deadline.
+//! The lines of a plan step. Each pool has its own line, with its own version and deadline.
 
 use super::numbers::{and, count, names};
 use super::plan::{reason, reason_brief};
-use super::pools::share;
+use super::pools::pool_with_node_count;
 use crate::advice::{PoolMove, StepAdvice};
 use crate::inventory::Workload;
 use crate::inventory::component::Component;
 use crate::lists::grouped;
 use crate::plan::steps::{Reason, Step, StepKind};
-use crate::render::advice::{pool_need, pool_versions, replaced, step_versions};
+use crate::render::advice::{pool_versions, replaced_nodes_note, step_versions, why_pool_moves};
 use crate::render::node_rows::unpooled;
 use crate::report::Judgement;
 
@@ -16,7 +16,8 @@ use crate::report::Judgement;
 const OWN_LINES: usize = 8;
 const NAMES: usize = 4;
 
-/// "pool gpu (2 nodes)", "1.32 → 1.35", "needed before 1.36". All of it is true of each of `pools`.
+/// A line of a plan step, in three parts: "pool gpu (2 nodes)", "1.32 → 1.35", "needed before 1.36". The versions and
+/// the reason apply to each of `pools`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub(crate) struct StepLine {
@@ -24,17 +25,17 @@ pub(crate) struct StepLine {
     pub pools: Vec<String>,
     pub subject: String,
     pub versions: String,
-    /// Why it is needed and what else it does; may be empty.
+    /// Why the step is needed, and what else it does. It may be empty.
     pub why: String,
 }
 
 /// The lines of a step of this plan.
 pub(crate) fn step_lines(report: &Judgement, step: &Step) -> Vec<StepLine> {
-    lines_of(report, std::slice::from_ref(step), |_| true)
+    lines_of_steps(report, std::slice::from_ref(step), |_| true)
 }
 
 /// The lines of one step, or of several kube-proxy updates, with the pools that `keep` accepts.
-pub(in crate::render) fn lines_of(
+pub(in crate::render) fn lines_of_steps(
     report: &Judgement,
     steps: &[Step],
     keep: impl Fn(Option<&str>) -> bool,
@@ -44,19 +45,19 @@ pub(in crate::render) fn lines_of(
     let line = |subject: &str, why: String| StepLine {
         pools: Vec::new(),
         subject: subject.to_owned(),
-        versions: versions(report, step),
+        versions: version_change(report, step),
         why,
     };
-    let why = || need(step).unwrap_or_default();
+    let why = || brief_reason_without_nodes(step).unwrap_or_default();
     let mut lines = match step.kind {
         StepKind::Kubelets => {
             let pools = advice.map_or(&[][..], StepAdvice::pools).iter();
-            of_pools(
+            lines_of_pools(
                 pools.filter(|pool| keep(pool.name())).collect(),
                 unpooled(&report.nodes),
             )
         }
-        StepKind::KubeProxy => of_daemon_sets(report, steps),
+        StepKind::KubeProxy => lines_of_daemon_sets(report, steps),
         StepKind::Hop if step.to < step.from => {
             vec![line("kube-apiserver", "one after the other".to_owned())]
         }
@@ -80,7 +81,7 @@ pub(in crate::render) fn lines_of(
     lines
 }
 
-fn versions(report: &Judgement, step: &Step) -> String {
+fn version_change(report: &Judgement, step: &Step) -> String {
     step_versions(
         step,
         report
@@ -90,8 +91,9 @@ fn versions(report: &Judgement, step: &Step) -> String {
     )
 }
 
-/// The reason of a step that moves no node. That the plan finishes all nodes says nothing about it.
-fn need(step: &Step) -> Option<String> {
+/// The short reason of a step that moves no node. `None` if the reason is only that the plan finishes all nodes,
+/// which does not explain such a step.
+fn brief_reason_without_nodes(step: &Step) -> Option<String> {
     reason_brief(&step.reason).filter(|_| !matches!(step.reason, Reason::FinishNodes { .. }))
 }
 
@@ -117,7 +119,7 @@ pub(in crate::render) fn step_reasons(report: &Judgement, step: &Step) -> Vec<St
         .collect()
 }
 
-/// What a control plane upgrade does besides the obvious.
+/// The remarks on a control plane upgrade: what it finishes, what moves with it, and its warnings.
 fn hop_remarks(report: &Judgement, step: &Step) -> Vec<String> {
     let finishes = (step.reason == Reason::FinishHop).then(|| {
         format!(
@@ -155,21 +157,24 @@ pub(in crate::render) fn hop_warnings(report: &Judgement, step: &Step) -> Vec<St
     let is_final = advice.is_final().then(|| "cannot be rolled back".to_owned());
     let nodes = advice
         .replaced()
-        .map(|nodes| replaced(nodes, NAMES).replacen("This", "this", 1));
+        .map(|nodes| replaced_nodes_note(nodes, NAMES).replacen("This", "this", 1));
     is_final.into_iter().chain(nodes).collect()
 }
 
-fn of_pools(mut pools: Vec<&PoolMove>, unpooled: &str) -> Vec<StepLine> {
+fn lines_of_pools(mut pools: Vec<&PoolMove>, unpooled: &str) -> Vec<StepLine> {
     let shares_lines = pools.len() > OWN_LINES;
     pools.sort_by_key(|pool| pool.urgency());
     let keyed = pools.into_iter().map(|pool| {
         let own = (!shares_lines || pool.name().is_none()).then_some(pool.name());
-        ((pool_versions(pool), pool_need(pool), own), pool)
+        ((pool_versions(pool), why_pool_moves(pool), own), pool)
     });
     let lines = grouped(keyed).into_iter().map(|((versions, why, _), pools)| {
         let nodes: usize = pools.iter().map(|pool| pool.nodes()).sum();
         let subject = match (pools.len(), pools[0].name()) {
-            (1, name) => format!("pool {}", share(name.unwrap_or(unpooled), nodes, pools[0].of())),
+            (1, name) => format!(
+                "pool {}",
+                pool_with_node_count(name.unwrap_or(unpooled), nodes, pools[0].of())
+            ),
             (many, _) => format!("{} ({})", count(many, "pool"), count(nodes, "node")),
         };
         StepLine {
@@ -186,13 +191,16 @@ fn of_pools(mut pools: Vec<&PoolMove>, unpooled: &str) -> Vec<StepLine> {
     lines.collect()
 }
 
-fn of_daemon_sets(report: &Judgement, steps: &[Step]) -> Vec<StepLine> {
-    let keyed = steps
-        .iter()
-        .map(|step| ((versions(report, step), need(step)), step));
+fn lines_of_daemon_sets(report: &Judgement, steps: &[Step]) -> Vec<StepLine> {
+    let keyed = steps.iter().map(|step| {
+        (
+            (version_change(report, step), brief_reason_without_nodes(step)),
+            step,
+        )
+    });
     let lines = grouped(keyed).into_iter().map(|((versions, why), steps)| {
         let subject = match (steps.len(), steps[0].workload()) {
-            (1, Some(workload)) => daemon_set(workload),
+            (1, Some(workload)) => kube_proxy_workload_name(workload),
             (1, None) => "kube-proxy".to_owned(),
             (many, _) => count(many, "kube-proxy DaemonSet"),
         };
@@ -206,7 +214,7 @@ fn of_daemon_sets(report: &Judgement, steps: &[Step]) -> Vec<StepLine> {
     lines.collect()
 }
 
-fn daemon_set(workload: &Workload) -> String {
+fn kube_proxy_workload_name(workload: &Workload) -> String {
     let named = workload.to_string();
     if named.contains("kube-proxy") {
         named
@@ -215,8 +223,9 @@ fn daemon_set(workload: &Workload) -> String {
     }
 }
 
-/// The steps in runs that share their lines: more than [`OWN_LINES`] kube-proxy updates to one minor, or a single step.
-pub(in crate::render) fn runs(steps: &[Step]) -> impl Iterator<Item = &[Step]> {
+/// Groups the steps that share their lines. A group is a single step, or more than [`OWN_LINES`] kube-proxy updates
+/// to one minor.
+pub(in crate::render) fn steps_sharing_lines(steps: &[Step]) -> impl Iterator<Item = &[Step]> {
     let are_alike = |a: &Step, b: &Step| a.kind == StepKind::KubeProxy && (a.kind, a.to) == (b.kind, b.to);
     steps
         .chunk_by(are_alike)

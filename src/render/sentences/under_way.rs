@@ -1,5 +1,5 @@
-//! An upgrade of several control-plane hosts that is half done. It is progress, although the new host is out of policy
-//! until the others have followed.
+//! An upgrade of several control plane hosts that is half done. It is reported as progress, although an upgraded host
+//! is out of policy until the others are upgraded too.
 
 use super::numbers::{and, count};
 use crate::inventory::component::Component;
@@ -10,13 +10,13 @@ use crate::policy::rules::About;
 use crate::report::{Evidence, FindingRow, InstanceRow, Judgement, Report, Severity, Verdict};
 use crate::risks::Risk;
 
-/// Beyond this many hosts, or letters in their names, they are counted.
+/// Beyond this many hosts, or `LETTERS` in their names, the hosts are counted and not named.
 const HOSTS: usize = 4;
 const LETTERS: usize = 60;
 
 pub(in crate::render) struct UnderWay<'a> {
     pub(super) to: Minor,
-    /// The hosts whose control-plane components all run the new minor, and the other hosts.
+    /// The hosts whose control plane components all run the new minor. `remaining` has the other hosts.
     done: Vec<&'a str>,
     remaining: Vec<&'a str>,
     /// The hosts whose kube-apiserver runs the new minor.
@@ -24,7 +24,8 @@ pub(in crate::render) struct UnderWay<'a> {
 }
 
 impl<'a> UnderWay<'a> {
-    /// `None` unless the kube-apiservers run two neighbouring minors, and their hosts are known.
+    /// The minor upgrade that is under way. `None` unless the kube-apiservers run two neighbouring minors, and their
+    /// hosts are known.
     pub(in crate::render) fn of(report: &'a Report) -> Option<Self> {
         let plane = &report.control_plane;
         let to = plane.oldest?.next();
@@ -32,12 +33,12 @@ impl<'a> UnderWay<'a> {
         if plane.newest != Some(to) || is_rollback {
             return None;
         }
-        Self::by(report, to, |it| it.emulated_minor.or(it.minor) == Some(to))
+        Self::from_instances(report, to, |it| it.emulated_minor.or(it.minor) == Some(to))
     }
 
-    /// `None` unless some hosts have the patch of the goal, and others lack it.
+    /// The patch upgrade that is under way. `None` unless some hosts have the patch of the goal, and others lack it.
     pub(super) fn of_patch(report: &'a Report, rest: &Rest) -> Option<Self> {
-        Self::by(report, rest.goal.minor(), |it| {
+        Self::from_instances(report, rest.goal.minor(), |it| {
             let mut left = rest.left.iter();
             it.judged
                 && !left.any(|(lag, hosts)| {
@@ -46,7 +47,7 @@ impl<'a> UnderWay<'a> {
         })
     }
 
-    fn by(report: &'a Report, to: Minor, is_new: impl Fn(&InstanceRow) -> bool) -> Option<Self> {
+    fn from_instances(report: &'a Report, to: Minor, is_new: impl Fn(&InstanceRow) -> bool) -> Option<Self> {
         let own = report.control_plane.instances.iter();
         let own = own.filter(|it| it.component != Component::CloudControllerManager);
         let mut hosts = grouped(own.filter_map(|it| {
@@ -67,8 +68,8 @@ impl<'a> UnderWay<'a> {
         (!under_way.begun.is_empty() && !under_way.remaining.is_empty()).then_some(under_way)
     }
 
-    /// The same, if all that is out of policy today ends with this upgrade.
-    pub(in crate::render) fn explaining(report: &'a Report) -> Option<Self> {
+    /// The minor upgrade that is under way, if finishing it fixes everything that is out of policy today.
+    pub(in crate::render) fn if_only_cause_of_violations(report: &'a Report) -> Option<Self> {
         let under_way = Self::of(report).filter(|_| report.in_policy == Some(false))?;
         let mut today = report.findings.iter().filter(|it| is_about_today(it));
         today.all(|it| under_way.explains(it)).then_some(under_way)
@@ -85,7 +86,7 @@ impl<'a> UnderWay<'a> {
         })
     }
 
-    /// "cp-1 is done, cp-2 and cp-3 remain". A host is done only if its components run.
+    /// Which hosts are upgraded: "cp-1 is done, cp-2 and cp-3 remain". A host is done only if its components run.
     pub(super) fn progress(&self, report: &Judgement) -> String {
         let unwell = report
             .risks()

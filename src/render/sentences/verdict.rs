@@ -13,8 +13,10 @@ use crate::report::{Assumed, Excluded, Judgement, OutToday, Report, Severity, Su
 pub(crate) const SCOPE: &str =
     "only version skew is checked; removed APIs, webhooks and add-ons are not checked";
 
-/// The verdict line of `-q` and `summary.text`, which programs read, so that its words must not change: the cluster, what must be upgraded first, what is out of policy today, what was not assessed, and
-/// what is hypothetical. Its last field has the objections. Without a target it is only about today.
+/// The verdict line of `-q` and `summary.text`. Programs read it, so its words must not change.
+///
+/// Its fields are the verdict, the cluster, what must be upgraded first, what is out of policy today, what was not
+/// assessed, what is hypothetical, and last the objections. Without a target it is only about today.
 pub fn verdict(report: &Judgement) -> String {
     let now = || Some(today(report));
     let (head, today) = match (target(report), report.in_policy) {
@@ -31,31 +33,31 @@ pub fn verdict(report: &Judgement) -> String {
     let parts = [
         Some(format!("{head} by version skew")),
         Some(cluster(&report.source)),
-        managers_first(report),
-        move_first(report),
+        managers_first_field(report),
+        nodes_first_field(report),
         today,
-        missing(report).map(|missing| format!("not assessed: {missing}")),
-        listed(
+        gap_counts(report).map(|missing| format!("not assessed: {missing}")),
+        labelled_list(
             "hypothetical",
             report
                 .assumed
                 .iter()
                 .map(|it| format!("{}={}", it.selector, it.minor)),
         ),
-        listed("excluded", report.excluded.iter().map(|it| it.selector.clone())),
-        listed("accepted", keys.into_iter().map(|(key, _)| key.clone())),
-        super::objections::field(report),
+        labelled_list("excluded", report.excluded.iter().map(|it| it.selector.clone())),
+        labelled_list("accepted", keys.into_iter().map(|(key, _)| key.clone())),
+        super::objections::verdict_line_field(report),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
-fn managers_first(report: &Report) -> Option<String> {
-    let managers = report.blocking_managers();
+fn managers_first_field(report: &Report) -> Option<String> {
+    let managers = report.managers_blocking_target();
     (!managers.is_empty()).then(|| format!("{} must be upgraded first", super::numbers::and(&managers)))
 }
 
-/// How many nodes must be upgraded before the control plane reaches the target.
-fn move_first(report: &Report) -> Option<String> {
+/// The field of the verdict line that counts the nodes to upgrade before the control plane reaches the target.
+fn nodes_first_field(report: &Report) -> Option<String> {
     let Summary {
         nodes: _,
         judged,
@@ -76,8 +78,8 @@ fn move_first(report: &Report) -> Option<String> {
             of(nodes),
             super::more(proxies, "node")
         ),
-        // After a component that must be upgraded first, this would seem to take that back.
-        (0, 0) if !report.blocking_managers().is_empty() => return None,
+        // After the field about a component that must be upgraded first, "no node" would seem to contradict it.
+        (0, 0) if !report.managers_blocking_target().is_empty() => return None,
         (0, 0) => "no node must be upgraded first".to_owned(),
         (nodes, 0) => format!("{} must be upgraded first", of(nodes)),
         (0, proxies) => format!("kube-proxy of {} must be updated first", of(proxies)),
@@ -90,7 +92,7 @@ fn move_first(report: &Report) -> Option<String> {
 }
 
 /// The number of gaps: "2 required, 1 optional".
-pub(crate) fn missing(report: &Report) -> Option<String> {
+pub(crate) fn gap_counts(report: &Report) -> Option<String> {
     let required = report.not_assessed.iter().filter(|gap| gap.required).count();
     let weights = [
         (required, "required"),
@@ -103,23 +105,23 @@ pub(crate) fn missing(report: &Report) -> Option<String> {
     (!said.is_empty()).then(|| said.join(", "))
 }
 
-/// `hypothetical: pool/gpu=1.36, pool/web=1.36`, or `None` for an empty list.
-fn listed(what: &str, items: impl Iterator<Item = String>) -> Option<String> {
+/// A list after its label, such as `hypothetical: pool/gpu=1.36, pool/web=1.36`. `None` for an empty list.
+fn labelled_list(what: &str, items: impl Iterator<Item = String>) -> Option<String> {
     let items: Vec<String> = items.collect();
     (!items.is_empty()).then(|| format!("{what}: {}", items.join(", ")))
 }
 
-/// Today's state, whatever the target is.
+/// Whether the cluster is in policy today, in words. The target does not matter.
 pub fn today(report: &Report) -> String {
     match report.in_policy {
         Some(true) => "in policy".to_owned(),
-        Some(false) => format!("{} out of policy", out_today(report)),
-        None => seen_today(report).unwrap_or_else(|| "not assessed".to_owned()),
+        Some(false) => format!("{} out of policy", what_is_out_of_policy(report)),
+        None => partial_state_today(report).unwrap_or_else(|| "not assessed".to_owned()),
     }
 }
 
 /// What is out of policy today: the number of nodes, and control-plane components.
-fn out_today(report: &Report) -> String {
+fn what_is_out_of_policy(report: &Report) -> String {
     let OutToday { nodes, components } = &report.out_today;
     let judged = report.summary().judged.max(nodes.len());
     let nodes = (!nodes.is_empty()).then(|| of(nodes.len(), judged, "node"));
@@ -127,9 +129,9 @@ fn out_today(report: &Report) -> String {
     nodes.into_iter().chain(components).collect::<Vec<_>>().join(", ")
 }
 
-/// If something required was not read: which kubelets are in policy anyway, and what was not seen. `None` if no kubelet
-/// was judged.
-pub(super) fn seen_today(report: &Report) -> Option<String> {
+/// Today's state when something required was not read: which kubelets are in policy anyway, and what was not seen.
+/// `None` if no kubelet was judged.
+pub(super) fn partial_state_today(report: &Report) -> Option<String> {
     report.control_plane.newest?;
     let judged = || report.nodes.iter().filter(|row| row.is_judged());
     let read = judged().filter(|row| row.kubelet.minor.is_some()).count();
@@ -183,16 +185,19 @@ pub fn assumed(assumed: &Assumed) -> String {
         minor,
         nodes,
     } = assumed;
-    let nodes = on_nodes(nodes);
+    let nodes = nodes_in_brackets(nodes);
     format!("hypothetical: {selector} is checked as if it already ran {minor}{nodes}")
 }
 
 pub(crate) fn excluded(excluded: &Excluded) -> String {
     let Excluded { selector, nodes } = excluded;
-    format!("{selector} is excluded and not checked{}", on_nodes(nodes))
+    format!(
+        "{selector} is excluded and not checked{}",
+        nodes_in_brackets(nodes)
+    )
 }
 
-fn on_nodes(nodes: &[String]) -> String {
+fn nodes_in_brackets(nodes: &[String]) -> String {
     if nodes.is_empty() {
         String::new()
     } else {

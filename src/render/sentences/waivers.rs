@@ -7,10 +7,10 @@ use crate::risks::CHECKS;
 use crate::typed_words::nearest;
 
 const NAMES: usize = 5;
-/// How many of the waivers that have run out a report names. Standard error has them all.
+/// How many expired waivers a report names. Standard error has them all.
 const ENDED: usize = 3;
 
-/// One line for each valid waiver.
+/// A line for each waiver that is in force.
 pub(crate) fn acceptances(report: &Report) -> Vec<String> {
     in_force(report).map(acceptance).collect()
 }
@@ -21,7 +21,8 @@ pub(in crate::render) fn in_force(report: &Report) -> impl Iterator<Item = &Acce
     accepted.filter(|accepted| accepted.state == WaiverState::Accepted)
 }
 
-/// "accepted until 2026-12-31: version-skew/kubelet-current on gpu-1 · reason: the pool is replaced · by: ops"
+/// The line for a waiver in force: "accepted until 2026-12-31: version-skew/kubelet-current on gpu-1 · reason: the
+/// pool is replaced · by: ops".
 pub(crate) fn acceptance(accepted: &Accepted) -> String {
     let waiver = &accepted.waiver;
     let until = waiver.until.as_deref().unwrap_or("no date");
@@ -38,22 +39,27 @@ pub(crate) fn acceptance(accepted: &Accepted) -> String {
     )
 }
 
-/// The waivers that have run out while these causes fail the gate: the first few, and the number of the others.
+/// The sentences about the expired waivers of these causes of a failing gate: the first few, and the number of the
+/// others.
 pub(in crate::render) fn run_out<'a>(
     report: &Report,
     causes: impl Iterator<Item = GateCause<'a>>,
 ) -> Vec<String> {
-    let all = report.run_out_on(causes);
+    let all = report.expired_waivers_for(causes);
     let (shown, rest) = all.split_at(named(all.len(), ENDED));
     let rest = (!rest.is_empty()).then(|| format!("{} have ended", more(rest.len(), "waiver")));
-    shown.iter().copied().map(ended).chain(rest).collect()
+    shown.iter().copied().map(expiry_sentence).chain(rest).collect()
 }
 
-/// "the waiver of version-skew/kubelet-current on gpu-1 ended on 2026-12-31"
-fn ended(accepted: &Accepted) -> String {
+/// The sentence about an expired waiver: "the waiver of version-skew/kubelet-current on gpu-1 ended on 2026-12-31".
+fn expiry_sentence(accepted: &Accepted) -> String {
     let waiver = &accepted.waiver;
     let until = waiver.until.as_deref().unwrap_or_default();
-    format!("the waiver of {}{} ended on {until}", waiver.key, on(accepted))
+    format!(
+        "the waiver of {}{} ended on {until}",
+        waiver.key,
+        waiver_scope(accepted)
+    )
 }
 
 /// What is wrong with the waivers, with file, line and correction. With several clusters, a waiver or a node in it
@@ -75,12 +81,13 @@ pub fn waiver_notes<'a>(reports: impl IntoIterator<Item = &'a Report>) -> Vec<St
     }
     let notes = by_waiver.into_iter();
     notes
-        .filter_map(|(accepted, nodes)| note(accepted, &nodes))
+        .filter_map(|(accepted, nodes)| waiver_problem(accepted, &nodes))
         .collect()
 }
 
-/// What matches nothing gets no advice: another gate that reads the same file may need it, and no run can know that.
-fn note(accepted: &Accepted, without_finding: &[&String]) -> Option<String> {
+/// What is wrong with one waiver, with its file and line. A waiver that matches nothing gets no advice, because
+/// another gate that reads the same file may need it.
+fn waiver_problem(accepted: &Accepted, without_finding: &[&String]) -> Option<String> {
     let waiver = &accepted.waiver;
     let key = &waiver.key;
     let until = waiver.until.as_deref().unwrap_or_default();
@@ -113,7 +120,7 @@ fn note(accepted: &Accepted, without_finding: &[&String]) -> Option<String> {
         ),
         WaiverState::Unmatched => format!(
             "the waiver of {key}{} matches no finding in this run",
-            on(accepted)
+            waiver_scope(accepted)
         ),
     };
     Some(format!("{}, line {}: {said}", waiver.file, waiver.line))
@@ -131,7 +138,7 @@ fn nearest_key(key: &str) -> Option<&'static str> {
 }
 
 /// The nodes, the pool or the budgets of a waiver.
-fn on(accepted: &Accepted) -> String {
+fn waiver_scope(accepted: &Accepted) -> String {
     match (&accepted.waiver.pool, accepted.nodes.as_slice()) {
         (Some(pool), _) => format!(" in pool {pool}"),
         (None, []) if accepted.waiver.budgets.is_empty() => String::new(),

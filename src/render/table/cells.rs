@@ -22,7 +22,7 @@ pub(super) type Row<'a> = Vec<&'a NodeRow>;
 /// The plain text of a cell, and its colour.
 type Cell = (String, Option<Paint>);
 
-/// How rows are shown.
+/// The settings that decide the text of each cell of the matrix.
 #[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
 pub(super) struct Cells<'a> {
     pub(super) report: &'a Judgement,
@@ -36,13 +36,13 @@ pub(super) struct Cells<'a> {
     pub(super) minors_only: bool,
     /// Whether the heading for today has no version.
     pub(super) short_now: bool,
-    /// Whether the two headings that are wider than their values are cut to one word.
+    /// Whether KUBE-PROXY and GOOD UNTIL, which are wider than their values, are cut to one word.
     pub(super) short_headings: bool,
-    /// The end of all names, which is left out.
+    /// The domain in which all node names end. It is left out of the names.
     pub(super) domain: &'a str,
     /// The width to which the first column is shortened.
     pub(super) name_width: usize,
-    /// The same for the pool beside a node.
+    /// The width to which the pool beside a node is shortened.
     pub(super) pool_width: usize,
     /// The name of the nodes without a pool.
     pub(super) unpooled: &'static str,
@@ -63,7 +63,7 @@ impl<'a> Cells<'a> {
     pub(super) fn cell(&self, column: Column, row: &[&'a NodeRow]) -> Cell {
         let first = row[0];
         let by_pool = self.view == View::Pools;
-        let plain = |text: &str| (self.cut(text, LONGEST), None);
+        let plain = |text: &str| (self.escape_and_shorten(text, LONGEST), None);
         match column {
             Column::Node => {
                 let others = match row.len() - 1 {
@@ -71,7 +71,7 @@ impl<'a> Cells<'a> {
                     others => format!(" +{}", sentences::thousands(others)),
                 };
                 let name = first.name.strip_suffix(self.domain).unwrap_or(&first.name);
-                let name = self.cut(name, self.name_width.saturating_sub(others.width()));
+                let name = self.escape_and_shorten(name, self.name_width.saturating_sub(others.width()));
                 (name + &others, None)
             }
             Column::Pool if by_pool => {
@@ -81,7 +81,7 @@ impl<'a> Cells<'a> {
                     self.unpooled
                 };
                 (
-                    self.cut(first.pool.as_deref().unwrap_or(unpooled), self.name_width),
+                    self.escape_and_shorten(first.pool.as_deref().unwrap_or(unpooled), self.name_width),
                     None,
                 )
             }
@@ -95,19 +95,19 @@ impl<'a> Cells<'a> {
                     _ => plain(&shown),
                 }
             }
-            Column::Status => status(row, by_pool),
+            Column::Status => status_cell(row, by_pool),
             Column::Kubelet
                 if (self.minors_only || self.short_versions[0])
                     && !Patch::of(self.report).is_some_and(Patch::has_build) =>
             {
-                plain(&self.version(first.kubelet.version.as_deref(), first.kubelet.minor))
+                plain(&self.short_version(first.kubelet.version.as_deref(), first.kubelet.minor))
             }
             Column::KubeProxy
                 if (self.minors_only || self.short_versions[1]) && !first.kube_proxy.is_empty() =>
             {
                 let proxies = first.kube_proxy.iter();
                 let versions: BTreeSet<String> = proxies
-                    .map(|it| self.version(it.version.as_deref(), it.minor))
+                    .map(|it| self.short_version(it.version.as_deref(), it.minor))
                     .collect();
                 plain(&Vec::from_iter(versions).join(","))
             }
@@ -115,23 +115,25 @@ impl<'a> Cells<'a> {
                 (node_rows::good_until(first, self.report), Some(Paint::Bad))
             }
             Column::GoodUntil if self.is_stable => plain(&node_rows::good_until_field(first)),
-            _ => match column.of_node(first, self.report, self.unpooled) {
-                Value::Read(text) if column == Column::Pool => (self.cut(&text, self.pool_width), None),
+            _ => match column.node_value(first, self.report, self.unpooled) {
+                Value::Read(text) if column == Column::Pool => {
+                    (self.escape_and_shorten(&text, self.pool_width), None)
+                }
                 Value::Read(text) => plain(&text),
                 Value::Words(text) => plain(&text),
                 Value::Below(text) => (text, Some(Paint::Limit)),
                 Value::Absent => ("-".to_owned(), Some(Paint::Faint)),
-                Value::State(state, distances) => self.state(column, state, distances),
+                Value::State(state, distances) => self.state_cell(column, state, distances),
             },
         }
     }
 
-    fn cut(&self, text: &str, width: usize) -> String {
+    fn escape_and_shorten(&self, text: &str, width: usize) -> String {
         shortened(self.theme.plain(text), width, self.theme.dots())
     }
 
-    /// The minor or the release.
-    fn version(&self, raw: Option<&str>, minor: Option<Minor>) -> String {
+    /// A version in its short form: only the minor version, or the release without the vendor's suffix.
+    fn short_version(&self, raw: Option<&str>, minor: Option<Minor>) -> String {
         match (raw, minor) {
             (_, Some(minor)) if self.minors_only && Patch::of(self.report).is_none() => minor.to_string(),
             (Some(raw), Some(_)) => node_rows::release(sentences::version(raw)).to_owned(),
@@ -140,15 +142,15 @@ impl<'a> Cells<'a> {
         }
     }
 
-    pub(super) fn mark(&self, state: CellState) -> &'static str {
+    pub(super) fn state_sign_or_word(&self, state: CellState) -> &'static str {
         match state {
             CellState::NotJudged if self.is_stable && !self.theme.has_signs() => node_rows::NOT_JUDGED,
             state => self.theme.mark(state),
         }
     }
 
-    fn state(&self, column: Column, state: CellState, distances: Option<String>) -> Cell {
-        let mark = self.mark(state);
+    fn state_cell(&self, column: Column, state: CellState, distances: Option<String>) -> Cell {
+        let mark = self.state_sign_or_word(state);
         let text = distances.map_or_else(|| mark.to_owned(), |distances| [mark, " ", &distances].concat());
         // Every node reaches its limit some day. Beyond the next minor of a preview, that is no cause for a warning.
         let is_far = self.report.target.is_none() && matches!(column, Column::Minor(1..));
@@ -161,7 +163,7 @@ impl<'a> Cells<'a> {
 }
 
 /// The status of a node. For a pool: how many of its nodes are cordoned and NotReady.
-fn status(row: &[&NodeRow], by_pool: bool) -> Cell {
+fn status_cell(row: &[&NodeRow], by_pool: bool) -> Cell {
     let own = node_rows::status(row[0]).to_owned();
     if row.iter().all(|node| !node.is_judged()) {
         return (own, Some(Paint::Faint));

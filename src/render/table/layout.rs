@@ -9,7 +9,8 @@ use unicode_width::UnicodeWidthStr as _;
 
 use crate::render::terminal_style::{Paint, TerminalStyle};
 
-/// The widths of the columns of a table. Its rows are written one by one, so that it is never in memory as a whole.
+/// The widths of the columns of a table. The rows are written one by one, so that the table is never in memory as a
+/// whole.
 pub(super) struct Layout {
     config: CompactConfig,
     widths: CompactGridDimension,
@@ -31,17 +32,17 @@ impl Layout {
     }
 
     /// Where the column at this index begins.
-    pub(super) fn start(&self, column: usize) -> usize {
+    pub(super) fn column_start(&self, column: usize) -> usize {
         (0..column).map(|column| self.widths.get_width(column)).sum()
     }
 
     /// The width of the widest row.
     pub(super) fn width(&self) -> usize {
-        self.start(self.columns) - self.config.get_padding().right.size
+        self.column_start(self.columns) - self.config.get_padding().right.size
     }
 
-    /// A row of plain texts, each with its colour.
-    pub(super) fn line(
+    /// Aligns a row of plain texts, and gives each its colour.
+    pub(super) fn aligned_line(
         &self,
         theme: TerminalStyle,
         row: impl Iterator<Item = (String, Option<Paint>)>,
@@ -69,7 +70,7 @@ mod tests {
         assert_eq!(layout.width(), 8);
         let theme = TerminalStyle::new(&crate::Style::default());
         assert_eq!(
-            rows.map(|row| layout.line(theme, row.into_iter().map(|text| (text, None)))),
+            rows.map(|row| layout.aligned_line(theme, row.into_iter().map(|text| (text, None)))),
             ["節点   1", "e\u{301}a     2", "🚀     3"]
         );
     }

@@ -19,16 +19,16 @@ use crate::render::{Style, View, sentences};
 use crate::report::{CellState, Judgement, NodeRow, Report};
 use crate::typed_words::nearest;
 
-/// The blanks between two columns: as in kubectl, and on a terminal.
+/// The blanks between two columns, as in kubectl. A terminal gets `NARROW_GAP`.
 const GAP: usize = 3;
 const NARROW_GAP: usize = 2;
 /// Names are shortened to this width before a column is left out.
 const NAME: usize = 20;
-/// In an overview, the same for the name of a node that has a row to itself.
+/// In an overview, the name of a node that has a row to itself keeps up to this width before a column is left out.
 const WHOLE_NAME: usize = 40;
-/// The same for all names of nodes and pools, before KUBELET is left out.
+/// All names of nodes and pools are shortened to this width before KUBELET is left out.
 const SHORT_NAME: usize = 16;
-/// How many rows an overview may have on any terminal.
+/// How many rows an overview may have, however low the terminal is.
 const ROWS: usize = 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,28 +65,29 @@ pub(super) fn write(
     if report.nodes.is_empty() {
         return Ok(());
     }
-    page.blank()?;
+    page.write_blank_line()?;
     if shown.count == 0 {
-        return page.line(0, 2, &no_match(report, style, shown));
+        return page.write_line(0, 2, &no_match_message(report, style, shown));
     }
     let width = style.width.filter(|_| breadth == Breadth::Fitting);
     let fold = style.fold.unwrap_or(width.is_some());
-    let matrix =
-        |view| Matrix::new(page, report, shown, view, breadth).fitted(fold || view == View::Pools, width);
+    let matrix = |view| {
+        Matrix::new(page, report, shown, view, breadth).fit_to_width(fold || view == View::Pools, width)
+    };
     let height = style.height.unwrap_or(HEIGHT);
     let (mut chosen, mut layout) = matrix(style.view.unwrap_or(View::Nodes));
     if style.view.is_none() && width.is_some() && fold {
         let is_long = |matrix: &Matrix<'_>| matrix.rows().count() > height / 2;
-        // Whoever selects or sorts rows asks for nodes.
-        let is_cramped = !style.selects_rows() && style.sort_by.is_none() && chosen.losses() > 0;
+        // A user who selects or sorts rows wants to see nodes, not pools.
+        let is_cramped = !style.selects_rows() && style.sort_by.is_none() && chosen.count_hidden_parts() > 0;
         if is_long(&chosen) || (is_cramped && shown.count > height) {
-            let problems = Matrix::new(page, report, shown, View::Nodes, breadth).overview(style);
+            let problems = Matrix::new(page, report, shown, View::Nodes, breadth).reduce_to_problems(style);
             let by_pool = problems.rows().next().is_none().then(|| matrix(View::Pools));
             let by_pool = by_pool.filter(|(other, _)| !is_long(other));
-            (chosen, layout) = by_pool.unwrap_or_else(|| problems.fitted(true, width));
+            (chosen, layout) = by_pool.unwrap_or_else(|| problems.fit_to_width(true, width));
         } else if is_cramped {
             let by_pool = matrix(View::Pools);
-            if by_pool.0.losses() < chosen.losses() {
+            if by_pool.0.count_hidden_parts() < chosen.count_hidden_parts() {
                 (chosen, layout) = by_pool;
             }
         }
@@ -96,8 +97,8 @@ pub(super) fn write(
     chosen.write_legend(page)
 }
 
-/// "No nodes match -l pool=web-a (0 of 201)", and the pool that may be meant.
-fn no_match(report: &Report, style: &Style, shown: &Shown<'_>) -> String {
+/// The message for a selection without nodes, "No nodes match -l pool=web-a (0 of 201)", with the pool that may be meant.
+fn no_match_message(report: &Report, style: &Style, shown: &Shown<'_>) -> String {
     let typed = style.selector.as_ref().map_or_default(ToString::to_string);
     let name = typed.rsplit(['/', '=']).next().unwrap_or_default();
     let pools = report
@@ -127,12 +128,12 @@ impl<'a> Matrix<'a> {
         breadth: Breadth,
     ) -> Self {
         let mut columns = match view {
-            View::Nodes => Column::of_nodes(report),
+            View::Nodes => Column::for_node_table(report),
             View::Pools => {
                 let first = [Column::Pool, Column::Nodes, Column::Kubelet, Column::KubeProxy];
                 first
                     .into_iter()
-                    .chain(Column::of_path(report))
+                    .chain(Column::for_upgrade_path(report))
                     .chain([Column::Status])
                     .collect()
             }
@@ -175,14 +176,14 @@ impl<'a> Matrix<'a> {
         if matrix.cells.is_stable {
             matrix.columns.retain(|column| *column != Column::Patch);
         } else {
-            matrix.leave_out_even_columns();
-            matrix.leave_out_what_is_shared(shown);
+            matrix.drop_uninformative_columns();
+            matrix.drop_shared_suffixes(shown);
         }
         matrix
     }
 
-    /// Only the rows with a problem, as many as a screen can take.
-    fn overview(mut self, style: &Style) -> Self {
+    /// Reduces the matrix to an overview: only the rows with a problem, as many as fit on a screen.
+    fn reduce_to_problems(mut self, style: &Style) -> Self {
         let report = self.cells.report;
         let has_problem = overview::has_problem(report);
         let (mut fine, mut cut) = (Vec::new(), Vec::new());
@@ -192,30 +193,30 @@ impl<'a> Matrix<'a> {
                 fine.extend(rows.extract_if(.., |row| !has_problem(row[0])).flatten());
             }
             let at_most = ROWS.max(style.height.unwrap_or(HEIGHT) / 2);
-            self.fold();
+            self.fold_equal_rows();
             self.cells.minors_only = self.rows().count() > at_most;
-            self.fold();
+            self.fold_equal_rows();
             let groups = self.groups.iter().filter(|(_, rows)| !rows.is_empty());
             let share = at_most.div_ceil(groups.count().max(1));
             cut.extend(
                 self.groups
                     .iter_mut()
-                    .flat_map(|(_, rows)| overview::cut(rows, share)),
+                    .flat_map(|(_, rows)| overview::remove_surplus_rows(rows, share)),
             );
         }
         for (_, rows) in self.groups.iter_mut().filter(|_| style.sort_by.is_none()) {
-            overview::by_pool(rows);
+            overview::gather_rows_by_pool(rows);
         }
         let rest = [
-            overview::more_problems(&cut),
-            overview::without_problems(report, &fine),
+            overview::hidden_problems_line(&cut),
+            overview::problem_free_nodes_line(report, &fine),
         ];
         self.rest = Some(rest.into_iter().flatten().collect());
-        self.leave_out_even_columns();
+        self.drop_uninformative_columns();
         self
     }
 
-    fn leave_out_even_columns(&mut self) {
+    fn drop_uninformative_columns(&mut self) {
         let nodes = || self.groups.iter().flat_map(|(_, rows)| rows).flatten();
         let all = |is: fn(&NodeRow) -> bool| nodes().all(|node| is(node));
         let is_by_node = self.cells.view == View::Nodes;
@@ -227,7 +228,7 @@ impl<'a> Matrix<'a> {
         });
     }
 
-    fn leave_out_what_is_shared(&mut self, shown: &'a Shown<'a>) {
+    fn drop_shared_suffixes(&mut self, shown: &'a Shown<'a>) {
         let checked = || shown.rows().filter(|row| row.is_judged());
         let proxies = checked().flat_map(|row| &row.kube_proxy);
         self.cells.short_versions = [
@@ -237,11 +238,11 @@ impl<'a> Matrix<'a> {
         self.cells.domain = node_rows::common_domain(shown.rows().map(|row| row.name.as_str()));
     }
 
-    /// Folds rows, and shortens until the matrix fits.
-    fn fitted(mut self, fold: bool, width: Option<usize>) -> (Self, Layout) {
+    /// Folds equal rows if `fold` is set, and shortens the matrix until it fits `width`.
+    fn fit_to_width(mut self, fold: bool, width: Option<usize>) -> (Self, Layout) {
         loop {
             if fold {
-                self.fold();
+                self.fold_equal_rows();
             }
             let layout = self.layout();
             let Some(excess) = width
@@ -250,8 +251,8 @@ impl<'a> Matrix<'a> {
             else {
                 return (self, layout);
             };
-            let names = layout.start(1) - NARROW_GAP;
-            if excess <= names.saturating_sub(self.least_name()) || !self.shorten() {
+            let names = layout.column_start(1) - NARROW_GAP;
+            if excess <= names.saturating_sub(self.min_name_width()) || !self.drop_least_important_part() {
                 self.cells.name_width = names.saturating_sub(excess).max(1);
                 let layout = self.layout();
                 return (self, layout);
@@ -259,7 +260,7 @@ impl<'a> Matrix<'a> {
         }
     }
 
-    fn least_name(&self) -> usize {
+    fn min_name_width(&self) -> usize {
         if self.cells.pool_width == SHORT_NAME {
             return SHORT_NAME;
         }
@@ -268,19 +269,19 @@ impl<'a> Matrix<'a> {
         widths.max().unwrap_or(0).clamp(NAME, WHOLE_NAME)
     }
 
-    /// How much did not fit: the hidden columns, and one more if names are cut. PAIR is not missed.
-    fn losses(&self) -> usize {
+    /// How much did not fit: the number of hidden columns, and one more if names are cut. PAIR does not count.
+    fn count_hidden_parts(&self) -> usize {
         let hidden = self.hidden.iter().filter(|column| **column != Column::Pair);
         hidden.count() + usize::from(self.cells.name_width < LONGEST)
     }
 
-    /// Gives up the least important part; returns whether there was one.
-    fn shorten(&mut self) -> bool {
+    /// Shortens or hides the least important part of the matrix, and returns whether there was one.
+    fn drop_least_important_part(&mut self) -> bool {
         if self.cells.short_versions != [true; 2] {
             self.cells.short_versions = [true; 2];
             return true;
         }
-        let Some(index) = self.expendable() else {
+        let Some(index) = self.next_column_to_hide() else {
             return false;
         };
         match (
@@ -300,8 +301,8 @@ impl<'a> Matrix<'a> {
         true
     }
 
-    /// The next column to leave out.
-    fn expendable(&self) -> Option<usize> {
+    /// The index of the next column to leave out.
+    fn next_column_to_hide(&self) -> Option<usize> {
         let minors = self.cells.report.columns.len();
         let visible = self
             .columns
@@ -345,7 +346,7 @@ impl<'a> Matrix<'a> {
     }
 
     /// Merges the rows of a pool that differ only in names and counts, at the position of the first.
-    fn fold(&mut self) {
+    fn fold_equal_rows(&mut self) {
         let is_compared = |column: &&Column| match column {
             Column::Node | Column::Nodes => false,
             Column::Status => self.cells.view == View::Nodes,
@@ -380,25 +381,27 @@ impl<'a> Matrix<'a> {
         let columns = || self.columns.iter().copied();
         if !page.style.no_headers && self.rows().next().is_some() {
             let headings = columns().map(|column| (self.cells.heading(column), Some(Paint::Strong)));
-            page.put(&layout.line(theme, headings))?;
+            page.write_escaped(&layout.aligned_line(theme, headings))?;
         }
         for (heading, rows) in &self.groups {
             if let Some(heading) = heading.filter(|_| !rows.is_empty()) {
-                page.painted(0, heading, Paint::Strong)?;
+                page.write_painted(0, heading, Paint::Strong)?;
             }
             for row in rows {
-                page.put(&layout.line(theme, columns().map(|column| self.cells.cell(column, row))))?;
+                page.write_escaped(
+                    &layout.aligned_line(theme, columns().map(|column| self.cells.cell(column, row))),
+                )?;
             }
         }
         Ok(())
     }
 
-    /// What is not shown.
+    /// Writes the notes about the rows and columns that are not shown.
     fn write_notes(&self, page: &mut Page<'_>, shown: &Shown<'_>) -> io::Result<()> {
         for line in self.rest.iter().flatten() {
-            page.line(0, 0, line)?;
+            page.write_line(0, 0, line)?;
         }
-        let mut notes = Vec::from_iter(shown.partial());
+        let mut notes = Vec::from_iter(shown.shown_count_note());
         // PAIR is the difference of two numbers in the next cell, so it is not missed.
         if self.hidden.iter().any(|column| *column != Column::Pair) {
             let mut hidden: Vec<String> = self
@@ -413,13 +416,14 @@ impl<'a> Matrix<'a> {
             ));
         }
         for note in notes {
-            page.painted(0, &note, Paint::Faint)?;
+            page.write_painted(0, &note, Paint::Faint)?;
         }
         Ok(())
     }
 
-    /// On a terminal, a single node is named as in its row, which saves a line. In a pipe, only its row may have its name.
-    fn moving_legend(&self) -> Option<String> {
+    /// The legend for nodes whose kubelet is upgraded with the control plane. On a terminal, a single node is named
+    /// as in its row, which saves a line. In a pipe, only its row may have its name.
+    fn control_plane_kubelet_legend(&self) -> Option<String> {
         let nodes = self.rows().flatten().copied();
         let moving: Row<'a> = nodes.filter(|node| node.bound && node.is_judged()).collect();
         match moving[..] {
@@ -427,18 +431,24 @@ impl<'a> Matrix<'a> {
                 let (name, _) = self.cells.cell(Column::Node, &moving);
                 Some(format!("{name} follows the control plane"))
             }
-            _ => node_rows::moving_legend(moving.into_iter()),
+            _ => node_rows::control_plane_kubelet_legend(moving.into_iter()),
         }
     }
 
-    /// The meaning of the signs and of the numbers.
+    /// Writes the meaning of the signs and of the numbers.
     fn write_legend(&self, page: &mut Page<'_>) -> io::Result<()> {
         if page.style.no_headers || self.rows().next().is_none() {
             return Ok(());
         }
         let firsts = || self.rows().map(|row| row[0]);
         let states = node_rows::states(firsts()).filter(|state| *state != CellState::NotJudged);
-        let signs = states.map(|state| format!("{} {}", self.cells.mark(state), node_rows::meaning(state)));
+        let signs = states.map(|state| {
+            format!(
+                "{} {}",
+                self.cells.state_sign_or_word(state),
+                node_rows::meaning(state)
+            )
+        });
         let distances = node_rows::distances_legend(firsts());
         let is_by_node = self.cells.view == View::Nodes;
         let folded = self
@@ -458,9 +468,9 @@ impl<'a> Matrix<'a> {
         let details = [folded, distances, pair].into_iter().flatten();
         let legend = signs
             .chain(limit)
-            .chain(self.moving_legend())
+            .chain(self.control_plane_kubelet_legend())
             .chain(details)
             .map(|part| page.theme.paint(&part, Paint::Faint));
-        page.filled(0, 0, &legend.collect::<Vec<_>>(), "  ")
+        page.fill_lines(0, 0, &legend.collect::<Vec<_>>(), "  ")
     }
 }

@@ -1,4 +1,5 @@
-//! A cluster whose rows would overfill the terminal: the rows with a problem stay, and the others are counted.
+//! The overview of a cluster whose rows do not fit on the terminal: the rows with a problem stay, and the others are
+//! counted.
 
 use foldhash::HashSet;
 
@@ -8,8 +9,8 @@ use crate::render::patch::Patch;
 use crate::render::sentences::{self, count, thousands};
 use crate::report::{CellState, Judgement, NodeRow, Severity};
 
-/// Whether a node has a problem, or lacks the patch of the target. Every node is too old some day, so in a preview only
-/// the next minor counts.
+/// Returns a test for whether a node has a problem, or lacks the patch of the target. Every node is too old some day,
+/// so in a preview only the next minor counts.
 pub(super) fn has_problem(report: &Judgement) -> impl Fn(&NodeRow) -> bool {
     let serious = report.findings.iter().filter(|it| it.severity > Severity::Info);
     let named: HashSet<&str> = serious.flat_map(|it| &it.nodes).map(String::as_str).collect();
@@ -31,7 +32,7 @@ pub(super) fn has_problem(report: &Judgement) -> impl Fn(&NodeRow) -> bool {
 
 /// Keeps `at_most` rows in their order, and returns the nodes of the others. The first row of each pool is kept
 /// before any other, and then the NotReady nodes.
-pub(super) fn cut<'a>(rows: &mut Vec<Row<'a>>, at_most: usize) -> Vec<&'a NodeRow> {
+pub(super) fn remove_surplus_rows<'a>(rows: &mut Vec<Row<'a>>, at_most: usize) -> Vec<&'a NodeRow> {
     let mut pools = HashSet::default();
     let ranks = rows.iter().enumerate();
     let ranks = ranks.map(|(place, row)| (!pools.insert(&row[0].pool), row[0].ready != Some(false), place));
@@ -46,25 +47,26 @@ pub(super) fn cut<'a>(rows: &mut Vec<Row<'a>>, at_most: usize) -> Vec<&'a NodeRo
     nodes
 }
 
-/// Moves the rows of each pool to its first one.
-pub(super) fn by_pool(rows: &mut Vec<Row<'_>>) {
+/// Moves the rows of each pool together, to the position of the pool's first row.
+pub(super) fn gather_rows_by_pool(rows: &mut Vec<Row<'_>>) {
     let keyed = rows.drain(..).map(|row| (row[0].pool.as_deref(), row));
     *rows = grouped(keyed).into_iter().flat_map(|(_, rows)| rows).collect();
 }
 
-/// "3,000 more nodes with a problem (2 NotReady): --only problems"
-pub(super) fn more_problems(nodes: &[&NodeRow]) -> Option<String> {
+/// The line that counts the problem nodes without a row: "3,000 more nodes with a problem (2 NotReady): --only problems".
+pub(super) fn hidden_problems_line(nodes: &[&NodeRow]) -> Option<String> {
     let more = sentences::more(nodes.len(), "node");
     let (what, flag) = if nodes.iter().all(|node| node.is_problem) {
         ("with a problem", "--only problems")
     } else {
         ("to upgrade", "--view nodes")
     };
-    (!nodes.is_empty()).then(|| format!("{more} {what}{}: {flag}", states(nodes)))
+    (!nodes.is_empty()).then(|| format!("{more} {what}{}: {flag}", not_ready_and_cordoned_counts(nodes)))
 }
 
-/// "548 nodes in 12 pools are within policy for 1.37 (2 NotReady): --view nodes"
-pub(super) fn without_problems(report: &Judgement, nodes: &[&NodeRow]) -> Option<String> {
+/// The line that counts the nodes without a problem: "548 nodes in 12 pools are within policy for 1.37 (2 NotReady):
+/// --view nodes".
+pub(super) fn problem_free_nodes_line(report: &Judgement, nodes: &[&NodeRow]) -> Option<String> {
     let (fine, unchecked): (Vec<&NodeRow>, Vec<&NodeRow>) = nodes.iter().partition(|row| row.is_judged());
     let are = |nodes: &[&NodeRow]| if nodes.len() == 1 { "is" } else { "are" };
     let mut parts = Vec::new();
@@ -78,7 +80,10 @@ pub(super) fn without_problems(report: &Judgement, nodes: &[&NodeRow]) -> Option
             (None, [next, ..]) => format!("{does} not block {next}"),
             (_, []) => format!("{} within policy today", are(&fine)),
         };
-        parts.push(format!("{nodes} in {pools} {state}{}", states(&fine)));
+        parts.push(format!(
+            "{nodes} in {pools} {state}{}",
+            not_ready_and_cordoned_counts(&fine)
+        ));
     }
     if !unchecked.is_empty() {
         parts.push(format!(
@@ -90,8 +95,8 @@ pub(super) fn without_problems(report: &Judgement, nodes: &[&NodeRow]) -> Option
     (!parts.is_empty()).then(|| format!("{}: --view nodes", parts.join("; ")))
 }
 
-/// " (2 NotReady, 1 cordoned)", or nothing.
-fn states(nodes: &[&NodeRow]) -> String {
+/// How many of these nodes are NotReady or cordoned: " (2 NotReady, 1 cordoned)". Empty if none is.
+fn not_ready_and_cordoned_counts(nodes: &[&NodeRow]) -> String {
     let number = |is: fn(&NodeRow) -> bool| nodes.iter().filter(|node| is(node)).count();
     let counts = [
         (number(|node| node.ready == Some(false)), "NotReady"),

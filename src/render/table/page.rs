@@ -19,7 +19,7 @@ const PIPE: usize = 200;
 const MARGIN: usize = 2;
 /// The column in which the text after a label starts.
 const LABEL: usize = 10;
-/// Text does not hang in a column that is narrower than this.
+/// The least width in which wrapped text keeps its hanging indent.
 const NARROWEST: usize = 24;
 const NAMES: usize = 8;
 
@@ -50,7 +50,7 @@ impl<'a> Page<'a> {
     }
 
     /// Writes text that is escaped already.
-    pub(super) fn put(&mut self, text: &str) -> io::Result<()> {
+    pub(super) fn write_escaped(&mut self, text: &str) -> io::Result<()> {
         let rows = |line| {
             self.style
                 .width
@@ -60,27 +60,27 @@ impl<'a> Page<'a> {
         writeln!(self.out, "{text}")
     }
 
-    pub(super) fn blank(&mut self) -> io::Result<()> {
-        self.put("")
+    pub(super) fn write_blank_line(&mut self) -> io::Result<()> {
+        self.write_escaped("")
     }
 
     fn fits(&self, columns: usize) -> bool {
         self.style.width.is_none_or(|width| columns <= width)
     }
 
-    /// A line that breaks at the terminal's width.
-    pub(super) fn line(&mut self, margin: usize, hanging: usize, text: &str) -> io::Result<()> {
-        self.put(&self.theme.wrapped(&self.theme.plain(text), margin, hanging))
+    /// Writes a line that breaks at the terminal's width.
+    pub(super) fn write_line(&mut self, margin: usize, hanging: usize, text: &str) -> io::Result<()> {
+        self.write_escaped(&self.theme.wrapped(&self.theme.plain(text), margin, hanging))
     }
 
-    /// A line in one colour.
-    pub(super) fn painted(&mut self, margin: usize, text: &str, paint: Paint) -> io::Result<()> {
+    /// Writes a line in one colour.
+    pub(super) fn write_painted(&mut self, margin: usize, text: &str, paint: Paint) -> io::Result<()> {
         let lines = self.theme.wrapped(&self.theme.plain(text), margin, 2);
-        self.put(&self.theme.paint(&lines, paint))
+        self.write_escaped(&self.theme.paint(&lines, paint))
     }
 
-    /// Escaped parts that fill lines. A part is broken only if it is longer than a line.
-    pub(super) fn filled(
+    /// Writes escaped parts, as many on each line as fit. A part is broken only if it is longer than a line.
+    pub(super) fn fill_lines(
         &mut self,
         margin: usize,
         hanging: usize,
@@ -108,13 +108,17 @@ impl<'a> Page<'a> {
             } else {
                 (margin + hanging, 0)
             };
-            self.put(&self.theme.wrapped(line, margin, hanging))?;
+            self.write_escaped(&self.theme.wrapped(line, margin, hanging))?;
         }
         Ok(())
     }
 
-    /// A heading with its text.
-    pub(super) fn titled(&mut self, title: &str, parts: impl Iterator<Item = String>) -> io::Result<()> {
+    /// Writes a heading, and the text that follows it on the same line.
+    pub(super) fn write_titled(
+        &mut self,
+        title: &str,
+        parts: impl Iterator<Item = String>,
+    ) -> io::Result<()> {
         let mut parts: Vec<String> = parts.collect();
         let hanging = title.len() + 2;
         let title = self.theme.paint(title, Paint::Strong);
@@ -122,10 +126,10 @@ impl<'a> Page<'a> {
             Some(first) => *first = format!("{title}  {first}"),
             None => parts.push(title),
         }
-        self.filled(0, hanging, &parts, " ")
+        self.fill_lines(0, hanging, &parts, " ")
     }
 
-    pub(super) fn section(&mut self, section: &Section<'_>) -> io::Result<()> {
+    pub(super) fn write_section(&mut self, section: &Section<'_>) -> io::Result<()> {
         let theme = self.theme;
         let summary = section.summary.iter().map(|part| {
             let text = theme.plain(&part.text);
@@ -144,32 +148,32 @@ impl<'a> Page<'a> {
                 None => text,
             }
         });
-        self.titled(&section.title.to_uppercase(), summary)?;
-        self.facts(MARGIN, &section.facts)?;
+        self.write_titled(&section.title.to_uppercase(), summary)?;
+        self.write_facts(MARGIN, &section.facts)?;
         for item in &section.items {
-            self.item(item)?;
+            self.write_item(item)?;
         }
-        self.steps(&section.steps)?;
+        self.write_steps(&section.steps)?;
         for note in &section.notes {
             match note.paint {
-                Some(paint) => self.painted(MARGIN, &note.text, paint)?,
-                None => self.sentences(MARGIN, &note.text)?,
+                Some(paint) => self.write_painted(MARGIN, &note.text, paint)?,
+                None => self.write_sentences(MARGIN, &note.text)?,
             }
         }
         Ok(())
     }
 
-    /// Text that breaks between its sentences, so that a hint stays in one piece.
-    pub(super) fn sentences(&mut self, margin: usize, text: &str) -> io::Result<()> {
+    /// Writes text that breaks between its sentences, so that a hint stays in one piece.
+    pub(super) fn write_sentences(&mut self, margin: usize, text: &str) -> io::Result<()> {
         let text = self.theme.plain(text);
         let parts: Vec<String> = text
             .split_inclusive(". ")
             .map(|part| part.trim_end().to_owned())
             .collect();
-        self.filled(margin, 0, &parts, " ")
+        self.fill_lines(margin, 0, &parts, " ")
     }
 
-    fn item(&mut self, item: &Item<'_>) -> io::Result<()> {
+    fn write_item(&mut self, item: &Item<'_>) -> io::Result<()> {
         let theme = self.theme;
         let mark = match (item.mark, theme.has_signs()) {
             (Mark::Finding(Severity::Blocker), true) => "✗",
@@ -198,11 +202,11 @@ impl<'a> Page<'a> {
             };
             parts.push(theme.paint(&theme.plain(key), Paint::Faint));
         }
-        self.filled(MARGIN, hanging, &parts, "  ")?;
-        self.facts(MARGIN + hanging, &item.facts)
+        self.fill_lines(MARGIN, hanging, &parts, "  ")?;
+        self.write_facts(MARGIN + hanging, &item.facts)
     }
 
-    fn steps(&mut self, steps: &[PlanStep<'_>]) -> io::Result<()> {
+    fn write_steps(&mut self, steps: &[PlanStep<'_>]) -> io::Result<()> {
         let theme = self.theme;
         let numbers = steps
             .iter()
@@ -227,28 +231,28 @@ impl<'a> Page<'a> {
                     String::new()
                 };
                 let text = if is_aligned(&line) {
-                    layout.line(theme, cells(line).into_iter().map(|text| (text, None)))
+                    layout.aligned_line(theme, cells(line).into_iter().map(|text| (text, None)))
                 } else {
                     cells(line).join("  ")
                 };
-                let has_room = is_aligned(&line) && self.fits(margin + layout.start(2) + NARROWEST);
-                let hanging = margin + if has_room { layout.start(2) } else { 2 };
+                let has_room = is_aligned(&line) && self.fits(margin + layout.column_start(2) + NARROWEST);
+                let hanging = margin + if has_room { layout.column_start(2) } else { 2 };
                 let text = format!("{number:>width$} {}", text.trim_end(), width = margin - 1);
-                self.put(&theme.wrapped(&text, 0, hanging))?;
+                self.write_escaped(&theme.wrapped(&text, 0, hanging))?;
                 if line.pools.len() > 1 {
                     let room = match (self.style.fold, theme.width) {
                         (Some(false), _) | (_, None) => usize::MAX,
                         (_, Some(width)) => width.saturating_sub(margin + 2),
                     };
-                    self.line(margin + 2, 0, &sentences::pools_within(&line.pools, room))?;
+                    self.write_line(margin + 2, 0, &sentences::pools_within(&line.pools, room))?;
                 }
             }
-            self.facts(margin, &step.facts)?;
+            self.write_facts(margin, &step.facts)?;
         }
         Ok(())
     }
 
-    pub(super) fn facts(&mut self, margin: usize, facts: &[Fact<'_>]) -> io::Result<()> {
+    pub(super) fn write_facts(&mut self, margin: usize, facts: &[Fact<'_>]) -> io::Result<()> {
         let at_most = if self.style.fold == Some(false) {
             usize::MAX
         } else {
@@ -256,24 +260,26 @@ impl<'a> Page<'a> {
         };
         for fact in facts {
             match fact {
-                Fact::Text(label, text) | Fact::Subject(label, text) => self.labelled(margin, label, text)?,
-                Fact::Instruction(label, text) => self.instruction(margin, label, text)?,
-                Fact::Names(label, names) => {
-                    self.labelled(margin, label, &sentences::names(names, at_most))?;
+                Fact::Text(label, text) | Fact::Subject(label, text) => {
+                    self.write_labelled(margin, label, text)?;
                 }
-                Fact::Command(label, text) => self.verbatim(margin, label, text)?,
-                Fact::Link(label, text) => self.verbatim(margin, label, text)?,
+                Fact::Instruction(label, text) => self.write_instruction(margin, label, text)?,
+                Fact::Names(label, names) => {
+                    self.write_labelled(margin, label, &sentences::names(names, at_most))?;
+                }
+                Fact::Command(label, text) => self.write_verbatim(margin, label, text)?,
+                Fact::Link(label, text) => self.write_verbatim(margin, label, text)?,
             }
         }
         Ok(())
     }
 
-    fn labelled(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
+    fn write_labelled(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
         let width = if label.is_empty() { 0 } else { LABEL };
-        self.line(margin, width, &format!("{label:width$}{text}"))
+        self.write_line(margin, width, &format!("{label:width$}{text}"))
     }
 
-    fn instruction(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
+    fn write_instruction(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
         let mut line = format!("{label:LABEL$}");
         for span in markup::spans(text) {
             let text = self.theme.plain(&span.plain());
@@ -283,15 +289,15 @@ impl<'a> Page<'a> {
                 text
             };
         }
-        self.put(&self.theme.wrapped(&line, margin, LABEL))
+        self.write_escaped(&self.theme.wrapped(&line, margin, LABEL))
     }
 
-    /// A command or an address. Its lines are not broken, so that they can be copied.
-    fn verbatim(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
+    /// Writes a command or an address. Lines are not broken, so that they can be copied.
+    fn write_verbatim(&mut self, margin: usize, label: &str, text: &str) -> io::Result<()> {
         let width = if label.is_empty() { 0 } else { LABEL };
         for (index, line) in text.lines().enumerate() {
             let label = if index == 0 { label } else { "" };
-            self.put(&format!("{:margin$}{label:width$}{}", "", self.theme.plain(line)))?;
+            self.write_escaped(&format!("{:margin$}{label:width$}{}", "", self.theme.plain(line)))?;
         }
         Ok(())
     }

@@ -22,16 +22,16 @@ pub(in crate::render) fn write(
     if style.quiet {
         if report.source.mode == Mode::Example {
             let code = report.default_gate().exit_code;
-            page.put(&format!(
+            page.write_escaped(&format!(
                 "EXAMPLE: no cluster was contacted. A real run would exit {code}."
             ))?;
         }
-        return page.painted(0, &sentences::verdict_line(report), paint);
+        return page.write_painted(0, &sentences::verdict_line(report), paint);
     }
     if report.preflight() == Some(Preflight::Go) && !style.details {
-        page.painted(0, &sentences::verdict_line(report), paint)?;
-        let below = sentences::preflight::below_go(report);
-        return below.iter().try_for_each(|line| page.line(2, 2, line));
+        page.write_painted(0, &sentences::verdict_line(report), paint)?;
+        let below = sentences::preflight::lines_below_go(report);
+        return below.iter().try_for_each(|line| page.write_line(2, 2, line));
     }
     let depth = if style.details {
         Depth::Details
@@ -44,48 +44,48 @@ pub(in crate::render) fn write(
         Shown::new(report, style)
     };
     let (headline, below) = sentences::first_lines(report);
-    page.painted(0, &headline, paint)?;
+    page.write_painted(0, &headline, paint)?;
     for line in below {
-        page.line(2, 2, &line)?;
+        page.write_line(2, 2, &line)?;
     }
     for warning in sentences::impossible_assumptions(report) {
-        page.painted(0, &warning, Paint::Newer)?;
+        page.write_painted(0, &warning, Paint::Newer)?;
     }
-    parts(&mut page, &sentences::cluster_parts(report))?;
+    write_joined_by_dots(&mut page, &sentences::cluster_parts(report))?;
     if style.details {
-        page.facts(2, &sections::source(report))?;
+        page.write_facts(2, &sections::source_facts(report))?;
         let assumed = report.assumed.iter().map(sentences::assumed);
         for line in assumed.chain(report.excluded.iter().map(sentences::excluded)) {
-            page.line(2, 2, &line)?;
+            page.write_line(2, 2, &line)?;
         }
     }
-    control_plane(&mut page, report)?;
+    write_control_plane(&mut page, report)?;
     matrix::write(&mut page, report, &shown, breadth)?;
-    let mut sections = sections::all(report, &shown, depth);
-    // A log keeps the findings, for their keys.
+    let mut sections = sections::all_sections(report, &shown, depth);
+    // In a pipe, findings that repeat the first line stay, because they show the keys.
     sections.retain(|section| !section.is_repetition || style.width.is_none());
     let mut before: Option<&sections::Section<'_>> = None;
     for section in &sections {
         // The plan continues the path.
         if section.steps.is_empty() || !before.is_some_and(sections::Section::is_one_line) {
-            page.blank()?;
+            page.write_blank_line()?;
         }
-        page.section(section)?;
+        page.write_section(section)?;
         before = Some(section);
     }
     let advice = sentences::dump_advice(report);
     if !advice.is_empty() || !sections.last().is_some_and(sections::Section::is_one_line) {
-        page.blank()?;
+        page.write_blank_line()?;
     }
     for advice in advice {
         // The command is not broken, so that it can be copied.
-        page.filled(0, 0, &advice.map(|part| page.theme.plain(&part)), " ")?;
+        page.fill_lines(0, 0, &advice.map(|part| page.theme.plain(&part)), " ")?;
     }
     if let Some(drains) = sentences::drains_outside_plan(report) {
-        page.line(0, 0, drains)?;
+        page.write_line(0, 0, drains)?;
     }
     if let Some(gate) = sentences::gate_outcome(report) {
-        page.painted(
+        page.write_painted(
             0,
             &gate,
             if report.gate.passed {
@@ -97,43 +97,43 @@ pub(in crate::render) fn write(
     }
     let mut last = sentences::next(report, depth.is_brief());
     last.push(sentences::not_checked(report.lacks_drain_check));
-    parts(&mut page, &last)?;
-    let what_to_do = sentences::preflight::what_to_do(report);
+    write_joined_by_dots(&mut page, &last)?;
+    let what_to_do = sentences::preflight::advice_after_stop(report);
     if !what_to_do.is_empty() {
-        page.blank()?;
+        page.write_blank_line()?;
     }
     if page.has_scrolled() {
-        page.painted(0, &headline, paint)?;
+        page.write_painted(0, &headline, paint)?;
     }
-    what_to_do.iter().try_for_each(|line| page.line(0, 2, line))
+    what_to_do.iter().try_for_each(|line| page.write_line(0, 2, line))
 }
 
-fn parts(page: &mut Page<'_>, parts: &[String]) -> io::Result<()> {
+fn write_joined_by_dots(page: &mut Page<'_>, parts: &[String]) -> io::Result<()> {
     let parts: Vec<String> = parts.iter().map(|part| page.theme.plain(part)).collect();
-    page.filled(0, 0, &parts, " · ")
+    page.fill_lines(0, 0, &parts, " · ")
 }
 
-/// One line for each version in the control plane, unless all of it runs one minor. With `--details`, each instance.
-fn control_plane(page: &mut Page<'_>, report: &Report) -> io::Result<()> {
+/// Writes a line for each version in the control plane, unless all of it runs one minor. `--details` lists each instance.
+fn write_control_plane(page: &mut Page<'_>, report: &Report) -> io::Result<()> {
     const HEAD: &str = "CONTROL PLANE";
     let instances = &report.control_plane.instances;
     let checked = instances.iter().filter(|row| row.judged || row.version.is_none());
     let mut minors = checked.map(|row| row.emulated_minor.or(row.minor));
     let is_even = minors.all(|minor| minor == report.control_plane.oldest);
-    let has_controllers = instances.iter().any(is_controller);
+    let has_controllers = instances.iter().any(is_k0s_controller);
     if instances.is_empty() || (is_even && !has_controllers && !page.style.details) {
         return Ok(());
     }
-    page.blank()?;
-    page.titled(HEAD, std::iter::empty())?;
+    page.write_blank_line()?;
+    page.write_titled(HEAD, std::iter::empty())?;
     if page.style.details {
         for row in instances {
-            let on = host(row).map_or_default(|node| format!(" on {node}"));
+            let on = host_of(row).map_or_default(|node| format!(" on {node}"));
             let (version, from) = (
                 sentences::instance_version(row),
                 sentences::instance_source(row.from),
             );
-            page.line(
+            page.write_line(
                 2,
                 2,
                 &format!("{} {version}{on}, read from {from}", row.component),
@@ -147,24 +147,24 @@ fn control_plane(page: &mut Page<'_>, report: &Report) -> io::Result<()> {
             .map(|row| (sentences::instance_version(row), row)),
     );
     for (version, rows) in by_version {
-        page.line(2, 2, &format!("{version}: {}", components(&rows)))?;
+        page.write_line(2, 2, &format!("{version}: {}", components_with_hosts(&rows)))?;
     }
     Ok(())
 }
 
-/// Whether it is a k0s controller. Most have no node, so the matrix does not show them.
-fn is_controller(row: &InstanceRow) -> bool {
+/// Whether the instance is a k0s controller. Most have no node, so the matrix does not show them.
+fn is_k0s_controller(row: &InstanceRow) -> bool {
     row.from == "controlNode"
 }
 
-fn host(row: &InstanceRow) -> Option<&str> {
+fn host_of(row: &InstanceRow) -> Option<&str> {
     row.node
         .as_deref()
-        .or(is_controller(row).then_some(row.name.as_str()))
+        .or(is_k0s_controller(row).then_some(row.name.as_str()))
 }
 
-/// `kube-apiserver ×2, kube-scheduler on cp-1, cp-2`.
-fn components(rows: &[&InstanceRow]) -> String {
+/// The components of these instances, and their hosts: `kube-apiserver ×2, kube-scheduler on cp-1, cp-2`.
+fn components_with_hosts(rows: &[&InstanceRow]) -> String {
     const NODES: usize = 5;
     let by_component = grouped(rows.iter().map(|row| (row.component, ())));
     let said = by_component
@@ -174,7 +174,7 @@ fn components(rows: &[&InstanceRow]) -> String {
             count => format!("{component} ×{count}"),
         });
     let said = said.collect::<Vec<_>>().join(", ");
-    let mut nodes: Vec<&str> = rows.iter().filter_map(|row| host(row)).collect();
+    let mut nodes: Vec<&str> = rows.iter().filter_map(|row| host_of(row)).collect();
     nodes.sort_unstable();
     nodes.dedup();
     if nodes.is_empty() || nodes.len() > NODES {

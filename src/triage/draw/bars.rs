@@ -8,33 +8,37 @@ use crate::inventory::version::Minor;
 use crate::render::sentences;
 use crate::triage::tables::Pool;
 
-/// The counts in one line: "1.31 ×2, 1.34 ×98".
-pub(super) fn line<V: ToString + Copy>(counts: &BTreeMap<Option<V>, usize>, utf8: bool) -> String {
+/// The number of nodes at each version, in one line: "1.31 ×2, 1.34 ×98".
+pub(super) fn counts_line<V: ToString + Copy>(counts: &BTreeMap<Option<V>, usize>, utf8: bool) -> String {
     let times = if utf8 { '×' } else { 'x' };
     let text = |(minor, count): (&Option<V>, &usize)| {
-        format!("{} {times}{}", name(*minor), sentences::thousands(*count))
+        format!(
+            "{} {times}{}",
+            version_label(*minor),
+            sentences::thousands(*count)
+        )
     };
     counts.iter().map(text).collect::<Vec<_>>().join(", ")
 }
 
-/// The same within `width`, else the majority and the number of the others: "1.34 ×118 +2 older". For a
-/// patch, the oldest release takes the place of the majority.
-pub(super) fn line_within(pool: &Pool, width: usize, utf8: bool) -> String {
+/// The counts of a pool's kubelets in one line. If that exceeds `width`, only the majority and the number of the others:
+/// "1.34 ×118 +2 older". If the target is a patch, the oldest release takes the place of the majority.
+pub(super) fn kubelet_counts_within(pool: &Pool, width: usize, utf8: bool) -> String {
     if let Some(patches) = &pool.patches {
-        let whole = line(patches, utf8);
+        let whole = counts_line(patches, utf8);
         return match patches.first_key_value() {
             Some((&oldest, &count)) if whole.width() > width && patches.len() > 1 => {
                 let others = sentences::thousands(pool.row.judged - count);
                 format!(
                     "{} +{others} {}",
-                    line(&BTreeMap::from([(oldest, count)]), utf8),
+                    counts_line(&BTreeMap::from([(oldest, count)]), utf8),
                     if oldest.is_some() { "newer" } else { "other" }
                 )
             }
             _ => whole,
         };
     }
-    let whole = line(&pool.row.kubelets, utf8);
+    let whole = counts_line(&pool.row.kubelets, utf8);
     let majority = pool.row.kubelets.get_key_value(&pool.majority);
     let Some((minor, count)) = majority.filter(|_| whole.width() > width && pool.row.kubelets.len() > 1)
     else {
@@ -46,7 +50,7 @@ pub(super) fn line_within(pool: &Pool, width: usize, utf8: bool) -> String {
         0 if !pool.row.kubelets.contains_key(&None) => "newer",
         _ => "other",
     };
-    let most = line(&BTreeMap::from([(*minor, *count)]), utf8);
+    let most = counts_line(&BTreeMap::from([(*minor, *count)]), utf8);
     let short = format!("{most} +{} {word}", sentences::thousands(others));
     if short.width() < whole.width() {
         short
@@ -55,25 +59,25 @@ pub(super) fn line_within(pool: &Pool, width: usize, utf8: bool) -> String {
     }
 }
 
-/// The minors alone: "1.31, 1.34". Of more than two, the range: "1.31–1.34".
-pub(super) fn minors(counts: &BTreeMap<Option<Minor>, usize>) -> String {
+/// The minors without their counts: "1.31, 1.34". More than two become a range: "1.31–1.34".
+pub(super) fn minors_text(counts: &BTreeMap<Option<Minor>, usize>) -> String {
     let mut names: Vec<String> = counts.keys().flatten().map(Minor::to_string).collect();
     if let [oldest, _, .., newest] = &names[..] {
         names = vec![format!("{oldest}–{newest}")];
     }
-    names.extend(counts.contains_key(&None).then(|| name::<Minor>(None)));
+    names.extend(counts.contains_key(&None).then(|| version_label::<Minor>(None)));
     names.join(", ")
 }
 
-/// One line for each minor, with a bar for its share of `width`.
-pub(super) fn lines(counts: &BTreeMap<Option<Minor>, usize>, width: usize, utf8: bool) -> Vec<String> {
+/// Draws a line for each minor, with a bar for its share of `width`.
+pub(super) fn bar_lines(counts: &BTreeMap<Option<Minor>, usize>, width: usize, utf8: bool) -> Vec<String> {
     let all: usize = counts.values().sum();
     let bar = if utf8 { "█" } else { "#" };
     let line = |(minor, count): (&Option<Minor>, &usize)| {
         let length = (count * width).div_ceil(all.max(1));
         format!(
             "{:5} {} {}",
-            name(*minor),
+            version_label(*minor),
             bar.repeat(length),
             sentences::of(*count, all, "node")
         )
@@ -81,6 +85,6 @@ pub(super) fn lines(counts: &BTreeMap<Option<Minor>, usize>, width: usize, utf8:
     counts.iter().map(line).collect()
 }
 
-fn name<V: ToString>(minor: Option<V>) -> String {
+fn version_label<V: ToString>(minor: Option<V>) -> String {
     minor.map_or_else(|| "?".to_owned(), |minor| minor.to_string())
 }

@@ -8,11 +8,11 @@ use crate::render::sentences;
 use crate::render::shortened::shortened;
 use crate::render::terminal_style::Paint;
 use crate::report::{CellState, NodeRow};
-use crate::triage::rows::{Column, Rows, worst};
-use crate::triage::tables::{Pair, Pool, releases};
+use crate::triage::rows::{Column, Rows, worst_states};
+use crate::triage::tables::{Pair, Pool, without_vendor_suffixes};
 
 /// The heading of a column.
-pub(super) fn title(column: Column, view: &View<'_>) -> String {
+pub(super) fn column_heading(column: Column, view: &View<'_>) -> String {
     let report = &view.tables.report;
     match column {
         Column::Node => "NODE".to_owned(),
@@ -37,7 +37,7 @@ pub(super) fn title(column: Column, view: &View<'_>) -> String {
 }
 
 /// The width of a column, and its priority.
-pub(super) fn fit(column: Column, view: &View<'_>, all: &[Column]) -> Fit {
+pub(super) fn column_width_and_priority(column: Column, view: &View<'_>, all: &[Column]) -> Fit {
     let widths = &view.tables.widths;
     // The cells of nodes also have numbers.
     let of_nodes = all.contains(&Column::Pair);
@@ -51,64 +51,70 @@ pub(super) fn fit(column: Column, view: &View<'_>, all: &[Column]) -> Fit {
         let widths = view.tables.pools.iter().map(|pool| text(pool).chars().count());
         widths.max().unwrap_or(0)
     };
-    let whole = Fit::whole;
+    let whole = Fit::unshrinkable;
     let fit = match column {
         Column::Node => whole(widths.node).shrinking_to(16),
-        Column::Pool if of_nodes => whole(widths.pool).shrinking_to(10).keep(96),
+        Column::Pool if of_nodes => whole(widths.pool).shrinking_to(10).with_priority(96),
         Column::Pool => whole(widths.pool).shrinking_to(12),
         Column::Nodes => {
             let digits = widest(&|pool| sentences::thousands(pool.row.nodes));
             if view.state.only_problems || !view.state.filter.is_empty() {
-                whole(2 * digits + " of ".len()).keep(95)
+                whole(2 * digits + " of ".len()).with_priority(95)
             } else {
-                whole(digits).keep(49)
+                whole(digits).with_priority(49)
             }
         }
         Column::Kubelets => {
-            let within = |width| widest(&|pool| bars::line_within(pool, width, true));
-            whole(within(usize::MAX)).shrinking_to(within(0)).keep(91)
+            let within = |width| widest(&|pool| bars::kubelet_counts_within(pool, width, true));
+            whole(within(usize::MAX))
+                .shrinking_to(within(0))
+                .with_priority(91)
         }
         Column::KubeProxies => {
-            let is_reason = view.tables.pools.iter().any(|pool| pool.why.is_kube_proxy());
-            let width = widest(&|pool| view.theme.plain(&bars::minors(&pool.row.kube_proxies)));
-            whole(width).keep(if is_reason { 60 } else { 47 })
+            let is_reason = view
+                .tables
+                .pools
+                .iter()
+                .any(|pool| pool.why.involves_kube_proxy());
+            let width = widest(&|pool| view.theme.printable(&bars::minors_text(&pool.row.kube_proxies)));
+            whole(width).with_priority(if is_reason { 60 } else { 47 })
         }
-        Column::Why => whole(widest(&|pool| pool.why.text())).keep(96),
-        Column::Status => whole(widths.status).shrinking_to(8).keep(94),
+        Column::Why => whole(widest(&|pool| pool.why.text())).with_priority(96),
+        Column::Status => whole(widths.status).shrinking_to(8).with_priority(94),
         Column::Kubelet | Column::KubeProxy if !of_nodes => {
             let pairs = match view.rows {
                 Rows::Pairs(_, pairs) => pairs.as_slice(),
                 _ => &[],
             };
             let texts = pairs.iter().map(|Pair { versions, .. }| match column {
-                Column::Kubelet => versions.0.len(),
-                _ => versions.1.len(),
+                Column::Kubelet => versions.kubelet.len(),
+                _ => versions.kube_proxy.len(),
             });
-            whole(texts.max().unwrap_or(0)).shrinking_to(10).keep(97)
+            whole(texts.max().unwrap_or(0)).shrinking_to(10).with_priority(97)
         }
-        Column::Kubelet => whole(widths.kubelet).shrinking_to(10).keep(97),
-        Column::KubeProxy => whole(widths.kube_proxy).shrinking_to(10).keep(95),
+        Column::Kubelet => whole(widths.kubelet).shrinking_to(10).with_priority(97),
+        Column::KubeProxy => whole(widths.kube_proxy).shrinking_to(10).with_priority(95),
         Column::Patch if of_nodes => whole("below".len()),
-        Column::Patch => whole(widest(&|pool| of_patch(view, &pool.nodes).0)),
-        Column::Pair => whole(4).keep(20),
-        Column::Now => whole(mark).keep(80),
+        Column::Patch => whole(widest(&|pool| patch_cell(view, &pool.nodes).0)),
+        Column::Pair => whole(4).with_priority(20),
+        Column::Now => whole(mark).with_priority(80),
         Column::Hop(place) => {
             // The next hop and the target stay; columns far from both are left out first.
             let last = view.tables.report.columns.len() - 1;
             match u8::try_from(place.min(last - place)).unwrap_or(u8::MAX) {
                 0 => whole(mark),
-                from_ends => whole(mark).keep(68_u8.saturating_sub(from_ends)),
+                from_ends => whole(mark).with_priority(68_u8.saturating_sub(from_ends)),
             }
         }
-        Column::GoodUntil => whole(10).keep(48),
-        Column::ToUpgrade => whole(10).keep(92),
-        // A cordoned node is the sign of an upgrade that runs or has stalled.
-        Column::Cordoned => whole(8).keep(93),
-        Column::NotReady => whole(8).keep(45),
-        Column::Steps => whole(widest(&|pool| sentences::numbers(&pool.row.steps))).keep(35),
-        Column::Zone => whole(widths.zone).shrinking_to(6).keep(10),
+        Column::GoodUntil => whole(10).with_priority(48),
+        Column::ToUpgrade => whole(10).with_priority(92),
+        // A cordoned node indicates an upgrade that runs or has stalled.
+        Column::Cordoned => whole(8).with_priority(93),
+        Column::NotReady => whole(8).with_priority(45),
+        Column::Steps => whole(widest(&|pool| sentences::numbers(&pool.row.steps))).with_priority(35),
+        Column::Zone => whole(widths.zone).shrinking_to(6).with_priority(10),
     };
-    let title = unicode_width::UnicodeWidthStr::width(title(column, view).as_str());
+    let title = unicode_width::UnicodeWidthStr::width(column_heading(column, view).as_str());
     Fit {
         width: fit.width.max(title),
         least: fit.least.max(title),
@@ -132,41 +138,41 @@ pub(super) fn is_selected(view: &View<'_>, rows: &Rows, row: usize) -> bool {
 /// The cell of a row in a column of this width.
 pub(super) fn cell(view: &View<'_>, rows: &Rows, row: usize, column: Column, width: usize) -> Text {
     match rows {
-        _ if column == Column::Patch => of_patch(view, rows.nodes(view.tables, row)),
+        _ if column == Column::Patch => patch_cell(view, rows.nodes(view.tables, row)),
         Rows::Pools(list) => {
             let (place, shown) = list[row];
-            of_pool(view, &view.tables.pools[place], shown, column, width)
+            pool_cell(view, &view.tables.pools[place], shown, column, width)
         }
-        Rows::Pairs(_, list) => of_pair(view, &list[row].nodes, column, width),
-        Rows::Nodes(list) => of_node(view, &view.tables.report.nodes[list[row]], column, width),
+        Rows::Pairs(_, list) => pair_cell(view, &list[row].nodes, column, width),
+        Rows::Nodes(list) => node_cell(view, &view.tables.report.nodes[list[row]], column, width),
         Rows::Steps(_) | Rows::Instances(_) | Rows::Gaps(_) => (String::new(), None),
     }
 }
 
-fn of_patch(view: &View<'_>, nodes: &[usize]) -> Text {
+fn patch_cell(view: &View<'_>, nodes: &[usize]) -> Text {
     let nodes = nodes.iter().map(|index| &view.tables.report.nodes[*index]);
     let (text, is_below) = view.tables.patch().map_or_default(|patch| patch.cell(nodes));
     (text, is_below.then_some(Paint::Limit))
 }
 
-fn state(view: &View<'_>, state: CellState) -> Text {
-    (view.theme.mark(state).to_owned(), Some(Paint::of_state(state)))
+fn state_cell(view: &View<'_>, state: CellState) -> Text {
+    (view.theme.sign_of(state).to_owned(), Some(Paint::of_state(state)))
 }
 
-/// A count; a dash for 0, so that other numbers are easier to see.
-fn number(view: &View<'_>, count: usize) -> Text {
+/// The cell for a count. It is a dot or dash for 0, so that other numbers are easier to see.
+fn count_cell(view: &View<'_>, count: usize) -> Text {
     match count {
-        0 => (view.theme.or("·", "-").to_owned(), Some(Paint::Faint)),
+        0 => (view.theme.utf8_or_ascii("·", "-").to_owned(), Some(Paint::Faint)),
         count => (sentences::thousands(count), Some(Paint::Limit)),
     }
 }
 
-fn of_pool(view: &View<'_>, pool: &Pool, shown: usize, column: Column, width: usize) -> Text {
+fn pool_cell(view: &View<'_>, pool: &Pool, shown: usize, column: Column, width: usize) -> Text {
     let row = &pool.row;
     match column {
-        Column::Pool => (view.theme.plain(&pool.name), None),
+        Column::Pool => (view.theme.printable(&pool.name), None),
         Column::KubeProxies if row.kube_proxies.is_empty() => ("-".to_owned(), Some(Paint::Faint)),
-        Column::KubeProxies => (view.theme.plain(&bars::minors(&row.kube_proxies)), None),
+        Column::KubeProxies => (view.theme.printable(&bars::minors_text(&row.kube_proxies)), None),
         Column::Why if pool.why.is_skew() => (pool.why.text(), Some(Paint::Bad)),
         Column::Why => (pool.why.text(), Some(Paint::Limit)),
         Column::Nodes if shown < row.nodes => {
@@ -179,68 +185,72 @@ fn of_pool(view: &View<'_>, pool: &Pool, shown: usize, column: Column, width: us
         }
         Column::Nodes => (sentences::thousands(row.nodes), None),
         Column::Kubelets => {
-            let text = bars::line_within(pool, width, view.theme.is_utf8());
+            let text = bars::kubelet_counts_within(pool, width, view.theme.is_utf8());
             (text, (pool.stragglers > 0).then_some(Paint::Limit))
         }
-        Column::Now => state(view, row.now),
+        Column::Now => state_cell(view, row.now),
         Column::Hop(place) => row
             .hops
             .get(place)
-            .map_or_else(Default::default, |hop| state(view, *hop)),
+            .map_or_else(Default::default, |hop| state_cell(view, *hop)),
         Column::GoodUntil => match row.good_until {
             _ if row.judged == 0 => ("-".to_owned(), Some(Paint::Faint)),
             _ if row.is_out_today => ("out today".to_owned(), Some(Paint::Bad)),
-            Some(minor) if row.half_unread => (view.theme.plain(&format!("≤{minor}")), None),
+            Some(minor) if row.half_unread => (view.theme.printable(&format!("≤{minor}")), None),
             Some(minor) => (
                 view.tables.report.good_until.of_pool(row, minor).to_string(),
                 None,
             ),
             None => ("?".to_owned(), Some(Paint::Newer)),
         },
-        Column::ToUpgrade => number(view, pool.to_upgrade),
-        Column::Cordoned => number(view, row.cordoned),
-        Column::NotReady => number(view, pool.not_ready),
-        Column::Steps => (view.theme.plain(&sentences::numbers(&row.steps)), None),
+        Column::ToUpgrade => count_cell(view, pool.to_upgrade),
+        Column::Cordoned => count_cell(view, row.cordoned),
+        Column::NotReady => count_cell(view, pool.not_ready),
+        Column::Steps => (view.theme.printable(&sentences::numbers(&row.steps)), None),
         _ => Text::default(),
     }
 }
 
-fn of_pair(view: &View<'_>, nodes: &[usize], column: Column, width: usize) -> Text {
+fn pair_cell(view: &View<'_>, nodes: &[usize], column: Column, width: usize) -> Text {
     let all = &view.tables.report.nodes;
-    let count = |is: fn(&NodeRow) -> bool| number(view, nodes.iter().filter(|&&node| is(&all[node])).count());
-    let (now, hops) = worst(&view.tables.report, nodes);
+    let count =
+        |is: fn(&NodeRow) -> bool| count_cell(view, nodes.iter().filter(|&&node| is(&all[node])).count());
+    let (now, hops) = worst_states(&view.tables.report, nodes);
     match column {
         Column::Nodes => (sentences::thousands(nodes.len()), None),
-        Column::Now => state(view, now),
+        Column::Now => state_cell(view, now),
         Column::Hop(place) => hops
             .get(place)
-            .map_or_else(Default::default, |hop| state(view, *hop)),
+            .map_or_else(Default::default, |hop| state_cell(view, *hop)),
         Column::Cordoned => count(|node| node.cordoned),
         Column::NotReady => count(|node| node.ready == Some(false)),
         // The rows may differ in a suffix alone.
-        Column::Kubelet => (view.theme.plain(node_rows::kubelet(&all[nodes[0]])), None),
-        Column::KubeProxy => (view.theme.plain(&node_rows::kube_proxy(&all[nodes[0]])), None),
+        Column::Kubelet => (view.theme.printable(node_rows::kubelet(&all[nodes[0]])), None),
+        Column::KubeProxy => (view.theme.printable(&node_rows::kube_proxy(&all[nodes[0]])), None),
         _ => nodes.first().map_or_else(Default::default, |first| {
-            of_node(view, &all[*first], column, width)
+            node_cell(view, &all[*first], column, width)
         }),
     }
 }
 
-fn of_node(view: &View<'_>, node: &NodeRow, column: Column, width: usize) -> Text {
+fn node_cell(view: &View<'_>, node: &NodeRow, column: Column, width: usize) -> Text {
     let optional = |text: Option<&str>| match text {
-        Some(text) => (view.theme.plain(text), None),
+        Some(text) => (view.theme.printable(text), None),
         None => ("-".to_owned(), Some(Paint::Faint)),
     };
     let cell = |cell: &crate::report::Cell| {
-        let mark = view.theme.mark(cell.state);
+        let mark = view.theme.sign_of(cell.state);
         let text = node_rows::distances(cell).map_or_else(|| mark.to_owned(), |far| format!("{mark} {far}"));
         (text, Some(Paint::of_state(cell.state)))
     };
     match column {
         // The names in a pool differ at their end.
         Column::Node => {
-            let name = view.theme.plain(view.tables.short_name(node));
-            (shortened(&name, width, view.theme.or("…", "...")), None)
+            let name = view.theme.printable(view.tables.short_name(node));
+            (
+                shortened(&name, width, view.theme.utf8_or_ascii("…", "...")),
+                None,
+            )
         }
         Column::Pool => optional(node.pool.as_deref().or(Some(view.tables.unpooled))),
         Column::Zone => optional(node.zone.as_deref()),
@@ -249,16 +259,24 @@ fn of_node(view: &View<'_>, node: &NodeRow, column: Column, width: usize) -> Tex
             status if node.is_judged() => (status.to_owned(), Some(Paint::Limit)),
             status => (status.to_owned(), Some(Paint::Faint)),
         },
-        Column::Kubelet => (view.theme.plain(&releases(node_rows::kubelet(node))), None),
-        Column::KubeProxy => (view.theme.plain(&releases(&node_rows::kube_proxy(node))), None),
-        Column::Pair => (node_rows::pair(node), None),
+        Column::Kubelet => (
+            view.theme
+                .printable(&without_vendor_suffixes(node_rows::kubelet(node))),
+            None,
+        ),
+        Column::KubeProxy => (
+            view.theme
+                .printable(&without_vendor_suffixes(&node_rows::kube_proxy(node))),
+            None,
+        ),
+        Column::Pair => (node_rows::pair_distance(node), None),
         Column::Now => cell(&node.now),
         Column::Hop(place) => node.hops.get(place).map_or_else(Default::default, cell),
         Column::GoodUntil => {
             let is_out = node.is_out_today && node.is_judged();
             (
                 view.theme
-                    .plain(&node_rows::good_until(node, &view.tables.report)),
+                    .printable(&node_rows::good_until(node, &view.tables.report)),
                 is_out.then_some(Paint::Bad),
             )
         }

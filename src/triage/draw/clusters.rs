@@ -4,7 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 
-use super::columns::{line, window};
+use super::columns::{draw_cells, visible_rows};
 use super::page::{Page, Writer};
 use super::theme::Theme;
 use crate::render::fleet::columns::Column;
@@ -19,8 +19,8 @@ use crate::triage::keys::{Binding, bindings};
 /// The cells of a cluster, in the order of [`Column::ALL`].
 pub(in crate::triage) type Cells = [String; Column::ALL.len()];
 
-/// The lines for the verdict of one cluster.
-const DETAIL: u16 = 3;
+/// The number of lines for the verdict of the cluster under the cursor.
+const VERDICT_LINES: u16 = 3;
 
 pub(in crate::triage) struct ClustersView<'a> {
     pub(in crate::triage) fleet: &'a Fleet,
@@ -39,12 +39,12 @@ pub(in crate::triage) fn draw_clusters(view: &ClustersView<'_>, theme: &Theme, b
         buffer.set_stringn(
             0,
             y,
-            theme.clip(&theme.plain(text), width),
+            theme.clip(&theme.printable(text), width),
             width,
-            theme.ink(Some(paint)),
+            theme.style_for(Some(paint)),
         );
     };
-    if area.width < 20 || area.height < DETAIL + 6 {
+    if area.width < 20 || area.height < VERDICT_LINES + 6 {
         return text(0, "too small", Paint::Faint);
     }
     text(0, &row::summary(view.fleet), Paint::Strong);
@@ -68,42 +68,45 @@ pub(in crate::triage) fn draw_clusters(view: &ClustersView<'_>, theme: &Theme, b
             page.field(shown, does, None);
         }
     } else if let Some(index) = view.shown.get(view.cursor) {
-        table(
+        draw_cluster_table(
             view,
             theme,
             Rect {
-                height: below.height - DETAIL - 1,
+                height: below.height - VERDICT_LINES - 1,
                 ..below
             },
             buffer,
         );
         let cluster = &view.fleet.rows[*index];
-        page.text(&row::line(cluster), Some(Paint::of_verdict(row::weight(cluster))));
-        (below.y, below.height) = (below.bottom() - DETAIL, DETAIL);
-        page.lines.truncate(usize::from(DETAIL));
+        page.text(
+            &row::line(cluster),
+            Some(Paint::of_verdict(row::shown_verdict(cluster))),
+        );
+        (below.y, below.height) = (below.bottom() - VERDICT_LINES, VERDICT_LINES);
+        page.lines.truncate(usize::from(VERDICT_LINES));
     } else {
         page.text("no cluster matches (Esc shows all)", Some(Paint::Faint));
     }
     Page::new(page.lines, 0).draw(below, buffer, theme);
 }
 
-fn table(view: &ClustersView<'_>, theme: &Theme, area: Rect, buffer: &mut Buffer) {
-    let dots = theme.or("…", "...");
-    let cell = |index: usize, column: Column| theme.plain(&view.cells[index][column as usize]);
+fn draw_cluster_table(view: &ClustersView<'_>, theme: &Theme, area: Rect, buffer: &mut Buffer) {
+    let dots = theme.utf8_or_ascii("…", "...");
+    let cell = |index: usize, column: Column| theme.printable(&view.cells[index][column as usize]);
     let layout = Layout::of(view.fleet, usize::from(area.width) - 2, dots, cell);
     let columns = || layout.columns.iter().copied();
     let heads = columns().map(|(column, width)| ((column.head().to_owned(), Some(Paint::Faint)), width));
-    line(theme, (2, area.y), buffer, Style::new(), (GAP, heads));
-    let visible = window(view.shown.len(), view.cursor, usize::from(area.height) - 1);
+    draw_cells(theme, (2, area.y), buffer, Style::new(), (GAP, heads));
+    let visible = visible_rows(view.shown.len(), view.cursor, usize::from(area.height) - 1);
     for (y, position) in (area.y + 1..).zip(visible) {
         let index = view.shown[position];
         let mut style = Style::new();
         if position == view.cursor {
             style = style.add_modifier(Modifier::REVERSED);
             buffer.set_style(Rect { y, height: 1, ..area }, style);
-            buffer.set_stringn(0, y, theme.or("▸", ">"), 1, style);
+            buffer.set_stringn(0, y, theme.utf8_or_ascii("▸", ">"), 1, style);
         }
-        let paint = Paint::of_verdict(row::weight(&view.fleet.rows[index]));
+        let paint = Paint::of_verdict(row::shown_verdict(&view.fleet.rows[index]));
         let cells = columns().map(|(column, width)| {
             let cell = match column {
                 Column::Cluster => layout.names[index].clone(),
@@ -111,6 +114,6 @@ fn table(view: &ClustersView<'_>, theme: &Theme, area: Rect, buffer: &mut Buffer
             };
             ((cell, (column == Column::Verdict).then_some(paint)), width)
         });
-        line(theme, (2, y), buffer, style, (GAP, cells));
+        draw_cells(theme, (2, y), buffer, style, (GAP, cells));
     }
 }

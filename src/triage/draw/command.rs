@@ -1,24 +1,24 @@
-//! Breaks a line of the shell into rows that, selected with the mouse and pasted, are that line.
+//! Wraps a shell command into rows, so that selecting them with the mouse and pasting them gives the same command.
 
 use unicode_width::UnicodeWidthStr as _;
 
 const INDENT: usize = 2;
 /// How much further the later rows are indented.
-const HANGING: usize = 4;
+const HANGING_INDENT: usize = 4;
 
 /// A character, with the backslash that escapes it.
-struct Sign {
+struct ShellChar {
     text: String,
-    /// Whether a single quote is open after it. A backslash would be text there.
+    /// Whether a single quote is open after this character. A backslash would be text there.
     is_quoted: bool,
 }
 
-/// The rows of a line. Each that goes on has `\` in the last column, because a terminal would copy the blanks after an
-/// earlier one.
-pub(super) fn rows(line: &str, width: usize) -> Vec<String> {
+/// Wraps a shell command into rows. Each row that is continued has `\` in the last column, because a terminal would copy
+/// the blanks after an earlier one.
+pub(super) fn wrap_command(line: &str, width: usize) -> Vec<String> {
     let indent = INDENT + line.len() - line.trim_start().len();
-    let signs = signs(line.trim());
-    let words: Vec<&[Sign]> = signs.split(|it| it.text == " " && !it.is_quoted).collect();
+    let shell_chars = split_shell_chars(line.trim());
+    let words: Vec<&[ShellChar]> = shell_chars.split(|it| it.text == " " && !it.is_quoted).collect();
     let texts: Vec<String> = (words.iter())
         .map(|word| word.iter().map(|it| &*it.text).collect())
         .collect();
@@ -30,12 +30,12 @@ pub(super) fn rows(line: &str, width: usize) -> Vec<String> {
             next.filter(|next| text.starts_with('-') && !text.contains('=') && !next.starts_with('-'));
         let pair = value.map(|value| text.width() + 1 + value.width());
         let needed = pair
-            .filter(|pair| indent + HANGING + pair <= room)
+            .filter(|pair| indent + HANGING_INDENT + pair <= room)
             .unwrap_or(text.width());
         match rows.last_mut() {
             Some(row) if row.width() + 1 + needed <= room => row.extend([" ", text]),
-            Some(_) => rows.extend(begun(word, indent + HANGING, width - 1)),
-            None => rows = begun(word, indent, width - 1),
+            Some(_) => rows.extend(start_row_with_word(word, indent + HANGING_INDENT, width - 1)),
+            None => rows = start_row_with_word(word, indent, width - 1),
         }
     }
     for row in rows.iter_mut().rev().skip(1) {
@@ -45,8 +45,8 @@ pub(super) fn rows(line: &str, width: usize) -> Vec<String> {
     rows
 }
 
-fn signs(line: &str) -> Vec<Sign> {
-    let (mut signs, mut quote, mut chars) = (Vec::new(), None, line.chars());
+fn split_shell_chars(line: &str) -> Vec<ShellChar> {
+    let (mut shell_chars, mut quote, mut chars) = (Vec::new(), None, line.chars());
     while let Some(c) = chars.next() {
         let mut text = c.to_string();
         match (quote, c) {
@@ -56,30 +56,32 @@ fn signs(line: &str) -> Vec<Sign> {
             _ => {}
         }
         let is_quoted = quote == Some('\'');
-        signs.push(Sign { text, is_quoted });
+        shell_chars.push(ShellChar { text, is_quoted });
     }
-    signs
+    shell_chars
 }
 
-/// The rows of a word that begins one. It is indented less if that saves a row, or if a row before a cut would not be
-/// full: the blank there would end the word.
-fn begun(word: &[Sign], indent: usize, room: usize) -> Vec<String> {
+/// Lays out a word that begins a new row. The word is indented less if that saves a row, or if a row before a cut would
+/// not be full: the blank there would end the word.
+fn start_row_with_word(word: &[ShellChar], indent: usize, room: usize) -> Vec<String> {
     let has_gap = |rows: &[String]| rows.iter().rev().skip(1).any(|row| row.width() < room);
-    let layouts = (1..=indent).rev().map(|indent| cut(word, indent, room));
+    let layouts = (1..=indent)
+        .rev()
+        .map(|indent| cut_word_into_rows(word, indent, room));
     layouts
         .min_by_key(|rows| (has_gap(rows), rows.len()))
         .unwrap_or_default()
 }
 
-/// A word that goes on in the first column wherever a row is full.
-fn cut(word: &[Sign], indent: usize, room: usize) -> Vec<String> {
+/// Cuts a word into rows. Wherever a row is full, the word continues in the first column of the next.
+fn cut_word_into_rows(word: &[ShellChar], indent: usize, room: usize) -> Vec<String> {
     let (mut rows, mut row, mut quote) = (Vec::new(), " ".repeat(indent), "");
-    for sign in word {
-        if row.width() + sign.text.width() + usize::from(sign.is_quoted) > room {
+    for shell_char in word {
+        if row.width() + shell_char.text.width() + usize::from(shell_char.is_quoted) > room {
             rows.push(std::mem::replace(&mut row, quote.to_owned()) + quote);
         }
-        row += &sign.text;
-        quote = if sign.is_quoted { "'" } else { "" };
+        row += &shell_char.text;
+        quote = if shell_char.is_quoted { "'" } else { "" };
     }
     rows.push(row);
     rows
@@ -99,8 +101,8 @@ mod tests {
             r"' south, west)'              \",
             r"  a-name-that-just-fits-a-row",
         ];
-        assert_eq!(rows(line, 30), expected);
-        assert_eq!(rows(line, line.len() + 2), [format!("  {line}")]);
+        assert_eq!(wrap_command(line, 30), expected);
+        assert_eq!(wrap_command(line, line.len() + 2), [format!("  {line}")]);
     }
 
     #[test]
@@ -108,7 +110,7 @@ mod tests {
         for end in ["='a b'", r#""it's\"\$""#, r"'a'\''b'", "'東京'"] {
             for length in 0..70 {
                 let line = format!("kubectl {}{end} last", "x".repeat(length));
-                let rows = rows(&line, 20);
+                let rows = wrap_command(&line, 20);
                 assert!(
                     rows.iter().rev().skip(1).all(|row| row.width() == 20),
                     "{rows:#?}"

@@ -2,7 +2,10 @@
 //! [`super::pool`].
 
 use super::columns::Text;
-use super::findings::{commands, findings, own_findings, risks, step_heading, step_lines, work};
+use super::findings::{
+    step_heading, step_lines, write_commands, write_findings, write_findings_of_nodes, write_risks,
+    write_work,
+};
 use super::page::Writer;
 use super::{View, pool};
 use crate::plan::steps::{Plan, Step};
@@ -10,38 +13,42 @@ use crate::render::advice::{rollback_cost, rollback_terms};
 use crate::render::terminal_style::Paint;
 use crate::render::{node_rows, sentences};
 use crate::report::{Cell, CellState, Evidence, FindingRow, NodeRow};
-use crate::triage::rows::{Rows, worst};
-use crate::triage::tables::NAMES;
+use crate::triage::rows::{Rows, worst_states};
+use crate::triage::tables::{NAMES, PairVersions};
 use crate::triage::work::Work;
 
 /// The details of the row under the cursor.
-pub(super) fn page(view: &View<'_>, width: usize) -> Writer {
+pub(super) fn details_page(view: &View<'_>, width: usize) -> Writer {
     let mut page = Writer::new(view.theme, width);
     let row = view.state.list().cursor;
     if row < view.rows.len() {
         match view.rows {
-            Rows::Pools(rows) => pool::write(view, &view.tables.pools[rows[row].0], width, &mut page),
+            Rows::Pools(rows) => {
+                pool::write_pool_details(view, &view.tables.pools[rows[row].0], width, &mut page);
+            }
             Rows::Pairs(name, pairs) => {
                 let pool = name.as_deref().unwrap_or(view.tables.unpooled);
-                let (kubelet, proxy) = &pairs[row].versions;
-                page.heading(&format!("pool {pool}: kubelet {kubelet}, kube-proxy {proxy}"));
-                nodes(view, &pairs[row].nodes, &mut page);
+                let PairVersions { kubelet, kube_proxy } = &pairs[row].versions;
+                page.heading(&format!(
+                    "pool {pool}: kubelet {kubelet}, kube-proxy {kube_proxy}"
+                ));
+                write_node_group(view, &pairs[row].nodes, &mut page);
             }
-            Rows::Nodes(rows) => write(view, rows[row], &mut page),
+            Rows::Nodes(rows) => write_node(view, rows[row], &mut page),
             Rows::Steps(_) => {
                 if let Some(plan) = view.base.report.whole_plan() {
-                    step(view, plan, row, &mut page);
+                    write_step(view, plan, row, &mut page);
                 }
             }
-            Rows::Instances(_) => instance(view, row, &mut page),
-            Rows::Gaps(_) => gap(view, row, &mut page),
+            Rows::Instances(_) => write_instance(view, row, &mut page),
+            Rows::Gaps(_) => write_gap(view, row, &mut page),
         }
     }
     page
 }
 
-/// A row of a list without columns.
-pub(super) fn row(view: &View<'_>, row: usize) -> Text {
+/// The text of a row in a list without columns: a step, an instance or a gap.
+pub(super) fn row_text(view: &View<'_>, row: usize) -> Text {
     let report = &view.tables.report;
     match view.rows {
         Rows::Steps(_) => {
@@ -82,7 +89,9 @@ pub(super) fn row(view: &View<'_>, row: usize) -> Text {
                 sentences::instance_version(one),
                 one.name
             );
-            let worst = of_instance(view, row).map(|finding| finding.severity).max();
+            let worst = findings_of_instance(view, row)
+                .map(|finding| finding.severity)
+                .max();
             (text, worst.map(Paint::of_severity))
         }
         Rows::Gaps(_) => {
@@ -95,10 +104,10 @@ pub(super) fn row(view: &View<'_>, row: usize) -> Text {
     }
 }
 
-/// The worst state at each minor, one on each line; `of` is the number of nodes.
-pub(super) fn cells(view: &View<'_>, nodes: &[usize], page: &mut Writer) {
+/// Writes the worst state of these nodes at each minor, one on each line, with the number of nodes in that state.
+pub(super) fn write_worst_states(view: &View<'_>, nodes: &[usize], page: &mut Writer) {
     let report = &view.tables.report;
-    let (now, hops) = worst(report, nodes);
+    let (now, hops) = worst_states(report, nodes);
     let count = |state: CellState, place: Option<usize>| {
         let is_so = |index: &&usize| {
             let row = &report.nodes[**index];
@@ -113,7 +122,7 @@ pub(super) fn cells(view: &View<'_>, nodes: &[usize], page: &mut Writer) {
     for (name, state, place) in
         today.chain(later.map(|(place, (minor, state))| (minor.to_string(), state, Some(place))))
     {
-        let mark = view.theme.mark(state);
+        let mark = view.theme.sign_of(state);
         let meaning = node_rows::meaning(state);
         let said = if mark == meaning {
             String::new()
@@ -129,25 +138,25 @@ pub(super) fn cells(view: &View<'_>, nodes: &[usize], page: &mut Writer) {
     }
 }
 
-/// The common properties of several nodes with the same versions, and their names.
-fn nodes(view: &View<'_>, nodes: &[usize], page: &mut Writer) {
-    cells(view, nodes, page);
+/// Writes the common properties of several nodes with the same versions, and their names.
+fn write_node_group(view: &View<'_>, nodes: &[usize], page: &mut Writer) {
+    write_worst_states(view, nodes, page);
     let all = &view.tables.report.nodes;
     let names: Vec<&str> = nodes.iter().map(|index| all[*index].name.as_str()).collect();
     page.field("nodes", &sentences::names(&names, 3 * NAMES), None);
-    own_findings(view, nodes, page);
+    write_findings_of_nodes(view, nodes, page);
     if let Some(first) = nodes.first() {
-        steps_of(view, &all[*first], page);
+        write_steps_of_node(view, &all[*first], page);
     }
 }
 
-fn step(view: &View<'_>, plan: &Plan, row: usize, page: &mut Writer) {
+fn write_step(view: &View<'_>, plan: &Plan, row: usize, page: &mut Writer) {
     let report = &view.base.report;
     let Some(step) = row.checked_sub(1).and_then(|place| plan.steps.get(place)) else {
         page.heading("The plan");
         page.text(&sentences::plan_heading(plan, &report.plan_facts), None);
         let pools = sentences::Pools::new(&report.nodes);
-        let outrun = (report.plan_facts.costly_outrun()).map(|it| sentences::outrun(it, &pools));
+        let outrun = (report.plan_facts.nodes_harmed_by_lag()).map(|it| sentences::outrun(it, &pools));
         for line in sentences::possible_moves(report, plan)
             .chain(outrun)
             .chain(sentences::may_stay(&report.plan_facts, &pools))
@@ -155,21 +164,21 @@ fn step(view: &View<'_>, plan: &Plan, row: usize, page: &mut Writer) {
         {
             page.text(&line, None);
         }
-        risks(report.risks().iter(), page);
+        write_risks(report.risks().iter(), page);
         let unnamed = report
             .findings
             .iter()
             .filter(|finding| finding.nodes.is_empty() && finding.rule.component.is_none());
-        findings(report, unnamed.cloned(), true, page);
+        write_findings(report, unnamed.cloned(), true, page);
         return;
     };
     page.heading(&step_heading(step));
     for line in step_lines(&view.base.report, step) {
         page.text(&line, None);
     }
-    risks(report.risks_at(step.number), page);
-    let work = Work::whole(report, step);
-    commands(view, &work, true, page);
+    write_risks(report.risks_at(step.number), page);
+    let work = Work::of_whole_step(report, step);
+    write_commands(view, &work, true, page);
     for note in &step.notes {
         page.field("note", &sentences::note(note, NAMES), Some(Paint::Limit));
     }
@@ -190,7 +199,7 @@ fn step(view: &View<'_>, plan: &Plan, row: usize, page: &mut Writer) {
 }
 
 /// The findings about an instance, with its own numbers.
-fn of_instance<'a>(view: &'a View<'_>, row: usize) -> impl Iterator<Item = FindingRow> + 'a {
+fn findings_of_instance<'a>(view: &'a View<'_>, row: usize) -> impl Iterator<Item = FindingRow> + 'a {
     let report = &view.tables.report;
     let instance = &report.control_plane.instances[row];
     let findings = report.findings.iter();
@@ -204,7 +213,7 @@ fn of_instance<'a>(view: &'a View<'_>, row: usize) -> impl Iterator<Item = Findi
     })
 }
 
-fn instance(view: &View<'_>, row: usize, page: &mut Writer) {
+fn write_instance(view: &View<'_>, row: usize, page: &mut Writer) {
     let report = &view.tables.report;
     let one = &report.control_plane.instances[row];
     page.heading(&format!("{} {}", one.component, one.name));
@@ -212,7 +221,7 @@ fn instance(view: &View<'_>, row: usize, page: &mut Writer) {
     page.field("node", one.node.as_deref().unwrap_or("-"), None);
     page.field("read from", sentences::instance_source(one.from), None);
     page.field("image", one.image.as_deref().unwrap_or(""), None);
-    findings(report, of_instance(view, row), true, page);
+    write_findings(report, findings_of_instance(view, row), true, page);
     let moved = view
         .base
         .report
@@ -229,7 +238,7 @@ fn instance(view: &View<'_>, row: usize, page: &mut Writer) {
     }
 }
 
-fn gap(view: &View<'_>, row: usize, page: &mut Writer) {
+fn write_gap(view: &View<'_>, row: usize, page: &mut Writer) {
     let report = &view.tables.report;
     let text = sentences::gap_in(&report.not_assessed[row], report);
     let paint = if text.required { Paint::Bad } else { Paint::Limit };
@@ -249,7 +258,7 @@ fn gap(view: &View<'_>, row: usize, page: &mut Writer) {
     }
 }
 
-pub(super) fn write(view: &View<'_>, index: usize, page: &mut Writer) {
+pub(super) fn write_node(view: &View<'_>, index: usize, page: &mut Writer) {
     let node = &view.tables.report.nodes[index];
     page.heading(&format!("node {}", node.name));
     let facts = [
@@ -262,7 +271,7 @@ pub(super) fn write(view: &View<'_>, index: usize, page: &mut Writer) {
             .then(|| "its kubelet is upgraded with the control plane".to_owned()),
     ];
     page.text(&facts.into_iter().flatten().collect::<Vec<_>>().join(" · "), None);
-    pool::why(view, &[index], false, page);
+    pool::write_node_problems(view, &[index], false, page);
     page.field("kubelet", node_rows::kubelet(node), None);
     if node.kube_proxy.is_empty() {
         page.field("kube-proxy", "none seen", Some(Paint::Faint));
@@ -290,15 +299,19 @@ pub(super) fn write(view: &View<'_>, index: usize, page: &mut Writer) {
         .zip(node.hops.iter());
     page.heading("kubelet/kube-proxy minors behind");
     for (name, cell) in std::iter::once((heading, &node.now)).chain(later) {
-        page.field(&name, &words(view, cell), Some(Paint::of_state(cell.state)));
+        page.field(
+            &name,
+            &describe_cell(view, cell),
+            Some(Paint::of_state(cell.state)),
+        );
     }
-    own_findings(view, &[index], page);
-    steps_of(view, node, page);
+    write_findings_of_nodes(view, &[index], page);
+    write_steps_of_node(view, node, page);
 }
 
 /// A cell with its sign, its numbers and their meaning.
-fn words(view: &View<'_>, cell: &Cell) -> String {
-    let mark = view.theme.mark(cell.state);
+fn describe_cell(view: &View<'_>, cell: &Cell) -> String {
+    let mark = view.theme.sign_of(cell.state);
     let numbers = node_rows::distances(cell).unwrap_or_default();
     let meaning = match node_rows::meaning(cell.state) {
         meaning if meaning == mark => "",
@@ -307,7 +320,7 @@ fn words(view: &View<'_>, cell: &Cell) -> String {
     format!("{mark} {numbers} {meaning}").trim_end().to_owned()
 }
 
-pub(super) fn steps_of(view: &View<'_>, node: &NodeRow, page: &mut Writer) {
+pub(super) fn write_steps_of_node(view: &View<'_>, node: &NodeRow, page: &mut Writer) {
     let moved = view
         .base
         .report
@@ -318,7 +331,7 @@ pub(super) fn steps_of(view: &View<'_>, node: &NodeRow, page: &mut Writer) {
         step.nodes.contains(&node.name) || step.kube_proxy_of.contains(&node.name)
     };
     for step in moved.filter(moves_it) {
-        work(
+        write_work(
             view,
             &Work::of(&view.base.report, step, node.pool.as_deref()),
             false,

@@ -4,33 +4,33 @@ use super::View;
 use super::page::Writer;
 use crate::advice::{Part, Variable};
 use crate::plan::steps::{Step, StepKind};
-use crate::render::advice::{paragraphs, pool_need, pool_versions};
+use crate::render::advice::{paragraphs, pool_versions, why_pool_moves};
 use crate::render::markup::{self, Span};
 use crate::render::sentences::{self, StepLine};
 use crate::render::terminal_style::Paint;
 use crate::report::{FindingRow, Judgement, NodeRow, Report};
 use crate::risks::Risk;
-use crate::triage::tables::FEW;
+use crate::triage::tables::MAX_NAMED;
 use crate::triage::work::{self, Work};
 
-/// The findings about these nodes, with only their numbers.
-pub(super) fn own_findings(view: &View<'_>, nodes: &[usize], page: &mut Writer) {
+/// Writes the findings about these nodes, with the numbers of only these nodes.
+pub(super) fn write_findings_of_nodes(view: &View<'_>, nodes: &[usize], page: &mut Writer) {
     let report = &view.tables.report;
     let rows: Vec<&NodeRow> = nodes.iter().map(|index| &report.nodes[*index]).collect();
     let own = report
         .findings
         .iter()
         .filter_map(|finding| finding.of_nodes(&rows));
-    findings(report, own, nodes.len() == 1, page);
+    write_findings(report, own, nodes.len() == 1, page);
 }
 
-/// The text of a finding or risk, with a mark if waivers cover it.
-pub(super) fn marked(text: String, is_accepted: bool) -> String {
+/// The text of a finding or risk, followed by "(accepted)" if waivers cover it.
+pub(super) fn with_accepted_suffix(text: String, is_accepted: bool) -> String {
     if is_accepted { text + " (accepted)" } else { text }
 }
 
-/// Findings with their rule and their waivers; with `in_full` also the numbers, the source and the remedy.
-pub(super) fn findings(
+/// Writes findings with their rule and their waivers; with `in_full` also the numbers, the source and the remedy.
+pub(super) fn write_findings(
     report: &Report,
     findings: impl Iterator<Item = FindingRow>,
     in_full: bool,
@@ -45,12 +45,12 @@ pub(super) fn findings(
         let paint = Some(Paint::of_severity(finding.severity));
         page.field(
             finding.severity.name(),
-            &marked(sentences::title(&finding.evidence), report.is_accepted(&finding)),
+            &with_accepted_suffix(sentences::title(&finding.evidence), report.is_accepted(&finding)),
             paint,
         );
         page.field("rule", &finding.key, None);
         let mut waivers = report.waivers_of(&finding);
-        for accepted in waivers.by_ref().take(FEW) {
+        for accepted in waivers.by_ref().take(MAX_NAMED) {
             page.field("waiver", &sentences::acceptance(accepted), None);
         }
         if let rest @ 1.. = waivers.count() {
@@ -64,8 +64,8 @@ pub(super) fn findings(
     }
 }
 
-/// One step for one pool: its own versions and deadline, its instructions and its commands.
-pub(super) fn work(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: &mut Writer) {
+/// Writes what one step does to one pool: the pool's own versions and deadline, its instructions and its commands.
+pub(super) fn write_work(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: &mut Writer) {
     let step = work.step;
     let what = match (step.kind, work.moves) {
         (StepKind::Kubelets, Some(own)) => {
@@ -76,7 +76,7 @@ pub(super) fn work(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: &mut
                     sentences::count(own.nodes(), "node")
                 },
                 pool_versions(own),
-                pool_need(own),
+                why_pool_moves(own),
             ];
             let parts: Vec<String> = parts.into_iter().filter(|part| !part.is_empty()).collect();
             parts.join(", ")
@@ -92,12 +92,12 @@ pub(super) fn work(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: &mut
         &(what + &after),
         Some(Paint::Strong),
     );
-    commands(view, work, is_copied, page);
+    write_commands(view, work, is_copied, page);
 }
 
-/// The commands and instructions of a step. The first command is moved before its notes, which would push it off the
-/// screen, unless it only waits for what they ask for.
-pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: &mut Writer) {
+/// Writes the commands and instructions of a step. The first command is moved before its notes, which would push it off
+/// the screen, unless it only waits for what they ask for.
+pub(super) fn write_commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: &mut Writer) {
     let earlier = work.tasks.first().copied().zip(work.notes.as_ref());
     let mut parts: Vec<_> = earlier.into_iter().chain(work.parts()).collect();
     let first = parts.iter().position(|(_, part)| matches!(part, Part::Block(_)));
@@ -107,14 +107,15 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
         parts[..=notes].rotate_right(1);
     }
     let see = (notes > Some(0)).then_some("see note");
-    let is_offered = is_copied && view.state.copies == 0 && work.out_of_turn().is_none();
-    let (all, mut number) = (work.blocks().len(), 0);
+    let is_offered = is_copied && view.state.copies == 0 && work.reason_not_to_run_now().is_none();
+    let (all, mut number) = (work.command_blocks().len(), 0);
     for (task, part) in parts {
         let block = match part {
             Part::Block(block) => block,
             Part::Instruction(lines) => {
-                paragraphs(lines)
-                    .for_each(|text| note(if text.starts_with("- ") { "" } else { "note" }, &text, page));
+                paragraphs(lines).for_each(|text| {
+                    write_note(if text.starts_with("- ") { "" } else { "note" }, &text, page);
+                });
                 continue;
             }
         };
@@ -123,7 +124,7 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
         let names: Vec<&str> = names
             .filter(|name| block.contains(&format!("{{{name}:?}}")))
             .collect();
-        let subject = work::subject(task, view.base.unpooled).filter(|_| work.moves.is_none());
+        let subject = work::task_subject_name(task, view.base.unpooled).filter(|_| work.moves.is_none());
         let hints = [
             subject.map(|name| format!("for {name}")),
             (is_offered && number == 1).then(|| "y copies it".to_owned()),
@@ -143,12 +144,12 @@ pub(super) fn commands(view: &View<'_>, work: &Work<'_>, is_copied: bool, page: 
         }
     }
     for line in work.recovery() {
-        note("if", line, page);
+        write_note("if", line, page);
     }
 }
 
-/// An instruction. A bold sentence in it has lines of its own.
-fn note(mut label: &str, text: &str, page: &mut Writer) {
+/// Writes an instruction. A bold sentence in it has lines of its own.
+fn write_note(mut label: &str, text: &str, page: &mut Writer) {
     for run in markup::spans(text).chunk_by(|one, next| one.is_bold() == next.is_bold()) {
         let text = run.iter().map(Span::plain).collect::<String>().replace('`', "");
         page.field(
@@ -178,10 +179,10 @@ pub(super) fn step_lines(report: &Judgement, step: &Step) -> Vec<String> {
         .collect()
 }
 
-/// Risks, each with what to do about it.
-pub(super) fn risks<'a>(risks: impl Iterator<Item = &'a Risk>, page: &mut Writer) {
+/// Writes risks, each with what to do about it.
+pub(super) fn write_risks<'a>(risks: impl Iterator<Item = &'a Risk>, page: &mut Writer) {
     for risk in risks {
-        let line = marked(sentences::risk::line(risk), risk.is_accepted());
+        let line = with_accepted_suffix(sentences::risk::line(risk), risk.is_accepted());
         page.field("risk", &line, Some(Paint::Limit));
         page.field("fix", &sentences::risk::remediation(risk), None);
     }

@@ -13,13 +13,13 @@ use crate::render::terminal_style::Paint;
 use crate::report::CellState;
 use crate::triage::state::{Screen, Tab};
 
-/// The meaning of each sign in the lists, the worst first.
-pub(super) fn legend(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
+/// Draws the meaning of each sign in the lists, the worst first.
+pub(super) fn draw_legend(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let pools = view.tables.pools.iter().map(|pool| &pool.row);
     let worst = pools.flat_map(|pool| pool.hops.iter().copied().chain([pool.now]));
     let states: BTreeSet<CellState> = worst.chain([CellState::Ok, CellState::AtLimit]).collect();
     let entries = states.into_iter().filter_map(|state| {
-        let (mark, meaning) = (view.theme.mark(state), node_rows::meaning(state));
+        let (mark, meaning) = (view.theme.sign_of(state), node_rows::meaning(state));
         let mark = (mark != meaning).then(|| view.theme.span(mark, Some(Paint::of_state(state))))?;
         Some([
             mark,
@@ -34,11 +34,11 @@ pub(super) fn legend(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     );
 }
 
-/// The warning for a command of a step that was just copied. Only the runbook has the checklist.
-pub(super) fn checklist_first(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
+/// Draws the warning for a command of a step that was just copied. Only the runbook has the checklist.
+pub(super) fn draw_checklist_warning(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let text = "First do \"Before you start\" of -o runbook: a step can erase data";
     let text = view.theme.clip(text, usize::from(area.width));
-    buffer.set_string(area.x, area.y, text, view.theme.ink(Some(Paint::Limit)));
+    buffer.set_string(area.x, area.y, text, view.theme.style_for(Some(Paint::Limit)));
 }
 
 pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
@@ -47,26 +47,26 @@ pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let state = view.state;
     let theme = &view.theme;
     if state.is_filtering {
-        let cursor = theme.or("▏", "_");
+        let cursor = theme.utf8_or_ascii("▏", "_");
         let shown = view.rows.len();
         let text = format!(
             "/{}{cursor}  ({shown} shown; Enter keeps, Esc clears)",
-            theme.plain(&state.filter)
+            theme.printable(&state.filter)
         );
-        buffer.set_stringn(area.x, y, text, width, theme.ink(Some(Paint::Strong)));
+        buffer.set_stringn(area.x, y, text, width, theme.style_for(Some(Paint::Strong)));
         return;
     }
     if let Some(message) = &state.message {
         let paint = if message.is_error { Paint::Bad } else { Paint::Good };
-        let text = theme.clip(&theme.plain(&message.text), width);
-        buffer.set_stringn(area.x, y, text, width, theme.ink(Some(paint)));
+        let text = theme.clip(&theme.printable(&message.text), width);
+        buffer.set_stringn(area.x, y, text, width, theme.style_for(Some(paint)));
         return;
     }
     // Help and quit are last, and always there.
     let size = |(key, hint): &Hint| key.width() + 1 + hint.len() + 2;
-    let mut room = (width + 2).saturating_sub(LAST.iter().map(size).sum());
+    let mut room = (width + 2).saturating_sub(HELP_AND_QUIT.iter().map(size).sum());
     let fits = |hint: &Hint| room.checked_sub(size(hint)).map(|left| room = left).is_some();
-    let hints = hints(view).into_iter().take_while(fits).chain(LAST);
+    let hints = key_hints(view).into_iter().take_while(fits).chain(HELP_AND_QUIT);
     let spans = hints.flat_map(|(key, hint)| {
         [
             theme.span(key, Some(Paint::Strong)),
@@ -79,13 +79,13 @@ pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
 /// A key, and what it does.
 type Hint = (&'static str, &'static str);
 
-const LAST: [Hint; 2] = [("?", "help"), ("q", "quit")];
+const HELP_AND_QUIT: [Hint; 2] = [("?", "help"), ("q", "quit")];
 
 /// The keys of the pane, the most useful first.
-fn hints(view: &View<'_>) -> Vec<Hint> {
+fn key_hints(view: &View<'_>) -> Vec<Hint> {
     let state = view.state;
     let (what_if, export) = (("w", "what if"), ("e", "export"));
-    let target = (view.theme.or("◂▸", "</>"), "target");
+    let target = (view.theme.utf8_or_ascii("◂▸", "</>"), "target");
     let (back, details, open) = (("Esc", "back"), ("i", "details"), ("Enter", "open"));
     let find = [
         ("/", "filter"),
@@ -101,7 +101,7 @@ fn hints(view: &View<'_>) -> Vec<Hint> {
     };
     let own = match &state.level().screen {
         Screen::Detail if state.tab == Tab::ControlPlane => vec![back, what_if],
-        Screen::Detail => vec![back, copy, (view.theme.or("↑↓", "j/k"), "scroll")],
+        Screen::Detail => vec![back, copy, (view.theme.utf8_or_ascii("↑↓", "j/k"), "scroll")],
         Screen::Pools => [&[copy, what_if, target, export, open, details][..], &find].concat(),
         Screen::Nodes(None) => [
             &[find[0], details, what_if, export, find[3], copy, target][..],
@@ -110,7 +110,7 @@ fn hints(view: &View<'_>) -> Vec<Hint> {
         .concat(),
         Screen::Versions(_) | Screen::Nodes(_) => vec![back, open, what_if, export, find[3], copy, target],
         Screen::Plan => vec![
-            (view.theme.or("↑↓", "j/k"), "step"),
+            (view.theme.utf8_or_ascii("↑↓", "j/k"), "step"),
             details,
             copy,
             target,

@@ -12,25 +12,30 @@ use crate::render::fleet::names;
 use crate::render::terminal_style::Paint;
 use crate::render::{node_rows, sentences, sign_of_headline};
 use crate::report::{Judgement, Mode, Report, Verdict};
-use crate::triage::progress::Roll;
+use crate::triage::progress::NodeChanges;
 use crate::triage::rows::{self, Rows};
 use crate::triage::state::{Freshness, Screen, State, Tab};
+use crate::triage::tables::PairVersions;
 
 pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let width = usize::from(area.width);
-    let below = [target(view, width), panes(view, width), list(view, width)];
-    for (y, line) in (area.y..).zip(verdict(view, area).into_iter().chain(below)) {
+    let below = [
+        target_line(view, width),
+        pane_tabs_line(view, width),
+        list_description_line(view, width),
+    ];
+    for (y, line) in (area.y..).zip(verdict_lines(view, area).into_iter().chain(below)) {
         buffer.set_line(area.x, y, &line, area.width);
     }
 }
 
-/// The answer, wrapped. It is cut only where it would take more than a fifth of the screen.
-pub(super) fn verdict(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
+/// The verdict, wrapped. It is cut only where it would take more than a fifth of the screen.
+pub(super) fn verdict_lines(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
     let (theme, report) = (&view.theme, &view.tables.report);
     let (headline, below) = sentences::first_lines(report);
     let (text, paint) = if view.state.is_imagined() {
-        // Neither the sign nor the colour of a real verdict.
-        (imagined(view), Paint::Newer)
+        // A what-if gets neither the sign nor the colour of a real verdict.
+        (what_if_verdict(view), Paint::Newer)
     } else if theme.is_utf8() {
         let text = format!("{} {headline}", sign_of_headline(report));
         (text, Paint::of_headline(report))
@@ -40,33 +45,33 @@ pub(super) fn verdict(view: &View<'_>, area: Rect) -> Vec<Line<'static>> {
     let (width, most) = (usize::from(area.width), usize::from(area.height / 5).max(1));
     let mut wrapped = theme.wrapped(&text, width);
     if !below.is_empty() && !view.state.is_imagined() {
-        // Without a line of their own, these clauses continue the answer.
+        // Without a line of their own, these clauses continue the verdict.
         let separator = if wrapped.lines().count() < most { "" } else { ";" };
         wrapped = format!(
             "{wrapped}{separator}\n  {}",
-            theme.clip(&theme.plain(&below.join("; ")), width.saturating_sub(2))
+            theme.clip(&theme.printable(&below.join("; ")), width.saturating_sub(2))
         );
     }
     let mut lines: Vec<String> = wrapped.splitn(most, '\n').map(str::to_owned).collect();
     if let Some(last) = lines.last_mut() {
         *last = theme.clip(&last.replace("\n ", ""), width);
     }
-    let styled = |line| Line::from(Span::styled(line, theme.ink(Some(paint))));
+    let styled = |line| Line::from(Span::styled(line, theme.style_for(Some(paint))));
     lines.into_iter().map(styled).collect()
 }
 
-/// The answer and the cluster, for the terminal that the view leaves.
-pub(in crate::triage) fn last_words(report: &Judgement, state: &State, theme: &Theme) -> String {
+/// The verdict and the description of the cluster, which stay on the terminal after the view closes.
+pub(in crate::triage) fn summary_after_exit(report: &Judgement, state: &State, theme: &Theme) -> String {
     let (headline, below) = sentences::first_lines(report);
     let lines = [headline].into_iter().chain(below);
     let lines = lines
         .chain([sentences::cluster_parts(report).join(" · ")])
-        .chain(stale(state));
+        .chain(stale_notice(state));
     let lines = lines.map(|line| theme.wrapped(&line, usize::from(state.size.0)) + "\n");
     lines.collect()
 }
 
-fn stale(state: &State) -> Option<String> {
+fn stale_notice(state: &State) -> Option<String> {
     let Freshness::Stale { seconds, why } = &state.freshness else {
         return None;
     };
@@ -74,8 +79,9 @@ fn stale(state: &State) -> Option<String> {
     Some(format!("STALE, last read {since}: {why}"))
 }
 
-/// The first line about a cluster that is only imagined. Its first words say so, because a narrow screen cuts the rest.
-fn imagined(view: &View<'_>) -> String {
+/// The first line about a cluster with what-ifs or walked steps. It begins with "WOULD BE", because a narrow screen cuts
+/// the rest.
+fn what_if_verdict(view: &View<'_>) -> String {
     let report = &view.tables.report;
     if view.state.walk == 0 && report.reached().is_none() {
         // The first line of a what-if has the difference from today.
@@ -88,7 +94,7 @@ fn imagined(view: &View<'_>) -> String {
         (None, _, Some(true)) => "IN POLICY",
         (None, _, Some(false)) => "OUT OF POLICY",
     };
-    let mut line = format!("WOULD BE {verdict} {}", condition(view.state));
+    let mut line = format!("WOULD BE {verdict} {}", what_if_condition(view.state));
     let out = report.out_today.nodes.len();
     if report.target.is_some() && out > 0 {
         let _ = write!(line, ", with {} out of policy", sentences::count(out, "node"));
@@ -96,8 +102,8 @@ fn imagined(view: &View<'_>) -> String {
     line
 }
 
-/// What is imagined: "after step 2", "if pool/gpu ran 1.35", or both.
-pub(super) fn condition(state: &State) -> String {
+/// How the cluster that is shown differs from the real one: "after step 2", "if pool/gpu ran 1.35", or both.
+pub(super) fn what_if_condition(state: &State) -> String {
     let after = (state.walk > 0).then(|| format!("after step {}", state.walk));
     let marks = state
         .marks
@@ -108,7 +114,7 @@ pub(super) fn condition(state: &State) -> String {
     after.into_iter().chain(given).collect::<Vec<_>>().join(", ")
 }
 
-fn target(view: &View<'_>, width: usize) -> Line<'static> {
+fn target_line(view: &View<'_>, width: usize) -> Line<'static> {
     let theme = &view.theme;
     let asked = view
         .base
@@ -119,15 +125,15 @@ fn target(view: &View<'_>, width: usize) -> Line<'static> {
     let target = asked.or(view.base.report.reached()).unwrap_or("none (today)");
     let mut spans = vec![
         theme.span("target ", Some(Paint::Faint)),
-        Span::raw(format!("{} ", theme.or("◂", "<"))),
+        Span::raw(format!("{} ", theme.utf8_or_ascii("◂", "<"))),
         theme.span(target, Some(Paint::Strong)),
-        Span::raw(format!(" {}", theme.or("▸", ">"))),
+        Span::raw(format!(" {}", theme.utf8_or_ascii("▸", ">"))),
     ];
     let mut add = |text: &str, paint: Paint| {
         spans.push(Span::raw("  "));
         spans.push(theme.span(text, Some(paint)));
     };
-    if let Some(stale) = stale(view.state) {
+    if let Some(stale) = stale_notice(view.state) {
         add(&stale, Paint::Bad);
     }
     let steps = view.base.report.whole_plan().map_or(0, |plan| plan.steps.len());
@@ -161,7 +167,7 @@ fn target(view: &View<'_>, width: usize) -> Line<'static> {
         );
     }
     let total = view.state.progress.as_ref().map(|progress| progress.total);
-    if let Some(roll) = total.filter(|roll| *roll != Roll::default()) {
+    if let Some(roll) = total.filter(|roll| *roll != NodeChanges::default()) {
         add(
             &roll.text(),
             if roll.is_problem() {
@@ -174,13 +180,13 @@ fn target(view: &View<'_>, width: usize) -> Line<'static> {
     let room = width.saturating_sub(spans.iter().map(Span::width).sum::<usize>() + 2);
     spans.extend([
         Span::raw("  "),
-        theme.span(&cluster(view, room), Some(Paint::Faint)),
+        theme.span(&cluster_name(view, room), Some(Paint::Faint)),
     ]);
     Line::from(spans)
 }
 
 /// The name of the cluster, shortened as in the list of clusters.
-fn cluster(view: &View<'_>, width: usize) -> String {
+fn cluster_name(view: &View<'_>, width: usize) -> String {
     let source = &view.base.report.source;
     let own = match source.mode {
         Mode::Example => "built-in example",
@@ -191,11 +197,11 @@ fn cluster(view: &View<'_>, width: usize) -> String {
         all.push(own);
         all.len() - 1
     });
-    let all: Vec<String> = all.into_iter().map(|name| view.theme.plain(name)).collect();
-    names::within(&all, width, view.theme.or("…", "...")).swap_remove(place)
+    let all: Vec<String> = all.into_iter().map(|name| view.theme.printable(name)).collect();
+    names::within(&all, width, view.theme.utf8_or_ascii("…", "...")).swap_remove(place)
 }
 
-fn panes(view: &View<'_>, width: usize) -> Line<'static> {
+fn pane_tabs_line(view: &View<'_>, width: usize) -> Line<'static> {
     let gaps = view.tables.report.not_assessed.len();
     let is_narrow = width < 70;
     let mut spans = Vec::new();
@@ -213,7 +219,7 @@ fn panes(view: &View<'_>, width: usize) -> Line<'static> {
         let text = format!(" {} {name}{count} ", tab.index() + 1);
         let style = if tab == view.state.tab {
             view.theme
-                .ink(Some(Paint::Strong))
+                .style_for(Some(Paint::Strong))
                 .add_modifier(Modifier::REVERSED)
         } else {
             view.theme.faint()
@@ -224,7 +230,7 @@ fn panes(view: &View<'_>, width: usize) -> Line<'static> {
 }
 
 /// Describes the list: the current place, the filters and the order.
-fn list(view: &View<'_>, width: usize) -> Line<'static> {
+fn list_description_line(view: &View<'_>, width: usize) -> Line<'static> {
     let state = view.state;
     let mut parts = Vec::new();
     for level in state.levels() {
@@ -232,13 +238,15 @@ fn list(view: &View<'_>, width: usize) -> Line<'static> {
             Screen::Pools => "pools".to_owned(),
             Screen::Versions(pool) => format!("pool {}", pool.as_deref().unwrap_or(view.tables.unpooled)),
             Screen::Nodes(None) => "all nodes".to_owned(),
-            Screen::Nodes(Some((_, (kubelet, proxy)))) => format!("kubelet {kubelet}, kube-proxy {proxy}"),
+            Screen::Nodes(Some((_, PairVersions { kubelet, kube_proxy }))) => {
+                format!("kubelet {kubelet}, kube-proxy {kube_proxy}")
+            }
             Screen::Plan => view
                 .base
                 .report
                 .whole_plan()
                 .map_or("plan".to_owned(), sentences::plan_counts),
-            Screen::ControlPlane => control_plane(&view.tables.report),
+            Screen::ControlPlane => control_plane_summary(&view.tables.report),
             Screen::NotAssessed => "not assessed".to_owned(),
             Screen::Detail => {
                 let row = state.list().cursor;
@@ -248,7 +256,7 @@ fn list(view: &View<'_>, width: usize) -> Line<'static> {
             }
         });
     }
-    let mut text = parts.join(view.theme.or(" › ", " > "));
+    let mut text = parts.join(view.theme.utf8_or_ascii(" › ", " > "));
     let all = match view.rows {
         Rows::Pools(_) => Some((view.tables.pools.len(), "pool")),
         Rows::Nodes(_) if state.list().screen == Screen::Nodes(None) => {
@@ -276,15 +284,15 @@ fn list(view: &View<'_>, width: usize) -> Line<'static> {
         let _ = write!(text, " · {} selected", sentences::thousands(state.selected.len()));
     }
     let screen = &state.list().screen;
-    if let Some(sort) = rows::sort_place(screen).and_then(|place| state.sorts[place]) {
+    if let Some(sort) = rows::sort_index(screen).and_then(|place| state.sorts[place]) {
         let way = if sort.descending { " (descending)" } else { "" };
-        let _ = write!(text, " · by {}{way}", cells::title(sort.column, view));
+        let _ = write!(text, " · by {}{way}", cells::column_heading(sort.column, view));
     }
-    let text = view.theme.clip(&view.theme.plain(&text), width);
-    Line::from(Span::styled(text, view.theme.ink(Some(Paint::Strong))))
+    let text = view.theme.clip(&view.theme.printable(&text), width);
+    Line::from(Span::styled(text, view.theme.style_for(Some(Paint::Strong))))
 }
 
-fn control_plane(report: &Report) -> String {
+fn control_plane_summary(report: &Report) -> String {
     let plane = &report.control_plane;
     let span = sentences::span(plane.oldest, plane.newest).unwrap_or_else(|| "version unknown".to_owned());
     let live = match (&plane.answers, plane.running) {

@@ -13,37 +13,38 @@ use crate::triage::tables::Tables;
 pub(in crate::triage) struct View<'a> {
     /// The report whose plan is shown.
     pub(in crate::triage) base: &'a Tables,
-    /// The same without the what-ifs.
+    /// The report on the real cluster, without the what-ifs.
     pub(in crate::triage) real: &'a Tables,
-    /// The report whose nodes are shown: the same, or that after some steps.
+    /// The report whose nodes are shown: `base`, or the report after the walked steps.
     pub(in crate::triage) tables: &'a Tables,
     pub(in crate::triage) rows: &'a Rows,
     pub(in crate::triage) state: &'a State,
     pub(in crate::triage) theme: Theme,
 }
 
-/// From these widths on, details are beside a list of texts, and beside a table. Otherwise they are below it.
+/// The least widths at which details are drawn beside a list of texts (`TWO_PANES`) and beside a table
+/// (`TWO_WIDE_PANES`). Otherwise they are below it.
 const TWO_PANES: u16 = 120;
 const TWO_WIDE_PANES: u16 = 160;
-/// The lines between the verdict and the list: target, panes and description.
-const HEAD: u16 = 3;
-/// The list must have at least this height for something else below it.
-const TWO_PARTS: u16 = 12;
-/// The lines that blocking pools leave for the reason and the command of one of them.
-const POOL_DETAILS: u16 = 10;
+/// The number of lines between the verdict and the list: target, panes and description.
+const HEAD_LINES: u16 = 3;
+/// The least height of an area that is divided into a list and a part below it.
+const MIN_SPLIT_HEIGHT: u16 = 12;
+/// The number of lines that a long list of blocking pools leaves free for the reason and the command of one pool.
+const POOL_DETAIL_LINES: u16 = 10;
 
-struct Places {
+struct Areas {
     list: Rect,
     detail: Option<Rect>,
-    /// The pools below the plan.
+    /// The area of the pools, below the plan.
     under: Option<Rect>,
     /// The line above the last one: the legend, or the warning for a copied command.
     legend: Option<Rect>,
 }
 
-fn places(view: &View<'_>, area: Rect) -> Places {
+fn divide_screen(view: &View<'_>, area: Rect) -> Areas {
     let state = view.state;
-    let head = HEAD + u16::try_from(head::verdict(view, area).len()).unwrap_or(1);
+    let head = HEAD_LINES + u16::try_from(head::verdict_lines(view, area).len()).unwrap_or(1);
     let is_detail = state.level().screen == Screen::Detail;
     let is_table = matches!(state.tab, Tab::Pools | Tab::Nodes);
     let has_signs = (is_table || state.tab == Tab::Plan) && !is_detail;
@@ -59,7 +60,7 @@ fn places(view: &View<'_>, area: Rect) -> Places {
         ..area
     };
     let (mut list, detail) = if is_detail {
-        // The mouse selects whole rows, so nothing may stand beside a command.
+        // The mouse selects whole rows, so nothing may be drawn beside a command.
         (Rect { height: 0, ..body }, Some(body))
     } else if area.width >= if is_table { TWO_WIDE_PANES } else { TWO_PANES } {
         let width = area.width * 58 / 100;
@@ -70,19 +71,19 @@ fn places(view: &View<'_>, area: Rect) -> Places {
         };
         (Rect { width, ..body }, Some(beside))
     } else if let Some(above) = height_above_details(view, body.height) {
-        let (list, below) = split(body, above);
-        // One line divides them.
-        (list, Some(split(below, 1).1))
+        let (list, below) = split_vertically(body, above);
+        // A line divides the list from the details.
+        (list, Some(split_vertically(below, 1).1))
     } else {
         (body, None)
     };
     let mut under = None;
-    if state.tab == Tab::Plan && list.height >= TWO_PARTS {
+    if state.tab == Tab::Plan && list.height >= MIN_SPLIT_HEIGHT {
         let wanted = u16::try_from(view.rows.len() + 2).unwrap_or(u16::MAX);
-        let (above, below) = split(list, wanted.min(list.height / 2));
+        let (above, below) = split_vertically(list, wanted.min(list.height / 2));
         (list, under) = (above, Some(below));
     }
-    Places {
+    Areas {
         list,
         detail,
         under,
@@ -90,7 +91,7 @@ fn places(view: &View<'_>, area: Rect) -> Places {
     }
 }
 
-/// The lines of the list if the details are below it; `None` if there is no room for both.
+/// The height of the list if the details are below it; `None` if there is no room for both.
 fn height_above_details(view: &View<'_>, body: u16) -> Option<u16> {
     // A filter does not move the details, so all rows count.
     let (rows, share) = match &view.state.list().screen {
@@ -98,19 +99,19 @@ fn height_above_details(view: &View<'_>, body: u16) -> Option<u16> {
         Screen::Pools => {
             let blocking = view.tables.pools.iter().filter(|pool| pool.why.is_skew()).count();
             let needed = u16::try_from(blocking + 1).unwrap_or(u16::MAX);
-            let share = needed.min(body.saturating_sub(POOL_DETAILS));
+            let share = needed.min(body.saturating_sub(POOL_DETAIL_LINES));
             (view.tables.pools.len(), share.max(body * 2 / 5))
         }
         // A long list of nodes needs a small screen for itself.
-        Screen::Nodes(None) if body < 2 * TWO_PARTS => return None,
+        Screen::Nodes(None) if body < 2 * MIN_SPLIT_HEIGHT => return None,
         Screen::Nodes(None) => (view.tables.report.nodes.len(), body * 3 / 5),
         _ => (view.rows.len(), body / 2),
     };
     let wanted = u16::try_from(rows + 1).unwrap_or(u16::MAX);
-    (body >= TWO_PARTS && view.rows.len() > 0).then_some(wanted.min(share))
+    (body >= MIN_SPLIT_HEIGHT && view.rows.len() > 0).then_some(wanted.min(share))
 }
 
-fn split(area: Rect, above: u16) -> (Rect, Rect) {
+fn split_vertically(area: Rect, above: u16) -> (Rect, Rect) {
     let below = Rect {
         y: area.y + above,
         height: area.height - above,
@@ -125,24 +126,24 @@ fn split(area: Rect, above: u16) -> (Rect, Rect) {
     )
 }
 
-fn screen(view: &View<'_>) -> Places {
-    places(view, Rect::new(0, 0, view.state.size.0, view.state.size.1))
+fn current_areas(view: &View<'_>) -> Areas {
+    divide_screen(view, Rect::new(0, 0, view.state.size.0, view.state.size.1))
 }
 
 /// How many rows or lines the keys for a page move over.
-pub(in crate::triage) fn rows_shown(view: &View<'_>) -> usize {
-    let places = screen(view);
+pub(in crate::triage) fn rows_in_page(view: &View<'_>) -> usize {
+    let places = current_areas(view);
     let scrolled = places
         .detail
         .filter(|_| view.state.level().screen == Screen::Detail);
     usize::from(scrolled.unwrap_or(places.list).height.saturating_sub(1))
 }
 
-pub(in crate::triage) fn last_scroll(view: &View<'_>) -> usize {
-    let Some(area) = screen(view).detail else {
+pub(in crate::triage) fn max_detail_scroll(view: &View<'_>) -> usize {
+    let Some(area) = current_areas(view).detail else {
         return 0;
     };
-    let lines = detail::page(view, usize::from(area.width)).lines.len();
+    let lines = detail::details_page(view, usize::from(area.width)).lines.len();
     lines.saturating_sub(usize::from(area.height))
 }
 
@@ -160,25 +161,25 @@ pub(in crate::triage) fn draw(view: &View<'_>, buffer: &mut Buffer) {
         return;
     }
     head::draw(view, area, buffer);
-    let places = places(view, area);
+    let places = divide_screen(view, area);
     if places.list.height > 0 {
         list::draw(view, places.list, buffer);
     }
     if let Some(area) = places.under {
-        list::pools_after(view, area, buffer);
+        list::draw_pools_below_plan(view, area, buffer);
     }
     if let Some(area) = places.detail {
         if area.y > places.list.y {
             let width = usize::from(area.width);
-            let line = view.theme.or("─", "-").repeat(width);
+            let line = view.theme.utf8_or_ascii("─", "-").repeat(width);
             buffer.set_stringn(area.x, area.y - 1, line, width, view.theme.faint());
         } else if places.list.height > 0 {
-            let line = view.theme.or("│", "|");
+            let line = view.theme.utf8_or_ascii("│", "|");
             for y in area.y..area.bottom() {
                 buffer.set_stringn(area.x - 2, y, line, 1, view.theme.faint());
             }
         }
-        let page = detail::page(view, usize::from(area.width));
+        let page = detail::details_page(view, usize::from(area.width));
         let is_open = view.state.level().screen == Screen::Detail;
         let (lines, hint) = if is_open {
             (page.lines, "")
@@ -186,12 +187,12 @@ pub(in crate::triage) fn draw(view: &View<'_>, buffer: &mut Buffer) {
             (page.preview(usize::from(area.height)), ": i shows all")
         };
         Page::new(lines, view.state.level().scroll)
-            .hinting(hint)
+            .with_hint(hint)
             .draw(area, buffer, &view.theme);
     }
     match places.legend {
-        Some(area) if view.state.copies > 0 => foot::checklist_first(view, area, buffer),
-        Some(area) => foot::legend(view, area, buffer),
+        Some(area) if view.state.copies > 0 => foot::draw_checklist_warning(view, area, buffer),
+        Some(area) => foot::draw_legend(view, area, buffer),
         None => {}
     }
     foot::draw(view, area, buffer);

@@ -4,41 +4,42 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 
-use super::columns::{Fit, MINOR, Text, fitted, line, window};
+use super::columns::{Fit, IMPORTANT_PRIORITY, Text, draw_cells, fit_column_widths, visible_rows};
 use super::{View, cells, detail};
 use crate::render::terminal_style::Paint;
-use crate::triage::rows::{Column, Rows, columns, keep_order};
+use crate::triage::rows::{Column, Rows, columns, sort_pools_as_in_real_cluster};
 use crate::triage::state::Screen;
 
 pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let screen = &view.state.list().screen;
     let cursor = view.state.list().cursor;
     if view.rows.len() == 0 {
-        let text = view
-            .theme
-            .clip(&view.theme.plain(&nothing(view)), usize::from(area.width));
+        let text = view.theme.clip(
+            &view.theme.printable(&empty_list_text(view)),
+            usize::from(area.width),
+        );
         buffer.set_stringn(area.x, area.y, text, usize::from(area.width), view.theme.faint());
         return;
     }
     let columns = columns(screen, view.tables);
     if columns.is_empty() {
-        for (y, row) in (area.y..).zip(window(view.rows.len(), cursor, usize::from(area.height))) {
+        for (y, row) in (area.y..).zip(visible_rows(view.rows.len(), cursor, usize::from(area.height))) {
             let line = Rect { y, height: 1, ..area };
-            text(
+            draw_text_row(
                 view,
                 line,
                 buffer,
                 (row == cursor, false),
-                &detail::row(view, row),
+                &detail::row_text(view, row),
             );
         }
         return;
     }
-    table(view, area, buffer, (&columns, Some(cursor)), view.rows);
+    draw_table(view, area, buffer, (&columns, Some(cursor)), view.rows);
 }
 
 /// The text for an empty list.
-fn nothing(view: &View<'_>) -> String {
+fn empty_list_text(view: &View<'_>) -> String {
     let report = &view.base.report;
     match view.rows {
         Rows::Steps(_) => match report.no_plan {
@@ -52,15 +53,21 @@ fn nothing(view: &View<'_>) -> String {
     }
 }
 
-/// The pools after the walked steps, below the plan.
-pub(super) fn pools_after(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
+/// Draws the pools as they are after the walked steps, below the plan.
+pub(super) fn draw_pools_below_plan(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let title = match view.state.walk {
         0 if view.state.marks.is_empty() => "The pools as they are".to_owned(),
         0 => "The pools with the what-ifs".to_owned(),
         step => format!("The pools after step {step}"),
     };
     let width = usize::from(area.width);
-    buffer.set_stringn(area.x, area.y, title, width, view.theme.ink(Some(Paint::Strong)));
+    buffer.set_stringn(
+        area.x,
+        area.y,
+        title,
+        width,
+        view.theme.style_for(Some(Paint::Strong)),
+    );
     let below = Rect {
         y: area.y + 1,
         height: area.height - 1,
@@ -68,36 +75,36 @@ pub(super) fn pools_after(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     };
     let sizes = view.tables.pools.iter().map(|pool| pool.nodes.len());
     let mut rows: Vec<_> = sizes.enumerate().collect();
-    keep_order(&mut rows, view.state, view.tables);
+    sort_pools_as_in_real_cluster(&mut rows, view.state, view.tables);
     let rows = Rows::Pools(rows);
     let columns = columns(&Screen::Pools, view.tables);
-    table(view, below, buffer, (&columns, None), &rows);
+    draw_table(view, below, buffer, (&columns, None), &rows);
 }
 
-fn table(
+fn draw_table(
     view: &View<'_>,
     area: Rect,
     buffer: &mut Buffer,
     (columns, cursor): (&[Column], Option<usize>),
     rows: &Rows,
 ) {
-    // Space for the signs of the cursor and the selection.
-    const SIGNS: usize = 2;
-    let room = usize::from(area.width).saturating_sub(SIGNS);
+    // Space for the glyphs of the cursor and the selection.
+    const GUTTER: usize = 2;
+    let room = usize::from(area.width).saturating_sub(GUTTER);
     let fits: Vec<Fit> = columns
         .iter()
-        .map(|column| cells::fit(*column, view, columns))
+        .map(|column| cells::column_width_and_priority(*column, view, columns))
         .collect();
     // The gaps become narrow before a column that matters is left out.
     let kept = |gap| {
-        let widths = fitted(&fits, room, gap);
+        let widths = fit_column_widths(&fits, room, gap);
         fits.iter()
             .zip(widths)
-            .filter(|(fit, width)| fit.keep >= MINOR && *width > 0)
+            .filter(|(fit, width)| fit.keep >= IMPORTANT_PRIORITY && *width > 0)
             .count()
     };
     let gap = if kept(1) > kept(2) { 1 } else { 2 };
-    let widths = fitted(&fits, room, gap);
+    let widths = fit_column_widths(&fits, room, gap);
     let shown: Vec<(Column, usize)> = columns
         .iter()
         .copied()
@@ -106,8 +113,8 @@ fn table(
         .collect();
     let head = shown
         .iter()
-        .map(|(column, width)| ((cells::title(*column, view), Some(Paint::Faint)), *width));
-    line(
+        .map(|(column, width)| ((cells::column_heading(*column, view), Some(Paint::Faint)), *width));
+    draw_cells(
         &view.theme,
         (area.x + 2, area.y),
         buffer,
@@ -115,7 +122,7 @@ fn table(
         (gap, head),
     );
     let height = usize::from(area.height).saturating_sub(1);
-    let seen = window(rows.len(), cursor.unwrap_or(0), height);
+    let seen = visible_rows(rows.len(), cursor.unwrap_or(0), height);
     for (y, row) in (area.y + 1..).zip(seen) {
         let is_here = cursor == Some(row);
         let style = if is_here {
@@ -125,30 +132,36 @@ fn table(
         };
         if is_here {
             buffer.set_style(Rect { y, height: 1, ..area }, style);
-            buffer.set_stringn(area.x, y, view.theme.or("▸", ">"), 1, style);
+            buffer.set_stringn(area.x, y, view.theme.utf8_or_ascii("▸", ">"), 1, style);
         }
         if cursor.is_some() && cells::is_selected(view, rows, row) {
-            buffer.set_stringn(area.x + 1, y, view.theme.or("●", "*"), 1, style);
+            buffer.set_stringn(area.x + 1, y, view.theme.utf8_or_ascii("●", "*"), 1, style);
         }
         let texts = shown
             .iter()
             .map(|(column, width)| (cells::cell(view, rows, row, *column, *width), *width));
-        line(&view.theme, (area.x + 2, y), buffer, style, (gap, texts));
+        draw_cells(&view.theme, (area.x + 2, y), buffer, style, (gap, texts));
     }
 }
 
-/// A row with a single text.
-fn text(view: &View<'_>, area: Rect, buffer: &mut Buffer, (is_here, _): (bool, bool), (text, paint): &Text) {
+/// Draws a row that has a single text instead of columns.
+fn draw_text_row(
+    view: &View<'_>,
+    area: Rect,
+    buffer: &mut Buffer,
+    (is_here, _): (bool, bool),
+    (text, paint): &Text,
+) {
     let style = if is_here {
-        view.theme.ink(*paint).add_modifier(Modifier::REVERSED)
+        view.theme.style_for(*paint).add_modifier(Modifier::REVERSED)
     } else {
-        view.theme.ink(*paint)
+        view.theme.style_for(*paint)
     };
     let width = usize::from(area.width).saturating_sub(2);
     if is_here {
         buffer.set_style(area, style);
-        buffer.set_stringn(area.x, area.y, view.theme.or("▸", ">"), 1, style);
+        buffer.set_stringn(area.x, area.y, view.theme.utf8_or_ascii("▸", ">"), 1, style);
     }
-    let text = view.theme.clip(&view.theme.plain(text), width);
+    let text = view.theme.clip(&view.theme.printable(text), width);
     buffer.set_stringn(area.x + 2, area.y, text, width, style);
 }

@@ -20,6 +20,6 @@ mod pool;
 mod theme;
 
 pub(super) use clusters::{Cells, ClustersView, draw_clusters};
-pub(super) use head::last_words;
-pub(super) use layout::{View, draw, last_scroll, rows_shown};
+pub(super) use head::summary_after_exit;
+pub(super) use layout::{View, draw, max_detail_scroll, rows_in_page};
 pub use theme::Theme;

@@ -12,43 +12,43 @@ use crate::render::Format;
 use crate::render::terminal_style::Paint;
 use crate::triage::keys::{TASKS, bindings};
 use crate::triage::state::{Export, Overlay};
-use crate::triage::what_if::flags;
+use crate::triage::what_if::assume_flags;
 
-const WIDEST: u16 = 76;
+const MAX_WIDTH: u16 = 76;
 
 pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     let Some(overlay) = &view.state.overlay else {
         return;
     };
-    let width = area.width.saturating_sub(4).min(WIDEST);
+    let width = area.width.saturating_sub(4).min(MAX_WIDTH);
     let inner = usize::from(width - 4);
     let mut scroll = 0;
     let (title, lines) = match overlay {
         Overlay::Help { scroll: at } => {
             scroll = *at;
-            ("Keys: Down shows more, Esc closes", help(view, inner))
+            ("Keys: Down shows more, Esc closes", help_lines(view, inner))
         }
         Overlay::Marks { cursor } => {
             scroll = cursor.saturating_sub(4);
             (
                 "What-ifs: u removes one, y copies the flags, Esc closes",
-                marks(view, *cursor, inner),
+                what_if_lines(view, *cursor, inner),
             )
         }
         Overlay::Formats { cursor, is_imagined } => {
             scroll = cursor.saturating_sub(4);
             (
                 "Write the report as: Enter chooses, Esc closes",
-                formats(view, *cursor, *is_imagined),
+                format_lines(view, *cursor, *is_imagined),
             )
         }
         Overlay::Minor { of } => {
             let mut page = Writer::new(view.theme, inner);
             page.text(&format!("What if {} ran", of.what), None);
             page.line(vec![
-                Span::raw(format!("  {} ", view.theme.or("◂", "<"))),
+                Span::raw(format!("  {} ", view.theme.utf8_or_ascii("◂", "<"))),
                 view.theme.span(&of.minor.to_string(), Some(Paint::Strong)),
-                Span::raw(format!(" {}", view.theme.or("▸", ">"))),
+                Span::raw(format!(" {}", view.theme.utf8_or_ascii("▸", ">"))),
             ]);
             (
                 "What if: Left and Right choose, Enter checks, Esc closes",
@@ -57,8 +57,11 @@ pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
         }
         Overlay::Path { what, text } => {
             let mut page = Writer::new(view.theme, inner);
-            page.text(&written(*what, view), None);
-            page.text(&format!("{text}{}", view.theme.or("▏", "_")), Some(Paint::Strong));
+            page.text(&describe_export(*what, view), None);
+            page.text(
+                &format!("{text}{}", view.theme.utf8_or_ascii("▏", "_")),
+                Some(Paint::Strong),
+            );
             (
                 "Write to a file: Enter writes, Ctrl-U clears, Esc closes",
                 page.lines,
@@ -82,7 +85,7 @@ pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
         width,
         height,
     };
-    frame(view, place, buffer, title);
+    draw_frame(view, place, buffer, title);
     let inside = Rect {
         x: place.x + 2,
         y: place.y + 1,
@@ -92,10 +95,10 @@ pub(super) fn draw(view: &View<'_>, area: Rect, buffer: &mut Buffer) {
     Page::new(lines, scroll).draw(inside, buffer, &view.theme);
 }
 
-fn frame(view: &View<'_>, place: Rect, buffer: &mut Buffer, title: &str) {
+fn draw_frame(view: &View<'_>, place: Rect, buffer: &mut Buffer, title: &str) {
     let theme = &view.theme;
     let width = usize::from(place.width);
-    let across = theme.or("─", "-").repeat(width - 2);
+    let across = theme.utf8_or_ascii("─", "-").repeat(width - 2);
     let blank = " ".repeat(width - 2);
     let [side, top_left, top_right, bottom_left, bottom_right] = if theme.is_utf8() {
         ["│", "┌", "┐", "└", "┘"]
@@ -115,10 +118,16 @@ fn frame(view: &View<'_>, place: Rect, buffer: &mut Buffer, title: &str) {
         buffer.set_stringn(place.x, y, line, width, style);
     }
     let title = theme.clip(&format!(" {title} "), width.saturating_sub(4));
-    buffer.set_stringn(place.x + 2, place.y, title, width, theme.ink(Some(Paint::Strong)));
+    buffer.set_stringn(
+        place.x + 2,
+        place.y,
+        title,
+        width,
+        theme.style_for(Some(Paint::Strong)),
+    );
 }
 
-fn help(view: &View<'_>, width: usize) -> Vec<Line<'static>> {
+fn help_lines(view: &View<'_>, width: usize) -> Vec<Line<'static>> {
     let keys = bindings().map(|binding| binding.shown.width()).max().unwrap_or(0);
     let room = width.saturating_sub(keys + 4).max(10);
     let mut lines = Vec::new();
@@ -128,7 +137,10 @@ fn help(view: &View<'_>, width: usize) -> Vec<Line<'static>> {
             for (place, part) in textwrap::wrap(binding.does, room).into_iter().enumerate() {
                 let key = if place == 0 { binding.shown } else { "" };
                 lines.push(Line::from(vec![
-                    Span::styled(format!("  {key:keys$}  "), view.theme.ink(Some(Paint::Strong))),
+                    Span::styled(
+                        format!("  {key:keys$}  "),
+                        view.theme.style_for(Some(Paint::Strong)),
+                    ),
                     Span::raw(part.into_owned()),
                 ]));
             }
@@ -138,13 +150,13 @@ fn help(view: &View<'_>, width: usize) -> Vec<Line<'static>> {
 }
 
 /// An item of a list in a dialog.
-fn choice(view: &View<'_>, text: &str, is_here: bool) -> Line<'static> {
-    let sign = if is_here {
-        view.theme.or("▸ ", "> ")
+fn choice_line(view: &View<'_>, text: &str, is_here: bool) -> Line<'static> {
+    let pointer = if is_here {
+        view.theme.utf8_or_ascii("▸ ", "> ")
     } else {
         "  "
     };
-    let line = Line::from(vec![Span::raw(sign), Span::raw(view.theme.plain(text))]);
+    let line = Line::from(vec![Span::raw(pointer), Span::raw(view.theme.printable(text))]);
     if is_here {
         line.patch_style(Modifier::REVERSED)
     } else {
@@ -152,48 +164,50 @@ fn choice(view: &View<'_>, text: &str, is_here: bool) -> Line<'static> {
     }
 }
 
-fn marks(view: &View<'_>, cursor: usize, width: usize) -> Vec<Line<'static>> {
+fn what_if_lines(view: &View<'_>, cursor: usize, width: usize) -> Vec<Line<'static>> {
     let marks = &view.state.marks;
     if marks.is_empty() {
         return vec![Line::from("none: w asks what if a row ran another minor")];
     }
     let list = marks.iter().enumerate();
     let mut lines: Vec<Line<'static>> = list
-        .map(|(place, mark)| choice(view, &format!("{} = {}", mark.what, mark.minor), place == cursor))
+        .map(|(place, mark)| choice_line(view, &format!("{} = {}", mark.what, mark.minor), place == cursor))
         .collect();
     let mut page = Writer::new(view.theme, width);
     page.heading("the same as flags");
-    page.text(&flags(marks), None);
+    page.text(&assume_flags(marks), None);
     lines.push(Line::default());
     lines.extend(page.lines);
     lines
 }
 
-fn formats(view: &View<'_>, cursor: usize, is_imagined: bool) -> Vec<Line<'static>> {
+fn format_lines(view: &View<'_>, cursor: usize, is_imagined: bool) -> Vec<Line<'static>> {
     let list = Format::ALL.iter().enumerate();
-    let list = list.map(|(place, format)| choice(view, format.name(), place == cursor));
+    let list = list.map(|(place, format)| choice_line(view, format.name(), place == cursor));
     let which = view.state.is_imagined().then(|| {
-        let text = format!("Tab switches: {}", exported(view, is_imagined));
+        let text = format!("Tab switches: {}", describe_exported_cluster(view, is_imagined));
         Line::from(view.theme.span(&text, Some(Paint::Newer)))
     });
     which.into_iter().chain(list).collect()
 }
 
-/// Which cluster an export is about.
-fn exported(view: &View<'_>, is_imagined: bool) -> String {
+/// Describes which cluster an export is about: today's, or that with the what-ifs and walked steps.
+fn describe_exported_cluster(view: &View<'_>, is_imagined: bool) -> String {
     if is_imagined {
         format!(
             "the cluster as it would be {}",
-            super::head::condition(view.state)
+            super::head::what_if_condition(view.state)
         )
     } else {
         "today's cluster".to_owned()
     }
 }
 
-fn written(what: Export, view: &View<'_>) -> String {
+fn describe_export(what: Export, view: &View<'_>) -> String {
     match what {
-        Export::Report { format, is_imagined } => format!("{}, as {format}", exported(view, is_imagined)),
+        Export::Report { format, is_imagined } => {
+            format!("{}, as {format}", describe_exported_cluster(view, is_imagined))
+        }
         Export::Selected => format!(
             "the names of {}, for --rollout-file",
             crate::render::sentences::count(view.state.selected.len(), "selected node")

@@ -11,16 +11,16 @@ use unicode_width::UnicodeWidthStr as _;
 use super::{Theme, command};
 use crate::render::terminal_style::Paint;
 
-const LABEL: usize = 10;
-/// So many lines of a command show what it does, and to which pool.
-const COMMAND_START: usize = 2;
+const LABEL_WIDTH: usize = 10;
+/// The number of lines at the start of a command that show what it does, and to which pool.
+const COMMAND_START_LINES: usize = 2;
 
-/// Collects the lines.
+/// Builds the lines of a page from headings, fields and commands, wrapped at a width.
 pub(super) struct Writer {
     theme: Theme,
     width: usize,
     pub(super) lines: Vec<Line<'static>>,
-    /// The lines that continue a wrapped text.
+    /// The indexes of the lines that continue a wrapped text.
     continued: Vec<usize>,
     /// The lines that check the variables of the main command, which follows them.
     guard: Option<Range<usize>>,
@@ -45,17 +45,18 @@ impl Writer {
     }
 
     pub(super) fn text(&mut self, text: &str, paint: Option<Paint>) {
-        self.wrapped("", text, paint);
+        self.push_wrapped("", text, paint);
     }
 
-    /// A label with its text; nothing if the text is empty.
+    /// Adds a label with its text; adds nothing if the text is empty.
     pub(super) fn field(&mut self, label: &str, text: &str, paint: Option<Paint>) {
         if !text.is_empty() {
-            self.wrapped(&format!("{label:LABEL$} "), text, paint);
+            self.push_wrapped(&format!("{label:LABEL_WIDTH$} "), text, paint);
         }
     }
 
-    /// The command that [`Self::preview`] keeps in view. If it `only_waits`, the text above it is the work and is never cut.
+    /// Adds the command that [`Self::preview`] keeps in view. If it `only_waits`, the text above it is the work and is
+    /// never cut.
     pub(super) fn main_command(&mut self, run: &str, only_waits: bool) {
         if only_waits {
             self.continued.clear();
@@ -75,7 +76,7 @@ impl Writer {
     /// and then the texts above it are cut, the last one first.
     pub(super) fn preview(mut self, height: usize) -> Vec<Line<'static>> {
         // The last line of the pane counts the rest.
-        let latest = height.saturating_sub(COMMAND_START + 1);
+        let latest = height.saturating_sub(COMMAND_START_LINES + 1);
         let Some(guard) = self.guard.filter(|guard| guard.end > latest) else {
             return self.lines;
         };
@@ -92,24 +93,24 @@ impl Writer {
         self.lines
     }
 
-    /// A command as it is typed, on one or several lines.
+    /// Adds a command as it is typed, on one or several lines.
     pub(super) fn command(&mut self, run: &str) {
-        // The block's own breaks are for another width.
+        // The block's own line breaks were made for another width, so they are removed.
         let parts: Vec<&str> = run.split(" \\\n").map(str::trim_start).collect();
         for line in parts.join(" ").lines() {
-            let rows = command::rows(&self.theme.plain(line), self.width);
+            let rows = command::wrap_command(&self.theme.printable(line), self.width);
             self.lines.extend(rows.into_iter().map(Line::from));
         }
     }
 
-    fn wrapped(&mut self, label: &str, text: &str, paint: Option<Paint>) {
-        let label = self.theme.plain(label);
+    fn push_wrapped(&mut self, label: &str, text: &str, paint: Option<Paint>) {
+        let label = self.theme.printable(label);
         let indent = label.chars().count();
         let room = self.width.saturating_sub(indent).max(10);
         let options = textwrap::Options::new(room)
             .word_separator(textwrap::WordSeparator::AsciiSpace)
             .word_splitter(textwrap::WordSplitter::NoHyphenation);
-        let plain = self.theme.plain(text);
+        let plain = self.theme.printable(text);
         // A long URL gets a whole row. Only one that is wider than the pane needs a second.
         let mut lines = Vec::new();
         for line in textwrap::wrap(&plain, options.clone().break_words(!plain.contains("https://"))) {
@@ -129,7 +130,7 @@ impl Writer {
             };
             self.lines.push(Line::from(vec![
                 Span::styled(before, self.theme.faint()),
-                Span::styled(line, self.theme.ink(paint)),
+                Span::styled(line, self.theme.style_for(paint)),
             ]));
         }
     }
@@ -143,7 +144,7 @@ impl Writer {
 pub(super) struct Page {
     lines: Vec<Line<'static>>,
     scroll: usize,
-    /// How to see the lines that do not fit.
+    /// The text that says how to see the lines that do not fit.
     hint: &'static str,
 }
 
@@ -156,7 +157,7 @@ impl Page {
         }
     }
 
-    pub(super) fn hinting(self, hint: &'static str) -> Self {
+    pub(super) fn with_hint(self, hint: &'static str) -> Self {
         Self { hint, ..self }
     }
 
@@ -171,7 +172,7 @@ impl Page {
         if scroll < last && height > 1 {
             let more = format!(
                 "{} {} more lines{}",
-                theme.or("↓", "v"),
+                theme.utf8_or_ascii("↓", "v"),
                 self.lines.len() - scroll - height + 1,
                 self.hint
             );

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::findings::{marked, own_findings, work};
+use super::findings::{with_accepted_suffix, write_findings_of_nodes, write_work};
 use super::page::Writer;
 use super::{View, bars, detail};
 use crate::inventory::component::Component;
@@ -12,14 +12,14 @@ use crate::render::terminal_style::Paint;
 use crate::render::{node_rows, sentences};
 use crate::report::{CellState, Evidence, FindingRow, Judgement, NodeRow, Report, Severity};
 use crate::risks::Risk;
-use crate::triage::tables::{FEW, Pool};
+use crate::triage::tables::{MAX_NAMED, Pool};
 use crate::triage::work;
 
-pub(super) fn write(view: &View<'_>, pool: &Pool, width: usize, page: &mut Writer) {
+pub(super) fn write_pool_details(view: &View<'_>, pool: &Pool, width: usize, page: &mut Writer) {
     let (row, report) = (&pool.row, &view.tables.report);
-    page.heading(&title(pool));
+    page.heading(&pool_title(pool));
     let progress = view.state.progress.as_ref();
-    if let Some(roll) = progress.and_then(|progress| progress.of(row.name.as_ref())) {
+    if let Some(roll) = progress.and_then(|progress| progress.changes_in_pool(row.name.as_ref())) {
         let paint = if roll.is_problem() {
             Paint::Bad
         } else {
@@ -27,10 +27,14 @@ pub(super) fn write(view: &View<'_>, pool: &Pool, width: usize, page: &mut Write
         };
         page.text(&format!("since the start: {}", roll.text()), Some(paint));
     }
-    if !why(view, &pool.nodes, true, page) && !why_of_components(report, pool, page) {
-        page.field("why", &without_finding(report, pool), None);
+    if !write_node_problems(view, &pool.nodes, true, page)
+        && !write_control_plane_problems(report, pool, page)
+    {
+        page.field("why", &status_without_finding(report, pool), None);
     }
-    if let Some(moving) = node_rows::moving_legend(pool.nodes.iter().map(|index| &report.nodes[*index])) {
+    if let Some(moving) =
+        node_rows::control_plane_kubelet_legend(pool.nodes.iter().map(|index| &report.nodes[*index]))
+    {
         page.field("skew", &moving, None);
     }
     let names = || pool.nodes.iter().map(|index| &report.nodes[*index].name);
@@ -45,12 +49,16 @@ pub(super) fn write(view: &View<'_>, pool: &Pool, width: usize, page: &mut Write
             0 => sentences::risk::line(risk),
             _ => sentences::risk::title(risk),
         };
-        page.field("risk", &marked(text, risk.is_accepted()), Some(Paint::Limit));
+        page.field(
+            "risk",
+            &with_accepted_suffix(text, risk.is_accepted()),
+            Some(Paint::Limit),
+        );
     }
-    match work::for_what_if((view.real, view.base), pool, view.state) {
+    match work::step_for_what_if((view.real, view.base), pool, view.state) {
         Some(Ok(own)) => {
             page.field("what if", "to make it true:", Some(Paint::Newer));
-            work(view, &own, true, page);
+            write_work(view, &own, true, page);
         }
         Some(Err(why)) => page.field("what if", &why, Some(Paint::Newer)),
         None if view.base.report.target.is_none()
@@ -60,23 +68,23 @@ pub(super) fn write(view: &View<'_>, pool: &Pool, width: usize, page: &mut Write
             page.field("step", "Right chooses a target, and shows the plan", None);
         }
         None => {
-            let steps = work::of_pool(&view.base.report, row.name.as_deref(), view.state.walk);
+            let steps = work::steps_for_pool(&view.base.report, row.name.as_deref(), view.state.walk);
             for (place, own) in steps.enumerate() {
-                work(view, &own, place == 0, page);
+                write_work(view, &own, place == 0, page);
             }
         }
     }
     for risk in risks {
         page.field("fix", &sentences::risk::remediation(risk), None);
     }
-    versions(view, pool, width, page);
+    write_versions(view, pool, width, page);
     page.heading("the worst node at each minor version");
-    detail::cells(view, &pool.nodes, page);
-    own_findings(view, &pool.nodes, page);
+    detail::write_worst_states(view, &pool.nodes, page);
+    write_findings_of_nodes(view, &pool.nodes, page);
 }
 
-/// "pool gpu · 4 nodes · 1 NotReady"
-fn title(pool: &Pool) -> String {
+/// The heading of a pool's details: "pool gpu · 4 nodes · 1 NotReady"
+fn pool_title(pool: &Pool) -> String {
     let row = &pool.row;
     let states = [
         (row.cordoned, "cordoned"),
@@ -89,10 +97,16 @@ fn title(pool: &Pool) -> String {
     parts.join(" · ")
 }
 
-/// What is wrong with these nodes, with the numbers; returns whether there is something. `is_named` adds their names.
-pub(super) fn why(view: &View<'_>, nodes: &[usize], is_named: bool, page: &mut Writer) -> bool {
+/// Writes what is wrong with these nodes, with the numbers; returns whether there is something. `is_named` adds their
+/// names.
+pub(super) fn write_node_problems(
+    view: &View<'_>,
+    nodes: &[usize],
+    is_named: bool,
+    page: &mut Writer,
+) -> bool {
     let report = &view.tables.report;
-    let on = |nodes: &[&str]| format!(" on {}", view.tables.few(nodes));
+    let on = |nodes: &[&str]| format!(" on {}", view.tables.names_or_count(nodes));
     let on = is_named.then_some(&on);
     let rows: Vec<&NodeRow> = nodes.iter().map(|index| &report.nodes[*index]).collect();
     let serious = report
@@ -122,21 +136,21 @@ pub(super) fn why(view: &View<'_>, nodes: &[usize], is_named: bool, page: &mut W
         finding.rule.component != Some(Component::KubeProxy) || !named.all(|row| follows(row, finding))
     });
     let mut lines: Vec<(String, Severity)> = Vec::new();
-    // The line of an accepted finding never stands for one that is not.
+    // The line of an accepted finding never replaces that of a finding that is not.
     let (accepted, open): (Vec<_>, Vec<_>) = own.iter().partition(|it| report.is_accepted(it));
     for finding in others {
         let is_accepted = report.is_accepted(finding);
         let alike = if is_accepted { &accepted } else { &open };
         let reasons = sentences::reasons(report, finding, alike, on).into_iter();
-        lines.extend(reasons.map(|reason| (marked(reason, is_accepted), finding.severity)));
+        lines.extend(reasons.map(|reason| (with_accepted_suffix(reason, is_accepted), finding.severity)));
     }
     if report.target.is_none() {
-        lines.extend(preview(report, &rows, on).map(|line| (line, Severity::Warning)));
+        lines.extend(next_minor_warnings(report, &rows, on).map(|line| (line, Severity::Warning)));
     }
-    if pairs.len() <= FEW {
+    if pairs.len() <= MAX_NAMED {
         lines.extend(pairs.iter().map(|it| {
             (
-                marked(sentences::title(&it.evidence), report.is_accepted(it)),
+                with_accepted_suffix(sentences::title(&it.evidence), report.is_accepted(it)),
                 it.severity,
             )
         }));
@@ -147,9 +161,9 @@ pub(super) fn why(view: &View<'_>, nodes: &[usize], is_named: bool, page: &mut W
         });
         let title = sentences::pairs_title(&apart.collect::<Vec<_>>(), rows.len());
         let is_accepted = pairs.iter().all(|it| report.is_accepted(it));
-        lines.push((marked(title, is_accepted), pairs[0].severity));
+        lines.push((with_accepted_suffix(title, is_accepted), pairs[0].severity));
     }
-    let below = view.tables.below_patch(nodes);
+    let below = view.tables.nodes_below_patch(nodes);
     if let Some(patch) = view.tables.patch().filter(|_| !below.is_empty()) {
         let on = on.map_or_default(|on| on(&below));
         lines.push((
@@ -164,8 +178,9 @@ pub(super) fn why(view: &View<'_>, nodes: &[usize], is_named: bool, page: &mut W
     !lines.is_empty()
 }
 
-/// Without a target there is no finding about the next minor, so the cells are read.
-fn preview(
+/// A line for each kubelet or kube-proxy minor that would be too far behind the next minor. Without a target there is no
+/// finding about that, so the cells are read.
+fn next_minor_warnings(
     report: &Report,
     rows: &[&NodeRow],
     on: Option<&impl Fn(&[&str]) -> String>,
@@ -190,7 +205,7 @@ fn preview(
     let next = report.columns.first().copied();
     behind.into_iter().filter_map(move |((name, minor), nodes)| {
         let (next, on) = (next?, on.map_or_default(|on| on(&nodes)));
-        // One minor version earlier they are within the policy.
+        // These nodes are within the policy one minor version earlier, so the limit is the distance minus one.
         let (far, limit) = (minor.distance(next), minor.distance(next).saturating_sub(1));
         Some(format!(
             "{name} {minor}{on} would be {far} behind {next} (limit {limit})"
@@ -198,8 +213,8 @@ fn preview(
     })
 }
 
-/// What is wrong with the control plane components on the nodes of a pool; returns whether there is something.
-fn why_of_components(report: &Report, pool: &Pool, page: &mut Writer) -> bool {
+/// Writes what is wrong with the control plane components on the nodes of a pool; returns whether there is something.
+fn write_control_plane_problems(report: &Report, pool: &Pool, page: &mut Writer) -> bool {
     let rows: Vec<&NodeRow> = pool.nodes.iter().map(|index| &report.nodes[*index]).collect();
     let serious = report
         .findings
@@ -211,13 +226,13 @@ fn why_of_components(report: &Report, pool: &Pool, page: &mut Writer) -> bool {
             if place == 0 { "why" } else { "" },
             Paint::of_severity(finding.severity),
         );
-        let title = marked(sentences::title(&finding.evidence), report.is_accepted(finding));
+        let title = with_accepted_suffix(sentences::title(&finding.evidence), report.is_accepted(finding));
         page.field(label, &title, Some(paint));
     }
     !own.is_empty()
 }
 
-fn without_finding(report: &Judgement, pool: &Pool) -> String {
+fn status_without_finding(report: &Judgement, pool: &Pool) -> String {
     let is_incomplete = report.not_assessed.iter().any(|gap| gap.required);
     let until = pool
         .row
@@ -233,7 +248,7 @@ fn without_finding(report: &Judgement, pool: &Pool) -> String {
     }
 }
 
-fn versions(view: &View<'_>, pool: &Pool, width: usize, page: &mut Writer) {
+fn write_versions(view: &View<'_>, pool: &Pool, width: usize, page: &mut Writer) {
     let row = &pool.row;
     page.heading("versions");
     if let Some(majority) = pool.majority.filter(|_| pool.stragglers > 0) {
@@ -243,17 +258,17 @@ fn versions(view: &View<'_>, pool: &Pool, width: usize, page: &mut Writer) {
         let older: Vec<&str> = older.map(|node| node.name.as_str()).collect();
         let text = format!(
             "older than the pool's majority, {majority}: {}",
-            view.tables.few(&older)
+            view.tables.names_or_count(&older)
         );
         page.text(&text, Some(Paint::Limit));
     }
     let (bar, is_utf8) = ((width / 3).min(30), view.theme.is_utf8());
     for (title, counts) in [("kubelet", &row.kubelets), ("kube-proxy", &row.kube_proxies)] {
         if counts.len() == 1 {
-            page.field(title, &bars::line(counts, is_utf8), None);
+            page.field(title, &bars::counts_line(counts, is_utf8), None);
             continue;
         }
-        for (place, line) in bars::lines(counts, bar, is_utf8).iter().enumerate() {
+        for (place, line) in bars::bar_lines(counts, bar, is_utf8).iter().enumerate() {
             page.field(if place == 0 { title } else { "" }, line, None);
         }
     }

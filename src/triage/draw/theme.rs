@@ -11,7 +11,7 @@ use crate::render;
 use crate::render::terminal_style::{Paint, TerminalStyle};
 use crate::report::CellState;
 
-/// What the terminal can show: colours, and signs beyond ASCII.
+/// What the terminal can show: colours, and characters beyond ASCII.
 #[derive(Clone, Copy, Debug)]
 pub struct Theme {
     color: bool,
@@ -35,7 +35,7 @@ impl Theme {
         }
     }
 
-    /// The same with these credentials masked.
+    /// This theme, but masking these credentials in every text.
     #[must_use]
     pub(crate) fn masking(self, masker: &'static RwLock<Masker>) -> Self {
         Self {
@@ -45,7 +45,7 @@ impl Theme {
     }
 
     /// `text`, escaped and with only those characters that can be shown.
-    pub(super) fn plain(&self, text: &str) -> String {
+    pub(super) fn printable(&self, text: &str) -> String {
         match self.masker {
             Some(masker) => {
                 let masker = masker.read().unwrap_or_else(PoisonError::into_inner);
@@ -56,16 +56,16 @@ impl Theme {
         }
     }
 
-    /// The first text if signs can be shown, else the second in ASCII.
-    pub(super) const fn or<'a>(&self, signs: &'a str, ascii: &'a str) -> &'a str {
-        if self.utf8 { signs } else { ascii }
+    /// The first text if the terminal can show UTF-8, else the second, which is ASCII.
+    pub(super) const fn utf8_or_ascii<'a>(&self, utf8: &'a str, ascii: &'a str) -> &'a str {
+        if self.utf8 { utf8 } else { ascii }
     }
 
     pub(super) const fn is_utf8(&self) -> bool {
         self.utf8
     }
 
-    pub(super) fn ink(&self, paint: Option<Paint>) -> Style {
+    pub(super) fn style_for(&self, paint: Option<Paint>) -> Style {
         let Some(paint) = paint else {
             return Style::new();
         };
@@ -80,15 +80,15 @@ impl Theme {
     }
 
     pub(super) fn faint(&self) -> Style {
-        self.ink(Some(Paint::Faint))
+        self.style_for(Some(Paint::Faint))
     }
 
     /// Escapes a text and adds its colour.
     pub(super) fn span(&self, text: &str, paint: Option<Paint>) -> Span<'static> {
-        Span::styled(self.plain(text), self.ink(paint))
+        Span::styled(self.printable(text), self.style_for(paint))
     }
 
-    pub(super) fn mark(&self, state: CellState) -> &'static str {
+    pub(super) fn sign_of(&self, state: CellState) -> &'static str {
         self.text.mark(state)
     }
 
@@ -96,7 +96,7 @@ impl Theme {
     pub(super) fn wrapped(&self, text: &str, width: usize) -> String {
         let mut style = self.text;
         style.width = Some(width);
-        style.wrapped(&self.plain(text), 0, 2)
+        style.wrapped(&self.printable(text), 0, 2)
     }
 
     /// Shortens a text to this width, with dots at the end. A number is left out whole, since its start is another number.

@@ -221,7 +221,7 @@ fn marked() -> Observed {
         },
         ReadGap::FileMayBeCut {
             at: at(),
-            sign: CutSign::LastObjectShort,
+            sign: CutClue::LastObjectShort,
         },
         ReadGap::SeveralServerVersions {
             answers: [(Some(version()), at()), (None, at())].into_iter().collect(),

@@ -168,7 +168,7 @@ fn report(inventory: &Inventory, policy: &Policy, question: &Question) -> Report
         mending: vec![Vec::new(); assessment.findings.len()],
         assessment,
         is_left: &|_| false,
-        failing_today: BTreeSet::new(),
+        keys_failing_today: BTreeSet::new(),
         fail_on_skip: false,
         expects: Expects::Move,
         accepted: Vec::new(),

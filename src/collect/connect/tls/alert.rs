@@ -11,12 +11,13 @@ use std::task::{Context, Poll, Waker, ready};
 use hyper::rt::{Read, ReadBufCursor, Write};
 use hyper_util::client::legacy::connect::{Connected, Connection};
 
-/// A connection whose failure is always reported by a read, and an alert only after a request was written.
+/// Wraps a connection so that a TLS alert is not lost. A failure is always reported by a read, and an alert only after a
+/// request was written.
 pub(crate) struct KeepAlert<S> {
     stream: S,
     has_request: bool,
-    /// An error of TLS from before the first request, and the reader that waits for it.
-    early: Option<(io::Error, Waker)>,
+    /// A TLS error that arrived before the first request, and the waker of the reader that waits for it.
+    early_error: Option<(io::Error, Waker)>,
 }
 
 impl<S> KeepAlert<S> {
@@ -24,19 +25,20 @@ impl<S> KeepAlert<S> {
         Self {
             stream,
             has_request: false,
-            early: None,
+            early_error: None,
         }
     }
 }
 
-fn is_tls(error: &io::Error) -> bool {
+fn is_tls_error(error: &io::Error) -> bool {
     error
         .get_ref()
         .is_some_and(<dyn std::error::Error + Send + Sync>::is::<rustls::Error>)
 }
 
-/// Lets a write to a closed socket pass. The read of the answer then fails at once, with the alert if there is one.
-fn unless_closed<T>(written: io::Result<T>, instead: T) -> io::Result<T> {
+/// Treats a write to a closed socket as successful. The read of the answer then fails at once, with the alert if there is
+/// one.
+fn ignore_closed_socket<T>(written: io::Result<T>, instead: T) -> io::Result<T> {
     match written.as_ref().map_err(io::Error::kind) {
         Err(ErrorKind::BrokenPipe | ErrorKind::ConnectionReset | ErrorKind::ConnectionAborted) => Ok(instead),
         _ => written,
@@ -49,13 +51,13 @@ impl<S: Read + Unpin> Read for KeepAlert<S> {
         context: &mut Context<'_>,
         buffer: ReadBufCursor<'_>,
     ) -> Poll<io::Result<()>> {
-        let read = match self.early.take() {
+        let read = match self.early_error.take() {
             Some((error, _)) => Err(error),
             None => ready!(Pin::new(&mut self.stream).poll_read(context, buffer)),
         };
         match read {
-            Err(error) if !self.has_request && is_tls(&error) => {
-                self.early = Some((error, context.waker().clone()));
+            Err(error) if !self.has_request && is_tls_error(&error) => {
+                self.early_error = Some((error, context.waker().clone()));
                 Poll::Pending
             }
             read => Poll::Ready(read),
@@ -70,17 +72,17 @@ impl<S: Write + Unpin> Write for KeepAlert<S> {
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
         self.has_request = true;
-        if let Some((_, reader)) = &self.early {
+        if let Some((_, reader)) = &self.early_error {
             reader.wake_by_ref();
             return Poll::Ready(Ok(bytes.len()));
         }
         let written = Pin::new(&mut self.stream).poll_write(context, bytes);
-        written.map(|written| unless_closed(written, bytes.len()))
+        written.map(|written| ignore_closed_socket(written, bytes.len()))
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         let flushed = Pin::new(&mut self.stream).poll_flush(context);
-        flushed.map(|flushed| unless_closed(flushed, ()))
+        flushed.map(|flushed| ignore_closed_socket(flushed, ()))
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
@@ -151,7 +153,7 @@ mod tests {
         }
     }
 
-    async fn message(is_readable: bool, alert: Option<AlertDescription>) -> String {
+    async fn error_of_request(is_readable: bool, alert: Option<AlertDescription>) -> String {
         let connector = tower::service_fn(move |_| {
             std::future::ready(Ok::<_, io::Error>(KeepAlert::new(Closed {
                 is_readable,
@@ -161,14 +163,14 @@ mod tests {
         });
         let client = Client::builder(TokioExecutor::new()).build::<_, String>(connector);
         let error = client.get(http::Uri::from_static("http://server/version")).await;
-        RequestError::of_client(&error.unwrap_err()).to_string()
+        RequestError::from_client_error(&error.unwrap_err()).to_string()
     }
 
     #[tokio::test]
     async fn an_alert_is_told_whether_it_comes_before_or_after_the_request() {
         for is_readable in [true, false] {
             assert_eq!(
-                message(is_readable, Some(AlertDescription::CertificateRequired)).await,
+                error_of_request(is_readable, Some(AlertDescription::CertificateRequired)).await,
                 "the server requires a client certificate"
             );
         }
@@ -178,7 +180,7 @@ mod tests {
     async fn a_socket_that_is_closed_without_an_alert_is_told_as_closed() {
         for is_readable in [true, false] {
             assert_eq!(
-                message(is_readable, None).await,
+                error_of_request(is_readable, None).await,
                 "the connection was closed without an answer"
             );
         }

@@ -27,15 +27,16 @@ use x509_cert::{SubjectPublicKeyInfo, Version};
 
 use super::error::CertificateError;
 
-/// A certificate, and its permitted uses.
+/// A parsed X.509 certificate, with the fields that limit its use.
 #[derive(Debug)]
 pub(crate) struct Certificate {
     pub(super) der: CertificateDer<'static>,
     pub(super) issuer: Vec<u8>,
     pub(super) subject: Vec<u8>,
     pub(super) public_key: Vec<u8>,
-    /// The type of its key, and its signature algorithm, if rustls does not support them.
+    /// The type of the certificate's key, if rustls does not support it.
     pub(super) unsupported_key: Option<&'static str>,
+    /// The algorithm of the certificate's signature, if rustls does not support it.
     pub(super) unsupported_signature: Option<&'static str>,
     pub(super) alternative_names: Vec<GeneralName>,
     pub(super) name_constraints: Option<NameConstraints>,
@@ -48,7 +49,8 @@ pub(crate) struct Certificate {
     has_policy_rules: bool,
 }
 
-/// Serial numbers of any length that are not negative, and times as written: Go's limits, not those of RFC 5280.
+/// A parsing profile with Go's limits instead of those of RFC 5280: a serial number may have any length, and a time keeps
+/// the encoding in which it was written.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct GoLimits;
 
@@ -91,12 +93,12 @@ impl Certificate {
             issuer: tbs.issuer().to_der()?,
             subject: tbs.subject().to_der()?,
             public_key: tbs.subject_public_key_info().to_der()?,
-            unsupported_key: check(tbs.subject_public_key_info())?,
+            unsupported_key: validate_public_key(tbs.subject_public_key_info())?,
             unsupported_signature: unsupported_signature(tbs.signature().oid),
             alternative_names: Vec::new(),
             name_constraints: None,
             has_unknown_critical: false,
-            valid: seconds(tbs.validity().not_before)..=seconds(tbs.validity().not_after),
+            valid: unix_seconds(tbs.validity().not_before)..=unix_seconds(tbs.validity().not_after),
             is_version_3: tbs.version() == Version::V3,
             basic_constraints: None,
             key_usage: None,
@@ -193,7 +195,7 @@ impl Certificate {
         Ok(())
     }
 
-    pub(crate) fn check_time(&self, now: UnixTime) -> Result<(), CertificateError> {
+    pub(crate) fn check_validity_period(&self, now: UnixTime) -> Result<(), CertificateError> {
         match now.as_secs() {
             now if now < *self.valid.start() => Err(CertificateError::NotYetValid),
             // Go compares fractions of a second as well.
@@ -204,7 +206,7 @@ impl Certificate {
 
     /// Go's checks for every certificate of a chain, and for a server certificate that is itself trusted.
     pub(super) fn check_for_server(&self, now: UnixTime) -> Result<(), CertificateError> {
-        self.check_time(now)?;
+        self.check_validity_period(now)?;
         let uses = self.extended_key_usage.as_ref().map_or(&[][..], |uses| &uses.0);
         let is_server = |it| [rfc5280::ID_KP_SERVER_AUTH, rfc5280::ANY_EXTENDED_KEY_USAGE].contains(it);
         if self.has_unknown_critical {
@@ -234,14 +236,15 @@ impl Certificate {
             Err(CertificateError::MayNotSign)
         } else if longest.is_some_and(|longest| below > usize::from(longest)) {
             Err(CertificateError::PathLength)
-        } else if self.name_constraints.as_ref().is_some_and(has_unchecked) {
+        } else if self.name_constraints.as_ref().is_some_and(has_unchecked_types) {
             Err(CertificateError::OtherNameConstraints)
         } else {
             Ok(())
         }
     }
 
-    /// Go applies the policies of every certificate except the trusted one.
+    /// Fails if the certificate has policy mappings or constraints, which are not checked here. Go applies them for every
+    /// certificate of a chain except the trusted one.
     pub(super) fn check_policies(&self) -> Result<(), CertificateError> {
         if self.has_policy_rules {
             Err(CertificateError::PolicyRules)
@@ -250,7 +253,7 @@ impl Certificate {
         }
     }
 
-    /// Whether Go considers both to be the same link of a chain, so that one cannot follow the other.
+    /// Whether Go considers both certificates to be the same link of a chain, so that one cannot follow the other.
     pub(super) fn is_same_link(&self, other: &Self) -> bool {
         self.subject == other.subject
             && self.public_key == other.public_key
@@ -258,7 +261,7 @@ impl Certificate {
     }
 }
 
-fn seconds(time: Time) -> u64 {
+fn unix_seconds(time: Time) -> u64 {
     time.to_unix_duration().as_secs()
 }
 
@@ -271,7 +274,7 @@ fn unsupported_signature(algorithm: ObjectIdentifier) -> Option<&'static str> {
     }
 }
 
-/// The strings of a distinguished name may contain only what their types allow.
+/// Checks that each string of a distinguished name has only the characters that its ASN.1 type allows.
 fn check_distinguished_name(name: &Name) -> Result<(), CertificateError> {
     let is_good = |tag: Tag, bytes: &[u8]| match tag {
         Tag::PrintableString => bytes
@@ -280,7 +283,12 @@ fn check_distinguished_name(name: &Name) -> Result<(), CertificateError> {
             .all(|byte| byte.is_ascii_alphanumeric() || b" '()+,-./:=?*&".contains(byte)),
         Tag::Utf8String => str::from_utf8(bytes).is_ok(),
         Tag::BmpString => {
-            bytes.as_chunks::<2>().1.is_empty() && bytes.as_chunks::<2>().0.iter().all(|pair| is_ucs2(*pair))
+            bytes.as_chunks::<2>().1.is_empty()
+                && bytes
+                    .as_chunks::<2>()
+                    .0
+                    .iter()
+                    .all(|pair| is_valid_ucs2_character(*pair))
         }
         Tag::Ia5String => bytes.is_ascii(),
         Tag::NumericString => bytes.iter().all(|byte| byte.is_ascii_digit() || *byte == b' '),
@@ -301,7 +309,7 @@ fn check_distinguished_name(name: &Name) -> Result<(), CertificateError> {
     }
 }
 
-/// An object identifier whose parts Go can store.
+/// Checks that each part of an object identifier is small enough for Go to store.
 fn check_identifier(identifier: &ObjectIdentifier) -> Result<(), CertificateError> {
     let value = |part: &[u8]| {
         part.iter()
@@ -318,18 +326,18 @@ fn check_identifier(identifier: &ObjectIdentifier) -> Result<(), CertificateErro
     }
 }
 
-fn is_ucs2(pair: [u8; 2]) -> bool {
+fn is_valid_ucs2_character(pair: [u8; 2]) -> bool {
     !matches!(u16::from_be_bytes(pair), 0xd800..=0xdfff | 0xfdd0..=0xfdef | 0xfffe | 0xffff)
 }
 
-/// Whether one of these names has a type that Go supports; such a name must be valid.
+/// Validates the subject alternative names whose type Go supports, and returns whether there is such a name.
 fn check_alternative_names(names: &[GeneralName]) -> Result<bool, CertificateError> {
     let mut knows_one = false;
     for name in names {
         knows_one |= match name {
             // The parser has already checked that both are ASCII.
             GeneralName::DnsName(_) | GeneralName::Rfc822Name(_) => true,
-            GeneralName::IpAddress(bytes) if address(bytes.as_bytes()).is_some() => true,
+            GeneralName::IpAddress(bytes) if ip_from_bytes(bytes.as_bytes()).is_some() => true,
             GeneralName::IpAddress(bytes) => {
                 return Err(CertificateError::AddressLength(bytes.as_bytes().len()));
             }
@@ -342,20 +350,20 @@ fn check_alternative_names(names: &[GeneralName]) -> Result<bool, CertificateErr
 }
 
 /// The names that the certificate is valid for, for messages.
-pub(super) fn reached_by(names: &[GeneralName]) -> Vec<String> {
+pub(super) fn displayed_host_names(names: &[GeneralName]) -> Vec<String> {
     let shown = |name: &GeneralName| match name {
         GeneralName::DnsName(name) if name.as_str().parse::<IpAddr>().is_ok() => {
             Some(format!("{} as a host name", name.as_str()))
         }
         GeneralName::DnsName(name) => Some(name.to_string()),
-        GeneralName::IpAddress(bytes) => address(bytes.as_bytes()).map(|address| address.to_string()),
+        GeneralName::IpAddress(bytes) => ip_from_bytes(bytes.as_bytes()).map(|address| address.to_string()),
         _ => None,
     };
     names.iter().filter_map(shown).collect()
 }
 
 /// Whether one of these names has a type or a form that is not compared with name constraints here.
-pub(super) fn has_unconstrainable(names: &[GeneralName]) -> bool {
+pub(super) fn has_name_not_checked_by_constraints(names: &[GeneralName]) -> bool {
     names.iter().any(|name| match name {
         GeneralName::DnsName(name) => !is_domain(name.as_str()),
         GeneralName::Rfc822Name(_) | GeneralName::UniformResourceIdentifier(_) => true,
@@ -363,13 +371,13 @@ pub(super) fn has_unconstrainable(names: &[GeneralName]) -> bool {
     })
 }
 
-fn address(bytes: &[u8]) -> Option<IpAddr> {
+fn ip_from_bytes(bytes: &[u8]) -> Option<IpAddr> {
     let four = <[u8; 4]>::try_from(bytes).map(IpAddr::from);
     four.or_else(|_| <[u8; 16]>::try_from(bytes).map(IpAddr::from))
         .ok()
 }
 
-/// A URI that Go's parser accepts. It accepts others too.
+/// Whether a URI has a simple form that Go's parser is sure to accept. Go accepts other forms too.
 fn is_plain_uri(uri: &str) -> bool {
     let Some((scheme, rest)) = uri.split_once(':') else {
         return false;
@@ -389,7 +397,7 @@ fn is_plain_uri(uri: &str) -> bool {
     is_scheme && rest.bytes().all(plain) && authority.is_none_or(|host| host.is_empty() || is_host(host))
 }
 
-/// A domain whose labels are neither empty nor too long.
+/// Whether a name is a domain whose labels are neither empty nor too long.
 fn is_domain(name: &str) -> bool {
     name.len() <= 253
         && name
@@ -397,7 +405,7 @@ fn is_domain(name: &str) -> bool {
             .all(|label| (1..=63).contains(&label.len()) && label.bytes().all(|byte| byte.is_ascii_graphic()))
 }
 
-/// The bases of name constraints must be valid, and there must be at least one.
+/// Checks that name constraints have at least one subtree, and that the base name of each is valid.
 fn check_constraints(constraints: &NameConstraints) -> Result<(), CertificateError> {
     let is_good = |base: &GeneralName| match base {
         GeneralName::DnsName(name) => {
@@ -407,11 +415,11 @@ fn check_constraints(constraints: &NameConstraints) -> Result<(), CertificateErr
         GeneralName::IpAddress(bytes) => {
             let (_, mask) = bytes.as_bytes().split_at(bytes.as_bytes().len() / 2);
             let is_prefix = |mask| ipnet::ip_mask_to_prefix(mask).is_ok();
-            matches!(bytes.as_bytes().len(), 8 | 32) && address(mask).is_some_and(is_prefix)
+            matches!(bytes.as_bytes().len(), 8 | 32) && ip_from_bytes(mask).is_some_and(is_prefix)
         }
         _ => true,
     };
-    if bases(constraints).next().is_some() && bases(constraints).all(is_good) {
+    if subtree_bases(constraints).next().is_some() && subtree_bases(constraints).all(is_good) {
         Ok(())
     } else {
         Err(CertificateError::malformed(
@@ -420,12 +428,13 @@ fn check_constraints(constraints: &NameConstraints) -> Result<(), CertificateErr
     }
 }
 
-/// Whether there are constraints of types that are not checked here.
-fn has_unchecked(constraints: &NameConstraints) -> bool {
-    bases(constraints).any(|base| !matches!(base, GeneralName::DnsName(_) | GeneralName::IpAddress(_)))
+/// Whether there are name constraints of types that are not checked here.
+fn has_unchecked_types(constraints: &NameConstraints) -> bool {
+    subtree_bases(constraints)
+        .any(|base| !matches!(base, GeneralName::DnsName(_) | GeneralName::IpAddress(_)))
 }
 
-fn bases(constraints: &NameConstraints) -> impl Iterator<Item = &GeneralName> {
+fn subtree_bases(constraints: &NameConstraints) -> impl Iterator<Item = &GeneralName> {
     let subtrees = [&constraints.permitted_subtrees, &constraints.excluded_subtrees];
     subtrees
         .into_iter()
@@ -434,8 +443,10 @@ fn bases(constraints: &NameConstraints) -> impl Iterator<Item = &GeneralName> {
         .map(|subtree| &subtree.base)
 }
 
-/// The type of a key that Go supports and rustls does not; an error for a key that Go cannot parse.
-pub(super) fn check(key: &SubjectPublicKeyInfo) -> Result<Option<&'static str>, CertificateError> {
+/// Validates a public key as Go does. Returns the type of the key if Go supports it and rustls does not.
+pub(super) fn validate_public_key(
+    key: &SubjectPublicKeyInfo,
+) -> Result<Option<&'static str>, CertificateError> {
     let unreadable = || CertificateError::malformed("an invalid public key");
     let bytes = key.subject_public_key.as_bytes().ok_or_else(unreadable)?;
     let parameters = key.algorithm.parameters.as_ref();

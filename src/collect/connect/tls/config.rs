@@ -21,8 +21,8 @@ use crate::collect::small_file;
 
 /// How a server's certificate is verified.
 pub(crate) enum Trust<'a> {
-    /// With the certificates of a kubeconfig, PEM.
-    These(&'a [u8]),
+    /// Trusts the certificates from a kubeconfig, in PEM.
+    Certificates(&'a [u8]),
     System,
     Everything,
 }
@@ -32,8 +32,8 @@ pub(crate) fn client_config(
     identity: Option<&Identity>,
 ) -> Result<ClientConfig, TlsError> {
     let verifier = match trust {
-        Trust::These(pem) => Verifier::Trusted(Trusted::new(certificates(pem)?)),
-        Trust::System => system()?,
+        Trust::Certificates(pem) => Verifier::Trusted(Trusted::new(parse_certificates(pem)?)),
+        Trust::System => system_verifier()?,
         Trust::Everything => Verifier::Unverified,
     };
     let provider = Arc::new(crypto_provider());
@@ -51,7 +51,7 @@ pub(crate) fn client_config(
 }
 
 /// The certificates of a bundle. As in Go, those that cannot be parsed are ignored, unless none is left.
-pub(super) fn certificates(pem: &[u8]) -> Result<Vec<Certificate>, TlsError> {
+pub(super) fn parse_certificates(pem: &[u8]) -> Result<Vec<Certificate>, TlsError> {
     const WHAT: &str = "the certificate authority";
     let (mut parsed, mut refused) = (Vec::new(), None);
     for certificate in CertificateDer::pem_slice_iter(pem) {
@@ -71,14 +71,14 @@ pub(super) fn certificates(pem: &[u8]) -> Result<Vec<Certificate>, TlsError> {
 /// The decoded certificates of a CA bundle, which are the same in any order and with any line breaks.
 pub(crate) type Bundle = BTreeSet<Vec<u8>>;
 
-pub(crate) fn bundle(pem: &[u8]) -> Bundle {
+pub(crate) fn decode_bundle(pem: &[u8]) -> Bundle {
     let decoded = CertificateDer::pem_slice_iter(pem).flatten();
     decoded.map(|der| der.to_vec()).collect()
 }
 
-/// The authorities that the system trusts: files, as Go reads them.
+/// A verifier that trusts the system's certificate authorities, which are read from files as in Go.
 #[cfg(not(any(windows, target_vendor = "apple")))]
-fn system() -> Result<Verifier, TlsError> {
+fn system_verifier() -> Result<Verifier, TlsError> {
     let found = rustls_native_certs::load_native_certs();
     let certificates: Vec<_> = found
         .certs
@@ -94,7 +94,7 @@ fn system() -> Result<Verifier, TlsError> {
 
 /// The system's own verifier, as in Go.
 #[cfg(any(windows, target_vendor = "apple"))]
-fn system() -> Result<Verifier, TlsError> {
+fn system_verifier() -> Result<Verifier, TlsError> {
     let verifier = rustls_platform_verifier::Verifier::new(Arc::new(crypto_provider()));
     let verifier = verifier.map_err(|error| TlsError::NoSystemAuthority(format!(": {error}")))?;
     Ok(Verifier::System(verifier))
@@ -131,7 +131,7 @@ impl Identity {
     }
 }
 
-pub(crate) fn load(
+pub(crate) fn load_file_or_base64(
     what: &'static str,
     file: Option<&str>,
     data: Option<&str>,
@@ -178,10 +178,10 @@ mod tests {
 
     #[test]
     fn data_is_base64_with_or_without_line_breaks() {
-        let load = |data| load("the certificate authority", Some("/no/such/file"), Some(data));
+        let load = |data| load_file_or_base64("the certificate authority", Some("/no/such/file"), Some(data));
         assert_eq!(load("Q0\n E=\n").unwrap().unwrap(), b"CA");
         assert_matches!(load("!"), Err(TlsError::Base64(_)));
-        let file = super::load("the client key", Some("/no/such/file"), None).unwrap_err();
+        let file = super::load_file_or_base64("the client key", Some("/no/such/file"), None).unwrap_err();
         assert_eq!(file.to_string(), "the client key /no/such/file cannot be read");
     }
 }

@@ -19,7 +19,7 @@ pub enum TlsError {
     },
     #[error("{0} of the kubeconfig is not base64")]
     Base64(&'static str),
-    /// The client's certificate is not PEM.
+    /// The client certificate or the certificate authority has no certificate in PEM.
     #[error("{0} holds no PEM certificate")]
     NoCertificate(&'static str),
     #[error("{0} {1}")]
@@ -66,16 +66,16 @@ pub enum HandshakeError {
     #[error("the server's certificate is signed by an unknown authority")]
     UnknownAuthority,
     /// The server's certificate is for other names, or for none.
-    #[error("the server's certificate is not valid for the name or address in use{}", names(.0.as_deref()))]
+    #[error("the server's certificate is not valid for the name or address in use{}", valid_names_suffix(.0.as_deref()))]
     Name(Option<Vec<String>>),
-    #[error("the server's certificate {}{}", .0, kubectl(.0))]
+    #[error("the server's certificate {}{}", .0, note_on_kubectl(.0))]
     Server(CertificateError),
     /// An authority in the chain is rejected, the trusted one included.
-    #[error("a CA above the server's certificate {}{}", .0, kubectl(.0))]
+    #[error("a CA above the server's certificate {}{}", .0, note_on_kubectl(.0))]
     Authority(CertificateError),
     #[error("the server supports no TLS of version 1.2 or newer")]
     OldProtocol,
-    /// No cipher or key type that both sides support.
+    /// The server and this program support no common cipher or key type.
     #[error(
         "the server has no key, cipher or key exchange that this program supports; kubectl may support it"
     )]
@@ -91,13 +91,13 @@ impl HandshakeError {
     /// Classifies an error of rustls.
     pub(crate) fn of(error: &rustls::Error) -> Self {
         match error {
-            rustls::Error::InvalidCertificate(refusal) => Self::of_refusal(refusal),
-            rustls::Error::AlertReceived(alert) => Self::of_alert(*alert, error),
+            rustls::Error::InvalidCertificate(refusal) => Self::from_certificate_refusal(refusal),
+            rustls::Error::AlertReceived(alert) => Self::from_alert(*alert, error),
             other => Self::Other(excerpt(&other.to_string())),
         }
     }
 
-    fn of_refusal(refusal: &Refusal) -> Self {
+    fn from_certificate_refusal(refusal: &Refusal) -> Self {
         match refusal {
             Refusal::UnknownIssuer | Refusal::BadSignature => Self::UnknownAuthority,
             Refusal::Expired | Refusal::ExpiredContext { .. } => Self::Server(CertificateError::Expired),
@@ -107,15 +107,15 @@ impl HandshakeError {
             Refusal::NotValidForName | Refusal::NotValidForNameContext { .. } => Self::Name(None),
             Refusal::Other(other) => match other.0.downcast_ref::<Self>() {
                 Some(ours) => ours.clone(),
-                // The system's verifier has its own words, which rustls would print as a structure.
+                // The system's verifier has its own message, which rustls would print as a structure.
                 None => Self::Other(excerpt(&other.0.to_string())),
             },
             _ => Self::Other(excerpt(&refusal.to_string())),
         }
     }
 
-    /// Classifies an error of webpki that our own checks do not find first.
-    pub(super) fn of_webpki(error: &webpki::Error) -> Self {
+    /// Classifies an error of webpki, for the faults that the checks by Go's rules have not reported before.
+    pub(super) fn from_webpki_error(error: &webpki::Error) -> Self {
         use webpki::Error;
         match error {
             // An authority with the same name and another key: the cluster was created again.
@@ -133,7 +133,7 @@ impl HandshakeError {
         }
     }
 
-    fn of_alert(alert: AlertDescription, error: &rustls::Error) -> Self {
+    fn from_alert(alert: AlertDescription, error: &rustls::Error) -> Self {
         match alert {
             AlertDescription::CertificateRequired => Self::ClientRefused("requires a client certificate"),
             AlertDescription::CertificateExpired => {
@@ -194,7 +194,7 @@ fn certificate_hint(error: &CertificateError) -> &'static str {
             "give it with --certificate-authority FILE if it is the server's own; else run \"kubectl proxy{flags}\" beside it and give \
              --server http://127.0.0.1:8001, or do not verify with --insecure-skip-tls-verify"
         }
-        _ if error.kubectl() == Kubectl::Refuses => {
+        _ if error.outcome_in_kubectl() == KubectlOutcome::Refuses => {
             "issue another certificate, or do not verify with --insecure-skip-tls-verify"
         }
         _ => {
@@ -204,16 +204,16 @@ fn certificate_hint(error: &CertificateError) -> &'static str {
     }
 }
 
-fn kubectl(error: &CertificateError) -> &'static str {
-    match error.kubectl() {
-        Kubectl::Accepts => "; kubectl accepts this, this program does not",
-        Kubectl::Decides => "; kubectl may accept it",
-        Kubectl::Refuses => "",
+fn note_on_kubectl(error: &CertificateError) -> &'static str {
+    match error.outcome_in_kubectl() {
+        KubectlOutcome::Accepts => "; kubectl accepts this, this program does not",
+        KubectlOutcome::MayAccept => "; kubectl may accept it",
+        KubectlOutcome::Refuses => "",
     }
 }
 
-/// Some of the names in a certificate.
-fn names(names: Option<&[String]>) -> String {
+/// The end of an error message that lists the first names in a server's certificate.
+fn valid_names_suffix(names: Option<&[String]>) -> String {
     const SHOWN: usize = 8;
     match names {
         None => String::new(),
@@ -277,11 +277,11 @@ pub enum CertificateError {
 
 /// What kubectl does with a certificate that is rejected here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kubectl {
+pub(crate) enum KubectlOutcome {
     Accepts,
     Refuses,
-    /// It checks more than this program does, and may accept or reject it.
-    Decides,
+    /// kubectl checks more than this program does, and may accept or reject the certificate.
+    MayAccept,
 }
 
 impl CertificateError {
@@ -289,16 +289,16 @@ impl CertificateError {
         Self::Malformed(what.to_owned())
     }
 
-    pub(crate) fn kubectl(&self) -> Kubectl {
+    pub(crate) fn outcome_in_kubectl(&self) -> KubectlOutcome {
         match self {
-            Self::ChainTooLong | Self::Key(_) => Kubectl::Accepts,
+            Self::ChainTooLong | Self::Key(_) => KubectlOutcome::Accepts,
             Self::OtherCritical
             | Self::Uri
             | Self::OtherNameConstraints
             | Self::UnconstrainableNames
             | Self::PolicyRules
-            | Self::AuthorityAsServer => Kubectl::Decides,
-            _ => Kubectl::Refuses,
+            | Self::AuthorityAsServer => KubectlOutcome::MayAccept,
+            _ => KubectlOutcome::Refuses,
         }
     }
 }

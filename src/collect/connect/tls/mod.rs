@@ -11,7 +11,7 @@ mod error;
 mod verifier;
 
 pub(super) use alert::KeepAlert;
-pub(crate) use config::{Bundle, Identity, Trust, bundle, client_config, load};
+pub(crate) use config::{Bundle, Identity, Trust, client_config, decode_bundle, load_file_or_base64};
 #[cfg(test)]
 pub(crate) use error::CertificateError;
 pub(crate) use error::{HandshakeError, TlsError};

@@ -15,7 +15,7 @@ use super::error::{CertificateError, HandshakeError};
 /// The trusted certificates: authorities, and pinned server certificates.
 #[derive(Debug)]
 pub(super) struct Trusted {
-    /// The certificates that can be an authority, each with webpki's form of it.
+    /// The certificates that can be an authority. `anchors` has webpki's form of each, in the same order.
     authorities: Vec<Certificate>,
     anchors: Vec<TrustAnchor<'static>>,
     /// The certificates that webpki does not accept as an authority.
@@ -41,53 +41,62 @@ impl Trusted {
         trusted
     }
 
-    fn all(&self) -> impl Iterator<Item = &Certificate> {
+    fn certificates(&self) -> impl Iterator<Item = &Certificate> {
         self.authorities.iter().chain(&self.others)
     }
 
     fn verify(
         &self,
-        (server, own): (&CertificateDer<'_>, &Certificate),
-        (sent, between): (&[CertificateDer<'_>], &[Certificate]),
+        (server, leaf): (&CertificateDer<'_>, &Certificate),
+        (sent, intermediates): (&[CertificateDer<'_>], &[Certificate]),
         name: &ServerName<'_>,
         now: UnixTime,
     ) -> Result<(), HandshakeError> {
-        own.check_for_server(now).map_err(HandshakeError::Server)?;
-        let parsed = EndEntityCert::try_from(server).map_err(|error| HandshakeError::of_webpki(&error))?;
+        leaf.check_for_server(now).map_err(HandshakeError::Server)?;
+        let parsed =
+            EndEntityCert::try_from(server).map_err(|error| HandshakeError::from_webpki_error(&error))?;
         // A server certificate that is itself trusted needs no authority.
-        if !self.all().any(|trusted| trusted.der == own.der) {
-            self.verify_chain(&parsed, own, sent, between, now)?;
+        if !self.certificates().any(|trusted| trusted.der == leaf.der) {
+            self.verify_chain(&parsed, leaf, sent, intermediates, now)?;
         }
         match parsed.verify_is_valid_for_subject_name(name) {
             Err(webpki::Error::CertNotValidForName(_)) => Err(HandshakeError::Name(Some(
-                certificate::reached_by(&own.alternative_names),
+                certificate::displayed_host_names(&leaf.alternative_names),
             ))),
-            checked => checked.map_err(|error| HandshakeError::of_webpki(&error)),
+            checked => checked.map_err(|error| HandshakeError::from_webpki_error(&error)),
         }
     }
 
     fn verify_chain(
         &self,
         parsed: &EndEntityCert<'_>,
-        own: &Certificate,
+        leaf: &Certificate,
         sent: &[CertificateDer<'_>],
-        between: &[Certificate],
+        intermediates: &[Certificate],
         now: UnixTime,
     ) -> Result<(), HandshakeError> {
         let refused = RefCell::new(None);
         let check = |path: &VerifiedPath<'_>| {
-            self.check_path(path, own, between, now).map_err(|why| {
+            self.check_path(path, leaf, intermediates, now).map_err(|why| {
                 refused.replace(Some(why));
                 webpki::Error::UnknownIssuer
             })
         };
-        let (algorithms, anchors) = (algorithms().all, &self.anchors);
-        match parsed.verify_for_usage(algorithms, anchors, sent, now, CheckedLater, None, Some(&check)) {
+        let (algorithms, anchors) = (signature_algorithms().all, &self.anchors);
+        match parsed.verify_for_usage(
+            algorithms,
+            anchors,
+            sent,
+            now,
+            SkipKeyUsageCheck,
+            None,
+            Some(&check),
+        ) {
             Ok(_) => Ok(()),
             Err(error) => Err(refused
                 .into_inner()
-                .or_else(|| self.more_precise(&error, own, between))
-                .unwrap_or_else(|| HandshakeError::of_webpki(&error))),
+                .or_else(|| self.more_precise_error(&error, leaf, intermediates))
+                .unwrap_or_else(|| HandshakeError::from_webpki_error(&error))),
         }
     }
 
@@ -95,14 +104,14 @@ impl Trusted {
     fn check_path(
         &self,
         path: &VerifiedPath<'_>,
-        own: &Certificate,
-        between: &[Certificate],
+        leaf: &Certificate,
+        intermediates: &[Certificate],
         now: UnixTime,
     ) -> Result<(), HandshakeError> {
-        own.check_policies().map_err(HandshakeError::Server)?;
-        let mut chain = vec![own];
+        leaf.check_policies().map_err(HandshakeError::Server)?;
+        let mut chain = vec![leaf];
         for used in path.intermediate_certificates() {
-            let Some(authority) = between.iter().find(|it| it.der == used.der()) else {
+            let Some(authority) = intermediates.iter().find(|it| it.der == used.der()) else {
                 return Err(HandshakeError::UnknownAuthority);
             };
             let checked = authority.check_policies();
@@ -127,7 +136,7 @@ impl Trusted {
         if is_constrained
             && chain
                 .iter()
-                .any(|it| certificate::has_unconstrainable(&it.alternative_names))
+                .any(|it| certificate::has_name_not_checked_by_constraints(&it.alternative_names))
         {
             return Err(HandshakeError::Server(CertificateError::UnconstrainableNames));
         }
@@ -137,34 +146,38 @@ impl Trusted {
         Ok(())
     }
 
-    /// Adds what webpki's error leaves out: which algorithm or key it does not support, and that Go does not support
-    /// an extension either.
-    fn more_precise(
+    /// A more precise error than webpki's, if there is one: which algorithm or key is not supported, or that Go does not
+    /// support a critical extension either.
+    fn more_precise_error(
         &self,
         error: &webpki::Error,
-        own: &Certificate,
-        between: &[Certificate],
+        leaf: &Certificate,
+        intermediates: &[Certificate],
     ) -> Option<HandshakeError> {
         match error {
-            webpki::Error::UnsupportedCriticalExtension => between
+            webpki::Error::UnsupportedCriticalExtension => intermediates
                 .iter()
                 .find(|it| it.has_unknown_critical)
                 .map(|_| HandshakeError::Authority(CertificateError::UnknownCritical)),
             webpki::Error::InvalidSignatureForPublicKey
             | webpki::Error::UnsupportedSignatureAlgorithmContext(_)
             | webpki::Error::UnsupportedSignatureAlgorithmForPublicKeyContext(_) => {
-                self.unsupported(own, between)
+                self.unsupported_algorithm_error(leaf, intermediates)
             }
             _ => None,
         }
     }
 
-    fn unsupported(&self, own: &Certificate, between: &[Certificate]) -> Option<HandshakeError> {
-        let below = || std::iter::once(own).chain(between);
+    fn unsupported_algorithm_error(
+        &self,
+        leaf: &Certificate,
+        intermediates: &[Certificate],
+    ) -> Option<HandshakeError> {
+        let below = || std::iter::once(leaf).chain(intermediates);
         let issued = |authority: &Certificate| below().any(|it| it.issuer == authority.subject);
         let key = self
-            .all()
-            .chain(between)
+            .certificates()
+            .chain(intermediates)
             .filter(|it| issued(it))
             .find_map(|it| it.unsupported_key);
         match key {
@@ -177,9 +190,9 @@ impl Trusted {
 }
 
 /// Skips webpki's check of extended key usages: they are checked in the finished chain by Go's rule.
-struct CheckedLater;
+struct SkipKeyUsageCheck;
 
-impl ExtendedKeyUsageValidator for CheckedLater {
+impl ExtendedKeyUsageValidator for SkipKeyUsageCheck {
     fn validate(&self, _: KeyPurposeIdIter<'_, '_>) -> Result<(), webpki::Error> {
         Ok(())
     }
@@ -204,15 +217,15 @@ impl ServerCertVerifier for Verifier {
         _ocsp_response: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        let own = Certificate::parse(server).map_err(HandshakeError::Server)?;
+        let leaf = Certificate::parse(server).map_err(HandshakeError::Server)?;
         // Go ends the handshake if it cannot parse a certificate that the server sent, even an unused one.
         let parsed = sent
             .iter()
             .map(|der| Certificate::parse(der))
             .collect::<Result<Vec<_>, _>>();
-        let between = parsed.map_err(HandshakeError::Authority)?;
+        let intermediates = parsed.map_err(HandshakeError::Authority)?;
         match self {
-            Self::Trusted(trusted) => trusted.verify((server, &own), (sent, &between), name, now)?,
+            Self::Trusted(trusted) => trusted.verify((server, &leaf), (sent, &intermediates), name, now)?,
             #[cfg(any(windows, target_vendor = "apple"))]
             #[expect(clippy::used_underscore_binding, reason = "only this verifier reads it")]
             Self::System(system) => {
@@ -232,8 +245,8 @@ impl ServerCertVerifier for Verifier {
         if matches!(self, Self::Unverified) {
             return Ok(HandshakeSignatureValid::assertion());
         }
-        verify_tls12_signature(message, server, signature, &algorithms())
-            .map_err(|error| own_key(error, server))
+        verify_tls12_signature(message, server, signature, &signature_algorithms())
+            .map_err(|error| explain_signature_error(error, server))
     }
 
     fn verify_tls13_signature(
@@ -245,21 +258,21 @@ impl ServerCertVerifier for Verifier {
         if matches!(self, Self::Unverified) {
             return Ok(HandshakeSignatureValid::assertion());
         }
-        verify_tls13_signature(message, server, signature, &algorithms())
-            .map_err(|error| own_key(error, server))
+        verify_tls13_signature(message, server, signature, &signature_algorithms())
+            .map_err(|error| explain_signature_error(error, server))
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        algorithms().supported_schemes()
+        signature_algorithms().supported_schemes()
     }
 }
 
-fn algorithms() -> WebPkiSupportedAlgorithms {
+fn signature_algorithms() -> WebPkiSupportedAlgorithms {
     super::crypto_provider().signature_verification_algorithms
 }
 
-/// The server could not prove that it has the key of its certificate: rustls may not support the type.
-fn own_key(error: Error, server: &CertificateDer<'_>) -> Error {
+/// The error for a failed handshake signature. It names the type of the server's key if rustls does not support it.
+fn explain_signature_error(error: Error, server: &CertificateDer<'_>) -> Error {
     match Certificate::parse(server).ok().and_then(|it| it.unsupported_key) {
         Some(kind) => HandshakeError::Server(CertificateError::Key(kind)).into(),
         None => error,

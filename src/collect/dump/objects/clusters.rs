@@ -10,7 +10,7 @@ use crate::inventory::version::{Minor, Version};
 
 /// must-gather writes objects without a namespace to this directory.
 const CLUSTER_SCOPED: &str = "cluster-scoped-resources";
-/// At most this many roots and uids are compared. An input with more is rejected earlier.
+/// At most this many must-gather directories and uids are compared. An input with more is rejected earlier.
 const MAX_COMPARED: usize = 64;
 
 /// What the input shows of the cluster's identity.
@@ -20,28 +20,30 @@ pub(super) struct Clusters {
     uids: BTreeMap<String, At>,
     /// Directories that contain `cluster-scoped-resources`, in the order of their first Node.
     roots: Vec<Root>,
-    /// The root of each Node, by the hash of its name.
+    /// The index in `roots` of the first directory with each Node, by the hash of the Node's name.
     nodes: HashMap<u64, usize>,
     hashes: RandomState,
 }
 
 struct Root {
     path: String,
-    /// The index of an earlier root of the same cluster, or its own index.
+    /// The index in `Clusters::roots` of an earlier directory of the same cluster, or else this directory's own index.
     same_as: usize,
 }
 
 impl Clusters {
     /// Adds a uid of the kube-system namespace.
-    pub(super) fn uid(&mut self, uid: String, at: At) {
+    pub(super) fn add_kube_system_uid(&mut self, uid: String, at: At) {
         if self.uids.len() < MAX_COMPARED {
             self.uids.entry(uid).or_insert(at);
         }
     }
 
-    /// Adds a Node in this file.
-    pub(super) fn node(&mut self, name: &str, file: &str) {
-        let Some(root) = root_of(file) else { return };
+    /// Records the must-gather directory of a Node's file. Directories that share a Node belong to one cluster.
+    pub(super) fn add_node(&mut self, name: &str, file: &str) {
+        let Some(root) = must_gather_root(file) else {
+            return;
+        };
         let index = match self.roots.iter().position(|known| known.path == root) {
             Some(index) => index,
             None if self.roots.len() == MAX_COMPARED => return,
@@ -54,11 +56,14 @@ impl Clusters {
             }
         };
         let first = *self.nodes.entry(self.hashes.hash_one(name)).or_insert(index);
-        let (one, other) = (self.first_of(first), self.first_of(index));
+        let (one, other) = (
+            self.first_root_of_same_cluster(first),
+            self.first_root_of_same_cluster(index),
+        );
         self.roots[one.max(other)].same_as = one.min(other);
     }
 
-    fn first_of(&self, mut index: usize) -> usize {
+    fn first_root_of_same_cluster(&self, mut index: usize) -> usize {
         while self.roots[index].same_as != index {
             index = self.roots[index].same_as;
         }
@@ -66,11 +71,11 @@ impl Clusters {
     }
 
     /// Rejects the objects of two clusters.
-    pub(super) fn check(&self) -> Result<(), DumpError> {
+    pub(super) fn reject_two_clusters(&self) -> Result<(), DumpError> {
         let mut uids = self.uids.iter();
         if let (Some((first, first_at)), Some((second, second_at))) = (uids.next(), uids.next()) {
             return Err(DumpError::TwoClusters {
-                sign: "the kube-system namespace has two uids".to_owned(),
+                clue: "the kube-system namespace has two uids".to_owned(),
                 first: format!("{first} in {first_at}"),
                 second: format!("{second} in {second_at}"),
                 alone_first: Escaped(&first_at.file).to_string(),
@@ -81,7 +86,7 @@ impl Clusters {
         if let (Some(first), Some(second)) = (own.next(), own.next()) {
             let path = |index: usize| Escaped(&self.roots[index].path).to_string();
             return Err(DumpError::TwoClusters {
-                sign: format!("two directories with {CLUSTER_SCOPED} have no Node in common"),
+                clue: format!("two directories with {CLUSTER_SCOPED} have no Node in common"),
                 first: path(first),
                 second: path(second),
                 alone_first: path(first),
@@ -93,7 +98,7 @@ impl Clusters {
 }
 
 /// The directory that contains `cluster-scoped-resources`, or the archive with the directory in it.
-fn root_of(file: &str) -> Option<&str> {
+fn must_gather_root(file: &str) -> Option<&str> {
     let at = file.rfind(CLUSTER_SCOPED)?;
     let root = &file[..at];
     let is_whole = file[at + CLUSTER_SCOPED.len()..].starts_with(['/', '\\'])
@@ -105,7 +110,7 @@ fn root_of(file: &str) -> Option<&str> {
 /// Rejects two answers of `/version` that are more than a minor apart: they cannot be from one cluster.
 ///
 /// The answers in one snapshot are from one cluster, however far apart they are.
-pub(super) fn check_versions(
+pub(super) fn reject_distant_server_versions(
     answers: &[(VersionAnswer, At)],
     snapshot: Option<(&[String], &At)>,
 ) -> Result<(), DumpError> {
@@ -131,7 +136,7 @@ pub(super) fn check_versions(
     match pairs.into_iter().find(|(one, other)| one.0.distance(other.0) > 1) {
         None => Ok(()),
         Some(((_, first, first_at), (_, second, second_at))) => Err(DumpError::TwoClusters {
-            sign: "the server versions are more than one minor version apart".to_owned(),
+            clue: "the server versions are more than one minor version apart".to_owned(),
             first: format!("{} in {first_at}", Escaped(first)),
             second: format!("{} in {second_at}", Escaped(second)),
             alone_first: Escaped(&first_at.file).to_string(),
@@ -158,7 +163,7 @@ mod tests {
             ("a/my-cluster-scoped-resources/n.yaml", None),
             ("nodes.yaml", None),
         ] {
-            assert_eq!(root_of(file), root, "{file}");
+            assert_eq!(must_gather_root(file), root, "{file}");
         }
     }
 
@@ -166,11 +171,11 @@ mod tests {
     fn roots_that_share_a_node_through_a_third_are_one_cluster() {
         let mut clusters = Clusters::default();
         let file = |root: &str| format!("{root}/cluster-scoped-resources/n.yaml");
-        clusters.node("a", &file("one"));
-        clusters.node("b", &file("two"));
-        assert!(clusters.check().is_err());
-        clusters.node("a", &file("three"));
-        clusters.node("b", &file("three"));
-        assert!(clusters.check().is_ok());
+        clusters.add_node("a", &file("one"));
+        clusters.add_node("b", &file("two"));
+        assert!(clusters.reject_two_clusters().is_err());
+        clusters.add_node("a", &file("three"));
+        clusters.add_node("b", &file("three"));
+        assert!(clusters.reject_two_clusters().is_ok());
     }
 }

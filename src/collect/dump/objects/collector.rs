@@ -7,14 +7,14 @@ use jiff::Timestamp;
 
 use super::clusters::Clusters;
 use super::kind::{self, Kind, Seen, TypeMeta};
-use super::losses::{Losses, is_about_list};
+use super::losses::{Losses, may_be_about_node_or_pod_list};
 use super::rows::Row;
 use crate::collect::cap::Cap;
 use crate::collect::dump::DumpRequest;
 use crate::collect::dump::copies::{ControlNode, Copies};
 use crate::collect::dump::error::{At, DumpError, Escaped};
 use crate::collect::dump::unpack::Unpacking;
-use crate::collect::json_error::cause;
+use crate::collect::json_error::describe_json_error;
 use crate::collect::save::Saved;
 use crate::collect::wire::SeenPod;
 use crate::collect::wire::json;
@@ -22,17 +22,18 @@ use crate::collect::wire::parts::Parts;
 use crate::inventory::component_pod::is_only_for_risks;
 use crate::inventory::k0s::K0sObject;
 use crate::inventory::observed::{ObservedLease, ObservedNode, ObservedOperator, ObservedPod, VersionAnswer};
-use crate::inventory::read_gap::{CutSign, FilePlace, ReadGap, Sample, UnreadableObject};
+use crate::inventory::read_gap::{CutClue, FilePlace, ReadGap, Sample, UnreadableObject};
 
 /// At most this many warnings are shown.
 const MAX_WARNINGS: usize = 20;
-/// At most this many files that may have been cut are named.
+/// At most this many files get a gap that says that they may have been cut.
 const MAX_CUT_FILES: usize = 16;
 /// At most this many different answers of `/version` are kept.
 const MAX_VERSIONS: usize = 32;
-/// The aliases of a run may expand to this size together. Without a limit, a small file could fill the memory.
+/// The YAML aliases of a run may expand to this size together. Without a limit, a small file could fill the memory.
 const MAX_ALIASED: usize = 64 << 20;
-/// So many times more pods may be ignored than kept. Only a hash of the name and a place is kept of each.
+/// How many times more pods may be ignored than kept before the cap is reached. An ignored pod needs little memory: only
+/// a hash of its name and its place.
 const IGNORED_PER_KEPT: usize = 20;
 
 /// How complete a Pod is. A text that was cut at the end of a line leaves out the last fields.
@@ -42,7 +43,7 @@ struct PodCompleteness {
     has_phase: bool,
     /// The Pod has an owner but neither a node nor a status: it is a cluster's Pod whose text ends after its
     /// containers.
-    is_headless: bool,
+    ends_after_containers: bool,
 }
 
 #[expect(
@@ -58,33 +59,35 @@ pub(in crate::collect::dump) struct ObjectCollector<'q> {
     pub(super) control_nodes: Copies<ControlNode>,
     /// The Leases of the controllers of k0s.
     pub(super) k0s: Vec<K0sObject>,
-    /// The nodes of tables by their names.
+    /// The rows of `kubectl get nodes` tables, by the name of the node.
     pub(super) rows: BTreeMap<String, Row>,
     pub(super) losses: Losses,
     /// Whether the current text has shown Nodes or Pods since the last command that asks for something else.
     pub(in crate::collect::dump) follows_list: bool,
     /// Whether the current text has an error that may be about a list of Nodes or Pods.
     pub(in crate::collect::dump) has_error: bool,
-    /// Whether its last document is a manifest, and not what a cut left of an object of the cluster.
+    /// Whether the last document of the current text is a manifest, and not the remainder of a cluster's object that was
+    /// cut.
     pub(in crate::collect::dump) ends_with_manifest: bool,
     /// Whether a list or an object of each kind was found, even if it was empty or ignored.
-    pub(super) met: [bool; 4],
-    /// Ignored Pods of the namespaces that components run in.
+    pub(super) found_kinds: [bool; 4],
+    /// How many Pods were ignored in the namespaces that components run in.
     pub(super) passed_over: usize,
-    /// The nodes that those pods show.
+    /// The names of the nodes on which ignored DaemonSet pods run.
     pub(super) shown_nodes: HashSet<String>,
-    /// Pods of other namespaces.
+    /// How many Pods were ignored outside the namespaces that components run in.
     pub(super) elsewhere: usize,
     pub(super) versions: Vec<(VersionAnswer, At)>,
     pub(super) saved: Option<(Saved, At)>,
     /// Objects of each kind that cannot be read.
     pub(super) broken: [Sample<UnreadableObject>; 4],
-    /// The place of a list of Nodes, and of one of Pods, that is only one page of a longer list.
+    /// The place of a list of Nodes that is only one page of a longer list. `page_of_pods` is the place of such a list of
+    /// Pods.
     pub(super) page_of_nodes: Option<FilePlace>,
     pub(super) page_of_pods: Option<FilePlace>,
     pub(super) gaps: Vec<ReadGap>,
     pub(super) captured_at: Option<Timestamp>,
-    /// How many Nodes and Pods are manifests, and the first of them.
+    /// How many Nodes and Pods were skipped as manifests. `first_manifest` has the name and place of the first.
     pub(super) manifests: usize,
     pub(super) first_manifest: Option<(String, At)>,
     /// The place of a report of kubectl skew, which people take for a dump.
@@ -95,19 +98,20 @@ pub(in crate::collect::dump) struct ObjectCollector<'q> {
     /// The size that YAML aliases may still expand to.
     pub(in crate::collect::dump) aliases: usize,
     pub(super) warnings: Vec<String>,
-    /// How many objects of use were found so far. A file that adds none contains nothing that is read.
+    /// How many objects were found so far that the check uses. A file that adds none contains nothing that is read.
     pub(super) useful: usize,
     /// How many Nodes and Pods were found so far.
-    pub(super) shown: usize,
-    /// The same numbers when the current text began.
+    pub(super) nodes_and_pods: usize,
+    /// The value of `useful` when the current text began. `nodes_and_pods_before` is that of `nodes_and_pods`.
     useful_before: usize,
-    shown_before: usize,
+    nodes_and_pods_before: usize,
     /// Whether a document of the current text names its kind.
     pub(in crate::collect::dump) has_kind: bool,
-    /// The completeness of the earlier Pods in the same text.
-    before: PodCompleteness,
-    /// The completeness of the last Pod in the same text, if the last object is a Pod.
-    newest: PodCompleteness,
+    /// The fields that any component Pod before the latest had in the current text.
+    earlier_pods: PodCompleteness,
+    /// The completeness of the latest component Pod in the current text. `last` has it too, but only while that Pod is
+    /// the last object.
+    newest_pod: PodCompleteness,
     last: Option<PodCompleteness>,
 }
 
@@ -126,7 +130,7 @@ impl<'q> ObjectCollector<'q> {
             follows_list: false,
             has_error: false,
             ends_with_manifest: false,
-            met: [false; 4],
+            found_kinds: [false; 4],
             passed_over: 0,
             shown_nodes: HashSet::default(),
             elsewhere: 0,
@@ -146,28 +150,28 @@ impl<'q> ObjectCollector<'q> {
             aliases: MAX_ALIASED,
             warnings: Vec::new(),
             useful: 0,
-            shown: 0,
+            nodes_and_pods: 0,
             useful_before: 0,
-            shown_before: 0,
+            nodes_and_pods_before: 0,
             has_kind: false,
-            before: PodCompleteness::default(),
-            newest: PodCompleteness::default(),
+            earlier_pods: PodCompleteness::default(),
+            newest_pod: PodCompleteness::default(),
             last: None,
         }
     }
 
-    pub(in crate::collect::dump) fn useful(&self) -> usize {
+    pub(in crate::collect::dump) fn useful_count(&self) -> usize {
         self.useful
     }
 
-    /// Whether anything of the current text is used.
-    pub(in crate::collect::dump) fn has_used(&self) -> bool {
+    /// Whether the current text has had an object that the check uses.
+    pub(in crate::collect::dump) fn text_has_useful_object(&self) -> bool {
         self.useful > self.useful_before
     }
 
     /// Whether the current text has shown a Node or a Pod.
-    pub(in crate::collect::dump) fn has_shown(&self) -> bool {
-        self.shown > self.shown_before
+    pub(in crate::collect::dump) fn text_has_node_or_pod(&self) -> bool {
+        self.nodes_and_pods > self.nodes_and_pods_before
     }
 
     /// Adds a warning. If there are very many, only the first are kept.
@@ -178,36 +182,36 @@ impl<'q> ObjectCollector<'q> {
     }
 
     /// Begins a new text. The completeness of its objects is compared only with each other.
-    pub(in crate::collect::dump) fn text_begins(&mut self) {
-        (self.useful_before, self.shown_before) = (self.useful, self.shown);
-        self.before = PodCompleteness::default();
-        self.newest = PodCompleteness::default();
+    pub(in crate::collect::dump) fn begin_text(&mut self) {
+        (self.useful_before, self.nodes_and_pods_before) = (self.useful, self.nodes_and_pods);
+        self.earlier_pods = PodCompleteness::default();
+        self.newest_pod = PodCompleteness::default();
         self.last = None;
         (self.has_kind, self.follows_list, self.has_error) = (false, false, false);
     }
 
     /// Whether the last object of the text has fewer fields than a complete one, which shows that the text was cut.
-    pub(in crate::collect::dump) fn last_says_less(&self) -> bool {
+    pub(in crate::collect::dump) fn last_object_looks_cut(&self) -> bool {
         self.last.is_some_and(|last| {
-            last.is_headless
-                || (self.before.has_status && !last.has_status)
-                || (self.before.has_phase && !last.has_phase)
+            last.ends_after_containers
+                || (self.earlier_pods.has_status && !last.has_status)
+                || (self.earlier_pods.has_phase && !last.has_phase)
         })
     }
 
     /// Adds an object that is not in a list.
-    pub(in crate::collect::dump) fn alone(
+    pub(in crate::collect::dump) fn add_single_object(
         &mut self,
         parts: &Parts<'_>,
         text: &str,
         at: At,
     ) -> Result<(), DumpError> {
-        self.document_of(parts.kind.as_deref().unwrap_or_default(), &at);
+        self.note_document_kind(parts.kind.as_deref().unwrap_or_default(), &at);
         // `kubectl version -o yaml` may have been appended to an object.
         if parts.kind.is_none() || parts.has_client_version {
             let version = parts.server_version.or_else(|| parts.info_version());
             if let Some(version) = version {
-                self.version(version, at.clone())?;
+                self.add_version_answer(version, at.clone())?;
             } else if parts.has_client_version {
                 self.useful += 1;
                 self.warn(format!(
@@ -216,7 +220,7 @@ impl<'q> ObjectCollector<'q> {
                 ));
             }
         }
-        let seen = self.read(parts, text, &TypeMeta::default(), &at)?;
+        let seen = self.classify_object(parts, text, &TypeMeta::default(), &at)?;
         // A Pod that was cut before its node looks like a manifest too, which matters if it is a component.
         let is_ignored_pod = || {
             let pod = parts
@@ -225,16 +229,16 @@ impl<'q> ObjectCollector<'q> {
             parts.looks_like_pod() && matches!(pod, Ok(SeenPod::Elsewhere | SeenPod::PassedOver { .. }))
         };
         self.ends_with_manifest = match seen {
-            Seen::Other => parts.members().manifest().is_some(),
+            Seen::Other => parts.members().name_if_manifest().is_some(),
             Seen::Manifest(Kind::Pod, _) => is_ignored_pod(),
             _ => false,
         };
         self.last = None;
-        self.take(seen, at)
+        self.add_object(seen, at)
     }
 
-    /// Notes the kind of a document; empty if it names none.
-    pub(super) fn document_of(&mut self, kind: &str, at: &At) {
+    /// Records the kind of a document. `kind` is empty if the document names none.
+    pub(super) fn note_document_kind(&mut self, kind: &str, at: &At) {
         self.has_kind |= !kind.is_empty();
         self.ends_with_manifest = false;
         if kind.starts_with("SkewReport") {
@@ -242,36 +246,36 @@ impl<'q> ObjectCollector<'q> {
         }
     }
 
-    pub(super) fn read(
+    pub(super) fn classify_object(
         &mut self,
         parts: &Parts<'_>,
         text: &str,
         list: &TypeMeta,
         at: &At,
     ) -> Result<Seen, DumpError> {
-        let seen = kind::read(self.request, parts, text, list);
+        let seen = kind::read_object_or_watch_event(self.request, parts, text, list);
         match seen {
             Seen::Node(_) | Seen::Pod(_) => {
-                self.unpacking.yielded();
+                self.unpacking.raise_allowance_for_object();
                 // Without `---`, YAML joins an object and a wrapper next to it. A watch event has no metadata itself.
                 if parts.has_metadata() {
-                    for piece in parts.around_members(text) {
-                        self.unknown_form(piece, at)?;
+                    for piece in parts.text_outside_members(text) {
+                        self.add_clues_from_unknown_form(piece, at)?;
                     }
                 }
             }
-            Seen::Other | Seen::Refusal(_) if kind::may_be_misspelt(parts, text) => {
-                self.unknown_form(text, at)?;
+            Seen::Other | Seen::Refusal(_) if kind::may_be_misspelt_node_or_pod(parts, text) => {
+                self.add_clues_from_unknown_form(text, at)?;
             }
             // An object whose `status` is misspelt may look like a manifest.
-            Seen::Shapeless | Seen::Manifest(..) => self.unknown_form(text, at)?,
+            Seen::UnknownForm | Seen::Manifest(..) => self.add_clues_from_unknown_form(text, at)?,
             _ => {}
         }
         Ok(seen)
     }
 
     /// Adds the server's version, as `kubectl version` prints it.
-    pub(in crate::collect::dump) fn server_version(
+    pub(in crate::collect::dump) fn add_server_version(
         &mut self,
         version: String,
         at: At,
@@ -280,24 +284,28 @@ impl<'q> ObjectCollector<'q> {
             git_version: version,
             ..VersionAnswer::default()
         };
-        self.take(Seen::Version(answer), at)
+        self.add_object(Seen::Version(answer), at)
     }
 
     /// Adds an answer of `/version`.
-    pub(in crate::collect::dump) fn version(&mut self, text: &str, at: At) -> Result<(), DumpError> {
+    pub(in crate::collect::dump) fn add_version_answer(
+        &mut self,
+        text: &str,
+        at: At,
+    ) -> Result<(), DumpError> {
         match json::version(text) {
-            Ok(Some(answer)) => self.take(Seen::Version(answer), at),
+            Ok(Some(answer)) => self.add_object(Seen::Version(answer), at),
             Ok(None) => Ok(()),
             Err(error) => Err(DumpError::Syntax {
                 expected: "a serverVersion whose fields are strings".to_owned(),
-                found: cause(&error),
+                found: describe_json_error(&error),
                 at,
             }),
         }
     }
 
     /// Adds a gap for a text that may have been cut.
-    pub(in crate::collect::dump) fn may_be_cut(&mut self, sign: CutSign, at: &At) {
+    pub(in crate::collect::dump) fn add_cut_file_gap(&mut self, sign: CutClue, at: &At) {
         // One gap is enough for the verdict. The others help the person who takes the dump again.
         if self.gaps.len() < MAX_CUT_FILES {
             self.gaps.push(ReadGap::FileMayBeCut {
@@ -307,7 +315,7 @@ impl<'q> ObjectCollector<'q> {
         }
     }
 
-    pub(super) fn take(&mut self, seen: Seen, at: At) -> Result<(), DumpError> {
+    pub(super) fn add_object(&mut self, seen: Seen, at: At) -> Result<(), DumpError> {
         let kind = match &seen {
             Seen::Node(_) => Some(Kind::Node),
             Seen::Pod(_) => Some(Kind::Pod),
@@ -321,12 +329,12 @@ impl<'q> ObjectCollector<'q> {
             | Seen::ClusterUid(_)
             | Seen::Deleted(_)
             | Seen::Manifest(..) => None,
-            Seen::Other | Seen::Shapeless => return Ok(()),
+            Seen::Other | Seen::UnknownForm => return Ok(()),
         };
         if let Some(kind) = kind {
-            self.met[kind as usize] = true;
-            self.shown += usize::from(kind.is_judged());
-            self.follows_list |= kind.is_judged();
+            self.found_kinds[kind as usize] = true;
+            self.nodes_and_pods += usize::from(kind.is_node_or_pod());
+            self.follows_list |= kind.is_node_or_pod();
         }
         self.useful += usize::from(!matches!(seen, Seen::Broken(..)));
         match seen {
@@ -334,22 +342,22 @@ impl<'q> ObjectCollector<'q> {
                 // The fields that a cut Node lacks are a gap of their own.
                 self.last = None;
                 self.captured_at = self.captured_at.max(seen.heartbeat);
-                self.clusters.node(&seen.node.meta.name, &at.file);
+                self.clusters.add_node(&seen.node.meta.name, &at.file);
                 self.nodes.add(seen.node, at)?;
             }
             Seen::Pod(SeenPod::Elsewhere) => self.elsewhere += 1,
             Seen::Pod(SeenPod::PassedOver { meta, shown_node }) => {
                 self.passed_over += 1;
                 self.shown_nodes.extend(shown_node);
-                self.pods.pass_over(&meta, at)?;
+                self.pods.add_ignored(&meta, at)?;
             }
-            // It is no component, so its fields are no sign of a cut.
+            // This Pod is no component, so its missing fields are not taken as a clue that the text was cut.
             Seen::Pod(SeenPod::Kept(pod)) if is_only_for_risks(&pod) => self.pods.add(pod, at)?,
             Seen::Pod(SeenPod::Kept(pod)) => {
-                self.told(PodCompleteness {
+                self.record_pod_completeness(PodCompleteness {
                     has_status: pod.has_status,
                     has_phase: pod.phase.is_some(),
-                    is_headless: pod.meta.owner.is_some() && pod.node.is_none() && !pod.has_status,
+                    ends_after_containers: pod.meta.owner.is_some() && pod.node.is_none() && !pod.has_status,
                 });
                 self.pods.add(pod, at)?;
             }
@@ -375,65 +383,66 @@ impl<'q> ObjectCollector<'q> {
                 }
             }
             Seen::Refusal(message) => {
-                if is_about_list(&message) {
-                    self.list_failed(&message, &at);
+                if may_be_about_node_or_pod_list(&message) {
+                    self.add_list_error(&message, &at);
                 }
                 self.warn(format!("{at}: an API server's refusal: {}", Escaped(&message)));
             }
-            Seen::ClusterUid(uid) => self.clusters.uid(uid, at),
+            Seen::ClusterUid(uid) => self.clusters.add_kube_system_uid(uid, at),
             Seen::Manifest(kind, name) => {
                 self.manifests += 1;
                 self.first_manifest
                     .get_or_insert_with(|| (format!("{} {name}", kind.name()), at));
                 // After objects of a cluster, a manifest may be an object that was cut.
-                self.last = self.has_shown().then_some(PodCompleteness {
-                    is_headless: true,
+                self.last = self.text_has_node_or_pod().then_some(PodCompleteness {
+                    ends_after_containers: true,
                     ..PodCompleteness::default()
                 });
             }
             Seen::Broken(kind, error) => {
                 let mut objects = Sample::default();
-                objects.add(|| kind::placed(*error, &at));
-                self.broken(kind, objects);
+                objects.add(|| kind::with_place(*error, &at));
+                self.add_unreadable_objects(kind, objects);
             }
-            Seen::Deleted(seen) => self.deleted(*seen, at)?,
-            Seen::Other | Seen::Shapeless => {}
+            Seen::Deleted(seen) => self.add_deleted_object(*seen, at)?,
+            Seen::Other | Seen::UnknownForm => {}
         }
-        self.check_count(0)
+        self.check_object_cap(0)
     }
 
-    /// Counts a Node or a Pod that is not added as an object.
-    pub(super) fn found(&mut self, kind: Kind) {
-        self.met[kind as usize] = true;
+    /// Counts a Node or a Pod that is not added as an object, such as a row of a table or a deleted Node.
+    pub(super) fn count_without_adding(&mut self, kind: Kind) {
+        self.found_kinds[kind as usize] = true;
         self.useful += 1;
-        self.shown += 1;
+        self.nodes_and_pods += 1;
         self.follows_list = true;
     }
 
-    /// The deletion is the newest copy of its object, so that an older one does not count.
-    fn deleted(&mut self, seen: Seen, at: At) -> Result<(), DumpError> {
+    /// Records an object that a watch event deletes. The deletion is the newest copy of its object, so that an older one
+    /// does not count.
+    fn add_deleted_object(&mut self, seen: Seen, at: At) -> Result<(), DumpError> {
         match seen {
             Seen::Node(seen) => {
-                self.found(Kind::Node);
+                self.count_without_adding(Kind::Node);
                 let name = Escaped(&seen.node.meta.name);
                 self.warn(format!("{at}: a watch event deletes node/{name}"));
-                self.nodes.pass_over(&seen.node.meta, at)
+                self.nodes.add_ignored(&seen.node.meta, at)
             }
-            Seen::Pod(SeenPod::Kept(pod)) => self.pods.pass_over(&pod.meta, at),
-            Seen::ControlNode(object) => self.control_nodes.pass_over(&object.meta, at),
+            Seen::Pod(SeenPod::Kept(pod)) => self.pods.add_ignored(&pod.meta, at),
+            Seen::ControlNode(object) => self.control_nodes.add_ignored(&object.meta, at),
             Seen::K0s(_) => Ok(()),
-            other => self.take(other, at),
+            other => self.add_object(other, at),
         }
     }
 
     /// Rejects more objects than the cap allows; `waiting` objects wait for the end of their list.
-    pub(super) fn check_count(&self, waiting: usize) -> Result<(), DumpError> {
+    pub(super) fn check_object_cap(&self, waiting: usize) -> Result<(), DumpError> {
         let nodes = self.nodes.len().max(self.rows.len());
-        let k0s = self.control_nodes.names() + self.k0s.len();
+        let k0s = self.control_nodes.name_count() + self.k0s.len();
         let others = self.leases.len() + self.operators.len() + k0s;
-        let ignored = (self.nodes.names() + self.pods.names()) / IGNORED_PER_KEPT;
+        let ignored = (self.nodes.name_count() + self.pods.name_count()) / IGNORED_PER_KEPT;
         // A list of both kinds has a kube-proxy for each node.
-        let waiting = waiting.max(self.losses.signs()) / 2;
+        let waiting = waiting.max(self.losses.clue_count()) / 2;
         let counts = [nodes, self.pods.len(), others, ignored, waiting];
         if counts.into_iter().all(|count| count <= self.cap.objects()) {
             return Ok(());
@@ -445,20 +454,20 @@ impl<'q> ObjectCollector<'q> {
         })
     }
 
-    fn told(&mut self, told: PodCompleteness) {
-        self.before.has_status |= self.newest.has_status;
-        self.before.has_phase |= self.newest.has_phase;
-        self.newest = told;
+    fn record_pod_completeness(&mut self, told: PodCompleteness) {
+        self.earlier_pods.has_status |= self.newest_pod.has_status;
+        self.earlier_pods.has_phase |= self.newest_pod.has_phase;
+        self.newest_pod = told;
         self.last = Some(told);
     }
 
-    pub(super) fn broken(&mut self, kind: Kind, objects: Sample<UnreadableObject>) {
+    pub(super) fn add_unreadable_objects(&mut self, kind: Kind, objects: Sample<UnreadableObject>) {
         let many = objects.total();
         if many > 0 {
             self.last = None;
             self.useful += many;
-            self.met[kind as usize] = true;
-            self.shown += if kind.is_judged() { many } else { 0 };
+            self.found_kinds[kind as usize] = true;
+            self.nodes_and_pods += if kind.is_node_or_pod() { many } else { 0 };
             self.broken[kind as usize].append(objects);
         }
     }

@@ -4,9 +4,9 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 
 use crate::collect::dump::DumpRequest;
+use crate::collect::dump::clues;
 use crate::collect::dump::copies::ControlNode;
 use crate::collect::dump::error::At;
-use crate::collect::dump::signs;
 use crate::collect::dump::uids::is_uid;
 use crate::collect::wire::parts::Parts;
 use crate::collect::wire::{SeenLease, SeenNode, SeenPod};
@@ -35,10 +35,11 @@ pub(super) enum Seen {
     Broken(Kind, Box<UnreadableObject>),
     /// An object that a watch event reports as deleted.
     Deleted(Box<Seen>),
-    /// An object of another kind. Unless that [`may_be_misspelt`], all that is inside it is its own.
+    /// An object of a kind that is not read. Its content is not searched for Nodes or Pods, unless it
+    /// [`may_be_misspelt_node_or_pod`].
     Other,
-    /// A document of unknown form, such as a wrapper of objects. It is only searched for signs of them.
-    Shapeless,
+    /// A document of unknown form, such as a wrapper of objects. It is only searched for clues of them.
+    UnknownForm,
 }
 
 /// The kind of the list that contains an object, as far as it is known.
@@ -46,7 +47,7 @@ pub(super) enum Seen {
 pub(in crate::collect::dump) struct TypeMeta {
     pub(in crate::collect::dump) kind: Option<String>,
     pub(in crate::collect::dump) api_version: Option<String>,
-    /// Whether `save` wrote the list. It never writes a manifest.
+    /// Whether `save` wrote the list. `save` never writes a manifest.
     pub(in crate::collect::dump) is_saved: bool,
 }
 
@@ -62,8 +63,8 @@ pub(super) enum Kind {
 impl Kind {
     pub(super) const ALL: [Self; 4] = [Self::Node, Self::Pod, Self::Lease, Self::Operator];
 
-    /// Whether objects of this kind are judged themselves.
-    pub(super) const fn is_judged(self) -> bool {
+    /// Whether this is Node or Pod, the kinds whose objects are checked themselves.
+    pub(super) const fn is_node_or_pod(self) -> bool {
         matches!(self, Self::Node | Self::Pod)
     }
 
@@ -91,7 +92,7 @@ pub(super) fn item_kind(list: &str) -> &str {
 }
 
 /// Whether an API version has a group like those of custom resources. Their objects may have any name and shape.
-pub(super) fn is_custom(api_version: Option<&str>) -> bool {
+pub(super) fn is_custom_resource_group(api_version: Option<&str>) -> bool {
     let group = api_version.and_then(|api| api.split_once('/'));
     group.is_some_and(|(group, _)| group.contains('.'))
 }
@@ -115,7 +116,7 @@ fn cluster_uid(parts: &Parts<'_>) -> Option<String> {
 }
 
 /// The kind that the fields of an object show.
-fn shape(parts: &Parts<'_>) -> Option<Kind> {
+fn kind_from_fields(parts: &Parts<'_>) -> Option<Kind> {
     if parts.looks_like_node() {
         Some(Kind::Node)
     } else if parts.looks_like_pod() {
@@ -125,15 +126,15 @@ fn shape(parts: &Parts<'_>) -> Option<Kind> {
     }
 }
 
-/// Whether an object of another kind seems to be a damaged Node or Pod: it is of their group, and has their signs outside
-/// of free text and annotations, which may quote one.
-pub(super) fn may_be_misspelt(parts: &Parts<'_>, text: &str) -> bool {
+/// Whether an object of another kind seems to be a damaged Node or Pod: its `apiVersion` is `v1`, and it has clues of a
+/// Node or a Pod outside of free text and annotations, which may quote one.
+pub(super) fn may_be_misspelt_node_or_pod(parts: &Parts<'_>, text: &str) -> bool {
     parts.api_version.as_deref() == Some("v1")
         && !matches!(parts.kind.as_deref(), None | Some("ConfigMap" | "Secret"))
         && parts.message().is_none()
         && parts
-            .around_metadata(text)
-            .any(|piece| !signs::of(piece.as_bytes()).is_empty())
+            .text_outside_metadata(text)
+            .any(|piece| !clues::find_in_text(piece.as_bytes()).is_empty())
 }
 
 /// What `kubectl get --output-watch-events` prints around an object.
@@ -144,14 +145,19 @@ struct Event<'a> {
     object: &'a RawValue,
 }
 
-/// Reads an object whose text this is, or that of a watch event.
-pub(super) fn read(request: &DumpRequest, parts: &Parts<'_>, text: &str, type_meta: &TypeMeta) -> Seen {
-    let seen = identify(request, parts, type_meta);
-    if matches!(seen, Seen::Shapeless)
+/// Reads an object by its kind. If the text is a watch event, reads the object inside it.
+pub(super) fn read_object_or_watch_event(
+    request: &DumpRequest,
+    parts: &Parts<'_>,
+    text: &str,
+    type_meta: &TypeMeta,
+) -> Seen {
+    let seen = read_by_kind(request, parts, type_meta);
+    if matches!(seen, Seen::UnknownForm)
         && let Ok(Event { r#type, object }) = serde_json::from_str(text)
         && let Ok(parts) = Parts::of(object.get())
     {
-        let seen = || identify(request, &parts, type_meta);
+        let seen = || read_by_kind(request, &parts, type_meta);
         match r#type.as_str() {
             "ADDED" | "MODIFIED" | "ERROR" => return seen(),
             "DELETED" => return Seen::Deleted(Box::new(seen())),
@@ -162,7 +168,7 @@ pub(super) fn read(request: &DumpRequest, parts: &Parts<'_>, text: &str, type_me
 }
 
 /// Reads an object by its kind.
-fn identify(request: &DumpRequest, parts: &Parts<'_>, type_meta: &TypeMeta) -> Seen {
+fn read_by_kind(request: &DumpRequest, parts: &Parts<'_>, type_meta: &TypeMeta) -> Seen {
     let api_version = parts.api_version.as_deref().or(type_meta.api_version.as_deref());
     let list = type_meta.kind.as_deref();
     let of_list = list.map(item_kind).filter(|kind| Some(*kind) != list);
@@ -184,15 +190,15 @@ fn identify(request: &DumpRequest, parts: &Parts<'_>, type_meta: &TypeMeta) -> S
     if let Some(kind) = told.and_then(|kind| kind_of(kind, api_version)) {
         return read_as(kind, request, parts, type_meta);
     }
-    if is_custom(api_version) {
+    if is_custom_resource_group(api_version) {
         return if told == Some("Table") {
-            Seen::Shapeless
+            Seen::UnknownForm
         } else {
             Seen::Other
         };
     }
     // No other built-in kind has these fields, so they also count if the kind is misspelt.
-    if let Some(kind) = shape(parts) {
+    if let Some(kind) = kind_from_fields(parts) {
         return read_as(kind, request, parts, type_meta);
     }
     match told {
@@ -201,14 +207,14 @@ fn identify(request: &DumpRequest, parts: &Parts<'_>, type_meta: &TypeMeta) -> S
             Seen::Refusal(parts.message().unwrap_or_else(|| "no reason given".to_owned()))
         }
         Some("Namespace") => cluster_uid(parts).map_or(Seen::Other, Seen::ClusterUid),
-        None | Some("WatchEvent") => Seen::Shapeless,
+        None | Some("WatchEvent") => Seen::UnknownForm,
         // A list without items, or a Node or a Pod without its fields.
-        Some(kind) if matches!(item_kind(kind), "" | "Node" | "Pod") => Seen::Shapeless,
+        Some(kind) if matches!(item_kind(kind), "" | "Node" | "Pod") => Seen::UnknownForm,
         Some(_) => Seen::Other,
     }
 }
 
-/// Reads an object, if it shows a controller of k0s.
+/// Reads a `ControlNode` or the Lease of a k0s controller; `None` for any other object.
 fn k0s_object(kind: Option<&str>, api_version: Option<&str>, parts: &Parts<'_>) -> Option<K0sObject> {
     match kind? {
         "ControlNode" if api_version?.starts_with("autopilot.k0sproject.io/") => {
@@ -223,9 +229,9 @@ fn read_as(kind: Kind, request: &DumpRequest, parts: &Parts<'_>, type_meta: &Typ
     if parts.is_api_resource() {
         return Seen::Other;
     }
-    if kind.is_judged()
+    if kind.is_node_or_pod()
         && !type_meta.is_saved
-        && let Some(name) = parts.members().manifest()
+        && let Some(name) = parts.members().name_if_manifest()
         // RKE2 writes a uid into the manifests of its static pods. No tool writes one into that of a Node.
         && (kind == Kind::Pod || parts.members().name_and_uid().is_none())
     {
@@ -245,7 +251,7 @@ fn read_as(kind: Kind, request: &DumpRequest, parts: &Parts<'_>, type_meta: &Typ
 }
 
 /// Adds the place of an object that cannot be read.
-pub(super) fn placed(object: UnreadableObject, at: &At) -> UnreadableObject {
+pub(super) fn with_place(object: UnreadableObject, at: &At) -> UnreadableObject {
     UnreadableObject {
         at: Some(at.place()),
         ..object

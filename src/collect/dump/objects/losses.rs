@@ -6,15 +6,17 @@ use std::sync::Arc;
 
 use super::collector::ObjectCollector;
 use super::kind::Kind;
+use crate::collect::dump::clues::{self, Clue};
 use crate::collect::dump::error::{At, DumpError};
-use crate::collect::dump::signs::{self, Sign};
 use crate::inventory::component::is_component_namespace;
-use crate::inventory::read_gap::{FilePlace, Malformed, ReadGap, Sample, Skipped, UnreadableObject, bounded};
+use crate::inventory::read_gap::{
+    FilePlace, Malformed, ReadGap, Sample, Skipped, UnreadableObject, bounded_text,
+};
 use crate::inventory::unlisted;
 
-/// What kind of text a sign is in.
+/// The kind of unread text in which a clue of a Node or a Pod was found.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::collect::dump) enum Unread {
+pub(in crate::collect::dump) enum ClueSource {
     /// A line between the documents of a text.
     Line,
     /// A document of unknown form. It does not show whether its objects are current or complete.
@@ -26,24 +28,24 @@ pub(in crate::collect::dump) enum Unread {
 pub(super) struct Losses {
     /// The lines of tables that may stand for rows which were not read.
     lines: Sample<FilePlace>,
-    /// The same for those that have only bytes that are not UTF-8.
+    /// The lines of tables that may stand for unread rows, and consist only of bytes that are not UTF-8.
     undecoded: Sample<FilePlace>,
-    /// The signs in what was not read, each with its first place in a file.
-    signs: BTreeMap<(Arc<str>, Sign), (At, Unread)>,
+    /// The clues of Nodes and Pods in text that was not read, each with its first place in a file.
+    clues: BTreeMap<(Arc<str>, Clue), (At, ClueSource)>,
     skipped: BTreeMap<Skipped, Sample<String>>,
-    /// The first error after a list.
+    /// The gap for the first error of kubectl or the API server that followed Nodes or Pods.
     failed: Option<ReadGap>,
 }
 
 impl Losses {
-    pub(super) fn signs(&self) -> usize {
-        self.signs.len()
+    pub(super) fn clue_count(&self) -> usize {
+        self.clues.len()
     }
 }
 
 /// Whether the message of an error may be about a list of Nodes or Pods. It is not if it names another resource, such
 /// as `nodes.metrics.k8s.io` or `pods/log`, an object that does not exist, or a failed change.
-pub(in crate::collect::dump) fn is_about_list(message: &str) -> bool {
+pub(in crate::collect::dump) fn may_be_about_node_or_pod_list(message: &str) -> bool {
     let is_listed = |resource: &str| matches!(resource, "nodes" | "pods");
     let (subject, rest) = message.split_once(' ').unwrap_or_default();
     let has_subject = rest.starts_with("is forbidden") || rest.starts_with('"');
@@ -59,95 +61,103 @@ pub(in crate::collect::dump) fn is_about_list(message: &str) -> bool {
 }
 
 impl ObjectCollector<'_> {
-    pub(in crate::collect::dump) fn damaged_row(&mut self, at: &At) {
-        self.found(Kind::Node);
+    pub(in crate::collect::dump) fn add_damaged_row(&mut self, at: &At) {
+        self.count_without_adding(Kind::Node);
         self.losses.lines.add(|| at.place());
     }
 
-    pub(in crate::collect::dump) fn undecoded_row(&mut self, at: &At) {
-        self.found(Kind::Node);
+    pub(in crate::collect::dump) fn add_non_utf8_row(&mut self, at: &At) {
+        self.count_without_adding(Kind::Node);
         self.losses.undecoded.add(|| at.place());
     }
 
-    /// Adds a sign in a text that is not read. It is a gap unless its object is read elsewhere.
-    pub(in crate::collect::dump) fn unread(
+    /// Adds a clue of a Node or a Pod in a text that is not read. It becomes a gap unless that object is read elsewhere.
+    pub(in crate::collect::dump) fn add_clue(
         &mut self,
-        sign: Sign,
+        clue: Clue,
         at: &At,
-        text: Unread,
+        text: ClueSource,
     ) -> Result<(), DumpError> {
-        if self.is_missed(&sign) {
-            let first = self.losses.signs.entry((Arc::clone(&at.file), sign));
+        if self.is_clue_of_unread_object(&clue) {
+            let first = self.losses.clues.entry((Arc::clone(&at.file), clue));
             first.or_insert_with(|| (at.clone(), text));
         }
-        self.check_count(0)
+        self.check_object_cap(0)
     }
 
-    /// Adds the signs in a document of unknown form, or in such a part of a list.
-    pub(in crate::collect::dump) fn unknown_form(&mut self, text: &str, at: &At) -> Result<(), DumpError> {
-        for sign in signs::of(text.as_bytes()) {
-            self.shown += usize::from(sign.is_object());
-            self.useful += usize::from(sign.is_object());
-            self.unread(sign, at, Unread::Document)?;
+    /// Adds the clues of Nodes and Pods in a document of unknown form, or in an unknown part of a list.
+    pub(in crate::collect::dump) fn add_clues_from_unknown_form(
+        &mut self,
+        text: &str,
+        at: &At,
+    ) -> Result<(), DumpError> {
+        for clue in clues::find_in_text(text.as_bytes()) {
+            self.nodes_and_pods += usize::from(clue.is_object());
+            self.useful += usize::from(clue.is_object());
+            self.add_clue(clue, at, ClueSource::Document)?;
         }
         Ok(())
     }
 
-    /// Whether the object of a sign may be one that is checked, and has not been read.
-    fn is_missed(&self, sign: &Sign) -> bool {
-        let is_node = |name: &String| self.nodes.knows(None, name);
-        match sign {
-            Sign::Node(names) => !names.iter().any(is_node),
-            Sign::Row(name) | Sign::VersionRow(name) => !is_node(name),
-            Sign::Pod(None) => true,
-            Sign::Pod(Some((namespace, name))) => {
+    /// Whether the object of a clue may be one that is checked, and has not been read.
+    fn is_clue_of_unread_object(&self, clue: &Clue) -> bool {
+        let is_node = |name: &String| self.nodes.has_seen(None, name);
+        match clue {
+            Clue::Node(names) => !names.iter().any(is_node),
+            Clue::Row(name) | Clue::VersionRow(name) => !is_node(name),
+            Clue::Pod(None) => true,
+            Clue::Pod(Some((namespace, name))) => {
                 is_component_namespace(Some(namespace), self.request.hosted.as_deref())
-                    && !self.pods.knows(Some(namespace), name)
+                    && !self.pods.has_seen(Some(namespace), name)
             }
         }
     }
 
     /// Adds a file that may hold Nodes or Pods, and was not read.
-    pub(in crate::collect::dump) fn skipped(&mut self, name: &str, why: Skipped) {
+    pub(in crate::collect::dump) fn add_skipped_file(&mut self, name: &str, why: Skipped) {
         let files = self.losses.skipped.entry(why).or_default();
-        files.add(|| bounded(name).unwrap_or_default());
+        files.add(|| bounded_text(name).unwrap_or_default());
     }
 
     /// Adds an error of kubectl or of the API server. It is a gap if it follows Nodes or Pods.
-    pub(in crate::collect::dump) fn list_failed(&mut self, message: &str, at: &At) {
+    pub(in crate::collect::dump) fn add_list_error(&mut self, message: &str, at: &At) {
         self.has_error = true;
         if self.follows_list {
             self.losses.failed.get_or_insert_with(|| ReadGap::ListFailed {
                 at: Some(at.place()),
-                message: bounded(message),
+                message: bounded_text(message),
             });
         }
     }
 
     /// Adds the gaps, after the rows of tables became Nodes. `has_rows` if a table of nodes was read, and `has_table` if
-    /// any Node depends on one; else the objects say more than a damaged table beside them.
-    pub(super) fn add_losses(&mut self, has_rows: bool, has_table: bool) {
+    /// any Node depends on one; otherwise the Node objects are used, and damage in a table is no gap.
+    pub(super) fn add_gaps_for_losses(&mut self, has_rows: bool, has_table: bool) {
         let mut lines = std::mem::take(&mut self.losses.lines);
         let mut undecoded = std::mem::take(&mut self.losses.undecoded);
         if !has_table {
             (lines, undecoded) = Default::default();
         }
-        let mut missed: Vec<(At, Unread, Sign)> = std::mem::take(&mut self.losses.signs)
+        let mut missed: Vec<(At, ClueSource, Clue)> = std::mem::take(&mut self.losses.clues)
             .into_iter()
-            .map(|((_, sign), (at, text))| (at, text, sign))
-            .filter(|(.., sign)| self.is_missed(sign) && (has_rows || !matches!(sign, Sign::VersionRow(_))))
+            .map(|((_, clue), (at, text))| (at, text, clue))
+            .filter(|(.., clue)| {
+                self.is_clue_of_unread_object(clue) && (has_rows || !matches!(clue, Clue::VersionRow(_)))
+            })
             .collect();
         missed.sort();
         let mut files = BTreeSet::new();
-        for (at, text, sign) in missed {
+        for (at, text, clue) in missed {
             match text {
-                Unread::Line => lines.add(|| at.place()),
-                Unread::Document => {
-                    let (kind, object) = wrapped(sign, &at);
-                    self.broken(kind, Sample::from_iter([object]));
+                ClueSource::Line => lines.add(|| at.place()),
+                ClueSource::Document => {
+                    let (kind, object) = unreadable_object_from_clue(clue, &at);
+                    self.add_unreadable_objects(kind, Sample::from_iter([object]));
                 }
-                Unread::File(why) if files.insert(Arc::clone(&at.file)) => self.skipped(&at.file, why),
-                Unread::File(_) => {}
+                ClueSource::File(why) if files.insert(Arc::clone(&at.file)) => {
+                    self.add_skipped_file(&at.file, why);
+                }
+                ClueSource::File(_) => {}
             }
         }
         let Losses { skipped, failed, .. } = std::mem::take(&mut self.losses);
@@ -160,12 +170,13 @@ impl ObjectCollector<'_> {
             .map(|(lines, not_utf8)| ReadGap::TableLines { lines, not_utf8 })
             .chain(failed)
             .chain(skipped)
-            .chain(self.unlisted_nodes(has_table));
+            .chain(self.unlisted_nodes_gap(has_table));
         self.gaps.extend(causes);
     }
 
-    /// The nodes that only their pods show. `save` has done this for its own file, where it applies.
-    fn unlisted_nodes(&self, has_table: bool) -> Option<ReadGap> {
+    /// The gap for nodes that pods run on, but that have no Node object. The pods of a saved file are left out, because
+    /// `save` has already recorded that gap where it applies.
+    fn unlisted_nodes_gap(&self, has_table: bool) -> Option<ReadGap> {
         if self.nodes.len() == 0 || self.request.hosted.is_some() {
             return None;
         }
@@ -173,20 +184,21 @@ impl ObjectCollector<'_> {
         let pods = self.pods.iter().filter(|(_, at)| Some(&at.file) != saved);
         let unreadable = self.broken[Kind::Node as usize].first();
         let is_listed = |name: &str| {
-            self.nodes.knows(None, name) || unreadable.iter().any(|node| node.name.as_deref() == Some(name))
+            self.nodes.has_seen(None, name)
+                || unreadable.iter().any(|node| node.name.as_deref() == Some(name))
         };
         let others = self.shown_nodes.iter().map(String::as_str);
-        let nodes = unlisted::nodes(pods.map(|(pod, _)| pod), others, is_listed);
-        unlisted::of_dump(nodes, self.nodes.len(), has_table)
+        let nodes = unlisted::find_unlisted_nodes(pods.map(|(pod, _)| pod), others, is_listed);
+        unlisted::unlisted_gap_of_dump(nodes, self.nodes.len(), has_table)
     }
 }
 
-/// The object of a sign in a document of unknown form.
-fn wrapped(sign: Sign, at: &At) -> (Kind, UnreadableObject) {
-    let (kind, namespace, name) = match sign {
-        Sign::Node(mut names) => (Kind::Node, None, names.pop().filter(|_| names.is_empty())),
-        Sign::Row(name) | Sign::VersionRow(name) => (Kind::Node, None, Some(name)),
-        Sign::Pod(pod) => {
+/// The kind and the unreadable object to report for a clue in a document of unknown form.
+fn unreadable_object_from_clue(clue: Clue, at: &At) -> (Kind, UnreadableObject) {
+    let (kind, namespace, name) = match clue {
+        Clue::Node(mut names) => (Kind::Node, None, names.pop().filter(|_| names.is_empty())),
+        Clue::Row(name) | Clue::VersionRow(name) => (Kind::Node, None, Some(name)),
+        Clue::Pod(pod) => {
             let (namespace, name) = pod.unzip();
             (Kind::Pod, namespace, name)
         }
@@ -196,7 +208,7 @@ fn wrapped(sign: Sign, at: &At) -> (Kind, UnreadableObject) {
         name: name.filter(|name| !name.is_empty()),
         malformed: Malformed::Field {
             member: "form".to_owned(),
-            detail: bounded("it is wrapped, quoted or edited; give it as kubectl prints it"),
+            detail: bounded_text("it is wrapped, quoted or edited; give it as kubectl prints it"),
         },
         at: Some(at.place()),
     };

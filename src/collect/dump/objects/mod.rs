@@ -16,5 +16,5 @@ mod rows;
 
 pub(super) use collector::ObjectCollector;
 pub(super) use kind::TypeMeta;
-pub(super) use lists::Undecided;
-pub(super) use losses::{Unread, is_about_list};
+pub(super) use lists::PendingItems;
+pub(super) use losses::{ClueSource, may_be_about_node_or_pod_list};

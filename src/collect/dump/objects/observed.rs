@@ -1,6 +1,6 @@
 //! Turns the collected objects into [`Observed`], and adds the gaps that only show when all inputs were read.
 
-use super::clusters::check_versions;
+use super::clusters::reject_distant_server_versions;
 use super::collector::ObjectCollector;
 use super::kind::Kind;
 use crate::collect::dump::DumpSource;
@@ -17,7 +17,7 @@ impl ObjectCollector<'_> {
         mut self,
         mut source: DumpSource,
     ) -> Result<(Observed, DumpSource), DumpError> {
-        if self.shown == 0 && self.saved.is_none() {
+        if self.nodes_and_pods == 0 && self.saved.is_none() {
             if let Some(at) = self.report {
                 let found =
                     "a report of kubectl skew, which is not a dump: write one with kubectl skew save FILE";
@@ -36,13 +36,13 @@ impl ObjectCollector<'_> {
             });
         }
         let has_rows = !self.rows.is_empty();
-        let has_table_rows = self.check_rows();
+        let has_table_rows = self.warn_if_rows_become_nodes();
         let has_table = self.add_rows()?;
-        self.add_losses(has_rows, has_table);
+        self.add_gaps_for_losses(has_rows, has_table);
         let hosted = self.request.hosted.clone();
         let told_version = self.request.server_version.clone();
         let saved = self.saved.take();
-        self.clusters.check()?;
+        self.clusters.reject_two_clusters()?;
         self.nodes.check_uids()?;
         self.pods.check_uids()?;
         if let Some((first, at)) = &self.first_manifest {
@@ -58,24 +58,24 @@ impl ObjectCollector<'_> {
         if told_version.is_none() {
             let snapshot = saved.as_ref().map(|(saved, at)| (saved.git_versions(), at));
             let snapshot = snapshot.as_ref().map(|(versions, at)| (versions.as_slice(), *at));
-            check_versions(&self.versions, snapshot)?;
-            self.several_versions(snapshot);
+            reject_distant_server_versions(&self.versions, snapshot)?;
+            self.add_gap_for_several_versions(snapshot);
         }
         for repeated in [
-            self.nodes.repeated(),
-            self.pods.repeated(),
-            self.leases.repeated(),
-            self.operators.repeated(),
-            self.control_nodes.repeated(),
+            self.nodes.duplicates_warning(),
+            self.pods.duplicates_warning(),
+            self.leases.duplicates_warning(),
+            self.operators.duplicates_warning(),
+            self.control_nodes.duplicates_warning(),
         ]
         .into_iter()
         .flatten()
         {
             self.warnings.push(repeated);
         }
-        let met = self.met;
-        source.places.extend(self.nodes.places());
-        source.places.extend(self.pods.places());
+        let found_kinds = self.found_kinds;
+        source.places.extend(self.nodes.locations());
+        source.places.extend(self.pods.locations());
         source.places.sort();
         source.captured_at = self
             .captured_at
@@ -100,28 +100,28 @@ impl ObjectCollector<'_> {
             connections: None,
             told_version,
             nodes: listing(
-                met[Kind::Node as usize],
+                found_kinds[Kind::Node as usize],
                 nodes,
                 0,
                 self.page_of_nodes.and_then(page),
                 broken_nodes,
             ),
             pods: listing(
-                met[Kind::Pod as usize],
+                found_kinds[Kind::Pod as usize],
                 pods,
                 self.passed_over,
                 self.page_of_pods.and_then(page),
                 broken_pods,
             ),
             leases: listing(
-                met[Kind::Lease as usize],
+                found_kinds[Kind::Lease as usize],
                 self.leases.into_objects(),
                 0,
                 None,
                 broken_leases,
             ),
             operators: listing(
-                met[Kind::Operator as usize],
+                found_kinds[Kind::Operator as usize],
                 self.operators.into_objects(),
                 0,
                 None,
@@ -133,7 +133,7 @@ impl ObjectCollector<'_> {
         };
         if let Some((saved, _)) = saved {
             saved.restore(&mut observed);
-            check_saved(&mut observed);
+            update_saved_node_gaps(&mut observed);
         }
         observed.extras.has_table_rows |= has_table_rows;
         let controllers = self.control_nodes.into_objects().into_iter();
@@ -144,7 +144,7 @@ impl ObjectCollector<'_> {
     }
 
     /// Adds a gap for several server versions that one cluster may have during an upgrade.
-    fn several_versions(&mut self, snapshot: Option<(&[String], &At)>) {
+    fn add_gap_for_several_versions(&mut self, snapshot: Option<(&[String], &At)>) {
         if self.versions.is_empty() {
             return;
         }
@@ -169,8 +169,9 @@ impl ObjectCollector<'_> {
     }
 }
 
-/// Compares what a saved file says of its Nodes with those that were read, from it or from another input.
-fn check_saved(observed: &mut Observed) {
+/// Updates the gaps about missing Nodes after a saved file was restored: compares what the file records with the Nodes
+/// that were read, from it or from another input.
+fn update_saved_node_gaps(observed: &mut Observed) {
     let Listing::Read {
         items,
         listed,
@@ -185,24 +186,25 @@ fn check_saved(observed: &mut Observed) {
             .binary_search_by(|node| node.meta.name.as_str().cmp(name))
             .is_ok()
     };
-    observed
-        .gaps
-        .retain_mut(|gap| !matches!(gap, ReadGap::SavedNodesLost { .. }) && unlisted::narrow(gap, is_read));
+    observed.gaps.retain_mut(|gap| {
+        !matches!(gap, ReadGap::SavedNodesLost { .. }) && unlisted::remove_settled_nodes(gap, is_read)
+    });
     let (listed, held) = (*listed, items.len().saturating_add(broken.total()));
     if held < listed {
         observed.gaps.push(ReadGap::SavedNodesLost { listed, held });
     }
 }
 
-/// A list of which these objects were kept and that many ignored.
+/// The listing of one kind: the kept `items` and the number of ignored objects. It is `NotAsked` if the input had no list
+/// or object of the kind.
 fn listing<T>(
-    met: bool,
+    found_kinds: bool,
     items: Vec<T>,
     passed_over: usize,
     cut: Option<Cut>,
     broken: Sample<UnreadableObject>,
 ) -> Listing<T> {
-    if met {
+    if found_kinds {
         Listing::Read {
             listed: items.len() + passed_over + broken.total(),
             items,

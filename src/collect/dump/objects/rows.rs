@@ -14,7 +14,8 @@ pub(super) struct Row {
     contradicted: Option<At>,
 }
 
-/// Keeps the later status, and the most that either row shows: the columns of `-o wide`, and the labels.
+/// Merges two rows of the same node. Keeps the later status, and the most that either row shows: the columns of `-o
+/// wide`, and the labels.
 fn merge(kept: &mut ObservedNode, mut later: ObservedNode) {
     if later.meta.labels.len() < kept.meta.labels.len() {
         later.meta.labels = std::mem::take(&mut kept.meta.labels);
@@ -28,13 +29,13 @@ fn merge(kept: &mut ObservedNode, mut later: ObservedNode) {
 
 impl ObjectCollector<'_> {
     /// Adds a row, which is given as the JSON of its Node.
-    pub(in crate::collect::dump) fn row(&mut self, text: &str, at: At) -> Result<(), DumpError> {
+    pub(in crate::collect::dump) fn add_table_row(&mut self, text: &str, at: At) -> Result<(), DumpError> {
         let Ok(node) = json::node(text, &self.request.wanted) else {
-            self.damaged_row(&at);
+            self.add_damaged_row(&at);
             return Ok(());
         };
-        self.found(Kind::Node);
-        self.unpacking.yielded();
+        self.count_without_adding(Kind::Node);
+        self.unpacking.raise_allowance_for_object();
         match self.rows.get_mut(&node.meta.name) {
             Some(row) if row.node.kubelet_version != node.kubelet_version => row.contradicted = Some(at),
             Some(row) => merge(&mut row.node, node),
@@ -50,13 +51,16 @@ impl ObjectCollector<'_> {
                 );
             }
         }
-        self.check_count(0)
+        self.check_object_cap(0)
     }
 
-    /// Whether a row will count as a Node. Even with labels, it lacks the annotations that show who manages it. Beside
-    /// pods it gets a plan, and so a warning.
-    pub(super) fn check_rows(&mut self) -> bool {
-        let mut used = self.rows.iter().filter(|(name, _)| !self.nodes.knows(None, name));
+    /// Returns whether any row of a table will be used as a Node. Even with labels, a row lacks the annotations that show
+    /// who manages the node. If the input also has pods, a plan is made from such rows, so a warning is added.
+    pub(super) fn warn_if_rows_become_nodes(&mut self) -> bool {
+        let mut used = self
+            .rows
+            .iter()
+            .filter(|(name, _)| !self.nodes.has_seen(None, name));
         let Some((name, row)) = used.next().filter(|_| self.request.hosted.is_none()) else {
             return false;
         };
@@ -75,7 +79,7 @@ impl ObjectCollector<'_> {
                 "if those nodes are gone, leave the table out",
             ),
         };
-        if self.met[Kind::Pod as usize] {
+        if self.found_kinds[Kind::Pod as usize] {
             self.warn(format!(
                 "{}: {which}, so the pools, the platform and its commands may be wrong; {remedy}",
                 row.at
@@ -109,7 +113,7 @@ impl ObjectCollector<'_> {
                         second,
                     });
                 }
-                (None, None) if self.nodes.knows(None, &name) => {}
+                (None, None) if self.nodes.has_seen(None, &name) => {}
                 (None, None) => {
                     is_table_used = true;
                     self.nodes.add(node, at)?;

@@ -3,14 +3,14 @@
 
 use super::lines::is_separator;
 use super::node_table;
+use crate::collect::dump::clues;
 use crate::collect::dump::error::DumpError;
-use crate::collect::dump::signs;
 use crate::collect::dump::text_buffer::TextBuffer;
-use crate::collect::dump::unpack::failed;
+use crate::collect::dump::unpack::read_error;
 
-/// The longest excerpt.
+/// The most bytes that are searched for the end of an excerpt.
 const LONGEST: usize = 16 << 10;
-/// Words of what is read besides Nodes and Pods.
+/// Words that show an input that is read besides Nodes and Pods: a version, a Lease, an operator or a k0s controller.
 const OTHER_INPUTS: [&str; 5] = [
     "itVersion",
     "Server Version",
@@ -22,9 +22,9 @@ const OTHER_INPUTS: [&str; 5] = [
 /// The lines from a place up to the next code fence, command, separator or table.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Excerpt {
-    /// The offset in the text up to which it was examined.
+    /// The offset in the text up to which the excerpt was examined.
     pub(super) end: u64,
-    /// Whether it ends there, and has no sign of anything that is read.
+    /// Whether the excerpt really ends at `end`, and has no clue of anything that is read.
     pub(super) is_other: bool,
 }
 
@@ -32,8 +32,8 @@ impl Excerpt {
     /// The excerpt that starts at the buffer's first byte.
     pub(super) fn of(buffer: &mut TextBuffer<'_>) -> Result<Self, DumpError> {
         let has_more = buffer
-            .byte(LONGEST)
-            .map_err(|error| failed(buffer, error))?
+            .peek_byte(LONGEST)
+            .map_err(|error| read_error(buffer, error))?
             .is_some();
         let text = &buffer.rest()[..buffer.rest().len().min(LONGEST)];
         let (mut length, mut is_whole) = (0, !has_more);
@@ -48,9 +48,9 @@ impl Excerpt {
             let is_frame = || {
                 is_fence
                     || is_separator(line)
-                    || line.starts_with(bare) && node_table::command(bare).is_some()
+                    || line.starts_with(bare) && node_table::command_lists_nodes_or_pods(bare).is_some()
             };
-            if node_table::is_of_table(bare) || number > 0 && is_frame() {
+            if node_table::is_header_or_node_row(bare) || number > 0 && is_frame() {
                 is_whole = true;
                 break;
             }
@@ -60,7 +60,7 @@ impl Excerpt {
         let has = |word: &&str| memchr::memmem::find(text, word.as_bytes()).is_some();
         Ok(Self {
             end: buffer.offset() + length as u64,
-            is_other: is_whole && !OTHER_INPUTS.iter().any(has) && !signs::has_object(text),
+            is_other: is_whole && !OTHER_INPUTS.iter().any(has) && !clues::has_object(text),
         })
     }
 }

@@ -1,8 +1,8 @@
 //! Recognises the errors with which kubectl ends a list that it could not read to its end.
 
-use crate::collect::dump::objects::is_about_list;
+use crate::collect::dump::objects::may_be_about_node_or_pod_list;
 
-/// Many programs start a line with `error: `, so it shows nothing alone.
+/// The starts of kubectl's error messages. Many programs start a line with `error: `, so it shows nothing alone.
 const STARTS: [&str; 6] = [
     "Error from server",
     "Unable to connect to the server",
@@ -16,8 +16,9 @@ const STARTS: [&str; 6] = [
 pub(in crate::collect::dump) fn list_error(line: &[u8]) -> Option<String> {
     STARTS.iter().find(|start| line.starts_with(start.as_bytes()))?;
     let line = String::from_utf8_lossy(line.trim_ascii_end());
-    // Of a list, only the token of the next page can be a bad request.
+    // A list request gets BadRequest only for the token of its next page, so any other BadRequest is about something
+    // else.
     let is_bad_request = line.starts_with("Error from server (BadRequest)") && !line.contains("continue");
     let message = line.split_once(": ").map_or("", |(_, message)| message);
-    (!is_bad_request && is_about_list(message)).then(|| line.to_string())
+    (!is_bad_request && may_be_about_node_or_pod_list(message)).then(|| line.to_string())
 }

@@ -9,13 +9,13 @@ pub(super) enum Line {
     Brackets,
     /// The start of any other YAML document.
     Yaml(Root),
-    Mark,
+    Separator,
     /// A comment or a YAML directive.
     Comment,
     /// `==== START logs for …`, with the text that ends these logs.
     Logs(Vec<u8>),
     /// A part of a broken JSON text.
-    Debris,
+    BrokenJson,
     /// The server's version, as `kubectl version` prints it.
     ServerVersion(String),
     /// The client's version, which is not used.
@@ -57,7 +57,7 @@ const KEYS: [&[u8]; 12] = [
 
 pub(super) fn kind_of(line: &[u8], behind_separator: bool) -> Line {
     if is_separator(line) {
-        return Line::Mark;
+        return Line::Separator;
     }
     match line.first() {
         _ if is_jira_fence(line) => return Line::Text,
@@ -82,12 +82,12 @@ pub(super) fn kind_of(line: &[u8], behind_separator: bool) -> Line {
         return Line::Yaml(root);
     }
     match line.first() {
-        Some(b'}' | b']' | b',' | b':') => Line::Debris,
+        Some(b'}' | b']' | b',' | b':') => Line::BrokenJson,
         // Prose may start with a quotation, but goes on after it.
         Some(b'"')
             if line.windows(2).any(|pair| pair == b"\":") || matches!(line.last(), Some(b',' | b'"')) =>
         {
-            Line::Debris
+            Line::BrokenJson
         }
         Some(b'#' | b'%') => Line::Comment,
         _ if line.starts_with(b"Client Version: ") => Line::ClientVersion,
@@ -104,16 +104,16 @@ pub(super) fn is_jira_fence(line: &[u8]) -> bool {
 
 /// The root of the YAML document that starts with this line, if it is not rather prose, a log or broken JSON.
 fn yaml_root(line: &[u8], behind_separator: bool) -> Option<Root> {
-    if let Some(item) = item(line) {
+    if let Some(item) = text_after_list_dash(line) {
         let is_yaml = behind_separator
             || matches!(item.first(), None | Some(b'{' | b'&' | b'!' | b'#'))
-            || member(item).is_some_and(|(key, _)| KEYS.contains(&key) || key == b"type");
+            || key_and_value(item).is_some_and(|(key, _)| KEYS.contains(&key) || key == b"type");
         return is_yaml.then_some(Root::Sequence);
     }
-    if let Some((key, value)) = member(line) {
+    if let Some((key, value)) = key_and_value(line) {
         // A quoted key is JSON if its value continues as in JSON.
         let is_json = line[0] == b'"' && matches!(line.last(), Some(b',' | b'{' | b'['));
-        return (behind_separator || (is_member(key, value) && !is_json)).then_some(Root::Mapping);
+        return (behind_separator || (looks_like_yaml_data(key, value) && !is_json)).then_some(Root::Mapping);
     }
     let is_indicator = match line {
         [b'&' | b'!' | b'"' | b'\'', ..] | [b'?' | b':'] | [b'?' | b':', b' ', ..] => true,
@@ -123,8 +123,8 @@ fn yaml_root(line: &[u8], behind_separator: bool) -> Option<Root> {
     (behind_separator && is_indicator).then_some(Root::Other)
 }
 
-/// Whether a key with this value is data, although no `---` announces it.
-fn is_member(key: &[u8], value: &[u8]) -> bool {
+/// Whether a line `key: value` looks like YAML and not like prose, although no `---` precedes it.
+fn looks_like_yaml_data(key: &[u8], value: &[u8]) -> bool {
     let is_word = value
         .first()
         .is_some_and(|first| first.is_ascii_alphanumeric() || b"\"'".contains(first))
@@ -134,7 +134,7 @@ fn is_member(key: &[u8], value: &[u8]) -> bool {
 }
 
 /// What follows the dash of a sequence's item.
-pub(super) fn item(line: &[u8]) -> Option<&[u8]> {
+pub(super) fn text_after_list_dash(line: &[u8]) -> Option<&[u8]> {
     let rest = line.strip_prefix(b"-")?;
     rest.first()
         .is_none_or(u8::is_ascii_whitespace)
@@ -143,7 +143,7 @@ pub(super) fn item(line: &[u8]) -> Option<&[u8]> {
 
 /// The key of a line `key: value` without its quotes, and the value. The messages of programs, such as `Warning: …`,
 /// and phrases of several words are no keys.
-pub(super) fn member(line: &[u8]) -> Option<(&[u8], &[u8])> {
+pub(super) fn key_and_value(line: &[u8]) -> Option<(&[u8], &[u8])> {
     let (key, rest) = match line.first()? {
         quote @ (b'"' | b'\'') => {
             let end = 1 + line[1..].iter().position(|byte| byte == quote)?;
@@ -176,7 +176,7 @@ pub(super) fn is_flow_yaml(mut text: &[u8]) -> bool {
                 rest
             }
             [b'"', ..] => return false,
-            rest => return is_in_map && member(rest).is_some_and(|(key, _)| !key.contains(&b'"')),
+            rest => return is_in_map && key_and_value(rest).is_some_and(|(key, _)| !key.contains(&b'"')),
         };
     }
 }
@@ -203,9 +203,9 @@ mod tests {
             ("- cni: calico", Line::Text),
             ("\"kind\": Node", Line::Yaml(Root::Mapping)),
             ("items:", Line::Yaml(Root::Mapping)),
-            ("---", Line::Mark),
-            ("--- # a", Line::Mark),
-            ("--- {}", Line::Mark),
+            ("---", Line::Separator),
+            ("--- # a", Line::Separator),
+            ("--- {}", Line::Separator),
             ("---a", Line::Text),
             ("# comment", Line::Comment),
             ("\u{7f}ELF\0", Line::Binary),
@@ -213,7 +213,7 @@ mod tests {
             ("bash: kubctl: command not found", Line::Text),
             ("me@host:~$ kubectl get nodes -o yaml", Line::Text),
             ("I0102 20:02:25.433799       1 flags.go:64] FLAG", Line::Text),
-            ("}", Line::Debris),
+            ("}", Line::BrokenJson),
             ("Server Version: v1.31.1", version("v1.31.1")),
             (
                 "Server Version: version.Info{Major:\"1\", Minor:\"18+\", GitVersion:\"v1.18.6-41+23\", GitCommit:\"0\"}",
@@ -222,8 +222,8 @@ mod tests {
             ("Client Version: v1.30.0", Line::ClientVersion),
             ("Server Version: 4.7.16", Line::Text),
             ("Kubernetes Version: v1.20.0+df9c838", version("v1.20.0+df9c838")),
-            ("\"metadata\": {", Line::Debris),
-            (", //changed", Line::Debris),
+            ("\"metadata\": {", Line::BrokenJson),
+            (", //changed", Line::BrokenJson),
         ] {
             assert_eq!(kind_of(line.as_bytes(), false), kind, "{line}");
         }

@@ -2,16 +2,16 @@
 
 use crate::collect::dump::error::DumpError;
 use crate::collect::dump::text_buffer::TextBuffer;
-use crate::collect::dump::unpack::failed;
+use crate::collect::dump::unpack::read_error;
 
 /// At most this much of a line is examined.
 const MAX_LINE: usize = 64 * 1024;
 
 /// Skips white space and byte order marks between texts. Returns the indentation of what follows; `None` at the end.
-pub(super) fn blank(buffer: &mut TextBuffer<'_>) -> Result<Option<usize>, DumpError> {
+pub(super) fn skip_white_space(buffer: &mut TextBuffer<'_>) -> Result<Option<usize>, DumpError> {
     let mut indent = 0;
     loop {
-        let Some(byte) = buffer.byte(0).map_err(|error| failed(buffer, error))? else {
+        let Some(byte) = buffer.peek_byte(0).map_err(|error| read_error(buffer, error))? else {
             return Ok(None);
         };
         match byte {
@@ -21,35 +21,37 @@ pub(super) fn blank(buffer: &mut TextBuffer<'_>) -> Result<Option<usize>, DumpEr
                 let count = rest.iter().take_while(is_blank).count();
                 indent = memchr::memrchr2(b'\n', b'\r', &rest[..count])
                     .map_or(indent + count, |last| count - last - 1);
-                buffer.pass(count);
+                buffer.consume(count);
             }
-            0xEF if is_mark(buffer, 0)? => buffer.pass(3),
+            0xEF if is_byte_order_mark(buffer, 0)? => buffer.consume(3),
             _ => return Ok(Some(indent)),
         }
     }
 }
 
 /// Whether there is a byte order mark at an offset.
-pub(super) fn is_mark(buffer: &mut TextBuffer<'_>, at: usize) -> Result<bool, DumpError> {
-    buffer.byte(at + 2).map_err(|error| failed(buffer, error))?;
+pub(super) fn is_byte_order_mark(buffer: &mut TextBuffer<'_>, at: usize) -> Result<bool, DumpError> {
+    buffer
+        .peek_byte(at + 2)
+        .map_err(|error| read_error(buffer, error))?;
     Ok(buffer.rest()[at..].starts_with("\u{feff}".as_bytes()))
 }
 
 /// The current line without its end, up to the limit.
-pub(super) fn line<'w>(buffer: &'w mut TextBuffer<'_>) -> Result<&'w [u8], DumpError> {
+pub(super) fn current_line<'w>(buffer: &'w mut TextBuffer<'_>) -> Result<&'w [u8], DumpError> {
     let end = line_end(buffer, MAX_LINE)?;
     let line = &buffer.rest()[..end.min(buffer.rest().len())];
     Ok(line.trim_ascii_end())
 }
 
 /// Whether the current line is the last and has no line break.
-pub(super) fn is_unended(buffer: &mut TextBuffer<'_>) -> Result<bool, DumpError> {
+pub(super) fn is_last_line_without_break(buffer: &mut TextBuffer<'_>) -> Result<bool, DumpError> {
     let end = line_end(buffer, MAX_LINE)?;
     Ok(end < MAX_LINE && !matches!(buffer.rest()[..end].last(), Some(b'\n' | b'\r')))
 }
 
-/// Whether a line can be what a cut left of a key or of a `---`.
-pub(super) fn is_stub(line: &[u8]) -> bool {
+/// Whether a line can be the start of a key or of a `---` in a text that was cut there.
+pub(super) fn may_be_cut_key_or_separator(line: &[u8]) -> bool {
     line.iter()
         .all(|byte| byte.is_ascii_alphabetic() || *byte == b'-')
 }
@@ -62,13 +64,13 @@ pub(super) fn line_end(buffer: &mut TextBuffer<'_>, limit: usize) -> Result<usiz
             return Ok(looked + end + 1);
         }
         looked = buffer.rest().len();
-        if looked >= limit || !buffer.more().map_err(|error| failed(buffer, error))? {
+        if looked >= limit || !buffer.read_more().map_err(|error| read_error(buffer, error))? {
             return Ok(looked);
         }
     }
 }
 
-pub(super) fn pass_line(buffer: &mut TextBuffer<'_>) -> Result<(), DumpError> {
+pub(super) fn consume_line(buffer: &mut TextBuffer<'_>) -> Result<(), DumpError> {
     read_line(buffer, |_| {})
 }
 
@@ -78,8 +80,13 @@ pub(super) fn read_line(buffer: &mut TextBuffer<'_>, mut each: impl FnMut(&[u8])
         let end = line_end(buffer, MAX_LINE)?;
         each(&buffer.rest()[..end]);
         let is_whole = matches!(buffer.rest()[..end].last(), Some(b'\n' | b'\r'));
-        buffer.pass(end);
-        if is_whole || buffer.byte(0).map_err(|error| failed(buffer, error))?.is_none() {
+        buffer.consume(end);
+        if is_whole
+            || buffer
+                .peek_byte(0)
+                .map_err(|error| read_error(buffer, error))?
+                .is_none()
+        {
             return Ok(());
         }
     }

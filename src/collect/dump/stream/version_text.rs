@@ -5,11 +5,12 @@ use crate::collect::dump::stray_bytes::without_colours;
 /// The server's version in a line of `kubectl version`; `oc version` labels it Kubernetes Version.
 pub(super) fn server_version(line: &str) -> Option<String> {
     let (name, value) = line.split_once(" Version:")?;
-    matches!(name, "Server" | "Kubernetes").then(|| version(value))?
+    matches!(name, "Server" | "Kubernetes").then(|| parse_version_value(value))?
 }
 
-/// A bare version, or the Go literal that kubectl printed before 1.28: `version.Info{…, GitVersion:"v1.18.6", …}`.
-fn version(value: &str) -> Option<String> {
+/// Extracts the version from a bare value, or from the Go literal that kubectl printed before 1.28: `version.Info{…,
+/// GitVersion:"v1.18.6", …}`.
+fn parse_version_value(value: &str) -> Option<String> {
     let version = match value.split_once("GitVersion:\"") {
         Some((_, rest)) => rest.split('"').next()?,
         None => value.trim(),
@@ -33,14 +34,14 @@ pub(in crate::collect::dump) fn server_version_of_file(name: &str, text: &[u8]) 
     if is_named && is_of_server && lines.clone().count() == 1 {
         let line = lines.clone().next()?.trim_start_matches('&');
         if line.starts_with("version.Info{") || !line.contains(' ') {
-            return version(line);
+            return parse_version_value(line);
         }
     }
-    let is_output = is_named || lines.clone().all(is_around_version);
+    let is_output = is_named || lines.clone().all(is_kubectl_version_output_or_prompt);
     is_output.then(|| lines.find_map(server_version))?
 }
 
-fn is_around_version(line: &str) -> bool {
+fn is_kubectl_version_output_or_prompt(line: &str) -> bool {
     let is_version = line
         .split_once(" Version: ")
         .is_some_and(|(name, _)| !name.contains(' '));

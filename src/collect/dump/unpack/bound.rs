@@ -7,11 +7,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use crate::collect::dump::error::DumpError;
 use crate::collect::dump::text_buffer::TextBuffer;
 
-/// The highest accepted ratio. Dumps compress to about a twentieth, and a stream of zeros to a thousandth.
+/// The highest accepted ratio of unpacked to packed size. Dumps compress to about a twentieth, and a stream of zeros to a
+/// thousandth.
 pub(super) const MAX_RATIO: u64 = 40;
-/// Below this total size of all inputs, the ratio is not checked.
+/// Below this total unpacked size of all inputs, the compression ratio is not checked.
 pub(crate) const FREE: u64 = 2 << 30;
-/// Each Node and Pod adds this much to that size. The objects of a large cluster are alike and compress far better.
+/// Each Node and Pod adds this many bytes to the size below which the compression ratio is not checked. The objects of a
+/// large cluster are alike and compress far better.
 const PER_OBJECT: u64 = 32 << 10;
 
 /// How much of all inputs was read, before and after decompression.
@@ -23,7 +25,7 @@ pub(in crate::collect::dump) struct Unpacking {
 }
 
 impl Unpacking {
-    /// Below `free` bytes, the ratio is not checked.
+    /// Starts counting. Below `free` unpacked bytes, the compression ratio is not checked.
     pub(in crate::collect::dump) fn new(free: u64) -> Self {
         Self {
             packed: Arc::default(),
@@ -32,8 +34,8 @@ impl Unpacking {
         }
     }
 
-    /// Records that the input has yielded a Node or a Pod.
-    pub(in crate::collect::dump) fn yielded(&self) {
+    /// Raises the size below which the compression ratio is not checked, because the input had one more Node or Pod.
+    pub(in crate::collect::dump) fn raise_allowance_for_object(&self) {
         let free = self.free.load(Ordering::Relaxed);
         self.free
             .store(free.saturating_add(PER_OBJECT), Ordering::Relaxed);
@@ -56,8 +58,9 @@ impl From<Damage> for io::Error {
     }
 }
 
-/// Replaces the message of a decompressor. Errors of the system and of the caller's reader stay.
-fn plain(error: io::Error) -> io::Error {
+/// Replaces the error of a decompressor with a [`Damage`] that says what to do. Errors of the system and of the caller's
+/// reader stay.
+fn with_plain_message(error: io::Error) -> io::Error {
     use io::ErrorKind::{InvalidData, InvalidInput, UnexpectedEof};
     match error.kind() {
         _ if error
@@ -73,9 +76,9 @@ fn plain(error: io::Error) -> io::Error {
 }
 
 /// The error for a failed read, or for data that exceeds the limit.
-pub(in crate::collect::dump) fn failed(buffer: &TextBuffer<'_>, error: io::Error) -> DumpError {
+pub(in crate::collect::dump) fn read_error(buffer: &TextBuffer<'_>, error: io::Error) -> DumpError {
     let file = buffer.file().to_string();
-    if is_endless(&error) {
+    if is_ratio_exceeded(&error) {
         return DumpError::Endless {
             file,
             ratio: MAX_RATIO,
@@ -83,13 +86,13 @@ pub(in crate::collect::dump) fn failed(buffer: &TextBuffer<'_>, error: io::Error
     }
     match error.kind() {
         io::ErrorKind::UnexpectedEof => DumpError::Cut {
-            at: buffer.at(buffer.rest().len()),
+            at: buffer.place_at(buffer.rest().len()),
             inside: "its packed data".to_owned(),
         },
         _ => DumpError::Broken {
             file,
             line: buffer.line(),
-            source: plain(error),
+            source: with_plain_message(error),
         },
     }
 }
@@ -99,8 +102,8 @@ pub(in crate::collect::dump) fn failed(buffer: &TextBuffer<'_>, error: io::Error
 #[error("more than {MAX_RATIO} times the packed size")]
 struct Endless;
 
-/// Whether an error was caused by the limit.
-fn is_endless(error: &io::Error) -> bool {
+/// Whether an error was caused by the limit on the compression ratio.
+fn is_ratio_exceeded(error: &io::Error) -> bool {
     let mut next = error
         .get_ref()
         .map(|inner| inner as &(dyn std::error::Error + 'static));
@@ -118,7 +121,7 @@ fn is_endless(error: &io::Error) -> bool {
     false
 }
 
-/// Counts the bytes that are read.
+/// A reader that counts the packed bytes of an input.
 pub(super) struct Counted<R> {
     pub(super) inner: R,
     pub(super) unpacking: Unpacking,
@@ -132,7 +135,7 @@ impl<R: Read> Read for Counted<R> {
     }
 }
 
-/// Fails if the decompressed data exceeds the limit.
+/// A reader that fails if the decompressed data exceeds the limit.
 pub(super) struct Bounded<R> {
     pub(super) inner: R,
     pub(super) unpacking: Unpacking,
@@ -155,8 +158,8 @@ impl<R: Read> Read for Bounded<R> {
     }
 }
 
-pub(super) fn broken(name: &str, source: io::Error) -> DumpError {
-    if is_endless(&source) {
+pub(super) fn unpack_error(name: &str, source: io::Error) -> DumpError {
+    if is_ratio_exceeded(&source) {
         return DumpError::Endless {
             file: name.to_owned(),
             ratio: MAX_RATIO,
@@ -165,6 +168,6 @@ pub(super) fn broken(name: &str, source: io::Error) -> DumpError {
     DumpError::Broken {
         file: name.to_owned(),
         line: 0,
-        source: plain(source),
+        source: with_plain_message(source),
     }
 }

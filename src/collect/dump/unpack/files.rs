@@ -2,17 +2,17 @@
 
 use std::io::{self, BufReader, Cursor, Read};
 
-use super::bound::{Bounded, Counted, Unpacking, broken};
+use super::bound::{Bounded, Counted, Unpacking, unpack_error};
 use super::{gzip, tar, zip};
 use crate::collect::decoding::decoded;
 use crate::collect::dump::error::DumpError;
-use crate::collect::dump::file_kind::is_side_file;
+use crate::collect::dump::file_kind::is_auxiliary_bundle_file;
 
 /// The deepest nesting, such as gzip in tar in gzip in zip.
 const MAX_LEVELS: usize = 6;
 const TOO_DEEP: &str = "a nesting of more than 6 archives and compressions";
 /// How many bytes are examined to find out how a file is packed.
-const LOOK: usize = 512;
+const PROBE_BYTES: usize = 512;
 
 /// A text from a file or from a member of an archive.
 pub(in crate::collect::dump) struct Unpacked<'r> {
@@ -21,19 +21,19 @@ pub(in crate::collect::dump) struct Unpacked<'r> {
     pub(in crate::collect::dump) text: Box<dyn Read + 'r>,
     /// Whether it is a member of an archive.
     pub(in crate::collect::dump) is_member: bool,
-    /// Why there is no text.
+    /// Why the file cannot be read as text; `None` if it can.
     pub(in crate::collect::dump) unread: Option<Unread>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
 pub(in crate::collect::dump) enum Unread {
-    /// It has this compression, which is not supported.
+    /// The file has this compression, which is not supported.
     Packed(&'static str),
-    /// It is a link, a device or a sparse file in an archive.
+    /// The member is a link, a device or a sparse file in an archive.
     NotRegular,
-    /// It follows the end of the zip archive of this name, and is no other zip archive.
+    /// Other bytes follow the end of the zip archive of this name, and they are not another zip archive.
     AfterEnd,
-    /// It is a side file of a collector, and stays packed.
+    /// The member is an auxiliary file of a support bundle, and stays packed.
     SideFile,
 }
 
@@ -46,7 +46,7 @@ enum Packing {
     None,
 }
 
-fn packing(start: &[u8]) -> Packing {
+fn detect_packing(start: &[u8]) -> Packing {
     match start {
         [0x1f, 0x8b, ..] => Packing::Gzip,
         _ if start.starts_with(zip::MEMBER) => Packing::Zip,
@@ -77,7 +77,7 @@ impl Unpacking {
             inner: file,
             unpacking: self.clone(),
         };
-        self.open(
+        self.unpack_nested(
             Unpacked {
                 name: name.to_owned(),
                 text: Box::new(counted),
@@ -89,7 +89,7 @@ impl Unpacking {
         )
     }
 
-    fn member(
+    fn unpack_member(
         &self,
         archive: &str,
         name: String,
@@ -99,7 +99,9 @@ impl Unpacking {
     ) -> Result<(), DumpError> {
         let path = name.strip_prefix(archive).and_then(|it| it.strip_prefix(':'));
         let (text, unread) = match text {
-            _ if path.is_some_and(is_side_file) => (Box::new(io::empty()) as _, Some(Unread::SideFile)),
+            _ if path.is_some_and(is_auxiliary_bundle_file) => {
+                (Box::new(io::empty()) as _, Some(Unread::SideFile))
+            }
             Ok(text) => (text, None),
             Err(unread) => (Box::new(io::empty()) as _, Some(unread)),
         };
@@ -109,22 +111,22 @@ impl Unpacking {
             is_member: true,
             unread,
         };
-        self.open(member, level + 1, each)
+        self.unpack_nested(member, level + 1, each)
     }
 
-    fn open(&self, file: Unpacked<'_>, level: usize, each: &mut Each<'_>) -> Result<(), DumpError> {
+    fn unpack_nested(&self, file: Unpacked<'_>, level: usize, each: &mut Each<'_>) -> Result<(), DumpError> {
         let Unpacked {
             name,
             mut text,
             is_member,
             mut unread,
         } = file;
-        let mut start = Vec::with_capacity(LOOK);
+        let mut start = Vec::with_capacity(PROBE_BYTES);
         (&mut text)
-            .take(LOOK as u64)
+            .take(PROBE_BYTES as u64)
             .read_to_end(&mut start)
-            .map_err(|error| broken(&name, error))?;
-        let found = packing(&start);
+            .map_err(|error| unpack_error(&name, error))?;
+        let found = detect_packing(&start);
         let whole = Cursor::new(start).chain(text);
         let text: Box<dyn Read + '_> = match found {
             Packing::Gzip | Packing::Tar | Packing::Zip if level >= MAX_LEVELS => {
@@ -144,27 +146,27 @@ impl Unpacking {
                     is_member,
                     unread: None,
                 };
-                return self.open(file, level + 1, each);
+                return self.unpack_nested(file, level + 1, each);
             }
             Packing::Tar => {
-                return tar::members(&name, whole, &mut |member, text| {
-                    self.member(&name, member, text, level, each)
+                return tar::for_each_member(&name, whole, &mut |member, text| {
+                    self.unpack_member(&name, member, text, level, each)
                 });
             }
             Packing::Zip => {
-                return zip::members(&name, whole, &mut |member, text| {
+                return zip::for_each_member(&name, whole, &mut |member, text| {
                     let inner = match text {
                         Ok(text) => text,
-                        unread => return self.member(&name, member, unread, level, each),
+                        unread => return self.unpack_member(&name, member, unread, level, each),
                     };
                     let mut text = Bounded {
                         inner,
                         unpacking: self.clone(),
                     };
-                    self.member(&name, member.clone(), Ok(Box::new(&mut text)), level, each)?;
+                    self.unpack_member(&name, member.clone(), Ok(Box::new(&mut text)), level, each)?;
                     // The next member starts where this one ends, also if it is not read.
                     let rest = io::copy(&mut text, &mut io::sink());
-                    rest.map(drop).map_err(|error| broken(&member, error))
+                    rest.map(drop).map_err(|error| unpack_error(&member, error))
                 });
             }
             Packing::Unread(packing) => {
@@ -218,7 +220,7 @@ mod tests {
             unpacked
                 .text
                 .read_to_string(&mut text)
-                .map_err(|error| broken("d", error))?;
+                .map_err(|error| unpack_error("d", error))?;
             texts.push((unpacked.name, text));
             Ok(())
         })?;
@@ -299,7 +301,7 @@ mod tests {
             unpacking.unpack("d", Box::new(bytes), &mut |mut unpacked| {
                 io::copy(&mut unpacked.text, &mut io::sink())
                     .map(|_| ())
-                    .map_err(|error| broken("d", error))
+                    .map_err(|error| unpack_error("d", error))
             })
         };
         assert_matches!(read(&bomb), Err(DumpError::Endless { .. }));

@@ -10,5 +10,5 @@ mod tar;
 mod zip;
 
 pub(crate) use bound::{Damage, FREE};
-pub(super) use bound::{Unpacking, failed};
+pub(super) use bound::{Unpacking, read_error};
 pub(super) use files::{Unpacked, Unread};

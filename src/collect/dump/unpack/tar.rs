@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::io::{self, Read};
 
-use super::bound::{Damage, broken};
+use super::bound::{Damage, unpack_error};
 use super::files::{EachMember, Unread};
 use crate::collect::dump::error::DumpError;
 
@@ -11,9 +11,13 @@ use crate::collect::dump::error::DumpError;
 const MAX_NAME: u64 = 16 << 10;
 
 /// Calls `each` for the members of a tar archive in their order, except for directories.
-pub(super) fn members(name: &str, archive: impl Read, each: &mut EachMember<'_>) -> Result<(), DumpError> {
+pub(super) fn for_each_member(
+    name: &str,
+    archive: impl Read,
+    each: &mut EachMember<'_>,
+) -> Result<(), DumpError> {
     let (zeros, failed) = (Cell::new(0), Cell::new(false));
-    let mut archive = tar::Archive::new(Tail {
+    let mut archive = tar::Archive::new(TrailingZeroCounter {
         inner: archive,
         zeros: &zeros,
         failed: &failed,
@@ -22,9 +26,12 @@ pub(super) fn members(name: &str, archive: impl Read, each: &mut EachMember<'_>)
     archive.set_ignore_zeros(true);
     let mut long_name = None;
     // The raw entries are used, because the crate's own reader of long names accepts names of any length.
-    let entries = archive.entries().map_err(|error| broken(name, error))?.raw(true);
+    let entries = archive
+        .entries()
+        .map_err(|error| unpack_error(name, error))?
+        .raw(true);
     for entry in entries {
-        let mut entry = entry.map_err(|error| broken(name, in_header(error, &failed)))?;
+        let mut entry = entry.map_err(|error| unpack_error(name, header_error(error, &failed)))?;
         let kind = entry.header().entry_type();
         if kind.is_gnu_longlink() || kind.is_pax_global_extensions() {
             continue;
@@ -34,7 +41,7 @@ pub(super) fn members(name: &str, archive: impl Read, each: &mut EachMember<'_>)
             (&mut entry)
                 .take(MAX_NAME)
                 .read_to_end(&mut text)
-                .map_err(|error| broken(name, error))?;
+                .map_err(|error| unpack_error(name, error))?;
             let found = if kind.is_gnu_longname() {
                 text.split(|byte| *byte == 0).next().map(<[u8]>::to_vec)
             } else {
@@ -60,7 +67,7 @@ pub(super) fn members(name: &str, archive: impl Read, each: &mut EachMember<'_>)
         )?;
     }
     if zeros.get() < 512 {
-        return Err(broken(name, Damage::CUT.into()));
+        return Err(unpack_error(name, Damage::CUT.into()));
     }
     Ok(())
 }
@@ -73,8 +80,9 @@ fn pax_path(text: &[u8]) -> Option<Vec<u8>> {
         .map(|extension| extension.value_bytes().to_vec())
 }
 
-/// The error for a header that cannot be read: that of the reader if it failed, and otherwise ours.
-fn in_header(error: io::Error, failed: &Cell<bool>) -> io::Error {
+/// The error for a header that cannot be read: the underlying reader's error if that failed, and otherwise a message that
+/// the archive is damaged.
+fn header_error(error: io::Error, failed: &Cell<bool>) -> io::Error {
     if failed.get() {
         error
     } else {
@@ -82,14 +90,15 @@ fn in_header(error: io::Error, failed: &Cell<bool>) -> io::Error {
     }
 }
 
-/// Counts the zeros at the end. A complete tar archive ends with at least a thousand, and one that was cut does not.
-struct Tail<'c, R> {
+/// A reader that counts the zero bytes at the end of an archive. A complete tar archive ends with at least a thousand,
+/// and one that was cut does not.
+struct TrailingZeroCounter<'c, R> {
     inner: R,
     zeros: &'c Cell<usize>,
     failed: &'c Cell<bool>,
 }
 
-impl<R: Read> Read for Tail<'_, R> {
+impl<R: Read> Read for TrailingZeroCounter<'_, R> {
     fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
         let count = self.inner.read(into).inspect_err(|_| self.failed.set(true))?;
         let zeros = into[..count].iter().rev().take_while(|byte| **byte == 0).count();

@@ -10,39 +10,45 @@ use std::io::{self, BufRead, Read};
 use flate2::Crc;
 use flate2::bufread::DeflateDecoder;
 
-use super::bound::{Damage, broken};
+use super::bound::{Damage, unpack_error};
 use super::files::{EachMember, Unread};
 use crate::collect::dump::error::DumpError;
 
 pub(super) const MEMBER: &[u8] = b"PK\x03\x04";
-/// The table of contents follows the last member, and repeats what their headers say.
+/// The signature of an entry in the table of contents, which follows the last member and repeats what the headers say.
 const CONTENTS: &[u8] = b"PK\x01\x02";
-/// The records after it: a signature, the two of zip64, and the end with the archive's comment.
+/// The signatures of the records after the table of contents: a digital signature, the two of zip64, and the end with the
+/// archive's comment.
 const SIGNATURE: &[u8] = b"PK\x05\x05";
 const WIDE_END: &[u8] = b"PK\x06\x06";
 const WIDE_LOCATOR: &[u8] = b"PK\x06\x07";
 const END: &[u8] = b"PK\x05\x06";
-/// A writer that cannot seek puts checksum and sizes after the data.
+/// The signature of a data descriptor, in which a writer that cannot seek puts the checksum and sizes after the data.
 const DESCRIPTOR: &[u8] = b"PK\x07\x08";
 const HEADER_LENGTH: usize = 30;
-/// Checksum and two sizes of eight bytes, with the signatures before and after them.
+/// The most bytes of a data descriptor: the checksum and two sizes of eight bytes, with the signatures before and after
+/// them.
 const LONGEST_DESCRIPTOR: usize = 28;
 
 /// Calls `each` for the members of a zip archive in their order, except for directories. Another archive may
 /// follow, as after `cat a.zip b.zip`.
-pub(super) fn members(name: &str, archive: impl Read, each: &mut EachMember<'_>) -> Result<(), DumpError> {
+pub(super) fn for_each_member(
+    name: &str,
+    archive: impl Read,
+    each: &mut EachMember<'_>,
+) -> Result<(), DumpError> {
     let mut input = Lookahead {
         inner: archive,
         bytes: Vec::new(),
         at: 0,
     };
-    let failed = |error| broken(name, error);
+    let failed = |error| unpack_error(name, error);
     loop {
-        let read = archive_members(name, &mut input, each)?;
-        if contents(&mut input).map_err(failed)? > read {
+        let read = read_archive_members(name, &mut input, each)?;
+        if read_table_of_contents(&mut input).map_err(failed)? > read {
             return Err(failed(Damage::DATA.into()));
         }
-        match after_padding(&mut input).map_err(failed)? {
+        match peek_after_padding(&mut input).map_err(failed)? {
             [] => return Ok(()),
             rest if rest.starts_with(MEMBER) => {}
             _ => return each(name.to_owned(), Err(Unread::AfterEnd)),
@@ -51,20 +57,23 @@ pub(super) fn members(name: &str, archive: impl Read, each: &mut EachMember<'_>)
 }
 
 /// Reads the table of contents to the end of the archive, and returns the number of its entries.
-fn contents(input: &mut Lookahead<impl Read>) -> io::Result<usize> {
+fn read_table_of_contents(input: &mut Lookahead<impl Read>) -> io::Result<usize> {
     let mut entries = 0;
     loop {
-        let signature = input.bytes(4)?;
+        let signature = input.read_bytes(4)?;
         let rest = match signature.as_slice() {
             CONTENTS => {
                 entries += 1;
                 // The lengths of the name, the extra field and the comment.
-                input.bytes(42)?[24..30].chunks(2).map(number).sum()
+                input.read_bytes(42)?[24..30]
+                    .chunks(2)
+                    .map(little_endian_number)
+                    .sum()
             }
-            SIGNATURE => number(&input.bytes(2)?),
-            WIDE_END => number(&input.bytes(8)?),
+            SIGNATURE => little_endian_number(&input.read_bytes(2)?),
+            WIDE_END => little_endian_number(&input.read_bytes(8)?),
             WIDE_LOCATOR => 16,
-            END => number(&input.bytes(18)?[16..]),
+            END => little_endian_number(&input.read_bytes(18)?[16..]),
             _ => return Err(Damage::DATA.into()),
         };
         input.skip(rest)?;
@@ -74,15 +83,16 @@ fn contents(input: &mut Lookahead<impl Read>) -> io::Result<usize> {
     }
 }
 
-fn number(bytes: &[u8]) -> u64 {
+fn little_endian_number(bytes: &[u8]) -> u64 {
     bytes
         .iter()
         .rev()
         .fold(0, |number, byte| number << 8 | u64::from(*byte))
 }
 
-/// What follows the zeros that fill a block, or a line break that a shell has added.
-fn after_padding<R: Read>(input: &mut Lookahead<R>) -> io::Result<&[u8]> {
+/// Skips the zeros that fill a block and any line break that a shell has added, and returns the next bytes without
+/// consuming them.
+fn peek_after_padding<R: Read>(input: &mut Lookahead<R>) -> io::Result<&[u8]> {
     loop {
         let bytes = input.peek(MEMBER.len())?;
         match bytes
@@ -97,12 +107,12 @@ fn after_padding<R: Read>(input: &mut Lookahead<R>) -> io::Result<&[u8]> {
 }
 
 /// Reads the members of one archive, and returns their number.
-fn archive_members(
+fn read_archive_members(
     name: &str,
     input: &mut Lookahead<impl Read>,
     each: &mut EachMember<'_>,
 ) -> Result<usize, DumpError> {
-    let failed = |error| broken(name, error);
+    let failed = |error| unpack_error(name, error);
     let mut read = 0;
     while let Some(header) = Header::read(input).map_err(failed)? {
         read += 1;
@@ -124,7 +134,7 @@ fn archive_members(
             } else {
                 Box::new(data)
             };
-            let mut text = Summed { inner, crc: &mut crc };
+            let mut text = ChecksumReader { inner, crc: &mut crc };
             if !header.path.ends_with('/') {
                 each(member, Ok(Box::new(&mut text)))?;
             }
@@ -133,7 +143,7 @@ fn archive_members(
         }
         let wanted = match header.crc {
             Some(wanted) => wanted,
-            None => descriptor(input).map_err(failed)?,
+            None => read_descriptor_checksum(input).map_err(failed)?,
         };
         if header.unread.is_none() && wanted != crc.sum() {
             return Err(failed(Damage::DATA.into()));
@@ -145,29 +155,29 @@ fn archive_members(
 struct Header {
     path: String,
     is_deflated: bool,
-    /// How it is packed, if that is not supported.
+    /// The member's compression or encryption, if that is not supported.
     unread: Option<&'static str>,
-    /// The checksum and the packed size, unless they follow the data.
+    /// The checksum of the member. It and the packed `size` are `None` if they follow the data.
     crc: Option<u32>,
     size: Option<u64>,
 }
 
 impl Header {
-    /// `None` after the last member.
+    /// Reads the header of the next member; `None` after the last member.
     fn read(input: &mut Lookahead<impl Read>) -> io::Result<Option<Self>> {
         if input.peek(4)?.starts_with(CONTENTS) {
             return Ok(None);
         }
-        let fixed = input.bytes(HEADER_LENGTH)?;
+        let fixed = input.read_bytes(HEADER_LENGTH)?;
         if !fixed.starts_with(MEMBER) {
             return Err(Damage::DATA.into());
         }
         let short = |at: usize| usize::from(u16::from_le_bytes([fixed[at], fixed[at + 1]]));
         let (flags, method) = (short(6), short(8));
-        let path = input.bytes(short(26))?;
-        let extra = input.bytes(short(28))?;
-        let size = match long(&fixed[18..]) {
-            Some(u32::MAX) => wide_size(&extra),
+        let path = input.read_bytes(short(26))?;
+        let extra = input.read_bytes(short(28))?;
+        let size = match little_endian_u32(&fixed[18..]) {
+            Some(u32::MAX) => zip64_packed_size(&extra),
             size => size.map(u64::from),
         };
         let has_descriptor = flags & 8 != 0;
@@ -179,18 +189,18 @@ impl Header {
                 0 | 8 => None,
                 _ => Some("another method than deflate"),
             },
-            crc: long(&fixed[14..]).filter(|_| !has_descriptor),
+            crc: little_endian_u32(&fixed[14..]).filter(|_| !has_descriptor),
             size: size.filter(|_| !has_descriptor),
         }))
     }
 }
 
-fn long(bytes: &[u8]) -> Option<u32> {
+fn little_endian_u32(bytes: &[u8]) -> Option<u32> {
     bytes.first_chunk().copied().map(u32::from_le_bytes)
 }
 
 /// The packed size in the extra field of zip64, where it follows the unpacked one.
-fn wide_size(mut extra: &[u8]) -> Option<u64> {
+fn zip64_packed_size(mut extra: &[u8]) -> Option<u64> {
     while let [id_low, id_high, low, high, rest @ ..] = extra {
         if [*id_low, *id_high] == [1, 0] {
             return rest.get(8..)?.first_chunk().copied().map(u64::from_le_bytes);
@@ -202,12 +212,12 @@ fn wide_size(mut extra: &[u8]) -> Option<u64> {
 
 /// Reads the descriptor after a member's data, and returns its checksum. Its signature is optional, and only the next
 /// signature shows whether its sizes have four bytes or eight.
-fn descriptor(input: &mut Lookahead<impl Read>) -> io::Result<u32> {
+fn read_descriptor_checksum(input: &mut Lookahead<impl Read>) -> io::Result<u32> {
     let bytes = input.peek(LONGEST_DESCRIPTOR)?;
     let start = if bytes.starts_with(DESCRIPTOR) { 4 } else { 0 };
     let is_next = |end: &usize| matches!(bytes.get(*end..end + 4), Some(MEMBER | CONTENTS));
     let end = [start + 12, start + 20].into_iter().find(is_next);
-    let (end, crc) = end.zip(long(&bytes[start..])).ok_or(Damage::CUT)?;
+    let (end, crc) = end.zip(little_endian_u32(&bytes[start..])).ok_or(Damage::CUT)?;
     input.consume(end);
     Ok(crc)
 }
@@ -225,7 +235,7 @@ impl<R: Read> BufRead for Data<'_, R> {
         if bytes.is_empty() {
             return Err(Damage::CUT.into());
         }
-        let size = bytes.get(8..).and_then(long).map(u64::from);
+        let size = bytes.get(8..).and_then(little_endian_u32).map(u64::from);
         let length = match self.size {
             Some(size) => usize::try_from(size - self.given).unwrap_or(usize::MAX),
             None if bytes.starts_with(DESCRIPTOR) && size == Some(self.given & 0xffff_ffff) => 0,
@@ -248,12 +258,12 @@ impl<R: Read> Read for Data<'_, R> {
     }
 }
 
-struct Summed<'c, R> {
+struct ChecksumReader<'c, R> {
     inner: R,
     crc: &'c mut Crc,
 }
 
-impl<R: Read> Read for Summed<'_, R> {
+impl<R: Read> Read for ChecksumReader<'_, R> {
     fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
         let count = self.inner.read(into)?;
         self.crc.update(&into[..count]);
@@ -269,7 +279,7 @@ struct Lookahead<R> {
 }
 
 impl<R: Read> Lookahead<R> {
-    /// At least this many bytes, unless the input ends before.
+    /// The next bytes, without consuming them: at least `count`, unless the input ends before.
     fn peek(&mut self, count: usize) -> io::Result<&[u8]> {
         if self.bytes.len() - self.at < count {
             self.bytes.drain(..self.at);
@@ -279,7 +289,7 @@ impl<R: Read> Lookahead<R> {
         Ok(&self.bytes[self.at..])
     }
 
-    fn bytes(&mut self, count: usize) -> io::Result<Vec<u8>> {
+    fn read_bytes(&mut self, count: usize) -> io::Result<Vec<u8>> {
         let bytes = self.peek(count)?.get(..count).ok_or(Damage::CUT)?.to_vec();
         self.consume(count);
         Ok(bytes)

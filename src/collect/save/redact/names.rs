@@ -1,4 +1,4 @@
-//! The names of one snapshot. Each is a standard word or gets a stand-in.
+//! Redacts the names of one snapshot. A standard word stays, and any other name gets a stand-in.
 
 use super::stand_ins::StandIns;
 use super::versions::{Images, Versions};
@@ -9,7 +9,7 @@ use crate::inventory::release::Release;
 use crate::platforms;
 
 /// Label values that Kubernetes and its platforms define, besides those in the platforms' files. They identify nothing.
-const WORDS: &[&str] = &[
+const STANDARD_VALUES: &[&str] = &[
     "",
     "true",
     "false",
@@ -53,9 +53,9 @@ const NAMESPACES: [&str; 6] = [
 ];
 
 /// Starts of the names of pods that run no component, though their namespace is a component's.
-const ERRANDS: [&str; 2] = ["installer", "revision-pruner"];
+const HELPER_POD_PREFIXES: [&str; 2] = ["installer", "revision-pruner"];
 
-const OWNERS: [&str; 6] = [
+const OWNER_KINDS: [&str; 6] = [
     "DaemonSet",
     "Node",
     "ReplicaSet",
@@ -83,7 +83,7 @@ pub(super) struct RedactedNames {
 }
 
 impl RedactedNames {
-    pub(super) fn number(&mut self) {
+    pub(super) fn assign_numbers(&mut self) {
         let Self {
             nodes,
             pods,
@@ -102,42 +102,45 @@ impl RedactedNames {
         for stand_ins in [
             nodes, pods, stems, containers, namespaces, owners, leases, operators, values, roles,
         ] {
-            stand_ins.number();
+            stand_ins.assign_numbers();
         }
-        versions.number();
-        images.number();
+        versions.assign_numbers();
+        images.assign_numbers();
     }
 
-    pub(super) fn version(&self, raw: Option<&str>) -> Option<String> {
-        raw.map(|raw| self.versions.of(raw))
+    pub(super) fn redact_version(&self, raw: Option<&str>) -> Option<String> {
+        raw.map(|raw| self.versions.redact(raw))
     }
 
-    pub(super) fn node_name(&self, name: &str) -> String {
+    pub(super) fn redact_node_name(&self, name: &str) -> String {
         // A super node of TKE, and the nodes of some upgraders, are recognised by the start of their name.
         let start = Some("eklet-").filter(|start| name.starts_with(start));
         match start.or_else(|| platforms::kept_name_prefix(name)) {
-            Some(start) => self.nodes.of(&format!("{start}node"), name),
-            None => self.nodes.of("node", name),
+            Some(start) => self.nodes.stand_in_for(&format!("{start}node"), name),
+            None => self.nodes.stand_in_for("node", name),
         }
     }
 
-    pub(super) fn namespace(&self, name: &str) -> String {
+    pub(super) fn redact_namespace(&self, name: &str) -> String {
         if NAMESPACES.contains(&name) {
             name.to_owned()
         } else {
-            self.namespaces.of("namespace", name)
+            self.namespaces.stand_in_for("namespace", name)
         }
     }
 
-    pub(super) fn value(&self, value: &str) -> String {
-        if WORDS.contains(&value) || platforms::is_kept_value(value) || Component::named(value).is_some() {
+    pub(super) fn redact_value(&self, value: &str) -> String {
+        if STANDARD_VALUES.contains(&value)
+            || platforms::is_kept_value(value)
+            || Component::named(value).is_some()
+        {
             value.to_owned()
         } else {
-            self.values.of("value", value)
+            self.values.stand_in_for("value", value)
         }
     }
 
-    pub(super) fn meta(&self, meta: &Meta, name: String) -> Meta {
+    pub(super) fn redact_meta(&self, meta: &Meta, name: String) -> Meta {
         let Meta {
             name: _,
             namespace,
@@ -148,71 +151,78 @@ impl RedactedNames {
             deleting,
             owner,
         } = meta;
-        let mut labels: Vec<_> = labels.iter().filter_map(|label| self.label(label)).collect();
+        let mut labels: Vec<_> = labels
+            .iter()
+            .filter_map(|label| self.redact_label(label))
+            .collect();
         labels.sort();
         Meta {
             name,
-            namespace: namespace.as_deref().map(|name| self.namespace(name)),
+            namespace: namespace.as_deref().map(|name| self.redact_namespace(name)),
             uid: None,
             resource_version: None,
             labels,
             annotations: annotations
                 .iter()
                 .filter(|(key, _)| self.wanted.annotation(key))
-                .map(|(key, value)| (key.clone(), self.annotation(key, value)))
+                .map(|(key, value)| (key.clone(), self.redact_annotation_value(key, value)))
                 .collect(),
             deleting: *deleting,
-            owner: owner.as_ref().map(|owner| self.owner(owner)),
+            owner: owner.as_ref().map(|owner| self.redact_owner(owner)),
         }
     }
 
-    /// The kind of a machine's owner keeps its ending: `TalosControlPlane` becomes `OtherControlPlane`.
-    fn annotation(&self, key: &str, value: &str) -> String {
-        let is_kind = key == OWNER_KIND && !WORDS.contains(&value);
+    /// The redacted value of an annotation. The kind of a machine's owner keeps its ending: `TalosControlPlane` becomes
+    /// `OtherControlPlane`.
+    fn redact_annotation_value(&self, key: &str, value: &str) -> String {
+        let is_kind = key == OWNER_KIND && !STANDARD_VALUES.contains(&value);
         match is_kind.then(|| platforms::kept_owner_kind(value)).flatten() {
             Some(ending) if ending == value => ending.to_owned(),
             Some(ending) => format!("Other{ending}"),
-            None => self.value(value),
+            None => self.redact_value(value),
         }
     }
 
-    /// A label with a standard key.
-    pub(super) fn label(&self, (key, value): &(String, String)) -> Option<(String, String)> {
+    /// The redacted label; `None` if its key is neither a role nor a known key.
+    pub(super) fn redact_label(&self, (key, value): &(String, String)) -> Option<(String, String)> {
         let kept = match key.strip_prefix(ROLE_PREFIX) {
-            Some(role) if WORDS.contains(&role) => key.clone(),
-            Some(role) => format!("{ROLE_PREFIX}{}", self.roles.of("role", role)),
+            Some(role) if STANDARD_VALUES.contains(&role) => key.clone(),
+            Some(role) => format!("{ROLE_PREFIX}{}", self.roles.stand_in_for("role", role)),
             None if self.wanted.label(key) => key.clone(),
             None => return None,
         };
         let value = if key == HOSTNAME {
-            self.node_name(value)
+            self.redact_node_name(value)
         } else if let (DOKS_VERSION, Ok(version)) = (key.as_str(), value.parse()) {
             Release::of(&version).to_string()
         } else {
-            self.value(value)
+            self.redact_value(value)
         };
         Some((kept, value))
     }
 
-    pub(super) fn owner(&self, Owner { kind, name }: &Owner) -> Owner {
+    pub(super) fn redact_owner(&self, Owner { kind, name }: &Owner) -> Owner {
         let name = match kind.as_str() {
-            "Node" => self.node_name(name),
+            "Node" => self.redact_node_name(name),
             _ if platforms::is_kept_workload(name) => name.to_string(),
-            _ => self.owners.of(component_prefix(name).unwrap_or("owner"), name),
+            _ => self
+                .owners
+                .stand_in_for(component_prefix(name).unwrap_or("owner"), name),
         };
-        Owner::new(one_of(&OWNERS, kind, "Other"), name)
+        Owner::new(known_word_or(&OWNER_KINDS, kind, "Other"), name)
     }
 
-    pub(super) fn image(&self, image: &str) -> String {
-        self.images.of(image, &self.versions)
+    pub(super) fn redact_image(&self, image: &str) -> String {
+        self.images.redact(image, &self.versions)
     }
 
-    /// A pod's name keeps the component that it starts with, and stays together with those of its stem.
-    pub(super) fn pod_name(&self, name: &str, node: Option<&str>) -> String {
+    /// The stand-in for a pod's name. It keeps the component that the name starts with. Pods whose names differ only in
+    /// the node or the last part get the same prefix.
+    pub(super) fn redact_pod_name(&self, name: &str, node: Option<&str>) -> String {
         if Component::named(name).is_some() {
             return name.to_owned();
         }
-        let errand = ERRANDS.into_iter().find(|errand| {
+        let errand = HELPER_POD_PREFIXES.into_iter().find(|errand| {
             name.strip_prefix(errand)
                 .is_some_and(|rest| rest.starts_with('-'))
         });
@@ -221,20 +231,21 @@ impl RedactedNames {
             .or_else(|| name.rsplit_once('-').map(|(stem, _)| stem))
             .unwrap_or(name);
         let prefix = component_prefix(name).or(errand).unwrap_or("pod");
-        self.pods.of(&self.stems.of(prefix, stem), name)
+        self.pods
+            .stand_in_for(&self.stems.stand_in_for(prefix, stem), name)
     }
 
-    pub(super) fn container_name(&self, name: &str) -> String {
+    pub(super) fn redact_container_name(&self, name: &str) -> String {
         if Component::named(name).is_some() || name == "etcd" {
             name.to_owned()
         } else {
-            self.containers.of("container", name)
+            self.containers.stand_in_for("container", name)
         }
     }
 }
 
-/// The text, where it is one of these.
-pub(super) fn one_of(known: &[&'static str], text: &str, other: &'static str) -> String {
+/// The text if it is one of the `known` words, and otherwise `other`.
+pub(super) fn known_word_or(known: &[&'static str], text: &str, other: &'static str) -> String {
     let found = known.iter().find(|word| **word == text);
     (*found.unwrap_or(&other)).to_owned()
 }

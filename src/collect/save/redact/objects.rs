@@ -1,9 +1,9 @@
 //! Everything that was read, rebuilt field by field, and the gaps without any text from a server or a file. A new field
 //! of an object must be handled here: none is copied unless it is named.
 
-use super::names::{RedactedNames, one_of};
+use super::names::{RedactedNames, known_word_or};
 use super::stand_ins::StandIns;
-use super::versions::{emulated, number, runtime};
+use super::versions::{redact_emulated_version, redact_runtime, redact_version_number};
 use crate::inventory::component::Component;
 use crate::inventory::daemon_set::DaemonSet;
 use crate::inventory::extras::{Budget, Controller, Extras};
@@ -20,33 +20,33 @@ use crate::platforms::kept_argument;
 /// The redacted copy of everything that was read.
 pub(in crate::collect::save) fn redact(observed: &Observed) -> Observed {
     let mut names = RedactedNames::default();
-    names.observed(observed);
-    names.number();
+    names.redact_observed(observed);
+    names.assign_numbers();
     // The stand-in of a pod contains that of its stem, so the stems are numbered first.
     names.pods = StandIns::default();
-    names.observed(observed);
-    names.number();
-    names.observed(observed)
+    names.redact_observed(observed);
+    names.assign_numbers();
+    names.redact_observed(observed)
 }
 
 impl RedactedNames {
-    fn extras(&self, extras: &Extras) -> Extras {
+    fn redact_extras(&self, extras: &Extras) -> Extras {
         let controller = |it: &Controller| Controller {
-            name: self.node_name(&it.name),
-            hostname: self.node_name(&it.hostname.to_ascii_lowercase()),
-            version: self.version(it.version.as_deref()),
+            name: self.redact_node_name(&it.name),
+            hostname: self.redact_node_name(&it.hostname.to_ascii_lowercase()),
+            version: self.redact_version(it.version.as_deref()),
             is_live: it.is_live,
         };
         let budget = |it: &Budget| Budget {
-            namespace: self.namespace(&it.namespace),
+            namespace: self.redact_namespace(&it.namespace),
             name: match it.operator() {
-                Some(operator) => operator.budget_name(&self.value(&it.name)),
-                None => self.value(&it.name),
+                Some(operator) => operator.budget_name(&self.redact_value(&it.name)),
+                None => self.redact_value(&it.name),
             },
             is_plain: it.is_plain,
             is_uncounted: it.is_uncounted,
-            overlaps: it.overlaps.iter().map(|name| self.value(name)).collect(),
-            nodes: it.nodes.iter().map(|name| self.node_name(name)).collect(),
+            overlaps: it.overlaps.iter().map(|name| self.redact_value(name)).collect(),
+            nodes: it.nodes.iter().map(|name| self.redact_node_name(name)).collect(),
         };
         Extras {
             controllers: extras.controllers.iter().map(controller).collect(),
@@ -60,12 +60,12 @@ impl RedactedNames {
             failed: extras
                 .failed
                 .iter()
-                .map(|(list, fault)| (*list, bare_fault(fault)))
+                .map(|(list, fault)| (*list, fault_without_outside_text(fault)))
                 .collect(),
         }
     }
 
-    fn observed(&self, observed: &Observed) -> Observed {
+    fn redact_observed(&self, observed: &Observed) -> Observed {
         let Observed {
             origin,
             hosted,
@@ -82,24 +82,27 @@ impl RedactedNames {
         } = observed;
         Observed {
             origin: *origin,
-            hosted: hosted.as_deref().map(|name| self.namespace(name)),
-            versions: versions.iter().map(|answer| self.answer(answer)).collect(),
+            hosted: hosted.as_deref().map(|name| self.redact_namespace(name)),
+            versions: versions
+                .iter()
+                .map(|answer| self.redact_version_answer(answer))
+                .collect(),
             connections: *connections,
-            told_version: self.version(told_version.as_deref()),
-            nodes: self.listing(nodes, |node| self.node(node)),
-            pods: self.listing(pods, |pod| self.pod(pod)),
-            leases: self.listing(leases, |lease| self.lease(lease)),
-            operators: self.listing(operators, |operator| self.operator(operator)),
-            kubectl: self.version(kubectl.as_deref()),
-            gaps: gaps.iter().map(|gap| self.gap(gap)).collect(),
-            extras: self.extras(extras),
+            told_version: self.redact_version(told_version.as_deref()),
+            nodes: self.redact_listing(nodes, |node| self.redact_node(node)),
+            pods: self.redact_listing(pods, |pod| self.redact_pod(pod)),
+            leases: self.redact_listing(leases, |lease| self.redact_lease(lease)),
+            operators: self.redact_listing(operators, |operator| self.redact_operator(operator)),
+            kubectl: self.redact_version(kubectl.as_deref()),
+            gaps: gaps.iter().map(|gap| self.redact_gap(gap)).collect(),
+            extras: self.redact_extras(extras),
         }
     }
 
-    fn listing<T>(&self, listing: &Listing<T>, rebuild: impl Fn(&T) -> T) -> Listing<T> {
+    fn redact_listing<T>(&self, listing: &Listing<T>, rebuild: impl Fn(&T) -> T) -> Listing<T> {
         match listing {
             Listing::NotAsked => Listing::NotAsked,
-            Listing::Failed(fault) => Listing::Failed(bare_fault(fault)),
+            Listing::Failed(fault) => Listing::Failed(fault_without_outside_text(fault)),
             Listing::Read {
                 items,
                 listed,
@@ -108,13 +111,13 @@ impl RedactedNames {
             } => {
                 let mut broken = broken.clone();
                 for object in broken.first_mut() {
-                    *object = self.unreadable(object);
+                    *object = self.redact_unreadable_object(object);
                 }
                 Listing::Read {
                     items: items.iter().map(rebuild).collect(),
                     listed: *listed,
                     cut: cut.as_ref().map(|cut| match cut {
-                        Cut::Fault(fault) => Cut::Fault(bare_fault(fault)),
+                        Cut::Fault(fault) => Cut::Fault(fault_without_outside_text(fault)),
                         Cut::OnePage(_) => Cut::OnePage(None),
                     }),
                     broken,
@@ -123,21 +126,22 @@ impl RedactedNames {
         }
     }
 
-    fn answer(&self, answer: &VersionAnswer) -> VersionAnswer {
+    fn redact_version_answer(&self, answer: &VersionAnswer) -> VersionAnswer {
         let VersionAnswer {
             git_version,
             emulation,
             min_compatibility,
         } = answer;
-        let numbers = |pair: &(String, String)| (number(&pair.0), number(&pair.1));
+        let numbers =
+            |pair: &(String, String)| (redact_version_number(&pair.0), redact_version_number(&pair.1));
         VersionAnswer {
-            git_version: self.versions.of(git_version),
+            git_version: self.versions.redact(git_version),
             emulation: emulation.as_ref().map(numbers),
             min_compatibility: min_compatibility.as_ref().map(numbers),
         }
     }
 
-    fn node(&self, node: &ObservedNode) -> ObservedNode {
+    fn redact_node(&self, node: &ObservedNode) -> ObservedNode {
         let ObservedNode {
             meta,
             cordoned,
@@ -156,49 +160,51 @@ impl RedactedNames {
             images,
         } = node;
         ObservedNode {
-            meta: self.meta(meta, self.node_name(&meta.name)),
+            meta: self.redact_meta(meta, self.redact_node_name(&meta.name)),
             system: *system,
             laptop_image: *laptop_image,
             kernel: *kernel,
             is_of_kind: *is_of_kind,
             cordoned: *cordoned,
             shows_taints: *shows_taints,
-            taints: taints.iter().map(|it| self.taint(it)).collect(),
+            taints: taints.iter().map(|it| self.redact_taint(it)).collect(),
             ready: ready
                 .as_deref()
-                .map(|ready| one_of(&["True", "False"], ready, "Unknown")),
-            kubelet_version: self.version(kubelet_version.as_deref()),
-            runtime_version: runtime_version.as_deref().map(runtime),
-            os: os.as_deref().map(|os| one_of(&["linux", "windows"], os, "other")),
+                .map(|ready| known_word_or(&["True", "False"], ready, "Unknown")),
+            kubelet_version: self.redact_version(kubelet_version.as_deref()),
+            runtime_version: runtime_version.as_deref().map(redact_runtime),
+            os: os
+                .as_deref()
+                .map(|os| known_word_or(&["linux", "windows"], os, "other")),
             os_image: os_image
                 .as_deref()
-                .and_then(crate::inventory::platform::shows_platform)
+                .and_then(crate::inventory::platform::platform_prefix_of)
                 .map(str::to_owned),
-            hostname: hostname.as_deref().map(|name| self.node_name(name)),
+            hostname: hostname.as_deref().map(|name| self.redact_node_name(name)),
             images: images
                 .iter()
-                .map(|names| names.iter().map(|image| self.image(image)).collect())
+                .map(|names| names.iter().map(|image| self.redact_image(image)).collect())
                 .collect(),
         }
     }
 
-    fn taint(&self, Taint { key, value, effect }: &Taint) -> Taint {
+    fn redact_taint(&self, Taint { key, value, effect }: &Taint) -> Taint {
         Taint {
             key: if is_known_taint(key) {
                 key.clone()
             } else {
-                self.value(key)
+                self.redact_value(key)
             },
             value: if value.is_empty() {
                 String::new()
             } else {
-                self.value(value)
+                self.redact_value(value)
             },
             effect: *effect,
         }
     }
 
-    fn pod(&self, pod: &ObservedPod) -> ObservedPod {
+    fn redact_pod(&self, pod: &ObservedPod) -> ObservedPod {
         let ObservedPod {
             meta,
             node,
@@ -207,22 +213,25 @@ impl RedactedNames {
             containers,
             statuses,
         } = pod;
-        let name = self.pod_name(&meta.name, node.as_deref());
+        let name = self.redact_pod_name(&meta.name, node.as_deref());
         ObservedPod {
-            meta: self.meta(meta, name),
-            node: node.as_deref().map(|name| self.node_name(name)),
+            meta: self.redact_meta(meta, name),
+            node: node.as_deref().map(|name| self.redact_node_name(name)),
             phase: phase
                 .as_deref()
-                .map(|phase| one_of(&["Running", "Pending", "Failed", "Succeeded"], phase, "Unknown")),
+                .map(|phase| known_word_or(&["Running", "Pending", "Failed", "Succeeded"], phase, "Unknown")),
             has_status: *has_status,
-            containers: containers.iter().map(|it| self.container(it)).collect(),
-            statuses: statuses
-                .as_ref()
-                .map(|statuses| statuses.iter().map(|it| self.status(it)).collect()),
+            containers: containers.iter().map(|it| self.redact_container(it)).collect(),
+            statuses: statuses.as_ref().map(|statuses| {
+                statuses
+                    .iter()
+                    .map(|it| self.redact_container_status(it))
+                    .collect()
+            }),
         }
     }
 
-    fn daemon_set(&self, daemon_set: &DaemonSet) -> DaemonSet {
+    fn redact_daemon_set(&self, daemon_set: &DaemonSet) -> DaemonSet {
         let DaemonSet {
             namespace,
             name,
@@ -230,14 +239,14 @@ impl RedactedNames {
             rollout,
         } = daemon_set;
         DaemonSet {
-            namespace: self.namespace(namespace),
-            name: self.owner(&Owner::new("DaemonSet", name)).name.into(),
-            containers: containers.iter().map(|it| self.container(it)).collect(),
+            namespace: self.redact_namespace(namespace),
+            name: self.redact_owner(&Owner::new("DaemonSet", name)).name.into(),
+            containers: containers.iter().map(|it| self.redact_container(it)).collect(),
             rollout: *rollout,
         }
     }
 
-    fn container(&self, container: &ObservedContainer) -> ObservedContainer {
+    fn redact_container(&self, container: &ObservedContainer) -> ObservedContainer {
         let ObservedContainer {
             name,
             image,
@@ -245,13 +254,13 @@ impl RedactedNames {
         } = container;
         let kept = container.kept_arguments();
         ObservedContainer {
-            name: self.container_name(name),
-            image: image.as_deref().map(|image| self.image(image)),
-            arguments: kept.iter().map(|argument| flag(argument)).collect(),
+            name: self.redact_container_name(name),
+            image: image.as_deref().map(|image| self.redact_image(image)),
+            arguments: kept.iter().map(|argument| redact_argument(argument)).collect(),
         }
     }
 
-    fn status(&self, status: &ContainerStatus) -> ContainerStatus {
+    fn redact_container_status(&self, status: &ContainerStatus) -> ContainerStatus {
         let ContainerStatus {
             name,
             image,
@@ -264,28 +273,29 @@ impl RedactedNames {
             not_running,
         } = status;
         ContainerStatus {
-            name: self.container_name(name),
-            image: image.as_deref().map(|image| self.image(image)),
-            image_id: image_id.as_deref().map(|image| self.image(image)),
+            name: self.redact_container_name(name),
+            image: image.as_deref().map(|image| self.redact_image(image)),
+            image_id: image_id.as_deref().map(|image| self.redact_image(image)),
             restarts: *restarts,
             waiting: *waiting,
             running: *running,
             terminated: *terminated,
             has_last_state: *has_last_state,
-            not_running: not_running.clone().map(NotRunning::shared),
+            not_running: not_running.clone().map(NotRunning::with_known_reason_only),
         }
     }
 
-    fn lease(&self, lease: &ObservedLease) -> ObservedLease {
+    fn redact_lease(&self, lease: &ObservedLease) -> ObservedLease {
         let ObservedLease { meta, renewed } = lease;
         ObservedLease {
-            meta: self.meta(meta, self.leases.of("apiserver", &meta.name)),
+            meta: self.redact_meta(meta, self.leases.stand_in_for("apiserver", &meta.name)),
             renewed: *renewed,
         }
     }
 
-    /// The versions of other operators are not judged.
-    fn operator(&self, operator: &ObservedOperator) -> ObservedOperator {
+    /// The redacted `ClusterOperator`. Only the operator of a component keeps its name and version, because other
+    /// operators' versions are not checked.
+    fn redact_operator(&self, operator: &ObservedOperator) -> ObservedOperator {
         let ObservedOperator {
             meta,
             versions,
@@ -296,39 +306,39 @@ impl RedactedNames {
         let name = if is_known {
             meta.name.clone()
         } else {
-            self.operators.of("operator", &meta.name)
+            self.operators.stand_in_for("operator", &meta.name)
         };
-        // An operator chooses its reasons freely, so they may say what its name would.
+        // An operator chooses its reasons freely, so they could reveal the name that is redacted.
         let shared = |trouble: &Trouble| Trouble {
             reason: trouble.reason.clone().filter(|_| is_known),
             message: None,
         };
         ObservedOperator {
-            meta: self.meta(meta, name),
+            meta: self.redact_meta(meta, name),
             troubles: troubles.iter().map(|(state, it)| (*state, shared(it))).collect(),
             versions: versions
                 .iter()
                 .filter(|(name, _)| is_known && *name == meta.name)
-                .map(|(name, version)| (name.clone(), self.versions.of(version)))
+                .map(|(name, version)| (name.clone(), self.versions.redact(version)))
                 .collect(),
             progressing: *progressing,
         }
     }
 }
 
-/// An argument that a snapshot keeps, its value rebuilt.
-fn flag(argument: &str) -> String {
+/// The redacted form of a container's argument that a snapshot keeps.
+fn redact_argument(argument: &str) -> String {
     const FLAG: &str = "--emulated-version";
     match argument.strip_prefix(FLAG) {
         Some("") => FLAG.to_owned(),
-        Some(value) if value.starts_with('=') => format!("{FLAG}={}", emulated(&value[1..])),
+        Some(value) if value.starts_with('=') => format!("{FLAG}={}", redact_emulated_version(&value[1..])),
         Some(_) => "other".to_owned(),
         None if argument == "component" || kept_argument(argument).is_some() => argument.to_owned(),
-        None => emulated(argument),
+        None => redact_emulated_version(argument),
     }
 }
 
-/// The standard reasons of the API.
+/// The standard reasons in errors of the Kubernetes API. They identify nothing, so they are not redacted.
 const STATUS_REASONS: [&str; 12] = [
     "Unauthorized",
     "Forbidden",
@@ -345,7 +355,7 @@ const STATUS_REASONS: [&str; 12] = [
 ];
 
 impl RedactedNames {
-    pub(super) fn unreadable(&self, object: &UnreadableObject) -> UnreadableObject {
+    pub(super) fn redact_unreadable_object(&self, object: &UnreadableObject) -> UnreadableObject {
         let UnreadableObject {
             namespace,
             name: _,
@@ -353,15 +363,15 @@ impl RedactedNames {
             at: _,
         } = object;
         let name = |name: &str| match namespace {
-            Some(_) => self.pod_name(name, None),
-            None => self.node_name(name),
+            Some(_) => self.redact_pod_name(name, None),
+            None => self.redact_node_name(name),
         };
         UnreadableObject {
-            namespace: namespace.as_deref().map(|name| self.namespace(name)),
+            namespace: namespace.as_deref().map(|name| self.redact_namespace(name)),
             name: object.name.as_deref().map(name),
             malformed: match malformed {
                 Malformed::Field { member, detail: _ } => Malformed::Field {
-                    member: one_of(&["metadata", "spec", "status"], member, "field"),
+                    member: known_word_or(&["metadata", "spec", "status"], member, "field"),
                     detail: None,
                 },
                 Malformed::Encoding { detail: _ } => Malformed::Encoding { detail: None },
@@ -371,8 +381,8 @@ impl RedactedNames {
         }
     }
 
-    pub(super) fn gap(&self, gap: &ReadGap) -> ReadGap {
-        let namespace = |name: &Option<String>| name.as_deref().map(|name| self.namespace(name));
+    pub(super) fn redact_gap(&self, gap: &ReadGap) -> ReadGap {
+        let namespace = |name: &Option<String>| name.as_deref().map(|name| self.redact_namespace(name));
         match gap {
             ReadGap::Failed {
                 resource,
@@ -383,11 +393,11 @@ impl RedactedNames {
                 resource: *resource,
                 namespace: namespace(within),
                 read: *read,
-                fault: bare_fault(fault),
+                fault: fault_without_outside_text(fault),
             },
             ReadGap::DaemonSetPods { daemon_set, fault } => ReadGap::DaemonSetPods {
-                daemon_set: self.daemon_set(daemon_set),
-                fault: bare_fault(fault),
+                daemon_set: self.redact_daemon_set(daemon_set),
+                fault: fault_without_outside_text(fault),
             },
             ReadGap::OnePage { resource, at: _ } => ReadGap::OnePage {
                 resource: *resource,
@@ -398,7 +408,7 @@ impl RedactedNames {
                 sign: *sign,
             },
             ReadGap::TableLines { lines, not_utf8 } => ReadGap::TableLines {
-                lines: lines.counted(),
+                lines: lines.with_only_total(),
                 not_utf8: *not_utf8,
             },
             ReadGap::ListFailed { at: _, message: _ } => ReadGap::ListFailed {
@@ -407,7 +417,7 @@ impl RedactedNames {
             },
             ReadGap::FilesSkipped { why, files } => ReadGap::FilesSkipped {
                 why: *why,
-                files: files.counted(),
+                files: files.with_only_total(),
             },
             ReadGap::SavedNodesLost { listed: _, held: _ } => gap.clone(),
             ReadGap::UnlistedNodes {
@@ -415,14 +425,14 @@ impl RedactedNames {
                 required,
                 is_live,
             } => ReadGap::UnlistedNodes {
-                nodes: nodes.iter().map(|name| self.node_name(name)).collect(),
+                nodes: nodes.iter().map(|name| self.redact_node_name(name)).collect(),
                 required: *required,
                 is_live: *is_live,
             },
             ReadGap::SeveralServerVersions { answers } => {
                 let mut answers = answers.clone();
                 for answer in answers.first_mut() {
-                    *answer = (self.version(answer.0.as_deref()), None);
+                    *answer = (self.redact_version(answer.0.as_deref()), None);
                 }
                 ReadGap::SeveralServerVersions { answers }
             }
@@ -433,7 +443,7 @@ impl RedactedNames {
             } => {
                 let mut objects = objects.clone();
                 for object in objects.first_mut() {
-                    *object = self.unreadable(object);
+                    *object = self.redact_unreadable_object(object);
                 }
                 ReadGap::Unreadable {
                     resource: *resource,
@@ -446,7 +456,7 @@ impl RedactedNames {
 }
 
 /// A fault without what a server or a file said in it.
-fn bare_fault(fault: &ReadFault) -> ReadFault {
+fn fault_without_outside_text(fault: &ReadFault) -> ReadFault {
     match fault {
         ReadFault::Status { code, reason, .. } => ReadFault::Status {
             code: *code,

@@ -12,7 +12,7 @@ pub(super) struct StandIns {
 
 impl StandIns {
     /// The index of a name among those with its prefix, and their number. Valid after all names were added.
-    pub(super) fn place(&self, prefix: &str, name: &str) -> (usize, usize) {
+    pub(super) fn index_and_count(&self, prefix: &str, name: &str) -> (usize, usize) {
         let mut known = self.known.borrow_mut();
         if let Some(names) = known.get(prefix)
             && let Some(place) = names.get(name)
@@ -24,15 +24,15 @@ impl StandIns {
         (0, names.len())
     }
 
-    /// `PREFIX-01` …
-    pub(super) fn of(&self, prefix: &str, name: &str) -> String {
-        let (place, many) = self.place(prefix, name);
+    /// The stand-in for a name: the prefix and the name's number, such as `node-01`.
+    pub(super) fn stand_in_for(&self, prefix: &str, name: &str) -> String {
+        let (place, many) = self.index_and_count(prefix, name);
         let width = many.to_string().len();
         format!("{prefix}-{:0width$}", place + 1)
     }
 
     /// Numbers the names that are known by now, in their order.
-    pub(super) fn number(&mut self) {
+    pub(super) fn assign_numbers(&mut self) {
         for names in self.known.get_mut().values_mut() {
             for (number, place) in names.values_mut().enumerate() {
                 *place = number;

@@ -8,25 +8,25 @@ use crate::inventory::platform::{has_commit_hash, version_suffixes};
 use crate::inventory::release::vendors_suffix;
 use crate::inventory::version::Version;
 
-/// Replaces a text without a version.
+/// The text that replaces a version which cannot be parsed.
 const UNREADABLE: &str = "unreadable";
 
-/// Marks a node of virtual-kubelet.
+/// The part of a kubelet version that marks a node of virtual-kubelet.
 const VIRTUAL_KUBELET: &str = "-vk-";
 
 /// Container runtimes whose versions are judged.
 const RUNTIMES: [&str; 3] = ["docker", "containerd", "cri-o"];
 
-/// The versions of one snapshot.
+/// Redacts the versions of one snapshot, and keeps different versions distinct.
 #[derive(Default)]
 pub(super) struct Versions(StandIns);
 
 impl Versions {
     /// A version without private suffixes.
-    pub(super) fn of(&self, raw: &str) -> String {
+    pub(super) fn redact(&self, raw: &str) -> String {
         let Some(numbers) = leading_numbers(raw) else {
-            let (place, _) = self.0.place(UNREADABLE, raw);
-            return numbered(UNREADABLE, place);
+            let (place, _) = self.0.index_and_count(UNREADABLE, raw);
+            return with_distinguishing_suffix(UNREADABLE, place);
         };
         // A pre-release is public, and changes the answer.
         let version = raw
@@ -47,7 +47,7 @@ impl Versions {
             }
         }
         if rebuilt == numbers && has_commit_hash(raw) {
-            let (place, _) = self.0.place(&format!("{numbers}+"), raw);
+            let (place, _) = self.0.index_and_count(&format!("{numbers}+"), raw);
             return format!("{numbers}+{:07x}", place + 1);
         }
         // A vendor's build gets other commands than a release of Kubernetes.
@@ -56,23 +56,23 @@ impl Versions {
         {
             rebuilt = format!("{numbers}{mark}build");
         }
-        let (place, _) = self.0.place(&rebuilt, raw);
-        numbered(&rebuilt, place)
+        let (place, _) = self.0.index_and_count(&rebuilt, raw);
+        with_distinguishing_suffix(&rebuilt, place)
     }
 
-    /// Numbers those that are known by now.
-    pub(super) fn number(&mut self) {
-        self.0.number();
+    /// Numbers the stand-ins of all values that were seen so far, in their sort order.
+    pub(super) fn assign_numbers(&mut self) {
+        self.0.assign_numbers();
     }
 
-    /// The tag of an image, which has `_` instead of `+`.
-    fn of_tag(&self, tag: &str) -> String {
-        self.of(&tag.replace('_', "+")).replace('+', "_")
+    /// Redacts the version in an image's tag, which has `_` instead of `+`.
+    fn redact_tag(&self, tag: &str) -> String {
+        self.redact(&tag.replace('_', "+")).replace('+', "_")
     }
 }
 
-/// The first of several stays unchanged.
-fn numbered(rebuilt: &str, place: usize) -> String {
+/// Appends `-b2`, `-b3` and so on to versions that are equal after redaction. The first of them stays unchanged.
+fn with_distinguishing_suffix(rebuilt: &str, place: usize) -> String {
     match place {
         0 => rebuilt.to_owned(),
         place => format!("{rebuilt}-b{}", place + 1),
@@ -97,8 +97,8 @@ fn leading_numbers(raw: &str) -> Option<&str> {
     (parts >= 2).then_some(&raw[..end])
 }
 
-/// A container runtime: its kind and the numbers of its version.
-pub(super) fn runtime(raw: &str) -> String {
+/// The redacted version of a container runtime: only its kind and the numbers stay.
+pub(super) fn redact_runtime(raw: &str) -> String {
     let (kind, version) = raw.split_once("://").unwrap_or((raw, ""));
     match (
         RUNTIMES.into_iter().find(|known| *known == kind),
@@ -110,13 +110,13 @@ pub(super) fn runtime(raw: &str) -> String {
     }
 }
 
-/// A number of `/version`, as it writes it: digits, perhaps with a `+`.
-pub(super) fn number(raw: &str) -> String {
+/// The redacted major or minor number of a `/version` answer: only the digits and a `+` stay.
+pub(super) fn redact_version_number(raw: &str) -> String {
     raw.chars().filter(|c| c.is_ascii_digit() || *c == '+').collect()
 }
 
-/// The value of `--emulated-version`: versions, alone or of a component.
-pub(super) fn emulated(raw: &str) -> String {
+/// The redacted value of `--emulated-version`, which lists versions, each alone or as `COMPONENT=VERSION`.
+pub(super) fn redact_emulated_version(raw: &str) -> String {
     let parts = raw.split(',').map(|part| {
         let (of, version) = part.split_once('=').unwrap_or(("", part));
         let version = version.trim_matches(['"', '\'']);
@@ -137,7 +137,7 @@ pub(super) fn emulated(raw: &str) -> String {
 /// The registry of all redacted images.
 const REGISTRY: &str = "registry.example";
 
-/// The images of one snapshot.
+/// Redacts the image references of one snapshot, and keeps different images distinct.
 #[derive(Default)]
 pub(super) struct Images {
     others: StandIns,
@@ -145,40 +145,40 @@ pub(super) struct Images {
 }
 
 impl Images {
-    /// An image reference without its owner.
-    pub(super) fn of(&self, raw: &str, versions: &Versions) -> String {
+    /// The redacted image reference, without the registry and the path that show its owner.
+    pub(super) fn redact(&self, raw: &str, versions: &Versions) -> String {
         if raw.is_empty() {
             return String::new();
         }
         // A runtime's name for an image may say how it was pulled, or be a digest alone.
         let raw = raw.split_once("://").map_or(raw, |(_, image)| image);
         if raw.starts_with("sha256:") {
-            return self.digest(raw);
+            return self.redact_digest(raw);
         }
         let reference = Reference::parse(raw);
         let mut image = match reference.known_path() {
             Some(known) => format!("{REGISTRY}/{known}"),
-            None => format!("{REGISTRY}/{}", self.others.of("image", reference.path)),
+            None => format!("{REGISTRY}/{}", self.others.stand_in_for("image", reference.path)),
         };
         if let Some(tag) = reference.tag {
             image.push(':');
-            image.push_str(&versions.of_tag(tag));
+            image.push_str(&versions.redact_tag(tag));
         }
         if let Some(digest) = reference.digest {
             image.push('@');
-            image.push_str(&self.digest(digest));
+            image.push_str(&self.redact_digest(digest));
         }
         image
     }
 
-    /// Numbers those that are known by now.
-    pub(super) fn number(&mut self) {
-        self.others.number();
-        self.digests.number();
+    /// Numbers the stand-ins of all values that were seen so far, in their sort order.
+    pub(super) fn assign_numbers(&mut self) {
+        self.others.assign_numbers();
+        self.digests.assign_numbers();
     }
 
-    fn digest(&self, raw: &str) -> String {
-        let (place, _) = self.digests.place("", raw);
+    fn redact_digest(&self, raw: &str) -> String {
+        let (place, _) = self.digests.index_and_count("", raw);
         format!("sha256:{:064x}", place + 1)
     }
 }
@@ -205,7 +205,7 @@ mod tests {
             ("acme-v1.36.2", UNREADABLE),
             ("", UNREADABLE),
         ] {
-            assert_eq!(Versions::default().of(raw), kept, "{raw}");
+            assert_eq!(Versions::default().redact(raw), kept, "{raw}");
             let minor = |text: &str| text.parse::<Version>().ok().map(|version| version.release());
             assert_eq!(
                 minor(raw).map(|it| (it.minor, it.patch)),
@@ -228,10 +228,10 @@ mod tests {
             ]
         };
         for raw in all() {
-            versions.of(raw);
+            versions.redact(raw);
         }
-        versions.number();
-        let rebuilt = all().map(|raw| versions.of(raw));
+        versions.assign_numbers();
+        let rebuilt = all().map(|raw| versions.redact(raw));
         assert_eq!(
             rebuilt,
             [
@@ -247,11 +247,17 @@ mod tests {
 
     #[test]
     fn runtimes_and_emulation_keep_their_numbers() {
-        assert_eq!(runtime("containerd://1.7.2-acme1"), "containerd://1.7.2");
-        assert_eq!(runtime("acme://1.7"), UNREADABLE);
-        assert_eq!(emulated("other=2.1,kube=1.36"), "other=2.1,kube=1.36");
-        assert_eq!(emulated("acme=2.1,\"1.36-acme\""), "other=2.1,1.36");
-        assert_eq!(emulated("$(ACME)"), UNREADABLE);
-        assert_eq!(number("27+acme"), "27+");
+        assert_eq!(redact_runtime("containerd://1.7.2-acme1"), "containerd://1.7.2");
+        assert_eq!(redact_runtime("acme://1.7"), UNREADABLE);
+        assert_eq!(
+            redact_emulated_version("other=2.1,kube=1.36"),
+            "other=2.1,kube=1.36"
+        );
+        assert_eq!(
+            redact_emulated_version("acme=2.1,\"1.36-acme\""),
+            "other=2.1,1.36"
+        );
+        assert_eq!(redact_emulated_version("$(ACME)"), UNREADABLE);
+        assert_eq!(redact_version_number("27+acme"), "27+");
     }
 }

@@ -7,7 +7,8 @@ use prost::encoding::decode_varint;
 /// Every protobuf body of Kubernetes starts with these four bytes.
 pub(crate) const MAGIC: &[u8; 4] = b"k8s\0";
 
-/// No object in etcd is nearly this large, so a greater length shows a broken stream.
+/// The largest field that is buffered, in bytes. No object in etcd is nearly this large, so a greater length shows a
+/// broken stream.
 const LARGEST: u64 = 8 << 20;
 
 /// A part of a list, in the order in which the server sent it.
@@ -22,13 +23,13 @@ pub enum Part {
 /// Why a body is not a complete list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BrokenList {
-    /// It does not start like protobuf of Kubernetes.
+    /// The body does not start like protobuf of Kubernetes.
     #[error("the answer does not start as protobuf of Kubernetes")]
     Magic,
-    /// It is not valid protobuf.
+    /// The body is not valid protobuf at this byte offset.
     #[error("the answer breaks the protobuf encoding at byte {0}")]
     Encoding(u64),
-    /// It ends too early.
+    /// The body ends after this many bytes, before the end of its list.
     #[error("the answer ends after {0} bytes, before the end of its list")]
     Cut(u64),
 }
@@ -38,7 +39,7 @@ pub enum BrokenList {
 enum Position {
     Magic,
     Envelope,
-    /// Inside the raw bytes, of which this many are left.
+    /// Inside the list that the envelope wraps, of which this many bytes are left.
     List(u64),
 }
 
@@ -85,7 +86,7 @@ impl ListReader {
         self.buffer.extend_from_slice(chunk);
     }
 
-    /// How many bytes wait for the rest of their part.
+    /// How many bytes are buffered because their part is not complete yet.
     pub fn held(&self) -> usize {
         self.buffer.len()
     }
@@ -95,7 +96,7 @@ impl ListReader {
         loop {
             if self.skip > 0 {
                 let passed = self.skip.min(self.buffer.len() as u64);
-                self.take(passed);
+                self.consume(passed);
                 self.skip -= passed;
                 if self.skip > 0 {
                     return Ok(None);
@@ -109,14 +110,16 @@ impl ListReader {
                     if !self.buffer.starts_with(MAGIC) {
                         return Err(BrokenList::Magic);
                     }
-                    self.take(MAGIC.len() as u64);
+                    self.consume(MAGIC.len() as u64);
                     self.at = Position::Envelope;
                 }
                 Position::Envelope => {
-                    let Some(head) = self.head()? else { return Ok(None) };
+                    let Some(head) = self.peek_field_header()? else {
+                        return Ok(None);
+                    };
                     match (head.field, head.wire) {
                         (1, LENGTH) => {
-                            let Some(bytes) = self.field(&head)? else {
+                            let Some(bytes) = self.take_field_content(&head)? else {
                                 return Ok(None);
                             };
                             if let Some(kind) = type_meta_kind(&bytes) {
@@ -124,22 +127,24 @@ impl ListReader {
                             }
                         }
                         (2, LENGTH) => {
-                            self.take(head.size);
+                            self.consume(head.size);
                             self.seen_list = true;
                             self.at = Position::List(head.length);
                         }
-                        _ => self.pass_over(&head),
+                        _ => self.skip_field(&head),
                     }
                 }
                 Position::List(0) => self.at = Position::Envelope,
                 Position::List(left) => {
-                    let Some(head) = self.head()? else { return Ok(None) };
+                    let Some(head) = self.peek_field_header()? else {
+                        return Ok(None);
+                    };
                     let whole = head.size.saturating_add(head.length);
                     if whole > left {
                         return Err(BrokenList::Encoding(self.consumed));
                     }
                     if matches!((head.field, head.wire), (1 | 2, LENGTH)) {
-                        let Some(bytes) = self.field(&head)? else {
+                        let Some(bytes) = self.take_field_content(&head)? else {
                             return Ok(None);
                         };
                         self.at = Position::List(left - whole);
@@ -147,7 +152,7 @@ impl ListReader {
                         return Ok(Some(part(bytes)));
                     }
                     self.at = Position::List(left - whole);
-                    self.pass_over(&head);
+                    self.skip_field(&head);
                 }
             }
         }
@@ -164,33 +169,33 @@ impl ListReader {
         }
     }
 
-    fn take(&mut self, count: u64) -> Bytes {
+    fn consume(&mut self, count: u64) -> Bytes {
         self.consumed += count;
         let count = usize::try_from(count).expect("no more than the buffer holds");
         self.buffer.split_to(count).freeze()
     }
 
-    fn pass_over(&mut self, head: &FieldHeader) {
-        self.take(head.size);
+    fn skip_field(&mut self, head: &FieldHeader) {
+        self.consume(head.size);
         self.skip = head.length;
     }
 
     /// The content of a field, or `None` if it is not complete yet.
-    fn field(&mut self, head: &FieldHeader) -> Result<Option<Bytes>, BrokenList> {
+    fn take_field_content(&mut self, head: &FieldHeader) -> Result<Option<Bytes>, BrokenList> {
         if head.length > LARGEST {
             return Err(BrokenList::Encoding(self.consumed));
         }
         if (self.buffer.len() as u64) < head.size + head.length {
             return Ok(None);
         }
-        self.take(head.size);
-        Ok(Some(self.take(head.length)))
+        self.consume(head.size);
+        Ok(Some(self.consume(head.length)))
     }
 
-    fn head(&self) -> Result<Option<FieldHeader>, BrokenList> {
+    fn peek_field_header(&self) -> Result<Option<FieldHeader>, BrokenList> {
         let broken = BrokenList::Encoding(self.consumed);
         let mut bytes = &self.buffer[..];
-        let Some(key) = varint(&mut bytes, broken)? else {
+        let Some(key) = read_varint(&mut bytes, broken)? else {
             return Ok(None);
         };
         let wire = (key & 7) as u8;
@@ -201,7 +206,7 @@ impl ListReader {
             _ => return Err(broken),
         };
         if matches!(wire, VARINT | LENGTH) {
-            let Some(value) = varint(&mut bytes, broken)? else {
+            let Some(value) = read_varint(&mut bytes, broken)? else {
                 return Ok(None);
             };
             if wire == LENGTH {
@@ -223,7 +228,7 @@ const LENGTH: u8 = 2;
 const FIXED32: u8 = 5;
 
 /// A varint, or `None` if it is not complete yet.
-fn varint(bytes: &mut &[u8], broken: BrokenList) -> Result<Option<u64>, BrokenList> {
+fn read_varint(bytes: &mut &[u8], broken: BrokenList) -> Result<Option<u64>, BrokenList> {
     let end = bytes.iter().take(10).position(|byte| byte & 0x80 == 0);
     match end {
         Some(_) => decode_varint(bytes).map(Some).map_err(|_| broken),
@@ -232,7 +237,7 @@ fn varint(bytes: &mut &[u8], broken: BrokenList) -> Result<Option<u64>, BrokenLi
     }
 }
 
-/// Field 2 of a `TypeMeta`.
+/// The `kind` of an encoded `TypeMeta`, which is its field 2; `None` if it is empty or invalid.
 fn type_meta_kind(bytes: &Bytes) -> Option<Bytes> {
     #[derive(Clone, PartialEq, prost::Message)]
     struct TypeMeta {

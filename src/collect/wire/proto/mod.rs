@@ -11,16 +11,16 @@ use prost::encoding::{WireType, decode_key, decode_varint};
 use serde::de::DeserializeOwned;
 
 use super::objects;
-use super::read::{Encoded, Members, SeenPod, text, undecodable};
+use super::read::{Encoded, Members, SeenPod, non_empty_string, undecodable};
 use crate::inventory::labels::Wanted;
 use crate::inventory::observed::{ObservedLease, ObservedNode};
 use crate::inventory::read_gap::UnreadableObject;
 
-/// Enough for an object of several megabytes. A field of two bytes may become a struct of a hundred, so the number is
-/// limited.
+/// The most protobuf fields in one object, enough for several megabytes. A field of two bytes may become a struct of a
+/// hundred, so the number is limited.
 const MAX_FIELDS: usize = 50_000;
 
-/// A smaller object cannot have more than `MAX_FIELDS` fields, so its fields are not counted.
+/// An object of at most this many bytes cannot have more than `MAX_FIELDS` fields, so its fields are not counted.
 const SMALL: usize = MAX_FIELDS;
 
 impl Encoded for Bytes {
@@ -49,13 +49,19 @@ pub fn lease(bytes: Bytes) -> Result<Option<ObservedLease>, Box<UnreadableObject
 /// The token of the next page and the resource version, from the metadata of a list.
 pub fn list_meta(bytes: Bytes) -> Result<(Option<String>, Option<String>), prost::DecodeError> {
     let meta = objects::ListMeta::decode(bytes)?;
-    Ok((text(&meta.r#continue), text(&meta.resource_version)))
+    Ok((
+        non_empty_string(&meta.r#continue),
+        non_empty_string(&meta.resource_version),
+    ))
 }
 
-/// Reason and message, if this body is an error of the API.
+/// The reason and the message of an error of the API; `None` if the body is something else.
 pub fn refusal(body: &[u8]) -> Option<(Option<String>, Option<String>)> {
     let status = objects::Status::decode(unwrapped(body)?).ok()?;
-    Some((text(&status.reason), text(&status.message)))
+    Some((
+        non_empty_string(&status.reason),
+        non_empty_string(&status.message),
+    ))
 }
 
 /// A single object without the envelope that a server puts around it.
@@ -87,8 +93,8 @@ pub(crate) fn members(bytes: Bytes) -> Result<Members<Bytes>, Box<UnreadableObje
         let mut broken = undecodable(&error);
         // The part before the error may contain the object's name.
         if let Ok(metadata) = objects::ObjectMeta::decode(object.metadata) {
-            broken.name = text(&metadata.name);
-            broken.namespace = text(&metadata.namespace);
+            broken.name = non_empty_string(&metadata.name);
+            broken.namespace = non_empty_string(&metadata.namespace);
         }
         return Err(broken);
     }

@@ -9,8 +9,8 @@ use crate::typed_words::shell_word;
 
 pub(crate) const GRANTED_VERBS: &[&str] = &["list"];
 
-/// The sentence above a grant. It names the cluster, because the commands do not: the flags of the user who was refused
-/// would fail with an administrator's kubeconfig, or would make the request as that user.
+/// The sentence above the commands that grant access. It names the cluster, because the commands do not: the flags of
+/// the user who was refused would fail with an administrator's kubeconfig, or would make the request as that user.
 pub(crate) fn who_grants(source: &Source) -> String {
     let cluster = match (source.cluster(), source.api_server.as_deref()) {
         (_, None) => "this cluster".to_owned(),
@@ -34,14 +34,14 @@ pub(super) fn component_namespaces(of_apiserver: &str) -> Vec<&str> {
 }
 
 /// The kubectl command to verify a gap by hand; with `flags`, it connects to the same cluster.
-pub(super) fn verify(reason: &GapReason, flags: &str) -> Option<String> {
+pub(super) fn verify_command(reason: &GapReason, flags: &str) -> Option<String> {
     let nodes = || "kubectl get nodes -o wide".to_owned();
     let pods = |namespace: &str| format!("kubectl get pods -n {} -o wide", shell_word(namespace));
     let operator = |component: &Component| format!("kubectl get clusteroperator {component} -o yaml");
     let command = match reason {
-        GapReason::Read(gap) => verify_read(gap),
+        GapReason::Read(gap) => verify_command_for_read(gap),
         GapReason::LostZero { .. } => return None,
-        GapReason::OlderHosts { .. } => verify_list(Resource::Nodes, None),
+        GapReason::OlderHosts { .. } => list_command(Resource::Nodes, None),
         GapReason::HostedNodes => {
             // `flags` select the hosting cluster, and this command needs the hosted one.
             return Some("kubectl --kubeconfig HOSTED-CLUSTER-KUBECONFIG get nodes -o wide".to_owned());
@@ -58,7 +58,7 @@ pub(super) fn verify(reason: &GapReason, flags: &str) -> Option<String> {
             "kubectl version".to_owned()
         }
         GapReason::CompatibilityUnreported { .. } => "kubectl get --raw /version".to_owned(),
-        GapReason::FewerApiservers { .. } => verify_list(Resource::Leases, None),
+        GapReason::FewerApiservers { .. } => list_command(Resource::Leases, None),
         GapReason::KubeletsUnread { nodes: unread } => match unread.first() {
             Some((name, _)) => format!(
                 "kubectl get {} -o jsonpath='{{.status.nodeInfo.kubeletVersion}}'",
@@ -70,7 +70,7 @@ pub(super) fn verify(reason: &GapReason, flags: &str) -> Option<String> {
             component,
             kind,
             pods,
-        } => return Some(verify_pod(*component, *kind, pods.first()?, flags)),
+        } => return Some(verify_command_for_pod(*component, *kind, pods.first()?, flags)),
         GapReason::InstancesUnread { .. } => pods(COMPONENT_NAMESPACE),
         GapReason::OperatorVersionMissing { component }
         | GapReason::OperatorProgressing { component, .. }
@@ -79,7 +79,7 @@ pub(super) fn verify(reason: &GapReason, flags: &str) -> Option<String> {
     Some(format!("{command}{flags}"))
 }
 
-fn verify_list(resource: Resource, namespace: Option<&str>) -> String {
+fn list_command(resource: Resource, namespace: Option<&str>) -> String {
     let namespace = shell_word(namespace.unwrap_or(COMPONENT_NAMESPACE));
     match resource {
         Resource::Nodes => "kubectl get nodes".to_owned(),
@@ -93,15 +93,17 @@ fn verify_list(resource: Resource, namespace: Option<&str>) -> String {
     }
 }
 
-fn verify_read(gap: &ReadGap) -> String {
+fn verify_command_for_read(gap: &ReadGap) -> String {
     match gap {
         ReadGap::Failed {
             resource, namespace, ..
-        } => verify_list(*resource, namespace.as_deref()),
-        ReadGap::DaemonSetPods { daemon_set, .. } => verify_list(Resource::Pods, Some(&daemon_set.namespace)),
-        ReadGap::OnePage { resource, .. } => format!("{} -o json", verify_list(*resource, None)),
+        } => list_command(*resource, namespace.as_deref()),
+        ReadGap::DaemonSetPods { daemon_set, .. } => {
+            list_command(Resource::Pods, Some(&daemon_set.namespace))
+        }
+        ReadGap::OnePage { resource, .. } => format!("{} -o json", list_command(*resource, None)),
         ReadGap::TableLines { .. } | ReadGap::SavedNodesLost { .. } | ReadGap::UnlistedNodes { .. } => {
-            verify_list(Resource::Nodes, None)
+            list_command(Resource::Nodes, None)
         }
         ReadGap::FileMayBeCut { .. } | ReadGap::ListFailed { .. } | ReadGap::FilesSkipped { .. } => {
             "kubectl get nodes,pods -A -o json".to_owned()
@@ -119,12 +121,12 @@ fn verify_read(gap: &ReadGap) -> String {
                 let name = shell_word(&format!("{}/{name}", resource.singular()));
                 Some(format!("kubectl get {name}{namespace} -o yaml"))
             });
-            named.unwrap_or_else(|| format!("{} -o yaml", verify_list(*resource, namespace.as_deref())))
+            named.unwrap_or_else(|| format!("{} -o yaml", list_command(*resource, namespace.as_deref())))
         }
     }
 }
 
-fn verify_pod(component: Component, kind: UnreadKind, pod: &UnreadPod, flags: &str) -> String {
+fn verify_command_for_pod(component: Component, kind: UnreadKind, pod: &UnreadPod, flags: &str) -> String {
     let namespace = shell_word(pod.namespace.as_deref().unwrap_or(COMPONENT_NAMESPACE));
     let name = shell_word(&object_of_pod(&pod.pod));
     match (kind, pod.container.as_deref()) {
@@ -139,7 +141,7 @@ fn verify_pod(component: Component, kind: UnreadKind, pod: &UnreadPod, flags: &s
 
 /// Commands that grant access. The names of the role and its binding contain the user, so that the commands for two
 /// users do not conflict.
-pub(crate) fn grant(grant: &Grant) -> String {
+pub(crate) fn grant_commands(grant: &Grant) -> String {
     let Grant {
         group,
         resource,
@@ -155,7 +157,9 @@ pub(crate) fn grant(grant: &Grant) -> String {
     let verbs = GRANTED_VERBS.join(",");
     let dot = if group.is_empty() { "" } else { "." };
     let rule = format!("--verb={verbs} --resource={resource}{dot}{group}");
-    let subject = user.as_deref().map_or_else(|| "--user=USER".to_owned(), subject);
+    let subject = user
+        .as_deref()
+        .map_or_else(|| "--user=USER".to_owned(), binding_subject_flag);
     match namespace {
         Some(namespace) => {
             let namespace = shell_word(namespace);
@@ -171,7 +175,7 @@ pub(crate) fn grant(grant: &Grant) -> String {
     }
 }
 
-fn subject(user: &str) -> String {
+fn binding_subject_flag(user: &str) -> String {
     match user
         .strip_prefix("system:serviceaccount:")
         .and_then(|account| account.split_once(':'))

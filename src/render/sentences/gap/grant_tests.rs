@@ -1,17 +1,17 @@
 //! Tests of the commands that grant a refused read.
 
 use super::gap;
-use super::tests::{failed, status};
+use super::tests::{failed_read, status_fault};
 use crate::inventory::gap::Gap;
 use crate::inventory::read_gap::Resource;
 
 fn grant_of(resource: Resource, namespace: Option<&str>, user: Option<&str>) -> Option<String> {
     gap(
-        &Gap::of(failed(
+        &Gap::of(failed_read(
             resource,
             namespace,
             0,
-            status(403, "Forbidden", None, user),
+            status_fault(403, "Forbidden", None, user),
         )),
         "",
     )
@@ -48,7 +48,12 @@ fn a_grant_is_two_commands_to_paste() {
             .ends_with("--user=USER")
     );
     assert_eq!(grant_of(Resource::Version, None, Some("jane")), None);
-    let other = failed(Resource::Nodes, None, 0, status(500, "Error", None, Some("jane")));
+    let other = failed_read(
+        Resource::Nodes,
+        None,
+        0,
+        status_fault(500, "Error", None, Some("jane")),
+    );
     assert_eq!(
         gap(&Gap::of(other), "").grant,
         None,

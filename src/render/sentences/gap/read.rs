@@ -1,14 +1,17 @@
 //! The reason why a list, a file or an object could not be read.
 
 use crate::inventory::read_gap::{
-    CutSign, FilePlace, Malformed, ReadGap, Resource, Sample, Skipped, UnreadableObject,
+    CutClue, FilePlace, Malformed, ReadGap, Resource, Sample, Skipped, UnreadableObject,
 };
 use crate::render::sentences::{count, list, names, thousands};
 
 pub(super) const NAMED: usize = 5;
 
 /// The name of a resource, and what is unknown without it.
-pub(super) fn of_resource(resource: Resource, namespace: Option<&str>) -> (String, &'static str) {
+pub(super) fn resource_name_and_consequence(
+    resource: Resource,
+    namespace: Option<&str>,
+) -> (String, &'static str) {
     let namespace = namespace.map_or_default(|namespace| format!(" of namespace {namespace}"));
     match resource {
         Resource::Nodes => ("nodes".to_owned(), "kubelet skew was not assessed"),
@@ -32,7 +35,7 @@ pub(super) fn of_resource(resource: Resource, namespace: Option<&str>) -> (Strin
     }
 }
 
-pub(super) fn read_gap(gap: &ReadGap) -> String {
+pub(super) fn read_gap_reason(gap: &ReadGap) -> String {
     match gap {
         ReadGap::Failed {
             resource,
@@ -40,7 +43,7 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
             read,
             fault,
         } => {
-            let (what, missed) = of_resource(*resource, namespace.as_deref());
+            let (what, missed) = resource_name_and_consequence(*resource, namespace.as_deref());
             match (read, resource) {
                 (0, Resource::Version) => format!("{what} was not read, so {missed}: {fault}"),
                 (0, _) => format!("the {what} were not read, so {missed}: {fault}"),
@@ -62,10 +65,10 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
             )
         }
         ReadGap::OnePage { resource, at } => {
-            let (what, _) = of_resource(*resource, None);
+            let (what, _) = resource_name_and_consequence(*resource, None);
             format!(
                 "the list of {what}{} is one page of a longer list (metadata.continue is set), so the rest is missing",
-                place(at.as_ref())
+                file_place_in_brackets(at.as_ref())
             )
         }
         ReadGap::FileMayBeCut { at, sign } => {
@@ -74,11 +77,11 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
                 .map_or(("a file", None), |at| (at.file.as_str(), Some(at.line)));
             let line = line.map_or_default(|line| format!(" {}", thousands(line)));
             match sign {
-                CutSign::LastLineUnended => format!(
+                CutClue::LastLineUnended => format!(
                     "{file} ends in the middle of line{line} and may have been cut there: take the dump again, or \
                      if the file is whole, add a line break at its end"
                 ),
-                CutSign::LastObjectShort => format!(
+                CutClue::LastObjectShort => format!(
                     "the last object of {file} is incomplete, so the file may have been cut at line{line}: take the \
                      dump again"
                 ),
@@ -91,7 +94,7 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
             "the table of kubectl get nodes has {}{} with only bytes that are not UTF-8. They may be an ellipsis, so \
              nodes may be missing: save the file as UTF-8",
             count(lines.total(), "line"),
-            in_brackets(lines, line)
+            sample_in_brackets(lines, file_and_line)
         ),
         ReadGap::TableLines { lines, .. } => {
             let (these, are) = match lines.total() {
@@ -101,15 +104,16 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
             format!(
                 "{these}{} {are} of the table of kubectl get nodes, so nodes may be missing: paste the table as \
                  kubectl prints it",
-                in_brackets(lines, line)
+                sample_in_brackets(lines, file_and_line)
             )
         }
         ReadGap::ListFailed { at, message } => format!(
             "an error{} follows the Nodes or Pods, so their list may be incomplete and must be taken again{}",
-            at.as_ref().map_or_default(|at| format!(" ({})", line(at))),
+            at.as_ref()
+                .map_or_default(|at| format!(" ({})", file_and_line(at))),
             message.as_ref().map_or_default(|message| format!(": {message}"))
         ),
-        ReadGap::FilesSkipped { why, files } => skipped(*why, files),
+        ReadGap::FilesSkipped { why, files } => skipped_files_reason(*why, files),
         ReadGap::SavedNodesLost { listed, held } => format!(
             "the saved file counts {} and holds {}, so it was cut or edited: save the cluster again",
             count(*listed, "node"),
@@ -135,7 +139,7 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
                 .iter()
                 .map(|(version, at)| {
                     let version = version.as_deref().unwrap_or("a snapshot of kubectl skew");
-                    format!("{version}{}", place(at.as_ref()))
+                    format!("{version}{}", file_place_in_brackets(at.as_ref()))
                 })
                 .collect();
             let more = match answers.more() {
@@ -150,43 +154,47 @@ pub(super) fn read_gap(gap: &ReadGap) -> String {
         }
         ReadGap::Unreadable {
             resource, objects, ..
-        } => unreadable(*resource, objects),
+        } => unreadable_objects_reason(*resource, objects),
     }
 }
 
-fn unreadable(resource: Resource, objects: &Sample<UnreadableObject>) -> String {
+fn unreadable_objects_reason(resource: Resource, objects: &Sample<UnreadableObject>) -> String {
     let kind = resource.singular();
     let Some(first) = objects.first().first() else {
         return format!("{} cannot be read", count(objects.total(), kind));
     };
     let named = first.full_name(resource).unwrap_or_else(|| format!("one {kind}"));
-    let why = malformed(&first.malformed);
-    let at = place(first.at.as_ref());
+    let why = why_malformed(&first.malformed);
+    let at = file_place_in_brackets(first.at.as_ref());
     match objects.total() {
         1 => format!("{named}{at} cannot be read: {why}"),
         many => format!("{} cannot be read, first {named}{at}: {why}", count(many, kind)),
     }
 }
 
-fn malformed(malformed: &Malformed) -> String {
+fn why_malformed(malformed: &Malformed) -> String {
     match malformed {
         Malformed::Nameless => "it has no metadata.name".to_owned(),
         Malformed::NoContainers => "it has no spec.containers".to_owned(),
         Malformed::NoKind => "it has no kind, no status.nodeInfo and no spec.containers".to_owned(),
-        Malformed::Field { member, detail } => format!("unexpected {member}{}", detailed(detail.as_deref())),
-        Malformed::Encoding { detail } => format!("its encoding is broken{}", detailed(detail.as_deref())),
+        Malformed::Field { member, detail } => {
+            format!("unexpected {member}{}", detail_after_colon(detail.as_deref()))
+        }
+        Malformed::Encoding { detail } => {
+            format!("its encoding is broken{}", detail_after_colon(detail.as_deref()))
+        }
     }
 }
 
-fn detailed(detail: Option<&str>) -> String {
+fn detail_after_colon(detail: Option<&str>) -> String {
     detail.map_or_default(|detail| format!(": {detail}"))
 }
 
-fn place(at: Option<&FilePlace>) -> String {
+fn file_place_in_brackets(at: Option<&FilePlace>) -> String {
     at.map_or_default(|FilePlace { file, line, column }| format!(" ({file}:{line}:{column})"))
 }
 
-fn skipped(why: Skipped, files: &Sample<String>) -> String {
+fn skipped_files_reason(why: Skipped, files: &Sample<String>) -> String {
     let is_one = files.total() == 1;
     let (was, them) = if is_one { ("was", "it") } else { ("were", "them") };
     let these = match files.first() {
@@ -194,7 +202,7 @@ fn skipped(why: Skipped, files: &Sample<String>) -> String {
         _ => format!(
             "{}{}",
             count(files.total(), "file"),
-            in_brackets(files, String::clone)
+            sample_in_brackets(files, String::clone)
         ),
     };
     let unread = format!("{these} may hold Nodes or Pods and {was} not read");
@@ -217,12 +225,12 @@ fn skipped(why: Skipped, files: &Sample<String>) -> String {
     }
 }
 
-fn line(at: &FilePlace) -> String {
+fn file_and_line(at: &FilePlace) -> String {
     format!("{}:{}", at.file, at.line)
 }
 
-/// The first of a sample in brackets; nothing if it was redacted.
-fn in_brackets<T>(sample: &Sample<T>, shown: impl Fn(&T) -> String) -> String {
+/// The first items of a sample in brackets. Empty if the sample was redacted.
+fn sample_in_brackets<T>(sample: &Sample<T>, shown: impl Fn(&T) -> String) -> String {
     let first: Vec<String> = sample.first().iter().take(NAMED).map(shown).collect();
     if first.is_empty() {
         return String::new();

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::commands::{component_namespaces, grant, verify};
-use super::read::{NAMED, of_resource, read_gap};
+use super::commands::{component_namespaces, grant_commands, verify_command};
+use super::read::{NAMED, read_gap_reason, resource_name_and_consequence};
 use crate::inventory::component::Component;
 use crate::inventory::gap::{
     Capability, Counted, Gap, GapReason, TargetRefusal, UnreadKind, UnreadPod, WhyUnread,
@@ -15,9 +15,9 @@ use crate::render::sentences::{count, names};
 /// The texts of a gap.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GapText {
-    /// Whether it is required, and the affected capability.
+    /// The title, which says whether the gap is required, and which capability it affects.
     pub title: String,
-    /// Why, without a full stop.
+    /// Why something was not assessed, without a full stop.
     pub reason: String,
     pub capability: Capability,
     pub required: bool,
@@ -28,7 +28,7 @@ pub struct GapText {
     pub objects: Vec<String>,
     /// How many other objects are affected, without their names.
     pub more_objects: usize,
-    /// The command to verify it by hand.
+    /// The command that checks by hand what was not assessed.
     pub verify: Option<String>,
     /// The commands to grant access.
     pub grant: Option<String>,
@@ -49,12 +49,12 @@ pub fn gap(gap: &Gap, flags: &str) -> GapText {
         skipped: gap.skipped().map(Resource::name),
         objects: gap.objects(),
         more_objects,
-        verify: verify(&gap.reason, flags),
-        grant: gap.grant().as_ref().map(grant),
+        verify: verify_command(&gap.reason, flags),
+        grant: gap.grant().as_ref().map(grant_commands),
     }
 }
 
-/// Whether a gap is required, and the affected capability.
+/// The title of a gap: whether it is required, and the affected capability.
 fn gap_title(gap: &Gap) -> String {
     let weight = if gap.required { "required" } else { "optional" };
     let component = gap
@@ -83,7 +83,7 @@ pub(crate) fn gap_brief(reason: &GapReason) -> String {
                     let are = if pods.len() == 1 { "is" } else { "are" };
                     format!(
                         "{versions} {are} unknown ({})",
-                        image_fault(*component, pods.first())
+                        why_image_shows_no_version(*component, pods.first())
                     )
                 }
                 UnreadKind::NeverRan => format!("{component} has not started in {many}"),
@@ -97,7 +97,7 @@ pub(crate) fn gap_brief(reason: &GapReason) -> String {
             read: 0,
             fault: fault @ ReadFault::Status { code, reason, .. },
         }) => {
-            let (what, _) = of_resource(*resource, namespace.as_deref());
+            let (what, _) = resource_name_and_consequence(*resource, namespace.as_deref());
             let reason = reason.as_deref().map_or_default(|reason| format!(" {reason}"));
             format!("{what}: the server answered {code}{reason}{}", fault.remedy())
         }
@@ -128,7 +128,7 @@ pub fn gap_reason(reason: &GapReason) -> String {
             "the policy file has {key}: 1.{minor}, which is what YAML makes of an unquoted 1.{minor}0: quote it, \
              \"1.{minor}0\""
         ),
-        GapReason::Read(gap) => read_gap(gap),
+        GapReason::Read(gap) => read_gap_reason(gap),
         GapReason::NoNodes => "no nodes are listed, so kubelet skew was not assessed".to_owned(),
         GapReason::HostedNodes => {
             "the nodes of a hosted control plane are listed only by its own cluster, so kubelet skew was not assessed: \
@@ -153,7 +153,7 @@ pub fn gap_reason(reason: &GapReason) -> String {
         GapReason::NoComponentPods { namespace } => {
             format!("namespace {namespace} has no pod of a control-plane component: leave -n out, unless you mean a hosted control plane")
         }
-        GapReason::NoServerVersion { reported, namespace } => no_server_version(reported.as_deref(), namespace.as_deref()),
+        GapReason::NoServerVersion { reported, namespace } => no_server_version_reason(reported.as_deref(), namespace.as_deref()),
         GapReason::FewerApiservers { live, seen, counted } => {
             let but = match (counted, seen) {
                 (Counted::Input, 0) => "the input has no server version".to_owned(),
@@ -170,12 +170,12 @@ pub fn gap_reason(reason: &GapReason) -> String {
         GapReason::ManagerNotSeen { component, .. } => {
             format!("kube-apiserver runs, but no running {component} was seen, so its version was not assessed")
         }
-        GapReason::KubeletsUnread { nodes } => kubelets_unread(nodes),
+        GapReason::KubeletsUnread { nodes } => kubelets_unread_reason(nodes),
         GapReason::PodsUnread {
             component,
             kind,
             pods,
-        } => pods_unread(*component, *kind, pods),
+        } => pods_unread_reason(*component, *kind, pods),
         GapReason::InstancesUnread { component, names } => {
             let many = names.len();
             format!("the {component} version is unknown in {}", count(many, "pod"))
@@ -190,12 +190,12 @@ pub fn gap_reason(reason: &GapReason) -> String {
         GapReason::OperatorMissing { component } => {
             format!("ClusterOperator {component} was not found, so the version of {component} is unknown")
         }
-        GapReason::CompatibilityUnreported { apiservers, .. } => crate::render::sentences::rollback::unreported(apiservers),
-        GapReason::TargetRefused { target, why } => target_refused(target, why),
+        GapReason::CompatibilityUnreported { apiservers, .. } => crate::render::sentences::rollback::unreported_min_compatibility(apiservers),
+        GapReason::TargetRefused { target, why } => target_refused_reason(target, why),
     }
 }
 
-fn no_server_version(reported: Option<&str>, namespace: Option<&str>) -> String {
+fn no_server_version_reason(reported: Option<&str>, namespace: Option<&str>) -> String {
     let why = match (reported, namespace) {
         (Some(raw), _) => format!("the server version \"{raw}\" is not a Kubernetes version"),
         (None, Some(namespace)) => {
@@ -209,7 +209,7 @@ fn no_server_version(reported: Option<&str>, namespace: Option<&str>) -> String 
     format!("{why}; give it with --server-version")
 }
 
-fn kubelets_unread(nodes: &[(String, Option<String>)]) -> String {
+fn kubelets_unread_reason(nodes: &[(String, Option<String>)]) -> String {
     let first = nodes.first().map_or_default(|(name, reported)| match reported {
         Some(raw) => format!(": {name} reports \"{raw}\", which is not a Kubernetes version"),
         None => format!(": {name} reports none"),
@@ -220,14 +220,14 @@ fn kubelets_unread(nodes: &[(String, Option<String>)]) -> String {
     )
 }
 
-fn pods_unread(component: Component, kind: UnreadKind, pods: &[UnreadPod]) -> String {
+fn pods_unread_reason(component: Component, kind: UnreadKind, pods: &[UnreadPod]) -> String {
     let many = count(pods.len(), "pod");
     let (name, image) = pods.first().map_or_else(Default::default, |first| {
         (first.full_name(), first.image.as_deref().unwrap_or("no image"))
     });
     match kind {
         UnreadKind::Image => {
-            let why = image_fault(component, pods.first());
+            let why = why_image_shows_no_version(component, pods.first());
             format!("the {component} version of {many} cannot be read: {name} runs {image} ({why})")
         }
         UnreadKind::NeverRan => {
@@ -251,7 +251,7 @@ fn pods_unread(component: Component, kind: UnreadKind, pods: &[UnreadPod]) -> St
     }
 }
 
-fn image_fault(component: Component, pod: Option<&UnreadPod>) -> String {
+fn why_image_shows_no_version(component: Component, pod: Option<&UnreadPod>) -> String {
     match pod.map(|pod| pod.why) {
         Some(WhyUnread::NoTag) => "the image has neither tag nor digest".to_owned(),
         Some(WhyUnread::NotAVersion) => "the tag is not a Kubernetes version".to_owned(),
@@ -263,7 +263,7 @@ fn image_fault(component: Component, pod: Option<&UnreadPod>) -> String {
     }
 }
 
-fn target_refused(target: &str, why: &TargetRefusal) -> String {
+fn target_refused_reason(target: &str, why: &TargetRefusal) -> String {
     match why {
         TargetRefusal::NoServerVersion => {
             format!(

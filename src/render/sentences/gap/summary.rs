@@ -1,4 +1,4 @@
-//! What the report around a gap adds to its texts: why there is no verdict, and what to add to a dump.
+//! The texts of a gap that depend on the rest of the report: why there is no verdict, and what to add to a dump.
 
 use super::commands::component_namespaces;
 use super::reason::{GapText, gap, gap_brief, gap_reason, has_patch};
@@ -7,19 +7,24 @@ use crate::inventory::gap::{Counted, Gap, GapReason, TargetRefusal};
 use crate::inventory::read_gap::{ReadGap, Resource};
 use crate::platforms::{Spec, gke};
 use crate::render::sentences::count;
-use crate::render::sentences::verdict::seen_today;
+use crate::render::sentences::verdict::partial_state_today;
 use crate::report::{Expects, Judgement, Mode, Report};
 use crate::typed_words::shell_word;
 
 const VERSION_AS_JSON: &str = "kubectl version -o json";
 
-/// In GKE's soak time, a version that is typed or pasted as text would hide the emulated one.
+/// Whether a dump needs the server version as JSON. During GKE's soak time, a version that is typed or pasted as text
+/// would hide the emulated one.
 fn needs_version_as_json(mode: Mode, platform: &Spec) -> bool {
     mode == Mode::Files && *platform == gke::SPEC
 }
 
 /// The reason of a gap, if it must ask for the version as JSON and not for `--server-version`.
-pub(in crate::render) fn asking_for_json(reason: &GapReason, mode: Mode, platform: &Spec) -> Option<String> {
+pub(in crate::render) fn reason_asking_for_json_version(
+    reason: &GapReason,
+    mode: Mode,
+    platform: &Spec,
+) -> Option<String> {
     let lacks_version = GapReason::NoServerVersion {
         reported: None,
         namespace: None,
@@ -28,14 +33,14 @@ pub(in crate::render) fn asking_for_json(reason: &GapReason, mode: Mode, platfor
         .then(|| format!("the dump has no server version; add the output of {VERSION_AS_JSON} as another -f"))
 }
 
-/// The whole reason of a gap, if it depends on the report.
-pub(in crate::render) fn own_reason(reason: &GapReason, report: &Report) -> Option<String> {
+/// The reason of a gap whose wording depends on the report. `None` if the general [`gap_reason`] applies.
+pub(in crate::render) fn report_specific_reason(reason: &GapReason, report: &Report) -> Option<String> {
     let GapReason::FewerApiservers {
         counted: Counted::PodsAndNodes,
         ..
     } = reason
     else {
-        return asking_for_json(reason, report.source.mode, report.spec());
+        return reason_asking_for_json_version(reason, report.source.mode, report.spec());
     };
     // `--verify` refuses an assumption.
     let flag = match report.expects {
@@ -50,14 +55,14 @@ pub(in crate::render) fn own_reason(reason: &GapReason, report: &Report) -> Opti
 
 /// The texts of a gap of this report.
 pub(crate) fn gap_in(own: &Gap, report: &Report) -> GapText {
-    gap_on(own, report, &report.source.kubectl_flags)
+    gap_with_kubectl_flags(own, report, &report.source.kubectl_flags)
 }
 
-/// The same with other flags for kubectl.
-pub(in crate::render) fn gap_on(own: &Gap, report: &Report, flags: &str) -> GapText {
+/// The texts of a gap of this report, with these `flags` in its kubectl commands.
+pub(in crate::render) fn gap_with_kubectl_flags(own: &Gap, report: &Report, flags: &str) -> GapText {
     let mut text = gap(own, flags);
-    text.reason = own_reason(&own.reason, report).unwrap_or(text.reason);
-    if asking_for_json(&own.reason, report.source.mode, report.spec()).is_some() {
+    text.reason = report_specific_reason(&own.reason, report).unwrap_or(text.reason);
+    if reason_asking_for_json_version(&own.reason, report.source.mode, report.spec()).is_some() {
         text.verify = Some(format!("{VERSION_AS_JSON}{flags}"));
     }
     text
@@ -65,10 +70,10 @@ pub(in crate::render) fn gap_on(own: &Gap, report: &Report, flags: &str) -> GapT
 
 /// Why this gap leaves the verdict unknown, in few words.
 pub(in crate::render) fn gap_headline(gap: &Gap, report: &Report) -> String {
-    if let Some(whole) = with_remedy(gap, report) {
+    if let Some(whole) = headline_with_remedy(gap, report) {
         return whole;
     }
-    let seen = seen_today(report).filter(|_| report.in_policy.is_none());
+    let seen = partial_state_today(report).filter(|_| report.in_policy.is_none());
     match (&gap.reason, gap.skipped(), gap.component()) {
         (GapReason::Read(ReadGap::TableLines { .. }), ..) => {
             "rows of the node table may be missing".to_owned()
@@ -116,8 +121,8 @@ pub(in crate::render) fn gap_headline(gap: &Gap, report: &Report) -> String {
     }
 }
 
-/// The whole of a gap that a flag closes.
-fn with_remedy(gap: &Gap, report: &Report) -> Option<String> {
+/// The reason and the remedy in one text, for a gap that a flag can close. `None` for other gaps.
+fn headline_with_remedy(gap: &Gap, report: &Report) -> Option<String> {
     const REACHED: &str = "To let a gate pass: --allow-reached";
     const BACK: &str = "To go back: --rollback";
     let is_dump = report.source.mode == Mode::Files;
@@ -172,14 +177,18 @@ fn with_remedy(gap: &Gap, report: &Report) -> Option<String> {
 }
 
 /// Whether the first or the last lines of the screen say all there is to say about this gap.
-pub(in crate::render) fn is_said_elsewhere(gap: &Gap, report: &Judgement, headline: Option<&Gap>) -> bool {
+pub(in crate::render) fn is_covered_by_first_or_last_lines(
+    gap: &Gap,
+    report: &Judgement,
+    headline: Option<&Gap>,
+) -> bool {
     let is_advised =
         gap.required && report.source.mode == Mode::Files && dump_command(&gap.reason, report).is_some();
-    let remedy = with_remedy(gap, report);
-    is_advised || (remedy.is_some() && remedy == headline.and_then(|gap| with_remedy(gap, report)))
+    let remedy = headline_with_remedy(gap, report);
+    is_advised || (remedy.is_some() && remedy == headline.and_then(|gap| headline_with_remedy(gap, report)))
 }
 
-/// What a dump lacks, the command whose output `-f` reads, and a name for its file.
+/// How to close a gap of a dump: what the dump lacks, the command whose output `-f` reads, and a name for its file.
 pub(in crate::render) fn dump_command(
     reason: &GapReason,
     report: &Judgement,
@@ -203,7 +212,7 @@ pub(in crate::render) fn dump_command(
             namespace,
             is_live: false,
         } => match component_namespaces(namespace)[..] {
-            [only] => ("no pods", pods_of(only), "pods.json"),
+            [only] => ("no pods", pods_json_command(only), "pods.json"),
             // A loop over the namespaces would not fit on one line.
             _ => (
                 "no pods of openshift-kube-apiserver, openshift-kube-controller-manager or openshift-kube-scheduler",
@@ -221,25 +230,27 @@ pub(in crate::render) fn dump_command(
     };
     // If that list was given and is empty, only a saved file can show that the cluster has none either.
     let commands = [(command, file), ("kubectl skew save -".to_owned(), "saved.json")];
-    let (command, file) = commands.into_iter().find(|(_, file)| !is_given(file, report))?;
+    let (command, file) = commands
+        .into_iter()
+        .find(|(_, file)| !is_input_file(file, report))?;
     Some((lack, command, file))
 }
 
-fn is_given(file: &str, report: &Report) -> bool {
+fn is_input_file(file: &str, report: &Report) -> bool {
     let mut given = report.source.files.iter();
     given.any(|path| path.rsplit(['/', '\\']).next() == Some(file))
 }
 
-fn pods_of(namespace: &str) -> String {
+fn pods_json_command(namespace: &str) -> String {
     format!("kubectl get pods -n {} -o json", shell_word(namespace))
 }
 
-/// For a dump: the command that closes this gap and whose output `-f` reads, where `verify` prints a table. A gap that
-/// shows in a list which the dump has gets none.
+/// The command that closes this gap of a dump. `-f` can read its output, while the `verify` command prints a table.
+/// `None` for a gap in a list that the dump already has.
 pub(in crate::render) fn command_for_dump(reason: &GapReason, report: &Judgement) -> Option<String> {
     match reason {
-        GapReason::NoComponentPods { namespace } if !is_given("pods.json", report) => {
-            Some(format!("{} > pods.json", pods_of(namespace)))
+        GapReason::NoComponentPods { namespace } if !is_input_file("pods.json", report) => {
+            Some(format!("{} > pods.json", pods_json_command(namespace)))
         }
         GapReason::NoServerVersion { namespace: None, .. }
         | GapReason::CompatibilityUnreported { .. }

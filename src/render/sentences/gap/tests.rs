@@ -6,24 +6,27 @@ use super::*;
 use crate::inventory::component::Component;
 use crate::inventory::gap::{Gap, GapReason, TargetRefusal, UnreadKind, UnreadPod, WhyUnread};
 use crate::inventory::read_gap::{
-    CutSign, FilePlace, Malformed, ReadFault, ReadGap, Resource, UnreadableObject,
+    CutClue, FilePlace, Malformed, ReadFault, ReadGap, Resource, UnreadableObject,
 };
 use crate::inventory::version::Minor;
 
-fn texts(reason: GapReason) -> (String, Option<String>) {
+fn reason_and_command(reason: GapReason) -> (String, Option<String>) {
     let text = gap(&Gap::of(reason), " --context c");
     (text.reason, text.verify)
 }
 
-fn says(reason: GapReason, sentence: &str, command: &str) {
-    assert_eq!(texts(reason), (sentence.to_owned(), Some(command.to_owned())));
+fn assert_texts(reason: GapReason, sentence: &str, command: &str) {
+    assert_eq!(
+        reason_and_command(reason),
+        (sentence.to_owned(), Some(command.to_owned()))
+    );
 }
 
 fn owned(text: &str) -> String {
     text.to_owned()
 }
 
-pub(super) fn failed(
+pub(super) fn failed_read(
     resource: Resource,
     namespace: Option<&str>,
     read: usize,
@@ -37,7 +40,7 @@ pub(super) fn failed(
     })
 }
 
-pub(super) fn status(code: u16, reason: &str, message: Option<&str>, user: Option<&str>) -> ReadFault {
+pub(super) fn status_fault(code: u16, reason: &str, message: Option<&str>, user: Option<&str>) -> ReadFault {
     ReadFault::Status {
         code,
         reason: Some(owned(reason)),
@@ -47,7 +50,7 @@ pub(super) fn status(code: u16, reason: &str, message: Option<&str>, user: Optio
 }
 
 #[expect(clippy::unnecessary_wraps, reason = "a fault holds it so")]
-fn at(line: u64) -> Option<FilePlace> {
+fn place_at_line(line: u64) -> Option<FilePlace> {
     Some(FilePlace {
         file: owned("dump.json"),
         line,
@@ -57,30 +60,30 @@ fn at(line: u64) -> Option<FilePlace> {
 
 #[test]
 fn reads_that_failed() {
-    says(
-        failed(
+    assert_texts(
+        failed_read(
             Resource::Nodes,
             None,
             0,
-            status(403, "Forbidden", Some("nodes is forbidden"), None),
+            status_fault(403, "Forbidden", Some("nodes is forbidden"), None),
         ),
         "the nodes were not read, so kubelet skew was not assessed: the server answered 403 Forbidden: nodes is forbidden",
         "kubectl get nodes --context c",
     );
-    says(
-        failed(Resource::Pods, Some("kube-system"), 1_200, ReadFault::Expired(3)),
+    assert_texts(
+        failed_read(Resource::Pods, Some("kube-system"), 1_200, ReadFault::Expired(3)),
         "only 1,200 of the pods of namespace kube-system were read, the rest was not assessed: the list changed faster \
          than it could be read: its continue token expired 3 times",
         "kubectl get pods -n kube-system --context c",
     );
-    says(
-        failed(Resource::Leases, Some("kube-system"), 0, ReadFault::Cut),
+    assert_texts(
+        failed_read(Resource::Leases, Some("kube-system"), 0, ReadFault::Cut),
         "the Leases of kube-apiservers were not read, so the number of kube-apiservers is unknown: the connection was \
          closed before the whole answer was read",
         "kubectl get leases -n kube-system -l apiserver.kubernetes.io/identity=kube-apiserver --context c",
     );
-    says(
-        failed(
+    assert_texts(
+        failed_read(
             Resource::Version,
             None,
             0,
@@ -89,8 +92,8 @@ fn reads_that_failed() {
         "/version was not read, so the server version is not known from it: no complete answer within 1500 ms",
         "kubectl get --raw /version --context c",
     );
-    says(
-        failed(
+    assert_texts(
+        failed_read(
             Resource::ClusterOperators,
             None,
             0,
@@ -140,26 +143,26 @@ fn faults_without_a_word_of_the_server() {
 
 #[test]
 fn files_that_are_not_whole() {
-    says(
+    assert_texts(
         GapReason::Read(ReadGap::OnePage {
             resource: Resource::Nodes,
-            at: at(1),
+            at: place_at_line(1),
         }),
         "the list of nodes (dump.json:1:7) is one page of a longer list (metadata.continue is set), so the rest is missing",
         "kubectl get nodes -o json --context c",
     );
-    says(
+    assert_texts(
         GapReason::Read(ReadGap::FileMayBeCut {
-            at: at(6_000),
-            sign: CutSign::LastLineUnended,
+            at: place_at_line(6_000),
+            sign: CutClue::LastLineUnended,
         }),
         "dump.json ends in the middle of line 6,000 and may have been cut there: take the dump again, or if the file is \
          whole, add a line break at its end",
         "kubectl get nodes,pods -A -o json --context c",
     );
-    says(
+    assert_texts(
         GapReason::Read(ReadGap::SeveralServerVersions {
-            answers: [(Some(owned("v1.35.1")), at(2)), (None, None)]
+            answers: [(Some(owned("v1.35.1")), place_at_line(2)), (None, None)]
                 .into_iter()
                 .collect(),
         }),
@@ -179,7 +182,7 @@ fn objects_that_cannot_be_read_are_counted_and_never_shown_as_a_name() {
                 member: owned("status"),
                 detail: Some(owned("invalid type")),
             },
-            at: at(3),
+            at: place_at_line(3),
         });
         GapReason::Read(ReadGap::Unreadable {
             resource: Resource::Nodes,
@@ -187,7 +190,7 @@ fn objects_that_cannot_be_read_are_counted_and_never_shown_as_a_name() {
             objects: objects.collect(),
         })
     };
-    says(
+    assert_texts(
         nodes(1),
         "node/n0 (dump.json:3:7) cannot be read: unexpected status: invalid type",
         "kubectl get node/n0 -o yaml --context c",
@@ -201,7 +204,7 @@ fn objects_that_cannot_be_read_are_counted_and_never_shown_as_a_name() {
     assert!(many.objects.len() <= 10 && many.objects.iter().all(|name| name.starts_with("node/n")));
 }
 
-fn unread(kind: WhyUnread, image: Option<&str>) -> UnreadPod {
+fn unread_proxy_pod(kind: WhyUnread, image: Option<&str>) -> UnreadPod {
     UnreadPod {
         component: Component::KubeProxy,
         namespace: Some(owned("kube-system")),
@@ -219,7 +222,7 @@ fn pods_whose_version_is_unread() {
     let of = |why: WhyUnread, image: Option<&str>| GapReason::PodsUnread {
         component: Component::KubeProxy,
         kind: why.kind(),
-        pods: vec![unread(why, image), unread(why, image)],
+        pods: vec![unread_proxy_pod(why, image), unread_proxy_pod(why, image)],
     };
     let exec = "kubectl exec pod/p1 -n kube-system -c kube-proxy --context c -- kube-proxy --version";
     for (why, sentence) in [
@@ -237,19 +240,19 @@ fn pods_whose_version_is_unread() {
         let sentence = format!(
             "the kube-proxy version of 2 pods cannot be read: kube-system/p1 runs x/y@z ({sentence})"
         );
-        says(of(why, Some("x/y@z")), &sentence, exec);
+        assert_texts(of(why, Some("x/y@z")), &sentence, exec);
     }
-    says(
+    assert_texts(
         of(WhyUnread::NeverRan, Some("x/kube-proxy:v1.36.0")),
         "kube-proxy has not started in 2 pods: image x/kube-proxy:v1.36.0 of kube-system/p1 shows only the desired version",
         "kubectl get pod/p1 -n kube-system -o wide --context c",
     );
-    says(
+    assert_texts(
         of(WhyUnread::Ended, Some("x/kube-proxy:v1.36.0")),
         "no kube-proxy runs on 1 node (a): pod kube-system/p1 (x/kube-proxy:v1.36.0) has failed or completed",
         "kubectl get pod/p1 -n kube-system -o wide --context c",
     );
-    says(
+    assert_texts(
         of(WhyUnread::Emulation, None),
         "the emulated version of kube-proxy cannot be read in 2 pods: --emulated-version of kube-system/p1 (no image) is \
          not a version",
@@ -341,7 +344,7 @@ fn what_follows_from_an_inventory() {
             "kubectl version --context c",
         ),
     ] {
-        says(reason, sentence, command);
+        assert_texts(reason, sentence, command);
     }
 }
 
@@ -360,7 +363,7 @@ fn a_name_stays_one_word_of_the_shell_and_is_never_a_flag() {
         "\u{1b}[2J",
         "a\0b",
     ] {
-        let mut pod = unread(WhyUnread::ByDigest, None);
+        let mut pod = unread_proxy_pod(WhyUnread::ByDigest, None);
         pod.pod = owned(name);
         pod.container = Some(owned(name));
         pod.namespace = Some(owned(name));
@@ -369,7 +372,7 @@ fn a_name_stays_one_word_of_the_shell_and_is_never_a_flag() {
             kind: UnreadKind::Image,
             pods: vec![pod],
         };
-        let command = texts(reason).1.unwrap();
+        let command = reason_and_command(reason).1.unwrap();
         let kept = name.replace('\0', "");
         let words = shlex::split(&command).unwrap();
         let pod = format!("pod/{kept}");
@@ -394,7 +397,7 @@ fn a_name_stays_one_word_of_the_shell_and_is_never_a_flag() {
 #[test]
 fn only_a_live_cluster_is_checked_again_for_unlisted_nodes() {
     for is_live in [true, false] {
-        let (reason, _) = texts(GapReason::Read(ReadGap::UnlistedNodes {
+        let (reason, _) = reason_and_command(GapReason::Read(ReadGap::UnlistedNodes {
             nodes: vec![owned("a")],
             required: true,
             is_live,

@@ -1,28 +1,34 @@
-//! Reads what a ticket has besides dumps: tables, shortened manifests, errors, and outputs that people take for a dump.
+//! Reads what the text of a support ticket has besides dumps: tables, shortened manifests, errors, and outputs that
+//! people take for a dump.
 
 use super::Stream;
+use crate::collect::dump::clues::Clue;
 use crate::collect::dump::error::{At, DumpError};
-use crate::collect::dump::objects::Unread;
-use crate::collect::dump::signs::Sign;
+use crate::collect::dump::objects::ClueSource;
 use crate::collect::dump::stream::excerpt::Excerpt;
 use crate::collect::dump::stream::failed_list::list_error;
 use crate::collect::dump::stream::node_table::{self, Part};
 
-/// A longer text is no ticket, and is not slowed down by the search for excerpts.
+/// The longest text, in bytes, that is treated as a support ticket. Beyond it, the slow search for broken excerpts is
+/// skipped.
 const LONGEST_TICKET: u64 = 1 << 20;
 
-const DESCRIBED: &str =
+const DESCRIBE_OUTPUT: &str =
     "the output of kubectl describe node, which is not read: use kubectl get nodes, best with -o json";
-const WRAPPED: &str = "the table of kubectl get nodes with wrapped lines, as a mail program or a narrow terminal leaves \
+const WRAPPED_TABLE: &str = "the table of kubectl get nodes with wrapped lines, as a mail program or a narrow terminal leaves \
                        it: send it as a file, or use kubectl get nodes -o json";
 
 impl Stream<'_, '_, '_> {
-    /// The result for the whole text. A broken excerpt is forgiven only beside a table, which shows that it is a ticket.
-    pub(super) fn end(&mut self, read: Result<(), DumpError>) -> Result<(), DumpError> {
-        if self.is_named && self.held.other_output == Some(DESCRIBED) && !self.objects.has_shown() {
+    /// The result for the whole text. A broken excerpt is only a warning if the text also has a table of nodes, which
+    /// shows that it is a support ticket; otherwise it is an error.
+    pub(super) fn finish_text(&mut self, read: Result<(), DumpError>) -> Result<(), DumpError> {
+        if self.is_named
+            && self.held.other_output == Some(DESCRIBE_OUTPUT)
+            && !self.objects.text_has_node_or_pod()
+        {
             return Err(DumpError::NotObjects {
                 at: At::start(self.buffer.file()),
-                found: DESCRIBED,
+                found: DESCRIBE_OUTPUT,
             });
         }
         match self.broken_excerpt.take() {
@@ -37,7 +43,7 @@ impl Stream<'_, '_, '_> {
     }
 
     /// Reads the document that starts here, or skips it if it is a broken excerpt of something else.
-    pub(super) fn document(
+    pub(super) fn read_or_skip_document(
         &mut self,
         read: impl FnOnce(&mut Self) -> Result<(), DumpError>,
     ) -> Result<(), DumpError> {
@@ -48,9 +54,9 @@ impl Stream<'_, '_, '_> {
         if self.buffer.offset() >= self.excerpt.end {
             self.excerpt = Excerpt::of(self.buffer)?;
         }
-        let (excerpt, start, useful) = (self.excerpt, self.buffer.offset(), self.objects.useful());
+        let (excerpt, start, useful) = (self.excerpt, self.buffer.offset(), self.objects.useful_count());
         let read = read(self);
-        if !excerpt.is_other || self.objects.useful() > useful {
+        if !excerpt.is_other || self.objects.useful_count() > useful {
             return read;
         }
         let left = excerpt.end.checked_sub(self.buffer.offset());
@@ -59,46 +65,46 @@ impl Stream<'_, '_, '_> {
                 if excerpt.end > start =>
             {
                 self.broken_excerpt.get_or_insert(error);
-                self.buffer.pass(left);
+                self.buffer.consume(left);
             }
             (read, _) => return read,
         }
         Ok(())
     }
 
-    /// Takes what a line is to the table of nodes.
-    pub(super) fn table_parts(&mut self, parts: Vec<Part>, at: &At) -> Result<(), DumpError> {
+    /// Adds what one line of a table of nodes gave: a node, or the place of a damaged row.
+    pub(super) fn add_table_parts(&mut self, parts: Vec<Part>, at: &At) -> Result<(), DumpError> {
         for part in parts {
             match part {
                 Part::Node(node) => {
                     self.has_row = true;
-                    self.objects.row(&node.to_string(), at.clone())?;
+                    self.objects.add_table_row(&node.to_string(), at.clone())?;
                 }
                 Part::Wrapped if self.is_named => {
-                    let (at, found) = (at.clone(), WRAPPED);
+                    let (at, found) = (at.clone(), WRAPPED_TABLE);
                     return Err(DumpError::NotObjects { at, found });
                 }
-                Part::Wrapped => self.objects.damaged_row(at),
-                Part::Damage(at) => self.objects.damaged_row(&at),
-                Part::NotUtf8(at) => self.objects.undecoded_row(&at),
+                Part::Wrapped => self.objects.add_damaged_row(at),
+                Part::Damage(at) => self.objects.add_damaged_row(&at),
+                Part::NotUtf8(at) => self.objects.add_non_utf8_row(&at),
             }
         }
         Ok(())
     }
 
     /// Looks at a line of other text for an error of kubectl, a command, and outputs that people take for a dump.
-    pub(super) fn other_text(&mut self, text: &[u8], at: &At) -> Result<(), DumpError> {
+    pub(super) fn examine_other_text(&mut self, text: &[u8], at: &At) -> Result<(), DumpError> {
         self.has_text = true;
         if let Some(message) = list_error(text) {
-            self.objects.list_failed(&message, at);
-        } else if let Some(is_list) = node_table::command(text) {
+            self.objects.add_list_error(&message, at);
+        } else if let Some(is_list) = node_table::command_lists_nodes_or_pods(text) {
             self.objects.follows_list &= is_list;
         } else if let Some(name) = text.strip_prefix(b"Name:") {
             self.described = Some(String::from_utf8_lossy(name.trim_ascii()).into_owned());
         } else if text.starts_with(b"Kubelet Version:") || text.starts_with(b"Roles:  ") {
-            self.held.other_output = Some(DESCRIBED);
+            self.held.other_output = Some(DESCRIBE_OUTPUT);
             if let Some(name) = self.described.take() {
-                self.objects.unread(Sign::Row(name), at, Unread::Line)?;
+                self.objects.add_clue(Clue::Row(name), at, ClueSource::Line)?;
             }
         } else if text.starts_with(b"NAME ") || text.starts_with(b"NAMESPACE ") {
             let other = "a table other than that of kubectl get nodes";

@@ -17,27 +17,27 @@ use serde_json::Value;
 use crate::collect::dump::error::At;
 
 const HEADER: &str = "NAMESTATUSROLESAGEVERSION";
-/// How much of a line is kept until the next one is known.
-const KEPT: usize = 512;
-/// The step below a header: the first row may be at any distance.
+/// How many bytes of a line are kept until the next line shows whether it was a damaged row.
+const MAX_KEPT_LINE_BYTES: usize = 512;
+/// The value of `OpenTable::step` directly after a header: the first row may be any number of lines below it.
 const ANY_STEP: u64 = u64::MAX;
 
-/// What a line is to the table.
+/// What a line contributes to a table of nodes.
 #[derive(Debug, PartialEq)]
 pub(super) enum Part {
     /// A node, as the object that the row stands for.
     Node(Value),
     /// This line or the one before it may stand for nodes that are not read.
     Damage(At),
-    /// The same for a line that cannot be read in its encoding.
+    /// This line or the one before it may stand for nodes that are not read, and its bytes are not UTF-8.
     NotUtf8(At),
     /// The second line of a header that was wrapped.
     Wrapped,
 }
 
 impl Part {
-    /// A line with these words, which may stand for nodes.
-    fn lost(words: &[&str], at: &At) -> Self {
+    /// The part for a line that is not read but may stand for nodes: `NotUtf8` or `Damage`.
+    fn for_unread_line(words: &[&str], at: &At) -> Self {
         if shape::is_not_utf8(words) {
             Self::NotUtf8(at.clone())
         } else {
@@ -46,43 +46,44 @@ impl Part {
     }
 }
 
-/// The table that the last lines belong to.
+/// Reads tables of `kubectl get nodes` line by line, and keeps the state between the lines.
 pub(super) struct Table {
     /// Whether rows count without a header, as `--no-headers` prints them.
     accepts_bare_rows: bool,
-    open: Option<Open>,
+    open: Option<OpenTable>,
     /// The last line and its place, if it is no part of a table of nodes.
     previous: Option<(Vec<u8>, At)>,
-    /// Whether that line is other text directly below a row.
+    /// Whether the line in `previous` is other text directly below a row.
     is_interrupted: bool,
 }
 
 #[derive(Clone, Copy)]
-struct Open {
+struct OpenTable {
     is_nodes: bool,
-    /// The number of its last line, and how far below the next one is expected. A web page doubles every line break.
+    /// The number of the table's last line. `step` is how many lines below it the next row is expected, because a copy
+    /// from a web page doubles every line break.
     last: u64,
     step: u64,
-    /// How many words stand before the header, such as the time in a log.
+    /// How many words precede the header on its line, such as the time in a log.
     margin: usize,
-    /// Whether its last columns are on lines of their own.
+    /// Whether the table's last columns are on lines of their own.
     is_folded: bool,
-    tail: Tail,
+    tail: HeaderEnd,
 }
 
 /// How a header ends. It tells whether what follows the columns of a row stands for more columns, or for another row.
 #[derive(Clone, Copy)]
-enum Tail {
+enum HeaderEnd {
     /// There is no header.
     Unknown,
     Version,
     Runtime,
-    /// With a column of labels, or before the last one of `-o wide`.
+    /// The header ends with another column: that of the labels, or a column of `-o wide` before the last.
     Other,
     Dots,
 }
 
-impl Open {
+impl OpenTable {
     const fn new(is_nodes: bool, last: u64, step: u64, margin: usize) -> Self {
         Self {
             is_nodes,
@@ -90,18 +91,18 @@ impl Open {
             step,
             margin,
             is_folded: false,
-            tail: Tail::Unknown,
+            tail: HeaderEnd::Unknown,
         }
     }
 
-    const fn is_next(self, number: u64) -> bool {
+    const fn is_next_line(self, number: u64) -> bool {
         number <= self.last.saturating_add(self.step)
     }
 
-    fn with_line(self, number: u64) -> Self {
+    fn advanced_to_line(self, number: u64) -> Self {
         Self {
             last: number,
-            step: if self.is_next(number) {
+            step: if self.is_next_line(number) {
                 (number - self.last).max(1)
             } else {
                 self.step
@@ -112,14 +113,14 @@ impl Open {
 }
 
 /// Whether a line may be a header or look like a row. Most lines of a log are neither.
-fn may_matter(line: &[u8]) -> bool {
+fn may_be_header_or_row(line: &[u8]) -> bool {
     let has = |word: &[u8]| memchr::memmem::find(line, word).is_some();
     has(b"NAME") || has(b"Ready") || has(b"Unknown")
 }
 
 /// The name of the node, if a line looks like a row; empty if it shows none for certain.
 pub(in crate::collect::dump) fn row_name(line: &[u8]) -> Option<String> {
-    let line = may_matter(line).then(|| String::from_utf8_lossy(line))?;
+    let line = may_be_header_or_row(line).then(|| String::from_utf8_lossy(line))?;
     shape::row_name(&shape::words(&line)).map(str::to_owned)
 }
 
@@ -131,9 +132,9 @@ pub(in crate::collect::dump) struct VersionTable {
 }
 
 impl VersionTable {
-    /// The name, if the next line is a row.
-    pub(in crate::collect::dump) fn row(&mut self, line: &[u8]) -> Option<String> {
-        let line = (self.is_open || line.contains(&b'V') && may_matter(line))
+    /// Takes the next line, and returns the name in it if it is a row of a table of NAME and VERSION.
+    pub(in crate::collect::dump) fn name_in_next_line(&mut self, line: &[u8]) -> Option<String> {
+        let line = (self.is_open || line.contains(&b'V') && may_be_header_or_row(line))
             .then(|| String::from_utf8_lossy(line))?;
         let words = shape::words(&line);
         let is_value = |word: &str| word.starts_with('<') || word.contains(|c: char| c.is_ascii_digit());
@@ -142,15 +143,15 @@ impl VersionTable {
             [name, version] if self.is_open && shape::is_name(name) && is_value(version) => {
                 return Some(name.to_owned());
             }
-            _ => self.is_open &= words.len() < 2 || shape::is_filler(&line, &words),
+            _ => self.is_open &= words.len() < 2 || shape::is_decoration_or_warning(&line, &words),
         }
         None
     }
 }
 
 /// Whether a line is the header of a table, or looks like a row of nodes.
-pub(super) fn is_of_table(line: &[u8]) -> bool {
-    may_matter(line) && {
+pub(super) fn is_header_or_node_row(line: &[u8]) -> bool {
+    may_be_header_or_row(line) && {
         let line = String::from_utf8_lossy(line);
         let words = shape::words(&line);
         words.windows(2).any(|pair| pair == ["NAME", "STATUS"]) || shape::has_row(&words)
@@ -158,7 +159,7 @@ pub(super) fn is_of_table(line: &[u8]) -> bool {
 }
 
 /// Whether a line is a command, and if so, whether it lists Nodes or Pods.
-pub(super) fn command(line: &[u8]) -> Option<bool> {
+pub(super) fn command_lists_nodes_or_pods(line: &[u8]) -> Option<bool> {
     let has = |word: &[u8]| memchr::memmem::find(line, word).is_some();
     let may_be = line.starts_with(b"$") || has(b"kubectl") || has(b" get ");
     let line = may_be.then(|| String::from_utf8_lossy(line))?;
@@ -185,28 +186,30 @@ impl Table {
         *self = Self::new(self.accepts_bare_rows);
     }
 
-    /// What a line is to the table; `None` if it is other text. `may_be_cut` is for a last line without a line break.
-    pub(super) fn line(&mut self, line: &[u8], at: &At, may_be_cut: bool) -> Option<Vec<Part>> {
-        if self.open.is_some() || may_matter(line) {
+    /// What the next line contributes to a table of nodes; `None` if it is other text. `may_be_cut` is true for a last
+    /// line without a line break.
+    pub(super) fn classify_line(&mut self, line: &[u8], at: &At, may_be_cut: bool) -> Option<Vec<Part>> {
+        if self.open.is_some() || may_be_header_or_row(line) {
             let text = String::from_utf8_lossy(line);
             let words = shape::words(&text);
-            if shape::is_filler(&text, &words) && !shape::has_row(&words) {
+            if shape::is_decoration_or_warning(&text, &words) && !shape::has_row(&words) {
                 return None;
             }
             let is_comment = text.starts_with(['#', '%']);
             let above = std::mem::replace(self, Self::new(self.accepts_bare_rows));
-            if let Some(parts) = self.part(&above, &words, at, (is_comment, may_be_cut)) {
+            if let Some(parts) = self.classify_words(&above, &words, at, (is_comment, may_be_cut)) {
                 return Some(parts);
             }
         } else {
             self.is_interrupted = false;
         }
-        self.previous = Some((line[..line.len().min(KEPT)].to_vec(), at.clone()));
+        self.previous = Some((line[..line.len().min(MAX_KEPT_LINE_BYTES)].to_vec(), at.clone()));
         None
     }
 
-    /// Reads a line after those that left the state `above`; `None` if it is no part of a table of nodes.
-    fn part(
+    /// Classifies the words of a line; `above` is the state after the previous lines. `None` if the line is no part of a
+    /// table of nodes.
+    fn classify_words(
         &mut self,
         above: &Self,
         words: &[&str],
@@ -214,38 +217,42 @@ impl Table {
         (is_comment, may_be_cut): (bool, bool),
     ) -> Option<Vec<Part>> {
         if !is_comment && let Some(margin) = words.iter().position(|word| *word == "NAME") {
-            return self.header(words, margin, at);
+            return self.read_header(words, margin, at);
         }
         if let Some(other) = above.open.filter(|open| !open.is_nodes) {
-            if is_wrapped(above.previous.as_ref(), words) {
+            if completes_wrapped_header(above.previous.as_ref(), words) {
                 return Some(vec![Part::Wrapped]);
             }
             // Another table may have rows of the same form, but never with the role that most nodes have.
-            if other.is_next(at.line) && !words.contains(&"<none>") {
-                self.open = (!shape::is_command(words)).then(|| other.with_line(at.line));
+            if other.is_next_line(at.line) && !words.contains(&"<none>") {
+                self.open = (!shape::is_command(words)).then(|| other.advanced_to_line(at.line));
                 return None;
             }
         }
         let open = above.open.filter(|open| open.is_nodes);
-        let row = row::read(words, open.is_some_and(|open| open.is_next(at.line)), may_be_cut);
+        let row = row::read(
+            words,
+            open.is_some_and(|open| open.is_next_line(at.line)),
+            may_be_cut,
+        );
         let Some(row) = row.filter(|_| !is_comment && (open.is_some() || self.accepts_bare_rows)) else {
-            return self.below_row(open?, words, at);
+            return self.read_line_below_row(open?, words, at);
         };
-        let open = open.unwrap_or(Open::new(true, at.line, 1, 0));
-        self.open = Some(open.with_line(at.line));
+        let open = open.unwrap_or(OpenTable::new(true, at.line, 1, 0));
+        self.open = Some(open.advanced_to_line(at.line));
         let lost_above = above.previous.as_ref().and_then(|(line, at)| {
             let line = String::from_utf8_lossy(line);
             let words = shape::words(&line);
             let is_lost = above.is_interrupted || is_lost_row(&words) || is_bare_name(&words);
-            is_lost.then(|| Part::lost(&words, at))
+            is_lost.then(|| Part::for_unread_line(&words, at))
         });
-        let joined = is_joined(&row, open).then(|| Part::Damage(at.clone()));
+        let joined = has_other_row_or_omission(&row, open).then(|| Part::Damage(at.clone()));
         let parts = [lost_above, joined, Some(Part::Node(row.node))];
         Some(parts.into_iter().flatten().collect())
     }
 
-    /// Reads a line that has the word NAME after `margin` others.
-    fn header(&mut self, words: &[&str], margin: usize, at: &At) -> Option<Vec<Part>> {
+    /// Reads a header: a line that has the word NAME after `margin` other words. `None` if the table does not list nodes.
+    fn read_header(&mut self, words: &[&str], margin: usize, at: &At) -> Option<Vec<Part>> {
         let is_nodes = matches!(
             words[margin + 1..],
             ["STATUS", "ROLES", "AGE", "VERSION", ..] | ["STATUS", "ROLES", "VERSION", ..]
@@ -253,15 +260,15 @@ impl Table {
         let headings = words[margin..].iter().take_while(|word| is_heading(word)).count();
         let after = &words[margin + headings..];
         let tail = match words[margin + headings - 1] {
-            _ if shape::ends_with_dots(after) => Tail::Dots,
-            "VERSION" => Tail::Version,
-            "CONTAINER-RUNTIME" => Tail::Runtime,
-            _ => Tail::Other,
+            _ if shape::ends_with_dots(after) => HeaderEnd::Dots,
+            "VERSION" => HeaderEnd::Version,
+            "CONTAINER-RUNTIME" => HeaderEnd::Runtime,
+            _ => HeaderEnd::Other,
         };
         let step = if is_nodes { ANY_STEP } else { 1 };
-        self.open = Some(Open {
+        self.open = Some(OpenTable {
             tail,
-            ..Open::new(is_nodes, at.line, step, margin)
+            ..OpenTable::new(is_nodes, at.line, step, margin)
         });
         let is_joined = shape::has_row(words)
             || shape::says_omission(after)
@@ -273,16 +280,22 @@ impl Table {
     }
 
     /// Reads the first line after a table of nodes that is not a row.
-    fn below_row(&mut self, mut open: Open, words: &[&str], at: &At) -> Option<Vec<Part>> {
+    fn read_line_below_row(&mut self, mut open: OpenTable, words: &[&str], at: &At) -> Option<Vec<Part>> {
         let own = words.get(open.margin..).unwrap_or_default();
-        let is_inside = open.is_next(at.line) && !own.is_empty() && !shape::is_of_shell(own);
+        let is_inside =
+            open.is_next_line(at.line) && !own.is_empty() && !shape::is_command_prompt_or_comment(own);
         open.is_folded |= open.step == ANY_STEP && own.iter().all(|word| is_heading(word));
         let is_column = is_inside && open.is_folded && !shape::has_row(own);
         let is_damage = is_lost_row(own)
-            || is_inside && !is_column && (shape::starts_like_row(own) || shape::is_remark(own));
+            || is_inside && !is_column && (shape::starts_like_row(own) || shape::is_remark_in_brackets(own));
         if is_damage || is_column {
-            self.open = Some(open.with_line(at.line));
-            return Some(is_damage.then(|| Part::lost(own, at)).into_iter().collect());
+            self.open = Some(open.advanced_to_line(at.line));
+            return Some(
+                is_damage
+                    .then(|| Part::for_unread_line(own, at))
+                    .into_iter()
+                    .collect(),
+            );
         }
         self.is_interrupted = is_inside && !own.last().is_some_and(|word| word.ends_with(':'));
         None
@@ -298,13 +311,14 @@ fn is_bare_name(words: &[&str]) -> bool {
     matches!(words, [word] if shape::is_name(word))
 }
 
-/// Whether words next to a row stand for one that is not read. What looks like a whole row is a sign instead.
+/// Whether the words of a line next to a row stand for a row that is not read. What looks like a whole row is reported as
+/// a clue instead.
 fn is_lost_row(words: &[&str]) -> bool {
     !shape::has_row(words) && (shape::is_omission(words) || shape::is_piece_of_row(words))
 }
 
 /// Whether a header of another table and these words together are the header of nodes.
-fn is_wrapped(header: Option<&(Vec<u8>, At)>, words: &[&str]) -> bool {
+fn completes_wrapped_header(header: Option<&(Vec<u8>, At)>, words: &[&str]) -> bool {
     header.is_some_and(|(header, _)| {
         let header = shape::words(&String::from_utf8_lossy(header)).concat();
         !header.contains(HEADER) && (header + &words.concat()).contains(HEADER)
@@ -312,7 +326,7 @@ fn is_wrapped(header: Option<&(Vec<u8>, At)>, words: &[&str]) -> bool {
 }
 
 /// Whether the line of a row has anything of another row, or a mark of omission.
-fn is_joined(row: &row::Row<'_>, table: Open) -> bool {
+fn has_other_row_or_omission(row: &row::Row<'_>, table: OpenTable) -> bool {
     let before = row.before.get(table.margin..).unwrap_or_default();
     let columns = row
         .after
@@ -321,11 +335,11 @@ fn is_joined(row: &row::Row<'_>, table: Open) -> bool {
     let rest = &row.after[columns.map_or(0, |last| last + 1)..];
     let has_dots = shape::ends_with_dots(rest);
     let is_too_long = match table.tail {
-        Tail::Version => has_dots || is_bare_name(rest),
-        Tail::Runtime => columns.is_some() && (has_dots || is_bare_name(rest)),
-        Tail::Unknown => has_dots,
-        Tail::Other => columns.is_some() && has_dots,
-        Tail::Dots => !has_dots,
+        HeaderEnd::Version => has_dots || is_bare_name(rest),
+        HeaderEnd::Runtime => columns.is_some() && (has_dots || is_bare_name(rest)),
+        HeaderEnd::Unknown => has_dots,
+        HeaderEnd::Other => columns.is_some() && has_dots,
+        HeaderEnd::Dots => !has_dots,
     };
     before
         .iter()

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use super::shape::{is_age, is_version, ready};
+use super::shape::{is_age, is_version, ready_condition_status};
 use crate::inventory::labels::{K0S_ROLE, ROLE_PREFIX};
 
 /// A node, and the words of its line before its name and after its version.
@@ -12,10 +12,13 @@ pub(super) struct Row<'w> {
     pub(super) after: &'w [&'w str],
 }
 
-/// Reads a row. Where it `is_sure` to be in the table, some of its words may have been edited. `may_be_cut` is for a
-/// last line without a line break.
+/// Reads the words of a line as a row. If `is_sure` says that the line is inside the table, edited words are tolerated.
+/// `may_be_cut` is true for a last line without a line break.
 pub(super) fn read<'w>(words: &'w [&'w str], is_sure: bool, may_be_cut: bool) -> Option<Row<'w>> {
-    let status = 1 + words.get(1..)?.iter().position(|word| ready(word).is_some())?;
+    let status = 1 + words
+        .get(1..)?
+        .iter()
+        .position(|word| ready_condition_status(word).is_some())?;
     // "All nodes are Ready on v1.36.2" has words before the name, where a log has a time.
     let is_sentence = words[..status - 1]
         .iter()
@@ -69,7 +72,7 @@ pub(super) fn read<'w>(words: &'w [&'w str], is_sure: bool, may_be_cut: bool) ->
     let node = json!({
         "metadata": {"name": words[status - 1].trim_start_matches("node/"), "labels": labels},
         "spec": {"unschedulable": words[status].contains("SchedulingDisabled")},
-        "status": {"conditions": [{"type": "Ready", "status": ready(words[status])}], "nodeInfo": info},
+        "status": {"conditions": [{"type": "Ready", "status": ready_condition_status(words[status])}], "nodeInfo": info},
     });
     Some(Row {
         node,

@@ -6,11 +6,11 @@ use std::net::Ipv4Addr;
 /// The characters of a node's name.
 const NAME: &str = "abcdefghijklmnopqrstuvwxyz0123456789-.";
 
-/// What a byte becomes that is not UTF-8, such as the no-break space of Windows-1252.
+/// The replacement character, which stands for a byte that is not UTF-8, such as the no-break space of Windows-1252.
 const INVALID: &str = "\u{fffd}";
 
-/// The words of a line, without the bars, quotes and emphasis of Markdown. An invalid byte separates words. On a line
-/// without others it is a word, because it may be the ellipsis that stands for rows, bare or in brackets.
+/// The words of a line, without the bars, quotes and emphasis of Markdown. An invalid byte separates words. Alone on a
+/// line, such a byte is a word, because it may be the ellipsis that stands for rows, bare or in brackets.
 pub(super) fn words(line: &str) -> Vec<&str> {
     let words =
         line.split(|c: char| c.is_whitespace() || matches!(c, '|' | '│' | char::REPLACEMENT_CHARACTER));
@@ -28,7 +28,7 @@ pub(super) fn is_not_utf8(words: &[&str]) -> bool {
 }
 
 /// The status of the Ready condition that a word of the column STATUS stands for.
-pub(super) fn ready(word: &str) -> Option<&'static str> {
+pub(super) fn ready_condition_status(word: &str) -> Option<&'static str> {
     match word.split(',').next()? {
         "Ready" => Some("True"),
         "NotReady" => Some("False"),
@@ -63,7 +63,7 @@ fn is_made_of(word: &str, characters: &str) -> bool {
 /// Whether the words look like a row: a status, and a version after at most the roles and the age. A sentence has
 /// neither such a column nor the status as its second word.
 pub(super) fn has_row(words: &[&str]) -> bool {
-    let mut statuses = (0..words.len()).filter(|at| ready(words[*at]).is_some());
+    let mut statuses = (0..words.len()).filter(|at| ready_condition_status(words[*at]).is_some());
     statuses.any(|at| {
         let rest = &words[at + 1..];
         let version = rest.iter().take(3).position(|word| is_version(word));
@@ -80,7 +80,7 @@ pub(super) fn has_row(words: &[&str]) -> bool {
 pub(super) fn row_name<'w>(words: &[&'w str]) -> Option<&'w str> {
     let mut names = words
         .array_windows()
-        .filter(|[_, status]| ready(status).is_some());
+        .filter(|[_, status]| ready_condition_status(status).is_some());
     has_row(words).then(|| match (names.next(), names.next()) {
         (Some([name, _]), None) => name.trim_start_matches('#').trim_start_matches("node/"),
         _ => "",
@@ -101,10 +101,12 @@ pub(super) fn starts_like_row(words: &[&str]) -> bool {
     let is_name = is_made_of(first, NAME) && !is_made_of(first, "0123456789");
     is_name
         && match rest {
-            // No form tells the last words of a session from a name that was cut.
+            // A single word may be a name that was cut, so only the usual last words of a terminal session are excluded.
             [] => !matches!(*first, "exit" | "logout" | "clear" | "done" | "ok" | "thanks"),
             [status, ..] => {
-                is_cut_status(status) || ready(status).is_some() || rest.iter().any(|word| is_version(word))
+                is_cut_status(status)
+                    || ready_condition_status(status).is_some()
+                    || rest.iter().any(|word| is_version(word))
             }
         }
 }
@@ -115,7 +117,7 @@ pub(super) fn has_start_of_row(words: &[&str]) -> bool {
     (1..words.len()).any(|at| {
         let rest = &words[at + 1..];
         let is_cut_early = rest.len() < 2 || matches!(rest, [_, age] if is_start_of_age(age));
-        let is_status = matches!(ready(words[at]), Some("True" | "False"));
+        let is_status = matches!(ready_condition_status(words[at]), Some("True" | "False"));
         is_name(words[at - 1])
             && (rest.is_empty() && is_cut_status(words[at])
                 || is_status && (is_cut_early || rest.iter().take(2).any(is_column)))
@@ -127,7 +129,8 @@ pub(super) fn is_piece_of_row(words: &[&str]) -> bool {
     let is_end =
         |&[one, next]: &[&str; 2]| is_age(one) && is_version(next) || one == "<none>" && is_age(next);
     let is_row_alone = words.len() < 5 && words.get(1).is_some_and(|word| word.starts_with(['R', 'N']));
-    let lacks_version = matches!(words, [_, status, _, age] if ready(status).is_some() && is_age(age));
+    let lacks_version =
+        matches!(words, [_, status, _, age] if ready_condition_status(status).is_some() && is_age(age));
     words.array_windows().any(is_end) || lacks_version || is_row_alone && has_start_of_row(words)
 }
 
@@ -209,7 +212,7 @@ pub(super) fn is_command(words: &[&str]) -> bool {
 }
 
 /// Whether a line is a command, a prompt or a comment.
-pub(super) fn is_of_shell(words: &[&str]) -> bool {
+pub(super) fn is_command_prompt_or_comment(words: &[&str]) -> bool {
     let is_prompt = |word: &&str| word.ends_with(['$', '#', '%', '>']) || word.contains(['@', '❯', '➜', 'λ']);
     is_command(words)
         || words.first().is_some_and(|word| word.starts_with('#'))
@@ -221,7 +224,7 @@ pub(super) fn is_of_shell(words: &[&str]) -> bool {
 }
 
 /// Whether a line says nothing about the rows around it: a rule, a code fence, a tag, or a warning of kubectl.
-pub(super) fn is_filler(line: &str, words: &[&str]) -> bool {
+pub(super) fn is_decoration_or_warning(line: &str, words: &[&str]) -> bool {
     let is_rule = |word: &&str| {
         word.chars()
             .all(|c| "-:=+_~".contains(c) || ('─'..='╿').contains(&c))
@@ -253,7 +256,7 @@ pub(super) fn is_filler(line: &str, words: &[&str]) -> bool {
 }
 
 /// Whether a line is a remark in brackets, which people put in place of rows.
-pub(super) fn is_remark(words: &[&str]) -> bool {
+pub(super) fn is_remark_in_brackets(words: &[&str]) -> bool {
     words
         .first()
         .is_some_and(|word| word.starts_with(['(', '[', '<']))

@@ -2,7 +2,7 @@
 
 use serde_saphyr::granit_parser::ErrorKind;
 
-pub(super) fn cause(kind: &ErrorKind) -> &'static str {
+pub(super) fn describe_parser_error(kind: &ErrorKind) -> &'static str {
     use ErrorKind as Kind;
     match kind {
         Kind::UnexpectedEof

@@ -9,9 +9,9 @@ use crate::collect::dump::error::{At, DumpError};
 use crate::collect::dump::json::Documents;
 use crate::collect::dump::objects::ObjectCollector;
 use crate::collect::dump::stream::line_kind::Root;
-use crate::collect::dump::stream::lines::blank;
+use crate::collect::dump::stream::lines::skip_white_space;
 use crate::collect::dump::text_buffer::{Lines, Marks, TextBuffer};
-use crate::inventory::read_gap::CutSign;
+use crate::inventory::read_gap::CutClue;
 
 /// Reads the document that starts at the buffer's first byte, which is indented by `indent`. `has_object` is set
 /// if it seems to hold a Node or a Pod, which matters if it is broken.
@@ -24,14 +24,17 @@ pub(in crate::collect::dump::stream) fn read(
 ) -> Result<End, DumpError> {
     let start = At {
         column: indent as u64 + 1,
-        ..buffer.at(0)
+        ..buffer.place_at(0)
     };
     let file = Arc::clone(&start.file);
     let progress = Progress::new(objects.aliases);
-    let (marks, useful) = (Marks::default(), objects.useful());
+    let (marks, useful) = (Marks::default(), objects.useful_count());
     let text = DocumentText::new(buffer, &progress, has_object, root, indent);
     let json = Json::new(text, &progress, marks.clone(), start);
-    let read = documents(TextBuffer::new(Box::new(json), file, Lines::Made(marks)), objects);
+    let read = read_json_documents(
+        TextBuffer::new(Box::new(json), file, Lines::Converted(marks)),
+        objects,
+    );
     objects.aliases = progress.aliases.get();
     // The error of the JSON reader only follows from that of the YAML parser.
     progress.take_failure().map_or(read, Err)?;
@@ -40,35 +43,38 @@ pub(in crate::collect::dump::stream) fn read(
     if end == End::Separator || root == Root::Flow {
         return Ok(end);
     }
-    let at = buffer.at(0);
+    let at = buffer.place_at(0);
     match end {
-        End::Text if progress.members.get().are_cut() && objects.has_shown() => {
+        End::Text if progress.members.get().show_cut_object() && objects.text_has_node_or_pod() => {
             return Err(DumpError::Syntax {
                 at,
                 expected: "the rest of an object without a kind".to_owned(),
                 found: "other text: it was cut, take the dump again".to_owned(),
             });
         }
-        End::Last | End::Unended if progress.members.get().are_cut() => {
+        End::Last | End::Unended if progress.members.get().show_cut_object() => {
             let inside = "an object without a kind".to_owned();
             return Err(DumpError::Cut { at, inside });
         }
-        _ if !objects.has_shown() || objects.ends_with_manifest => {}
+        _ if !objects.text_has_node_or_pod() || objects.ends_with_manifest => {}
         End::Unended if !progress.members.get().has_kind_after_items => {
-            objects.may_be_cut(CutSign::LastLineUnended, &At { column: 1, ..at });
+            objects.add_cut_file_gap(CutClue::LastLineUnended, &At { column: 1, ..at });
         }
-        _ if objects.useful() > useful && objects.last_says_less() => {
-            objects.may_be_cut(CutSign::LastObjectShort, &at);
+        _ if objects.useful_count() > useful && objects.last_object_looks_cut() => {
+            objects.add_cut_file_gap(CutClue::LastObjectShort, &at);
         }
         _ => {}
     }
     Ok(end)
 }
 
-fn documents(mut buffer: TextBuffer<'_>, objects: &mut ObjectCollector<'_>) -> Result<(), DumpError> {
+fn read_json_documents(
+    mut buffer: TextBuffer<'_>,
+    objects: &mut ObjectCollector<'_>,
+) -> Result<(), DumpError> {
     let buffer = &mut buffer;
-    while blank(buffer)?.is_some() {
-        Documents { buffer, objects }.document()?;
+    while skip_white_space(buffer)?.is_some() {
+        Documents { buffer, objects }.read_document()?;
     }
     Ok(())
 }

@@ -12,16 +12,17 @@ use compact_str::CompactString;
 use serde_json::value::RawValue;
 use serde_saphyr::granit_parser::{BufferedInput, Event, Marker, Options, Parser, ScalarStyle};
 
-use super::cause::cause;
+use super::cause::describe_parser_error;
 use super::progress::{Members, Progress};
 use super::text::{DocumentText, PLAIN_STARS, STARS};
 use crate::collect::dump::error::{At, DumpError};
 use crate::collect::dump::text_buffer::Marks;
 
-/// Mappings up to this depth leave a mark: a list, its items, and the same once more in an array of lists.
+/// The line and column are recorded for mappings up to this depth: a list, its items, and the same once more in an array
+/// of lists.
 const MARKED_DEPTH: usize = 5;
 const MAX_DEPTH: usize = 127;
-/// The total size of anchored values, and the number of anchors.
+/// The limit on the total size of anchored values. `MAX_ANCHORS` limits the number of anchors.
 const MAX_ANCHORED: usize = 8 << 20;
 const MAX_ANCHORS: usize = 50_000;
 /// The most keys of the mappings that are open at one place.
@@ -36,17 +37,19 @@ pub(super) struct Json<'b, 'r> {
 struct Writer<'b> {
     progress: &'b Progress,
     marks: Marks,
-    /// The start of the document, and the place of the current event in it.
+    /// The place in the file where the document starts. `marker` is the line and column of the current event in the
+    /// document.
     start: At,
     marker: (usize, usize),
-    /// The JSON that was written, how much of it was read, and how much was written before it.
+    /// The buffer of JSON that was written. `given` is how much of it was read, and `before` how many bytes were written
+    /// before it.
     json: Vec<u8>,
     given: usize,
     before: u64,
     open: Vec<Open>,
     /// The keys of all open mappings, outermost first.
     keys: Vec<CompactString>,
-    /// The open values that are needed again. JSON is written to the last of them.
+    /// The open values that are needed again, for an anchor or a merge key. JSON is written to the last of them.
     captures: Vec<Capture>,
     anchors: HashMap<usize, Vec<u8>>,
     /// The size of all captures, anchors and values that wait to be merged.
@@ -58,9 +61,10 @@ struct Open {
     next: Next,
     has_entries: bool,
     is_captured: bool,
-    /// The start of its keys in `keys`.
+    /// The index in `Writer::keys` of this mapping's first key.
     first_key: usize,
-    /// The values of its merge keys. They are written last, because its own keys take precedence wherever they are.
+    /// The values of this mapping's merge keys (`<<`). They are written last, because the mapping's own keys take
+    /// precedence wherever they are.
     merged: Vec<Vec<u8>>,
 }
 
@@ -75,7 +79,7 @@ enum Next {
 
 struct Capture {
     json: Vec<u8>,
-    /// The number of its anchor, or 0.
+    /// The parser's id of the value's anchor, or 0 if it has none.
     anchor: usize,
     is_merged: bool,
 }
@@ -105,7 +109,7 @@ impl<'b, 'r> Json<'b, 'r> {
     }
 
     /// Converts the next event; `false` at the end.
-    fn advance(&mut self) -> Result<bool, DumpError> {
+    fn convert_next_event(&mut self) -> Result<bool, DumpError> {
         let Some(event) = self.parser.next_event() else {
             return Ok(false);
         };
@@ -119,11 +123,11 @@ impl<'b, 'r> Json<'b, 'r> {
         match event {
             Ok((event, span)) => {
                 writer.marker = place(&span.start);
-                writer.take(event).map(|()| true)
+                writer.write_event(event).map(|()| true)
             }
             Err(error) => {
                 writer.marker = place(error.marker());
-                writer.refuse(cause(error.kind()))
+                writer.syntax_error(describe_parser_error(error.kind()))
             }
         }
     }
@@ -138,11 +142,11 @@ impl Read for Json<'_, '_> {
             writer.given = 0;
         }
         while self.writer.json.len() - self.writer.given < into.len() {
-            match self.advance() {
+            match self.convert_next_event() {
                 Ok(true) => {}
                 Ok(false) => break,
                 Err(error) => {
-                    self.writer.progress.fail(error);
+                    self.writer.progress.record_failure(error);
                     return Err(io::Error::other("the YAML that it is made of cannot be read"));
                 }
             }
@@ -155,7 +159,7 @@ impl Read for Json<'_, '_> {
 
 impl Writer<'_> {
     /// The line and column of the current event in the file.
-    fn place(&self) -> (u64, u64) {
+    fn line_and_column(&self) -> (u64, u64) {
         let (line, column) = self.marker;
         (
             self.start.line + (line as u64).saturating_sub(1),
@@ -163,8 +167,8 @@ impl Writer<'_> {
         )
     }
 
-    fn refuse<T>(&self, found: &str) -> Result<T, DumpError> {
-        let (line, column) = self.place();
+    fn syntax_error<T>(&self, found: &str) -> Result<T, DumpError> {
+        let (line, column) = self.line_and_column();
         Err(DumpError::Syntax {
             at: At {
                 line,
@@ -176,31 +180,31 @@ impl Writer<'_> {
         })
     }
 
-    fn next(&self) -> Option<Next> {
+    fn expected_next(&self) -> Option<Next> {
         self.open.last().map(|open| open.next)
     }
 
-    fn take(&mut self, mut event: Event<'_>) -> Result<(), DumpError> {
-        if let (Event::Scalar { value, .. }, true) = (&mut event, self.progress.has_mask.get()) {
+    fn write_event(&mut self, mut event: Event<'_>) -> Result<(), DumpError> {
+        if let (Event::Scalar { value, .. }, true) = (&mut event, self.progress.has_troubleshoot_mask.get()) {
             *value = value.replace(PLAIN_STARS, STARS).into();
         }
-        let is_key = self.next() == Some(Next::Key);
+        let is_key = self.expected_next() == Some(Next::Key);
         match event {
             Event::Scalar {
                 value,
                 style: ScalarStyle::Plain { .. },
                 ..
             } if is_key && value == "<<" => {
-                self.expect(Next::Merged);
+                self.set_expected_next(Next::Merged);
             }
             Event::Scalar { value, anchor_id, .. } if is_key => {
                 if anchor_id != 0 {
-                    self.keep(
+                    self.store_anchor(
                         anchor_id,
                         serde_json::Value::from(&*value).to_string().into_bytes(),
                     );
                 }
-                self.key(&value)?;
+                self.write_key(&value)?;
             }
             Event::Scalar {
                 value,
@@ -211,41 +215,41 @@ impl Writer<'_> {
             } => {
                 let is_text = !matches!(style, ScalarStyle::Plain { .. })
                     || tag.is_some_and(|tag| tag.core_suffix().is_none_or(|suffix| suffix == "str"));
-                let is_captured = self.value_start(anchor_id, Some(&value))?;
-                self.scalar(&value, is_text);
-                self.value_end(is_captured);
+                let is_captured = self.begin_value(anchor_id, Some(&value))?;
+                self.write_scalar(&value, is_text);
+                self.end_value(is_captured);
             }
             Event::SequenceStart { .. } | Event::MappingStart { .. } if is_key => {
-                return self.refuse("a key that is a list or a map");
+                return self.syntax_error("a key that is a list or a map");
             }
-            Event::SequenceStart { anchor_id, .. } => self.open(Next::Item, anchor_id)?,
-            Event::MappingStart { anchor_id, .. } => self.open(Next::Key, anchor_id)?,
-            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => self.close()?,
-            Event::Alias { anchor_id, .. } => self.alias(anchor_id)?,
+            Event::SequenceStart { anchor_id, .. } => self.open_collection(Next::Item, anchor_id)?,
+            Event::MappingStart { anchor_id, .. } => self.open_collection(Next::Key, anchor_id)?,
+            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => self.close_collection()?,
+            Event::Alias { anchor_id, .. } => self.expand_alias(anchor_id)?,
             Event::DocumentStart { .. } => self.progress.members.set(Members::default()),
             _ => {}
         }
         Ok(())
     }
 
-    fn expect(&mut self, next: Next) {
+    fn set_expected_next(&mut self, next: Next) {
         if let Some(open) = self.open.last_mut() {
             open.next = next;
         }
     }
 
-    fn open(&mut self, next: Next, anchor: usize) -> Result<(), DumpError> {
+    fn open_collection(&mut self, next: Next, anchor: usize) -> Result<(), DumpError> {
         if self.open.len() == MAX_DEPTH {
-            return self.refuse("lists and maps nested too deep");
+            return self.syntax_error("lists and maps nested too deep");
         }
-        let is_captured = self.value_start(anchor, None)?;
+        let is_captured = self.begin_value(anchor, None)?;
         let captures = self.captures.iter();
         if next == Next::Key && self.open.len() < MARKED_DEPTH && !captures.clone().any(|it| it.is_merged) {
             let written = self.json.len() + captures.map(|it| it.json.len()).sum::<usize>();
-            let (line, column) = self.place();
+            let (line, column) = self.line_and_column();
             self.marks.add(self.before + written as u64, line, column);
         }
-        self.put(if next == Next::Key { b"{" } else { b"[" });
+        self.write_bytes(if next == Next::Key { b"{" } else { b"[" });
         self.open.push(Open {
             next,
             has_entries: false,
@@ -256,18 +260,18 @@ impl Writer<'_> {
         Ok(())
     }
 
-    fn close(&mut self) -> Result<(), DumpError> {
-        self.merge()?;
+    fn close_collection(&mut self) -> Result<(), DumpError> {
+        self.write_merged_members()?;
         if let Some(open) = self.open.pop() {
             self.keys.truncate(open.first_key);
-            self.put(if open.next == Next::Item { b"]" } else { b"}" });
-            self.value_end(open.is_captured);
+            self.write_bytes(if open.next == Next::Item { b"]" } else { b"}" });
+            self.end_value(open.is_captured);
         }
         Ok(())
     }
 
     /// Writes the members that the innermost mapping gets from its merge keys. Of several values, the first counts.
-    fn merge(&mut self) -> Result<(), DumpError> {
+    fn write_merged_members(&mut self) -> Result<(), DumpError> {
         type Map<'j> = BTreeMap<String, &'j RawValue>;
         let Some(open) = self.open.last_mut().filter(|open| !open.merged.is_empty()) else {
             return Ok(());
@@ -277,53 +281,53 @@ impl Writer<'_> {
             self.held -= json.len();
             let maps = serde_json::from_slice::<Map<'_>>(&json).map(|map| vec![map]);
             let Ok(maps) = maps.or_else(|_| serde_json::from_slice(&json)) else {
-                return self.refuse("a merge key (<<) whose value is neither a map nor a list of maps");
+                return self.syntax_error("a merge key (<<) whose value is neither a map nor a list of maps");
             };
             for (key, value) in maps.into_iter().flatten() {
                 if known.insert(key.as_str().into()) {
-                    self.key(&key)?;
-                    self.root_value(None);
-                    self.put(value.get().as_bytes());
-                    self.expect(Next::Key);
+                    self.write_key(&key)?;
+                    self.record_root_member(None);
+                    self.write_bytes(value.get().as_bytes());
+                    self.set_expected_next(Next::Key);
                 }
             }
         }
         Ok(())
     }
 
-    fn alias(&mut self, anchor: usize) -> Result<(), DumpError> {
+    fn expand_alias(&mut self, anchor: usize) -> Result<(), DumpError> {
         let Some(json) = self.anchors.get(&anchor).cloned() else {
-            return self.refuse("an alias inside its own anchor");
+            return self.syntax_error("an alias inside its own anchor");
         };
         let Some(left) = self.progress.aliases.get().checked_sub(json.len() + 1) else {
-            return self.refuse("its aliases make it too large to be read");
+            return self.syntax_error("its aliases make it too large to be read");
         };
         self.progress.aliases.set(left);
-        if self.next() == Some(Next::Key) {
+        if self.expected_next() == Some(Next::Key) {
             return match json.first() {
-                Some(b'{' | b'[') => self.refuse("a key that is a list or a map"),
-                _ => self.key(
+                Some(b'{' | b'[') => self.syntax_error("a key that is a list or a map"),
+                _ => self.write_key(
                     &serde_json::from_slice(&json)
                         .unwrap_or_else(|_| String::from_utf8_lossy(&json).into_owned()),
                 ),
             };
         }
-        let is_captured = self.value_start(0, None)?;
-        self.put(&json);
-        self.value_end(is_captured);
+        let is_captured = self.begin_value(0, None)?;
+        self.write_bytes(&json);
+        self.end_value(is_captured);
         Ok(())
     }
 
-    fn keep(&mut self, anchor: usize, json: Vec<u8>) {
+    fn store_anchor(&mut self, anchor: usize, json: Vec<u8>) {
         self.held += json.len();
         self.anchors.insert(anchor, json);
     }
 
-    fn put(&mut self, json: &[u8]) {
+    fn write_bytes(&mut self, json: &[u8]) {
         self.write(|out| out.extend_from_slice(json));
     }
 
-    fn text(&mut self, text: &str) {
+    fn write_string(&mut self, text: &str) {
         self.write(|out| serde_json::to_writer(out, text).expect("a text is written to memory"));
     }
 
@@ -337,17 +341,17 @@ impl Writer<'_> {
     }
 
     /// Writes the comma before an entry, unless it is the first.
-    fn entry(&mut self) {
+    fn write_comma_if_needed(&mut self) {
         if let Some(open) = self.open.last_mut()
             && std::mem::replace(&mut open.has_entries, true)
         {
-            self.put(b",");
+            self.write_bytes(b",");
         }
     }
 
-    fn key(&mut self, text: &str) -> Result<(), DumpError> {
+    fn write_key(&mut self, text: &str) -> Result<(), DumpError> {
         if self.keys.len() == MAX_KEYS {
-            return self.refuse("a map with more keys than a Kubernetes object can have");
+            return self.syntax_error("a map with more keys than a Kubernetes object can have");
         }
         if self.open.len() == 1
             && matches!(
@@ -356,20 +360,20 @@ impl Writer<'_> {
             )
             && self.keys.iter().any(|key| key == text)
         {
-            return self.refuse(&format!(
+            return self.syntax_error(&format!(
                 "a second \"{text}\": a line --- is missing between two objects"
             ));
         }
         self.keys.push(text.into());
-        self.entry();
-        self.text(text);
-        self.put(b":");
-        self.expect(Next::Value);
+        self.write_comma_if_needed();
+        self.write_string(text);
+        self.write_bytes(b":");
+        self.set_expected_next(Next::Value);
         Ok(())
     }
 
     /// Records a member of the root object, if a value of it starts here.
-    fn root_value(&mut self, scalar: Option<&str>) {
+    fn record_root_member(&mut self, scalar: Option<&str>) {
         let Some(key) = self.keys.last().filter(|_| self.open.len() == 1) else {
             return;
         };
@@ -390,15 +394,15 @@ impl Writer<'_> {
     }
 
     /// Writes what JSON requires before a value; returns whether the value is captured.
-    fn value_start(&mut self, anchor: usize, scalar: Option<&str>) -> Result<bool, DumpError> {
-        let next = self.next();
+    fn begin_value(&mut self, anchor: usize, scalar: Option<&str>) -> Result<bool, DumpError> {
+        let next = self.expected_next();
         match next {
-            Some(Next::Item) => self.entry(),
-            Some(Next::Value) => self.root_value(scalar),
+            Some(Next::Item) => self.write_comma_if_needed(),
+            Some(Next::Value) => self.record_root_member(scalar),
             Some(Next::Key | Next::Merged) | None => {}
         }
         if self.held > MAX_ANCHORED || self.anchors.len() > MAX_ANCHORS {
-            return self.refuse("its anchors hold too much to be read");
+            return self.syntax_error("its anchors hold too much to be read");
         }
         let is_merged = next == Some(Next::Merged);
         let is_captured = anchor != 0 || is_merged;
@@ -412,34 +416,34 @@ impl Writer<'_> {
         Ok(is_captured)
     }
 
-    fn value_end(&mut self, is_captured: bool) {
+    fn end_value(&mut self, is_captured: bool) {
         if let Some(capture) = self.captures.pop_if(|_| is_captured) {
             if capture.anchor != 0 {
-                self.keep(capture.anchor, capture.json.clone());
+                self.store_anchor(capture.anchor, capture.json.clone());
             }
             if let Some(open) = self.open.last_mut().filter(|_| capture.is_merged) {
                 open.merged.push(capture.json);
             } else {
                 self.held -= capture.json.len();
-                self.put(&capture.json);
+                self.write_bytes(&capture.json);
             }
         }
-        match self.next() {
-            Some(Next::Value | Next::Merged) => self.expect(Next::Key),
+        match self.expected_next() {
+            Some(Next::Value | Next::Merged) => self.set_expected_next(Next::Key),
             Some(Next::Item | Next::Key) => {}
-            // The JSON reader cannot tell where a number ends without it.
-            None => self.put(b"\n"),
+            // Without a line break, the JSON reader cannot tell where a number at the top level ends.
+            None => self.write_bytes(b"\n"),
         }
     }
 
-    fn scalar(&mut self, text: &str, is_text: bool) {
+    fn write_scalar(&mut self, text: &str, is_text: bool) {
         match text {
-            _ if is_text => self.text(text),
-            "" | "~" | "null" | "Null" | "NULL" => self.put(b"null"),
-            "true" | "True" | "TRUE" => self.put(b"true"),
-            "false" | "False" | "FALSE" => self.put(b"false"),
-            _ if is_number(text) => self.put(text.as_bytes()),
-            _ => self.text(text),
+            _ if is_text => self.write_string(text),
+            "" | "~" | "null" | "Null" | "NULL" => self.write_bytes(b"null"),
+            "true" | "True" | "TRUE" => self.write_bytes(b"true"),
+            "false" | "False" | "FALSE" => self.write_bytes(b"false"),
+            _ if is_number(text) => self.write_bytes(text.as_bytes()),
+            _ => self.write_string(text),
         }
     }
 }

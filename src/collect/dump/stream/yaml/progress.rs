@@ -12,8 +12,9 @@ pub(super) struct Progress {
     pub(super) members: Cell<Members>,
     /// The size that aliases may still expand to.
     pub(super) aliases: Cell<usize>,
-    /// Whether the parser got [`PLAIN_STARS`](super::text::PLAIN_STARS).
-    pub(super) has_mask: Cell<bool>,
+    /// Whether the text has a mask of Troubleshoot, whose stars were replaced with
+    /// [`PLAIN_STARS`](super::text::PLAIN_STARS) for the parser.
+    pub(super) has_troubleshoot_mask: Cell<bool>,
     /// What follows the document.
     pub(super) end: Cell<End>,
 }
@@ -26,17 +27,17 @@ pub(super) struct Progress {
 )]
 pub(super) struct Members {
     pub(super) has_kind: bool,
-    /// It has `items` and no member after them, or nothing but an `apiVersion`.
+    /// Whether the object seems unfinished: it has `items` and no member after them, or nothing but an `apiVersion`.
     pub(super) is_open: bool,
     pub(super) has_items: bool,
-    /// Then no item is missing, wherever the text ends.
+    /// Whether `kind` followed `items`. If so, no item is missing, wherever the text ends.
     pub(super) has_kind_after_items: bool,
 }
 
 impl Members {
     /// Whether the text ends before the object does. kubectl writes keys in alphabetical order, so a text that was cut
     /// early has no kind yet. The lists of support bundles have no kind at all, but metadata after their items.
-    pub(super) const fn are_cut(self) -> bool {
+    pub(super) const fn show_cut_object(self) -> bool {
         !self.has_kind && self.is_open
     }
 }
@@ -44,31 +45,31 @@ impl Members {
 /// What follows a document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::collect::dump::stream) enum End {
-    /// `---` or `...`.
+    /// A document separator: `---` or `...`.
     Separator,
     /// Something that is not YAML: a prompt, a code fence, logs, JSON.
     Text,
-    /// Nothing.
+    /// The file ends after the document, with a line break.
     Last,
-    /// Nothing, not even a line break.
+    /// The file ends after the document, without a line break.
     Unended,
 }
 
 impl Progress {
-    /// The start of a document; `aliases` is the size that its aliases may expand to.
+    /// The state at the start of a document; `aliases` is the size that its aliases may expand to.
     pub(super) fn new(aliases: usize) -> Self {
         Self {
             aliases: Cell::new(aliases),
             failure: RefCell::default(),
             bytes: Cell::default(),
             members: Cell::default(),
-            has_mask: Cell::default(),
+            has_troubleshoot_mask: Cell::default(),
             end: Cell::new(End::Last),
         }
     }
 
     /// Keeps the first error.
-    pub(super) fn fail(&self, error: DumpError) {
+    pub(super) fn record_failure(&self, error: DumpError) {
         self.failure.borrow_mut().get_or_insert(error);
     }
 

@@ -12,9 +12,9 @@ use crate::collect::dump::text_buffer::{Lines, Marks, TextBuffer};
 
 /// The JSON of a document that starts in line 1, read a few bytes at a time, and its marks.
 fn read(text: &str) -> Result<(String, Marks), String> {
-    let mut buffer = TextBuffer::new(Box::new(text.as_bytes()), "f".into(), Lines::Own);
+    let mut buffer = TextBuffer::new(Box::new(text.as_bytes()), "f".into(), Lines::Original);
     let (progress, marks) = (Progress::new(16 << 20), Marks::default());
-    let (start, mut has_object) = (buffer.at(0), false);
+    let (start, mut has_object) = (buffer.place_at(0), false);
     let text = DocumentText::new(&mut buffer, &progress, &mut has_object, Root::Other, 0);
     let mut json = Json::new(text, &progress, marks.clone(), start);
     let (mut all, mut some) = (Vec::new(), [0; 7]);

@@ -5,20 +5,20 @@
 use super::progress::{End, Progress};
 use crate::collect::dump::error::DumpError;
 use crate::collect::dump::json::MAX_OBJECT;
-use crate::collect::dump::stream::line_kind::{LOGS, Root, item, member};
-use crate::collect::dump::stream::lines::{is_separator, is_stub, line_end};
+use crate::collect::dump::stream::line_kind::{LOGS, Root, key_and_value, text_after_list_dash};
+use crate::collect::dump::stream::lines::{is_separator, line_end, may_be_cut_key_or_separator};
 use crate::collect::dump::text_buffer::TextBuffer;
-use crate::collect::dump::{signs, stray_bytes};
+use crate::collect::dump::{clues, stray_bytes};
 
 /// How much of the text is in memory, besides what the parser keeps.
 const PIECE: usize = 64 << 10;
 
 /// Troubleshoot puts a mask in place of a value, without quotes: `***HIDDEN***`, or with `--tokenize` one such as
-/// `***TOKEN_IP_A1B2C3***`. This is how they start.
+/// `***TOKEN_IP_A1B2C3***`. These are the starts of such masks.
 const MASKS: [&str; 2] = ["***HIDDEN***", "***TOKEN_"];
 pub(super) const STARS: &str = "***";
-/// The parser gets this for the first stars of a mask, because a value that begins with `*` is an alias. The character is
-/// for private use.
+/// The text that replaces the first stars of a Troubleshoot mask for the parser, because a value that begins with `*` is
+/// an alias. The character is for private use.
 pub(super) const PLAIN_STARS: &str = "\u{e000}**";
 
 pub(super) struct DocumentText<'b, 'r> {
@@ -53,26 +53,27 @@ struct Margin {
 }
 
 impl Margin {
-    /// What a line is, if it is not a part of the document. The line is trimmed, and not empty.
-    fn end(&self, line: &[u8]) -> Option<End> {
+    /// How the document ends at this line; `None` if the line continues it. The line is trimmed, and not empty.
+    fn document_end_at(&self, line: &[u8]) -> Option<End> {
         if is_separator(line) {
             return Some(End::Separator);
         }
-        let key = member(line).map(|(key, _)| key);
+        let key = key_and_value(line).map(|(key, _)| key);
         let continues = match (self.root, line[0]) {
             _ if line.starts_with(b"```") || line.starts_with(LOGS) => false,
             (Root::Other, _) | (_, b'#' | b'}' | b']' | b',') => true,
             (Root::Flow, _) => !matches!(self.last, b'}' | b']'),
-            _ if matches!(self.last, b'{' | b'[' | b',') || item(line).is_some() => true,
+            _ if matches!(self.last, b'{' | b'[' | b',') || text_after_list_dash(line).is_some() => true,
             (Root::Sequence, _) => false,
-            // The prompt of root looks like a comment.
+            // A second `apiVersion` after a `#` line starts another document, because the shell prompt of root looks like
+            // a comment.
             _ if key == Some(b"apiVersion") && self.has_api_version => self.last != b'#',
             (_, first) => key.is_some() || b"?:&*!\"'".contains(&first),
         };
         (!continues).then_some(End::Text)
     }
 
-    fn passed(&mut self, line: &[u8], is_at_margin: bool) {
+    fn record_line(&mut self, line: &[u8], is_at_margin: bool) {
         let line = line.trim_ascii();
         self.has_api_version |= is_at_margin && line.starts_with(b"apiVersion:");
         self.last = match line {
@@ -108,48 +109,48 @@ impl<'b, 'r> DocumentText<'b, 'r> {
     }
 
     #[cold]
-    fn fill(&mut self) {
+    fn read_next_piece(&mut self) {
         self.piece.clear();
         self.at = 0;
         while self.position != Position::Ended && self.piece.len() < PIECE {
-            if let Err(error) = self.line() {
-                self.fail(error);
+            if let Err(error) = self.read_next_line() {
+                self.record_failure(error);
             }
         }
-        *self.has_object = *self.has_object || signs::has_object(self.piece.as_bytes());
+        *self.has_object = *self.has_object || clues::has_object(self.piece.as_bytes());
         for mask in MASKS {
             if memchr::memmem::find(self.piece.as_bytes(), mask.as_bytes()).is_some() {
                 self.piece = self.piece.replace(mask, &mask.replacen(STARS, PLAIN_STARS, 1));
-                self.progress.has_mask.set(true);
+                self.progress.has_troubleshoot_mask.set(true);
             }
         }
         let bytes = self.progress.bytes.get() + self.piece.len();
         self.progress.bytes.set(bytes);
         if bytes > MAX_OBJECT << 20 {
-            self.fail(DumpError::TooLarge {
-                at: self.buffer.at(0),
+            self.record_failure(DumpError::TooLarge {
+                at: self.buffer.place_at(0),
                 limit: MAX_OBJECT,
             });
         }
     }
 
-    fn fail(&mut self, error: DumpError) {
-        self.progress.fail(error);
+    fn record_failure(&mut self, error: DumpError) {
+        self.progress.record_failure(error);
         self.position = Position::Ended;
     }
 
-    fn end(&mut self, end: End) {
+    fn end_document(&mut self, end: End) {
         self.progress.end.set(end);
         self.position = Position::Ended;
     }
 
     /// Reads the next line of the document, or as much of it as fits.
-    fn line(&mut self) -> Result<(), DumpError> {
+    fn read_next_line(&mut self) -> Result<(), DumpError> {
         let end = line_end(self.buffer, PIECE)?;
         let line = &self.buffer.rest()[..end];
         if line.is_empty() {
             let is_unended = self.position == Position::InsideLine;
-            self.end(if is_unended { End::Unended } else { End::Last });
+            self.end_document(if is_unended { End::Unended } else { End::Last });
             return Ok(());
         }
         let indent = line
@@ -158,11 +159,11 @@ impl<'b, 'r> DocumentText<'b, 'r> {
             .count();
         let is_line_start = self.position == Position::LineStart;
         let is_at_margin = is_line_start && indent <= self.margin.indent;
-        if is_at_margin && let Some(end) = self.end_at(line, indent) {
+        if is_at_margin && let Some(end) = self.end_before_line(line, indent) {
             if end == End::Unended {
-                self.buffer.pass(line.len());
+                self.buffer.consume(line.len());
             }
-            self.end(end);
+            self.end_document(end);
             return Ok(());
         }
         let valid = match std::str::from_utf8(line) {
@@ -173,41 +174,41 @@ impl<'b, 'r> DocumentText<'b, 'r> {
             }
             Err(error) => {
                 let at = error.valid_up_to();
-                return Err(stray_bytes::not_utf8(
+                return Err(stray_bytes::not_utf8_error(
                     &self.buffer.rest()[at..],
-                    self.buffer.at(at),
+                    self.buffer.place_at(at),
                 ));
             }
         };
         if let Some(at) = memchr::memchr2(0, 0x1b, line) {
-            return Err(stray_bytes::not_utf8(
+            return Err(stray_bytes::not_utf8_error(
                 &self.buffer.rest()[at..],
-                self.buffer.at(at),
+                self.buffer.place_at(at),
             ));
         }
         let margin = if is_line_start { self.margin.indent } else { 0 };
         self.piece.push_str(&valid[indent.min(margin)..]);
         self.margin
-            .passed(valid.as_bytes(), is_at_margin || self.position == Position::Start);
+            .record_line(valid.as_bytes(), is_at_margin || self.position == Position::Start);
         self.position = if valid.ends_with(['\n', '\r']) {
             Position::LineStart
         } else {
             Position::InsideLine
         };
         let given = valid.len();
-        self.buffer.pass(given);
+        self.buffer.consume(given);
         Ok(())
     }
 
-    /// What a line at the margin or left of it is, if it is not a part of the document.
-    fn end_at(&self, line: &[u8], indent: usize) -> Option<End> {
+    /// How the document ends at a line that is indented no more than the document; `None` if the line continues it.
+    fn end_before_line(&self, line: &[u8], indent: usize) -> Option<End> {
         let text = line.trim_ascii();
         if text.is_empty() {
             return None;
         }
         let is_block = matches!(self.margin.root, Root::Mapping | Root::Sequence);
-        let end = self.margin.end(text);
-        if end == Some(End::Text) && is_block && is_stub(line) {
+        let end = self.margin.document_end_at(text);
+        if end == Some(End::Text) && is_block && may_be_cut_key_or_separator(line) {
             return Some(End::Unended);
         }
         let is_left_of_block = indent != self.margin.indent && is_block && text[0] != b'#';
@@ -221,7 +222,7 @@ impl Iterator for DocumentText<'_, '_> {
     #[inline]
     fn next(&mut self) -> Option<char> {
         if self.at == self.piece.len() {
-            self.fill();
+            self.read_next_piece();
         }
         let next = match self.piece.as_bytes().get(self.at)? {
             byte @ 0..0x80 => char::from(*byte),

@@ -1,45 +1,47 @@
-//! The one test for whether a text that is not read seems to hold Nodes or Pods. It looks for three signs, however they
-//! are quoted: the key `kubeletVersion` with a version, the list `containerStatuses`, and a row of a table of nodes.
-//! Manifests, owner references and schemas have none of them. Each sign has the name that was nearest to it, so that a
+//! The single test for whether a text that is not read seems to hold Nodes or Pods. It looks for three clues, however
+//! they are quoted: the key `kubeletVersion` with a version, the list `containerStatuses`, and a row of a table of nodes.
+//! Manifests, owner references and schemas have none of them. Each clue has the name that was nearest to it, so that a
 //! copy of what was read is no loss.
 
 use super::error::DumpError;
 use super::stray_bytes::without_colours;
 use super::stream::{VersionTable, row_name};
 use super::text_buffer::TextBuffer;
-use super::unpack::failed;
+use super::unpack::read_error;
 
-/// Besides its own, a Node has the names of its owners before its version, and perhaps a label `name`.
+/// How many of the last names are kept as candidates for a Node's name. Before its kubelet version, a Node also has the
+/// names of its owners, and perhaps a label `name`.
 const MAX_NAMES: usize = 4;
-/// No object has a longer name.
+/// The longest name that Kubernetes allows for an object.
 const LONGEST_NAME: usize = 253;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Sign {
+pub(super) enum Clue {
     /// A Node, with the names that may be its own.
     Node(Vec<String>),
     /// A Pod, with its namespace and name if the text has them.
     Pod(Option<(String, String)>),
-    /// A row of the node with this name.
+    /// A row of `kubectl get nodes`, with the name of its node.
     Row(String),
-    /// A row of a table of only NAME and VERSION. It may be about anything, unless a table of nodes is beside it.
+    /// A row of a table with only the columns NAME and VERSION. Such a row may be about anything, so it counts only if
+    /// the input also has a table of nodes.
     VersionRow(String),
 }
 
-impl Sign {
+impl Clue {
     pub(super) const fn is_object(&self) -> bool {
         matches!(self, Self::Node(_) | Self::Pod(_))
     }
 }
 
-/// Finds the signs of a text, piece by piece.
+/// Finds the clues that a text holds Nodes or Pods, piece by piece.
 #[derive(Default)]
 #[expect(
     clippy::struct_excessive_bools,
     reason = "each is a separate fact about the text"
 )]
-pub(super) struct Signs {
-    /// The last names, and the first with a namespace, since the last `metadata`.
+pub(super) struct ClueFinder {
+    /// The last values of `name` since the last `metadata`. `pod` is the first namespace and name since then.
     names: Vec<String>,
     pod: Option<(String, String)>,
     /// Whether the last key was `containerStatuses`, and its value has not begun.
@@ -47,90 +49,97 @@ pub(super) struct Signs {
     /// Whether the last key was the `type` of Talos's status of a static pod, whose `id` is `NAMESPACE/NAME`.
     awaits_id: bool,
     versions: VersionTable,
-    /// The last `apiVersion` and `kind`, and whether they said that the last `metadata` is a Pod's.
+    /// The last value of `apiVersion`. With the last `kind`, it decides `is_in_pod`: whether the last `metadata` is a
+    /// Pod's.
     api_version: String,
     kind: String,
     is_in_pod: bool,
     is_template: bool,
-    /// Whether a Node or an observed Pod starts in the text. Its sign is near its end, where a cut removes it.
+    /// Whether a Node or an observed Pod starts in the text. The clue of such an object is near its end, so it is missing
+    /// if the text was cut.
     pub(super) has_start: bool,
 }
 
-/// Whether a text may have a key that is a sign. Most have none, and this is much faster than finding out.
-fn may_have_key(text: &[u8]) -> bool {
-    has(text, b"kubeletVersion") || has(text, b"containerStatuses")
+/// Whether a text contains `kubeletVersion` or `containerStatuses`. Most texts do not, and this search is much faster
+/// than parsing their keys.
+fn may_have_clue_key(text: &[u8]) -> bool {
+    contains_bytes(text, b"kubeletVersion") || contains_bytes(text, b"containerStatuses")
 }
 
-/// The signs of a whole text.
-pub(super) fn of(text: &[u8]) -> Vec<Sign> {
-    if !may_have_key(text) && !has(text, b"Ready") {
+/// The clues of Nodes and Pods in a whole text.
+pub(super) fn find_in_text(text: &[u8]) -> Vec<Clue> {
+    if !may_have_clue_key(text) && !contains_bytes(text, b"Ready") {
         return Vec::new();
     }
-    Signs::default().find(text)
+    ClueFinder::default().scan_piece(text)
 }
 
 /// Whether a part of a document that may be broken has a Node or a Pod, or the start of one.
 pub(super) fn has_object(text: &[u8]) -> bool {
-    let mut signs = Signs {
-        is_template: has(text, b"{{"),
-        ..Signs::default()
+    let mut clues = ClueFinder {
+        is_template: contains_bytes(text, b"{{"),
+        ..ClueFinder::default()
     };
     let mut lines = text.split(|byte| *byte == b'\n');
-    (may_have_key(text) || has(text, b"Node") || has(text, b"Pod"))
-        && lines.any(|line| signs.find(line).iter().any(Sign::is_object) || signs.has_start)
+    (may_have_clue_key(text) || contains_bytes(text, b"Node") || contains_bytes(text, b"Pod"))
+        && lines.any(|line| clues.scan_piece(line).iter().any(Clue::is_object) || clues.has_start)
 }
 
-impl Signs {
-    /// Calls `each` with the signs of all that is left of a text.
-    pub(super) fn read(
+impl ClueFinder {
+    /// Reads the text to its end, and calls `each` with every clue of a Node or a Pod.
+    pub(super) fn scan_rest(
         &mut self,
         buffer: &mut TextBuffer<'_>,
-        mut each: impl FnMut(Sign) -> Result<(), DumpError>,
+        mut each: impl FnMut(Clue) -> Result<(), DumpError>,
     ) -> Result<(), DumpError> {
         loop {
-            let has_more = buffer.more();
+            let has_more = buffer.read_more();
             let rest = buffer.rest();
-            // No key is split, unless a line has no comma either.
+            // A piece ends at a line break, or else at a comma, so that no key is split between two pieces.
             let last = memchr::memrchr(b'\n', rest).or_else(|| memchr::memrchr(b',', rest));
             let last = last.filter(|_| matches!(has_more, Ok(true)));
             let end = last.map_or(rest.len(), |last| last + 1);
-            self.find(&rest[..end]).into_iter().try_for_each(&mut each)?;
-            buffer.pass(end);
-            if !has_more.map_err(|error| failed(buffer, error))? {
+            self.scan_piece(&rest[..end])
+                .into_iter()
+                .try_for_each(&mut each)?;
+            buffer.consume(end);
+            if !has_more.map_err(|error| read_error(buffer, error))? {
                 return Ok(());
             }
         }
     }
 
-    /// The signs of the next piece of the text.
-    pub(super) fn find(&mut self, text: &[u8]) -> Vec<Sign> {
+    /// The clues of Nodes and Pods in the next piece of the text.
+    pub(super) fn scan_piece(&mut self, text: &[u8]) -> Vec<Clue> {
         let mut found = Vec::new();
-        self.is_template |= has(text, b"{{");
+        self.is_template |= contains_bytes(text, b"{{");
         for raw in text.split(|byte| matches!(byte, b'\n' | b'\r')) {
             if raw.is_empty() || is_log_entry(raw) {
                 continue;
             }
-            for line in unquoted(raw).split(|byte| *byte == b'\n') {
+            for line in without_quoting(raw).split(|byte| *byte == b'\n') {
                 let line = line.trim_ascii();
-                if self.awaits_item && is_item(line) {
+                if self.awaits_item && starts_yaml_list_item(line) {
                     self.awaits_item = false;
-                    found.push(Sign::Pod(self.pod.take()));
+                    found.push(Clue::Pod(self.pod.take()));
                 }
-                found.extend(members(line).filter_map(|(key, value)| self.member(key, value)));
-                found.extend(row_name(line).map(Sign::Row));
-                found.extend(self.versions.row(line).map(Sign::VersionRow));
+                found.extend(
+                    keys_with_values(line).filter_map(|(key, value)| self.clue_from_member(key, value)),
+                );
+                found.extend(row_name(line).map(Clue::Row));
+                found.extend(self.versions.name_in_next_line(line).map(Clue::VersionRow));
             }
         }
         found
     }
 
-    /// Takes a key, and what follows it on its line.
-    fn member(&mut self, key: &[u8], value: &[u8]) -> Option<Sign> {
+    /// Processes a key and the rest of its line, and returns the clue if they complete one.
+    fn clue_from_member(&mut self, key: &[u8], value: &[u8]) -> Option<Clue> {
         self.awaits_item = false;
         let awaits_id = std::mem::take(&mut self.awaits_id);
         match key {
-            b"apiVersion" => self.api_version = word(value),
-            b"kind" => self.kind = word(value),
+            b"apiVersion" => self.api_version = first_word(value),
+            b"kind" => self.kind = first_word(value),
             b"metadata" => {
                 let kind = self.kind.trim_end_matches("List");
                 let is_core = self.api_version == "v1" && !self.is_template;
@@ -147,26 +156,28 @@ impl Signs {
                 if self.names.len() == MAX_NAMES {
                     self.names.remove(0);
                 }
-                self.names.push(word(value));
+                self.names.push(first_word(value));
             }
             b"namespace" if self.pod.is_none() => {
-                self.pod = self.names.last().map(|name| (word(value), name.clone()));
+                self.pod = self.names.last().map(|name| (first_word(value), name.clone()));
             }
             b"type" => self.awaits_id = value.starts_with(b"StaticPodStatuses.kubernetes.talos.dev"),
             b"id" if awaits_id => {
-                let id = word(value);
+                let id = first_word(value);
                 self.pod = id
                     .split_once('/')
                     .map(|(namespace, name)| (namespace.to_owned(), name.to_owned()));
             }
             b"kubeletVersion" if is_version(value) => {
-                return Some(Sign::Node(std::mem::take(&mut self.names)));
+                return Some(Clue::Node(std::mem::take(&mut self.names)));
             }
             b"containerStatuses" => match value {
                 [] => self.awaits_item = true,
-                // YAML that ends after the key.
-                _ if self.pod.is_some() && word(value) == "null" => return Some(Sign::Pod(self.pod.take())),
-                [b'[', items @ ..] if !items.starts_with(b"]") => return Some(Sign::Pod(self.pod.take())),
+                // YAML that was cut after this key has `null` as the value.
+                _ if self.pod.is_some() && first_word(value) == "null" => {
+                    return Some(Clue::Pod(self.pod.take()));
+                }
+                [b'[', items @ ..] if !items.starts_with(b"]") => return Some(Clue::Pod(self.pod.take())),
                 _ => {}
             },
             _ => {}
@@ -175,7 +186,7 @@ impl Signs {
     }
 }
 
-fn has(text: &[u8], part: &[u8]) -> bool {
+fn contains_bytes(text: &[u8], part: &[u8]) -> bool {
     memchr::memmem::find(text, part).is_some()
 }
 
@@ -191,7 +202,7 @@ fn is_log_entry(line: &[u8]) -> bool {
 }
 
 /// A line without quotation marks of any kind, escapes, colours and the zeros of UTF-16.
-fn unquoted(line: &[u8]) -> Vec<u8> {
+fn without_quoting(line: &[u8]) -> Vec<u8> {
     let line = without_colours(line);
     let (mut rest, mut plain) = (&line[..], Vec::with_capacity(line.len()));
     while let Some(first) = rest.first() {
@@ -212,7 +223,7 @@ fn unquoted(line: &[u8]) -> Vec<u8> {
 
 /// The keys of a line, each with the rest of the line. A label such as `node.info/kubeletVersion` is another key, and
 /// so is a field of `managedFields`.
-fn members(line: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
+fn keys_with_values(line: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
     memchr::memchr_iter(b':', line).filter_map(|colon| {
         let before = line[..colon].trim_ascii_end();
         let is_other = |byte: &u8| !byte.is_ascii_alphanumeric() && !b"/-_".contains(byte);
@@ -222,7 +233,7 @@ fn members(line: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
 }
 
 /// The first word of a value.
-fn word(value: &[u8]) -> String {
+fn first_word(value: &[u8]) -> String {
     let value = &value[..value.len().min(LONGEST_NAME + 1)];
     let mut words = value.split(|byte| byte.is_ascii_whitespace() || b",}]".contains(byte));
     String::from_utf8_lossy(words.next().unwrap_or_default()).into_owned()
@@ -234,9 +245,9 @@ fn is_version(value: &[u8]) -> bool {
 }
 
 /// Whether a line starts an item of a list in YAML, also after a margin such as a line number.
-fn is_item(line: &[u8]) -> bool {
+fn starts_yaml_list_item(line: &[u8]) -> bool {
     let key = memchr::memmem::find(line, b": ").unwrap_or(line.len());
-    line.ends_with(b"-") || has(&line[..key], b"- ")
+    line.ends_with(b"-") || contains_bytes(&line[..key], b"- ")
 }
 
 #[cfg(test)]
@@ -261,12 +272,16 @@ mod tests {
             yaml.replace('\n', "\n10:00:00 "),
             yaml.replace("name", "\u{1b}[36mname\u{1b}[0m"),
         ] {
-            assert_eq!(of(text.as_bytes()), [Sign::Node(vec!["a".to_owned()])], "{text}");
+            assert_eq!(
+                find_in_text(text.as_bytes()),
+                [Clue::Node(vec!["a".to_owned()])],
+                "{text}"
+            );
         }
-        let pod = [Sign::Pod(Some(("n".to_owned(), "p".to_owned())))];
+        let pod = [Clue::Pod(Some(("n".to_owned(), "p".to_owned())))];
         for list in ["containerStatuses: [{}]", "containerStatuses:\n- name: c"] {
             let text = format!("metadata: {{name: p, namespace: n}}\nenv: [{{name: x}}]\n{list}");
-            assert_eq!(of(text.as_bytes()), pod, "{text}");
+            assert_eq!(find_in_text(text.as_bytes()), pod, "{text}");
         }
     }
 
@@ -283,7 +298,7 @@ mod tests {
             r#"{"show": {"containerStatuses": null}}"#,
             "All nodes are Ready on v1.30.1.",
         ] {
-            assert_eq!(of(text.as_bytes()), [], "{text}");
+            assert_eq!(find_in_text(text.as_bytes()), [], "{text}");
         }
     }
 }
