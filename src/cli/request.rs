@@ -323,9 +323,6 @@ fn typed_flags(flags: &CommandLine, rollout: Option<&[String]>) -> RunFlags {
         FailOn::Never => "never",
     });
     typed.add(Flag::FailOn, fail_on);
-    typed.add(Flag::ChunkSize, flags.connection.chunk_size);
-    let max_memory = Some(flags.dumps.max_memory).filter(|&it| it != Cap::DEFAULT_MEBIBYTES);
-    typed.add(Flag::MaxMemory, max_memory);
     typed
 }
 

@@ -44,7 +44,7 @@ pub struct Options {
     /// or is past it.
     pub(crate) is_one_of_many: bool,
     pub(crate) scope: Scope,
-    /// The typed flags that the other fields do not show: files, the rollout list, the threshold and limits for reading.
+    /// The typed flags that the other fields do not show: files, the rollout list and the threshold.
     pub(crate) typed_flags: RunFlags,
 }
 

@@ -75,7 +75,7 @@ fn every_command_of_a_runbook_connects_as_its_run_did() {
     let proxy = AccessProxy::start();
     let file = kubeconfig("prod", "k", &proxy.cluster, &json!({}));
     let for_all = "--as ann --as-user-extra team=a --insecure-skip-tls-verify=false --disable-compression";
-    let for_ours = "--request-timeout 2m --chunk-size 7 --max-memory 900";
+    let for_ours = "--request-timeout 2m";
     let words = format!("--target 1.35 -o runbook --token {BLOCKED} {for_all} {for_ours}");
     let runbook = proxy.skew(&[&file], &words).stdout;
     let page = Page(runbook.clone());
@@ -87,13 +87,11 @@ fn every_command_of_a_runbook_connects_as_its_run_did() {
                 .contains(&format!(r#" --token "$KUBE_TOKEN" {for_all} --context prod"#)),
             "{command}"
         );
-        for flag in ["--request-timeout 2m", "--chunk-size 7", "--max-memory 900"] {
-            assert_eq!(
-                command.contains(flag),
-                command.starts_with("kubectl skew "),
-                "{command}"
-            );
-        }
+        assert_eq!(
+            command.contains(for_ours),
+            command.starts_with("kubectl skew "),
+            "{command}"
+        );
     }
     for block in runbook.split("```sh").skip(1) {
         let block = block.split("```").next().unwrap();
