@@ -202,7 +202,9 @@ pub(crate) fn parse_timeout(text: &str) -> Result<Option<Duration>, TimeoutError
             .ok()
             .and_then(|it| it.try_into().ok()),
     };
-    let duration = duration.ok_or_else(|| TimeoutError(text.to_owned()))?;
+    let duration: Duration = duration.ok_or_else(|| TimeoutError(text.to_owned()))?;
+    // A longer time could not be multiplied, or added to the clock.
+    let duration = duration.min(Duration::from_hours(366 * 24));
     Ok((!duration.is_zero()).then_some(duration))
 }
 
@@ -212,7 +214,7 @@ mod tests {
 
     #[test]
     fn limits_are_finite_whatever_is_asked_for() {
-        let limits = |text| {
+        let limits = |text: Option<&str>| {
             let limits = ReadLimits::new(text, &Shared::default()).unwrap();
             (limits.request.map(|it| it.as_secs()), limits.run.as_secs())
         };
@@ -221,6 +223,7 @@ mod tests {
         assert_eq!(limits(Some("1s")), (Some(1), 10));
         assert_eq!(limits(Some("2m")), (Some(120), 600));
         assert_eq!(limits(Some("1h")), (Some(3600), 3600));
+        assert_eq!(limits(Some(&u64::MAX.to_string())), limits(Some("8784h")));
         assert!(ReadLimits::new(Some("soon"), &Shared::default()).is_err());
     }
 
